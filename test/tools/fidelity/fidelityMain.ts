@@ -1,7 +1,7 @@
 /**
- * `npm run fidelity`: runs a list of scenarios on real processes, holds them against virtual runs and writes
- * `docs/reference/fidelity-real-time.md`. It can be interrupted at any time and goes on with `--resume`. Exit status as of `faultline
- * compare`, 0 with differences too: the page is what it is for.
+ * `npm run fidelity`: runs scenarios on real processes, compares them with simulated runs, and writes
+ * `docs/reference/fidelity-real-time.md`. After an interruption, `--resume` continues. Exit statuses are those of
+ * `faultline compare`, except that differences give 0, since the purpose is to write the page.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -98,7 +98,7 @@ const work = async (targets: readonly string[], flags: Flags): Promise<void> => 
   writeFileSync(flags.out, await pageOf(inputs, worlds, state, seeds, workers));
 };
 
-/** `valkey-9=PATH,…`: servers of other versions. */
+/** Parses the value of `--versions`, such as `valkey-9=PATH,…`. */
 const serversIn = (text: string): readonly { readonly version: VersionName; readonly programs: Programs }[] =>
   text.split(',').map((one) => {
     const [name = '', path = ''] = one.split('=');

@@ -1,4 +1,4 @@
-/** `docs/reference/fidelity-real-time.md` as text: the result, the limits, the measurements and the method. */
+/** Renders `docs/reference/fidelity-real-time.md`: the result, the limitations, the measurements and the method. */
 import { readFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import { VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
@@ -14,8 +14,8 @@ const GIGABYTE: number = 1024 ** 3;
 type Series = readonly [version: string, rows: readonly Comparison[]];
 
 /**
- * `versions`: the comparisons with servers of other versions, by their names. `runs`: all runs of the campaign, including
- * those that do not count.
+ * Renders the page. `versions` has the comparisons for other server versions. `runs` has all runs of the campaign,
+ * including the excluded ones.
  */
 export const fidelityPage = (
   comparisons: readonly Comparison[],
@@ -86,7 +86,7 @@ const summary = (all: readonly Series[]): readonly string[] => {
 
 const environment = (runs: readonly FinishedRun[], ownVersion: string): readonly string[] => {
   const counted = runs.filter((run) => kindOf(run) === 'counted');
-  // Without the build's hashes and allocator.
+  // Strip the build hashes and the allocator from the version strings.
   const servers = counted.map(({ version }) => version.replace(/ server v=(\S+).*/, ' $1'));
   const real = [...new Set(servers)].filter((server) => !server.startsWith('Faultline')).sort();
   return [

@@ -1,4 +1,7 @@
-/** What makes the worlds differ within the tolerance: written by hand, printed on `docs/reference/fidelity-real-time.md`. */
+/**
+ * The known causes of differences between simulated and real runs within the tolerance. This fixed text appears in
+ * `docs/reference/fidelity-real-time.md`.
+ */
 
 export const LIMITS: readonly string[] = [
   'Sudden link latency: a real kernel treats the delay as packet loss, retransmits and shrinks its congestion window, so data written in the meantime waits for another round trip. In `replication/stale-replica-reads`, real reads are 2.6 to 3.8 s stale and simulated reads are 2 s stale. The verdicts are the same. The simulated network models retransmission, receive windows and bandwidth, but not the congestion window.',

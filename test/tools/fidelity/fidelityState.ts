@@ -1,9 +1,8 @@
 /**
- * The state file of a campaign of real runs: a line of JSON for each run that is over, written at once, so that a
- * campaign that was interrupted goes on where it was.
+ * The state file of a campaign of real runs. Each finished run is appended immediately as a line of JSON, so that an
+ * interrupted campaign can resume.
  *
- * Always holds: nothing is taken out. A run that a busy machine disturbed, or that came to nothing, stays in it and is
- * counted.
+ * Invariant: no run is removed. Runs that failed or were disturbed by machine load stay in the file and are counted.
  */
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
@@ -14,31 +13,32 @@ import type { MeasuredRun } from '../../../scenarios/cli/compare/comparison.ts';
 /** One run of a campaign. */
 export interface FinishedRun {
   readonly scenario: string;
-  /** Of what the scenario does: a run of another one is none of this. */
+  /** Hash of the scenario. Runs with another hash are ignored. */
   readonly digest: string;
   readonly world: string;
-  /** As the server says it. */
+  /** The version string that the server reports. */
   readonly version: string;
-  /** ISO 8601. */
+  /** The time at which the run ended, in ISO 8601. */
   readonly endedAt: string;
-  /** Load average of the last minute when it ended. */
+  /** The one-minute load average at the end of the run. */
   readonly load: number;
-  /** Longest time for which the switch and the clients stood still. */
+  /** The longest time for which the network switch and the clients stalled. */
   readonly stallMs: number;
-  /** Null: it came to nothing. */
+  /** The run's measurements, or null if it gave no result. */
   readonly run: MeasuredRun | null;
-  /** What each check said, or why it came to nothing. */
+  /** The details of each violated invariant, or the reason why the run gave no result. */
   readonly details: Readonly<Record<string, string>>;
 }
 
-/** A run whose switch stood still for longer than figures may differ says nothing of Redis. */
+/** The longest stall that a valid run may have. A longer one exceeds the tolerance of the compared metrics. */
 export const STALL_MS_MAX = 500;
 
 const DIGEST_LENGTH = 16;
 
 /**
- * Fields that do not change what a real run does: text, expectations, and what only `check` and applications use.
- * `isContainer` tells whether a killed server's children end too, and no server of the list is killed while one saves.
+ * Scenario fields that the hash ignores, because they do not affect a real run: text, expectations, and fields for
+ * `check` and applications. `isContainer` only decides whether a killed server's children exit too, and no listed
+ * scenario kills a server during a background save.
  */
 const IGNORED: readonly string[] = [
   'teaches',
@@ -70,7 +70,7 @@ export class FidelityState {
   readonly runs: FinishedRun[] = [];
   private readonly file: string;
 
-  /** Throws `ConfigError` for a file that is none of ours, or that is there though nobody goes on with it. */
+  /** Loads the state file. Throws `ConfigError` if it is invalid, or if it exists and `isResumed` is false. */
   constructor(file: string, isResumed: boolean) {
     this.file = file;
     if (!existsSync(file)) return;
@@ -79,7 +79,7 @@ export class FidelityState {
         `${file} already contains runs; use --resume to continue, or --state to choose another file`,
       );
     const text = readFileSync(file, 'utf8');
-    // What stands behind the last end of a line was cut off while it was written.
+    // Text after the last line break is from an interrupted write, so drop it.
     const whole = text.slice(0, text.lastIndexOf('\n') + 1);
     if (whole !== text) truncateSync(file, Buffer.byteLength(whole));
     for (const [index, line] of whole.split('\n').slice(0, -1).entries()) {
@@ -94,7 +94,7 @@ export class FidelityState {
     appendFileSync(this.file, `${JSON.stringify(run)}\n`);
   }
 
-  /** Runs of a scenario as it stands now, in one world. */
+  /** Returns the runs of one kind that match a scenario, its current hash and a server implementation. */
   of(scenario: string, digest: string, world: string, kind: RunKind): readonly FinishedRun[] {
     return this.runs.filter(
       (run) => run.scenario === scenario && run.digest === digest && run.world === world && kindOf(run) === kind,
@@ -102,7 +102,7 @@ export class FidelityState {
   }
 }
 
-/** Null: the line is no run. */
+/** Parses a line of the state file. Returns null if it is not a valid run. */
 const readRun = (line: string): FinishedRun | null => {
   try {
     const value = JSON.parse(line) as Partial<FinishedRun> | null;

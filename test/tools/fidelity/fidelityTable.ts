@@ -1,4 +1,4 @@
-/** The rows of `docs/reference/fidelity-real-time.md`: one comparison a row for each world. Markdown. */
+/** Renders the Markdown tables of `docs/reference/fidelity-real-time.md`, with a row per scenario and environment. */
 import { type Comparison, type FigureRow, rounded } from '../../../scenarios/cli/compare/comparison.ts';
 
 const medians = ({ spreads, unit }: FigureRow, world: string): string => {
@@ -13,7 +13,7 @@ const runsOf = ({ figures }: Comparison, world: string): number =>
 export const isMeasured = (comparison: Comparison): boolean =>
   comparison.worlds.every((world) => runsOf(comparison, world) > 0);
 
-/** What differs, where every world was measured. */
+/** Returns a comparison's differences, or none unless every environment was measured. */
 export const differencesOf = (comparison: Comparison): readonly string[] =>
   isMeasured(comparison) ? comparison.differences : [];
 
@@ -28,7 +28,7 @@ const runsCell = (comparison: Comparison, world: string): string => {
   return `${runs}${slow === undefined || runs === 0 ? '' : ` (${slow} slow)`}`;
 };
 
-/** One row a world, under the scenario's name. */
+/** Returns a scenario's table rows, one for each environment. */
 const rowsOf = (comparison: Comparison): readonly string[] =>
   comparison.worlds
     .map((world, index) => [
@@ -41,7 +41,7 @@ const rowsOf = (comparison: Comparison): readonly string[] =>
     ])
     .map((cells) => `| ${cells.join(' | ')} |`);
 
-/** The whole table. Comparisons in the order in which they are best read; they have the same figures. */
+/** Renders the comparisons as a table, in the given order. They must all have the same metrics. */
 export const fidelityTable = (comparisons: readonly Comparison[]): string => {
   const figures = comparisons[0]?.figures.map(({ name }) => name) ?? [];
   const head = ['scenario', 'world', 'runs', ...figures, 'invariants not observable', 'result'];

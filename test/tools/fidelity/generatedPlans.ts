@@ -1,4 +1,4 @@
-/** Short fault plans drawn from a seed, limited to faults that real processes can be given too. */
+/** Generates short fault plans from a seed, using only faults that can also be injected into real processes. */
 import type { VersionName } from '../../../engine/index.ts';
 import { Streams } from '../../../sim/random/streams.ts';
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
@@ -8,9 +8,9 @@ import { clusterClients, threeAndThree } from '../../../scenarios/catalog/cluste
 import { PERSISTED, clientsOf, watched } from '../../../scenarios/catalog/sentinel/deployment.ts';
 
 const FIRST_FAULT_MS = 10_000;
-/** Long enough for a failover to finish, and short enough to fall within the timers that it has started. */
+/** The time between faults: long enough for a failover to finish, but within the timers that the failover starts. */
 const BETWEEN_FAULTS_MS = 11_000;
-/** Far from the 3 s after which a node counts as failed, so that the outcome does not depend on a race. */
+/** The fault durations. Both are far from the 3 s failure timeout, so that no race decides the outcome. */
 const DURATIONS_MS = [1000, 9000] as const;
 const FAULTS_MAX = 2;
 const TIMEOUT_MS = 3000;

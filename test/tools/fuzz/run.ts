@@ -1,7 +1,6 @@
 /**
- * `npm run fuzz`: minutes of random and mutated requests at a server of ours on a real socket. What counts as a
- * failure: the process ends, a PING beside the noise is not answered, its log speaks of a crash, or its memory grows
- * without end.
+ * `npm run fuzz`: sends random and mutated requests to a Faultline server on a real socket for several minutes. It
+ * fails if the server exits, does not reply to PING, logs a crash or grows in memory without bound.
  */
 import { countOf, flagsOf, positiveOf } from '../../support/flags.ts';
 import { fuzz } from '../../support/requestFuzz.ts';

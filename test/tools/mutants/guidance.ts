@@ -1,24 +1,24 @@
 /**
- * What guidance brings: how many runs a search needs until it sees a planted bug, with fresh seeds alone and with half
- * of the plans made from those of interesting runs.
+ * Measures the benefit of guided search: the number of runs needed to detect an injected bug, with new seeds only, and
+ * with half of the plans mutated from interesting runs.
  */
 import { Campaign, type CampaignSetup } from '../../../sim/explore/campaign.ts';
 import { scenarioOf } from '../../../sim/explore/candidate.ts';
 import { type RunSummary, summaryOf } from '../../../sim/explore/runSummary.ts';
 import { type Hunted, tryAgainst } from './search.ts';
 
-/** Small, so that guidance begins early: the first round of a search has fresh seeds only. */
+/** The runs per search round. Few, so that guidance starts early: the first round uses only new seeds. */
 const ROUND_RUNS = 8;
-/** Searches begin so far apart that they share no seed. */
+/** The distance between the first seeds of two searches, so that they share no seed. */
 const SEEDS_APART = 10_000;
 
 export interface Guidance {
-  /** Medians over all searches. */
+  /** The median number of runs that searches with only new seeds needed. `guided` is that of guided searches. */
   readonly fresh: number;
   readonly guided: number;
 }
 
-/** The number of the run that sees the bug; `runsMax` + 1: none of so many does. */
+/** Returns the number of runs until the bug is detected, or `runsMax` + 1 if it is not. */
 const runsUntilSeen = (hunted: Hunted, setup: CampaignSetup, runsMax: number): number => {
   const campaign = new Campaign(setup);
   for (let runs = 0; ;) {

@@ -1,6 +1,6 @@
 /**
- * Workloads and a check of the tests' own, brought along as a user of the library would: keys that expire, and pairs of
- * keys that are written in one transaction and read from a replica, which must never see half of one.
+ * Custom workloads and a custom invariant, written as a library user would: expiring keys, and key pairs that are
+ * written in one transaction and read from a replica, which must never show half of a transaction.
  */
 import {
   RedisClient,
@@ -15,10 +15,10 @@ const PERIOD_MS = 50;
 const PAIR_READ_MS = 5;
 const CONNECT_TIMEOUT_MS = 1000;
 const KEYS = 20;
-/** Larger than a segment, so that a link can part what belongs together. */
+/** The value size. It exceeds a TCP segment, so that the network can split a transaction. */
 const VALUE_BYTES = 20_000;
 
-/** Calls `tick` with an open connection to the server, once a period. */
+/** Creates a workload that calls `tick` every `periodMs` with an open connection to the server. */
 const clientOf = (
   name: string,
   server: string,
@@ -42,7 +42,7 @@ const clientOf = (
 
 const ignore = (): void => {};
 
-/** Each key lives for a fifth of a second. */
+/** A workload that sets keys with a TTL of 200 ms. */
 export const expiringKeys: WorkloadFactory = () =>
   clientOf('expiring', 'redis-main', PERIOD_MS, (client, count) => {
     client.send(
@@ -55,7 +55,7 @@ const PAIR: readonly [Bytes, Bytes] = [bytes('pair:left'), bytes('pair:right')];
 
 const pairValue = (count: number): Bytes => bytes(`${count}:`.padEnd(VALUE_BYTES, '.'));
 
-/** The same value into two keys, in one transaction. */
+/** A workload that writes the same value to two keys in one transaction. */
 export const pairWriter: WorkloadFactory = () =>
   clientOf('pairs', 'redis-main', PERIOD_MS, (client, count) => {
     const value = pairValue(count);
@@ -64,13 +64,13 @@ export const pairWriter: WorkloadFactory = () =>
     client.send([bytes('EXEC')], ignore);
   });
 
-/** A reader of the pair at a replica, and the check that hears what it saw: made together, for one run. */
+/** Creates a workload that reads the key pair from a replica, and an invariant that both values were always equal. */
 export const wholePairs = (): { readonly check: CheckFactory; readonly workload: WorkloadFactory } => {
   let violations = new Violations();
   let read = 0;
   let now: () => number;
   return {
-    // World by world: a new run begins with its checks.
+    // The invariant is created at the start of each run, so the shared state is reset here.
     check: (world) => {
       ({ now } = world);
       violations = new Violations();

@@ -1,10 +1,10 @@
 /**
- * `npm run mutants`: plants every bug of the table, one after the other, and lets chaos look for it. Prints the bug,
- * the scenario, how many seeds it took and which checks saw it. Exit status 1 where one was not found.
+ * `npm run mutants`: injects each bug of `MUTANTS` in turn, and searches for it with chaos plans. Prints the bug, the
+ * scenario, the seeds needed and the invariants that detected it. Exits with status 1 if a bug is not found.
  *
  *     npm run mutants -- [--seeds N] [--searches N] [BUG …]
  *
- * `--searches 20`: instead, the median number of runs that so many searches need, with fresh seeds and with guidance.
+ * With `--searches N`, it instead prints the median number of runs that N searches need, with and without guidance.
  */
 import Table from 'cli-table3';
 import { countOf, flagsOf } from '../../support/flags.ts';
@@ -28,7 +28,7 @@ if (unknown !== undefined) {
 const chosen = positionals.length === 0 ? MUTANTS : MUTANTS.filter(({ bug }) => positionals.includes(bug));
 const told = (runs: number): string => (runs > seedsMax ? `more than ${seedsMax}` : String(runs));
 
-/** A row of the table. */
+/** Searches for a bug, and returns its table cells: the first seed that detects it, and the violated invariants. */
 const seeds = (mutant: Mutant): readonly string[] => {
   const found = hunt(mutant, seedsMax);
   if (found === null) process.exitCode = 1;

@@ -1,10 +1,9 @@
 /**
- * Looks for a planted bug as a campaign would: seed after seed, until a check that holds at the same seed without the
- * bug is violated with it.
+ * Searches for an injected bug seed by seed, until the bug violates an invariant that holds at that seed without it.
  */
 import { type OwnParts, type ResolvedScenario, type RunReport, runScenario } from '../../../sim/index.ts';
 
-/** What ends well or not for reasons of the plan: a bug is caught by what must always hold. */
+/** Liveness invariants, which the plan alone can violate. They do not count as detecting a bug. */
 const LIVENESS: readonly string[] = [
   'convergence',
   'service-restored',
@@ -18,7 +17,7 @@ const LIVENESS: readonly string[] = [
 
 export interface Catch {
   readonly seed: number;
-  /** Names of the checks that saw it; an error of the engine's own stands as `crash: …`. */
+  /** The names of the invariants that detected the bug. An exception in the engine appears as `crash: …`. */
   readonly checks: readonly string[];
 }
 
@@ -27,14 +26,14 @@ const violated = (report: RunReport): readonly string[] =>
     .filter(({ name, verdict }) => verdict === 'violated' && !LIVENESS.includes(name))
     .map(({ name }) => name);
 
-/** What is looked at, and with which workloads and checks beside those that are always there. */
+/** A bug to search for, with its scenario and any custom workloads and invariants. */
 export interface Hunted {
   readonly bug: string;
   readonly scenario: ResolvedScenario;
   readonly own?: OwnParts;
 }
 
-/** A run with the bug, and which checks complain; `report` is null if it ended in an error. */
+/** The result of a run with the bug: the violated invariants, and the report, or null if the run threw. */
 interface Tried {
   readonly checks: readonly string[];
   readonly report: RunReport | null;
@@ -50,17 +49,17 @@ const tryWith = ({ scenario, bug, own = {} }: Hunted, seed: number): Tried => {
   }
 };
 
-/** Which checks complain at this seed with the bug. */
+/** Returns the safety invariants that are violated at this seed with the bug injected. */
 export const checksWith = (hunted: Hunted, seed: number): readonly string[] => tryWith(hunted, seed).checks;
 
-/** The same with only those checks that see the bug: they do not complain without it. */
+/** Runs a seed with the bug, and keeps only the violations that do not also occur without it. */
 export const tryAgainst = (hunted: Hunted, seed: number): Tried => {
   const { checks, report } = tryWith(hunted, seed);
   const without = checks.length === 0 ? [] : violated(runScenario(hunted.scenario, seed, hunted.own));
   return { checks: checks.filter((name) => !without.includes(name)), report };
 };
 
-/** The first seed that shows it; null: none of so many did. */
+/** Returns the first seed at which the bug is detected, or null if there is none up to `seedsMax`. */
 export const hunt = (hunted: Hunted, seedsMax: number): Catch | null => {
   for (let seed = 1; seed <= seedsMax; seed++) {
     const { checks } = tryAgainst(hunted, seed);

@@ -7,7 +7,7 @@ import type { Mutant } from './table.ts';
 
 const SEEDS_MAX = 40;
 
-/** `runsMax` limits the shrinking. Throws if no seed shows the bug. */
+/** Finds a failure that the bug causes, and shrinks it in at most `runsMax` runs. Throws if no seed shows the bug. */
 export const shrunkFailure = (mutant: Mutant, runsMax: number): SavedRun => {
   const { bug, scenario, own, caughtBy } = mutant;
   const run = (tried: ResolvedScenario, seed: number): RunReport => runScenario(tried, seed, { ...own, bugs: [bug] });

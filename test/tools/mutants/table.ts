@@ -1,9 +1,8 @@
 /**
- * Every bug that can be planted, and the chaos that must find it: a scenario whose plans are drawn, so that nobody has
- * arranged the one situation in which it shows. `npm run mutants` searches; `test/simulation/mutants.test.ts` runs each
- * at the seed found here.
+ * Lists every injectable bug with the chaos scenario that must find it. The plans are random, so that none is tailored
+ * to its bug. `npm run mutants` searches for seeds, and `test/simulation/mutants.test.ts` runs those recorded here.
  *
- * What always holds: every bug of `NO_ENGINE_BUGS` stands here once.
+ * Invariant: every bug of `NO_ENGINE_BUGS` appears here exactly once.
  */
 import { scenarios } from '../../../scenarios/index.ts';
 import { appendOnly, loneNode, primaryWithReplicas } from '../../../scenarios/catalog/persistence/deployment.ts';
@@ -18,12 +17,14 @@ import type { Hunted } from './search.ts';
 
 export interface Mutant extends Hunted {
   readonly bug: keyof Bugs;
-  /** A seed at which it shows, and what sees it then. */
+  /** A seed at which the invariant `caughtBy` detects the bug. */
   readonly seed: number;
   readonly caughtBy: string;
 }
 
-/** Shorter than chaos commonly is: a bug that takes long to show is found by more seeds. */
+/**
+ * The duration of a run, shorter than in the usual chaos scenarios. A bug that is slow to appear just needs more seeds.
+ */
 const DURATION_MS = 30_000;
 const SETTLING_MS = 15_000;
 
@@ -42,7 +43,7 @@ const persistence = byName('persistence/chaos');
 const SERVER = 'redis-main:6379';
 const PROBE = { name: 'P1', zone: 'zone-a', server: SERVER } as const;
 
-/** Writers that ask for two replicas, with a short patience. */
+/** A workload whose writers WAIT for two replicas, with a short timeout. */
 const waiting: WorkloadSpec = {
   clients: [1, 2].map((ordinal) =>
     client(`C${ordinal}`, 'setAdd', { server: SERVER, wait: { replicas: 2, timeoutMs: 200 } }),
@@ -51,7 +52,7 @@ const waiting: WorkloadSpec = {
 };
 
 const zones = ['zone-a', 'zone-b', 'zone-c'];
-/** With a replica that must never be promoted. */
+/** A Sentinel deployment with a replica of priority 0, which must never be promoted. */
 const priorities = watched({
   replicas: 2,
   sentinels: 3,
@@ -62,7 +63,7 @@ const priorities = watched({
   directives: [['appendonly', 'yes']],
   directivesOf: { n2: [['replica-priority', '0']] },
 });
-/** Five of them: there is more to disagree about. */
+/** A deployment with five sentinels, which gives them more opportunities to disagree. */
 const fiveSentinels = watched({
   replicas: 2,
   sentinels: 5,
@@ -78,7 +79,7 @@ const guarded = primaryWithReplicas([
   ['min-replicas-max-lag', '3'],
 ]);
 const always = loneNode(appendOnly('always'));
-/** Data are too old after six seconds, and replicas find that out while a primary is still missed. */
+/** A cluster whose replicas are too stale for election after six seconds, which can elapse while a primary is down. */
 const impatient = threeAndThree({
   directives: [
     ['appendonly', 'yes'],
@@ -90,7 +91,7 @@ const impatient = threeAndThree({
   zones,
 });
 
-/** Three replicas each, whose elections can meet in one epoch on slow links. */
+/** A cluster with three replicas per primary, whose elections can collide in one epoch on slow links. */
 const siblings = clusterTopology({
   primaries: 3,
   replicasEach: 3,
@@ -172,7 +173,7 @@ export const MUTANTS: readonly Mutant[] = [
     scenario: named(cluster, 'cluster/siblings', {
       topology: siblings,
       workload: clusterClients(siblings),
-      // Siblings hardly ever stand in the same epoch unless their timers are in phase.
+      // Replicas of one primary rarely run for election in the same epoch unless their timers are in phase.
       timers: 'aligned',
       plan: { generate: 'chaos', kinds: ['kill', 'power', 'clog', 'lossy'] },
     }),

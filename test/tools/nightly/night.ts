@@ -8,7 +8,10 @@ export interface Night {
   finish(): void;
 }
 
-/** `name` identifies the sources and the areas. On 31 January 2027, a new run gets the seed 20270131. */
+/**
+ * Starts or resumes the run for `name`, which identifies the sources and areas. On 31 January 2027, a new run gets the
+ * seed 20270131.
+ */
 export const beginNight = (directory: string, name: string, now: Date): Night => {
   const file = join(directory, `unfinished-${name}`);
   if (!existsSync(file)) writeFileSync(file, now.toISOString().replace(/-|T.*/g, ''));

@@ -69,7 +69,7 @@ if (values.list) {
   process.exit(0);
 }
 
-/** Changes with any file of the working tree. */
+/** Returns a hash of all files in the working tree that git does not ignore. */
 const hashOfSources = (): string => {
   const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
     encoding: 'utf8',

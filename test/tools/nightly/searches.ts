@@ -1,6 +1,6 @@
 /**
- * The nightly searches of the chaos scenarios: as every version, with every client library, and with random settings.
- * Each continues with the seeds after those of the night before.
+ * The nightly searches of the chaos scenarios: on every version, with every client library, and with random settings.
+ * Each resumes after the previous night's last seed.
  */
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -35,7 +35,7 @@ const exploration = (name: string, argv: readonly string[]): Search => ({
     const state = join(directory, `${name.replaceAll(/[/ ]/g, '-')}.json`);
     const flags = ['--budget', `${Math.ceil(seconds)}s`, '--resume', state, '--out', join(directory, 'failures', name)];
     const { status, stdout } = faultline(['explore', ...argv, ...flags, '--json', '--quiet']);
-    // An interrupted search, or one that could not begin, ends the night.
+    // Abort the nightly run if a search was interrupted or could not start.
     if (status !== 0 && status !== 1) process.exit(status ?? 1);
     const { runs, failed } = JSON.parse(stdout) as Pick<ExploreReport, 'runs' | 'failed'>;
     const found = failed.map(({ check, cause, file }) => ({
@@ -60,7 +60,7 @@ const withRandomSettings = (name: string): Search => ({
       if (failure === undefined) continue;
       const file = join(directory, `${name.replace('/', '-')}-settings-${seed}.json`);
       writeFileSync(file, JSON.stringify(generated, null, 2));
-      // The numbers in a failure differ from run to run.
+      // Mask numbers in the ID, because they differ between runs of the same failure.
       found.push({ id: `${name} settings: ${failure.replace(/\d+/g, 'N')}`, argv: ['run', file, '--seed', `${seed}`] });
     }
     writeFileSync(state, JSON.stringify({ ...lastSeeds, [name]: seed }));
@@ -80,7 +80,7 @@ const SEARCHES: readonly Search[] = [
   ...CHAOS.map(withRandomSettings),
 ];
 
-/** Returns whether no violation is open. */
+/** Runs all searches within `seconds`. Returns true if no unresolved violation remains. */
 export const runSearches = (directory: string, seconds: number): boolean => {
   const violations = new Violations(join(directory, 'violations.json'));
   for (const search of SEARCHES) {

@@ -6,7 +6,7 @@ const KNOWN: Readonly<Record<string, string>> = {};
 
 export interface Violation {
   readonly id: string;
-  /** The arguments of the `faultline` command that reproduces it; null if the search saved no file. */
+  /** The `faultline` arguments that reproduce the violation, or null if the search saved no file. */
   readonly argv: readonly string[] | null;
 }
 
@@ -22,7 +22,7 @@ export class Violations {
     writeFileSync(this.file, JSON.stringify([...byId.values()], null, 2));
   }
 
-  /** Those of all nights that are not known, and that `fails` still reproduces. */
+  /** Returns the recorded violations of all nights that are not in `known`, and that `fails` still reproduces. */
   open(fails: (argv: readonly string[]) => boolean, known = KNOWN): readonly Violation[] {
     return this.read().filter(({ id, argv }) => !(id in known) && (argv === null || fails(argv)));
   }

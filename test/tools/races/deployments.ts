@@ -9,7 +9,7 @@ import { composeFile } from '../../gate/deployments.ts';
 
 export interface Generated {
   readonly file: DeploymentFile;
-  /** The primary's restart, its replacement, and a rolling update where there is one. */
+  /** The faults to check: a restart of the primary, its replacement, and a rolling update if the platform has one. */
   readonly faults: readonly string[];
 }
 
@@ -131,7 +131,7 @@ const ofCompose = fc
     return { file: composeFile(settings), faults: [`${primary}/restart`, `${primary}/replace`] };
   });
 
-/** The same number always gives the same deployment. */
+/** Generates a deployment deterministically from its number. */
 export const deploymentNumber = (number: number): Generated => {
   const source = number % 2 === 1 ? ofCompose : number % 10 === 8 ? ofChart : ofManifests;
   return fc.sample(source, { seed: fc.hash(`race ${number}`), numRuns: 1, unbiased: true })[0] as Generated;

@@ -16,9 +16,9 @@ import type { DeploymentFile } from '../../../sim/index.ts';
 const SEEDS = 30;
 const REQUIREMENTS: readonly string[] = ['rpo<=2s', 'rto<=5s', 'rto<=20s'];
 
-/** What one way of checking says about a fault. */
+/** The result of checking a fault with one method. */
 export interface Answer {
-  /** Whether it finds the loss of a shard or the dataset without a requirement. */
+  /** Whether the method finds the loss of a whole shard or dataset when no requirement is given. */
   readonly losesAll: boolean;
   /** For each requirement, whether no run breaks it. */
   readonly passes: readonly boolean[];
@@ -29,7 +29,7 @@ export interface Answers {
   readonly byDefault: Answer;
   readonly bySeeds: Answer;
   readonly plain: Answer;
-  /** With a released `checkDeployment`: its default, and its `--seeds 30`. */
+  /** The results of a released `checkDeployment`, by default and with `--seeds 30`. */
   readonly released?: { readonly byDefault: Answer; readonly bySeeds: Answer };
 }
 
@@ -39,7 +39,7 @@ export const answersFor = async (
   released?: typeof checkDeployment,
 ): Promise<Answers> => {
   const known = new Map<string, CaseOutcome>();
-  // The reference ends its runs early too, but its clients leave nothing out.
+  // The reference runs also end early, but their clients skip no operations.
   const run = ({ scenario, seed, endsEarly = false, sendsAll }: Omit<CheckJob, 'hasApps'>): CaseOutcome => {
     const isThinned = endsEarly && sendsAll !== true;
     const key = JSON.stringify([{ ...scenario, name: '' }, seed, isThinned]);
@@ -49,7 +49,7 @@ export const answersFor = async (
   };
   const runner: CheckRunner = async (jobs, _phase, done) => {
     for (const [index, job] of jobs.entries()) done(index, run(job));
-    // Vitest's worker must reply to its parent.
+    // Yield to the event loop, so that Vitest's worker can reply to its parent.
     await new Promise(setImmediate);
   };
   const options = { runner, only: fault, findings: false };
@@ -81,13 +81,13 @@ export const answersFor = async (
 };
 
 export interface Rates {
-  /** Total losses that the reference finds, and how many of them the default finds. */
+  /** The number of total losses that the reference finds. `found` counts those that the default check also finds. */
   readonly losses: number;
   readonly found: number;
-  /** Requirements that the reference passes, and how many of them the default passes. */
+  /** The number of requirements that the reference passes. `passed` counts those that the default check also passes. */
   readonly passes: number;
   readonly passed: number;
-  /** Requirements that only the default passes. */
+  /** The number of requirements that the default check passes but the reference does not. */
   readonly falsePasses: number;
 }
 

@@ -42,7 +42,7 @@ const stored = (): readonly Line[] =>
 mkdirSync(dirname(values.state), { recursive: true });
 const done = new Set(stored().map(({ number, fault }) => `${number} ${fault}`));
 for (let number = 0; number < count; number++) {
-  // Each shard gets both kinds of deployment.
+  // Assign the numbers in pairs, so that each shard gets both Kubernetes and Compose deployments.
   if (Math.floor(number / 2) % shards !== shard - 1) continue;
   const { file, faults } = deploymentNumber(number);
   for (const fault of faults.filter((name) => !done.has(`${number} ${name}`))) {

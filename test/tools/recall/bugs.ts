@@ -4,13 +4,16 @@ export type Family = 'replication' | 'persistence' | 'sentinel' | 'cluster';
 export interface Bug {
   readonly issue: string;
   readonly says: string;
-  /** The scenario that is expected to reach it. */
+  /** The family whose `random` scenario is expected to trigger the bug. */
   readonly family: Family;
   readonly affected: string;
   readonly fixed: string;
-  /** Matches the sentence of a failure. Absent if the bug has an excuse: the run must then report that excuse. */
+  /**
+   * Matches the failure message that the bug causes. Absent if Faultline recognises the bug as a known defect, which
+   * the run must then report.
+   */
   readonly symptom?: RegExp;
-  /** Matches the shrunk scenario as JSON. */
+  /** A pattern that the JSON of the shrunk scenario must match. */
   readonly trigger?: RegExp;
   /** A release on which the shrunk failure must still fail, because another bug with this symptom is fixed there. */
   readonly stillIn?: string;

@@ -14,7 +14,7 @@ import { binariesFor, scenarioFor, searchSeed } from './search.ts';
 
 const MS_PER_MINUTE = 60_000;
 
-/** One seed of one scenario on one release. */
+/** A line of the state file: the result of one seed of one scenario on one release. */
 interface Line {
   readonly searchName: string;
   readonly family: Family;
@@ -54,7 +54,9 @@ const stored = (searchName: string): Line[] =>
 
 const msOf = (lines: readonly Line[]): number => lines.reduce((sum, { ms }) => sum + ms, 0);
 
-/** The scenario that has had the least time gets the next seed, while it is expected to reach a bug that is still missing. */
+/**
+ * Runs one search. The next seed goes to the family with the least time so far among those with an unfound bug.
+ */
 const search = (searchName: string): void => {
   const lines = stored(searchName);
   const of = (family: Family): readonly Line[] => lines.filter((line) => line.family === family);

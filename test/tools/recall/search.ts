@@ -40,7 +40,7 @@ export const scenarioFor = (family: Family, binaries: BinaryFlags): ResolvedScen
   excuses: false,
 });
 
-/** Other known defects of the fixed release are excused. A step without a target is no failure. */
+/** Returns whether the scenario fails on these binaries. Known defects and steps without a target are not failures. */
 const fails = (binaries: BinaryFlags, scenario: ExpandedScenario, seed: number, check?: string): boolean => {
   const excusing = { ...scenario, excuses: true };
   return candidateFailures(excusing, { seed, plan: scenario.plan }, runOn(binaries, excusing, seed)).some(
@@ -48,10 +48,13 @@ const fails = (binaries: BinaryFlags, scenario: ExpandedScenario, seed: number, 
   );
 };
 
-/** With `check`, the fixed release may fail other checks, since a run that is not yet shrunk can meet a second bug. */
+/**
+ * Returns whether a failure is this bug: it occurs on the affected release and not on the fixed one. With `check`, the
+ * fixed release may violate other invariants, since an unshrunk run can hit a second bug.
+ */
 const isBug = (bug: Bug, scenario: ExpandedScenario, seed: number, check?: string): boolean =>
   bug.trigger?.test(JSON.stringify(scenario)) !== false &&
-  // A bug without an excuse must not be another known defect.
+  // A bug that is not listed as a known defect must still fail when known defects are tolerated.
   (bug.symptom === undefined
     ? runOn(binariesFor(bug), { ...scenario, excuses: true }, seed).defects?.some(
         ({ issue }) => issue === bug.issue,
@@ -60,7 +63,7 @@ const isBug = (bug: Bug, scenario: ExpandedScenario, seed: number, check?: strin
   !fails(binariesFor(bug, bug.fixed), scenario, seed, check) &&
   (bug.stillIn === undefined || fails(binariesFor(bug, bug.stillIn), scenario, seed));
 
-/** Runs one seed, and returns the bugs that its failures show after shrinking. `bugs` are all of one release. */
+/** Runs one seed, and returns the bugs that its shrunk failures show. All `bugs` must affect the same release. */
 export const searchSeed = (
   bugs: readonly Bug[],
   given: ResolvedScenario,

@@ -1,4 +1,4 @@
-/** One measurement: a library's writer goes through one fault, under `faultline up` or on real Redis. */
+/** Measures how one client library recovers from one fault, under `faultline up` or on real Redis. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync } from 'node:fs';
@@ -13,22 +13,22 @@ import { PYTHON_BIN } from '../../support/examples.ts';
 import { COMMAND } from '../../support/programs.ts';
 import { type Variables, withRealShape } from '../../support/realShapes.ts';
 
-/** `nodeTimeoutMs` replaces a cluster's `cluster-node-timeout`. */
+/** A case to measure. `nodeTimeoutMs` overrides a cluster's `cluster-node-timeout`. */
 export type Trial = RecoveryCase & { readonly nodeTimeoutMs?: number };
 
 export interface Measured {
-  /** From the fault to the next acknowledged write; null if there was none within the limit. */
+  /** The time from the fault to the next acknowledged write, or null if there was none within the limit. */
   readonly recoveryMs: number | null;
   readonly acknowledged: number;
   readonly errors: readonly string[];
-  /** Only under `faultline up`. */
+  /** The simulation's report. Present only under `faultline up`. */
   readonly report?: RunReport;
 }
 
 const SOURCES = join(packageRoot(), 'test/tools/recovery');
 const BUILT = join(packageRoot(), 'build/recovery');
 const WRITE_INTERVAL_MS = 50;
-/** Acknowledged writes before the fault, and after it. */
+/** The number of acknowledged writes to wait for before the fault, and again after it. */
 const WRITES = 20;
 
 const HANDOVER = { do: 'command', with: { argv: ['FAILOVER'] } };
@@ -74,7 +74,7 @@ const write = async ({ library, settings, fault, nodeTimeoutMs }: Trial, variabl
   const replies = createInterface(writer.stdout)[Symbol.asyncIterator]();
   const errors: string[] = [];
   let acknowledged = 0;
-  /** Resolves with the time of the next acknowledgement, or with null after the limit. */
+  /** Writes until a write is acknowledged, and resolves with that time, or with null after `RECOVERY_MS_MAX`. */
   const nextAcknowledgement = async (): Promise<number | null> => {
     const limit = sleep(RECOVERY_MS_MAX, null, { ref: false });
     for (;;) {
@@ -134,7 +134,7 @@ const underUp = async (one: Trial, seed: number): Promise<Measured> => {
   }
 };
 
-/** `seed` is that of the simulation. */
+/** Measures one case, and passes the result to `report`. `seed` applies only to the simulation. */
 export const measure = async (one: Trial, seed: number, report: (measured: Measured) => void): Promise<void> => {
   if (one.shape === 'managed' || one.world === 'up') report(await underUp(one, seed));
   else await withRealShape(one.shape, async (variables) => report(await write(one, variables)));

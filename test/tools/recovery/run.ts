@@ -32,7 +32,7 @@ waiting.sort(
 );
 if (waiting.length === 0) throw new Error("--only matches no case; a name is 'redis-py sentinel defaults kill up'");
 
-/** The writer's own counts, next to those of the report. */
+/** Formats a measurement: the writer's counts, followed by the summary of the simulation's report. */
 const lineOf = ({ recoveryMs, acknowledged, errors, report }: Measured): string => {
   const own = `${recoveryMs === null ? 'no recovery' : `${recoveryMs} ms`}, ${acknowledged} acknowledged, ${errors.length} failed`;
   const reported = report?.outcome?.summary.filter(({ topic }) => ['data', 'downtime', 'applications'].includes(topic));

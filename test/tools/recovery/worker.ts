@@ -1,4 +1,6 @@
-/** The runs of one case. They have their own process, because starting real servers blocks it and would delay other timings. */
+/**
+ * A child process that measures one case. Starting real servers blocks a process, which would distort other timings.
+ */
 import { type Trial, measure } from './measure.ts';
 
 const { one, runs } = JSON.parse(process.argv[2] ?? '') as { readonly one: Trial; readonly runs: number };

@@ -1,4 +1,4 @@
-/** `docs/reference/api.md`: what the entry points of `package.json` export. */
+/** Generates `docs/reference/api.md` from the exports of the entry points in `package.json`. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
@@ -7,7 +7,7 @@ import { block, code, link, page, pageHead, prose, table } from './markdown.ts';
 import { type Field, definitionOf, fieldsOf, shapeOf, typeOfConstant } from './shapes.ts';
 
 const MAIN = 'faultline';
-/** Its exports are only named. */
+/** The entry point whose exports are listed by name only. */
 const ENGINE = 'faultline/engine';
 
 /** The sections of the main entry point. An export is in the first one that matches the path of its source. */
@@ -38,7 +38,7 @@ export const entryPoints = (): ReadonlyMap<string, readonly Export[]> => {
 
 const isClass = ({ node }: Declaration): boolean => node.type === 'ClassDeclaration';
 
-/** A constant whose type is an object literal. */
+/** Returns whether a declaration is a constant with an object literal type. */
 const isTable = ({ node }: Declaration): boolean =>
   node.type === 'VariableDeclarator' && typeOfConstant(node)?.type === 'TSTypeLiteral';
 
@@ -67,7 +67,7 @@ const kindOf = ({ node }: Declaration): string => {
   return typeOfConstant(node)?.type === 'TSFunctionType' ? 'function' : 'const';
 };
 
-/** A destructured parameter is named after its type. */
+/** Replaces each destructured parameter in a signature with a name derived from its type. */
 const withoutPatterns = (signature: string): string =>
   signature.replace(/(?<=\(|, )\{[^{}]*\}(?=\??: (?:Pick<)?(\w*))/g, (_pattern, type: string) =>
     /^$|Options$/.test(type) ? 'options' : type.charAt(0).toLowerCase() + type.slice(1),
@@ -93,7 +93,10 @@ const memberRow = ({ name, isOptional, isMethod, written, comment }: Field): rea
   comment,
 ];
 
-/** The faults are listed once, and not with each type that has them. Users never construct them. */
+/**
+ * Returns a filter for a type's documented members. Fault methods are listed only under `Faults`, and constructors that
+ * users never call are hidden.
+ */
 const isListedIn =
   ({ name: owner }: Declaration) =>
   ({ name, written }: Field): boolean =>

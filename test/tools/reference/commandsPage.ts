@@ -1,4 +1,4 @@
-/** `docs/reference/commands.md`: the help of every command, as tables. */
+/** Generates `docs/reference/commands.md` from the help of every command. */
 import type { Command, Option } from 'commander';
 import { helpText } from '../../../engine/node/commandLine.ts';
 import { VERSION_NAMES } from '../../../engine/index.ts';
@@ -32,20 +32,20 @@ const VARIABLES: readonly (readonly [name: string, meaning: string])[] = [
   ['NO_COLOR', 'Any non-empty value turns colours off.'],
 ];
 
-/** What `--help` prints after the flags. */
+/** Returns the text that `--help` prints after the flags. */
 const epilogueOf = (command: Command): string => {
   let text = '';
   command.configureOutput({ writeOut: (part) => void (text += part) }).outputHelp();
   return text.slice(command.helpInformation().length);
 };
 
-/** Indented lines of help become code blocks. */
+/** Converts help text to Markdown paragraphs. Indented lines become code blocks. */
 const helpParagraphs = (text: string): readonly string[] =>
   text
     .split(/((?:^ {2}.*\n?)+)/m)
     .map((part) => (part.startsWith('  ') ? block('text', part.replace(/^ {2}/gm, '').trimEnd()) : prose(part.trim())));
 
-/** Paths of pages become links. */
+/** Converts the paths of manual pages in a text to links. */
 const linked = (text: string): string => text.replace(/docs\/(\w+)\/([\w-]+\.md)/g, '[$2](../$1/$2)');
 
 const flagTables = (options: readonly Option[]): readonly string[] => {

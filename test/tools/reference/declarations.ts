@@ -1,5 +1,5 @@
 /**
- * Reads what the sources declare, with the doc comments. Each file is first reduced to its declarations, as for
+ * Reads the declarations and doc comments of source files. Each file is first reduced to its declarations, as for
  * `dist/types`, so signatures have no bodies.
  */
 import { readFileSync } from 'node:fs';
@@ -19,20 +19,20 @@ export interface Declaration {
   readonly name: string;
   readonly module: Module;
   readonly node: Declared;
-  /** Empty if there is none. */
+  /** The doc comment, or an empty string if there is none. */
   readonly comment: string;
-  /** The further signatures of a function. */
+  /** The other overload signatures, if this is a function. */
   readonly overloads: Declaration[];
 }
 
 export interface Export {
   readonly name: string;
   readonly declaration: Declaration;
-  /** Whether it exists at run time. */
+  /** Whether the export exists at run time, unlike a type. */
   readonly isValue: boolean;
 }
 
-/** A name of another module, or of this one if `from` is undefined. */
+/** A reference to a name in the module `from`, or in the current module if `from` is undefined. */
 interface Reference {
   readonly from: string | undefined;
   readonly name: string;
@@ -59,7 +59,7 @@ const declaredBy = (node: ESTree.Node | null): readonly Declared[] => {
 };
 
 export class Module {
-  /** From the root of the package. */
+  /** The file's path, relative to the package root. */
   readonly path: string;
   private readonly loaded: Map<string, Module>;
   private readonly text: string;
@@ -69,11 +69,11 @@ export class Module {
   private readonly exported: Map<string, Reference> = new Map();
   private readonly exportsAllOf: string[] = [];
 
-  /** `loaded`: the modules that have been read, by path. */
+  /** Parses the file. `loaded` is a shared cache of parsed modules, by path. */
   constructor(path: string, loaded: Map<string, Module> = new Map()) {
     this.path = path;
     this.loaded = loaded.set(path, this);
-    // The comment that opens a file describes the file, even if a declaration follows it.
+    // Remove the file header, so that it is not taken for the doc comment of the first declaration.
     const source = readFileSync(join(packageRoot(), path), 'utf8').replace(/^\/\*\*.*?\*\//s, '');
     this.text = isolatedDeclarationSync(path, source).code;
     const { program, comments } = parseSync('module.d.ts', this.text);
@@ -81,7 +81,7 @@ export class Module {
     for (const statement of program.body) this.read(statement);
   }
 
-  /** Another source file, by its path from the root of the package. */
+  /** Returns the module at a path relative to the package root, and parses it if necessary. */
   module(path: string): Module {
     return this.loaded.get(path) ?? new Module(path, this.loaded);
   }
@@ -92,7 +92,7 @@ export class Module {
     return this.declared.get(name) ?? (reference && this.follow(reference));
   }
 
-  /** Named exports take precedence over those of `export *`. */
+  /** Returns the module's exports. Named exports take precedence over those from `export *`. */
   exports(): readonly Export[] {
     const named = [...this.exported].flatMap(([name, reference]) => {
       const declaration = this.follow(reference);

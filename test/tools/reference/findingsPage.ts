@@ -1,4 +1,4 @@
-/** `docs/reference/findings.md`: the rules of `check`. */
+/** Generates `docs/reference/findings.md` from the finding rules of `check`. */
 import {
   FINDING_SEVERITIES,
   type FindingRule,

@@ -1,4 +1,4 @@
-/** The page of the incidents, `docs/reference/incidents.md`: made of the data alone, so the same data give the same bytes. */
+/** Generates `docs/reference/incidents.md`. The same incidents always give the same text. */
 import type { Incident } from '../../../scenarios/catalog/incidents/incident.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 

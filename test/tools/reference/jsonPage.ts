@@ -1,9 +1,9 @@
-/** `docs/reference/json.md`: the documents that `JsonDocuments` lists, and every type that they contain. */
+/** Generates `docs/reference/json.md` from the documents in `JsonDocuments` and every type that they contain. */
 import { type Declaration, Module } from './declarations.ts';
 import { code, link, page, pageHead, prose, table } from './markdown.ts';
 import { type Field, type Shape, definitionOf, fieldsOf } from './shapes.ts';
 
-/** A field for each document, named after the command that prints it. */
+/** Returns the fields of `JsonDocuments`: one per document, named after the command that prints it. */
 export const jsonDocuments = (): readonly Field[] => {
   const declaration = new Module('scenarios/cli/output/jsonDocuments.ts').find('JsonDocuments');
   return declaration === undefined ? [] : fieldsOf(definitionOf(declaration));
@@ -13,14 +13,14 @@ const HEAD: readonly string[] = ['field', 'type', 'description'];
 
 const partsOf = (shape: Shape): readonly Shape[] => ('parts' in shape ? shape.parts : 'of' in shape ? [shape.of] : []);
 
-/** An alias of a plain type, such as `string`, is replaced by that type. */
+/** Returns whether a declaration is an alias of a plain type such as `string`. The page inlines such aliases. */
 const isPlain = (declaration: Declaration): boolean => definitionOf(declaration).kind === 'text';
 
 class Writer {
   /** The heading of each type that has been mentioned. Iteration also visits those that are added meanwhile. */
   readonly headings: Map<Declaration, string> = new Map();
 
-  /** The type, and tables of its fields. */
+  /** Renders a type's description and the tables of its fields. */
   body(shape: Shape): readonly string[] {
     const objects = shape.kind === 'union' ? shape.parts.filter(({ kind }) => kind === 'object') : [];
     if (objects.length < 2)
@@ -76,7 +76,7 @@ class Writer {
     }
   }
 
-  /** The fields of objects without a name follow the field that holds them, with their path. */
+  /** Returns a table row per field. The fields of anonymous objects follow their parent field, with dotted paths. */
   private rows(shape: Shape, path: string): readonly (readonly string[])[] {
     if (shape.kind !== 'object') {
       const step = { list: '[]', tuple: '[]', record: '.*', union: '', text: '', named: '' }[shape.kind];
@@ -93,7 +93,7 @@ class Writer {
 export const jsonPage = (): string => {
   const writer = new Writer();
   const documents = jsonDocuments();
-  // A type that is a whole document is described there.
+  // A type that is a whole document is described in that document's section, not under "Types".
   const shapes = documents.map(({ name, comment, shape: lazy }) => {
     const shape = lazy();
     if (shape.kind === 'named') writer.headings.set(shape.declaration, name);

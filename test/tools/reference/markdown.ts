@@ -1,6 +1,6 @@
-/** The Markdown that the generated reference pages share. */
+/** Markdown helpers for the generated reference pages. */
 
-/** The title of a page, and the line that says what it is generated from. */
+/** Returns a page's title, and the line that names the source from which it is generated. */
 export const pageHead = (title: string, source: string): readonly string[] => [
   `# ${title}`,
   `Generated from ${source} by \`FAULTLINE_GOLDEN=write npx vitest run test/golden\`; do not edit.`,
@@ -15,11 +15,11 @@ export const code = (text: string): string => (text.includes('`') ? `\`\` ${text
 
 export const block = (language: string, text: string): string => `\`\`\`${language}\n${text}\n\`\`\``;
 
-/** Outside code spans, `<` would begin an HTML tag. */
+/** Escapes each `<` that would begin an HTML tag, except in code spans. */
 export const prose = (text: string): string =>
   text.replace(/(`+).*?\1|<(?=[A-Za-z/])/gs, (found) => (found === '<' ? '&lt;' : found));
 
-/** Empty if there are no rows. */
+/** Renders a Markdown table, or an empty string if there are no rows. */
 export const table = (head: readonly string[], rows: readonly (readonly string[])[]): string => {
   const line = (cells: readonly string[]): string =>
     `| ${cells.map((cell) => prose(oneLine(cell)).replaceAll('|', '\\|')).join(' | ')} |`;

@@ -1,4 +1,4 @@
-/** `docs/reference/log-messages.md`: the table of `explain`, filled in with its examples. */
+/** Generates `docs/reference/log-messages.md` from the message table of `explain`, using each message's example. */
 import type { MessageRow } from '../../../sim/logs/messages/messageRow.ts';
 import { MESSAGE_SECTIONS, explanationOf } from '../../../sim/logs/messages/messageTable.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
