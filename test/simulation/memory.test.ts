@@ -1,7 +1,7 @@
 /**
- * A world that goes on must not grow by what it does, only by what must be remembered. Probes overwrite a fixed set of
- * keys and keep only a few numbers of each write; what the disks hold (append-only files) is subtracted. What is left
- * per write are the streams and digests that checks compare with, and backlogs up to their bound.
+ * Checks that a long simulation keeps only a small, bounded amount of memory per write. Availability probes overwrite a
+ * fixed set of keys, and the size of the simulated disks (AOFs) is subtracted. The remaining growth comes from the
+ * probes' records, the replication streams and digests that invariants need, and backlogs up to their limit.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -16,7 +16,7 @@ const WRITES_PER_PROBE_MINUTE = 600;
 const MICROS_PER_MINUTE = 60_000_000;
 const WARM_MINUTES = 3;
 const MEASURED_MINUTES = 4;
-/** Measured: 108. While files and streams were kept as they were pieced together it was 490. */
+/** The allowed heap growth per write. The measured value is 108, or 490 if files and streams are kept as fragments. */
 const BYTES_PER_WRITE_MAX = 200;
 
 const collector = (): (() => void) => {
@@ -24,7 +24,7 @@ const collector = (): (() => void) => {
   return runInNewContext('gc') as () => void;
 };
 
-test('memory grows by what is remembered of each write, and by nothing else', () => {
+test("the simulator's heap grows by less than 200 bytes per write", () => {
   const collect = collector();
   const minutes = WARM_MINUTES + MEASURED_MINUTES;
   const base = withPlan('replication/primary-power-loss', [], (minutes + 1) * 60_000, 10_000);
@@ -33,7 +33,7 @@ test('memory grows by what is remembered of each write, and by nothing else', ()
   const probes = Array.from({ length: PROBES }, (_, index) => ({ ...first, name: `P${index}` }));
   const world = new World({ ...base, workload: { clients: [], probes } }, 1, NO_ENGINE_BUGS, null);
   world.start();
-  /** Bytes of the heap without what the disks hold. */
+  /** Runs until the given minute, and returns the heap size in bytes minus the contents of the simulated disks. */
   const heapAt = (minute: number): number => {
     world.kernel.runUntil(micros(minute * MICROS_PER_MINUTE));
     collect();

@@ -1,6 +1,5 @@
 /**
- * A container that needs more memory than it may take: killed, started again by its policy, and killed again once it
- * has loaded its data.
+ * Tests a container that exceeds its memory limit. It is killed, restarts, and is killed again after loading its data.
  */
 import { expect, test } from 'vitest';
 import { scenarioFor } from '../../scenarios/check/importedScenario.ts';
@@ -49,13 +48,13 @@ const run = (
   };
 };
 
-test('without maxmemory it is killed again and again', () => {
+test("a server without maxmemory is repeatedly killed at its container's memory limit", () => {
   const { kills, starts, told } = run('');
   expect(kills).toBeGreaterThan(2);
   expect(starts).toBe(kills + 1);
   expect(told).toBe(true);
 });
 
-test('with maxmemory it refuses writes, and loses nothing', () => {
+test("a server with maxmemory below its container's limit is never killed and loses no write", () => {
   expect(run('--maxmemory 8mb')).toEqual({ kills: 0, starts: 1, told: false, lost: 0 });
 });

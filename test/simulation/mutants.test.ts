@@ -1,7 +1,7 @@
 /**
- * Every bug that can be planted is found by chaos: at the seed that the table names, or else at one of the next few (a
- * change of the engine or of the generator moves what a seed draws; `npm run mutants` then says where it shows now).
- * And what such a bug loses is never permitted, on plans that lose nothing without it.
+ * Checks that chaos finds every injectable bug, with the seed in `MUTANTS` or after a short search. Changes to the
+ * engine or generator can shift these seeds; `npm run mutants` prints the current ones. Also checks that losses caused
+ * by a bug are never classed as expected.
  */
 import { describe, expect, test } from 'vitest';
 import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/catalog/persistence/deployment.ts';
@@ -13,15 +13,15 @@ import { MUTANTS } from '../tools/mutants/table.ts';
 
 const SEEDS_MAX = 40;
 
-describe('chaos finds', () => {
-  test.each(MUTANTS)('$bug', (mutant) => {
+describe('detection of injected bugs by chaos', () => {
+  test.each(MUTANTS)('chaos detects the injected bug $bug', (mutant) => {
     const known = checksWith(mutant, mutant.seed);
-    // A hunt also runs without the bug; the known seeds are those of such a hunt.
+    // The known seed needs no control run without the bug: it came from `hunt`, which makes that run.
     const found = known.includes(mutant.caughtBy) ? known : (hunt(mutant, SEEDS_MAX)?.checks ?? []);
     expect(found, `npm run mutants -- ${mutant.bug}`).toContain(mutant.caughtBy);
   });
 
-  test('each bug that there is', () => {
+  test('MUTANTS lists every injectable bug, and no bug is enabled by default', () => {
     expect(MUTANTS.map(({ bug }) => bug).sort()).toEqual(Object.keys(NO_ENGINE_BUGS).sort());
     expect(Object.values(NO_ENGINE_BUGS).some((planted) => planted)).toBe(false);
   });
@@ -46,7 +46,7 @@ const demoted: readonly PlanEntry[] = [
   kill(at(11_500), 'redis-replica-2'),
 ];
 
-describe('what a planted bug loses is not permitted', () => {
+describe('writes lost to an injected bug', () => {
   test.each([
     { bug: 'syncLost', scenario: losingNothing(loneNode(appendOnly('always')), [power(at(6000), 'redis-main', 2000)]) },
     {
@@ -54,7 +54,7 @@ describe('what a planted bug loses is not permitted', () => {
       scenario: losingNothing(loneNode(appendOnly('everysec')), [kill(at(6000), 'redis-main')]),
     },
     { bug: 'acknowledgedWriteDropped', scenario: losingNothing(primaryWithReplicas(appendOnly('everysec')), []) },
-  ])('$bug', ({ bug, scenario }) => {
+  ])('writes lost to the injected bug $bug are classed as bugs, not as expected losses', ({ bug, scenario }) => {
     const clean = runScenario(scenario, 1).ledger;
     expect(clean).toMatchObject({ lost: 0, bugs: 0 });
     const { ledger, ok } = runScenario(scenario, 1, { bugs: [bug] });
@@ -63,7 +63,7 @@ describe('what a planted bug loses is not permitted', () => {
     expect(ledger.permitted).toBe(0);
   });
 
-  test('replicaTakesWrites: a client that did not hear of the demotion writes into nothing', () => {
+  test('with the bug replicaTakesWrites, lost writes to a demoted primary are classed as bugs', () => {
     const scenario = losingNothing(primaryWithReplicas([['save', '']]), demoted);
     const { ledger } = runScenario(scenario, 1, { bugs: ['replicaTakesWrites'] });
     const clean = runScenario(scenario, 1).ledger;
@@ -73,16 +73,13 @@ describe('what a planted bug loses is not permitted', () => {
   });
 });
 
-/**
- * Where chaos makes a bug lose what the same chaos does not lose without it. The seed is the first of those that are
- * tried.
- */
+/** Bugs that lose writes which the same chaos plan otherwise keeps. `seed` is the first seed to try. */
 const LOSERS: readonly {
   readonly bug: string;
   readonly seed: number;
   readonly counts?: (write: LostWrite) => boolean;
 }[] = [
-  // A write that WAIT had not acknowledged was never promised.
+  // Count only writes that WAIT confirmed on both replicas, because the others had no guarantee.
   { bug: 'waitCountsEveryReplica', seed: 1, counts: ({ acknowledgedBy }) => acknowledgedBy === 2 },
   { bug: 'minReplicasIgnored', seed: 1 },
   { bug: 'votesTwice', seed: 4 },
@@ -92,35 +89,38 @@ const LOSERS: readonly {
   { bug: 'validityIgnored', seed: 10 },
 ];
 
-describe('what only the bug loses is not permitted, in chaos', () => {
-  test.each(LOSERS)('$bug', ({ bug, seed: first, counts = (): boolean => true }) => {
-    const mutant = MUTANTS.find((one) => one.bug === bug);
-    if (mutant === undefined) throw new Error(`${bug}: no such mutant`);
-    for (let seed = first; seed < first + SEEDS_MAX; seed++) {
-      const planted = runScenario(mutant.scenario, seed, { ...mutant.own, bugs: [bug] });
-      if (planted.ledger.bugs === 0) continue;
-      const without = runScenario(mutant.scenario, seed, mutant.own).ledger;
-      expect(without.bugs).toBe(0);
-      const lostAnyway = new Set(without.lostWrites.map(({ client, operation }) => `${client} ${operation}`));
-      const lost = planted.ledger.lostWrites.filter(
-        ({ client, operation }) => !lostAnyway.has(`${client} ${operation}`),
-      );
-      // What was lost before the bug showed was lost to the plan: the two runs differ in what they drew.
-      const shownAt = Math.min(
-        ...planted.verdicts.flatMap(({ verdict, event }) =>
-          verdict === 'violated' && event !== undefined ? [event] : [],
-        ),
-      );
-      const ofTheBug = lost.filter(
-        (write) => counts(write) && write.chain.some(({ event }) => event === 0 || event >= shownAt),
-      );
-      if (ofTheBug.length === 0) continue;
-      expect(
-        ofTheBug.filter(({ permitted }) => permitted).map(({ operation, cause }) => `${operation}: ${cause}`),
-        `seed ${seed}`,
-      ).toEqual([]);
-      return;
-    }
-    throw new Error(`${bug} loses nothing at ${SEEDS_MAX} seeds from ${first} on`);
-  });
+describe('writes lost to an injected bug during chaos', () => {
+  test.each(LOSERS)(
+    'writes that chaos loses only with the bug $bug are not classed as expected',
+    ({ bug, seed: first, counts = (): boolean => true }) => {
+      const mutant = MUTANTS.find((one) => one.bug === bug);
+      if (mutant === undefined) throw new Error(`${bug}: no such mutant`);
+      for (let seed = first; seed < first + SEEDS_MAX; seed++) {
+        const planted = runScenario(mutant.scenario, seed, { ...mutant.own, bugs: [bug] });
+        if (planted.ledger.bugs === 0) continue;
+        const without = runScenario(mutant.scenario, seed, mutant.own).ledger;
+        expect(without.bugs).toBe(0);
+        const lostAnyway = new Set(without.lostWrites.map(({ client, operation }) => `${client} ${operation}`));
+        const lost = planted.ledger.lostWrites.filter(
+          ({ client, operation }) => !lostAnyway.has(`${client} ${operation}`),
+        );
+        // Ignore losses before the first violation. They come from the plan, as the two runs' random choices differ.
+        const shownAt = Math.min(
+          ...planted.verdicts.flatMap(({ verdict, event }) =>
+            verdict === 'violated' && event !== undefined ? [event] : [],
+          ),
+        );
+        const ofTheBug = lost.filter(
+          (write) => counts(write) && write.chain.some(({ event }) => event === 0 || event >= shownAt),
+        );
+        if (ofTheBug.length === 0) continue;
+        expect(
+          ofTheBug.filter(({ permitted }) => permitted).map(({ operation, cause }) => `${operation}: ${cause}`),
+          `seed ${seed}`,
+        ).toEqual([]);
+        return;
+      }
+      throw new Error(`${bug} loses nothing at ${SEEDS_MAX} seeds from ${first} on`);
+    },
+  );
 });

@@ -1,4 +1,7 @@
-/** Outages of kinds that people have reported: the report tells their mechanism, and the experiments name their cause. */
+/**
+ * Runs kinds of outage that users have reported. The report must explain the mechanism, and the `--why` experiments
+ * must name the cause.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runReportText } from '../../scenarios/cli/output/runReport.ts';
@@ -11,7 +14,7 @@ import { fewerInCi } from '../support/tiers.ts';
 interface Outage {
   readonly says: readonly RegExp[];
   readonly never?: RegExp;
-  /** Among the first three experiments. */
+  /** Matches the cause, which must appear in one of the first three `--why` experiments. */
   readonly cause: RegExp;
 }
 
@@ -210,8 +213,8 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
 const scenarioOf = (name: string) =>
   loaded(JSON.parse(readFileSync(`test/simulation/outages/${name}.json`, 'utf8')) as object);
 
-describe('the report', () => {
-  test('does not blame a later fault for an outage from the start', () => {
+describe('outage reports', () => {
+  test('the report does not blame a later fault for an outage that exists from the start', () => {
     const scenario = scenarioOf('protected-from-start');
     const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, runScenario(scenario, 1));
     expect(text).toMatch(/^Writes failed from 0\.0 s to the end of the run\. No injected fault/m);
@@ -220,7 +223,7 @@ describe('the report', () => {
 
   for (const [name, { says, never }] of Object.entries(OUTAGES))
     test(
-      `of ${name} is true, and tells the mechanism`,
+      `the report of the outage ${name} is accurate and explains its mechanism`,
       { tags: name === 'script-outlasts-detection' ? 'nightly' : [] },
       () => {
         const scenario = scenarioOf(name);
@@ -235,26 +238,26 @@ describe('the report', () => {
     );
 });
 
-test('the usual delay of gossip is not told as a missing majority', () => {
+test('a normal gossip delay is not reported as a missing majority', () => {
   const steps = runScenario(scenarioOf('slow-gossip'), 1).explanation?.steps ?? [];
   expect(steps.map(({ text }) => text).join('\n')).toMatch(/agrees that n1 has failed/);
   expect(steps.map(({ code }) => code)).not.toContain('noQuorum.cluster');
 });
 
-test('the wait of SHUTDOWN for a replica is a phase of the downtime', () => {
+test('the time that SHUTDOWN waits for a replica is reported as a phase of the downtime', () => {
   const scenario = scenarioOf('shutdown-waits');
   const text = runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, runScenario(scenario, 1));
   expect(text).toMatch(/An operator sends SHUTDOWN to n1.* s for the primary's shutdown/s);
   expect(text).not.toMatch(/not determined/);
 });
 
-describe('the experiments', () => {
-  test('name a stale known-replica line', { tags: 'nightly' }, () => {
+describe('the experiments of --why', () => {
+  test('--why identifies a stale known-replica line as the cause', { tags: 'nightly' }, () => {
     const { causes } = searched(scenarioOf('stale-known-replica'));
     expect(causes.experiments[0]?.text).toMatch(/^Without `sentinel known-replica/);
   });
 
-  test('leave open what ends an outage that few seeds have', { tags: 'nightly' }, () => {
+  test('--why leaves the cause undecided if an outage is endless with only a few seeds', { tags: 'nightly' }, () => {
     const text = readFileSync('test/simulation/outages/elected-replica-stopped.json', 'utf8');
     const scenario = { ...(JSON.parse(text.replaceAll('"no"', '"yes"')) as object), timers: 'aligned' };
     const { report, causes } = searched(loaded(scenario));
@@ -264,14 +267,14 @@ describe('the experiments', () => {
     expect(report.verdicts.find(({ name }) => name === 'newest-claim-stays')?.verdict).toBe('holds');
   });
 
-  test.each(fewerInCi(Object.entries(OUTAGES)))('on %s name the cause', (name, { cause }) => {
+  test.each(fewerInCi(Object.entries(OUTAGES)))('--why names the cause of the outage %s', (name, { cause }) => {
     const { causes } = searched(scenarioOf(name));
     expect(causes.experiments.slice(0, 3).map(({ text }) => text)).toContainEqual(expect.stringMatching(cause));
     expect(causes.runs).toBeLessThan(40);
   });
 });
 
-test('writes that only an availability probe lost are not blamed on the clients', () => {
+test('writes that only an availability probe lost are not reported as client data loss', () => {
   const text = readFileSync('test/simulation/outages/shared-sentinel-id.json', 'utf8');
   const scenario = loaded(JSON.parse(text.replaceAll('"2"', '"1"')) as object);
   const report = runScenario(scenario, 3);
@@ -302,7 +305,7 @@ test('a loss after the clients have stopped is reported', () => {
   expect(outcome?.summary[1]).toMatchObject({ tone: 'warning', text: expect.stringContaining("probes' writes") });
 });
 
-test('the chain of a loss has no fault of another outage', () => {
+test('the explanation of a data loss omits the fault of an unrelated outage', () => {
   const step = (atMs: number, action: string, more: object = {}) => ({
     when: { atMs },
     do: action,
@@ -329,7 +332,7 @@ test('the chain of a loss has no fault of another outage', () => {
   );
 });
 
-test('a loss that lasts as long as a primary is cut off from its sentinel has no bound', () => {
+test('the RPO is unbounded if writes are lost for as long as a primary is isolated from its sentinel', () => {
   const scenario = loaded({
     name: 'untold',
     topology: {
@@ -343,7 +346,7 @@ test('a loss that lasts as long as a primary is cut off from its sentinel has no
   expect(runScenario(scenario, 1).outcome?.data).toMatchObject({ value: { extent: 'isolated', rpoMs: null } });
 });
 
-test('a pause ends with a repair', () => {
+test('the explanation shows a paused node resuming at a repair step', () => {
   const scenario = loaded({
     name: 'repaired',
     topology: { processes: [{ name: 'n1' }, { name: 'n2', follows: 'n1' }] },
@@ -358,7 +361,7 @@ test('a pause ends with a repair', () => {
   expect(codes?.join()).toMatch(/resumed.*promoted\.rival/);
 });
 
-test('the final read is no client that was served', () => {
+test('the final verification read does not count towards clients-served', () => {
   const scenario = loaded({
     name: 'locked-out',
     topology: { processes: [{ name: 'n1' }, { name: 's1', kind: 'sentinel', directives: [['requirepass', 'right']] }] },
@@ -369,7 +372,7 @@ test('the final read is no client that was served', () => {
   expect(verdicts.find(({ name }) => name === 'clients-served')?.verdict).toBe('violated');
 });
 
-test('clients that know only a demoted node are told so', () => {
+test('the report points out clients that connect only to a demoted node', () => {
   const scenario = loaded({
     name: 'demoted',
     topology: { processes: [{ name: 'n1' }, { name: 'n2', follows: 'n1' }, { name: 's1', kind: 'sentinel' }] },
@@ -386,7 +389,7 @@ test('clients that know only a demoted node are told so', () => {
   expect(text).toContain('connect only to n2, which is a replica');
 });
 
-describe('a name that moves to a replica', () => {
+describe('a DNS name that is moved to a replica', () => {
   const textOf = (plan: readonly object[], settlingMs: number): string => {
     const scenario = loaded({
       name: 'moved-name',
@@ -404,20 +407,23 @@ describe('a name that moves to a replica', () => {
     return runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, runScenario(scenario, 1));
   };
 
-  test.each([20_000, 60_000])('loses what the client wrote, and nothing of a recovery phase of %i ms', (settlingMs) => {
-    const text = textOf([{ when: { atMs: 20_000 }, do: 'promote', target: 'n2' }], settlingMs);
-    expect(text).toMatch(/lost 300 acknowledged writes.* covers (?:29\.9|30\.\d) s of writes on n1/s);
-    expect(text).not.toMatch(/!×/);
-  });
+  test.each([20_000, 60_000])(
+    "the loss after a DNS switch covers the client's writes, but not a recovery phase of %i ms",
+    (settlingMs) => {
+      const text = textOf([{ when: { atMs: 20_000 }, do: 'promote', target: 'n2' }], settlingMs);
+      expect(text).toMatch(/lost 300 acknowledged writes.* covers (?:29\.9|30\.\d) s of writes on n1/s);
+      expect(text).not.toMatch(/!×/);
+    },
+  );
 
-  test('does not make the primary unavailable', () => {
+  test('pointing the name at a replica is reported as clients finding no primary, not a server outage', () => {
     const text = textOf([], 20_000);
     expect(text).toContain('convergence is violated. It reports "clients find no primary');
     expect(text).not.toContain('no server serves');
   });
 });
 
-describe('in a cluster', () => {
+describe('outage reports of a cluster', () => {
   const textOf = (cluster: object, count: number, rest: object): string => {
     const directives = [
       ['cluster-node-timeout', '5000'],
@@ -428,7 +434,7 @@ describe('in a cluster', () => {
     return runReportText({ ...styleFor(process.stdout), width: 400 }, scenario, runScenario(scenario, 1));
   };
 
-  test('the clients of other shards have no downtime', () => {
+  test('only the client of the paused shard is reported as having downtime', () => {
     const text = textOf({ replicas: 1 }, 6, {
       plan: [{ when: { atMs: 20_000 }, do: 'pause', target: 'n1', forMs: 15_000 }],
       workload: { clients: ['a', 'b', 'c'].map((hashTag) => ({ name: `C${hashTag}`, hashTag, keys: 1 })) },
@@ -436,7 +442,7 @@ describe('in a cluster', () => {
     expect(text).toMatch(/Writes work again for Cb, after/);
   });
 
-  test('a primary without slots is no missing replica', () => {
+  test('a primary without slots is not reported as a missing replica', () => {
     const parts = [
       { kind: 'primary', slots: [{ first: 0, last: 16_383 }] },
       { kind: 'primary', slots: [] },
@@ -447,7 +453,7 @@ describe('in a cluster', () => {
   });
 });
 
-test('a client that stops during an outage neither recovers nor stays down', () => {
+test('a client that stops during an outage is reported as neither recovered nor permanently down', () => {
   const scenario = loaded({
     name: 'stops-early',
     topology: { processes: [{ name: 'n1' }, { name: 'n2', follows: 'n1' }] },
@@ -467,21 +473,21 @@ test('a client that stops during an outage neither recovers nor stays down', () 
   expect(text).not.toMatch(/never recovered|to the end of the run/);
 });
 
-test('the loss of a new primary does not begin before its promotion', () => {
+test('the RPO of a promoted primary does not include time before its promotion', () => {
   const written = JSON.parse(readFileSync('test/simulation/outages/successor-stopped.json', 'utf8')) as object;
   const { outcome, failovers = [] } = runScenario(loaded(written), 1);
   const primaryMs = 20_000 - (failovers[0]?.switchedMs ?? NaN);
   expect(outcome?.data).toMatchObject({ value: { rpoMs: expect.closeTo(primaryMs - 150, -2.5) } });
 });
 
-test('a client that ends on a replica does not recover with the availability probes', () => {
+test('a client left on a replica is reported as never recovering, even if availability probes recover', () => {
   const written = JSON.parse(readFileSync('test/simulation/outages/fixed-address-on-replica.json', 'utf8')) as object;
   expect(runScenario(loaded(written), 1).outcome?.availability.downtime).toMatchObject({
     value: { recovery: 'never' },
   });
 });
 
-test('a failed disk write explains only later writes, and rejections end with their server', () => {
+test('a failed disk write is blamed neither for earlier lost writes nor for the restart time', () => {
   const { ledger, explanation } = runScenario(scenarioOf('power-loss-on-full-disk'), 1);
   const early = ledger.lostWrites.filter(({ acknowledgedMs }) => acknowledgedMs < 15_000);
   expect(early.length).toBeGreaterThan(0);
@@ -489,7 +495,7 @@ test('a failed disk write explains only later writes, and rejections end with th
   expect(explanation?.accounts?.downtime?.phases.find(({ name }) => name === 'restart')?.ms).toBeGreaterThan(6000);
 });
 
-test('a sentinel that has followed a failover does not lack a quorum', () => {
+test('a sentinel that has already switched to the new primary is not reported as lacking a quorum', () => {
   const { explanation } = runScenario(scenarioOf('suspected-at-old-address'), 1);
   expect(explanation?.steps.map(({ code }) => code)).not.toContain('noQuorum');
 });
@@ -504,18 +510,18 @@ test('thousands of rejected syncs do not hide the failover after them', { tags: 
   expect(explanation?.steps.filter(({ code }) => code.startsWith('promoted'))).toHaveLength(2);
 });
 
-test("the time in which a surviving primary replies CLUSTERDOWN is not the client's", () => {
+test('CLUSTERDOWN replies from a surviving primary count as rejected writes in the downtime', () => {
   const phases = runScenario(scenarioOf('survivor-rejoins-late'), 1).explanation?.accounts?.downtime?.phases ?? [];
   expect(phases.find(({ name }) => name === 'rejected')?.ms).toBeGreaterThan(5000);
 });
 
-test('writes that the promoted replica had flushed did reach it', () => {
+test('writes that the promoted replica flushed are reported as replicated and then flushed', () => {
   const causes = runScenario(scenarioOf('primary-upgraded-first'), 1).ledger.lostWrites.map(({ cause }) => cause);
   expect(causes).toContain('replicated, then flushed by a replica for a snapshot that it never loaded');
   expect(causes.join()).not.toMatch(/not to the replica/);
 });
 
-test('clients of two monitored primaries are refused', () => {
+test('a scenario whose clients use two monitored primaries is rejected', () => {
   const processes = [{ name: 'a' }, { name: 'b' }, { name: 's', kind: 'sentinel' }];
   const probes = ['a', 'b'].map((name) => ({ name: `P${name}`, sentinel: { name, sentinels: ['s:26379'] } }));
   expect(() => loaded({ name: 'two', topology: { processes }, workload: { clients: [], probes } })).toThrow(
@@ -523,24 +529,24 @@ test('clients of two monitored primaries are refused', () => {
   );
 });
 
-test('a zone counts its discarded writes, also if rejections follow', () => {
+test('a zone reports its period of discarded writes even if rejected writes follow', () => {
   const [zone] = runScenario(scenarioOf('discarded-then-rejected'), 1).zones;
   expect(zone?.discardedMs).toBeGreaterThan(500);
 });
 
-test('a grace period that outlasts the run is no cure', () => {
+test('--why does not suggest a grace period that outlasts the run', () => {
   const { causes } = searched(scenarioOf('shutdown-on-full-disk'));
   expect(causes.experiments.length).toBeGreaterThan(0);
   expect(causes.experiments.map(({ text }) => text).join()).not.toMatch(/grace period/);
 });
 
-test('writes that only the old primary had were not replicated, although it flushes them too', () => {
+test('unreplicated writes of a replaced primary are not blamed on its later flush', () => {
   const causes = runScenario(scenarioOf('old-primary-cannot-load'), 1).ledger.lostWrites.map(({ cause }) => cause);
   expect([...new Set(causes)]).toEqual([expect.stringMatching(/already been replaced/)]);
 });
 
 test.each(['one-sided-masterauth'])(
-  'an earlier loss of everything is no gain, although snapshots are configured: %s',
+  '--why does not count an earlier loss of all data as an improvement in %s',
   { tags: 'nightly' },
   (name) => {
     const { causes } = searched(scenarioOf(name));
@@ -549,7 +555,7 @@ test.each(['one-sided-masterauth'])(
   },
 );
 
-test('a loss since the last snapshot has no bound while saves fail', () => {
+test('the RPO of a server with snapshots is unbounded while its saves fail', () => {
   const { outcome } = runScenario(scenarioOf('snapshots-fail'), 1);
   expect(outcome?.data).toMatchObject({ value: { extent: 'snapshot', rpoMs: null } });
   expect(outcome?.summary.map(({ text }) => text).join()).not.toMatch(/up to/);
@@ -561,7 +567,7 @@ test('a snapshot that a restart ignores does not limit the loss', () => {
   expect(outcome?.summary.map(({ text }) => text).join()).not.toMatch(/no snapshot yet/);
 });
 
-test('a healthy cluster without clients violates nothing about its primaries', () => {
+test('a healthy cluster without clients violates neither convergence nor stall-is-excusable', () => {
   const processes = ['n1', 'n2', 'n3'].map((name) => ({ name }));
   const scenario = loaded({ name: 'idle', topology: { processes, cluster: { replicas: 0 } }, plan: [] });
   const { verdicts } = runScenario({ ...scenario, workload: { clients: [], probes: [] }, durationMs: 10_000 }, 1);
@@ -569,7 +575,7 @@ test('a healthy cluster without clients violates nothing about its primaries', (
   expect(verdicts.find(({ name }) => name === 'stall-is-excusable')?.verdict).not.toBe('violated');
 });
 
-test('writes that a second primary still has are stranded, although another replica discarded them', () => {
+test('writes that remain on a second primary are reported as stranded, even if a replica dropped them', () => {
   const processes = [
     { name: 'n1', directives: [['save', '']] },
     ...['n2', 'n3'].map((name) => ({ name, follows: 'n1' })),
@@ -584,7 +590,7 @@ test('writes that a second primary still has are stranded, although another repl
   ]);
 });
 
-test('SIGTERM during DEBUG SLEEP is named as not modelled, and the sleep is no shutdown', () => {
+test('SIGTERM during DEBUG SLEEP is reported as not modelled, and the sleep is not a shutdown phase', () => {
   const processes = [{ name: 'n1', directives: [['enable-debug-command', 'yes']] }];
   const sleep = {
     when: { atMs: 5000 },

@@ -1,6 +1,6 @@
 /**
- * The downtime of the catalog's partitions, on the main side and for the clients that are cut off. These bounds are not
- * in `expects`, where they would also bind an application that a user adds to the scenario.
+ * Checks the downtime of the built-in partition scenarios, on the main side and for partitioned clients. These limits
+ * are not in `expects`, where they would also apply to an application that a user adds to the scenario.
  */
 import { expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
@@ -10,7 +10,7 @@ import { fewerInCi } from '../support/tiers.ts';
 
 type Seconds = readonly [min: number, max: number];
 
-/** docs/reference/fidelity-real-time.md has most of them on real servers. */
+/** The expected downtime ranges. docs/reference/fidelity-real-time.md has real measurements for most of them. */
 const BOUNDS: readonly (readonly [name: string, downtime: Seconds, cutOff: Seconds])[] = [
   ['replication/link-cut', [0, 0], [0, 0]],
   ['replication/primary-isolated', [5, 8], [14, 20]],
@@ -23,16 +23,19 @@ const BOUNDS: readonly (readonly [name: string, downtime: Seconds, cutOff: Secon
   ['cluster/one-way-partition', [0, 1], [0, 1]],
 ];
 
-test.each(BOUNDS)('%s', (name, downtime, cutOff) => {
-  for (const seed of fewerInCi([1, 2, 3, 4, 5])) {
-    const { outcome } = runScenario(resolvedScenario(name), seed);
-    const { downtimeMs, cutOffMs = 0 } = downtimeLengths(outcome?.availability ?? expect.fail('no outcome'));
-    for (const [lengthMs, [min, max]] of [
-      [downtimeMs, downtime],
-      [cutOffMs, cutOff],
-    ] as const) {
-      expect(lengthMs, `seed ${seed}`).toBeGreaterThanOrEqual(min * 1000);
-      expect(lengthMs, `seed ${seed}`).toBeLessThanOrEqual(max * 1000);
+test.each(BOUNDS)(
+  'the downtime on each side of the partition in %s is within its expected range',
+  (name, downtime, cutOff) => {
+    for (const seed of fewerInCi([1, 2, 3, 4, 5])) {
+      const { outcome } = runScenario(resolvedScenario(name), seed);
+      const { downtimeMs, cutOffMs = 0 } = downtimeLengths(outcome?.availability ?? expect.fail('no outcome'));
+      for (const [lengthMs, [min, max]] of [
+        [downtimeMs, downtime],
+        [cutOffMs, cutOff],
+      ] as const) {
+        expect(lengthMs, `seed ${seed}`).toBeGreaterThanOrEqual(min * 1000);
+        expect(lengthMs, `seed ${seed}`).toBeLessThanOrEqual(max * 1000);
+      }
     }
-  }
-});
+  },
+);

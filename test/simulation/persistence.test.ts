@@ -1,7 +1,6 @@
 /**
- * Persistence over seeds: the scenarios that come with the project, and plans of random kills, power losses and disk
- * faults under each fsync policy. Whatever they lose must be explained, and every node must come back to a place of its
- * own history.
+ * Tests the built-in persistence scenarios, and random kills, power losses and disk faults under each fsync policy.
+ * Every loss must be explained, and every node must restart at a point of its own replication history.
  */
 import { describe, expect, test } from 'vitest';
 import { at, threeClients } from '../../scenarios/authoring/plan.ts';
@@ -29,7 +28,7 @@ const FAULTS: readonly ((draw: (below: number) => number) => Pick<PlanEntry, 'do
   (draw) => ({ do: 'pause', forMs: 1 + draw(3000) }),
 ];
 
-/** A plan of its own for each number, against a deployment that syncs by `policy`. */
+/** Returns a scenario with `appendfsync` set to `policy`, and random faults generated from the seed `plan`. */
 const randomScenario = (policy: 'always' | 'everysec' | 'no', plan: number, lone: boolean): ResolvedScenario => {
   const stream = new Streams(plan).named('plan');
   const draw = (below: number): number => stream.below(below);
@@ -53,12 +52,15 @@ const randomScenario = (policy: 'always' | 'everysec' | 'no', plan: number, lone
 
 describe('random kills, power losses and disk faults', () => {
   for (const policy of ['always', 'everysec', 'no'] as const) {
-    test.each(fewerInCi(PLANS, PLANS_FIRST))(`under ${policy}, plan %i`, (plan) => {
-      for (const lone of [true, false]) {
-        const scenario = randomScenario(policy, plan, lone);
-        const report = runScenario(scenario, plan);
-        expect(safetyProblems(report), JSON.stringify(scenario.plan)).toEqual([]);
-      }
-    });
+    test.each(fewerInCi(PLANS, PLANS_FIRST))(
+      `random plan %i violates no safety invariant with appendfsync ${policy}`,
+      (plan) => {
+        for (const lone of [true, false]) {
+          const scenario = randomScenario(policy, plan, lone);
+          const report = runScenario(scenario, plan);
+          expect(safetyProblems(report), JSON.stringify(scenario.plan)).toEqual([]);
+        }
+      },
+    );
   }
 });

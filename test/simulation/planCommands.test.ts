@@ -1,4 +1,4 @@
-/** Commands that a plan sends: those that remove writes, and those that have no reply when they succeed. */
+/** Tests commands sent by a plan that delete acknowledged writes, or that get no reply when they succeed. */
 import { describe, expect, test } from 'vitest';
 import type { RunReport } from '../../sim/index.ts';
 import { causesOf, command, runCase, verdictOf } from './reportedCase.ts';
@@ -15,7 +15,7 @@ const expectRemoved = (report: RunReport, name: string): void => {
   expect(report.ledger).toMatchObject({ bugs: 0, unknown: 0 });
 };
 
-describe('a command that removes data', () => {
+describe('a plan command that removes data', () => {
   test('FLUSHALL removes exactly the writes before it', () => {
     const report = runCase('flushall');
     expectRemoved(report, 'FLUSHALL');
@@ -41,7 +41,7 @@ describe('a command that removes data', () => {
     ['SINTERSTORE', ['SINTERSTORE', SET, 'none']],
     ['SET', ['SET', SET, 'text']],
     ['DEL', ['EVAL', 'return redis.call("DEL", KEYS[1])', '1', SET]],
-  ])('%s, sent as %j', (name, argv) => {
+  ])('lost writes are attributed to %s when the plan sends %j', (name, argv) => {
     const report = pair([command(2000, 'n1', ...argv)]);
     expectRemoved(report, name);
     expect(report.ledger.lost).toBeGreaterThanOrEqual(19);
@@ -50,7 +50,7 @@ describe('a command that removes data', () => {
   test.each([
     ['SREM', ['SREM', SET, 'C1:3', 'C1:4']],
     ['SREM', ['SPOP', SET, '2']],
-  ])('%s removes single members, sent as %j', (name, argv) => {
+  ])('individually removed members are attributed to %s when the plan sends %j', (name, argv) => {
     const report = pair([command(2000, 'n1', ...argv)]);
     expectRemoved(report, name);
     expect(report.ledger.lost).toBe(2);
@@ -70,13 +70,13 @@ describe('a command that removes data', () => {
       'a key that is renamed back',
       [['EVAL', 'redis.call("RENAME", KEYS[1], "a") redis.call("RENAME", "a", KEYS[1])', '1', SET]],
     ],
-  ])('nothing is lost by %s', (_, commands) => {
+  ])("a plan command that leaves the client's data intact loses no write: %s", (_, commands) => {
     const { failures, ledger } = pair(commands.map((argv) => command(2000, 'n1', ...argv)));
     expect(failures).toEqual([]);
     expect(ledger.survived).toBe(ledger.acknowledged);
   });
 
-  test('a replica refuses it, and nothing is lost', () => {
+  test('FLUSHALL sent to a replica is refused, and no write is lost', () => {
     expect(pair([command(2000, 'n2', 'FLUSHALL')])).toMatchObject({
       ok: false,
       ledger: { lost: 0 },
@@ -87,7 +87,7 @@ describe('a command that removes data', () => {
   test.each([
     [2000, 4],
     [4500, 0],
-  ])('of a register only the last value is lost (at %i ms)', (atMs, survived) => {
+  ])('FLUSHALL at %i ms loses only the last value of each register', (atMs, survived) => {
     const report = pair([command(atMs, 'n1', 'FLUSHALL')], {
       durationMs: 5000,
       workload: { clients: [{ name: 'C1', kind: 'register', keys: 4, untilMs: 4000 }] },
@@ -97,7 +97,7 @@ describe('a command that removes data', () => {
   });
 
   test.each([[['appendonly', 'yes']], [['save', '3600', '1']]])(
-    'stays in effect after a restart with %j',
+    'writes removed by FLUSHALL stay attributed to it after a restart with %j',
     (directive) => {
       const report = pair(
         [
@@ -126,7 +126,7 @@ describe('a command that removes data', () => {
         { when: { atMs: 9000 }, do: 'promote', target: 'n2' },
       ],
     ],
-  ])('a replica restarts from the snapshot that FLUSHALL saved, %s', (how, plan) => {
+  ])('safety invariants hold when a replica restarts from the snapshot that FLUSHALL saved, %s', (how, plan) => {
     const report = pair([command(8000, 'n1', 'FLUSHALL'), ...plan], {
       topology: {
         processes: [
@@ -145,12 +145,15 @@ describe('a command that removes data', () => {
     if (how === 'and resumes') expectRemoved(report, 'FLUSHALL');
   });
 
-  test.each(['redis-7.0', 'valkey-8'])('stays in effect after a failover by sentinels of %s', (version) => {
-    const plan = [command(11_000, 'n1', 'FLUSHALL'), command(12_000, 'n1', 'SHUTDOWN')];
-    expectRemoved(runCase('shutdown-command', { version, with: { plan, workload: short.workload } }), 'FLUSHALL');
-  });
+  test.each(['redis-7.0', 'valkey-8'])(
+    'writes removed by FLUSHALL stay attributed to it after a Sentinel failover on %s',
+    (version) => {
+      const plan = [command(11_000, 'n1', 'FLUSHALL'), command(12_000, 'n1', 'SHUTDOWN')];
+      expectRemoved(runCase('shutdown-command', { version, with: { plan, workload: short.workload } }), 'FLUSHALL');
+    },
+  );
 
-  test('is undone by a failover to replicas that never received it', () => {
+  test('FLUSHALL loses no write if a replica that never received it is promoted', () => {
     const plan = [
       {
         when: { atMs: 11_000 },
@@ -192,9 +195,11 @@ describe('a command that removes data', () => {
     ['before its slot moves', [command(8000, 'n1', 'FLUSHALL'), move(10_000)], 12_000],
     ['before its empty slot moves', [command(8000, 'n1', 'FLUSHALL'), move(10_000)], 7000],
     ['after its slot has moved', [move(8000), command(10_000, 'n2', 'FLUSHALL')], 12_000],
-  ])('in a cluster a key is removed %s', (_, plan, untilMs) => expectRemoved(clustered(plan, untilMs), 'FLUSHALL'));
+  ])('the loss of a cluster key is attributed to a FLUSHALL %s', (_, plan, untilMs) =>
+    expectRemoved(clustered(plan, untilMs), 'FLUSHALL'),
+  );
 
-  test('in a cluster the keys of other shards stay', () => {
+  test('FLUSHALL on one shard loses no writes of other shards', () => {
     expect(clustered([command(7000, 'n2', 'FLUSHALL'), move(8000), command(10_000, 'n1', 'FLUSHALL')])).toMatchObject({
       failures: [],
       ledger: { lost: 0 },
@@ -202,7 +207,7 @@ describe('a command that removes data', () => {
   });
 });
 
-describe('a command without a reply', () => {
+describe('a plan command that gets no reply', () => {
   test.each(['redis-7.0', 'redis-8.2', 'valkey-8'])(
     'SHUTDOWN of %s succeeds, and the primary is replaced',
     (version) => {
@@ -224,7 +229,7 @@ describe('a command without a reply', () => {
     [['SHUTDOWN', 'SAVE'], 0],
     [['SHUTDOWN', 'NOW', 'FORCE'], 0],
     [['DEBUG', 'SEGFAULT'], 139],
-  ])('%j succeeds', (argv, status) => {
+  ])('the plan command %j counts as successful when the server exits', (argv, status) => {
     expect(pair([command(2000, 'n1', ...argv)], debugging)).toMatchObject({
       failures: [],
       strikes: [{ phrase: { code: 'strike.exited', values: { status } } }],
@@ -238,7 +243,7 @@ describe('a command without a reply', () => {
     });
   });
 
-  test('CLIENT REPLY OFF is sent', () => {
+  test('the plan command CLIENT REPLY OFF counts as sent without waiting for a reply', () => {
     expect(pair([command(2000, 'n1', 'CLIENT', 'REPLY', 'OFF')])).toMatchObject({
       failures: [],
       strikes: [{ phrase: { code: 'strike.sent' } }],
@@ -265,7 +270,7 @@ describe('a command without a reply', () => {
       [command(2000, 'n1', 'SHUTDOWN'), { when: { atMs: 1000 }, do: 'kill', target: 'n1', forMs: 2000 }],
       /refused/i,
     ],
-  ])('SHUTDOWN is refused if %s', (_, plan, outcome) => {
+  ])('a SHUTDOWN step is reported as refused if %s', (_, plan, outcome) => {
     const {
       ok,
       strikes: [step],

@@ -1,4 +1,7 @@
-/** Tests with a plan, custom code or an application: what must not pass, and the names that they share with `simulate`. */
+/**
+ * Tests runs with a plan, custom code or an application: mistakes that must fail, and the target and event names that
+ * plans share with `simulate`.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,7 +32,7 @@ const runApp = (app: string, plan: object, ...flags: string[]) => {
   return faultlineAt({}, 'run', file, '--app', `test/gate/cases/apps/${app}.mjs`, ...flags);
 };
 
-test('generated plans pause a single instance, unless they list none', async () => {
+test('generated plans pause individual application instances, unless the plan sets apps to []', async () => {
   const flags = ['--instances', '2', '--seeds', '12', '--workers', '1', '--require', 'lock-conflicts<=0'];
   const plan = { generate: 'chaos', kinds: ['pause'] };
   expect(await runApp('lease-holder', plan, ...flags)).toMatchObject({
@@ -39,7 +42,7 @@ test('generated plans pause a single instance, unless they list none', async () 
   expect((await runApp('lease-holder', { ...plan, apps: [] }, ...flags)).status).toBe(0);
 });
 
-test('a crash passes, and the report names the requirement that fails it', async () => {
+test('an application crash fails a run only with --require crashes<=0, which the report suggests', async () => {
   const { status, out } = await runApp('throws-verdict', []);
   expect(out).toMatch(/k is gone.*'crashes<=0'.*simulate/s);
   expect(status).toBe(0);
@@ -54,7 +57,7 @@ test("an application's keepalive notices a power loss, also in a replay", async 
   expect(JSON.parse((await faultlineAt({}, 'replay', saved, '--json')).out).replayed.hashAsSaved).toBe(true);
 });
 
-test('the command says why it refuses --binary with --app', async () =>
+test('faultline run explains why it rejects --binary with --app', async () =>
   expect((await runApp('lease-holder', [], '--binary', 'redis-server')).errors).toMatch(
     /what scripts write.*simulate/s,
   ));
@@ -80,11 +83,11 @@ test.each<[string, OwnParts]>([
   ['check', { checks: [later as never] }],
   ['check.note', check({ note: later })],
   ['check.finish', check({ finish: later })],
-])('a promise from %s is an error', (name, parts) =>
+])('custom code that returns a promise in %s causes an error', (name, parts) =>
   expect(() => runScenario(short, 1, parts)).toThrow(`${name}: got a promise`),
 );
 
-test('an assertion after the verdict is an error', async () => {
+test('an always assertion throws if it is made after the run has been judged', async () => {
   let late: unknown;
   runScenario(
     short,
@@ -108,7 +111,7 @@ test.each([
   expect(asked?.reply).toEqual(['master', expect.any(Number), []]);
 });
 
-test('watch.name is the monitored name, and a reply tells nil from an error', () => {
+test("watch.name sets the monitored primary's name, and recorded replies distinguish nil from errors", () => {
   const ask = (...argv: string[]) => command(at(500), 's1', 'SENTINEL', ...argv);
   const scenario = defineScenario({
     ...SINGLE,
@@ -122,7 +125,7 @@ test('watch.name is the monitored name, and a reply tells nil from an error', ()
   ]);
 });
 
-test('an error has its localisable form, but does not list it', () => {
+test('ScenarioError keeps its localisable message in a non-enumerable property', () => {
   const error = new ScenarioError('wrong');
   expect([error.said, Object.keys(error)]).toEqual(['wrong', ['name']]);
 });

@@ -1,6 +1,6 @@
 /**
- * Bugs planted in the engine, and the checkers that must see them: each is caught at every seed, by a named check that
- * finds nothing without it, and no write that it lost is called permitted.
+ * Tests the invariants with bugs injected into the engine. Each bug must be caught with every seed, by a named
+ * invariant that holds without it. No write that a bug loses may be classed as an expected loss.
  */
 import { describe, expect, test } from 'vitest';
 import type { PlantedBugs, SentinelBugs } from '../../engine/index.ts';
@@ -12,17 +12,17 @@ import { fewerInCi } from '../support/tiers.ts';
 
 interface Case {
   readonly bug: keyof PlantedBugs | keyof SentinelBugs;
-  /** One of ours by name, or a description and the scenario itself. */
+  /** The name of a built-in scenario, or a description of the scenario in `resolved`. */
   readonly scenario: string;
   readonly resolved?: ResolvedScenario;
-  /** Every one of these is violated in every run. */
+  /** The invariants that the bug must violate in every run. */
   readonly caughtBy: readonly string[];
 }
 
 const primaryDies: PlanEntry = { when: { atMs: 5000 }, do: 'kill', target: 'the primary' };
 const SENTINEL_TIMES = { durationMs: 15_000, settlingMs: 10_000 };
 
-/** Sentinels hear of each other late, so that several ask for votes in one epoch. */
+/** Latency on the links between sentinels, so that several of them request votes in the same epoch. */
 const lateSentinels: readonly PlanEntry[] = [
   ['s1', 's2'],
   ['s2', 's1'],
@@ -36,7 +36,7 @@ const lateSentinels: readonly PlanEntry[] = [
   with: { from: String(from), to: String(to), delayMs: 400 },
 }));
 
-/** Soon after the bug has shown: a replica that is out of step connects again and again until the run ends. */
+/** Shortens a scenario to end soon after the bug shows, because a diverged replica reconnects until the run ends. */
 const cutShort = (name: string, durationMs: number): ResolvedScenario => ({
   ...resolvedScenario(name),
   durationMs,
@@ -87,8 +87,8 @@ const clean = rememberedRuns();
 const verdictOf = (report: RunReport, name: string): string | undefined =>
   report.verdicts.find((verdict) => verdict.name === name)?.verdict;
 
-describe.each(cases)('$bug in $scenario', ({ bug, scenario, resolved, caughtBy }) => {
-  test.each(SEEDS)('seed %i is caught', (seed) => {
+describe.each(cases)('the injected bug $bug in $scenario', ({ bug, scenario, resolved, caughtBy }) => {
+  test.each(SEEDS)('the expected invariants catch the injected bug with seed %i, and hold without it', (seed) => {
     const report = runScenario(resolved ?? resolvedScenario(scenario), seed, { bugs: [bug] });
     const without = resolved === undefined ? clean(scenario, seed) : runScenario(resolved, seed);
     expect(report.ok).toBe(false);
@@ -100,13 +100,13 @@ describe.each(cases)('$bug in $scenario', ({ bug, scenario, resolved, caughtBy }
   });
 });
 
-describe('what a bug lost is never called permitted', () => {
-  test('a write that was acknowledged and never executed', () => {
+describe('the classification of writes lost to an injected bug', () => {
+  test('a write that was acknowledged but never executed is classed as a bug', () => {
     for (const seed of SEEDS) {
       const { ledger } = runScenario(resolvedScenario('replication/replica-power-loss'), seed, {
         bugs: ['acknowledgedWriteDropped'],
       });
-      // The scenario itself loses nothing: every loss is the bug's.
+      // Without the bug this scenario loses nothing, so the bug causes every loss.
       expect(ledger.bugs).toBeGreaterThan(5);
       expect(ledger).toMatchObject({ permitted: 0, lost: ledger.bugs });
       for (const write of ledger.lostWrites) {
@@ -119,7 +119,7 @@ describe('what a bug lost is never called permitted', () => {
     }
   });
 
-  test('the same beside losses that are permitted: only executed writes are', () => {
+  test('in a run with both kinds of loss, only executed writes are classed as expected losses', () => {
     const { ledger } = runScenario(resolvedScenario('replication/primary-isolated'), 3, {
       bugs: ['acknowledgedWriteDropped'],
     });
@@ -128,7 +128,7 @@ describe('what a bug lost is never called permitted', () => {
     for (const write of ledger.lostWrites) expect(write.permitted).toBe(write.position !== null);
   });
 
-  test('writes of an isolated primary that were to be discarded, and were kept beside the primary’s history', () => {
+  test("an isolated primary's writes that a wrong partial resync keeps are classed as bugs", () => {
     for (const seed of SEEDS) {
       const { ledger } = runScenario(primaryIsolated, seed, { bugs: ['partialSyncBeyondFork'] });
       expect(ledger.bugs).toBeGreaterThan(50);
@@ -137,13 +137,13 @@ describe('what a bug lost is never called permitted', () => {
     }
   });
 
-  test('a replica that does not count what it applied, and is promoted: no position explains a loss any more', () => {
+  test('no loss is classed as expected after promoting a replica that does not advance its offset', () => {
     for (const seed of SEEDS) {
       const report = runScenario(resolvedScenario('replication/primary-power-loss'), seed, {
         bugs: ['offsetNotAdvanced'],
       });
       expect(verdictOf(report, 'history-prefix')).toBe('violated');
-      // It loses no write that the plan does not lose by itself, unless as a bug; and even those it cannot explain.
+      // With wrong offsets, the ledger cannot explain even the losses that the plan causes without the bug.
       expect(report.ledger.permitted).toBe(0);
       const plan = new Set(
         clean('replication/primary-power-loss', seed).ledger.lostWrites.map((write) => write.operation),
@@ -154,7 +154,7 @@ describe('what a bug lost is never called permitted', () => {
   });
 });
 
-test('a bug that does not exist is refused by name', () => {
+test('an unknown bug name is rejected with the list of available bugs', () => {
   expect(() => runScenario(resolvedScenario('replication/link-cut'), 1, { bugs: ['everything'] })).toThrow(
     "no bug named 'everything'; available: offsetNotAdvanced",
   );

@@ -1,6 +1,6 @@
 /**
- * A process that the platform ends: the cause and the chain of a loss name the memory limit, the probe or the grace
- * period.
+ * Checks that when the platform kills a process, the explanation of lost writes names the reason: the memory limit, the
+ * liveness probe or the grace period.
  */
 import { describe, expect, test } from 'vitest';
 import { lossClass } from '../../sim/verify/ledger/lossExplanation.ts';
@@ -31,7 +31,7 @@ const alone = (process: object, plan: readonly object[], fields: object = {}): R
   });
 
 describe('a memory limit', () => {
-  test('with a snapshot for a replica', { tags: 'nightly' }, () => {
+  test('lost writes are attributed to an OOM kill during a snapshot for a replica', { tags: 'nightly' }, () => {
     const report = runCase('killed-for-memory');
     expectNamed(
       report,
@@ -42,7 +42,7 @@ describe('a memory limit', () => {
     ]);
   });
 
-  test('without a snapshot', () => {
+  test('lost writes are attributed to an OOM kill when no snapshot is in progress', () => {
     expectNamed(
       alone({ memoryBytesMax: 15_000_000, directives: [['save', '']] }, [], { durationMs: 7000 }),
       /was killed because it exceeded its memory limit of 15,000,000 bytes$/,
@@ -52,7 +52,7 @@ describe('a memory limit', () => {
   test.each([
     ['BGSAVE', /while writing a snapshot to disk/],
     ['BGREWRITEAOF', /while rewriting its AOF/],
-  ])('during %s', (name, reason) => {
+  ])('lost writes are attributed to an OOM kill during %s', (name, reason) => {
     expectNamed(
       alone(
         {
@@ -68,13 +68,13 @@ describe('a memory limit', () => {
     );
   });
 
-  test('is named where the server stays down, and no write can be read back', () => {
+  test('an OOM kill is named as the reason when the server stays down and no write can be verified', () => {
     const report = alone({ memoryBytesMax: 15_000_000, restart: 'no' }, [], { durationMs: 7000 });
     expect(verdictOf(report, 'service-restored')?.excuse).toMatch(/n1 was killed because it exceeded its memory limit/);
     expect(verdictOf(report, 'ledger-no-bugs')).toMatchObject({ verdict: 'not exercised', comparisons: 0 });
   });
 
-  test('is the cause of the failover that follows', () => {
+  test('an OOM kill is named as the cause of the failover that follows', () => {
     const sentinels = ['s1', 's2', 's3'].map((name) => ({ name, kind: 'sentinel' }));
     const topology = {
       processes: [{ name: 'n1', memoryBytesMax: 30_000_000 }, { name: 'n2', follows: 'n1' }, ...sentinels],
@@ -87,7 +87,7 @@ describe('a memory limit', () => {
     expect(failovers[0]?.because.join('\n')).toMatch(/n1 was killed because it exceeded its memory limit/);
   });
 
-  test('does not change the class of a failure', () => {
+  test('the memory limit does not affect how a failure is classified', () => {
     const classes = [14_000_000, 15_000_000].map((memoryBytesMax) =>
       failureClasses(alone({ memoryBytesMax }, [], { durationMs: 7000, expects: { lost: { max: 0 } } })),
     );
@@ -110,21 +110,21 @@ describe('probes and grace periods', () => {
   const light = { workload: { clients: [{ name: 'C1' }] } };
   const pause = (forMs: number): object => ({ when: { atMs: 3000 }, do: 'pause', target: 'n1', forMs });
 
-  test('a liveness probe fails, and the server exits at SIGTERM', () => {
+  test('lost writes are attributed to a failed liveness probe when the server exits on SIGTERM', () => {
     expectNamed(
       alone(probed, [pause(6000)], light),
       /was terminated because it failed its liveness probe \(no reply within 1,000 ms\)$/,
     );
   });
 
-  test('a liveness probe fails, and the server is killed after the grace period', () => {
+  test('lost writes are attributed to a failed liveness probe and a kill after the grace period', () => {
     expectNamed(
       alone(probed, [pause(40_000)], { ...light, durationMs: 45_000 }),
       /was killed because it failed its liveness probe .* grace period of 30,000 ms$/,
     );
   });
 
-  test('the grace period of a SIGTERM ends', () => {
+  test('lost writes are attributed to a kill at the end of the SIGTERM grace period', () => {
     const terminate = { when: { atMs: 4000 }, do: 'terminate', target: 'n1', with: { graceMs: 2000 }, forMs: 3000 };
     expectNamed(
       alone({}, [pause(5000), terminate], light),
@@ -132,7 +132,7 @@ describe('probes and grace periods', () => {
     );
   });
 
-  test('a kill by the plan has no such reason', () => {
+  test('a kill by the plan is not attributed to a probe or a limit', () => {
     const {
       ledger: {
         lostWrites: [first],

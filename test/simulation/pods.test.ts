@@ -1,5 +1,6 @@
 /**
- * Pods of charts in what people do to them each week, and under their probes: each outcome is that of the real chart.
+ * Tests the pods of Helm charts under routine operations and Kubernetes probes. Each expected outcome is that of the
+ * real chart.
  */
 import { describe, expect, test } from 'vitest';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
@@ -13,11 +14,11 @@ const FAULT_MS = 30_000;
 
 interface PodRun {
   readonly report: RunReport;
-  /** When a process of that name did this, in seconds from the fault. */
+  /** Returns the times of the node's trace events of this kind, in seconds after the fault. */
   readonly seconds: (kind: string, node: string) => readonly number[];
 }
 
-/** `before`: what happens five seconds earlier. */
+/** Runs the chart with the fault `entry`. The steps in `before` run five seconds earlier. */
 const runPods = (
   values: string,
   entry: Omit<PlanEntry, 'when'>,
@@ -51,7 +52,7 @@ const runPods = (
 };
 
 describe('the chart with sentinels', () => {
-  test("a deleted primary's hook hands over: two seconds without writes, nothing lost, and the pod is back at another address", () => {
+  test("deleting the primary's pod fails over through its preStop hook in under 3 s, with no loss", () => {
     const {
       report: { strikes, unavailableMs, ledger, nodes, failures },
       seconds,
@@ -66,7 +67,7 @@ describe('the chart with sentinels', () => {
     expect(seconds('start', 'redis-node-0')).toEqual([22]);
   });
 
-  test('without the hook it is a minute until somebody notices', () => {
+  test('without the preStop hook, draining the primary causes about a minute of downtime', () => {
     const hook = 'lifecycleHooks: { preStop: { exec: { command: ["true"] } } }';
     const { report } = runPods(
       `${SENTINELS}replica: { ${hook} }\n`.replace('enabled: true }', `enabled: true, ${hook} }`),
@@ -89,7 +90,7 @@ describe('the chart with sentinels', () => {
     expect(report.unavailableMs).toBeLessThan(3000);
   });
 
-  test('a pod that starts beside a dead one may ask that one, and wait for a minute and a half', () => {
+  test('a starting pod may query a dead pod, and then waits about 90 s before it listens', () => {
     const dead = { do: 'power', target: 'redis-node-2' };
     const starts = [1, 3].map(
       (seed) =>
@@ -101,14 +102,14 @@ describe('the chart with sentinels', () => {
     expect(starts).toEqual([97, 2]);
   });
 
-  test('a primary that hangs is ended by its liveness probe and the grace period, just when its sentinels give it up', () => {
+  test('a hung primary is killed and restarted after its liveness probe and grace period, at 59 s', () => {
     const { seconds } = runPods(SENTINELS, { do: 'pause', target: 'redis-node-0' }, 80);
     expect(seconds('kill', 'redis-node-0')).toEqual([59]);
     expect(seconds('start', 'redis-node-0')).toEqual([59]);
   });
 });
 
-test('scaled up and back, the sentinels still count those that are gone, and elect nobody', () => {
+test('after scaling up and down, sentinels still count the removed ones and cannot elect a leader', () => {
   const suspects = (pods: number): readonly string[] =>
     suspectsOf(
       importDeployment(
@@ -130,7 +131,7 @@ test('scaled up and back, the sentinels still count those that are gone, and ele
   }).toEqual({ isBad: true, shows: expect.stringMatching(/^writes fail until the fault is cleared/), problems: [] });
 });
 
-test('without sentinels a primary that was killed is back at once, and reached when its readiness probe has succeeded', () => {
+test('without sentinels, a killed primary restarts immediately but is unreachable until it is ready', () => {
   const { report, seconds } = runPods(
     'architecture: replication\nauth: { enabled: false }\n',
     { do: 'kill', target: 'redis-master-0' },
@@ -141,7 +142,7 @@ test('without sentinels a primary that was killed is back at once, and reached w
   expect(report.unavailableMs).toBeLessThan(30_000);
 });
 
-test('without sentinels replicas are ended and started again while their primary is away', () => {
+test('without sentinels, replica pods are terminated about 30 s after their primary goes down', () => {
   const { seconds } = runPods(
     'architecture: replication\nauth: { enabled: false }\n',
     { do: 'power', target: 'redis-master-0' },

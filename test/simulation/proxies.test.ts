@@ -1,4 +1,4 @@
-/** Runs through HAProxy, and the scripts of the chart redis-ha. */
+/** Tests simulated runs through HAProxy, and the scripts of the redis-ha chart. */
 import { describe, expect, test } from 'vitest';
 import { app, explore } from '../../scenarios/api/library.ts';
 import { at, kill, power, start } from '../../scenarios/authoring/plan.ts';
@@ -24,7 +24,7 @@ const scenarioOf = (topology: Topology, plan: readonly PlanEntry[], durationMs: 
   expects: { verdicts: {} },
 });
 
-/** With the lines that the processes logged, as `seconds name line`. */
+/** Runs the scenario, and returns its report with the log lines of all processes, as `seconds name line`. */
 const run = (scenario: ResolvedScenario, seed: number = 1): RunReport & { readonly log: readonly string[] } => {
   const log: string[] = [];
   const writeTrace = (line: string): void => {
@@ -48,8 +48,8 @@ const command = (atMs: number, target: string, line: string): PlanEntry => ({
 const compose = (lb?: string): Topology =>
   imported({ 'compose.yaml': composeWith(lb), 'haproxy.cfg': haproxyCfg(['main:6379', 'copy:6379']) });
 
-describe('through a proxy', () => {
-  test('replacing the only one is downtime, although it serves its open connections until it is killed', () => {
+describe('runs through HAProxy', () => {
+  test('replacing the only proxy causes downtime, although it serves open connections until killed', () => {
     const replace: PlanEntry = {
       when: at(10_000),
       do: 'recreate',
@@ -60,7 +60,7 @@ describe('through a proxy', () => {
     expect(totalMs(run(scenarioOf(compose(), [replace])))).toBeGreaterThanOrEqual(500);
   });
 
-  test('the ledger loses the writes that the final read lacks, and their time counts as downtime', () => {
+  test('with two primaries behind a proxy, lost writes match the final read and count as downtime', () => {
     const { workload } = proxyTwoPrimaries;
     const sets = { ...workload, clients: workload.clients.map((client) => ({ ...client, kind: 'setAdd' as const })) };
     let seen = 0;
@@ -71,11 +71,11 @@ describe('through a proxy', () => {
     });
     expect(seen).toBeGreaterThan(20);
     expect(report.ledger).toMatchObject({ lost: seen, permitted: seen, unknown: 0 });
-    // One client, ten writes a second.
+    // One client writes ten times a second, so each lost write adds 100 ms of downtime.
     expect(Math.abs(totalMs(report) - 100 * seen)).toBeLessThan(500);
   });
 
-  test('the writes of an availability probe to a primary that is demoted later are no service', () => {
+  test("an availability probe's writes to a primary that is later demoted count as discarded", () => {
     const probes = [1, 2].map((ordinal) => ({ name: `P${ordinal}`, zone: `zone-${ordinal}`, server: 'lb:6379' }));
     const plan = [
       command(10_000, 'copy', 'REPLICAOF NO ONE'),
@@ -89,20 +89,20 @@ describe('through a proxy', () => {
     ]);
   });
 
-  test('the data are verified although the only proxy stays down', () => {
+  test('the data is still verified when the only proxy stays down', () => {
     const report = run(scenarioOf(compose(), [kill(at(20_000), 'a proxy')]));
     expect(report.ledger).toMatchObject({ lost: 0, unknown: 0 });
     expect(downtimeOf(report)).toMatchObject({ recovery: 'never' });
     expect(report.verdicts.find(({ name }) => name === 'service-restored')?.excuse).toContain('lb');
   });
 
-  test('a restart policy brings it back', () => {
+  test('a killed proxy with a restart policy causes only a short downtime', () => {
     const report = run(scenarioOf(compose(`${MOUNTED}, restart: always`), [kill(at(20_000), 'lb')]));
     expect(totalMs(report)).toBeGreaterThan(0);
     expect(totalMs(report)).toBeLessThan(3000);
   });
 
-  test('it does not start while the name of a server is unknown', () => {
+  test("HAProxy does not start while a backend server's name cannot be resolved", () => {
     const plan: readonly PlanEntry[] = [
       { when: at(10_000), do: 'wrongName', with: { name: 'copy' }, forMs: 20_000 },
       kill(at(15_000), 'lb'),
@@ -117,12 +117,15 @@ describe('through a proxy', () => {
     ['a cluster IP', '""', '', 'recovered'],
     ['a headless Service', 'None', '', 'never'],
     ['a headless Service with resolvers', 'None', 'resolvers dns', 'recovered'],
-  ])('a new pod behind %s', (_, clusterIp, options, recovery) => {
-    const config = `resolvers dns\n  parse-resolv-conf\n${haproxyCfg(['store:6379'], undefined, options)}`;
-    const topology = imported({ 'pods.yaml': podsWith(config, clusterIp) });
-    const report = run(scenarioOf(topology, [{ when: at(10_000), do: 'deletePod', target: 'store-0' }]));
-    expect(downtimeOf(report)).toMatchObject({ recovery });
-  });
+  ])(
+    'HAProxy reaches a replaced pod only through a stable address or resolvers: %s',
+    (_, clusterIp, options, recovery) => {
+      const config = `resolvers dns\n  parse-resolv-conf\n${haproxyCfg(['store:6379'], undefined, options)}`;
+      const topology = imported({ 'pods.yaml': podsWith(config, clusterIp) });
+      const report = run(scenarioOf(topology, [{ when: at(10_000), do: 'deletePod', target: 'store-0' }]));
+      expect(downtimeOf(report)).toMatchObject({ recovery });
+    },
+  );
 
   test('behind a Service, clients move to the other proxy, and a liveness probe restarts one that hangs', () => {
     const topology = imported({ 'pods.yaml': podsWith(haproxyCfg(['store:6379'])) });
@@ -142,7 +145,7 @@ describe('through a proxy', () => {
     expect(['', 'backup'].map(areTwins)).toEqual([true, false]);
   });
 
-  test("an application's writes are followed, and a subscriber notices a paused proxy", async () => {
+  test("through a proxy, an application's writes are tracked and a paused proxy counts as downtime", async () => {
     let apps: RunReport['apps'];
     await explore({
       scenario: {
@@ -162,14 +165,14 @@ describe('through a proxy', () => {
   });
 });
 
-describe('in a scenario file', () => {
+describe('proxies in a scenario file', () => {
   const written = (proxy: object): Topology =>
     validateTopology(
       { processes: [{ name: 'a' }, { name: 'b', follows: 'a' }], proxies: [{ name: 'lb', ...proxy }] },
       'topology',
     );
 
-  test('a name is enough, and the result can be read again', () => {
+  test('a proxy with only a name gets a working default configuration that survives a JSON round trip', () => {
     const topology = written({});
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
     const report = run(scenarioOf(topology, [kill(at(20_000), 'a'), command(22_000, 'b', 'REPLICAOF NO ONE')]));
@@ -186,7 +189,7 @@ describe('in a scenario file', () => {
     [{ config: ['listen r', 'bind :1', 'server a x:6379'] }, 'no server behind port 1'],
     [{ machine: 'a' }, 'proxies[0].port: lb cannot use a:6379'],
     [{ name: 'b', port: 1 }, "proxies[0].name: 'b' is specified twice"],
-  ])('%j is refused', (proxy, message) => expect(() => written(proxy)).toThrow(message));
+  ])('the invalid proxy %j is rejected', (proxy, message) => expect(() => written(proxy)).toThrow(message));
 });
 
 describe('the chart redis-ha', () => {
@@ -197,7 +200,7 @@ describe('the chart redis-ha', () => {
   const primaries = ({ nodes }: RunReport): readonly string[] =>
     nodes.filter(({ role, state }) => role === 'primary' && state === 'running').map(({ name }) => name);
 
-  test('a new pod forces a failover that the sentinels have no quorum for', () => {
+  test('a restarted redis-ha pod forces a failover when the sentinels have no quorum', () => {
     const plan = [{ ...kill(at(20_000), 'r-server-0'), forMs: 70_000 }, power(at(30_000), 'r-server-1', 1000)];
     const report = run(scenarioOf(chart('sentinel: {quorum: 3}'), plan, 90_000));
     expect(report.log.filter((line) => line.includes('forces a failover'))).toHaveLength(1);
@@ -212,7 +215,7 @@ describe('the chart redis-ha', () => {
     expect([primaries(report), downtimeOf(report)]).toMatchObject([['r-server-0'], { recovery: 'recovered' }]);
   });
 
-  test('the hook waits until its own server is demoted', () => {
+  test('the preStop hook of redis-ha delays the shutdown until its server has been demoted', () => {
     const plan: readonly PlanEntry[] = [{ when: at(20_000), do: 'deletePod', target: 'r-server-0' }];
     const { log } = run(
       scenarioOf(chart('sentinel: {lifecycle: {preStop: {exec: {command: [sleep, "40"]}}}}'), plan, 70_000),
@@ -223,7 +226,7 @@ describe('the chart redis-ha', () => {
     expect(own.findIndex((line) => line.includes('requested shutdown'))).toBeGreaterThan(demoted);
   });
 
-  test('the sidecar restarts a server that replicates from another than the primary', () => {
+  test('the split-brain sidecar restarts a replica that replicates from the wrong server', () => {
     const topology = chart('splitBrainDetection: {interval: 5, retryInterval: 2}');
     const report = run(scenarioOf(topology, [command(20_000, 'r-server-2', 'REPLICAOF 10.0.0.2 6379')]));
     expect(report.log.filter((line) => line.includes('its sidecar'))).toEqual([
@@ -235,13 +238,13 @@ describe('the chart redis-ha', () => {
     });
   });
 
-  test('and resets a sentinel that has not named a primary five times', () => {
+  test('the split-brain sidecar resets a sentinel that fails to name a primary five times', () => {
     const plan = [0, 1, 2].map((pod) => command(1000, `r-server-${pod}-sentinel`, 'SENTINEL REMOVE mymaster'));
     const sent: string[] = [];
     runScenario(scenarioOf(chart('splitBrainDetection: {interval: 1}'), plan, 75_000), 1, {
       writeTrace: (line) => void (line.includes('SENTINEL RESET') && sent.push(line)),
     });
-    // A round is the interval, and three attempts with 15 s of pauses.
+    // Each of the sidecar's rounds takes its interval plus three attempts with 15 s of pauses.
     expect(sent.map((line) => Math.round((JSON.parse(line) as { at: number }).at / 1e7))).toEqual([8, 8, 8]);
   });
 });
@@ -251,7 +254,7 @@ describe('the summary of a run', () => {
     run(scenarioOf(topology, plan, 20_000)).outcome?.summary.find((line) => line.topic === topic)?.text;
   const pause = (target: string): PlanEntry => ({ when: at(10_000), do: 'pause', target, forMs: 2500 });
 
-  test('blames a fault of the proxy on the proxy, not on a missing failover', () => {
+  test('the summary blames a proxy fault on the proxy, not on a missing failover', () => {
     const cut: PlanEntry = { when: at(10_000), do: 'partition', with: { groups: [['main'], ['lb']] }, forMs: 2500 };
     expect(lineOf('cause', [pause('lb')])).toBe(
       'Cause of the downtime: lb is paused. The downtime consists of 2.5 s with the fault in effect.',
@@ -263,7 +266,7 @@ describe('the summary of a run', () => {
     expect(lineOf('cause', [pause('lb'), pause('copy')])).not.toMatch(/failover/);
   });
 
-  test('does not call containers machines, unless they have hosts of their own', () => {
+  test('the summary counts containers as machines only if they have their own hosts', () => {
     const { unplaced = [], ...spread } = compose();
     expect(lineOf('scope', [])).toContain(`; ${spread.machines.length} containers in 1 zone;`);
     expect(lineOf('scope', [], { ...spread, unplaced: unplaced.slice(0, -1) })).toContain(

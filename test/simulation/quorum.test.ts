@@ -1,6 +1,6 @@
 /**
- * A share of the availability tables: cells of up to four sentinels, two seeds each, and of up to three primaries,
- * against counting.
+ * Compares a sample of the quorum tables with the results that vote counting predicts: up to five sentinels with two
+ * seeds each, and clusters of up to three primaries.
  */
 import { expect, test } from 'vitest';
 import { clusterCells } from '../../scenarios/catalog/quorum/clusterCells.ts';
@@ -10,7 +10,7 @@ import { quorumCells } from '../../scenarios/catalog/quorum/cells.ts';
 import { runCell } from '../../scenarios/catalog/quorum/cellRun.ts';
 import { quorumReport, quorumRow } from '../../scenarios/catalog/quorum/table.ts';
 
-test('every cell of up to five sentinels is as counting says', () => {
+test('simulated failovers match quorum arithmetic for up to five sentinels', () => {
   const sentinelsMax = 5;
   const rows = quorumCells(sentinelsMax).map((cell) =>
     quorumRow(
@@ -28,12 +28,12 @@ test('every cell of up to five sentinels is as counting says', () => {
   expect(quorumReport(rows).document.filter(({ verdict }) => verdict === 'right')).toHaveLength(sentinelsMax);
 });
 
-test('a run of a cell is a function of its seed', () => {
+test('a quorum table case gives the same result for the same seed', () => {
   const cell = { sentinels: 5, quorum: 3, failed: 1 };
   expect(runCell(cell, 7)).toEqual(runCell(cell, 7));
 });
 
-test('every cell of a cluster of up to three primaries is as counting says', () => {
+test('simulated cluster availability matches majority arithmetic for up to three primaries', () => {
   const rows = clusterCells(3).map((cell) => clusterRow(cell, [runClusterCell(cell, 1)]));
   expect(rows.flatMap(({ differs, ...row }) => differs.map(({ what }) => `${JSON.stringify(row)}: ${what}`))).toEqual(
     [],

@@ -1,4 +1,4 @@
-/** The scenarios that draw their deployment, and the checks that they add, each shown to fail. */
+/** Tests the scenarios with randomly generated deployments, and shows that each invariant which they add can fail. */
 import { describe, expect, test } from 'vitest';
 import { command, at } from '../../scenarios/authoring/plan.ts';
 import { findScenario, readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
@@ -16,12 +16,12 @@ const NAMES = ['replication/random', 'persistence/random', 'sentinel/random', 'c
 const SEEDS = Array.from({ length: 120 }, (_, index) => index + 1);
 const named = (name: string): ResolvedScenario => findScenario(name) as ResolvedScenario;
 
-describe.each(NAMES)('%s', (name) => {
-  test.each(fewerInCi(SEEDS))('raises no alarm with seed %i', (seed) =>
+describe.each(NAMES)('the scenario %s', (name) => {
+  test.each(fewerInCi(SEEDS))('the random scenario passes with seed %i', (seed) =>
     expect(runScenario(named(name), seed).failures).toEqual([]),
   );
 
-  test('draws many deployments, and each can be saved and read again', () => {
+  test('each seed generates a different deployment, which can be saved and loaded', () => {
     const drawn = SEEDS.map((seed) => expandScenario(named(name), seed));
     for (const scenario of drawn) {
       const { plan, workload } = readSavedRun(
@@ -69,13 +69,13 @@ test.for([
   ['cluster', 'redis-7.0', 5096, 'one slot map lacks the claim of a dead primary'],
   ['cluster', 'redis-7.0', 5127, 'the first slot map is that of a removed node'],
   ['sentinel', 'redis-7.0', 5046, 'a leader is reset between the promotion and the end of its failover'],
-] as const)('%s/random on %s, seed %i: %s', ([family, version, seed]) =>
+] as const)('%s/random on %s passes with seed %i, where %s', ([family, version, seed]) =>
   expect(
     runScenario({ ...named(`${family}/random`), plan: { generate: 'random', versions: [version] } }, seed).failures,
   ).toEqual([]),
 );
 
-test('a replica that cannot read the snapshots of its upgraded primary may synchronise again and again', () =>
+test("repeated full syncs are no failure if a replica cannot read its upgraded primary's snapshots", () =>
   expect(
     runScenario(
       { ...named('replication/random'), plan: { generate: 'random', versions: ['redis-6.2', 'redis-7.4'] } },
@@ -83,7 +83,7 @@ test('a replica that cannot read the snapshots of its upgraded primary may synch
     ).failures,
   ).toEqual([]));
 
-test('upgrades are drawn only if several versions are given', () => {
+test('upgrade steps are generated only if several versions are given', () => {
   const upgrades = (scenario: ResolvedScenario) =>
     SEEDS.flatMap((seed) => expandScenario(scenario, seed).plan).filter((entry) => entry.do === 'upgrade');
   const scenario = named('replication/random');
@@ -120,15 +120,15 @@ const verdictOf = ({ verdicts }: RunReport, name: string) => verdicts.find((one)
 const verdictAfter = (scenario: ResolvedScenario, name: string) =>
   verdictOf(runScenario({ ...scenario, expects: { verdicts: { [name]: 'holds' } } }, 1), name);
 
-describe('a check fails', () => {
-  test('clients-served, if the server does not know a listed command', () => {
+describe('violations of the invariants that random scenarios add', () => {
+  test('clients-served is violated if the server does not know a command of the workload', () => {
     const verdict = (name: string) =>
       verdictOf(runScenario(pair({ kind: 'commands', commands: ['SET <a> 1', `${name} <b> f`] }), 1), 'clients-served');
     expect(verdict('HDEL')).toMatchObject({ verdict: 'holds' });
     expect(verdict('HDELL')).toMatchObject({ verdict: 'violated', detail: expect.stringContaining('command HDELL') });
   });
 
-  test('replica-data-matches, if a write is not replicated', () => {
+  test('replica-data-matches is violated if a write is not replicated', () => {
     expect(verdictOf(runScenario(pair({}), 1), 'replica-data-matches')).toMatchObject({
       verdict: 'holds',
       comparisons: 1,
@@ -141,7 +141,7 @@ describe('a check fails', () => {
     );
   });
 
-  test('replica-data-matches, if the expiry time of a field is not replicated', () => {
+  test("replica-data-matches is violated if a hash field's expiry time is not replicated", () => {
     const fields = Array.from({ length: 8 }, (_, index) => [`m${index}`, 'v']).flat();
     const base = pair(
       { kind: 'commands', commands: ['HEXPIRE h 600 FIELDS 1 <member>'], fromMs: 1000 },
@@ -166,7 +166,7 @@ describe('a check fails', () => {
     );
   });
 
-  test('waitaof-is-durable, if syncs do nothing', () => {
+  test('waitaof-is-durable is violated if fsync has no effect', () => {
     const scenario = pair(
       { loop: 'closed', wait: { replicas: 1, timeoutMs: 1500, onDisk: true } },
       [['appendonly', 'yes']],
@@ -178,7 +178,7 @@ describe('a check fails', () => {
     expect(verdicts(['syncLost'])).toContain('violated');
   });
 
-  test('members-agree, if one node has forgotten another', () => {
+  test('members-agree is violated if one node has forgotten another', () => {
     const verdict = (plan: PlanEntry[]) =>
       verdictAfter({ ...named('cluster/chaos'), plan, durationMs: 12_000, settlingMs: 45_000 }, 'members-agree');
     expect(verdict([])).toMatchObject({ verdict: 'holds' });
@@ -188,7 +188,7 @@ describe('a check fails', () => {
     });
   });
 
-  test('sentinel-lists-agree, if a replica is known by its address and by its name', () => {
+  test('sentinel-lists-agree is violated if a replica is listed by both address and name', () => {
     const base = named('sentinel/chaos');
     const resolving = base.topology.processes.map((process) =>
       process.kind === 'sentinel'
@@ -216,7 +216,7 @@ describe('a check fails', () => {
     ).toMatchObject({ verdict: 'violated', detail: expect.stringContaining('lists n2 2 times') });
   });
 
-  test('syncs-end, if an idle link times out again and again', () => {
+  test('syncs-end is violated if an idle replication link times out repeatedly', () => {
     const verdict = (seconds: string) => {
       const scenario = pair({}, [
         ['repl-timeout', '3'],
@@ -228,7 +228,7 @@ describe('a check fails', () => {
     expect([verdict('1'), verdict('60')]).toEqual(['holds', 'violated']);
   });
 
-  test('recovers-in-time, if writes stay paused beyond the bound', () => {
+  test('recovers-in-time is violated if writes stay paused beyond its time limit', () => {
     const verdict = (ms: string) => {
       const pause = {
         when: { atMs: 5000 },
@@ -246,7 +246,7 @@ describe('a check fails', () => {
   });
 });
 
-test('a known defect is excused and listed; without excuses it fails, and shrinks to its commands', () => {
+test('a known Redis bug is tolerated and listed, but fails and shrinks with excuses: false', () => {
   const needed = [
     'XGROUP CREATE <stream> g 0 MKSTREAM',
     'XADD <stream> * field <value>',
@@ -274,6 +274,6 @@ test.each([
   ['votesReused', 'valkey', '255.255.255', false],
   ['oldAddress', 'valkey', '7.2.6', true],
   ['oldAddress', 'valkey', '7.2.7', false],
-] as const)('%s in %s %s: %s', (name, product, number, isThere) =>
+] as const)('hasDefect for %s in %s %s returns %s', (name, product, number, isThere) =>
   expect(hasDefect(name, { product, number })).toBe(isThere),
 );
