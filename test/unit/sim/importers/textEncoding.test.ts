@@ -13,16 +13,18 @@ test.each<[string, Uint8Array, string]>([
   ['big-endian', little(`\uFEFF${TEXT}`).swap16(), 'utf-16be'],
   ['UTF-16 without a mark', little('a: 1\n'), 'utf-16le'],
   ['nothing', new Uint8Array(), 'utf-8'],
-])('%s', (_what, bytes, encoding) => expect(encodingOf(bytes)).toBe(encoding));
+])('encodingOf detects the text encoding of a file: %s', (_what, bytes, encoding) =>
+  expect(encodingOf(bytes)).toBe(encoding),
+);
 
 test.each([
   ['services:\n  a:\u00a0{ image: redis }', 2],
   ['a:\n  b: 1\n\u00a0 c: 2', 3],
-])('a space that does not break is named: %j', (text, line) =>
+])('a non-breaking space in YAML syntax gives a specific error: %j', (text, line) =>
   expect(refusalOf(() => readYaml(text, 'c.yaml'))).toBe(
     `c.yaml:${line}: YAML: has a non-breaking space (U+00A0) instead of a regular space; retype it`,
   ),
 );
 
-test('within a value it is a letter like any other', () =>
+test('a non-breaking space is allowed inside a YAML value or comment', () =>
   expect(readYaml('a: "x:\u00a0y"\nb: x # z:\u00a0', 'c.yaml')).toMatchObject({ kind: 'map' }));

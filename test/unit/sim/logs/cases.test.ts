@@ -1,4 +1,7 @@
-/** Logs in which one line decides. The report must tell it, and must not reassure against it. */
+/**
+ * Tests logs in which a single line is decisive. The report must mention the line, and give no reassurance that
+ * contradicts it.
+ */
 import { expect, test } from 'vitest';
 import { reportText } from '../../../../scenarios/cli/explain/explainText.ts';
 import { styleFor } from '../../../../scenarios/node/io/tables.ts';
@@ -7,7 +10,7 @@ import { type Files, analysed } from '../../../gate/logs/collectors.ts';
 import { caseFolder, filesIn, outageFiles } from '../../../support/outageLogs.ts';
 
 const caseFiles = (name: string): Files => filesIn(caseFolder(name));
-/** The short report on one line, without its evidence and the general meanings of messages. */
+/** Returns the short report as one line, without evidence references or general explanations of messages. */
 const printed = (files: Files): string =>
   reportText(styleFor({}), { ...analysed(files).report, messages: [] }, false)
     .replaceAll(/\s\[\S+\]/g, '')
@@ -74,13 +77,16 @@ test.each<[string, number, RegExp, RegExp]>([
     /10:30|No incident/,
   ],
   ['fork-failure-scenario', 1, /fork: Cannot allocate memory.*vm\.overcommit_memory/, /disk space/],
-])('%s', (name, count, right, wrong) => {
-  expect(printed(caseFiles(name))).toMatch(right);
-  expect(printed(caseFiles(name))).not.toMatch(wrong);
-  expect(analysed(caseFiles(name)).report.incidents).toHaveLength(count);
-});
+])(
+  'the report for the logs %s draws the right conclusion and omits the misleading one',
+  (name, count, right, wrong) => {
+    expect(printed(caseFiles(name))).toMatch(right);
+    expect(printed(caseFiles(name))).not.toMatch(wrong);
+    expect(analysed(caseFiles(name)).report.incidents).toHaveLength(count);
+  },
+);
 
-test('the last line of a failed start does not date the outage', () => {
+test('the last log line of a failed start does not establish when the outage began', () => {
   const line = caseFiles('failed-start')['cache-1.log']?.trimEnd().split('\n').at(-1) ?? '';
   expect(analysed({ 'a.log': line }).report.incidents[0]?.outage?.began.earliestMs).toBeNull();
 });
@@ -93,7 +99,7 @@ const orderly = (...more: readonly string[]): Files => {
   };
 };
 
-test('an orderly restart loses nothing, unless a line is not explained', () => {
+test('a graceful restart is reported as losing no writes, unless a log line is unexplained', () => {
   expect(printed(orderly())).toContain('No acknowledged write was lost.');
   expect(printed(orderly(UNKNOWN))).not.toMatch(/write was lost/);
   expect(analysed(orderly(UNKNOWN)).report).toMatchObject({
@@ -120,13 +126,13 @@ test.each([
     ['7:M 14 Mar 2026 13:00:00.100 * DB saved on disk', '*** FATAL CONFIG FILE ERROR (Redis 7.2.4) ***'],
     1,
   ],
-])('%s that no statement tells rules out "No incident"', (_, lines, count) => {
+])('the report does not say "No incident" while %s is unexplained', (_, lines, count) => {
   const files = { 'a.log': lines.join('\n') };
   expect(analysed(files).report).toMatchObject({ incidents: [], unexplained: [{ count }] });
   expect(printed(files)).toMatch(/^\d lines? (?:is|are) not explained/);
 });
 
-test('a full buffer is explained before the backlog that it outgrew', () =>
+test('the replica output buffer limit is explained before the backlog overrun that follows it', () =>
   expect(shownMessages(analysed(caseFiles('bold-line')).report, false)[0]?.id).toBe('replica-buffer-limit'));
 
 test('a clock that is set back does not reorder a log', () => {
@@ -146,7 +152,7 @@ const restartAt = (second: string, ...loading: readonly string[]): readonly stri
     '* Ready to accept connections',
   ].map((message, index) => `9:${index === 0 ? 'C' : 'M'} ${second} ${message}`);
 
-test('a closed link dates a kill, also if the primary is back within seconds', () => {
+test("a replica's lost link gives the time of a kill, even if the primary is back within seconds", () => {
   const text = printed({
     'a.log': logOf('7:M 01.000 * Synchronization with replica 10.0.0.2:6379 succeeded', ...restartAt('21.100')),
     'b.log': logOf(
@@ -170,11 +176,11 @@ test.each([
     'after a gap that hides another',
     ['7:M 01.000 * DB saved on disk', '8:M 11.000 * DB saved on disk', ...restartAt('21.000')],
   ],
-])('a restart is told %s', (_, lines) =>
+])('a restart is reported %s', (_, lines) =>
   expect(printed({ 'a.log': logOf(...lines) })).toMatch(/13:00:21\.0 +a\S* started/),
 );
 
-test('a handover does not reassure if the former primary then comes back as a second one', () => {
+test('data loss after FAILOVER is unknown if the old primary then restarts as a second primary', () => {
   const lossOf = (...later: readonly string[]) =>
     analysed({
       'a.log': logOf(
@@ -196,7 +202,7 @@ test('a handover does not reassure if the former primary then comes back as a se
   expect([lossOf(), lossOf(...restartAt('05.300'))]).toEqual([['none'], ['unknown']]);
 });
 
-test('a snapshot that is older than the last shutdown is not the file that was saved', () => {
+test('loading an RDB file older than the one saved at shutdown is reported as data loss', () => {
   const text = printed({
     'a.log': logOf(
       '7:M 27.000 # User requested shutdown...',

@@ -1,4 +1,4 @@
-/** Excerpts of a cluster's logs that lack the lines which link addresses and IDs. */
+/** Tests excerpts of a cluster's logs that lack the lines which link addresses to node IDs. */
 import { expect, test } from 'vitest';
 import { failureScenario } from '../../../../sim/logs/scenario/inferredScenario.ts';
 import { analysed } from '../../../gate/logs/collectors.ts';
@@ -7,7 +7,7 @@ import { A, B, C, reportOf } from './excerpt.ts';
 const log = (...lines: readonly string[]): string =>
   lines.map((line) => line.replace(/^(\S+) (\w) /, '7:$2 03 Mar 2025 02:11:$1.000 * ')).join('\n');
 
-test('a replica that knows two failed nodes replaces the one that it reacts to', () => {
+test('of two failed nodes, a replica is taken to replace the one whose FAIL started its election', () => {
   const { incidents, text } = reportOf(
     `1 S FAIL message received from ${C} about ${A}`,
     '1 S Cluster state changed: fail',
@@ -22,7 +22,7 @@ test('a replica that knows two failed nodes replaces the one that it reacts to',
     ['aaaaaaaa', undefined],
     ['bbbbbbbb', 'x'],
   ]);
-  // The primary itself may still be loading.
+  // The outage has no known latest end, because the primary may still be loading its data.
   expect(incidents[0]?.outage?.ended).toMatchObject({ latestMs: null });
   expect(text).not.toContain('no end');
 });
@@ -33,7 +33,7 @@ const REFUSED = [
   '11 S Error condition on socket for SYNC: Connection refused',
 ];
 
-test('the primary that exits as a replica loses its link is the primary of that replica', () => {
+test("a primary that exits just as a replica loses its link is identified as that replica's primary", () => {
   const { report } = analysed({
     'a.log': log('10 M User requested shutdown...', '10 M Redis is now ready to exit, bye bye...'),
     'b.log': log(...REFUSED, '20 S Failover election won'),
@@ -41,7 +41,7 @@ test('the primary that exits as a replica loses its link is the primary of that 
   expect(report.incidents).toMatchObject([{ node: 'a', successor: 'b' }]);
 });
 
-test('the scenario repeats a takeover, with a timeout that fits the detection', () => {
+test('a scenario from logs repeats a takeover, with a node timeout that fits the detection time', () => {
   const analysis = analysed({
     'b.log': log(
       ...REFUSED,
@@ -56,7 +56,7 @@ test('the scenario repeats a takeover, with a timeout that fits the detection', 
 });
 
 test.each([`FAIL message received from ${C} about     ${A}`, 'a line that is damaged'])(
-  'a replica that wins an election was in no minority: %s',
+  'a replica that wins an election is not reported as being in a minority: %s',
   (verdict) => {
     const { text } = reportOf(
       `10 S ${verdict}`,
@@ -70,7 +70,7 @@ test.each([`FAIL message received from ${C} about     ${A}`, 'a line that is dam
   },
 );
 
-test('a server whose port refuses connections after the verdict has ended', () => {
+test('a server that refuses connections after being marked FAIL is reported as having exited', () => {
   const { text } = reportOf(
     `10 S FAIL message received from ${C} about ${A}`,
     '10 S Cluster state changed: fail',
@@ -82,7 +82,7 @@ test('a server whose port refuses connections after the verdict has ended', () =
   expect(text).toContain('had ended: its port refused connections');
 });
 
-test('the nodes that a scenario adds do not take the name of a logged one', () => {
+test('nodes that a scenario from logs adds do not reuse the name of a logged node', () => {
   const analysis = analysed({
     'node-3.log': log('10 M User requested shutdown...', '10 M Redis is now ready to exit, bye bye...'),
     'node-2.log': log(...REFUSED, '20 S Failover election won'),

@@ -1,10 +1,10 @@
-/** The report for a few lines of one log. */
+/** Test helper that analyses a few lines of a single log. */
 import { analysed } from '../../../gate/logs/collectors.ts';
 
 export const [A, B, C] = ['a', 'b', 'c'].map((letter) => letter.repeat(40));
 export const PRIMARY = 'master shop 10.0.0.1 6379';
 
-/** Each line is a second, a role and a message. */
+/** Analyses lines of the form `SECOND ROLE MESSAGE`, and returns the incidents, their text and the timeline rows. */
 export const reportOf = (...lines: readonly string[]) => {
   const text = lines.map((line) =>
     line.replace(

@@ -1,4 +1,4 @@
-/** Short excerpts, as people paste them: the report claims no more than their lines show, and no less. */
+/** Tests short pasted log excerpts. The report must claim no more and no less than the lines show. */
 import { expect, test } from 'vitest';
 import { readScenario } from '../../../../scenarios/index.ts';
 import { failureScenario } from '../../../../sim/logs/scenario/inferredScenario.ts';
@@ -6,7 +6,7 @@ import { reproduce } from '../../../../sim/logs/scenario/reproduction.ts';
 import { analysed } from '../../../gate/logs/collectors.ts';
 import { A, B, C, PRIMARY, reportOf } from './excerpt.ts';
 
-test('a late ODOWN is not a missing one, whatever the spacing', () => {
+test('an ODOWN long after the SDOWN still counts as a quorum, whatever the spacing in the line', () => {
   const { incidents, text } = reportOf('1 X +sdown master shop 10.0.0.1  6379', `41 X +odown ${PRIMARY} #quorum 2/2`);
   expect(incidents).toMatchObject([{ node: '10.0.0.1:6379' }]);
   expect(text).toContain('had a quorum');
@@ -19,13 +19,13 @@ test('a requested failover is one incident, although its first line names no add
   expect(incidents[0]).not.toHaveProperty('outage');
 });
 
-test('an attempt that ends with the log has its reason, and no invented epoch', () => {
+test('an aborted failover at the end of a log is reported with its reason and no invented epoch', () => {
   const { text, rows } = reportOf(`1 X +try-failover ${PRIMARY}`, `1 X -failover-abort-no-good-slave ${PRIMARY}`);
   expect(text).toMatch(/found no replica/);
   expect(rows).toContain('candidate');
 });
 
-test('a voter dates a failover by its vote, not by the later news of it', () => {
+test("in a voter's log, the time of a failover is that of the vote, not of the later announcement", () => {
   const { incidents } = reportOf(
     `1 M Marking node ${A} as failing (quorum reached).`,
     '1 M Cluster state changed: fail',
@@ -45,7 +45,7 @@ test('a voter dates a failover by its vote, not by the later news of it', () => 
   expect(incidents[1]?.outage?.ended).not.toBeNull();
 });
 
-test("a cluster's primary serves its replica before its clients", () => {
+test('a cluster outage may outlast a resync, because a primary serves replicas before clients', () => {
   const { incidents } = reportOf(
     '0 S Cluster state changed: ok',
     '1 S Connecting to MASTER 10.0.0.1:6379',
@@ -55,12 +55,12 @@ test("a cluster's primary serves its replica before its clients", () => {
   expect(incidents[0]?.outage?.ended?.latestMs).toBeGreaterThan(Date.parse('2025-03-03T02:11:11Z'));
 });
 
-test('a replica is no primary while it is sent to another', () =>
+test('a replica that is being repointed is not taken for a primary, although it logs with role M', () =>
   expect(reportOf('1 M Connection with master lost.', '1 M Caching the disconnected master state.').rows).toEqual([
     'loses its primary',
   ]));
 
-test('a sentinel whose name is hidden is not taken for another client', () => {
+test('a promotion by a sentinel whose client name is redacted is not attributed to another client', () => {
   const promoted = (multi: number) =>
     reportOf(
       `1 M PRIMARY MODE enabled (user request from 'id=6 addr=10.0.0.2:3 name=*redacted* age=44 flags=x multi=${multi} watch=0')`,
@@ -69,7 +69,7 @@ test('a sentinel whose name is hidden is not taken for another client', () => {
   expect(promoted(-1)).toMatch(/not a sentinel/);
 });
 
-test('the files that one container prints with tail are different servers', () => {
+test('log files that one container prints with tail are read as different servers', () => {
   const lines = [
     '==> /var/log/redis-6.log <==',
     '262:M 06 Sep 2020 11:18:28.548 # Cluster state changed: fail',
@@ -80,7 +80,7 @@ test('the files that one container prints with tail are different servers', () =
   expect(new Set(timeline.map(({ node }) => node)).size).toBe(2);
 });
 
-test('a primary with too few replicas rejects writes, if its configuration says so', () => {
+test('a primary without replicas is reported to reject writes only if min-replicas-to-write is set', () => {
   const log = [
     '01.000 * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
     '01.100 * Ready to accept connections',
@@ -115,7 +115,7 @@ test('under min-replicas-to-write, an outage ends when the restarted primary has
   expect(endOf(2)?.latestMs).toBeNull();
 });
 
-test('a pasted block that begins with "Ready" is not the server of the block before', () => {
+test('a pasted log block that starts with "Ready" is read as another server than the previous block', () => {
   const lines = [
     'redis-0:',
     '1:S 18 Jun 2024 15:23:36.849 * Connecting to MASTER 10.0.0.2:6379',
@@ -129,7 +129,7 @@ test('a pasted block that begins with "Ready" is not the server of the block bef
   expect(incidents.map(({ kind }) => kind)).not.toContain('failover');
 });
 
-test('a replica that is promoted empty loses everything', () => {
+test('promoting a replica that has never synced is reported as the loss of all data', () => {
   const lossWith = (...lines: readonly string[]) =>
     reportOf(
       '1 S oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
@@ -146,7 +146,7 @@ test('a replica that is promoted empty loses everything', () => {
   );
 });
 
-test('after a requested failover, the successor rejects writes until it has its replicas', () => {
+test('under min-replicas-to-write, a requested failover blocks writes until a replica has synced', () => {
   const files = {
     's.log': [
       "7:X 03 Mar 2025 02:11:07.200 * Executing user requested FAILOVER of 'shop'",
@@ -164,14 +164,14 @@ test('after a requested failover, the successor rejects writes until it has its 
   expect(told).toContain('b rejected writes with NOREPLICAS from 02:11:07.4 until 02:11:18.5.');
 });
 
-test('a restart that a sentinel only notices afterwards is no open outage', () => {
+test('a lone +reboot event is reported as a past restart, not as an ongoing outage', () => {
   const { incidents, text } = reportOf(`1 X +reboot ${PRIMARY}`);
   expect(incidents[0]).not.toHaveProperty('outage');
   expect(text).toMatch(/noticed that 10.0.0.1:6379 had restarted/);
   expect(text).not.toMatch(/no promotion/);
 });
 
-test('a start that fails is an incident', () => {
+test('a server that fails to start is reported as an incident', () => {
   const { incidents, text } = reportOf(
     '1 C oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
     '1 M Failed listening on port 6379 (tcp), aborting.',
@@ -183,7 +183,7 @@ test('a start that fails is an incident', () => {
 const stamped = (...lines: readonly string[]): string =>
   lines.map((line) => line.replace(/^(\S+) (\w) /, '7:$2 03 Mar 2025 02:11:$1.000 * ')).join('\n');
 
-test('a stray election against a primary that a voter finds up is no outage', () => {
+test('an election is not an outage if a voter denies it because the primary is up', () => {
   const { incidents } = analysed({
     'replica.log': stamped(
       `10 S Node configuration loaded, I'm ${B}`,
@@ -199,7 +199,7 @@ test('a stray election against a primary that a voter finds up is no outage', ()
 test.each([
   ['35', null],
   ['01', expect.any(Number)],
-])('the verdict of a node that started at second %s dates the failure from %s', (second, earliestMs) => {
+])('a FAIL logged by a node that started at second %s gives the outage the earliest start %s', (second, earliestMs) => {
   const { incidents } = analysed({
     'redis.conf': 'cluster-enabled yes\ncluster-node-timeout 5000\n',
     'n1.log': stamped(
@@ -225,7 +225,7 @@ test('a requested failover that times out after three minutes is one incident', 
   expect(incidents[0]?.statements.map(({ text }) => text).join()).toContain('x gave up');
 });
 
-test('a second switch is not taken for a longer down-after-milliseconds', () => {
+test('a second +switch-master does not inflate the inferred down-after-milliseconds', () => {
   const { text } = reportOf(
     `10 X +sdown ${PRIMARY}`,
     '11 X +switch-master shop 10.0.0.1 6379 10.0.0.2 6379',
@@ -235,7 +235,7 @@ test('a second switch is not taken for a longer down-after-milliseconds', () => 
   expect(text).not.toContain('14000');
 });
 
-test('a replica that was too old and then forced has won its election', () => {
+test('a stale replica that is then forced to fail over is reported as winning its election', () => {
   const { incidents, text } = reportOf(
     '1 C oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
     '2 S Connecting to MASTER 10.0.0.1:6379',
@@ -250,7 +250,7 @@ test('a replica that was too old and then forced has won its election', () => {
   expect(text).not.toContain('did not win');
 });
 
-test('a failed node that returns as a replica after its shard has failed over was a primary', () => {
+test('a failed node that returns as a replica after a failover is identified as the old primary', () => {
   const { incidents, text } = reportOf(
     `10 M Marking node ${A} () as failing (quorum reached).`,
     `35 M A failover occurred in shard ${C}; node ${A} () lost 0 slot(s) to node ${B} () with a config epoch of 7`,
@@ -260,7 +260,7 @@ test('a failed node that returns as a replica after its shard has failed over wa
   expect(text).not.toContain('no failure');
 });
 
-test('a replica that is promoted during its first sync has nothing, and saw its primary end', () => {
+test("promotion during a replica's first sync is reported as total loss after its primary exited", () => {
   const { incidents, text } = reportOf(
     '1 C oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
     '1 S Ready to accept connections tcp',
@@ -276,13 +276,13 @@ test('a replica that is promoted during its first sync has nothing, and saw its 
   expect(text).toContain('its port refused connections');
 });
 
-test("a primary's log tells of a manual failover that timed out", () => {
+test("a manual failover that timed out is reported from the primary's log alone", () => {
   const { text } = reportOf(`4 M Manual failover requested by replica ${B} ().`, '9 M Manual failover timed out.');
   expect(text).toMatch(/bbbbbbbb received CLUSTER FAILOVER .* x gave up/);
   expect(text).not.toMatch(/crash|before its result/);
 });
 
-test('a script that is logged after the failover had blocked the primary before it', () => {
+test('a slow script logged after a failover is reported as having blocked the primary before it', () => {
   const at = (second: number, role: string, text: string) => `7:${role} 03 Mar 2025 02:11:${second}.000 * ${text}`;
   const { incidents } = analysed({
     'a.log': [
@@ -294,7 +294,7 @@ test('a script that is logged after the failover had blocked the primary before 
   expect(incidents[0]?.statements.map(({ kind }) => kind)).toContain('slowScript');
 });
 
-test('a scenario is compared with a takeover', () => {
+test('a logged takeover gives the failover stages that the generated scenario is compared with', () => {
   const line = (second: number, role: string, text: string) => `7:${role} 03 Mar 2025 02:11:${second}.000 * ${text}`;
   const analysis = analysed({
     'x.log': [
@@ -321,7 +321,7 @@ const processesFrom = (files: Record<string, string>) => {
 test.each([
   ['c.conf', ['c']],
   ['redis.conf', ['a', 'c']],
-])('a priority of 0 in %s is not given to the replica that was promoted', (file, names) => {
+])('a scenario from logs does not give replica-priority 0 from %s to the promoted replica', (file, names) => {
   const following = ['01 S Connecting to MASTER a:6379', '02 S MASTER <-> REPLICA sync: Finished with success'];
   const refused = '20 S Error condition on socket for SYNC: Connection refused';
   const processes = processesFrom({
@@ -333,7 +333,7 @@ test.each([
   expect(ruledOut.map(({ name }) => name[0])).toEqual(names);
 });
 
-test('a sentinel that only votes is part of the scenario', () => {
+test('a scenario from logs includes a sentinel that appears only as a voter', () => {
   const processes = processesFrom({
     's.log': stamped(
       ...[2, 3, 4].map(
@@ -349,7 +349,7 @@ test('a sentinel that only votes is part of the scenario', () => {
   expect(processes.filter(({ kind }) => kind === 'sentinel')).toHaveLength(5);
 });
 
-test('a -sdown without an SDOWN does not end a coordinated failover', () => {
+test('a -sdown without a preceding +sdown does not end a coordinated failover', () => {
   const { incidents } = analysed({
     's.log': stamped(
       "01 X Executing user requested FAILOVER of 'shop'",
@@ -367,38 +367,44 @@ test('a -sdown without an SDOWN does not end a coordinated failover', () => {
 test.each([
   [PRIMARY, true],
   ['master shop 10.0.0.9 6379', false],
-])('resets of %s explain a missing failover: %s', (reset, isTold) => {
+])('+reset-master explains a missing failover only for the same primary (%s: %s)', (reset, isTold) => {
   const { incidents } = reportOf(`1 X +sdown ${PRIMARY}`, `10 X +reset-master ${reset}`, `20 X +reset-master ${reset}`);
   expect(incidents[0]?.statements.some(({ kind, event }) => kind === 'resets' && event?.count === 2)).toBe(isTold);
 });
 
-test.each([':', ' :'])('votes are an election, also if their result is not logged (%j)', (colon) => {
-  const { text, rows } = reportOf(
-    `1 M FAIL message received from ${B} about ${A}`,
-    '1 M Cluster state changed: fail',
-    `2 M Failover auth denied to ${B}${colon} can't vote about this master before 9897 milliseconds`,
-    `30 M Clear FAIL state for node ${A}: master without slots is reachable again.`,
-  );
-  expect(text).toContain('x denied bbbbbbbb its vote');
-  expect(rows).toContain('denies bbbbbbbb its vote');
-});
+test.each([':', ' :'])(
+  "a denied vote is reported even if the election's result is not logged (separator %j)",
+  (colon) => {
+    const { text, rows } = reportOf(
+      `1 M FAIL message received from ${B} about ${A}`,
+      '1 M Cluster state changed: fail',
+      `2 M Failover auth denied to ${B}${colon} can't vote about this master before 9897 milliseconds`,
+      `30 M Clear FAIL state for node ${A}: master without slots is reachable again.`,
+    );
+    expect(text).toContain('x denied bbbbbbbb its vote');
+    expect(rows).toContain('denies bbbbbbbb its vote');
+  },
+);
 
 const FULL_DISK = ['1 C Write error saving DB on disk: No space left on device', '1 M Background saving error'];
 const REFUSED_SHUTDOWN = ['10 M User requested shutdown...', "10 M Error trying to save the DB, can't exit."];
 
-test('a refused shutdown does not end the time in which writes are rejected', () => {
+test('a refused shutdown does not end an outage caused by failed saves', () => {
   const { incidents, text, rows } = reportOf(...FULL_DISK, ...REFUSED_SHUTDOWN, '20 M Background saving error');
   expect(incidents).toMatchObject([{ outage: { ended: null } }]);
   expect(text).toContain('No space left on device');
   expect(rows).toContain('cannot shut down, and keeps running');
 });
 
-test.each(['Background saving terminated with success', 'DB saved on disk'])('%s ends it', (line) => {
-  const { text } = reportOf(...FULL_DISK, ...REFUSED_SHUTDOWN, `30 M ${line}`);
-  expect(text).toMatch(/to 02:11:30\.3 at the latest/);
-});
+test.each(['Background saving terminated with success', 'DB saved on disk'])(
+  'the log line "%s" ends an outage caused by failed saves',
+  (line) => {
+    const { text } = reportOf(...FULL_DISK, ...REFUSED_SHUTDOWN, `30 M ${line}`);
+    expect(text).toMatch(/to 02:11:30\.3 at the latest/);
+  },
+);
 
-test('a replica that the primary resumes is in sync', () => {
+test('a dropped replica is reported as resuming replication after a partial resync', () => {
   const { text } = reportOf(
     '1 M Disconnecting timedout replica (streaming sync): 10.0.0.2:6379',
     '2 M Partial resynchronization request from 10.0.0.2:6379 accepted. Sending 0 bytes of backlog.',
@@ -406,7 +412,7 @@ test('a replica that the primary resumes is in sync', () => {
   expect(text).toContain('x let 10.0.0.2:6379 resume replication');
 });
 
-test('a primary that waits for its replicas to shut down is not back when it answers a sentinel', () => {
+test('a primary that is shutting down does not count as recovered when it replies to a sentinel', () => {
   const at = (second: number, role: string, message: string) =>
     `7:${role} 03 Mar 2025 02:11:${second}.000 * ${message}`;
   const { incidents } = analysed({
@@ -429,13 +435,16 @@ test('a primary that waits for its replicas to shut down is not back when it ans
   );
 });
 
-test.each(['kim@box:/srv/7005$ ', '[root@box 7005]# '])('the prompt %j before a line names no server', (prompt) => {
-  const line = '7:S 03 Mar 2025 02:11:01.000 * Connecting to MASTER 10.0.0.1:6379';
-  const { nodes } = analysed({ 'x.log': `${line}\n${prompt}${line.replace(':01.', ':02.')}` }).report;
-  expect(nodes).toHaveLength(1);
-});
+test.each(['kim@box:/srv/7005$ ', '[root@box 7005]# '])(
+  "the shell prompt %j before a log line is not read as a server's name",
+  (prompt) => {
+    const line = '7:S 03 Mar 2025 02:11:01.000 * Connecting to MASTER 10.0.0.1:6379';
+    const { nodes } = analysed({ 'x.log': `${line}\n${prompt}${line.replace(':01.', ':02.')}` }).report;
+    expect(nodes).toHaveLength(1);
+  },
+);
 
-test('a scenario has a shard for each primary with slots', () => {
+test('a scenario from logs has one shard for each primary that owns slots', () => {
   const analysis = analysed({
     'x.log': `7:M 03 Mar 2025 02:11:01.000 * Marking node ${A} as failing (quorum reached).\n7:M 03 Mar 2025 02:11:01.000 # Cluster state changed: fail`,
     'nodes.txt': [
@@ -447,7 +456,7 @@ test('a scenario has a shard for each primary with slots', () => {
   expect(made?.file).toHaveProperty('topology.processes.length', 6);
 });
 
-test('a promotion ends an outage, although the log of that node ends before the cluster is up', () => {
+test("a promotion ends an outage, even if the node's log ends before the cluster is up", () => {
   const { incidents } = reportOf(
     '1 S Connecting to MASTER 10.0.0.1:6379',
     '1 S Error condition on socket for SYNC: Connection refused',
@@ -458,7 +467,7 @@ test('a promotion ends an outage, although the log of that node ends before the 
   expect(incidents[0]?.outage?.ended).toMatchObject({ earliestMs: expect.any(Number), latestMs: null });
 });
 
-test('a refused history that only one server can have aligns two clocks', () => {
+test('a refused partial resync with a unique replication ID aligns the clocks of two logs', () => {
   const { report } = analysed({
     'a.log': `7:S 03 Mar 2025 14:11:01.000 * Trying a partial resynchronization (request ${A}:1).`,
     'b.log': `8:M 03 Mar 2025 02:11:01.004 * Partial resynchronization not accepted: Replication ID mismatch (Replica asked for '${A}')`,
@@ -466,7 +475,7 @@ test('a refused history that only one server can have aligns two clocks', () => 
   expect(report.nodes.map(({ clockAheadMs }) => Math.abs(clockAheadMs))).toContain(12 * 3600 * 1000);
 });
 
-test('one sync that times out is an incident', () => {
+test('a single full sync that times out is reported as an incident', () => {
   const { text } = reportOf(
     `1 S Full resync from master: ${A}:5`,
     "59 S Timeout receiving bulk data from MASTER... 'repl-timeout'",
@@ -474,7 +483,7 @@ test('one sync that times out is an incident', () => {
   expect(text).toMatch(/could not sync: .*repl-timeout/);
 });
 
-test('a replica that has not synced since its start is not said to have been away for long', () => {
+test('a replica that has not synced since its start is not reported as long disconnected', () => {
   const { text } = reportOf(
     '1 C oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
     '1 S Ready to accept connections',
@@ -485,7 +494,7 @@ test('a replica that has not synced since its start is not said to have been awa
   expect(text).toContain('had not synced since its start');
 });
 
-test('a cluster node is known by the address that it logs', () => {
+test('a cluster node is identified by the IP address that it logs', () => {
   const { report } = analysed({
     'a.log': ['Running mode=cluster, port=6379.', 'IP address for this node updated to 10.0.0.1']
       .map((message) => `7:M 03 Mar 2025 02:11:01.000 * ${message}`)
@@ -494,7 +503,7 @@ test('a cluster node is known by the address that it logs', () => {
   expect(report.nodes).toMatchObject([{ addresses: ['10.0.0.1:6379'] }]);
 });
 
-test('a sentinel that marked another server down much earlier had reached its primary', () => {
+test('a sentinel that marked a replica down much earlier is known to have reached its primary', () => {
   const lines = [`1 X +monitor ${PRIMARY} quorum 2`, `17 X +sdown ${PRIMARY}`, `17 X +odown ${PRIMARY} #quorum 3/2`];
   const replicaDown = '6 X +sdown slave 10.0.0.2:6379 10.0.0.2 6379 @ shop 10.0.0.1 6379';
   const { text } = reportOf(...lines.toSpliced(1, 0, replicaDown));
@@ -503,7 +512,7 @@ test('a sentinel that marked another server down much earlier had reached its pr
   expect(reportOf(...lines.slice(0, 2)).text).toContain('never have reached');
 });
 
-test('a primary that one log misses has the length of that in its summary', () => {
+test("an incident's summary gives how long the primary was unreachable according to a single log", () => {
   const { incidents } = reportOf(
     `1 X +sdown ${PRIMARY}`,
     `1 X +odown ${PRIMARY} #quorum 1/1`,
@@ -513,11 +522,11 @@ test('a primary that one log misses has the length of that in its summary', () =
   expect(incidents[0]?.summary.text).toContain('x missed 10.0.0.1:6379 for at least 57.0 s');
 });
 
-test('a failed save in the first line does not date the outage', () => {
+test('a failed save in the first log line gives only the latest possible start of the outage', () => {
   expect(reportOf('1 M Background saving error').text).toContain('Writes stopped by');
 });
 
-test('a run that keeps its data does not reproduce the loss of all data', () => {
+test('a simulated run that keeps its data does not count as reproducing a logged total loss', () => {
   const lines = [
     '01 M Server started, Redis version 3.2.1',
     '01 M The server is now ready to accept connections on port 6379',
@@ -540,7 +549,7 @@ test('a run that keeps its data does not reproduce the loss of all data', () => 
   expect(reproduction).toMatchObject({ isReproduced: false, result: { text: expect.stringContaining('all data') } });
 });
 
-test('a replica that has to wait for the next snapshot is routine, in both wordings', () => {
+test('waiting for the next BGSAVE is a routine log message, whether it says replica or slave', () => {
   for (const word of ['replica', 'slave']) {
     const line = `7:M 03 Mar 2025 02:11:01.000 * Can't attach the ${word} to the current BGSAVE. Waiting for next BGSAVE for SYNC`;
     expect(analysed({ 'x.log': line }).report.unexplained).toEqual([]);

@@ -1,4 +1,4 @@
-/** What the report says about the stages of a failover, when a log shows only some of them. */
+/** Tests how the stages of a failover are reported when a log shows only some of them. */
 import { expect, test } from 'vitest';
 import { failureScenario } from '../../../../sim/logs/scenario/inferredScenario.ts';
 import { analysed } from '../../../gate/logs/collectors.ts';
@@ -8,7 +8,7 @@ const replica = (host: number): string => `slave 10.0.0.${host}:6379 10.0.0.${ho
 const SWITCH = '+switch-master shop 10.0.0.1 6379 10.0.0.2 6379';
 const ODOWN = `+odown ${PRIMARY} #quorum 2/2`;
 
-test('a primary fails again, although the log lacks the switch back to it', () => {
+test('a second failure of a primary is a new incident, even if the switch back to it is not logged', () => {
   const { incidents } = reportOf(
     `1 X ${ODOWN}`,
     `2 X ${SWITCH}`,
@@ -18,7 +18,7 @@ test('a primary fails again, although the log lacks the switch back to it', () =
   expect(incidents.map(({ successor }) => successor)).toEqual(['10.0.0.2:6379', undefined]);
 });
 
-test('the SDOWN of a leader that is already reconfiguring replicas is no outage', () => {
+test('an SDOWN logged by a leader that is already reconfiguring replicas is not an outage', () => {
   const { incidents, text } = reportOf(
     `1 X +slave-reconf-inprog ${replica(3)}`,
     `30 X +sdown ${PRIMARY}`,
@@ -44,7 +44,7 @@ test('a failover that ends by timeout is one incident', () => {
 });
 
 test.each([[[]], [[`12 X -failover-abort-not-elected ${PRIMARY}`]]])(
-  'an outage lasts until the winning attempt: %j',
+  'an outage lasts until the successful failover attempt, with the earlier attempts %j',
   (between) => {
     const { text } = reportOf(
       `1 X ${ODOWN}`,
@@ -57,7 +57,7 @@ test.each([[[]], [[`12 X -failover-abort-not-elected ${PRIMARY}`]]])(
   },
 );
 
-test('a replica that is ruled out at first is the reason for a late election', () => {
+test('a late election is explained by the replica being ineligible at first', () => {
   const { text } = reportOf(
     '1 S Connecting to MASTER 10.0.0.1:6379',
     '1 S Error condition on socket for SYNC: Connection refused',
@@ -84,7 +84,7 @@ test.each([
   ['ERR AUTH <password> called without any password configured for the default user.', 'remove masterauth'],
   ['ERR Client sent AUTH, but no password is set', 'remove masterauth'],
   ['WRONGPASS invalid username-password pair or user is disabled.', 'Set masterauth'],
-])('the advice follows the error: %s', (error, cure) => {
+])('the advice on masterauth matches the authentication error: %s', (error, cure) => {
   const attempts = [1, 2, 3].flatMap((second) => [
     `${second} S Connecting to MASTER 10.0.0.1:6379`,
     `${second} S Unable to AUTH to MASTER: -${error}`,
@@ -102,7 +102,7 @@ test.each([
     ['Connection with replica 10.0.0.2:6379 lost.', '1 of 1 replicas are in sync when shutting down.'],
     'If old had writes',
   ],
-])('the loss at a shutdown rests on what the primary logged of its successor: %j', (lines, loss) => {
+])('data loss at a shutdown is derived from what the primary logged about its replicas: %j', (lines, loss) => {
   const line = (second: number, role: string, text: string) => `7:${role} 03 Mar 2025 02:11:${second}.000 * ${text}`;
   const { report } = analysed({
     'old.log': ['User requested shutdown...', ...lines, 'Redis is now ready to exit, bye bye...']
@@ -118,7 +118,7 @@ test.each([
   expect(report.incidents[0]?.statements.find(({ topic }) => topic === 'loss')?.text).toContain(loss);
 });
 
-test('a lost election is told although it is the last line', () => {
+test('a lost election is reported even if it is the last line of the log', () => {
   const { text } = reportOf(
     `1 X ${ODOWN}`,
     `1 X +try-failover ${PRIMARY}`,
@@ -151,7 +151,7 @@ test('a manual failover is one incident in logs that begin with it', () => {
   expect(incidents[0]?.statements.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['requested', 'paused']));
 });
 
-test('a closed connection dates an outage, although its line is the first', () => {
+test('a lost connection gives the start of an outage, even as the first line of the log', () => {
   const { incidents } = reportOf(
     '1 S Connection with master lost.',
     '1 S Reconnecting to MASTER 10.0.0.1:6379',
@@ -161,7 +161,7 @@ test('a closed connection dates an outage, although its line is the first', () =
   expect(incidents[0]?.outage?.began.earliestMs).toEqual(expect.any(Number));
 });
 
-test('pasted sentinels with different IDs are different servers', () => {
+test('pasted logs with different sentinel IDs are read as different servers', () => {
   const text = [A, B].map(
     (id, index) => `Another one:\n${index + 7}:X 03 Mar 2025 02:11:0${index}.000 # Sentinel ID is ${id}`,
   );
@@ -182,7 +182,7 @@ test.each([
       '2 S Failover election won',
     ],
   ],
-])('a manual failover is no outage, whichever of its lines is the first: %j', (lines) => {
+])('a manual failover is not an outage, whichever of its log lines comes first: %j', (lines) => {
   const { incidents, text } = reportOf(...lines);
   expect(incidents).toHaveLength(1);
   expect(incidents[0]).not.toHaveProperty('outage');
@@ -192,7 +192,7 @@ test.each([
 test.each([
   ['At least one hash slot is not served by any available node.', false],
   ['I am part of a minority partition.', true],
-])('the reason that Valkey logs decides about a minority: %s', (reason, isMinority) => {
+])("Valkey's logged reason for a cluster outage decides whether a minority is reported: %s", (reason, isMinority) => {
   const { text } = reportOf(
     '1 M Cluster state changed: fail',
     `1 M Cluster is currently down: ${reason}`,
@@ -201,7 +201,7 @@ test.each([
   expect(text.includes('could not reach a majority')).toBe(isMinority);
 });
 
-test('a sentinel that started later does not show that nobody noticed an outage', () => {
+test('a sentinel that started after an outage is not evidence that the outage went undetected', () => {
   const { text } = reportOf(
     '1 S Connecting to MASTER 10.0.0.1:6379',
     '1 S Error condition on socket for SYNC: Connection refused',
@@ -212,7 +212,7 @@ test('a sentinel that started later does not show that nobody noticed an outage'
   expect(text).not.toContain('marked');
 });
 
-test('a log that begins while the cluster is down dates the end by its return', () => {
+test('if a log starts while the cluster is down, the outage ends when its state returns to ok', () => {
   const { incidents } = reportOf(
     '1 S Starting a failover election for epoch 4.',
     '2 S Failover election won',
@@ -221,7 +221,7 @@ test('a log that begins while the cluster is down dates the end by its return', 
   expect(new Date(incidents[0]?.outage?.ended?.earliestMs ?? 0).getUTCSeconds()).toBe(9);
 });
 
-test('a node recognises its own failover by the epoch', () => {
+test("a failover announcement is matched to the logging node's own election by its epoch", () => {
   const { incidents } = reportOf(
     '1 S Starting a failover election for epoch 4.',
     '1 S Failover election won',
@@ -230,7 +230,7 @@ test('a node recognises its own failover by the epoch', () => {
   expect(incidents).toMatchObject([{ node: 'aaaaaaaa', successor: 'x' }]);
 });
 
-test('a restart that only a sentinel logs is not denied', () => {
+test('a restart that only a sentinel logs is still reported, with unknown data loss', () => {
   const line = (role: string, second: number, text: string) => `7:${role} 03 Mar 2025 02:11:${second}.000 * ${text}`;
   const { incidents } = analysed({
     'main.log': [line('M', 10, 'DB saved on disk'), line('M', 50, 'DB saved on disk')].join('\n'),
@@ -241,7 +241,7 @@ test('a restart that only a sentinel logs is not denied', () => {
   expect(incidents).toMatchObject([{ node: 'main', loss: { extent: 'unknown' } }]);
 });
 
-test('a comment at the promotion of a pasted server makes no second one', () => {
+test('an ellipsis at the promotion in a pasted log does not split the server into two', () => {
   const lines = [
     '1:S 03 Mar 2025 02:11:01.000 * Failover election won',
     '...',
@@ -250,7 +250,7 @@ test('a comment at the promotion of a pasted server makes no second one', () => 
   expect(analysed({ 'x.log': lines.join('\n') }).report.nodes).toHaveLength(1);
 });
 
-test('the scenario repeats the outage of a replica, and takes appendonly from a given file', () => {
+test("a scenario from logs repeats a replica's outage, and takes appendonly from a given redis.conf", () => {
   const events = [`+slave ${replica(2)}`, `+sdown ${replica(2)}`, `+sdown ${PRIMARY}`, ODOWN, `-sdown ${replica(2)}`];
   const analysis = analysed({
     's.log': events.map((event, index) => `7:X 03 Mar 2025 02:11:${index}0.000 * ${event}`).join('\n'),
@@ -273,11 +273,11 @@ test.each(['Failover election won', 'configEpoch set to 7 after successful failo
   },
 );
 
-test('a primary that is told FAILOVER does not try to replace itself', () => {
+test('a primary that receives FAILOVER is reported as its recipient, not as a candidate', () => {
   expect(reportOf('1 M FAILOVER requested to any replica.').text).toContain('x received FAILOVER');
 });
 
-test('a wait from an earlier attempt is why no failover begins', () => {
+test('a missing failover is explained by the retry delay of an earlier attempt', () => {
   const { incidents } = reportOf(
     `1 X +try-failover ${PRIMARY}`,
     `1 X -failover-abort-no-good-slave ${PRIMARY}`,
@@ -290,7 +290,7 @@ test('a wait from an earlier attempt is why no failover begins', () => {
   expect(incidents[1]?.statements.map(({ text }) => text).join(' ')).toContain('would not try before 02:17:01');
 });
 
-test('the scenario has the logged quorum, each sentinel once, and the replicas that are listed after the switch', () => {
+test('a scenario from logs has the logged quorum, each sentinel once, and replicas listed later', () => {
   const log = (...events: readonly string[]) =>
     events.map((event) => `7:X 03 Mar 2025 02:11:10.000 * ${event}`).join('\n');
   const listed = '+slave slave 10.0.0.3:6379 10.0.0.3 6379 @ shop 10.0.0.2 6379';
@@ -305,7 +305,7 @@ test('the scenario has the logged quorum, each sentinel once, and the replicas t
   expect(file).toHaveProperty('topology.watch.quorum', 2);
 });
 
-test('a lone sentinel that finds nothing after its start may never have reached the primary', () => {
+test('a lone sentinel that sees only SDOWN after its start may never have reached the primary', () => {
   const { incidents, text } = reportOf(
     `1 X +monitor ${PRIMARY} quorum 1`,
     `31 X +sdown ${PRIMARY}`,

@@ -1,9 +1,9 @@
-/** What servers are called, and which addresses and IDs get their names. */
+/** Tests how servers in logs are named, and how addresses and node IDs are matched to them. */
 import { expect, test } from 'vitest';
 import { type Files, analysed } from '../../../gate/logs/collectors.ts';
 import { A, B, C } from './excerpt.ts';
 
-/** Each line is a second, a role and a message. */
+/** Builds a log from lines of the form `SECOND ROLE MESSAGE`. */
 const log = (...lines: readonly string[]): string =>
   lines.map((line) => line.replace(/^(\d\d) (\w) /, '7:$2 03 Mar 2025 02:11:$1.000 * ')).join('\n');
 const namesIn = (files: Files) => analysed(files).report.nodes.map(({ name }) => name);
@@ -29,26 +29,26 @@ test.each([
   ['paste.txt,output.txt', 'server#1,server#2'],
   ['log1.txt,log2.txt', 'log1,log2'],
   ['east/logs/out.log,west/logs/out.log', 'east,west'],
-])('the servers of %s are called %s', (files, names) => {
+])('the servers of the log files %s are named %s', (files, names) => {
   const given = Object.fromEntries(files.split(',').map((file) => [file, log(CREATED)]));
   expect(namesIn(given).join()).toBe(names);
 });
 
-test.each(['sentinel.LOG', 'excerpt'])('the sentinel of %s is called sentinel', (file) =>
+test.each(['sentinel.LOG', 'excerpt'])('a sentinel whose log file is %s is named sentinel', (file) =>
   expect(namesIn({ [file]: log('10 X +sdown master shop 10.0.0.1 6379') })).toEqual(['sentinel']),
 );
 
 test.each([
   ['redis', null],
   ['cache-0', 'cache-0'],
-])('a replica whose file and primary are both called %s gives that address to %s', (host, owner) =>
+])("if a replica's log file and its primary's host are both named %s, the address belongs to %s", (host, owner) =>
   expect(ownerOf(`${host}:6379`, { [`${host}.log`]: log(`10 S Connecting to MASTER ${host}:6379`) })).toBe(owner),
 );
 
 test.each([
   [FIRST, 'a'],
   [SECOND, null],
-])('a primary does not get the address of its replica: a sync from %s names %s', (address, owner) =>
+])("a primary is never given its replica's address: the sync source %s is matched to %s", (address, owner) =>
   expect(ownerOf(address, { 'a.log': log(asks(10, SECOND), CREATED), 'c.log': log(...firstSync(address)) })).toBe(
     owner,
   ),
@@ -57,7 +57,7 @@ test.each([
 test.each([
   [FIRST, 'a'],
   [SECOND, null],
-])('the only primary is not assumed to be its replica: a refusal by %s names %s', (address, owner) => {
+])('the only primary is not mistaken for its replica: the refusing address %s is matched to %s', (address, owner) => {
   const files = {
     'a.log': log(`10 M Synchronization with replica ${SECOND} succeeded`),
     'c.log': log(`20 S Connecting to MASTER ${address}`, '20 S Error condition on socket for SYNC: Connection refused'),
@@ -65,7 +65,7 @@ test.each([
   expect(ownerOf(address, files)).toBe(owner);
 });
 
-test('one of several replicas is recognised when it restarts, but not by its first sync', () => {
+test('one of several replicas is matched to its address by a restart, but not by its first sync', () => {
   const files = {
     'a.log': log(asks(10, THIRD), CREATED, asks(30, SECOND)),
     'b.log': log(
@@ -78,7 +78,7 @@ test('one of several replicas is recognised when it restarts, but not by its fir
   expect([ownerOf(SECOND, files), ownerOf(THIRD, files)]).toEqual(['b', null]);
 });
 
-test('a demoted cluster node gets no ID if its successor replaced two nodes', () => {
+test('a demoted cluster node is not matched to an ID if its successor replaced two nodes', () => {
   const failover = (former = '') =>
     `11 M A failover occurred in shard ${A}; node ${former} () failed over to node ${B} () with a config epoch of 4`;
   const demoted = { 'a.log': log(`10 M Configuration change detected. Reconfiguring myself as a replica of ${B} ()`) };

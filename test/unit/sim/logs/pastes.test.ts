@@ -1,4 +1,4 @@
-/** A few lines, as people paste them to ask what they mean. */
+/** Tests reports for a few log lines, such as users paste when asking what they mean. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { MESSAGE_SECTIONS } from '../../../../sim/logs/messages/messageTable.ts';
@@ -7,7 +7,7 @@ import { type Files, analysed, printed } from '../../../gate/logs/collectors.ts'
 import { filesIn, outageFiles } from '../../../support/outageLogs.ts';
 
 const pasteOf = (name: string): Files => filesIn(join(import.meta.dirname, 'pastes', name));
-/** On one line, without its column of evidence. */
+/** Returns the report as one line, without its evidence column. */
 const textOf = (files: Files): string =>
   printed(analysed(files).report)
     .replaceAll(/ +\S+\.log:\d+$/gm, '')
@@ -29,14 +29,14 @@ test.each<[string, RegExp, RegExp]>([
   ['healthy-valkey', /^No incident found.*This is not an error/, /ruled out/],
   ['harmless-line-withdraws', /The log of 10\.7\.0\.11:6379 would narrow.*logs of the replicas/, /not explained/i],
   ['subscriber-dropped', /dropped the subscriber .* 105 MB.*client-output-buffer-limit pubsub/, /not know|incident/],
-])('%s', (name, right, wrong) => {
+])('the report for the pasted log %s draws the right conclusion and omits the misleading one', (name, right, wrong) => {
   const text = textOf(pasteOf(name));
   expect(text).toMatch(right);
   expect(text).not.toMatch(wrong);
   expect(text).not.toMatch(/No line tells|not determined/);
 });
 
-test('a scenario is suggested only where the logs tell enough, and a crashed child is not a full disk', () => {
+test('a scenario is suggested only if the logs show enough, and not for a crashed child process', () => {
   const isSuggested = (files: Files) => {
     const { primaries, report } = analysed(files);
     return primaries.some((one) => isWorthTrying(one, report.nodes.length));
@@ -61,7 +61,7 @@ test('a primary that becomes its own replica soon after its first start has an o
     );
 });
 
-test('a lesser problem in long logs is explained while it lasts', () => {
+test('a minor problem in long logs gets a next step only if it is still unresolved', () => {
   const log = [
     '9:S 23 Dec 2026 10:09:30.000 * Connecting to MASTER 10.9.9.9:6379',
     '9:S 23 Dec 2026 10:09:30.010 # Unable to AUTH to MASTER: -WRONGPASS invalid username-password pair',
@@ -74,17 +74,17 @@ test('a lesser problem in long logs is explained while it lasts', () => {
   expect(over).not.toContain('Next step');
 });
 
-test('the end of an outage names its condition if the new primary has no replica', () => {
+test('the report states its min-replicas-to-write assumption if the new primary has no replica', () => {
   expect(textOf(pasteOf('proven-yet-unknown'))).toContain('assumes that min-replicas-to-write was 0');
   expect(textOf(outageFiles('killed'))).not.toContain('min-replicas-to-write was 0');
 });
 
-test('a snapshot that arrived and could not be loaded is no broken transfer', () => {
+test('an RDB file that arrived but could not be loaded is not reported as a broken transfer', () => {
   const log = pasteOf('cut-transfer')['cache-2.log']?.replace(/I\/O error.*/, "Can't handle RDB format version 12");
   expect(textOf({ 'a.log': log ?? '' })).toMatch(/^(?!.*of transfer).*Upgrade that replica/);
 });
 
-test('a handshake that breaks as the primary goes down is neither a cause nor a reason for advice', () => {
+test('a sync handshake that breaks as the primary goes down is not a cause and gets no advice', () => {
   const files = pasteOf('proven-yet-unknown');
   const reset = '72:S 12 Mar 2026 10:00:00.215 # Failed to read response from the server: Connection reset by peer\n';
   const log = files['cache-2.log']?.replace(/.*refused/, `${reset}$&`) ?? '';
@@ -92,27 +92,32 @@ test('a handshake that breaks as the primary goes down is neither a cause nor a 
   expect(incident?.statements.filter(({ kind }) => kind === 'syncFailed')).toMatchObject([{ topic: 'what' }]);
 });
 
-test('a message without its time keeps no password', () => {
+test('a password is removed from a log message that has no timestamp', () => {
   const line = "Unable to AUTH to MASTER: -ERR unknown command 'AUTH', with args beginning with: 'hunter22'";
   const { report } = analysed({ 'a.log': line });
   expect(report.messages).toHaveLength(1);
   expect(JSON.stringify(report)).not.toContain('hunter22');
 });
 
-describe.each(Object.entries(MESSAGE_SECTIONS))('one line about %s', (section, rows) => {
-  test.each(rows)('$id is explained, with or without its time', ({ id, example, states, weight }) => {
-    const role = section === 'Sentinel' ? 'X' : states?.[0] === 'replica' || section === 'Replication' ? 'S' : 'M';
-    // Another row takes this message wherever the state is known.
-    const dated =
-      id === 'rdb-version' ? [] : ['#', '*'].map((level) => `7:${role} 12 Mar 2026 10:00:00.000 ${level} ${example}`);
-    for (const line of [...dated, ...(states === undefined ? [example, `redis-1  | # ${example}`] : [])]) {
-      const { report } = analysed({ 'a.log': line });
-      expect(
-        report.messages?.map((one) => one.id),
-        line,
-      ).toEqual([id]);
-      expect(printed(report), line).toContain('Next step');
-      expect(printed(report), line).not.toMatch(weight === 'notice' ? /not explained/i : /No incident|not explained/i);
-    }
-  });
+describe.each(Object.entries(MESSAGE_SECTIONS))('single log lines in the section %s', (section, rows) => {
+  test.each(rows)(
+    'the log message $id is explained, with or without a timestamp',
+    ({ id, example, states, weight }) => {
+      const role = section === 'Sentinel' ? 'X' : states?.[0] === 'replica' || section === 'Replication' ? 'S' : 'M';
+      // Skip full log lines for `rdb-version`: another row matches that message when the server's state is known.
+      const dated =
+        id === 'rdb-version' ? [] : ['#', '*'].map((level) => `7:${role} 12 Mar 2026 10:00:00.000 ${level} ${example}`);
+      for (const line of [...dated, ...(states === undefined ? [example, `redis-1  | # ${example}`] : [])]) {
+        const { report } = analysed({ 'a.log': line });
+        expect(
+          report.messages?.map((one) => one.id),
+          line,
+        ).toEqual([id]);
+        expect(printed(report), line).toContain('Next step');
+        expect(printed(report), line).not.toMatch(
+          weight === 'notice' ? /not explained/i : /No incident|not explained/i,
+        );
+      }
+    },
+  );
 });

@@ -1,4 +1,4 @@
-/** What the entrypoint makes of the configuration file at each start. */
+/** Tests how the entrypoint prepares the configuration file at each start. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { CONFIG_FILE, configText, prepareConfigFile } from '../../../../sim/machine/configFile.ts';
@@ -12,7 +12,7 @@ const DIRECTIVES = [
 ];
 const FIRST = 'save ""\nmaxclients 500\nreplicaof main 6379\n';
 
-/** A directory whose file the last start left as `text`. */
+/** Returns a data directory whose configuration file contains `text`, as if left by an earlier start. */
 const leftBehind = (text: string): DataDirectory => {
   const directory = new DataDirectory('data');
   const inode = directory.open(CONFIG_FILE, true);
@@ -20,27 +20,31 @@ const leftBehind = (text: string): DataDirectory => {
   return directory;
 };
 
-describe('at the first start the directives are written', () => {
-  test.each(['rewritten', 'set', 'kept'] as const)('%s', (keeping) => {
-    const directory = new DataDirectory('data');
-    expect(prepareConfigFile(directory, keeping, DIRECTIVES)).toBe(FIRST);
-    directory.losePower(new Streams(1).named('power'), false);
-    expect(directory.find(CONFIG_FILE)?.content.read()).toBe(FIRST);
-  });
+describe('the configuration file at the first start', () => {
+  test.each(['rewritten', 'set', 'kept'] as const)(
+    'the first start writes the directives durably in the mode %s',
+    (keeping) => {
+      const directory = new DataDirectory('data');
+      expect(prepareConfigFile(directory, keeping, DIRECTIVES)).toBe(FIRST);
+      directory.losePower(new Streams(1).named('power'), false);
+      expect(directory.find(CONFIG_FILE)?.content.read()).toBe(FIRST);
+    },
+  );
 });
 
-describe('at the next start', () => {
+describe('the configuration file at a restart', () => {
   const rewritten = '# mine\nmaxclients 600\n\nReplicaof other 1\nreplicaof other 2\nhz 20\n';
 
-  test('rewritten: what was rewritten is gone', () => {
+  test('in the mode rewritten, a restart discards all changes to the configuration file', () => {
     const directory = leftBehind(rewritten);
     expect(prepareConfigFile(directory, 'rewritten', DIRECTIVES)).toBe(FIRST);
     expect(directory.find(CONFIG_FILE)?.content.read()).toBe(FIRST);
   });
 
-  test('kept: it stays', () => expect(prepareConfigFile(leftBehind(rewritten), 'kept', DIRECTIVES)).toBe(rewritten));
+  test('in the mode kept, a restart leaves the configuration file unchanged', () =>
+    expect(prepareConfigFile(leftBehind(rewritten), 'kept', DIRECTIVES)).toBe(rewritten));
 
-  test('set: lines that are there are replaced, surplus ones go, others are neither touched nor added', () => {
+  test('in the mode set, a restart resets existing directives, drops duplicates and adds nothing', () => {
     expect(prepareConfigFile(leftBehind(rewritten), 'set', DIRECTIVES)).toBe(
       '# mine\nmaxclients 500\n\nreplicaof main 6379\nhz 20\n',
     );
@@ -48,7 +52,7 @@ describe('at the next start', () => {
   });
 });
 
-test('words that would not be read back as they are get quotes', () => {
+test('configText quotes arguments that contain spaces, quotes or backslashes', () => {
   expect(
     configText([
       ['requirepass', 'a b"c\\'],

@@ -1,4 +1,4 @@
-/** Passwords of every kind of deployment file are replaced when it is loaded, and appear in no message about it. */
+/** Tests that passwords in every kind of deployment file are replaced on loading, and appear in no error or warning. */
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { readSavedRun, readScenario, saveRun, savedRunText, scenarioFor } from '../../../../../scenarios/index.ts';
@@ -20,7 +20,7 @@ import { MARKER, leakIn } from '../../../../support/marker.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-/** The first file describes the deployment, and may refer to the others. */
+/** Imports the first file as a deployment. It may refer to the other files. */
 const load = (files: Files): Topology => {
   const [file = ''] = Object.keys(files);
   return importDeployment([{ file, text: files[file] ?? '' }], (name) => files[name] ?? noOtherFiles(name), [], {
@@ -54,7 +54,7 @@ const short = (scenario: ResolvedScenario): ResolvedScenario => ({
   expects: { verdicts: {} },
 });
 
-test('the search for the marker finds it in each encoding', () => {
+test('the leak detector finds the test password in Base64, hex and URL encoding', () => {
   const encoded = [
     base64(`x${MARKER}`),
     Buffer.from(MARKER).toString('hex'),
@@ -97,7 +97,7 @@ test.each<[string, Files]>([
   ['a Secret of an operator', { 'm.yaml': operated(MARKER) }],
   ['a Secret of an operator that ends with a newline', { 'm.yaml': operated(`${MARKER}\n`) }],
   ['a Secret of a pod that ends with a newline', { 'm.yaml': pod(`${MARKER}\n`) }],
-])('a password from %s is in no report, trace or saved run, and the saved run replays to its hash', (_, files) => {
+])('a password from %s is in no report, trace or saved run, and the saved run still replays', (_, files) => {
   const plain = short(scenarioFor(load(files)));
   expect(leakIn(JSON.stringify(plain))).not.toBeNull();
   const scenario = redactSecrets(plain);
@@ -110,7 +110,7 @@ test.each<[string, Files]>([
   expect(revealSecrets(scenario)).toEqual(plain);
 });
 
-test('a newline at the end of a Secret is named, and one within it is refused', () => {
+test("a trailing newline in a Secret's password gives a warning, and an inner newline is an error", () => {
   const topology = load({ 'm.yaml': operated('example\n') });
   expect(topology.processes.map(passwordOf)).toEqual(['example', 'example']);
   expect(topology.warnings).toContainEqual(
@@ -162,14 +162,14 @@ test('a warning does not quote a password', () => {
   expect(leakIn(JSON.stringify([warnings, phrases, omissions]))).toBeNull();
 });
 
-test('the run is the same whatever the password is, even the name of the service', () => {
+test('the redacted scenario is the same for any password, even one equal to the service name', () => {
   const saved = ['redis', '1', 'password', MARKER].map((password) =>
     JSON.stringify(redactSecrets(scenarioFor(load({ 'c.yaml': official(`redis-server --requirepass ${password}`) })))),
   );
   expect(new Set(saved).size).toBe(1);
 });
 
-test('equal passwords stay equal and different ones different, also in plans and as hashes', () => {
+test('redaction keeps equal passwords equal and different ones distinct, also in plans and hashes', () => {
   const hash = (text: string): string => `#${createHash('sha256').update(text).digest('hex')}`;
   const scenario = redactSecrets(
     readScenario(
@@ -226,11 +226,11 @@ test.each([
   'SENTINEL CONFIG SET sentinel-pass *',
   'SET requirepass x',
   'CONFIG GET requirepass port',
-])('the passwords of %s', (command) => {
+])('mapCommand replaces exactly the password arguments (shown as *) in %s', (command) => {
   expect(mapCommand(command.replaceAll('*', 'word').split(' '), () => '*').join(' ')).toBe(command);
 });
 
-describe('free text', () => {
+describe('redaction of free text', () => {
   test.each([
     [
       'redis',
@@ -241,9 +241,11 @@ describe('free text', () => {
     ['password', 'wrong password: {"password":"password"}', 'wrong password: {"password":"[redacted]"}'],
     ['hunter2', 'using hunter2, not hunter25 (aHVudGVyMg==)', 'using [redacted], not hunter25 ([redacted])'],
     ['p@ss "wörd"/1', 'p%40ss%20%22w%C3%B6rd%22%2F1 "p@ss \\"wörd\\"/1"', '[redacted] "[redacted]"'],
-  ])('with the password %s', (password, text, wanted) => expect(new Redactor([password]).text(text)).toBe(wanted));
+  ])('the password %s is redacted from free text without changing unrelated words', (password, text, wanted) =>
+    expect(new Redactor([password]).text(text)).toBe(wanted),
+  );
 
-  test('names of variables', () => {
+  test('isSecretName recognises the names of secret variables, and not similar names', () => {
     const secrets = [
       'REDIS_PASSWORD',
       'REDIS_PASS',

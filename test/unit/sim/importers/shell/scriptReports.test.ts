@@ -1,4 +1,4 @@
-/** What the importer says about a start script, and which shell it takes `sh` for. */
+/** Tests the importer's warnings and errors about start scripts, and which shell it assumes `sh` to be. */
 import { expect, test } from 'vitest';
 import { type Topology, importDeployment, noOtherFiles } from '../../../../../sim/index.ts';
 
@@ -15,11 +15,11 @@ test.each([
   ['redis:7.2', 'hz 20'],
   ['valkey/valkey:8', 'hz 20'],
   ['redis:7.2-alpine', 'hz 30'],
-])('the sh of %s', (image, directive) =>
+])('sh in the image %s supports [[ only if the image is based on Alpine', (image, directive) =>
   expect(directivesOf(image, 'hz=20; [[ a == a ]] && hz=30; exec redis-server --hz $hz')).toContain(directive),
 );
 
-test('a construct that is not supported is an omission, unless the configuration depends on it', () => {
+test('an unsupported shell construct gives a warning, or an error if the configuration depends on it', () => {
   const { omissions, warnings } = composed('redis:7.2', 'true\nset -C\nexec redis-server');
   expect(JSON.stringify(omissions)).toContain('"script"');
   expect(warnings.join('\n')).toContain("line 2 of the script: 'set -C' cannot be interpreted");
@@ -28,15 +28,15 @@ test('a construct that is not supported is an omission, unless the configuration
   );
 });
 
-test('a script that fails starts no server', () =>
+test('a start script that exits with an error before starting a server is rejected', () =>
   expect(() => composed('redis:7.2', 'set -e\nrm /data/none\nexec redis-server')).toThrow(
     'line 2 of the script: exits with status 1, and starts no server',
   ));
 
-test('a file that the script writes can be included', () =>
+test('a server can include a file that its start script wrote', () =>
   expect(directivesOf('redis:7.2', 'echo hz 20 > /tmp/a.conf; redis-server --include /tmp/a.conf')).toContain('hz 20'));
 
-test('an error in a line that a script has written names the line of the script', () => {
+test('an error in a directive that a start script wrote gives the line of the script', () => {
   expect(() =>
     composed('redis:7.2', 'echo hz 20 > r.conf\n\necho replicaof $X >> r.conf\nredis-server r.conf'),
   ).toThrow(/^c\.yaml:4: services\.a\.command: line 3 of the script: the server rejects 'replicaof'/);

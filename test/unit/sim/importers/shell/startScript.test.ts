@@ -1,4 +1,4 @@
-/** Start scripts of containers as published Compose files have them. */
+/** Tests the interpretation of container start scripts like those in published Compose files. */
 import { describe, expect, test } from 'vitest';
 import type { Followed } from '../../../../../sim/shell/shellRun.ts';
 import { ShellProblem } from '../../../../../sim/shell/shellSyntax.ts';
@@ -39,7 +39,7 @@ const problemOf = (script: string): string => {
   throw new Error('it can be followed');
 };
 
-describe('the command of the server', () => {
+describe("the server's command line", () => {
   test.each<[string, readonly string[]]>([
     ['sleep 1; echo "$TWO" && exec redis-server --a ${TWO} --b ${NONE:-z} # no\n', ['--a', 'x', 'y', '--b', 'z']],
     ["redis-server '$HOST' \\$HOST \"\\$HOST\" 'it'\"'\"'s'", ['$HOST', '$HOST', '$HOST', "it's"]],
@@ -82,9 +82,11 @@ describe('the command of the server', () => {
     ['redis-server --port 1 --daemonize yes; sleep 2; tail -f /dev/null', ['--port', '1']],
     ['redis-server --replica-announce-ip $(hostname -i) --port 1', ['--port', '1']],
     ["redis-server --replicaof $(getent hosts $HOST | awk '{print $1}') 6379", ['--replicaof', 'redis-main', '6379']],
-  ])('%s', (script, words) => expect(follow(script, ['--dir', '/my conf']).server).toEqual(['redis-server', ...words]));
+  ])("the server's arguments are derived from the start script %s", (script, words) =>
+    expect(follow(script, ['--dir', '/my conf']).server).toEqual(['redis-server', ...words]),
+  );
 
-  test('a cluster that is made by a script', () => {
+  test("a script's redis-cli --cluster create is recognised, with the hosts that it looks up", () => {
     const script =
       'for n in a b; do ips="$ips $(getent hosts $n | cut -d" " -f1):6379"; done\necho yes | redis-cli --cluster create $ips --cluster-replicas 0';
     expect(follow(script)).toMatchObject({
@@ -98,7 +100,7 @@ describe('the command of the server', () => {
 const textAt = (script: string, path: string): string | undefined =>
   follow(`${script}\nredis-sentinel ${path}`).files.get(path)?.text;
 
-describe('what a start script makes', () => {
+describe('files that a start script writes', () => {
   test.each<[string, string, string]>([
     [
       'line by line',
@@ -121,9 +123,11 @@ describe('what a start script makes', () => {
       'b 1\nport {PORT}\nsentinel monitor m redis-main 6379 2\n',
     ],
     ['in braces', '{ echo a; echo b; } > /e/s.conf', 'a\nb\n'],
-  ])('%s', (_what, script, text) => expect(textAt(script, '/e/s.conf')).toBe(text));
+  ])('a start script can write a configuration file %s', (_what, script, text) =>
+    expect(textAt(script, '/e/s.conf')).toBe(text),
+  );
 
-  test('a copy, in which marks are replaced', () => {
+  test('a start script can copy a template and replace its placeholders with sed', () => {
     const script =
       'cp /etc/s.conf /tmp/\nsed -i "s/{PORT}/7000/; s/\\$HOST/$HOST/g" /tmp/s.conf\nsed -i -e \'s#\\$QUORUM$#2#\' /tmp/s.conf';
     expect(textAt(script, '/tmp/s.conf')).toBe('port 7000\nsentinel monitor m redis-main 6379 2\n');
@@ -133,7 +137,7 @@ describe('what a start script makes', () => {
     );
   });
 
-  test('who keeps a file', () => {
+  test('a file counts as rewritten at each start unless the script writes it only when it is missing', () => {
     const isRewritten = (script: string): boolean | undefined =>
       follow(`${script}; redis-sentinel`).files.get('/e')?.isRewritten;
     expect([
@@ -146,7 +150,7 @@ describe('what a start script makes', () => {
   });
 });
 
-describe('programs print what the real ones do', () => {
+describe('simulated text utilities', () => {
   test.each<[string, string]>([
     ['sed "s/^\\(port\\) .*$/\\1 1/;s/q*\\([A-Z]\\{4\\}\\)/<&>/"', 'port 1\nsentinel monitor m $<HOST> 6379 $QUORUM\n'],
     ['sed -E "s/(port )?[{](R|P)?O/z/" | grep -c z', '1\n'],
@@ -160,10 +164,12 @@ describe('programs print what the real ones do', () => {
       'tr a-z A-Z | tr -d [:blank:]; basename /a/b.conf .conf; dirname /a/b; dirname a; printf "%03d|%-3s|%3s\\n" 7 a b',
       'PORT{PORT}\nSENTINELMONITORM$HOST6379$QUORUM\nb\n/a\n.\n007|a  |  b\n',
     ],
-  ])('%s', (script, text) => expect(textAt(`cat /etc/s.conf | { ${script}; } > /e`, '/e')).toBe(text));
+  ])('simulated text utilities print what the real ones do: %s', (script, text) =>
+    expect(textAt(`cat /etc/s.conf | { ${script}; } > /e`, '/e')).toBe(text),
+  );
 });
 
-describe('whatever a script says, it comes to an end', () => {
+describe('resource limits of the script interpreter', () => {
   const long = 'a=x; for i in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17; do a=$a$a; done;';
   const [endless, tooLong, nested] = [
     '1: has not started a server after',
@@ -184,9 +190,11 @@ describe('whatever a script says, it comes to an end', () => {
     ['a long condition', `[ ${'a -a '.repeat(9000)} a ] && redis-server`, '1: what is started depends on'],
     ['f()f()', 'f()'.repeat(9000), '1: constructs are nested more than 40 deep'],
     ['a value in a value', '${a:-'.repeat(9000), '1: constructs are nested more than 40 deep'],
-  ])('%s', (_what, script, message) => expect(problemOf(script).slice(0, message.length)).toBe(message));
+  ])('a runaway start script is stopped with an error: %s', (_what, script, message) =>
+    expect(problemOf(script).slice(0, message.length)).toBe(message),
+  );
 
-  test('many line ends, and many own addresses', () => {
+  test('the interpreter copes with 131,072 newlines and with thousands of --announce-ip options', () => {
     expect(
       follow(
         'a="\n"; for i in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17; do a="$a$a"; done; b="$(echo "${a}x")"; redis-server ${#b}',
@@ -206,7 +214,7 @@ test.each<[string, readonly string[]]>([
   ['cat /etc/s.conf | tee /etc/s.conf', ['1: … /etc/s.conf | … > /etc/s.conf']],
   ['sysctl -w vm.overcommit_memory=1 || echo no; env | grep REDIS | sort; ls -l /etc; sleep $((RANDOM % 5))', []],
   ['until [ -f /tmp/ready ]; do sleep 1; done; (while true; do sleep 1; done) & :', []],
-])('what is skipped in %s', (script, skipped) =>
+])('the interpreter lists the unsupported constructs, if any, that it skips in %s', (script, skipped) =>
   expect(follow(`${script}; redis-server`).skipped.map(({ line, construct }) => `${line}: ${construct}`)).toEqual(
     skipped,
   ),
@@ -248,4 +256,6 @@ test.each([
   ['a=x; while true; do a=$a$a; done', '1: produces more than'],
   ['a() { a; }; a', '1: runs scripts that call each other'],
   [`${'('.repeat(50)}`, '1: constructs are nested more than 40 deep'],
-])('%s', (script, message) => expect(problemOf(script).slice(0, message.length)).toBe(message));
+])('a start script that cannot be interpreted is rejected with its line and the reason: %s', (script, message) =>
+  expect(problemOf(script).slice(0, message.length)).toBe(message),
+);

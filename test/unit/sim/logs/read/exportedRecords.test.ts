@@ -1,4 +1,4 @@
-/** One failover, in the layouts in which log stores export it. */
+/** Tests reading the logs of one failover in the export formats of various log stores. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type LogReport, analyseLogs } from '../../../../../sim/logs/logReport.ts';
@@ -76,19 +76,21 @@ const PASTED = {
   'no-break spaces': LINES.map(({ server, text }) => `${server} | ${text.replaceAll(' ', '\xa0')}`).join('\n'),
 };
 
-test.each(Object.entries({ ...EXPORTS, ...PASTED }))('%s reads like the files, in any pieces', (_, text) =>
-  fc.assert(
-    fc.property(fc.oneof(fc.integer({ min: 7, max: 300 }), fc.constant(text.length)), (size) => {
-      const collector = new LogCollector();
-      collector.begin('export');
-      for (let from = 0; from < text.length; from += size) collector.write(text.slice(from, from + size));
-      expect(summariesOf(analyseLogs(collector).report)).toEqual(expected);
-    }),
-    { numRuns: 4 },
-  ),
+test.each(Object.entries({ ...EXPORTS, ...PASTED }))(
+  'the export format "%s" gives the same incidents as plain logs, in chunks of any size',
+  (_, text) =>
+    fc.assert(
+      fc.property(fc.oneof(fc.integer({ min: 7, max: 300 }), fc.constant(text.length)), (size) => {
+        const collector = new LogCollector();
+        collector.begin('export');
+        for (let from = 0; from < text.length; from += size) collector.write(text.slice(from, from + size));
+        expect(summariesOf(analyseLogs(collector).report)).toEqual(expected);
+      }),
+      { numRuns: 4 },
+    ),
 );
 
-test('an entry is cited by the line on which it begins, or else by its number', () => {
+test('an exported log entry is cited by its first line, or else by its entry number', () => {
   const citedIn = (text = '') => {
     const { incidents, notes } = analysed({ export: text }).report;
     return { line: incidents[0]?.statements.find(({ kind }) => kind === 'promoted')?.lines[0]?.line ?? 0, notes };
@@ -100,7 +102,7 @@ test('an entry is cited by the line on which it begins, or else by its number', 
   expect(notes.map(({ text }) => text)).toEqual(['In export, the numbers count entries instead of lines.']);
 });
 
-test('an overlong entry of a document is named, and the others are read', () => {
+test('an overlong entry in a JSON export is reported, and the other entries are read', () => {
   const text = JSON.stringify([{ line: 'x'.repeat(2 * RECORD_LENGTH_MAX) }, { line: LINES[20]?.text }], null, 1);
   const collector = new LogCollector();
   collector.begin('export');
@@ -111,10 +113,10 @@ test('an overlong entry of a document is named, and the others are read', () => 
   });
 });
 
-test('a document of another shape is refused, and not read as text', () =>
+test('a JSON export with an unknown structure is rejected, not read as plain text', () =>
   expect(() => analysed({ export: JSON.stringify([{ entry: LINES[20]?.text }], null, 1) })).toThrow(/no log line/));
 
-test('servers that cannot be told apart get a warning, and only the sentinels are believed', () => {
+test('mixed logs of indistinguishable servers give a warning, and only sentinel lines are trusted', () => {
   const { incidents, notes, unexplained } = analysed({ 'all.log': LINES.map(({ text }) => text).join('\n') }).report;
   expect(notes[0]?.text).toMatch(/^Warning: several servers wrote the lines of all\.log/);
   expect(unexplained).toHaveLength(1);

@@ -33,7 +33,7 @@ test.each([
     }),
     '',
   ],
-])('%j has the label %j', (line, label) =>
+])('readLine parses %j with the source label %j', (line, label) =>
   expect(readLine(line)).toEqual({
     label,
     pid: 7,
@@ -51,7 +51,7 @@ test.each([
   [`03 Mar 02:11:09.120 # ${MESSAGE}`, { ms: UNDATED_MS, pid: 0 }],
   [`[000007] 03 Mar 02:11:09.120 # ${MESSAGE}`, { ms: UNDATED_MS, role: '' }],
   [`Mar  3 02:11:09 db7 redis[7]: ${MESSAGE}`, { ms: UNDATED_MS - 120, precision: 'seconds', label: 'db7/redis' }],
-])('%j has no year', (line, expected) =>
+])('readLine parses a timestamp without a year: %j', (line, expected) =>
   expect(readLine(line)).toMatchObject({ pid: 7, message: MESSAGE, ...expected }),
 );
 
@@ -61,4 +61,6 @@ test.each([
   '{"level":"info","ts":1,"msg":"reconciled"}',
   '{"log":',
   '7'.repeat(60_000),
-])('case %# is no line of a server', (line) => expect(readLine(line)).toBeNull());
+])("readLine returns null for text that is not a server's log line (case %#)", (line) =>
+  expect(readLine(line)).toBeNull(),
+);
