@@ -1,6 +1,6 @@
 /**
- * Deliberately bad deployments and applications. Each must fail the gate for the right reason, and its repaired twin
- * must pass.
+ * Deliberately faulty deployments and applications. Each must fail for the right reason, and its twin, the same case
+ * with the defect fixed, must pass.
  */
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -55,14 +55,14 @@ const withWorker = (program: string): readonly string[] =>
 interface Twins {
   readonly name: string;
   readonly bad: readonly string[];
-  /** What the output must say about the bad one, and not about its twin. */
+  /** A pattern that the output must match for the faulty case, but not for the fixed case. */
   readonly reason: RegExp;
   readonly repaired: readonly string[];
-  /** Default: 1. */
+  /** The expected exit status of the faulty case. The default is 1. */
   readonly status?: number;
 }
 
-/** Twins that differ in their settings. */
+/** Returns a faulty case and its fixed twin that differ in their deployment settings. */
 const changed = (
   name: string,
   only: string,
@@ -77,7 +77,7 @@ const changed = (
   repaired: check(compose(repaired), only, required),
 });
 
-/** Twins that differ in their arguments. */
+/** Returns a faulty case and its fixed twin, which has the extra command-line arguments `repair`. */
 const flagged = (name: string, bad: readonly string[], reason: RegExp, ...repair: readonly string[]): Twins => ({
   name,
   bad,
@@ -101,7 +101,7 @@ const crashing = (name: string, ...words: readonly string[]): Twins => ({
   repaired: [...words, '--app', `${CASES}/continues.cjs`],
 });
 
-/** The failover by DNS of client-never-recovers.json, with a bound on downtime. */
+/** Returns the arguments that run the DNS failover of client-never-recovers.json with a limit on downtime. */
 const failoverByDns = (clients: readonly string[]): readonly string[] => {
   const { workload, ...others } = JSON.parse(
     readFileSync(`${CASES}/client-never-recovers.json`, 'utf8'),
@@ -280,19 +280,19 @@ const run = async (words: readonly string[]): Promise<{ readonly status: number 
 };
 
 describe.each(TWINS)('$name', ({ bad, reason, repaired, status = 1 }) => {
-  test('fails the gate', async () =>
+  test('the faulty version fails with the expected reason and exit status', async () =>
     expect(await run(bad)).toEqual({ status, text: expect.stringMatching(reason) as string }));
-  test('passes once it is repaired', async () =>
+  test('the fixed version passes and no longer reports that reason', async () =>
     expect(await run(repaired)).toEqual({ status: 0, text: expect.not.stringMatching(reason) as string }));
 });
 
-test('a client that never recovers is named beside the verdict of a scenario without expectations', async () => {
+test('the report names a client that never recovers, even if the scenario has no expectations', async () => {
   expect((await faultline('run', `${CASES}/client-never-recovers.json`)).out).toMatch(
     /^The writes of 1 of the 2 clients \(C2\) failed from [\d.]+ s to the end of the run/,
   );
 });
 
-test('expectHolds throws for an application that crashes at every start, and not for its twin', async () => {
+test('expectHolds throws for an application that crashes at every start, but not for a working one', async () => {
   const explored = (program: string): Promise<Exploration> =>
     explore({ scenario: oneServer, seeds: 1, saveTo: null, workloads: [app(pathToFileURL(`${CASES}/${program}`))] });
   const [bad, repaired] = [await explored('throws.cjs'), await explored('continues.cjs')];
@@ -300,7 +300,7 @@ test('expectHolds throws for an application that crashes at every start, and not
   expect(() => expectHolds(repaired)).not.toThrow();
 });
 
-test('JUnit fails the requirement and the fault that breaks it', async () => {
+test('the JUnit report marks both the requirement and the fault that breaks it as failed', async () => {
   const file = `${directory}/junit.xml`;
   expect(
     (await run(check(compose({ ...DURABLE, hasVolumes: false }), 'main/replace', 'rpo<=1s', '--junit', file))).status,

@@ -1,11 +1,10 @@
 /**
- * The story of `replication/primary-power-loss` with seed 7, as a text that a person can read and a reviewer can
- * compare: every change of role, history and synchronisation. A difference is either a bug or a change of behaviour
- * that somebody meant; then
+ * Golden test that lists every role change, replication ID change and sync of `replication/primary-power-loss` with
+ * seed 7. A difference is either a bug or an intended change. For an intended change, run:
  *
  *     FAULTLINE_GOLDEN=write npx vitest run test/golden
  *
- * writes the file anew, and the change is reviewed as part of the commit.
+ * That command regenerates the golden file, whose diff is then reviewed with the commit.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -16,7 +15,7 @@ import { resolvedScenario } from '../simulation/resolved.ts';
 const FILE = new URL('./primaryPowerLoss.txt', import.meta.url);
 const SEED = 7;
 
-/** Replication IDs get short names in the order in which they appear. */
+/** Replaces replication IDs with short names, numbered in order of appearance. */
 class Names {
   private readonly known: Map<string, string> = new Map();
 
@@ -61,7 +60,7 @@ const story = (): string => {
   return `${lines.join('\n')}\n`;
 };
 
-test('the notes of seed 7 are those of the file', () => {
+test('the replication events of primary-power-loss with seed 7 match the golden file', () => {
   const found = story();
   if (process.env['FAULTLINE_GOLDEN'] === 'write') writeFileSync(FILE, found);
   expect(found).toBe(readFileSync(FILE, 'utf8'));

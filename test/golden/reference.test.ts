@@ -1,9 +1,7 @@
 /**
- * The reference pages match the source, and leave nothing out. When the source changes,
+ * Checks that the generated reference pages are complete and match the source. To regenerate them, run:
  *
  *     FAULTLINE_GOLDEN=write npx vitest run test/golden
- *
- * regenerates them.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +25,7 @@ test.each([
   ['docs/reference/findings.md', findingsPage],
   ['docs/reference/json.md', jsonPage],
   ['docs/reference/log-messages.md', messagesPage],
-])('%s is current, and its links within the page work', (path, generate) => {
+])('%s is up to date, and its links within the page work', (path, generate) => {
   const text = generate();
   if (process.env['FAULTLINE_GOLDEN'] === 'write') writeFileSync(join(ROOT, path), text);
   expect(read(path)).toBe(text);
@@ -56,17 +54,17 @@ describe('the library reference', () => {
     ['faultline', library],
     ['faultline/matchers', matchers],
     ['faultline/arbitraries', arbitraries],
-  ])('has what %s exports at run time', (entry, module) => {
+  ])('the library reference lists exactly the runtime exports of %s', (entry, module) => {
     const names = entries.get(entry)?.flatMap(({ name, isValue }) => (isValue ? [name] : []));
     expect(names?.sort()).toEqual(Object.keys(module).sort());
   });
 
-  test('has a doc comment for every runtime export', () => {
+  test('every runtime export of the library has a doc comment', () => {
     const missing = exports.filter(({ isValue, declaration }) => isValue && declaration.comment === '');
     expect(missing.map(({ name, declaration }) => `${declaration.module.path}: ${name}`)).toEqual([]);
   });
 
-  test('has a doc comment for every option', () => {
+  test('every option of the library has a doc comment', () => {
     const types = optionTypes(exports);
     expect(types.map(({ name }) => name)).toEqual(expect.arrayContaining(['ExploreOptions', 'SentinelPlan']));
     const missing = types.flatMap((type) =>

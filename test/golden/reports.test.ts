@@ -1,9 +1,8 @@
 /**
- * The READMEs show what `npm start` prints, and `docs/reference/reports.md` a report without `--why`. When they change,
+ * Checks that the READMEs show the output of `npm start`, and `docs/reference/reports.md` a real report without
+ * `--why`. To update them, run:
  *
  *     FAULTLINE_GOLDEN=write npx vitest run test/golden
- *
- * puts the new ones there.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -13,7 +12,7 @@ import { expandScenario, runScenario } from '../../sim/index.ts';
 import { searched } from '../gate/causes/search.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 
-/** The first block of output on a page. */
+/** Matches the content of the first `text` code block of a Markdown page. */
 const SHOWN = /(?<=^```text\n).*?(?=^```$)/ms;
 
 const expectShown = (page: string, report: string): void => {
@@ -27,7 +26,7 @@ const expectShown = (page: string, report: string): void => {
   else expect(SHOWN.exec(text)?.[0]).toBe(`${report}\n`);
 };
 
-test('the READMEs open with what npm start prints', () => {
+test('the first output block of each README is what npm start prints', () => {
   const { scripts } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'));
   const [, name = ''] = / run (\S+) --why$/.exec(scripts.start) ?? [];
   const scenario = expandScenario(resolvedScenario(name), 1);
@@ -36,7 +35,7 @@ test('the READMEs open with what npm start prints', () => {
   for (const page of ['README.md', 'README.ko.md']) expectShown(page, text);
 });
 
-test('the page of reports shows a real report', () => {
+test('docs/reference/reports.md shows the current report of sentinel/primary-killed', () => {
   const scenario = resolvedScenario('sentinel/primary-killed');
   expectShown('docs/reference/reports.md', runReportText(styleFor({}), scenario, runScenario(scenario, 1)));
 });

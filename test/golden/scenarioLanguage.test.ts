@@ -1,9 +1,8 @@
 /**
- * What is made of the description of scenarios is up to date. When the description changes,
+ * Checks that the reference page, schemas and types generated from the field descriptions are up to date. To regenerate
+ * them, run:
  *
  *     FAULTLINE_GOLDEN=write npx vitest run test/golden
- *
- * writes the reference, the schema and the types anew.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -19,7 +18,7 @@ test.each<readonly [string, () => string]>([
   ['faultline.schema.json', configSchemaText],
   ['openapi.json', () => `${JSON.stringify(openApi(), null, 2)}\n`],
   ...Object.keys(MODULES).map((name) => [`sim/validate/${name}.ts`, () => scenarioTypes(name)] as const),
-])('%s is made of the description', (path, make) => {
+])('the generated file %s is up to date', (path, make) => {
   const file = new URL(`../../${path}`, import.meta.url);
   const made = make();
   if (process.env['FAULTLINE_GOLDEN'] === 'write') writeFileSync(file, made);

@@ -1,19 +1,19 @@
 /**
- * `docs/reference/scenario-list.md` has what each scenario teaches. `FAULTLINE_GOLDEN=write npx vitest run test/golden` writes
- * its rows anew.
+ * Checks that `docs/reference/scenario-list.md` describes every built-in scenario. To regenerate its rows, run
+ * `FAULTLINE_GOLDEN=write npx vitest run test/golden`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 
 const PAGE = new URL('../../docs/reference/scenario-list.md', import.meta.url);
-/** Many of a kind have one row, which only counts them. */
+/** Matches the large scenario families, which each get a single row with their count. */
 const FAMILIES = /^(incidents\/|claims\/|lessons\/|cluster\/resharding-crash-)/;
 const COUNTED = /^\| `(\S+)\*` \| (\d+) of them/;
 
 const roomOf = (name: string): string => name.slice(0, name.indexOf('/'));
 
-test('the list of scenarios is that of the program', () => {
+test('docs/reference/scenario-list.md matches the built-in scenarios', () => {
   const page = readFileSync(PAGE, 'utf8');
   const [head = '', ...rows] = page.split(/^(?=\| `)/m);
   const rooms = [...new Set(scenarios.map(({ name }) => roomOf(name)))];

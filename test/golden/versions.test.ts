@@ -1,6 +1,6 @@
 /**
- * docs/reference/versions.md has every difference between versions. `FAULTLINE_GOLDEN=write npx vitest run
- * test/golden/versions.test.ts` writes them anew.
+ * Checks that docs/reference/versions.md lists every difference between versions. To regenerate its tables, run
+ * `FAULTLINE_GOLDEN=write npx vitest run test/golden/versions.test.ts`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -24,7 +24,7 @@ const firstOf = (product: 'redis' | 'valkey', change: keyof typeof CHANGES): str
     product.length + 1,
   ) ?? '–';
 
-test('docs/reference/versions.md has every change', () => {
+test('docs/reference/versions.md lists every modelled difference between versions', () => {
   const rows = (Object.keys(CHANGES) as (keyof typeof CHANGES)[])
     .map((change) => ({
       redis: firstOf('redis', change),
@@ -53,7 +53,7 @@ test('docs/reference/versions.md has every difference that is not modelled', () 
   );
 });
 
-test('docs/reference/versions.md has the settings without effect', () => {
+test('docs/reference/versions.md lists the settings that have no effect in the simulation', () => {
   const unmodelled = Object.entries(UNMODELLED_SETTINGS).map(([name, effect]) => `| \`${name}\` | ${effect} |`);
   expectTable('unmodelled settings', ['| Setting | On the real server |', '|---|---|', ...unmodelled].join('\n'));
   const harmless = Object.entries(HARMLESS_SETTINGS).map(([area, names]) => `| ${area} | \`${names.join('` `')}\` |`);

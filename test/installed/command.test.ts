@@ -1,7 +1,4 @@
-/**
- * The command as somebody types it who has installed the package: `npx faultline` in the project's folder, and the
- * lines that it prints itself.
- */
+/** Tests `npx faultline` in a project that has installed the package, including the commands that it prints. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +18,7 @@ const lineAfter = (text: string, start: string): string => {
 };
 
 describe('npx faultline', () => {
-  test('does the main job, and again by the line that it prints', () => {
+  test('the installed command runs a scenario, and its printed command reproduces the run', () => {
     const first = type('npx faultline run replication/primary-power-loss --verbose');
     expect(first).toMatchObject({ status: 0, errors: '' });
     const hash = lineAfter(first.out, 'trace hash ').split(',')[0] ?? '';
@@ -29,7 +26,7 @@ describe('npx faultline', () => {
     expect(second.out).toContain(`trace hash ${hash},`);
   });
 
-  test('checks a file, and writes a page of a run of it', () => {
+  test('the installed command checks a Compose file and writes an HTML report of a run', () => {
     writeFileSync(
       join(PROJECT, 'compose.yaml'),
       readFileSync(join(PROJECT, 'node_modules/faultline/scenarios/seeds/replication.compose.yaml')),

@@ -1,4 +1,4 @@
-/** The examples in the installed package, and `npx faultline up sentinel -- pytest` on a copy of one. */
+/** Checks the examples in the installed package, and runs the pytest example under `npx faultline up sentinel`. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, inject, test } from 'vitest';

@@ -1,8 +1,7 @@
 /**
- * Vitest's global setup of `npm run test:installed`: installs this package into an empty folder, from the tarball
- * that would be published. The nightly run also installs it from a git URL. The project's own tools (Vitest,
- * TypeScript) are linked to ours. What runs in the tests besides is the installed package too:
- * `test/support/programs.ts` looks where it is.
+ * Vitest's global setup for `npm run test:installed`. It installs this package into an empty folder from the tarball
+ * that would be published, and in the nightly run also from a git URL. Tools such as Vitest and TypeScript are linked
+ * from this repository. `test/support/programs.ts` then also uses the installed package.
  */
 import { pathToFileURL } from 'node:url';
 import { execFileSync } from 'node:child_process';
@@ -17,17 +16,22 @@ import { outsideNpm } from './outsideNpm.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** The projects that have it. Only the nightly run has `fromGit` and `repository`. */
+    /**
+     * The project that installed the package from the tarball. `fromGit` and `repository` exist only in the nightly
+     * run.
+     */
     readonly fromTarball: string;
     readonly fromGit: string;
-    /** What npm pack made. */
+    /** The path of the tarball that `npm pack` created. */
     readonly tarball: string;
     /** The git URL of the sources. */
     readonly repository: string;
   }
 }
 
-/** What a project has besides: its test runner and compiler, client libraries, and what the optional peer is for. */
+/**
+ * The other packages of the test project: its test runner, compiler, client libraries and the optional peer dependency.
+ */
 const OWN_PACKAGES = ['vitest', 'typescript', 'fast-check', '@types/node', 'ioredis', 'iovalkey', 'redis', 'bullmq'];
 
 const ROOT = packageRoot();
@@ -42,7 +46,7 @@ const run = (cwd: string, program: string, ...words: readonly string[]): string 
   });
 };
 
-/** The sources as they lie here, committed or not, in a repository of their own. */
+/** Copies the working tree, including uncommitted files, into a new git repository, and returns its URL. */
 const repository = (): string => {
   const copy = join(directory, 'repository');
   for (const file of run(ROOT, 'git', 'ls-files', '-z', '--cached', '--others', '--exclude-standard').split('\0')) {

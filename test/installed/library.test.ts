@@ -1,7 +1,6 @@
 /**
- * The library in somebody's project: in plain JavaScript, under `node --test` and under Vitest, where the manual's
- * example runs; its types under strict TypeScript; checks and workloads as modules on several threads, and a failure as
- * its reader sees it.
+ * Tests the library in a user's project: plain JavaScript, `node --test`, the manual's example under Vitest, strict
+ * TypeScript, custom checks and workloads on worker threads, and failure messages.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -9,7 +8,7 @@ import { join } from 'node:path';
 import { describe, expect, inject, test } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 
-/** Every entry, in a module that names what it takes. */
+/** A TypeScript module that uses named imports from each entry point of the package. */
 const TYPED = `
 import { type Exploration, type RunReport, explore, sentinelTopology } from 'faultline';
 import { scenarios } from 'faultline/arbitraries';
@@ -38,7 +37,7 @@ describe('the installed library', () => {
     return stdout;
   };
 
-  test("the manual's example runs there, and compiles", () => {
+  test("the manual's example passes and compiles in a project with the installed package", () => {
     const [, example] = EXAMPLE.exec(readFileSync(join(packageRoot(), 'docs/reference/library.md'), 'utf8')) ?? [];
     if (example === undefined) throw new Error('the manual has no example');
     writeFileSync(join(directory, 'example.test.ts'), example);
@@ -65,7 +64,7 @@ describe('the installed library', () => {
     ['nodenext', 'nodenext'],
     ['node16', 'node16'],
     ['esnext', 'bundler'],
-  ])('its types hold under strict TypeScript: module %s, resolution %s', (module, resolution) => {
+  ])("the library's types compile in strict mode with module %s and resolution %s", (module, resolution) => {
     writeFileSync(join(directory, 'types.ts'), TYPED);
     const { stdout } = spawnSync(
       process.execPath,
@@ -88,7 +87,7 @@ describe('the installed library', () => {
     expect(stdout).toBe('');
   });
 
-  test('a bundler for browsers takes it with nothing of Node, and the run is the same', () => {
+  test('the library bundles for browsers without Node.js modules and gives the same trace hash', () => {
     writeFileSync(
       join(directory, 'page.js'),
       [
@@ -128,7 +127,7 @@ describe('the installed library', () => {
     expect(stdout).toBe(onNode);
   });
 
-  test('runs under node --test', () => {
+  test('the library works under node --test', () => {
     writeFileSync(
       join(directory, 'survives.test.js'),
       [
@@ -147,7 +146,7 @@ describe('the installed library', () => {
     expect(status).toBe(0);
   });
 
-  test('own checks and workloads are loaded by each worker; a failure says all that is needed', () => {
+  test('workers load custom checks and workloads, and a failure prints its plan and replay command', () => {
     writeFileSync(
       join(directory, 'own.mjs'),
       [
@@ -205,12 +204,12 @@ describe('the installed library', () => {
       ],
       { cwd: directory, encoding: 'utf8' },
     );
-    // It fails again, in the same way.
+    // The replay must fail with the same violation.
     expect(replayed.stdout + replayed.stderr).toContain('nobody-ever-writes');
     expect(replayed.status).toBe(1);
   });
 
-  test('functions stay on one thread, and the result says so; options that make no sense are refused', () => {
+  test('explore runs inline checks on one thread with a notice, and rejects invalid options', () => {
     const text = run(
       'closures.js',
       [
@@ -232,7 +231,7 @@ describe('the installed library', () => {
     });
   });
 
-  test("fast-check's arbitraries are there", () => {
+  test('faultline/arbitraries generates runnable scenarios with fast-check', () => {
     const text = run(
       'arbitraries.js',
       [

@@ -1,4 +1,4 @@
-/** The README and the guides, followed word for word in an empty folder. See `manualPages.ts` for their blocks. */
+/** Executes the README and the guides step by step in an empty folder. `manualPages.ts` parses their code blocks. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { outsideNpm } from './outsideNpm.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const TUTORIAL = 'docs/guides/tutorial.md';
-/** What the pages assume that the reader's project has. */
+/** The packages that the guides assume to be installed in the reader's project. */
 const OWN_PACKAGES = ['ioredis', 'vite', 'vitest', '.bin/vitest'];
 
 const link = (folder: string, name: string, target: string): void => {
@@ -23,7 +23,7 @@ const linkOwnPackages = (folder: string): void => {
   for (const name of OWN_PACKAGES) link(folder, name, join(ROOT, 'node_modules', name));
 };
 
-/** `project` has the package from `source`, for the pages that do not install it. */
+/** Executes the code blocks of a page. A page that does not install from `source` uses the package in `project`. */
 const follow = async (page: string, source: string, project: string): Promise<void> => {
   const folder = mkdtempSync(join(tmpdir(), 'faultline 독자-'));
   const serving: ChildProcess[] = [];
@@ -44,7 +44,7 @@ const follow = async (page: string, source: string, project: string): Promise<vo
   mkdirSync(env.TMPDIR);
   const blocks = blocksOf(page).filter(({ mark }) => !mark.startsWith('not run'));
   if (!blocks.some(({ text }) => text.includes('npm install'))) {
-    // The other guides begin where the tutorial has its first deployment.
+    // Guides without an install step assume the installed package and the tutorial's first deployment.
     const installed = join(project, 'node_modules', 'faultline');
     linkOwnPackages(folder);
     link(folder, 'faultline', installed);
@@ -82,10 +82,14 @@ const follow = async (page: string, source: string, project: string): Promise<vo
 
 const OTHERS = guides().filter((page) => page !== TUTORIAL);
 
-test.each(fewerInCi(['README.md', TUTORIAL, ...OTHERS]))('%s works with the tarball', { timeout: 600_000 }, (page) =>
-  follow(page, inject('tarball'), inject('fromTarball')),
+test.each(fewerInCi(['README.md', TUTORIAL, ...OTHERS]))(
+  'the steps in %s work with the package installed from the tarball',
+  { timeout: 600_000 },
+  (page) => follow(page, inject('tarball'), inject('fromTarball')),
 );
 
-test.each(['README.md', TUTORIAL, ...OTHERS])('%s works with a git URL', { tags: 'nightly' }, (page) =>
-  follow(page, inject('repository'), inject('fromGit')),
+test.each(['README.md', TUTORIAL, ...OTHERS])(
+  'the steps in %s work with the package installed from a git URL',
+  { tags: 'nightly' },
+  (page) => follow(page, inject('repository'), inject('fromGit')),
 );

@@ -1,6 +1,5 @@
 /**
- * The package itself: what publint says of it, that it is the same by whichever way it came, and that nothing is in it
- * that nobody needs.
+ * Checks the package contents: publint passes, tarball and git installs are equal, and no needless files are shipped.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -13,7 +12,7 @@ import { describe, expect, inject, test } from 'vitest';
 
 const INSTALLED = 'node_modules/faultline';
 const FROM_TARBALL = join(inject('fromTarball'), INSTALLED);
-/** Unpacked. The library, the web UI and the HTML report each have a copy of the engine. */
+/** The maximum unpacked size of the package. The library, the web UI and the HTML report each contain the engine. */
 const BYTES_MAX = 20_000_000;
 
 const filesOf = (directory: string): readonly string[] =>
@@ -33,21 +32,21 @@ const contentsOf = (directory: string): Readonly<Record<string, string>> =>
   );
 
 describe('the installed package', () => {
-  test('publint has nothing against it', async () => {
+  test('publint reports no problems in the package', async () => {
     const { messages, pkg } = await publint({ pkgDir: FROM_TARBALL, strict: true, pack: false });
     expect(messages.map((message) => formatMessage(message, pkg))).toEqual([]);
   });
 
-  test('is built without warnings', () => {
+  test('the package is built without warnings', () => {
     for (const part of ['lib', 'types', 'page', 'single'])
       expect(readFileSync(`dist/.built/${part}.warnings`, 'utf8'), part).toBe('');
   });
 
-  test('is the same from the tarball and from git', { tags: 'nightly' }, () => {
+  test('installing from the tarball and from git gives identical files', { tags: 'nightly' }, () => {
     expect(contentsOf(join(inject('fromGit'), INSTALLED))).toEqual(contentsOf(FROM_TARBALL));
   });
 
-  test('brings no other package, no records of its making, and stays small', () => {
+  test('the package has no dependencies or build leftovers, and stays under 20 MB', () => {
     const { dependencies = {} } = JSON.parse(readFileSync(join(FROM_TARBALL, 'package.json'), 'utf8')) as {
       readonly dependencies?: object;
     };
@@ -63,7 +62,7 @@ describe('the installed package', () => {
     ['dist/lib/licenses.md', 'bullmq commander fengari ioredis seedrandom sprintf-js yaml'],
     ['dist/page/licenses.md', 'd3-array diff fengari seedrandom sprintf-js yaml'],
     ['dist/single/index.html.br', 'd3-array diff fengari seedrandom sprintf-js yaml'],
-  ])('has the licences of the bundled packages in %s', (file, names) => {
+  ])('%s contains the licences of the bundled packages', (file, names) => {
     const content = readFileSync(join(FROM_TARBALL, file));
     const sections = String(file.endsWith('.br') ? brotliDecompressSync(content) : content).split(/^## /m);
     for (const name of names.split(' '))
@@ -77,7 +76,7 @@ describe('the installed package', () => {
     ['lib', 'dist/lib/licenses.md'],
     ['page', 'dist/page/licenses.md'],
     ['page', 'dist/single/index.html.br'],
-  ])('lists in dist/%s, for audit tools, every package of %s at its locked version', (part, file) => {
+  ])('the SBOM in dist/%s lists every package of %s at its locked version', (part, file) => {
     const { components } = JSON.parse(readFileSync(join(FROM_TARBALL, 'dist', part, 'sbom.cdx.json'), 'utf8'));
     const listed = components.map(({ purl }: { purl: string }) => decodeURIComponent(purl));
     const content = readFileSync(join(FROM_TARBALL, file));
@@ -92,7 +91,7 @@ describe('the installed package', () => {
     expect(locked).toEqual(expect.arrayContaining(listed));
   });
 
-  test('has all pages that the README names', () => {
+  test('the package contains every file that the README links to', () => {
     const links = [
       ...readFileSync(join(FROM_TARBALL, 'README.md'), 'utf8').matchAll(/(?<!!\[[^\]]*)\]\((?!#)([^)#]+)[^)]*\)/g),
     ].map(([, path = '']) => path);
@@ -100,7 +99,7 @@ describe('the installed package', () => {
     expect(links.filter((path) => !existsSync(join(FROM_TARBALL, path)))).toEqual([]);
   });
 
-  test('says what to do where npm was told to run no scripts, and so did not build it', () => {
+  test('the command explains what to do if --ignore-scripts prevented the build', () => {
     const bare = join(FROM_TARBALL, '../bare');
     for (const part of ['bin', 'package.json']) cpSync(join(FROM_TARBALL, part), join(bare, part), { recursive: true });
     const { status, stdout, stderr } = spawnSync(process.execPath, ['bin/faultline', 'list'], {
@@ -111,7 +110,7 @@ describe('the installed package', () => {
     expect(stderr).toMatch(/^faultline: .*--ignore-scripts=false\n$/);
   });
 
-  test('has the launchers in the place of redis-server, and one command', () => {
+  test('the package has redis-server and redis-sentinel launchers, but installs only faultline', () => {
     for (const name of ['redis-server', 'redis-sentinel']) {
       expect(execFileSync(join(FROM_TARBALL, 'bin', name), ['--version'], { encoding: 'utf8' })).toMatch(
         /^Redis server v=7\.0\.15 /,

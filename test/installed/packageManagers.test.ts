@@ -36,9 +36,12 @@ const expectInstalledTwice = ({ bin, install, again }: typeof NPM, source: strin
 };
 
 if (existsSync(join(NEWEST, 'pnpm'))) {
-  test.each([NPM, NPM_12, PNPM])('$name installs a tarball', (manager) =>
+  test.each([NPM, NPM_12, PNPM])('$name installs the package from a tarball, and again from the lock file', (manager) =>
     expectInstalledTwice(manager, inject('tarball')),
   );
-  test('npm 12 installs a clone', () => expectInstalledTwice(NPM_12, resolve('.')));
-  test('npm 12 installs a git URL', { tags: 'nightly' }, () => expectInstalledTwice(NPM_12, inject('repository')));
+  test('npm 12 installs the package from a local clone, and again from the lock file', () =>
+    expectInstalledTwice(NPM_12, resolve('.')));
+  test('npm 12 installs the package from a git URL, and again from the lock file', { tags: 'nightly' }, () =>
+    expectInstalledTwice(NPM_12, inject('repository')),
+  );
 } else reportMissing('the newest Node.js, npm and pnpm: .ci/install gets them');

@@ -1,4 +1,7 @@
-/** A team adopts the installed package: `init`, a failing gate, the patch, a passing gate, and then a regression. */
+/**
+ * Tests adoption end to end with the installed package: `init`, a failing check, its patch, a passing check and a
+ * regression.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,7 +27,7 @@ const type = (line: string) => {
 
 const read = (file: string): string => readFileSync(join(FOLDER, file), 'utf8');
 
-test('from init to a regression against the baseline', () => {
+test('after init, check fails, passes with its patch, and detects a regression against the baseline', () => {
   mkdirSync(FOLDER);
   writeFileSync(join(FOLDER, 'compose.yaml'), COMPOSE);
   expect(type('git init --quiet && npx faultline init').status).toBe(0);

@@ -16,7 +16,10 @@ export const runNode = (cwd: string, argv: readonly string[], node = process.exe
   return { status, output: stdout + stderr };
 };
 
-/** Only the last case fails, with its seed and its place. Returns what the first one has seen. */
+/**
+ * Runs the shared cases and asserts that only the last fails, with its seed and source line. Returns the `seen:` line
+ * that the first case prints.
+ */
 export const expectCases = (project: string, argv: readonly string[], summary: RegExp, node?: string): string => {
   cpSync(join(import.meta.dirname, 'scripts'), join(project, 'scripts'), { recursive: true });
   const { status, output } = runNode(project, argv, node);

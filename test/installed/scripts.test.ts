@@ -1,4 +1,7 @@
-/** `faultline/test` as installed: in each runner, its examples, and the types of the manual. Jest is in `commonjs.test.ts`. */
+/**
+ * Tests the installed `faultline/test` in each test runner, its examples, and the types of the manual's code.
+ * `commonjs.test.ts` covers Jest.
+ */
 import { cpSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, inject, test } from 'vitest';
@@ -11,7 +14,7 @@ const PACKAGE = join(PROJECT, 'node_modules/faultline');
 const EXAMPLES = join(PACKAGE, 'scenarios/examples/scripts');
 const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
 
-test('Vitest, node --test and a plain script see the same run, on Node.js 20 and the newest', () => {
+test('Vitest, node --test and a plain script give the same run on Node.js 20 and the newest version', () => {
   const runners = [
     [[...VITEST, 'onVitest'], /1 failed \| 3 passed/],
     [['--test', 'scripts/onNode.mjs'], /pass 3\n. fail 1/],
@@ -24,12 +27,12 @@ test('Vitest, node --test and a plain script see the same run, on Node.js 20 and
   expect([...new Set(seen)]).toHaveLength(1);
 });
 
-test('each example has a bug that fails, and a remedy that passes the same seeds', () => {
+test('each example fails with its bug and passes the same seeds with its fix', () => {
   cpSync(EXAMPLES, join(PROJECT, 'remedies'), { recursive: true });
   expect(runNode(PROJECT, [...VITEST, '--no-isolate', 'remedies/']).output).toContain('10 passed (10)');
 });
 
-test('the tests that new writes pass', () => {
+test('the starter tests that faultline new writes pass', () => {
   mkdirSync(join(PROJECT, 'starters'));
   const files = readdirSync(join(PACKAGE, 'scenarios/seeds')).filter((name) => name.endsWith('.yaml'));
   const all = fewerInCi([[], ...files.map((name) => [`node_modules/faultline/scenarios/seeds/${name}`])]);

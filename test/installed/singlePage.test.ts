@@ -1,6 +1,6 @@
 /**
- * What the command line hands to a browser: the one page of `run --html`, opened from `file://`, and a file served by
- * `view`. Needs `dist/` (npm run build) and chromium.
+ * Tests the HTML report of `run --html`, opened from `file://`, and a file served by `view`. Needs `dist/` (npm run
+ * build) and Chromium.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -18,7 +18,7 @@ import { LOCKER, LOGGER, SHORT } from '../support/shortScenario.ts';
 const SCENARIO = 'replication/primary-power-loss';
 const SEED = 7;
 
-/** What the page offers to tests; `viz/main.ts` declares the same for itself. */
+/** The globals that the web UI exposes to tests. `viz/main.ts` has its own declaration of them. */
 interface PageGlobals {
   readonly faultline: {
     readonly current: { readonly report: { readonly traceHash: string; readonly seed: number } } | null;
@@ -87,7 +87,7 @@ describeInChromium('a run handed to the browser', () => {
       return { seed, traceHash };
     });
 
-  test('the report has a column for each application, with the counts that it keeps itself', async () => {
+  test("the HTML report has a column per application, which matches the application's own counts", async () => {
     writeFileSync(file('short.json'), JSON.stringify(SHORT));
     writeFileSync(file('locker.cjs'), LOCKER);
     writeFileSync(file('raw.cjs'), LOGGER);
@@ -107,12 +107,12 @@ describeInChromium('a run handed to the browser', () => {
     await page.close();
   });
 
-  test('the page of a run opens from its file, comes to the same hash, and asks no network', async () => {
+  test('the HTML report opens from disk with the same trace hash and makes no network request', async () => {
     const { page, requests, errors } = await visit(pathToFileURL(file('run.html')).href);
     expect(await shownRun(page)).toEqual({ seed: SEED, traceHash: hash });
     expect(await page.textContent('#report')).toContain(hash);
     await page.waitForFunction((wanted) => location.href.includes(wanted), `hash=${hash}`);
-    // Loaded anew, the address says what is shown.
+    // After a reload, the URL must restore the same run.
     await page.reload();
     await shown(page);
     expect(await shownRun(page)).toEqual({ seed: SEED, traceHash: hash });
@@ -126,24 +126,28 @@ describeInChromium('a run handed to the browser', () => {
   });
 
   requireTool('redis-server', () =>
-    test('the page of a run of real servers shows its recording, with its report', { tags: 'nightly' }, async () => {
-      const words = [
-        'run',
-        'sentinel/primary-isolated',
-        '--binary',
-        'redis-server',
-        '--html',
-        file('real.html'),
-        '--json',
-      ];
-      const { traceHash } = faultlineJson(...words);
-      const { page, errors } = await visit(pathToFileURL(file('real.html')).href);
-      expect(await shownRun(page)).toEqual({ seed: 1, traceHash });
-      expect(await page.textContent('body')).toContain('a recording of real servers');
-      expect(await page.textContent('#report')).toContain('Redis 7.0.15');
-      expect(errors).toEqual([]);
-      await page.close();
-    }),
+    test(
+      'the HTML report of a run on real binaries shows its recording and its results',
+      { tags: 'nightly' },
+      async () => {
+        const words = [
+          'run',
+          'sentinel/primary-isolated',
+          '--binary',
+          'redis-server',
+          '--html',
+          file('real.html'),
+          '--json',
+        ];
+        const { traceHash } = faultlineJson(...words);
+        const { page, errors } = await visit(pathToFileURL(file('real.html')).href);
+        expect(await shownRun(page)).toEqual({ seed: 1, traceHash });
+        expect(await page.textContent('body')).toContain('a recording of real servers');
+        expect(await page.textContent('#report')).toContain('Redis 7.0.15');
+        expect(errors).toEqual([]);
+        await page.close();
+      },
+    ),
   );
 
   requireTool('redis-server', () =>
@@ -167,7 +171,7 @@ describeInChromium('a run handed to the browser', () => {
     ),
   );
 
-  test('a page whose run was changed says that it is not what was saved', async () => {
+  test('the HTML report warns if its run does not match the saved trace hash', async () => {
     const changed = file('changed.html');
     writeFileSync(
       changed,
@@ -178,7 +182,7 @@ describeInChromium('a run handed to the browser', () => {
     await page.close();
   });
 
-  test('view serves the page with the file opened, from itself alone, and ends by an interrupt', async () => {
+  test('view serves the web UI with the file open, needs no other origin, and exits on SIGINT', async () => {
     view = spawn(process.execPath, [COMMAND, 'view', file('my run.json')], { stdio: ['ignore', 'pipe', 'inherit'] });
     const [line] = (await once(view.stdout as NodeJS.ReadableStream, 'data')) as [Buffer];
     const address = line.toString('utf8').trim();

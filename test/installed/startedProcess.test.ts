@@ -1,6 +1,6 @@
 /**
- * The launchers as programs, beside redis-server 7.0: log lines, signals, exit statuses, pidfile, daemonize, unix
- * sockets, and how soon they are ready. Both kinds go through the same steps; what they say must be the same.
+ * Compares the engine's launchers with redis-server 7.0 as processes: log lines, signals, exit statuses, pidfile,
+ * daemonize and Unix sockets. Both go through the same steps and must give the same output.
  */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -17,11 +17,11 @@ const PROGRAMS: Readonly<Record<ServerKind, string>> = { redis: 'redis-server', 
 interface Started {
   readonly child: ChildProcess;
   readonly directory: string;
-  /** Standard output and standard error. */
+  /** Returns the standard output and standard error so far. */
   said(): string;
-  /** Once it says so. */
+  /** Waits until the output contains this text. */
   says(words: string): Promise<void>;
-  /** The exit status, or the signal that ended it. */
+  /** Resolves to the exit status of the process, or the signal that terminated it. */
   readonly ended: Promise<number | string>;
 }
 
@@ -61,7 +61,7 @@ const start = (program: string, words: readonly string[], input = '', dump: stri
   };
 };
 
-/** Without process IDs, times, warnings about the machine, and what a C program loads and measures. */
+/** Returns the log lines without process IDs, times, warnings about the machine, and memory and RDB statistics. */
 const plain = (log: string, directory: string): string[] =>
   log
     .replaceAll(directory, 'DIR')
@@ -81,7 +81,7 @@ const plain = (log: string, directory: string): string[] =>
         .replace(/\d\.\d{3} seconds/, 'N seconds'),
     );
 
-/** The key `text`, and the set `nobody` without members; no checksum. */
+/** An RDB file without a checksum, with the string `text` and the empty set `nobody`. */
 const DUMP = 'REDIS0010\xfe\0\0\x04text\x01x\x02\x06nobody\0\xff\0\0\0\0\0\0\0\0';
 
 const LIBRARY =
@@ -104,7 +104,7 @@ const isAlive = (pid: number): boolean => {
   }
 };
 
-describe('the launchers beside redis-server 7.0', () =>
+describe('the launchers compared with redis-server 7.0', () =>
   requireRedis(() => {
     afterEach(() => {
       for (const pid of pids.splice(0)) if (isAlive(pid)) process.kill(pid, 'SIGKILL');
@@ -112,7 +112,7 @@ describe('the launchers beside redis-server 7.0', () =>
     });
 
     test.each(['SIGTERM', 'SIGINT'] as const)(
-      'from its first line to the last: %s saves and leaves; HUP is nothing',
+      'the server ignores SIGHUP, and saves and exits on %s with the same log as Redis',
       (signal) =>
         both(async (program) => {
           const words = [
@@ -160,7 +160,7 @@ describe('the launchers beside redis-server 7.0', () =>
         }),
     );
 
-    test('a second start loads; a busy port ends it; the banner names the process', () =>
+    test('the banner shows the PID and port, and a second server on the same port exits', () =>
       both(async (program) => {
         const port = String(await freePort());
         const server = start(program, [
@@ -193,7 +193,7 @@ describe('the launchers beside redis-server 7.0', () =>
         ];
       }));
 
-    test('scripts run, and a function library is there again from the append-only file', () =>
+    test('scripts run, and a function library is restored from the AOF after a restart', () =>
       both(async (program) => {
         const words = ['--port', '0', '--unixsocket', 'u.sock', '--save', '', '--appendonly', 'yes', '--dir'];
         const first = start(program, [...words, 'DIR']);
@@ -213,7 +213,7 @@ describe('the launchers beside redis-server 7.0', () =>
         return [answers, await second.ended];
       }));
 
-    test('interrupted twice it leaves at once, without a save', () =>
+    test('a second SIGINT makes the server exit immediately without saving', () =>
       both(async (program, kind) => {
         const port = String(await freePort());
         const server = start(program, [
@@ -256,7 +256,7 @@ describe('the launchers beside redis-server 7.0', () =>
         ];
       }));
 
-    test('daemonize: the starter is gone, the daemon goes on, its pidfile says who it is', () =>
+    test('with daemonize, the parent exits and the daemon keeps running and writes its pidfile', () =>
       both(async (program) => {
         const starter = start(
           program,
@@ -284,7 +284,7 @@ describe('the launchers beside redis-server 7.0', () =>
         ];
       }));
 
-    test('a sentinel by the name of the program, and what it says without a file', () =>
+    test('a program named like redis-sentinel runs as a sentinel, and --sentinel needs a config file', () =>
       both(async (program, kind) => {
         const refused = start(program, ['--sentinel']);
         const statuses = [await refused.ended, plain(refused.said(), refused.directory)];

@@ -1,4 +1,7 @@
-/** `npm run test:installed`: the package as a user has it. Needs redis-server and chromium. */
+/**
+ * Vitest configuration for `npm run test:installed`, which tests the installed package. Needs redis-server and
+ * Chromium.
+ */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { LongestFirst } from '../support/longestFirst.ts';

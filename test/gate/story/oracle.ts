@@ -1,9 +1,9 @@
-/** What must hold between the plan of a run and the faults that its account names. */
+/** Helpers that compare a run's plan with the faults that its explanation names as causes. */
 import type { RunReport } from '../../../sim/index.ts';
 
 const stepsOf = ({ explanation }: RunReport) => explanation?.steps ?? [];
 
-/** Times that differ by less are the same harm. */
+/** Outage times that differ by less than this count as equal. */
 const SAME_MS = 30;
 
 const timesOf = ({ outcome }: RunReport): readonly number[] =>
@@ -20,7 +20,7 @@ const amountsOf = ({ ledger, outcome, verdicts, nodes, failovers = [] }: RunRepo
     failovers.map((one) => ['sentinel' in one ? one.sentinel : one.replica, one.outcome]),
   ]);
 
-/** The same writes are lost in the same way, and the outages and failovers are the same. */
+/** Returns whether two runs have the same lost writes, outages, violations and failovers. */
 export const isSameHarm = (one: RunReport, other: RunReport): boolean => {
   const [left, right] = [timesOf(one), timesOf(other)];
   return (
@@ -33,7 +33,7 @@ export const isSameHarm = (one: RunReport, other: RunReport): boolean => {
 export const isHarmed = ({ ledger, outcome }: RunReport): boolean =>
   ledger.lost > 0 || (outcome?.availability.groups ?? []).some(({ outages }) => outages.length > 0);
 
-/** What a report gives as causes and consequences, without the events of the plan's step `added`. */
+/** Returns the causes and consequences that a report gives, without the events of the plan step at index `added`. */
 export const toldBy = (report: RunReport, added: number): Readonly<Record<string, unknown>> => {
   const steps = stepsOf(report);
   const { why = [], account, accounts } = report.explanation ?? {};
@@ -52,7 +52,7 @@ export const toldBy = (report: RunReport, added: number): Readonly<Record<string
   };
 };
 
-/** The steps of the plan that the account names for the loss or the downtime. */
+/** Returns the indexes of the plan steps that the explanation blames for the data loss or the downtime. */
 export const namedIn = (report: RunReport): readonly number[] => {
   const { loss = [], downtime = [] } = report.explanation?.account?.faults ?? {};
   return [...new Set([...loss, ...downtime].flatMap((index) => stepsOf(report)[index]?.planIndexes ?? []))];

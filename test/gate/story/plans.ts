@@ -1,4 +1,4 @@
-/** Generated plans whose faults are known, and harmless steps to put next to any fault. */
+/** Generates plans with known faults, and harmless steps to add around those faults. */
 import fc from 'fast-check';
 import { type ExpandedScenario, type PlanEntry, type RunReport, validateScenario } from '../../../sim/index.ts';
 import { clusterTopology } from '../../../scenarios/authoring/topologies.ts';
@@ -56,7 +56,7 @@ const topology = fc
     };
   });
 
-/** Faults that are large enough to do harm, if they hit a primary. */
+/** Generates a fault that is severe enough to cause data loss or downtime if it hits a primary. */
 const faultOn = (target: string, forMs: number): fc.Arbitrary<Step> =>
   pick<Step>(
     ...['kill', 'power', 'pause', 'terminate', 'recreate', 'stuckDisk', 'fullDisk'].map((kind) => ({
@@ -86,14 +86,14 @@ const stepsOn = (targets: readonly string[]): fc.Arbitrary<PlanEntry> =>
     .tuple(pick(...targets), pick(1500, 5000, 9000), fc.integer({ min: 9000, max: 16_000 }))
     .chain(([target, forMs, atMs]) => faultOn(target, forMs).map((step) => ({ when: { atMs }, ...step })));
 
-/** The first primary fails after its replicas have stopped hearing from it, which no client notices. */
+/** Generates a plan that partitions the first primary from its replicas, but not from clients, and then fails it. */
 const afterLag = (replicas: readonly string[]): fc.Arbitrary<PlanEntry[]> =>
   fc.tuple(pick(1500, 4000), pick('kill', 'power', 'pause')).map(([lagMs, kind]) => [
     { when: { atMs: 9000 }, do: 'partition', forMs: 9000, with: { groups: [['n1'], [...replicas]] } },
     { when: { atMs: 9000 + lagMs }, do: kind, target: 'n1', forMs: 9000 },
   ]);
 
-/** Half of them have one fault, on the first primary. The others have two or three, on any data node. */
+/** Generates scenarios. Half have one fault on the first primary, and the rest two or three on any data node. */
 export const generatedScenarios = (count: number, seed: number): readonly ExpandedScenario[] =>
   fc
     .sample(
@@ -125,7 +125,7 @@ export const generatedScenarios = (count: number, seed: number): readonly Expand
         ) as ExpandedScenario,
     );
 
-/** Each is of a kind that can do harm, and too small for it or rejected. */
+/** Returns plan steps of potentially harmful kinds that are too small to matter, or that the server rejects. */
 const harmlessOn = (target: string): readonly Step[] => [
   { do: 'drift', target, with: { ppm: 1 } },
   { do: 'drift', target, forMs: 2000, with: { ppm: -3 } },
@@ -146,7 +146,7 @@ const harmlessOn = (target: string): readonly Step[] => [
   { do: 'command', target, with: { argv: ['CONFIG', 'SET', 'slowlog-max-len', '64'] } },
 ];
 
-/** The scenario with one more step, before, during or after one of the steps that `report` shows. */
+/** Returns the scenario with a harmless step added before, during or after one of the steps executed in `report`. */
 export const withHarmlessStep = (scenario: ExpandedScenario, report: RunReport, seed: number): ExpandedScenario => {
   const servers = scenario.topology.processes.map(({ name }) => name);
   const done = report.strikes.filter(({ targets }) => targets !== undefined);

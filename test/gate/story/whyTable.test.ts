@@ -1,4 +1,4 @@
-/** The table of `--why` offers the setting that helps, and has no figure that was not measured. */
+/** The table of `--why` must suggest the setting that helps, and show no value that was not measured. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { causesTable } from '../../../scenarios/cli/output/causesText.ts';
@@ -12,13 +12,17 @@ const tableOf = (scenario: ExpandedScenario): string => {
   return causesTable(styleFor({}), report, causes, Infinity);
 };
 
-test('a loss that the ledger does not track is unknown, with and without a harm', () => {
+test('--why shows untracked data loss as unknown, and runs no experiments if nothing went wrong', () => {
   const locks = expandScenario(resolvedScenario('sentinel/lock-held-twice'), 1);
   expect(tableOf(locks)).toMatch(/^ +as it ran +unknown +6\.2 s/m);
   expect(tableOf({ ...locks, plan: [] })).toBe('No experiments were run: no loss, downtime or violation was found.');
 });
 
-test('a cluster that waits for a shard is offered to serve the other shards', { tags: 'nightly' }, () => {
-  const file = JSON.parse(readFileSync('test/gate/story/cases/never-saved.json', 'utf8')) as object;
-  expect(tableOf(loaded(file))).toMatch(/^ +cluster-require-full-coverage no +277 +29\.3 s +Clients find only part/m);
-});
+test(
+  '--why suggests cluster-require-full-coverage no when one shard blocks the whole cluster',
+  { tags: 'nightly' },
+  () => {
+    const file = JSON.parse(readFileSync('test/gate/story/cases/never-saved.json', 'utf8')) as object;
+    expect(tableOf(loaded(file))).toMatch(/^ +cluster-require-full-coverage no +277 +29\.3 s +Clients find only part/m);
+  },
+);

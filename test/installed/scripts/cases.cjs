@@ -9,7 +9,10 @@ const { simulate } = require('faultline/test');
 const run = (body, options) => simulate({ deployment: 'standalone', saveTo: null, ...options }, body);
 const boom = () => assert.fail('boom');
 
-/** `load` is an `import()` in the runner's own way, and `fakeTimers` returns the function that ends them. */
+/**
+ * Returns the test cases for a runner. `load` imports a module dynamically in that runner's way. `fakeTimers` enables
+ * its fake timers and returns a function that restores the real ones.
+ */
 module.exports = ({ load, fakeTimers }) => ({
   'each library works, with the same recording twice': async () => {
     const seen = new Set();

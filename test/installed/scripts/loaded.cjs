@@ -1,2 +1,2 @@
-/** A module that a body loads. */
+/** A module that a test case imports dynamically inside `simulate`. */
 exports.answer = 42;

@@ -1,4 +1,4 @@
-/** The cases under `node --test`, or with the argument `plain` as a plain script. */
+/** Runs the cases of `cases.cjs` under `node --test`, or as a plain script if the argument is `plain`. */
 import { mock, test } from 'node:test';
 import cases from './cases.cjs';
 

@@ -1,4 +1,4 @@
-/** The cases under Vitest. */
+/** Runs the cases of `cases.cjs` under Vitest. */
 import { createRequire } from 'node:module';
 import { test, vi } from 'vitest';
 
