@@ -1,7 +1,4 @@
-/**
- * The reference of scenarios, `docs/reference/scenarios.md`: made of their description alone, so the same description gives the
- * same bytes.
- */
+/** Generates `docs/reference/scenarios.md` from the scenario schema. The same schema always gives the same text. */
 import { CHECKS } from '../../../sim/verify/checkRows.ts';
 import { EVENTS } from '../../../sim/fault/eventPatterns.ts';
 import { CHAOS_KINDS } from '../../../sim/fault/generate/chaosKinds.ts';
@@ -74,7 +71,7 @@ const rowsOf = (head: readonly string[], rows: readonly (readonly string[])[]): 
     .map((row) => `| ${row.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
     .join('\n');
 
-/** The object and those that its fields hold, each once. */
+/** Returns an object's schema and all object schemas nested in its fields, each once. */
 const objectsIn = (first: ObjectField): readonly ObjectField[] => {
   const found = new Map<string, ObjectField>();
   const add = (field: Field): void => {
@@ -119,7 +116,7 @@ const objectText = ({ name, is, fields, variants }: ObjectField): string =>
         ]),
   ].join('\n\n');
 
-/** Fields that some kinds refuse, and this one does not. */
+/** Lists the fields that this variant accepts but some other variant rejects. */
 const ownFields = (refuses: readonly string[], all: readonly string[]): string =>
   [...new Set(all)]
     .filter((field) => !refuses.includes(field))
@@ -144,7 +141,7 @@ const typeText = (field: Field): string => {
       return 'a file name';
     case 'name':
       return 'a name';
-    // Faults and events have parts of their own.
+    // The names of faults and events are listed in their own sections.
     default:
       return 'isLookedUp' in field
         ? 'a name (see below)'
@@ -152,7 +149,7 @@ const typeText = (field: Field): string => {
   }
 };
 
-/** Names that a map knows stand with it, unless they have a part of their own. */
+/** The maximum number of a map's known keys to list in its description. Longer lists have their own section. */
 const KNOWN_MAX = 10;
 
 const meaning = (field: Field): string => {

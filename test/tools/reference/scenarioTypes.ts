@@ -120,7 +120,7 @@ const nameOf = (field: ObjectField, user: Output): string => {
   if (output.declarations.has(known)) return known;
   output.declarations.set(known, { module, text: '' });
   const head = `/** ${is[0]?.toUpperCase() ?? ''}${is.slice(1)}. */\n${known === name ? '' : 'export '}`;
-  // Where another field decides, each of its values has a form of its own.
+  // If an object's fields depend on a discriminating field, generate a union with one member per value.
   const isUnion = variants !== undefined && variants.rows.some((row) => Object.keys(row.fields).length > 0);
   const text = isUnion
     ? `${head}type ${known} =\n${unionOf(fields, variants, output)};\n`

@@ -13,10 +13,10 @@ export interface Field {
   readonly name: string;
   readonly isOptional: boolean;
   readonly comment: string;
-  /** The type as written. For a method: its parameters and result. */
+  /** The source text of the field's type, or of a method's parameters and return type. */
   readonly written: string;
   readonly isMethod: boolean;
-  /** Lazy, because types can be recursive. */
+  /** Returns the field's evaluated type. It is lazy because types can be recursive. */
   readonly shape: () => Shape;
 }
 
@@ -27,7 +27,7 @@ const union = (parts: readonly Shape[]): Shape => {
   return flat.length === 1 ? (flat[0] ?? UNKNOWN) : { kind: 'union', parts: flat };
 };
 
-/** Later fields replace earlier ones of the same name, and keep their comment if they have none. */
+/** Builds an object type. A later field replaces an earlier one of the same name, and inherits a missing comment. */
 const object = (fields: readonly Field[]): Shape => {
   const byName = new Map<string, Field>();
   for (const field of fields)
@@ -35,7 +35,7 @@ const object = (fields: readonly Field[]): Shape => {
   return { kind: 'object', fields: [...byName.values()] };
 };
 
-/** Replaces type parameters, by their names. */
+/** Replaces the type parameters in a type with the types in `values`. */
 const substituted = (shape: Shape, values: ReadonlyMap<string, Shape | undefined>): Shape => {
   const inner = (part: Shape): Shape => substituted(part, values);
   if (shape.kind === 'text') return values.get(shape.text) ?? shape;
@@ -45,7 +45,7 @@ const substituted = (shape: Shape, values: ReadonlyMap<string, Shape | undefined
   return 'of' in shape ? { ...shape, of: inner(shape.of) } : { ...shape, parts: shape.parts.map(inner) };
 };
 
-/** The members of a union, with names replaced by what they stand for. */
+/** Returns the members of a union, with type names resolved to their definitions. */
 export const alternativesOf = (shape: Shape): readonly Shape[] => {
   if (shape.kind === 'named') {
     const { node } = shape.declaration;
@@ -56,14 +56,14 @@ export const alternativesOf = (shape: Shape): readonly Shape[] => {
   return shape.kind === 'union' ? shape.parts.flatMap(alternativesOf) : [shape];
 };
 
-/** For a union, the fields of all its members. */
+/** Returns the fields of a type. For a union, returns the fields of all its members. */
 export const fieldsOf = (shape: Shape): readonly Field[] =>
   alternativesOf(shape).flatMap((one) => (one.kind === 'object' ? one.fields : []));
 
 const keysIn = (shape: Shape): readonly string[] =>
   alternativesOf(shape).flatMap((one) => (one.kind === 'text' ? (/^'(.*)'$/.exec(one.text)?.slice(1) ?? []) : []));
 
-/** With known keys, it is an object. */
+/** Evaluates a `Record` or mapped type. If all keys are string literals, the result is an object with those fields. */
 const record = (keys: Shape, of: Shape, isOptional: boolean): Shape =>
   keysIn(keys).length < alternativesOf(keys).length
     ? { kind: 'record', of }
@@ -92,7 +92,7 @@ const membersOf = (members: readonly (ESTree.TSSignature | ESTree.ClassElement)[
     ];
   });
 
-/** What a name stands for. For a constant, its type. */
+/** Returns the type that a declaration defines, or the type of a constant. */
 export const definitionOf = ({ node, module }: Declaration): Shape => {
   switch (node.type) {
     case 'TSTypeAliasDeclaration':
@@ -154,7 +154,7 @@ const reference = (node: ESTree.TSTypeReference | ESTree.TSInterfaceHeritage, na
   }
 };
 
-/** `Type['field']` or `Type[number]`. */
+/** Evaluates an indexed access type: `Type['field']` or `Type[number]`. */
 const lookUp = (container: Shape, index: Shape): readonly Shape[] =>
   alternativesOf(container).flatMap((one) => {
     if (one.kind === 'list' || one.kind === 'record') return [one.of];
@@ -162,7 +162,7 @@ const lookUp = (container: Shape, index: Shape): readonly Shape[] =>
     return fieldsOf(one).flatMap(({ name, shape }) => (keysIn(index).includes(name) ? [shape()] : []));
   });
 
-/** Distributes over unions: `A & (B | C)` is `A & B | A & C`. */
+/** Evaluates an intersection, distributed over unions: `A & (B | C)` is `A & B | A & C`. */
 const intersection = (left: Shape, right: Shape): Shape =>
   union(
     alternativesOf(left).flatMap((one) =>
@@ -172,7 +172,7 @@ const intersection = (left: Shape, right: Shape): Shape =>
     ),
   );
 
-/** A type that cannot be evaluated stays as it is written. */
+/** Evaluates a type node. A type that cannot be evaluated is kept as source text. */
 export const shapeOf = (node: ESTree.Node, module: Module): Shape => {
   const inner = (other: ESTree.Node): Shape => shapeOf(other, module);
   const written: Shape = { kind: 'text', text: module.textOf(node) };

@@ -1,9 +1,8 @@
 /**
- * What one writer of the soak was told, key by key, and whether a data set agrees with it.
+ * Tracks the acknowledged writes of each key in the soak test, and verifies a server's data against them.
  *
- * A key only ever grows by steps: a string is set to the next number, a counter and a list get one more, a stream the
- * next entry. So a data set agrees exactly when each key stands at a step between the last acknowledged one and the
- * last that was sent.
+ * Each write advances a key by one step: a string is set to the next number, a counter is incremented, and a collection
+ * gets one more element. The data is correct if each key is between its last acknowledged step and its last sent step.
  */
 import type { Bytes } from '../../../engine/core/bytes.ts';
 import { ErrorReply, type Reply } from '../../../engine/protocol/reply.ts';
@@ -19,7 +18,7 @@ export interface StepKey {
   sent: number;
 }
 
-/** What takes the key to its step. */
+/** Returns the command that advances a key to `step`. */
 export const requestOf = ({ name, kind }: StepKey, step: number): readonly string[] => {
   switch (kind) {
     case 'string':
@@ -40,7 +39,7 @@ const asNumber = (reply: Reply): number => {
   return Number(reply ?? 0);
 };
 
-/** The step at which the server has the key. Throws where what it holds is not what the steps make. */
+/** Returns the step that a key has reached on the server. Throws if no sequence of steps gives its value. */
 const stepAt = async (client: RawClient, { name, kind }: StepKey): Promise<number> => {
   switch (kind) {
     case 'string': {
@@ -65,9 +64,7 @@ const stepAt = async (client: RawClient, { name, kind }: StepKey): Promise<numbe
   }
 };
 
-/**
- * Null, or in which way the data set contradicts what was acknowledged. From here on the key stands where it was found.
- */
+/** Returns how a key contradicts its sent and acknowledged writes, or null. Resets its counters to the step found. */
 export const verify = async (client: RawClient, key: StepKey): Promise<string | null> => {
   const found = await stepAt(client, key);
   const { name, acknowledged, sent } = key;

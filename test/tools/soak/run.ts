@@ -1,7 +1,7 @@
 /**
- * `npm run soak [-- --minutes 10 --every 10]`: our server under load with `appendfsync always`, killed with SIGKILL
- * every so many seconds and started again on its files, which are rewritten meanwhile. After each start every key must
- * stand at a step that was acknowledged, or at one that was under way. Exit status 1 with the keys where one does not.
+ * `npm run soak [-- --minutes 10 --every 10]`: runs Faultline's server under load with `appendfsync always` and AOF
+ * rewrites, and restarts it with SIGKILL every `--every` seconds. After each start, every key must hold its last
+ * acknowledged write or one that was in flight. Otherwise it prints the wrong keys and exits with status 1.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +14,7 @@ import { KINDS, type StepKey, requestOf, verify } from './acknowledged.ts';
 
 const WRITERS = 8;
 const KEYS_EACH = 50;
-/** Requests that one writer has in flight. */
+/** The number of requests that each writer has in flight. */
 const WINDOW = 16;
 const DIRECTIVES: readonly string[] = [
   '--appendonly',
@@ -37,7 +37,7 @@ const everyMs = positiveOf('every', values.every) * MS_PER_SECOND;
 
 const after = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Takes its keys from step to step until its server is gone; how many steps were acknowledged. */
+/** Writes to the keys in turn until the server is killed. Returns the number of acknowledged writes. */
 const write = async (port: number, keys: readonly StepKey[], gone: Promise<void>): Promise<number> => {
   const client = await RawClient.open(port);
   let acknowledged = 0;
@@ -68,7 +68,7 @@ interface Total {
   readonly wrong: string[];
 }
 
-/** One life of the server: verified, loaded, killed. */
+/** Verifies a newly started server's data, writes to it for `lifeMs`, and kills it. */
 const live = async (
   server: ServerProcess,
   writers: readonly (readonly StepKey[])[],
@@ -86,7 +86,7 @@ const live = async (
     tell = resolve;
   });
   const writing = writers.map((keys) => write(server.port, keys, gone));
-  // What a writer hears of errors must not wait for the kill.
+  // Also wait on the writers, so that an error reply fails the test before the kill.
   await Promise.race([after(lifeMs), Promise.all(writing)]);
   total.rewrites += (server.log().match(/Background AOF rewrite finished successfully/g) ?? []).length;
   await server.stop('SIGKILL');
@@ -106,7 +106,7 @@ const main = async (): Promise<void> => {
   const total: Total = { kills: 0, acknowledged: 0, rewrites: 0, wrong: [] };
   const until = Date.now() + durationMs;
   const port = await freePort();
-  // Each life has a log of its own, so that its words are counted once.
+  // The log is removed before each start, so that each AOF rewrite is counted once.
   const start = (): Promise<ServerProcess> =>
     startServerProcess(
       'faultline',
@@ -123,7 +123,7 @@ const main = async (): Promise<void> => {
       `${total.kills} kills, ${total.acknowledged} writes acknowledged, ${total.rewrites} rewrites, ${total.wrong.length} wrong\n`,
     );
   }
-  // The last kill is looked at too.
+  // Start once more, to verify the data after the last kill.
   if (total.wrong.length === 0) await live(await start(), writers, 1, total);
   if (total.wrong.length === 0) {
     rmSync(directory, { recursive: true, force: true });

@@ -35,7 +35,7 @@ interface Flags {
 interface Row {
   readonly scenario: ResolvedScenario;
   readonly version: VersionName;
-  /** Changes with the scenario and the version. */
+  /** The hash of the scenario, including its server version. */
   readonly key: string;
 }
 
@@ -45,14 +45,14 @@ type States = Readonly<Record<Side, SweepState>>;
 const VERSIONS: readonly VersionName[] = ['redis-6.2', 'redis-7.0', 'redis-7.4', 'redis-8.8', 'valkey-9'];
 const SIDES: readonly Side[] = ['engine', 'binary'];
 
-/** Where `.ci/install` installs it. */
+/** Returns the path of a version's server binary, as `.ci/install` installs it. */
 const pathOf = (version: VersionName): string =>
   version === 'redis-7.0' ? 'redis-server' : `build/servers/${version}/bin/${version.split('-')[0]}-server`;
 
 const releaseOf = (version: VersionName): string =>
   execFileSync(pathOf(version), ['--version'], { encoding: 'utf8' }).replace(/ server v=(\S+).*/s, ' $1');
 
-/** The small scenarios first. */
+/** Returns a row for each scenario and version, starting with the scenarios that have the fewest processes. */
 const rowsOf = (targets: readonly string[]): readonly Row[] =>
   (targets.length === 0 ? scenarios.map(({ name }) => name) : targets)
     .flatMap((name) =>
@@ -74,7 +74,7 @@ const resultOf = ({ key, scenario }: Row, states: States): RowResult =>
     scenario.expects.tolerance,
   );
 
-/** The number of seeds that each pass wants of a row. */
+/** For each pass, the number of seeds to run for a row. Rows that still differ get more seeds. */
 const PASSES: readonly ((result: RowResult) => number)[] = [
   () => SEEDS_MIN,
   (result) => (differs(result) ? SEEDS_AGAIN : 0),
@@ -83,7 +83,7 @@ const PASSES: readonly ((result: RowResult) => number)[] = [
 
 const sweep = async (rows: readonly Row[], states: States, flags: Flags): Promise<void> => {
   const endsAt = performance.now() + (flags.budget === undefined ? Infinity : parseBudget(flags.budget));
-  // Scenarios upgrade to the other versions.
+  // Include the other installed versions, because some scenarios upgrade to them.
   const installed = VERSION_NAMES.filter(
     (one) => VERSIONS.includes(one) || (one !== 'valkey-8.1' && existsSync(pathOf(one))),
   );

@@ -1,4 +1,4 @@
-/** `docs/reference/fidelity.md` as text. */
+/** Renders `docs/reference/fidelity.md`. */
 import { PER_CENT } from '../../../engine/core/units.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { type RowResult, SEEDS_MIN, differs } from './sweepRow.ts';
@@ -25,7 +25,7 @@ const table = (head: readonly string[], rows: readonly (readonly (string | numbe
     ? ['None.', '']
     : [...[head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`), ''];
 
-/** Each scenario, with its versions unless all of them are among the rows. */
+/** Lists the scenarios of these rows, each followed by its versions unless the rows cover all versions. */
 const namesOf = (rows: readonly PageRow[], versions: number): string =>
   groupBy(rows, ({ scenario }) => scenario)
     .map(
@@ -34,7 +34,7 @@ const namesOf = (rows: readonly PageRow[], versions: number): string =>
     )
     .join(', ');
 
-/** `servers`: the versions that the binaries report. */
+/** Renders the page. `servers` has the version strings that the binaries report. */
 export const sweepPage = (rows: readonly PageRow[], servers: readonly string[]): string => {
   const compared = rows.filter((row) => seedsOf(row) > 0);
   const same = rows.filter(agrees).length;

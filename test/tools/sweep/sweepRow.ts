@@ -1,10 +1,10 @@
-/** One scenario on one version: whether the engine agrees with the binary. */
+/** Decides whether the engine agrees with the real binary, for one scenario on one version. */
 import type { Tolerance } from '../../../sim/scenario.ts';
 import { isWithin, marginsOf, medianOf, rounded } from '../../../scenarios/cli/compare/comparison.ts';
 import { slowRunsLine, slowRunsOf } from '../../../scenarios/cli/compare/slowRuns.ts';
 import type { SweepFigures, SweepRun } from './sweepRun.ts';
 
-/** The runs of one seed. */
+/** The engine's run and the binary's run with the same seed. */
 export interface Pair {
   readonly engine: SweepRun;
   readonly binary: SweepRun;
@@ -15,7 +15,7 @@ export type RowResult =
   | { readonly kind: 'excluded'; readonly why: string }
   | { readonly kind: 'compared'; readonly seeds: number; readonly differences: readonly string[] };
 
-/** Fewer seeds have no median that says anything. */
+/** The minimum number of seeds for a meaningful median. */
 export const SEEDS_MIN = 3;
 
 type Sides = readonly [engine: readonly SweepFigures[], binary: readonly SweepFigures[]];
@@ -37,7 +37,7 @@ const medianDifference = (
   return agrees ? [] : [`${name}: engine ${shown(engine)}, binary ${shown(binary)}`];
 };
 
-/** Equal replicas are promoted by chance, so only "always" against "never" is a difference. */
+/** Compares the promoted nodes. The choice among equal replicas is random, so only "always" versus "never" counts. */
 const promotionDifferences = ([engine, binary]: Sides): readonly string[] => {
   const only = (world: string, own: readonly SweepFigures[], other: readonly SweepFigures[]): readonly string[] => {
     if (own.every(({ promoted }) => promoted.length > 0) && other.every(({ promoted }) => promoted.length === 0))
@@ -50,7 +50,9 @@ const promotionDifferences = ([engine, binary]: Sides): readonly string[] => {
   return [...only('engine', engine, binary), ...only('binary', binary, engine)];
 };
 
-/** With `slowMs`, a run either splits a vote or does not: the share of slow runs is compared, and the others' median. */
+/**
+ * Compares the median downtimes. Runs above `slowMs` had a split vote, and are compared by their proportion instead.
+ */
 const downtimeDifferences = (sides: Sides, tolerance: Tolerance): readonly string[] => {
   const { slowMs = Infinity } = tolerance;
   const columns = sides.map((runs, index) => ({

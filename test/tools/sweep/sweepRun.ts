@@ -1,4 +1,4 @@
-/** One run of the sweep, on the engine or on a real binary, reduced to what the two are compared by. */
+/** Runs one scenario on the engine or on a real binary, and reduces the report to the compared metrics. */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
 import { ApplicationError } from '../../../sim/app/applicationError.ts';
@@ -13,19 +13,19 @@ import { realServers } from '../../../scenarios/node/binary/realServers.ts';
 export interface SweepJob {
   readonly scenario: ResolvedScenario;
   readonly seed: number;
-  /** Null: the engine runs it. */
+  /** The real binaries to run, or null to run the engine. */
   readonly binaries: Binaries | null;
 }
 
 export interface SweepFigures {
   readonly lostPercent: number;
-  /** Null: it was not measured. */
+  /** The downtime, or null if it was not measured. */
   readonly downtimeMs: number | null;
   /** The nodes that became primaries after they had been replicas. */
   readonly promoted: readonly string[];
 }
 
-/** `refused`: why the run could not be made. */
+/** The metrics of a run, or the reason why the run was not possible. */
 export type SweepRun = SweepFigures | { readonly refused: string };
 
 const wasPromoted = ({ states }: NodeHistory): boolean => {

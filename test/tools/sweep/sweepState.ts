@@ -8,7 +8,7 @@ export class SweepState {
   private readonly file: string;
   private readonly runs: Map<string, SweepRun> = new Map();
 
-  /** Drops a last line that an interruption has cut short. */
+  /** Loads the runs from `file`, and drops a last line that an interruption has truncated. */
   constructor(file: string) {
     this.file = file;
     mkdirSync(dirname(file), { recursive: true });
@@ -22,7 +22,7 @@ export class SweepState {
     }
   }
 
-  /** `key`: that of a row. */
+  /** Returns the stored run for a scenario hash (`key`) and seed. */
   get(key: string, seed: number): SweepRun | undefined {
     return this.runs.get(`${key} ${seed}`);
   }

@@ -1,4 +1,4 @@
-/** A worker thread of the sweep. */
+/** A worker thread that runs the jobs of `npm run fidelity:binaries`. */
 import { parentPort } from 'node:worker_threads';
 import { type SweepJob, sweepRun } from './sweepRun.ts';
 

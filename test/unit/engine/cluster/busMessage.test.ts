@@ -1,4 +1,4 @@
-/** Messages of the bus: what is written is read back; what is damaged is refused, and never harms. */
+/** Tests that cluster bus messages survive a round trip, and that corrupted messages are handled safely. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Bytes } from '../../../../engine/core/bytes.ts';
@@ -70,7 +70,7 @@ const gossip = (hasHostname: boolean): fc.Arbitrary<BusMessage> =>
     }),
   });
 
-/** From Redis 7.2 on. */
+/** Generates a PING with the shard ID and forgotten-node extensions of Redis 7.2 and later. */
 const withShard: fc.Arbitrary<BusMessage> = fc.record({
   header: header('ping', MESSAGE_FLAG.hasExtensions),
   body: fc.record({
@@ -105,8 +105,8 @@ const message: fc.Arbitrary<BusMessage> = fc.oneof(
   }),
 );
 
-describe('messages of the bus', () => {
-  test('are read back as they were written, and say how long they are', () => {
+describe('cluster bus messages', () => {
+  test('a bus message decodes to the original, and its header gives its length', () => {
     fc.assert(
       fc.property(message, (original) => {
         const wire = encodeMessage(original.header, original.body);
@@ -116,7 +116,7 @@ describe('messages of the bus', () => {
     );
   });
 
-  test('have a header of 2256 bytes, and entries of 104', () => {
+  test('a bus message has a header of 2256 bytes, followed by whole gossip entries', () => {
     fc.assert(
       fc.property(gossip(false), ({ header: head, body }) => {
         const length = body.kind === 'gossip' ? body.entries.length : 0;
@@ -126,7 +126,7 @@ describe('messages of the bus', () => {
     );
   });
 
-  test('tell of other nodes what was written of them', () => {
+  test('a gossip entry takes 104 bytes, and decodes to the original', () => {
     fc.assert(
       fc.property(fc.array(entry, { maxLength: 5 }), (entries) => {
         const wire = wireOf(entries);
@@ -136,7 +136,7 @@ describe('messages of the bus', () => {
     );
   });
 
-  test('with any byte changed, or another length, are read or refused, but never break anything', () => {
+  test('decoding a corrupted, truncated or padded bus message never throws', () => {
     fc.assert(
       fc.property(message, fc.nat(), fc.nat(255), fc.integer({ min: -200, max: 200 }), (original, at, code, by) => {
         const wire = encodeMessage(original.header, original.body);
@@ -155,7 +155,7 @@ describe('messages of the bus', () => {
     );
   });
 
-  test('with names, addresses or hostnames that nodes.conf could not hold are refused', () => {
+  test('a bus message is rejected if nodes.conf could not store its node ID, address or hostname', () => {
     fc.assert(
       fc.property(
         gossip(true),
@@ -186,7 +186,7 @@ describe('messages of the bus', () => {
     );
   });
 
-  test('cut an address that is too long, as its field has no room for it', () => {
+  test('an overlong IP address in a bus message is truncated to 45 characters', () => {
     fc.assert(
       fc.property(header('mfstart'), fc.integer({ min: 46, max: 300 }), (head, length) => {
         const decoded = decodeMessage(encodeMessage({ ...head, ip: '1'.repeat(length) as Bytes }, { kind: 'none' }));
@@ -195,7 +195,7 @@ describe('messages of the bus', () => {
     );
   });
 
-  test('that are none are known by their first bytes', () => {
+  test('data that is not a bus message is rejected by its signature or length', () => {
     expect(messageLength('RC' as Bytes)).toBeNull();
     expect(messageLength('GET / HTTP/1.1' as Bytes)).toBe('wrong signature');
     expect(messageLength('*1' as Bytes)).toBe('wrong signature');

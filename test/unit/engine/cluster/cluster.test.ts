@@ -1,4 +1,4 @@
-/** What a node writes down, and must not say when it could not. */
+/** Tests how a cluster node saves nodes.conf, and that it sends no vote that it could not save. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { type Connection, HostFileError } from '../../../../engine/host.ts';
@@ -11,7 +11,7 @@ import { assignSlots } from '../../../../engine/cluster/slotCommands.ts';
 import { bumpEpoch, takeClaims } from '../../../../engine/cluster/slotConfiguration.ts';
 import { FakeClusterServices } from '../../../support/fakeClusterServices.ts';
 
-/** A connection that keeps what is done to it. */
+/** Returns a fake connection that records its writes, closes and resets in `done`. */
 const recording = (done: string[]): Connection => ({
   localAddress: bytes('10.0.0.1'),
   localPort: 1,
@@ -27,7 +27,7 @@ const recording = (done: string[]): Connection => ({
   resume: () => {},
 });
 
-test('a vote that cannot be saved does not leave: the links are reset, and the process ends', () => {
+test('a node that cannot save its vote resets its bus links and exits', () => {
   const services = new FakeClusterServices();
   services.values.set('cluster-config-file', 'nodes.conf');
   Object.defineProperty(services.host, 'files', {
@@ -55,8 +55,10 @@ test('a vote that cannot be saved does not leave: the links are reset, and the p
   expect(services.host.exitStatus).toBe(1);
 });
 
-describe('what a save of nodes.conf is worth', () => {
-  /** A node that has saved itself once, and the syncs since. */
+describe('the durability of nodes.conf', () => {
+  /**
+   * Creates a node that has saved nodes.conf once. `turn` ends an event loop turn, and returns its syncs and renames.
+   */
   const setUp = (): {
     state: ClusterState;
     keyspace: FakeClusterServices['keyspace'];
@@ -93,7 +95,7 @@ describe('what a save of nodes.conf is worth', () => {
   const words = (...argv: readonly string[]): Bytes[] => argv.map(bytes);
   const DURABLE = ['sync', 'rename', 'directory'];
 
-  test('slots that an operator gives, and nodes that he forgets, may be undone by a power loss', () => {
+  test('CLUSTER ADDSLOTS and FORGET save nodes.conf without fsync', () => {
     const { state, turn } = setUp();
     assignSlots(state, words('CLUSTER', 'ADDSLOTS', '1', '2'), 1, false);
     expect(turn()).toEqual(['rename']);
@@ -102,7 +104,7 @@ describe('what a save of nodes.conf is worth', () => {
     expect(turn()).toEqual([]);
   });
 
-  test('epochs, slots that were claimed, a reset may not', () => {
+  test('a new epoch, a slot claim and CLUSTER RESET save nodes.conf with fsync', () => {
     const { state, keyspace, turn } = setUp();
     bumpEpoch(state);
     expect(turn()).toEqual(DURABLE);
@@ -112,7 +114,7 @@ describe('what a save of nodes.conf is worth', () => {
     expect(turn()).toEqual(DURABLE);
   });
 
-  test('what must be synced is, whatever else is saved in the same turn', () => {
+  test('a change that needs fsync gets it even if a change that does not is saved with it', () => {
     const { state, turn } = setUp();
     bumpEpoch(state);
     assignSlots(state, words('CLUSTER', 'ADDSLOTS', '1', '2'), 1, false);

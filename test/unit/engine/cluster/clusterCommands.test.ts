@@ -1,4 +1,6 @@
-/** The rules of SETSLOT, REPLICATE, FORGET, FAILOVER, RESET and the epochs: what changes beside the answer. */
+/**
+ * Tests the state changes and replies of CLUSTER SETSLOT, REPLICATE, FORGET, FAILOVER, RESET and the epoch commands.
+ */
 import { describe, expect, test } from 'vitest';
 import { NO_CAUSE } from '../../../../engine/core/units.ts';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
@@ -40,7 +42,7 @@ const set = ({ state }: { state: ClusterState }, line: string): string =>
   text(setSlot(state, argv(`CLUSTER SETSLOT ${line}`), CLIENT_CALL));
 
 describe('ADDSLOTS and DELSLOTS', () => {
-  test('change all or none, and end an import', () => {
+  test('ADDSLOTS assigns all of its slots or none, and clears their importing state', () => {
     const { state } = fakeCluster('a');
     own(state, 'a', 3);
     state.importingFrom.set(1, nodeOf(state, 'a'));
@@ -56,7 +58,7 @@ describe('ADDSLOTS and DELSLOTS', () => {
     expect([state.mustSave, state.mustUpdate]).toEqual([true, true]);
   });
 
-  test('DELSLOTS takes a slot from whoever has it', () => {
+  test('DELSLOTS unassigns a slot whichever node owns it', () => {
     const { state, services } = fakeCluster('a');
     own(state, 'a', 3);
     own(state, 'm', 4);
@@ -65,7 +67,7 @@ describe('ADDSLOTS and DELSLOTS', () => {
     expect(services.asked).toEqual(['lost 4']);
   });
 
-  test('FLUSHSLOTS gives up our own slots only, and not with keys', () => {
+  test("FLUSHSLOTS unassigns only the node's own slots, and requires an empty database", () => {
     const { state, services } = fakeCluster('a');
     own(state, 'a', 3);
     own(state, 'm', 4);
@@ -79,7 +81,7 @@ describe('ADDSLOTS and DELSLOTS', () => {
 });
 
 describe('SETSLOT', () => {
-  test('only the owner lets a slot go, only another takes it, and only primaries have slots', () => {
+  test("SETSLOT MIGRATING needs the slot's owner and a primary target, and IMPORTING a non-owner", () => {
     const cluster = fakeCluster('a', 'b');
     const { state } = cluster;
     own(state, 'm', 1);
@@ -96,7 +98,7 @@ describe('SETSLOT', () => {
     expect([state.migratingTo.size, state.importingFrom.size]).toEqual([0, 0]);
   });
 
-  test('NODE: the importer takes a greater epoch, once', () => {
+  test("SETSLOT NODE bumps the importing node's config epoch unless it is already the highest", () => {
     const cluster = fakeCluster('a');
     const { state } = cluster;
     own(state, 'a', 1, 2);
@@ -107,20 +109,20 @@ describe('SETSLOT', () => {
     expect(set(cluster, '1 NODE m')).toBe('OK');
     expect([state.myself.configEpoch, state.currentEpoch, state.importingFrom.size]).toEqual([6, 6, 0]);
     expect(state.owners[1]).toBe(state.myself);
-    // Ours is the greatest already.
+    // This node's config epoch is already the highest.
     state.importingFrom.set(2, nodeOf(state, 'a'));
     expect(set(cluster, '2 NODE m')).toBe('OK');
     expect([state.myself.configEpoch, state.currentEpoch]).toEqual([6, 6]);
   });
 
-  test('NODE without an import leaves the epoch', () => {
+  test('SETSLOT NODE leaves the epochs unchanged if the slot was not being imported', () => {
     const cluster = fakeCluster('a');
     cluster.state.currentEpoch = 5;
     expect(set(cluster, '1 NODE m')).toBe('OK');
     expect([cluster.state.myself.configEpoch, cluster.state.currentEpoch]).toEqual([0, 5]);
   });
 
-  test('NODE: a slot with keys is not given away; without them its migration ends', () => {
+  test('SETSLOT NODE gives away a slot and ends its migration only once the slot has no keys', () => {
     const cluster = fakeCluster('a');
     const { state, services } = cluster;
     own(state, 'm', SLOT, 1);
@@ -141,7 +143,7 @@ describe('SETSLOT', () => {
     [true, 'replica', ['lost 1', 'follow 10.0.0.1:7000']],
     [false, 'primary', ['lost 1']],
   ] as const)(
-    'NODE: who gave its last slot away follows, where replicas may migrate (%s)',
+    'a primary that gives away its last slot becomes a replica only if migration is allowed (%s)',
     (mayMigrate, role, asked) => {
       const cluster = fakeCluster('a');
       const { state, services } = cluster;
@@ -155,7 +157,7 @@ describe('SETSLOT', () => {
 });
 
 describe('REPLICATE and FORGET', () => {
-  test('a node with slots or keys follows nobody', () => {
+  test('CLUSTER REPLICATE is rejected while a primary has slots or keys', () => {
     const { state, services } = fakeCluster('a');
     own(state, 'm', 1);
     expect(text(replicate(state, nameOf('a'), services.keyspace))).toMatch(/must be empty and without assigned slots/);
@@ -168,7 +170,7 @@ describe('REPLICATE and FORGET', () => {
     expect(text(forget(state, nameOf('a')))).toMatch(/^ERR Can't forget my /);
   });
 
-  test('a forgotten node is kept out for a minute', () => {
+  test('CLUSTER FORGET bans the node for 60 seconds', () => {
     const { state, services } = fakeCluster('a');
     own(state, 'a', 1);
     expect(forget(state, nameOf('a'))).toBe(OK);
@@ -179,7 +181,7 @@ describe('REPLICATE and FORGET', () => {
     expect(state.isForgotten(nameOf('a'))).toBe(false);
   });
 
-  test('MEET makes one handshake for an address, and ports wrap as an int does', () => {
+  test('CLUSTER MEET starts one handshake per address, and wraps ports like a 32-bit integer', () => {
     const { state } = fakeCluster();
     for (const line of [
       'CLUSTER MEET ::1 7000',
@@ -212,7 +214,7 @@ describe('FAILOVER', () => {
     node.link = new BusLink({ received: () => {}, lost: () => {} }, node, false, 0);
   };
 
-  test('needs the primary, unless forced', () => {
+  test('CLUSTER FAILOVER needs a reachable primary unless FORCE is given', () => {
     const { state } = following();
     expect(text(failover(state, argv('CLUSTER FAILOVER'), CLIENT_CALL))).toMatch(
       /is down or failed, please use CLUSTER FAILOVER FORCE$/,
@@ -227,7 +229,7 @@ describe('FAILOVER', () => {
     expect(state.myself.role).toBe('replica');
   });
 
-  test('TAKEOVER: the next epoch and all slots, without a vote', () => {
+  test("CLUSTER FAILOVER TAKEOVER takes the next epoch and the primary's slots without a vote", () => {
     const { state, services } = following();
     expect(failover(state, argv('CLUSTER FAILOVER TAKEOVER'), CLIENT_CALL)).toBe(OK);
     expect([state.myself.role, state.myself.configEpoch, state.currentEpoch, state.manualFailover]).toEqual([
@@ -242,7 +244,7 @@ describe('FAILOVER', () => {
     expect(services.asked).toContain('promote');
   });
 
-  test('is for replicas that know their primary', () => {
+  test('CLUSTER FAILOVER is rejected on a primary, and on a replica with an unknown primary', () => {
     const { state } = fakeCluster();
     expect(text(failover(state, argv('CLUSTER FAILOVER'), CLIENT_CALL))).toBe(
       'ERR You should send CLUSTER FAILOVER to a replica',
@@ -253,7 +255,7 @@ describe('FAILOVER', () => {
 });
 
 describe('RESET and epochs', () => {
-  test('a primary with keys is not reset; a replica gives its data up', () => {
+  test('CLUSTER RESET is rejected on a primary with keys, and flushes a replica', () => {
     const { state, services } = fakeCluster('a');
     services.keyspace.database(0).put(bytes('key'), bytes('x'));
     expect(text(reset(state, argv('CLUSTER RESET'), services.keyspace))).toMatch(
@@ -273,32 +275,35 @@ describe('RESET and epochs', () => {
   test.each([
     ['SOFT', 'm', 4, 6, 6],
     ['HARD', null, 0, 0, 0],
-  ] as const)('%s', (kind, letter, config, current, voted) => {
-    const { state, services } = fakeCluster('a');
-    own(state, 'm', 1);
-    own(state, 'a', 2);
-    state.migratingTo.set(1, nodeOf(state, 'a'));
-    state.importingFrom.set(2, nodeOf(state, 'a'));
-    Object.assign(state, { currentEpoch: 6, lastVoteEpoch: 6 });
-    state.myself.configEpoch = 4;
-    state.manualFailover = {
-      endMs: Infinity,
-      replica: nodeOf(state, 'a'),
-      primaryOffset: -1,
-      canStart: false,
-      cause: NO_CAUSE,
-    };
-    expect(reset(state, argv(`CLUSTER RESET ${kind}`), services.keyspace)).toBe(OK);
-    expect([state.myself.configEpoch, state.currentEpoch, state.lastVoteEpoch]).toEqual([config, current, voted]);
-    expect(state.myself.name === nameOf('m')).toBe(letter === 'm');
-    expect([...state.nodes.entries()]).toEqual([[state.myself.name, state.myself]]);
-    expect(state.owners.every((owner) => owner === null)).toBe(true);
-    expect([state.migratingTo.size, state.importingFrom.size, state.manualFailover]).toEqual([0, 0, null]);
-    // Clients that waited for the manual failover go on.
-    expect(services.asked).toContain('resume');
-  });
+  ] as const)(
+    'CLUSTER RESET %s drops peers and slots, and only HARD resets the node ID and epochs',
+    (kind, letter, config, current, voted) => {
+      const { state, services } = fakeCluster('a');
+      own(state, 'm', 1);
+      own(state, 'a', 2);
+      state.migratingTo.set(1, nodeOf(state, 'a'));
+      state.importingFrom.set(2, nodeOf(state, 'a'));
+      Object.assign(state, { currentEpoch: 6, lastVoteEpoch: 6 });
+      state.myself.configEpoch = 4;
+      state.manualFailover = {
+        endMs: Infinity,
+        replica: nodeOf(state, 'a'),
+        primaryOffset: -1,
+        canStart: false,
+        cause: NO_CAUSE,
+      };
+      expect(reset(state, argv(`CLUSTER RESET ${kind}`), services.keyspace)).toBe(OK);
+      expect([state.myself.configEpoch, state.currentEpoch, state.lastVoteEpoch]).toEqual([config, current, voted]);
+      expect(state.myself.name === nameOf('m')).toBe(letter === 'm');
+      expect([...state.nodes.entries()]).toEqual([[state.myself.name, state.myself]]);
+      expect(state.owners.every((owner) => owner === null)).toBe(true);
+      expect([state.migratingTo.size, state.importingFrom.size, state.manualFailover]).toEqual([0, 0, null]);
+      // The clients that the manual failover paused are resumed.
+      expect(services.asked).toContain('resume');
+    },
+  );
 
-  test('SET-CONFIG-EPOCH is for a node alone, once; BUMPEPOCH passes the greatest known', () => {
+  test('SET-CONFIG-EPOCH works once on a lone node, and BUMPEPOCH exceeds the highest known epoch', () => {
     const { state } = fakeCluster();
     expect(setConfigEpoch(state, bytes('9007199254740993'))).toBeInstanceOf(ErrorReply);
     expect(setConfigEpoch(state, bytes('5'))).toBe(OK);

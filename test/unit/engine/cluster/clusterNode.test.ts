@@ -1,4 +1,4 @@
-/** Nodes found by their names as messages hold them, and the times before which the timer need not look at a node. */
+/** Tests the lookup of nodes by an ID inside a message, and the time until which the cluster cron may skip a node. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
@@ -16,7 +16,7 @@ const linkTo = (node: ClusterNode): BusLink => new BusLink({ received: () => {},
 
 const TIMEOUT_MS = 2000;
 
-test('whatever happens to a node, it is looked at as soon as it is to be pinged, or found to be silent', () => {
+test('the cluster cron never skips a node that is due for a ping or a timeout check', () => {
   const time = fc.integer({ min: 1, max: 10_000 });
   const change = fc.oneof(
     fc.record({ what: fc.constantFrom('ping', 'pong', 'answered', 'checked'), at: time }),
@@ -46,7 +46,7 @@ test('whatever happens to a node, it is looked at as soon as it is to be pinged,
   );
 });
 
-test('a node that is well is left alone until half a timeout after its pong, and one that is not never is', () => {
+test('the cron skips a healthy node for half a timeout after its pong, but never a PFAIL node', () => {
   const { state } = fakeCluster('a');
   const node = nodeOf(state, 'a');
   node.link = linkTo(node);
@@ -58,7 +58,7 @@ test('a node that is well is left alone until half a timeout after its pong, and
   expect(checkAt(state, node)).toBe(0);
 });
 
-test('times stay with their nodes when others come and go', () => {
+test('a node keeps its timestamps when other nodes are removed or renamed', () => {
   const { state } = fakeCluster('a', 'b', 'c');
   nodeOf(state, 'c').pongReceivedMs = 7;
   expect(state.nodeTimes).toHaveLength(4 * NODE_TIMES);
@@ -73,7 +73,7 @@ test('times stay with their nodes when others come and go', () => {
   ]).toEqual([7, 8, 0]);
 });
 
-test('a name is found where it stands, also beside one with the same head, and no longer once its node is gone', () => {
+test('nodeNamed finds an ID at an offset, even with a shared prefix, and follows removal and renaming', () => {
   const { state } = fakeCluster('a');
   const names = ['1', '2'].map((digit) => bytes(`${'e'.repeat(39)}${digit}`));
   const [first, second] = names.map((name) => {
@@ -90,7 +90,7 @@ test('a name is found where it stands, also beside one with the same head, and n
   expect(found()).toEqual([null, null, first]);
 });
 
-test('gossip tells of it what holds now, after any change', () => {
+test("a node's gossip entry reflects changes to its times, flags and address", () => {
   const { state } = fakeCluster('a');
   const node = nodeOf(state, 'a');
   const told = (): ReturnType<typeof readEntry> => readEntry(node.gossip as Bytes, 0);

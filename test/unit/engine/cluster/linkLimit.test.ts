@@ -1,4 +1,4 @@
-/** Links whose peer does not read: what waits, in which order it goes out, and when the link is given up. */
+/** Tests the send queue of a bus link whose peer does not read, and cluster-link-sendbuf-limit. */
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import type { Connection } from '../../../../engine/host.ts';
@@ -11,7 +11,7 @@ import { fakeCluster, nodeOf } from '../../../support/fakeClusterServices.ts';
 
 const LIMIT = 10;
 
-/** A connection that takes so many chunks before it is full. */
+/** Returns a fake connection that reports a full buffer after `room` chunks. */
 const socket = (): { readonly connection: Connection; readonly took: string[]; room: number } => {
   const made = {
     took: [] as string[],
@@ -43,7 +43,7 @@ const exceeded = (state: ClusterState): string => {
   return /exceeded:([0-9]+)/.exec(reply.text)?.[1] ?? '';
 };
 
-test('what a full connection does not take waits, and goes out in order', () => {
+test('a bus link queues messages while its connection is full, and sends them in order', () => {
   const { state } = fakeCluster('a');
   const made = socket();
   const link = linkOf(state, false);
@@ -59,7 +59,7 @@ test('what a full connection does not take waits, and goes out in order', () => 
   expect([made.took, link.queuedBytes]).toEqual([['one', 'two', 'three', 'four'], 0]);
 });
 
-test('a link over the limit is closed and counted, one at the limit is not, without a limit none is', () => {
+test('a bus link is closed and counted only if it exceeds a non-zero cluster-link-sendbuf-limit', () => {
   const { state, services } = fakeCluster('a');
   const node = nodeOf(state, 'a');
   const made = socket();

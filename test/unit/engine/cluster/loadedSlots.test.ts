@@ -1,4 +1,4 @@
-/** Keys that were loaded and slots that nodes.conf gives: who has what then. */
+/** Tests how a starting node reconciles its loaded keys with the slot assignment in nodes.conf. */
 import { expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { adoptLoadedSlots } from '../../../../engine/cluster/loadedSlots.ts';
@@ -16,7 +16,7 @@ const setUp = (): ReturnType<typeof fakeCluster> => {
   return made;
 };
 
-test('unassigned slots with keys are taken, those of others are opened for import, and that is saved', () => {
+test("a node with loaded keys claims their unassigned slots, and marks other nodes' slots as importing", () => {
   const { state } = setUp();
   adoptLoadedSlots(state);
   expect(state.owners[keySlot(NOBODYS)]).toBe(state.myself);
@@ -25,7 +25,7 @@ test('unassigned slots with keys are taken, those of others are opened for impor
   expect([state.mustSave, state.mustSync, state.myself.slots.count]).toEqual([true, true, 2]);
 });
 
-test('where all is in order, and on a replica, nothing changes', () => {
+test('loaded keys change no slots on a replica, or on a primary that already owns them', () => {
   const { state, services } = setUp();
   for (const key of [NOBODYS, THEIRS]) services.keyspace.database(0).remove(key);
   adoptLoadedSlots(state);

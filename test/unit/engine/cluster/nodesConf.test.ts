@@ -1,4 +1,4 @@
-/** nodes.conf: what is written is read back; a damaged file is refused by name and line, never with another error. */
+/** Tests that nodes.conf survives a round trip, and that corruption only causes errors that name the file and line. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Bytes } from '../../../../engine/core/bytes.ts';
@@ -12,7 +12,7 @@ const A = 'a'.repeat(40);
 const B = 'b'.repeat(40);
 const C = 'c'.repeat(40);
 
-/** As redis-server 7.0.15 wrote it, with a slot on its way out and one on its way in. */
+/** A nodes.conf as redis-server 7.0.15 wrote it, with one migrating and one importing slot. */
 const TEXT = [
   `${A} 127.0.0.1:7000@17000 myself,master - 0 0 3 connected 0-5460 5462 [77->-${B}] [5461-<-${B}]`,
   `${B} 127.0.0.1:7001@17001,host-b master - 0 1700000000000 2 connected 5461 5463-16383`,
@@ -29,7 +29,7 @@ const load = (text: Bytes): ClusterState => {
 };
 
 describe('nodes.conf', () => {
-  test('is read: nodes, roles, slots, slots on their way, epochs', () => {
+  test('loading nodes.conf restores nodes, roles, slots, slot migrations and epochs', () => {
     const state = load(TEXT);
     expect(state.myself.name).toBe(A);
     expect(state).toMatchObject({ currentEpoch: 5, lastVoteEpoch: 4 });
@@ -46,12 +46,12 @@ describe('nodes.conf', () => {
     expect(state.importingFrom.get(5461)?.name).toBe(B);
   });
 
-  test('what is written is read back to the same', () => {
+  test('nodes.conf is unchanged by loading and saving it again, except for timestamps', () => {
     const written = nodesConfText(load(TEXT));
     expect(nodesConfText(load(written)).replace(/ [0-9]{13,} /g, ' T ')).toBe(written.replace(/ [0-9]{13,} /g, ' T '));
   });
 
-  test('a damaged one is refused by its line, whatever byte was changed or wherever it ends', () => {
+  test('a corrupted or truncated nodes.conf causes no error other than ConfigError', () => {
     fc.assert(
       fc.property(fc.nat(TEXT.length - 1), fc.nat(255), fc.boolean(), (at, code, isCut) => {
         const text = (
@@ -67,7 +67,7 @@ describe('nodes.conf', () => {
     );
   });
 
-  test('the message names line and word', () => {
+  test('a nodes.conf error names the line and the invalid value', () => {
     expect(() => load(TEXT.replace('5463-16383', '5463-16384') as Bytes)).toThrow(
       /line 2 of nodes\.conf.*there is no slot 16384/,
     );

@@ -24,7 +24,9 @@ const OURS_TOO = bytes('{b}2');
 const OTHERS = bytes('{a}1');
 const NOBODYS = bytes('{foo}1');
 
-/** We own the slot of {b}, another node that of {a}, nobody that of {foo}. */
+/**
+ * Creates a cluster in which this node owns the slot of {b}, another owns that of {a}, and that of {foo} is unassigned.
+ */
 const bench = (): { state: ClusterState; other: ClusterNode; settings: Map<string, string> } => {
   const settings = new Map<string, string>();
   const host = new FakeHost();
@@ -78,7 +80,7 @@ const none = (): boolean => false;
 const onlyFirst = (key: Bytes): boolean => key === OURS;
 
 describe('redirection', () => {
-  it('serves what is ours or has no keys, and sends the rest to its owner', () => {
+  it("a node serves its own slots and keyless commands, and replies MOVED for other nodes' slots", () => {
     const { state } = bench();
     expect(redirection(state, request([]), none)).toBe(null);
     expect(redirection(state, request([OURS, OURS_TOO]), none)).toBe(null);
@@ -87,7 +89,7 @@ describe('redirection', () => {
     expect(redirection(state, request([NOBODYS, OURS]), none)).toBe(SLOT_NOT_SERVED);
   });
 
-  it('is passed over only where it would let the request run', () => {
+  it('the fast path skips the redirection check only for requests that the check would allow', () => {
     for (const isOk of [true, false]) {
       for (const moving of ['none', 'out', 'in'] as const) {
         const { state, other } = bench();
@@ -103,7 +105,7 @@ describe('redirection', () => {
     }
   });
 
-  it('names the endpoint that clients are to prefer', () => {
+  it('MOVED uses the endpoint that cluster-preferred-endpoint-type selects', () => {
     const { state, other, settings } = bench();
     settings.set('cluster-preferred-endpoint-type', 'hostname');
     expect(text(redirection(state, request([OTHERS]), none))).toBe('MOVED 15495 ?:7002');
@@ -113,7 +115,7 @@ describe('redirection', () => {
     expect(text(redirection(state, request([OTHERS]), none))).toBe('MOVED 15495 :7002');
   });
 
-  it('asks the target for keys that are gone from a slot on its way out', () => {
+  it('a node replies ASK for keys that are missing from a migrating slot', () => {
     const { state, other } = bench();
     state.migratingTo.set(keySlot(OURS), other);
     expect(redirection(state, request([OURS]), onlyFirst)).toBe(null);
@@ -123,7 +125,7 @@ describe('redirection', () => {
     expect(redirection(state, request([OURS_TOO], { isShardPubsub: true }), none)).toBe(null);
   });
 
-  it('serves a slot on its way in to those who say ASKING, if it has all of several keys', () => {
+  it('an importing slot is served after ASKING, with TRYAGAIN if some of several keys are missing', () => {
     const { state, other } = bench();
     const second = bytes('{a}2');
     state.importingFrom.set(keySlot(OTHERS), other);
@@ -134,7 +136,7 @@ describe('redirection', () => {
     expect(redirection(state, request([OTHERS, second], { isAsking: true }), () => true)).toBe(null);
   });
 
-  it('lets a replica serve readers who asked for that, and shard channels', () => {
+  it('a replica serves the reads of READONLY clients and sharded Pub/Sub, and redirects writes', () => {
     const { state, other } = bench();
     state.dropSlotsOf(state.myself);
     state.myself.role = 'replica';
@@ -149,7 +151,7 @@ describe('redirection', () => {
     }
   });
 
-  it('says what a cluster that is down still does', () => {
+  it('a cluster that is down serves reads and sharded Pub/Sub only if its settings allow them', () => {
     const { state, settings } = bench();
     state.isOk = false;
     expect(redirection(state, request([OURS]), none)).toBe(CLUSTER_DOWN);
@@ -162,7 +164,7 @@ describe('redirection', () => {
     expect(redirection(state, request([OURS, OTHERS], { isWrite: true }), none)).toBe(CROSS_SLOT);
   });
 
-  it('sends away those who wait for keys that are served elsewhere, or nowhere', () => {
+  it("a blocked client gets an error when its key's slot has moved or is not served", () => {
     const { state, other } = bench();
     expect(redirectionOfWaiting(state, OURS, false)).toBe(null);
     expect(text(redirectionOfWaiting(state, OTHERS, false))).toBe('MOVED 15495 10.0.0.2:7002');

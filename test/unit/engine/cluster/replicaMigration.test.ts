@@ -1,4 +1,4 @@
-/** Which replica leaves for an orphaned primary, and when. */
+/** Tests which replica migrates to an orphaned primary, and when. */
 import { expect, test } from 'vitest';
 import type { ClusterState } from '../../../../engine/cluster/clusterState.ts';
 import { migrateToOrphan } from '../../../../engine/cluster/replicaMigration.ts';
@@ -7,7 +7,7 @@ import { type FakeClusterServices, fakeCluster, nodeOf } from '../../../support/
 const DELAY_MS = 5000;
 const MOST_REPLICAS = 2;
 
-/** `m` (myself) and `x` follow `a`; `o` is a primary that lost its replicas. */
+/** Creates a cluster in which `m` (this node) and `sibling` replicate from `a`, and the primary `o` has no replicas. */
 const setUp = (
   sibling = 'x',
 ): { state: ClusterState; services: FakeClusterServices; try(afterMs: number): boolean } => {
@@ -33,14 +33,14 @@ const setUp = (
   };
 };
 
-test('the smallest by name leaves, after the orphan was one for five seconds', () => {
+test('the replica with the smallest ID migrates once a primary has been orphaned for five seconds', () => {
   const made = setUp();
   expect([made.try(0), made.try(DELAY_MS), made.try(1)]).toEqual([false, false, true]);
   const other = setUp('b');
   expect([other.try(0), other.try(DELAY_MS + 1)]).toEqual([false, false]);
 });
 
-test('an orphan that fails meanwhile starts its time anew', () => {
+test('the replica migration delay restarts if the orphaned primary fails meanwhile', () => {
   const made = setUp();
   const orphan = nodeOf(made.state, 'o');
   made.try(0);
@@ -50,13 +50,13 @@ test('an orphan that fails meanwhile starts its time anew', () => {
   expect([made.try(1), made.try(DELAY_MS), made.try(1)]).toEqual([false, false, true]);
 });
 
-test('a sibling that is silent leaves nobody behind: a PFAIL counts against the barrier', () => {
+test('a replica in PFAIL state does not count towards cluster-migration-barrier', () => {
   const made = setUp();
   nodeOf(made.state, 'x').isPfail = true;
   expect([made.try(0), made.try(DELAY_MS + 1)]).toEqual([false, false]);
 });
 
-test('while the smallest of all is dead, nobody goes, as with redis-server', () => {
+test('no replica migrates while the one with the smallest ID has failed, as in redis-server', () => {
   const made = setUp('b');
   const { state } = made;
   nodeOf(state, 'b').isFail = true;

@@ -5,14 +5,14 @@ import type { Bytes } from '../../../../engine/core/bytes.ts';
 import { SLOTS, SlotSet, crc16, keySlot, slotsOf } from '../../../../engine/cluster/slots.ts';
 
 describe('slots of keys', () => {
-  test('the check value of the CRC, and slots that redis-server gives', () => {
+  test("CRC16 gives the specification's check value, and key slots match those of redis-server", () => {
     expect(crc16('123456789' as Bytes)).toBe(0x31c3);
     expect(keySlot('foo' as Bytes)).toBe(12_182);
     expect(keySlot('bar' as Bytes)).toBe(5061);
     expect(keySlot('' as Bytes)).toBe(0);
   });
 
-  test('a tag in braces decides, an empty one does not', () => {
+  test("the first hash tag determines a key's slot, unless it is empty or unclosed", () => {
     expect(keySlot('{user1000}.following' as Bytes)).toBe(keySlot('user1000' as Bytes));
     expect(keySlot('foo{bar}{zap}' as Bytes)).toBe(keySlot('bar' as Bytes));
     expect(keySlot('foo{{bar}}zap' as Bytes)).toBe(keySlot('{bar' as Bytes));
@@ -22,7 +22,7 @@ describe('slots of keys', () => {
 });
 
 describe('a set of slots', () => {
-  test('holds what was added and not removed; bitmap and ranges say the same', () => {
+  test("a SlotSet's count, bitmap and ranges are correct after any additions and removals", () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), fc.nat(SLOTS - 1)), { maxLength: 200 }), (changes) => {
         const set = new SlotSet();

@@ -1,4 +1,4 @@
-/** What a replica logs that should take over, and does not. */
+/** Tests the "Currently unable to failover" messages of a cluster replica. */
 import { expect, test } from 'vitest';
 import type { ClusterState } from '../../../../engine/cluster/clusterState.ts';
 import { handleReplicaFailover } from '../../../../engine/cluster/election.ts';
@@ -7,7 +7,7 @@ import { type FakeClusterServices, fakeCluster, nodeOf } from '../../../support/
 const TIMEOUT_MS = 2000;
 const SAID = /Currently unable to failover: (.*)$/;
 
-/** `m` follows `a`, which has failed just now; `b` and `c` have slots too, and give no votes. */
+/** Creates a cluster in which `m` replicates from the newly failed `a`. The primaries `b` and `c` never vote. */
 const setUp = (): {
   state: ClusterState;
   services: FakeClusterServices;
@@ -35,7 +35,7 @@ const setUp = (): {
   };
 };
 
-test('nothing while an election may still go well, then whatever it waits for', () => {
+test('a replica logs why it cannot fail over only after the time that a normal election needs', () => {
   const { reasons } = setUp();
   expect(reasons(TIMEOUT_MS + 4900)).toEqual([]);
   expect(reasons(10_000)).toEqual([
@@ -46,7 +46,7 @@ test('nothing while an election may still go well, then whatever it waits for', 
   ]);
 });
 
-test('a reason that stays is repeated after five minutes; what ends in between is new', () => {
+test('a reason for not failing over is logged again after five minutes, or after a new failure', () => {
   const { state, services, reasons } = setUp();
   services.dataAgeMs = () => 1_000_000;
   const [said] = reasons(10_000);

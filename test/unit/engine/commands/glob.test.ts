@@ -24,16 +24,16 @@ test.each([
   ['*a*b', 'xaxbxb', true],
   ['*a*b', 'xaxbxc', false],
   ['a**', 'a', true],
-])('%j on %j: %s', (pattern, text, matches) => {
+])('matching the glob %j against %j gives %s', (pattern, text, matches) => {
   expect(globMatch(bytes(pattern), bytes(text))).toBe(matches);
 });
 
-test('case is folded only when asked', () => {
+test('globMatch ignores case only when asked to', () => {
   expect(globMatch(bytes('A[B-C]*'), bytes('abX'))).toBe(false);
   expect(globMatch(bytes('A[B-C]*'), bytes('abX'), true)).toBe(true);
 });
 
-test('a pattern made to be exponential is not', () => {
+test('globMatch does not take exponential time on a pattern with many stars', () => {
   const pattern = `${'a*'.repeat(2000)}b`;
   expect(globMatch(bytes(pattern), bytes('a'.repeat(20_000)))).toBe(false);
 });
