@@ -1,4 +1,4 @@
-/** What the generator `random` draws, and that its released versions keep drawing the same. */
+/** Tests the output of the `random` generator, and that its released versions keep generating the same runs. */
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
@@ -22,8 +22,8 @@ const drawn = (family: string, version = GENERATOR_VERSION, count = 200) => {
 const textOf = ({ topology, workload, plan, durationMs }: ExpandedScenario) =>
   JSON.stringify([topology, workload, plan, durationMs]);
 
-describe('versions', () => {
-  // The hashes of version 1 are those of release 0.10.0. To draw other runs, add a version.
+describe('versions of the random generator', () => {
+  // The hashes of version 1 are those of release 0.10.0. To generate different runs, add a new version.
   test.for([
     ['replication', 1, '363645b36721ad82'],
     ['persistence', 1, '78d70a2a9f9fb092'],
@@ -33,34 +33,37 @@ describe('versions', () => {
     ['persistence', 2, '3a4321607916fa52'],
     ['sentinel', 2, '6836b53d6341bda0'],
     ['cluster', 2, '6a0967129212f129'],
-  ] as const)('%s/random draws the same runs as ever in version %i', ([family, version, hash]) =>
+  ] as const)('%s/random generates unchanged runs with generator version %i', ([family, version, hash]) =>
     expect(createHash('sha256').update(drawn(family, version).map(textOf).join()).digest('hex').slice(0, 16)).toBe(
       hash,
     ),
   );
 
-  test('a scenario file without a version gets version 1', () => {
+  test('a scenario file without a generator version uses version 1', () => {
     const first = scenarioOf('sentinel', 1);
     expect(expandScenario({ ...first, plan: { generate: 'random' } }, 5)).toEqual(expandScenario(first, 5));
   });
 
-  test.for([1, 2])('a report and a trace of version %i open with their own deployment', (version) => {
-    const scenario = scenarioOf('persistence', version);
-    let trace = '';
-    const report = runScenario(scenario, 3, { writeTrace: (text) => void (trace += `${text}\n`) });
-    const { topology, workload } = expandScenario(scenario, 3);
-    for (const text of [JSON.stringify(report), trace])
-      expect(readSource(text, 'file', 1, () => '').scenario).toMatchObject({ topology, workload });
-  });
+  test.for([1, 2])(
+    'a report and a trace of generator version %i load with the deployment that was generated',
+    (version) => {
+      const scenario = scenarioOf('persistence', version);
+      let trace = '';
+      const report = runScenario(scenario, 3, { writeTrace: (text) => void (trace += `${text}\n`) });
+      const { topology, workload } = expandScenario(scenario, 3);
+      for (const text of [JSON.stringify(report), trace])
+        expect(readSource(text, 'file', 1, () => '').scenario).toMatchObject({ topology, workload });
+    },
+  );
 });
 
-test('no two scenarios draw the same run', () => {
+test('no two seeds or random scenarios generate the same run', () => {
   const all = FAMILIES.flatMap((family) => drawn(family).map(textOf));
   expect(new Set(all).size).toBe(all.length);
 });
 
 test.for(['replication', 'sentinel', 'cluster'] as const)(
-  '%s/random draws exactly the pairs of state and step that it reports on',
+  '%s/random generates exactly the pairs of node state and step that its coverage report lists',
   (family) => {
     const pairs = drawn(family, GENERATOR_VERSION, 1500).flatMap(({ plan }) =>
       plan.flatMap((step) => statePairOf(step) ?? []),
@@ -69,7 +72,7 @@ test.for(['replication', 'sentinel', 'cluster'] as const)(
   },
 );
 
-test('version 2 has more short plans in which a primary changes and stops while one node is cut off', () => {
+test('generator version 2 has more short plans in which a primary changes and stops during a partition', () => {
   const isEpisode = ({ plan }: ExpandedScenario) =>
     plan.some(({ do: kind, when, forMs = 0 }, index) => {
       if (kind !== 'partition' || !('atMs' in when)) return false;
@@ -80,7 +83,7 @@ test('version 2 has more short plans in which a primary changes and stops while 
   expect(now).toBeGreaterThan(3 * (before + 1));
 });
 
-describe('boundaries', () => {
+describe('boundary values in generated runs', () => {
   const runs = drawn('cluster', GENERATOR_VERSION, 1000);
   const distances = (setting: string, valuesOf: (run: ExpandedScenario) => number[]) =>
     runs.flatMap((run) => {
@@ -88,7 +91,7 @@ describe('boundaries', () => {
       return limit === undefined ? [] : valuesOf(run).map((value) => value - Number(limit));
     });
 
-  test('faults end just before and just after the node timeout of their run', () => {
+  test("generated faults last just under and just over the run's cluster-node-timeout", () => {
     const all = distances('cluster-node-timeout', ({ plan }) => plan.flatMap(({ forMs }) => forMs ?? []));
     expect(all).toEqual(expect.arrayContaining([-100, 100]));
   });
@@ -96,7 +99,7 @@ describe('boundaries', () => {
   test.for([
     ['hash-max-ziplist-value', 0],
     ['repl-backlog-size', -200],
-  ] as const)('values are just below and just above %s', ([setting, below]) => {
+  ] as const)('generated value sizes fall on both sides of %s', ([setting, below]) => {
     const all = distances(setting, ({ workload }) =>
       [...JSON.stringify(workload).matchAll(/<bytes:(\d+)>/g)].map(([, size]) => Number(size)),
     );

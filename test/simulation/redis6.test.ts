@@ -1,4 +1,4 @@
-/** Whole runs as Redis 6.2: where their outcome differs from 7.0, and that no invariant mistakes that for a bug. */
+/** Tests whole runs on Redis 6.2 whose outcome differs from 7.0. No invariant may mistake the difference for a bug. */
 import { expect, test } from 'vitest';
 import type { VersionName } from '../../engine/versions.ts';
 import { at, command, kill, partition, pause, terminate, upgrade } from '../../scenarios/authoring/plan.ts';
@@ -27,7 +27,7 @@ test('stopping a primary whose replicas lag loses writes only before 7.0', () =>
   expect(as(scenario, 'redis-6.2').ledger.lost).toBeGreaterThan(0);
 });
 
-test('expiry times may differ between a primary and its replicas, also after one is upgraded', () => {
+test('on Redis 6.2, differing expiry times do not violate convergence, even on an upgraded replica', () => {
   const plan = [
     upgrade(at(5000), REPLICA, 'redis-7.0'),
     pause(at(19_900), REPLICA, 500),
@@ -52,7 +52,7 @@ test('a rollback to 6.2 ignores the AOF of 7.0, and the loss is explained', () =
   expect(JSON.stringify(ledger.lostWrites[0]?.chain)).toContain("do not read each other's AOF");
 });
 
-test('a cluster is created without ADDSLOTSRANGE, and fails over', () => {
+test('a Redis 6.2 cluster is created without ADDSLOTSRANGE, and fails over', () => {
   const report = as(withPlan('cluster/primary-killed', [kill(at(15_000), 'n1')], 30_000, 15_000), 'redis-6.2');
   expect(report.verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('holds');
 });

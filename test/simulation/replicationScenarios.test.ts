@@ -1,6 +1,4 @@
-/**
- * The replication scenarios: each meets its expectations, and what it teaches is seen in the figures of its reports.
- */
+/** Checks that each built-in replication scenario meets its expectations, and that its metrics show what it teaches. */
 import { describe, expect, test } from 'vitest';
 import {
   type ExpandedScenario,
@@ -26,7 +24,7 @@ const outcomeOf = (report: RunReport, kind: string): readonly string[] =>
 testEveryScenario(/^replication\/(?!chaos)/, SEEDS, run);
 
 describe('wait-and-still-lost', () => {
-  test('what WAIT acknowledged is lost, permitted and explained', () => {
+  test('writes confirmed by WAIT 1 can be lost, and the loss is expected and explained', () => {
     for (const report of reports('replication/wait-and-still-lost')) {
       const { ledger } = report;
       expect(ledger.waited.lost).toBeGreaterThan(100);
@@ -35,13 +33,13 @@ describe('wait-and-still-lost', () => {
       expect(waited.length).toBe(ledger.waited.lost);
       for (const { permitted, chain } of waited) {
         expect(permitted).toBe(true);
-        // Both copies have an end of their own.
+        // The explanation covers the loss of both copies: the primary's and the replica's.
         expect(new Set(chain.map((step) => step.node)).size).toBeGreaterThanOrEqual(2);
       }
     }
   });
 
-  test('asked for two replicas, WAIT would have told', () => {
+  test('WAIT 2 confirms almost none of the writes that are later lost', () => {
     const cautious = (scenario: ResolvedScenario): ResolvedScenario => ({
       ...scenario,
       workload: {
@@ -59,7 +57,7 @@ describe('wait-and-still-lost', () => {
 });
 
 describe('min-replicas', () => {
-  test('bounds what the same plan loses without it', () => {
+  test("min-replicas-to-write cuts an isolated primary's lost writes to under a third", () => {
     const bounded = reports('replication/min-replicas');
     const unbounded = reports('replication/primary-isolated');
     bounded.forEach((report, index) => {
@@ -68,7 +66,7 @@ describe('min-replicas', () => {
     });
   });
 
-  test('a longer lag loses more', () => {
+  test('a larger min-replicas-max-lag loses more writes', () => {
     const withLag =
       (lag: string) =>
       (scenario: ExpandedScenario): ResolvedScenario => ({
@@ -94,7 +92,7 @@ describe('slow-replica', () => {
   test.each([
     ['dropped', 1, 0],
     ['resumes', 0, 1],
-  ])('%s: one more full synchronisation %i, partial %i', (name, full, partial) => {
+  ])('slow-replica-%s needs %i extra full syncs and %i partial resyncs', (name, full, partial) => {
     let dropped = 0;
     const sink = {
       record: ({ detail }: TraceRecord): void => {
@@ -108,7 +106,7 @@ describe('slow-replica', () => {
     expect(dropped).toBe(1);
   });
 
-  test('with room for its output it is not dropped at all', () => {
+  test('a paused replica stays connected if its output buffer limit is large enough', () => {
     const { plan, ...rest } = listedScenario('replication/slow-replica-dropped');
     const { syncs } = runScenario(
       { ...rest, plan: plan.filter((entry) => entry.do === 'pause'), expects: { verdicts: {} } },
@@ -123,13 +121,13 @@ describe('promotions', () => {
     ['replication/promotion-keeps-partial-sync', 1, 2],
     ['replication/chained-subtree', 2, 3],
     ['replication/manual-failover', 2, 2],
-  ])('%s: %i partial synchronisations, and only the %i first full ones', (name, partialOk, full) => {
+  ])('%s has %i partial resyncs, and only its %i initial full syncs', (name, partialOk, full) => {
     for (const report of reports(name)) {
       expect(report.syncs).toEqual({ full, partialOk, partialRefused: 0 });
     }
   });
 
-  test('promoting the replica that lags costs the other one its place', () => {
+  test('promoting the lagging replica forces the other replica into a full sync', () => {
     const wrong = (scenario: ExpandedScenario): ResolvedScenario => ({
       ...scenario,
       expects: { verdicts: {} },
@@ -139,7 +137,7 @@ describe('promotions', () => {
     });
     const runs = changed('replication/promotion-keeps-partial-sync', wrong);
     for (const report of runs) expect(safetyProblems(report)).toEqual([]);
-    // Only where it did lag at the instant of the power loss.
+    // The extra full sync happens only if the promoted replica was behind at the power loss.
     for (const { ledger, syncs } of runs) expect(syncs.full).toBe(ledger.lost > 0 ? 3 : 2);
   });
 
@@ -154,20 +152,20 @@ describe('promotions', () => {
 });
 
 describe('stale-replica-reads', () => {
-  test('reads of the clogged replica are old, and without the clog none of that age is', () => {
+  test('reads from a replica are very stale only when its link has added latency', () => {
     const quiet = changed('replication/stale-replica-reads', (scenario) => ({ ...scenario, plan: [] }));
     reports('replication/stale-replica-reads').forEach((report, index) => {
       const { staleness } = report;
       expect(staleness.reads).toBeGreaterThan(1500);
       expect(staleness.stale).toBeGreaterThan(200);
       expect(staleness.medianMs).toBeGreaterThan(1500);
-      // What is left are reads of replicas that have no snapshot yet.
+      // Without the latency, the only stale reads come from replicas that have not finished their first sync.
       expect(quiet[index]?.staleness.maxMs).toBeLessThan(1500);
       expect(report.verdicts.find(({ name }) => name === 'fresh-reads')?.detail).toMatch(/^R1 read register:C1:/);
     });
   });
 
-  test('a reader of the primary is never behind', () => {
+  test('reads from the primary are never stale', () => {
     const atPrimary = (scenario: ResolvedScenario): ResolvedScenario => ({
       ...scenario,
       expects: { verdicts: { 'fresh-reads': 'holds' } },
@@ -190,8 +188,8 @@ describe('stale-replica-reads', () => {
   });
 });
 
-describe('bounds', () => {
-  test('each figure that is out of its bounds is named', () => {
+describe("limits in a scenario's expectations", () => {
+  test('the report names each metric that is outside its expected range', () => {
     const scenario = resolvedScenario('replication/wait-and-still-lost');
     const report = runScenario(
       {

@@ -1,7 +1,4 @@
-/**
- * Slots that move under traffic, nodes that come and go, and crashes in the middle: that what the scenarios teach does
- * happen.
- */
+/** Tests the built-in resharding scenarios: slot moves under load, added and removed nodes, and crashes midway. */
 import { describe, expect, test } from 'vitest';
 import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import { slotClients } from '../../scenarios/catalog/cluster/deployment.ts';
@@ -30,8 +27,8 @@ test.each(['cluster/resharding', 'cluster/adding-a-node', 'cluster/removing-a-no
   },
 );
 
-describe('what the scenarios say happens does happen', () => {
-  test('a source that dies between two MIGRATEs: the moved half stays with the target, and each lost write says so', () => {
+describe('the behaviour that the resharding scenarios describe', () => {
+  test('keys migrated before the source dies are reported as lost on the importing node', () => {
     const report = run('cluster/resharding-crash-source-keys', FIRST);
     expect(outcomesOf(report).at(-1)).toMatch(/the keys exist on both nodes/);
     expect(new Set(report.ledger.lostWrites.map(({ cause }) => cause))).toContain(
@@ -41,20 +38,20 @@ describe('what the scenarios say happens does happen', () => {
     expect(report.ledger.bugs).toBe(0);
   });
 
-  test('without the fix the importing node would hold the cluster to be down for ever', () => {
+  test('without cluster fix, service is never restored after the source of an importing slot dies', () => {
     const scenario = resolvedScenario('cluster/resharding-crash-source-importing');
     const plan = scenario.plan as readonly ReturnType<typeof kill>[];
     const report = runScenario({ ...scenario, plan: plan.slice(0, 2), expects: { verdicts: {} } }, 1);
     expect(report.verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('violated');
   });
 
-  test('a removed node is alone again, and nobody knows it', () => {
+  test('a removed node is forgotten by all six other nodes', () => {
     const report = run('cluster/removing-a-node', FIRST);
     expect(outcomesOf(report).at(-1)).toMatch(/was forgotten by 6 nodes$/);
   });
 });
 
-/** Three primaries alone: what is lost with one of them is not to be had again. */
+/** A cluster of three primaries without replicas, so that each key has only one copy. */
 const alone = clusterTopology({
   primaries: 3,
   replicasEach: 0,
@@ -62,7 +59,7 @@ const alone = clusterTopology({
   directives: [['cluster-require-full-coverage', 'no']],
 });
 
-test('a target without a replica that dies with the keys: each is lost, explained by the move and the death', () => {
+test('keys migrated to a target that dies without a replica are lost, and the cause names both events', () => {
   const scenario: ResolvedScenario = {
     name: 'gone',
     teaches: 'gone',
@@ -86,7 +83,7 @@ test('a target without a replica that dies with the keys: each is lost, explaine
   expect(safetyProblems(report)).toEqual([]);
 });
 
-test('keys that expire are not lost by a slot migration', () => {
+test('expiring keys are not reported as lost by a slot migration', () => {
   const base = withPlan('cluster/primary-killed', [moveSlots(at(10_000), 'n1', 'n2', 5)], 15_000, 15_000);
   const clients = base.workload.clients
     .slice(0, 1)

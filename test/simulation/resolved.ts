@@ -1,11 +1,11 @@
-/** Scenarios with their topologies, and what a report must not hold: shared by the tests that run whole worlds. */
+/** Helpers for tests of whole runs: loading built-in scenarios, and finding safety problems in a report. */
 import { readFileSync } from 'node:fs';
 import { findScenario, resolve } from '../../scenarios/index.ts';
 import type { ExpandedScenario, PlanEntry, ResolvedScenario, RunReport } from '../../sim/index.ts';
 import { isExpanded } from '../../sim/fault/expandPlan.ts';
 import type { ReadText } from '../../sim/topology/topology.ts';
 
-/** Liveness and freshness, which a plan may well spoil; every other check is safety. */
+/** The liveness and freshness invariants, which a plan may legitimately violate. All others are safety invariants. */
 const LIVENESS: readonly string[] = [
   'convergence',
   'service-restored',
@@ -28,14 +28,14 @@ export const resolvedScenario = (name: string): ResolvedScenario => {
   return resolve(scenario, readSeed);
 };
 
-/** One whose plan is written out, for those who change its entries. */
+/** Returns a built-in scenario whose plan is a list of steps, for tests that edit it. Throws for a generated plan. */
 export const listedScenario = (name: string): ExpandedScenario => {
   const scenario = resolvedScenario(name);
   if (!isExpanded(scenario)) throw new Error(`the plan of ${name} is a generator`);
   return scenario;
 };
 
-/** A scenario of ours with another plan. */
+/** Returns a built-in scenario with another plan and duration, and without expectations. */
 export const withPlan = (
   name: string,
   plan: readonly PlanEntry[],
@@ -43,7 +43,9 @@ export const withPlan = (
   settlingMs: number,
 ): ResolvedScenario => ({ ...resolvedScenario(name), plan, durationMs, settlingMs, expects: { verdicts: {} } });
 
-/** What is wrong with the report whatever the plan did: bugs, violated safety, accounts that do not add up. */
+/**
+ * Returns the problems that no plan can justify: unexplained losses, safety violations and inconsistent ledger totals.
+ */
 export const safetyProblems = (report: RunReport): string[] => {
   const { ledger } = report;
   const problems = report.verdicts

@@ -1,4 +1,4 @@
-/** Scripts in a run: as what the operator sends and as what goes wrong, and the same bytes again. */
+/** Tests Lua scripts and functions sent by a plan: endless scripts, replication and determinism. */
 import { expect, test } from 'vitest';
 import { type PlanEntry, type RunReport, type TraceRecord, runScenario } from '../../sim/index.ts';
 import type { Note } from '../../engine/index.ts';
@@ -18,7 +18,7 @@ const traced = (plan: readonly PlanEntry[]): { readonly report: RunReport; reado
   return { report: runScenario(scenario, 1, { sink: { record: (record) => void trace.push(record) } }), trace };
 };
 
-test('a script that never ends makes the primary BUSY: a sentinel kills it, and nobody is promoted', () => {
+test('an endless script on the primary is stopped with SCRIPT KILL by a sentinel', () => {
   const plan = [command(10_000, 'the primary', 'EVAL', 'while true do end', '0')];
   const { report, trace } = traced(plan);
   const log = trace.flatMap((record) =>
@@ -29,7 +29,7 @@ test('a script that never ends makes the primary BUSY: a sentinel kills it, and 
   expect(safetyProblems(report)).toEqual([]);
 });
 
-test('what scripts and functions write reaches the replicas, and the run is the same again', () => {
+test('a loaded function still runs after a failover, and a run with scripts is deterministic', () => {
   const library =
     '#!lua name=ours\nredis.register_function("twice", function(keys) return redis.call("incrby", keys[1], 2) end)';
   const plan = [
@@ -50,7 +50,7 @@ test('what scripts and functions write reaches the replicas, and the run is the 
     const note = record.kind === 'note' ? (record.detail?.['note'] as Note) : undefined;
     return note?.kind === 'write' && note.argv[0] === 'incrby' ? [record.node] : [];
   });
-  // The library came with the data: a replica that was promoted runs its function.
+  // The function ran on two nodes, so the library was replicated to the promoted replica.
   expect(new Set(writes).size).toBe(2);
   expect(traced(plan).report.traceHash).toBe(first.report.traceHash);
 });

@@ -1,4 +1,4 @@
-/** What a terminal shows while a check runs. */
+/** Tests the terminal's progress display while `check` runs. */
 import { Writable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -14,12 +14,12 @@ const ESCAPE = '\u001b[';
 beforeEach(() => {
   let now = 0;
   vi.stubEnv('TERM', 'xterm');
-  // Time passes ever faster, so every update is drawn.
+  // The mock clock accelerates, so that no redraw is throttled.
   vi.spyOn(performance, 'now').mockImplementation(() => (now = 1000 + now * 50));
 });
 afterEach(() => void vi.unstubAllEnvs().restoreAllMocks());
 
-/** Returns the screen after each drawing, and at the end. */
+/** Runs a check on a mock terminal, and returns the screen contents after each redraw and at the end. */
 const watch = async (size: { columns: number; rows: number }) => {
   let screen: string[] = [];
   const screens: string[][] = [];
@@ -42,7 +42,7 @@ const watch = async (size: { columns: number; rows: number }) => {
   return { screens, screen, table: shortTable(styleFor(size), report, topology) };
 };
 
-test('the rows of the report appear from the first fault on, above one bar that never goes back', async () => {
+test('check shows result rows as they are measured, above a progress bar that never moves back', async () => {
   const { screens, screen, table } = await watch({ columns: 100, rows: 40 });
   expect(screens[2]?.join('\n')).toMatch(/^Measured so far:\n.*data lost.*\n +- is replaced.*\n\n.* 2 runs; injecting/);
   const last = screens.at(-1) ?? [];
@@ -54,7 +54,7 @@ test('the rows of the report appear from the first fault on, above one bar that 
   expect(screen).toEqual([]);
 });
 
-test('nothing is left on a small terminal', async () => {
+test('the progress display fits a small terminal, and is erased at the end', async () => {
   const { screens, screen } = await watch({ columns: 56, rows: 6 });
   expect(Math.max(...screens.map(({ length }) => length))).toBe(5);
   expect(screens.flat().filter(({ length }) => length > 56)).toEqual([]);

@@ -29,14 +29,14 @@ const suspect = (topology: Topology, id: string): Suspect => {
 const ids = (topology: Topology): readonly string[] => suspectsOf(topology).map(({ id }) => id);
 
 describe('findings', () => {
-  test('an emptied primary is one however long the failure stands', () => {
+  test('the no-volume finding detects the loss of all earlier writes, however long the run continues', () => {
     const topology = load(
       'sentinel: { enabled: true }\nauth: { password: secret }\nreplica: { persistence: { enabled: false } }\n',
     );
     const volume = suspect(topology, 'no-volume');
     const outcome = runFaultCase({ ...volume.proof.scenario, durationMs: 240_000 }, 1);
     expect(outcome.before.lost).toBe(outcome.before.acknowledged);
-    // A fifth of all writes is not reached: clients went on for long.
+    // Under a fifth of all writes are lost, because the clients kept writing long after the fault.
     expect(outcome.lost / outcome.acknowledged).toBeLessThan(0.2);
     expect(findingOf(volume, [outcome])?.proof.evidence).toMatch(
       /^(\d+) of the \1 writes from the 20 s before the fault were lost$/,
@@ -45,7 +45,7 @@ describe('findings', () => {
     expect(findingOf(volume, [none])).toBeNull();
   });
 
-  test('of several primaries the one is looked at that sentinels watch', () => {
+  test('with several primaries, findings concern the one that the sentinels monitor', () => {
     const service = (name: string, command: string): string =>
       `  ${name}:\n    image: redis:7.0\n    command: redis-server --save "" ${command}\n    restart: always\n`;
     const topology = load(
@@ -57,14 +57,14 @@ describe('findings', () => {
     expect(suspect(topology, 'empty-password').suspicion.where).toHaveLength(3);
   });
 
-  test('what files cannot say is said to whoever can do it', () => {
+  test('a finding with no automatic fix gives written advice', () => {
     const topology = load('port 6379\nsave 60 1\n');
     const single = suspect(topology, 'single-node');
     const down = { ...runFaultCase(single.proof.scenario, 1) };
     expect(findingOf(single, [down])?.advice).toContain('two replicas, and three sentinels');
   });
 
-  test('a server that takes snapshots is not said to come back empty', () => {
+  test('the restarts-empty finding distinguishes servers with and without snapshots', () => {
     const text = (save: string): string =>
       `services:\n  cache:\n    image: redis:7.0\n    command: redis-server ${save}\n    restart: always\n`;
     const says = (save: string): string => String(suspect(load(text(save)), 'restarts-empty').suspicion.says);
@@ -73,12 +73,12 @@ describe('findings', () => {
     expect(says('--save ""')).toMatch(/restarts empty$/);
   });
 
-  test('a server without a password is named by the port that the host publishes', () => {
+  test('the empty-password finding names the port published on the host', () => {
     const topology = load('services:\n  cache:\n    image: redis:7.0\n    ports: ["16379:6379"]\n');
     expect(String(suspect(topology, 'empty-password').suspicion.says)).toMatch(/^port 16379 is published/);
   });
 
-  test('a chart gets its sentinels, though its pods are called otherwise then', () => {
+  test('the fix that adds sentinels to a chart is verified although it renames the pods', () => {
     const files = [{ file: 'v.yaml', text: 'auth: { password: x }\n' }];
     const { suspicion, proof } = suspect(importDeployment(files, noOtherFiles), 'no-sentinels');
     expect(String(proof.name)).toBe('redis-master-0/power');
@@ -86,7 +86,7 @@ describe('findings', () => {
     expect(String(suspicion.proof(importDeployment(fixed ?? [], noOtherFiles))?.name)).toBe('redis-node-0/power');
   });
 
-  test('a deployment may have the addresses that clients would get', () => {
+  test('a deployment may use the addresses that simulated clients get by default', () => {
     const topology = load(
       'bind 10.1.0.1\nport 6379\nprotected-mode no\n',
       'bind 10.1.0.3\nprotected-mode no\nport 6379\nreplicaof 10.1.0.1 6379\n',

@@ -1,4 +1,4 @@
-/** What `check` makes of a deployment with a Kubernetes operator. */
+/** Tests `check` on a deployment with a Kubernetes operator. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { faultCaseNamed, operatorFailures } from '../../../../scenarios/check/failures.ts';
@@ -8,14 +8,14 @@ import { failover, load } from '../../../unit/sim/operators/operatedRun.ts';
 
 const text = readFileSync('test/gate/cases/operator.yaml', 'utf8');
 
-test("an operator's rolling update needs no manual recovery, and nothing is omitted", { tags: 'nightly' }, async () => {
+test("an operator's rolling update is fully modelled and needs no manual recovery", { tags: 'nightly' }, async () => {
   const options = { only: 'rfr-shop/rolling', seeds: 1, findings: false, require: 'rto<=15s' };
   const { ok, report } = await checkDeployment([{ file: 'operator.yaml', text }], options);
   expect([ok, report.faults.map(({ availability }) => availability)]).toEqual([true, ['recovers']]);
   expect(report.outcome.scope).toMatchObject({ omissions: [], operator: expect.stringContaining('632aa3da') });
 });
 
-test('the operator is down alone, and while the primary fails; each fault is found by its name', () => {
+test('named fault cases cover the operator failing alone and together with the primary', () => {
   const topology = load(text);
   const faultCases = operatorFailures(topology);
   expect(faultCases.map(({ name }) => name.replace('redis-operator/power', ''))).toEqual([
@@ -27,7 +27,7 @@ test('the operator is down alone, and while the primary fails; each fault is fou
   expect(faultCases.map(({ name }) => faultCaseNamed(topology, name))).toEqual(faultCases);
 });
 
-test('settings that the operator applies replace no pod', () => {
+test('changing a setting that the operator applies at run time replaces no pod', () => {
   const after = failover(
     'redis: { customConfig: ["appendonly yes"] }, sentinel: { customConfig: ["down-after-milliseconds 900"] }',
   );

@@ -1,4 +1,6 @@
-/** How seeds are spent, on outcomes that are made up, and that the order of the runs does not matter. */
+/**
+ * Tests how many seeds `check` gives each fault case, using mock outcomes, and that the order of runs is irrelevant.
+ */
 import { describe, expect, test } from 'vitest';
 import { type CaseOutcome, runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import { checkDeployment } from '../../../../scenarios/check/checkDeployment.ts';
@@ -43,7 +45,7 @@ const run = (downtimeMs: number, lost = 0): CaseOutcome => ({
 
 const thrice = (one: CaseOutcome): readonly CaseOutcome[] => [one, one, one];
 
-describe('seeds', () => {
+describe('the number of seeds for a fault case', () => {
   test.each([
     ['nothing was disturbed', [run(0)], null, 1],
     ['something was', [run(6000)], null, 3],
@@ -57,7 +59,7 @@ describe('seeds', () => {
     ['it exceeds its limit already', thrice(run(6000)), 'rto<=5s', 3],
     ['the loss is near its limit', thrice(run(6000, 9)), 'rpo<=1s', 12],
     ['no loss is allowed', thrice(run(6000)), 'lost<=0%', 12],
-  ])('when %s', (_what, outcomes, require, seeds) => {
+  ])('seedsNeeded returns the expected number of seeds when %s', (_what, outcomes, require, seeds) => {
     const requirements = require === null ? null : parseRequirements(require);
     expect(seedsNeeded(outcomes, { max: 12, requirements })).toBe(seeds);
   });
@@ -67,7 +69,7 @@ describe('seeds', () => {
     ['does not explain them', [16_000, 24_000, 20_000], null, 12],
     ['could make the outage a long one', [24_000, 28_000, 25_000], null, 12],
     ['would have to certify a requirement', [19_000, 24_000, 20_000], 'rto<=60s', 12],
-  ])('when the phase of the pings %s', (_what, times, require, seeds) => {
+  ])('seedsNeeded allows for ping timing when that timing %s', (_what, times, require, seeds) => {
     const requirements = require === null ? null : parseRequirements(require);
     expect(
       seedsNeeded(
@@ -77,11 +79,11 @@ describe('seeds', () => {
     ).toBe(seeds);
   });
 
-  test('a fault of a primary gets three even if the first shows nothing', () => {
+  test('a fault of a primary gets three seeds even if the first run shows no effect', () => {
     expect(seedsNeeded([run(0)], { max: 12, disturbs: true })).toBe(3);
   });
 
-  test('the result does not depend on the order in which runs finish, and no run is made twice', async () => {
+  test('check gives the same result whatever order its runs finish in, and repeats no run', async () => {
     const made: string[] = [];
     const runner =
       (isReversed: boolean): CheckRunner =>

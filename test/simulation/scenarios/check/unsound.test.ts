@@ -1,4 +1,7 @@
-/** A run that violates the simulator's own invariants supports no verdict, requirement, finding or rollout. */
+/**
+ * Checks that a run which violates the simulator's invariants is never used as evidence for a verdict, requirement,
+ * finding or rollout.
+ */
 import { describe, expect, test } from 'vitest';
 import { type CaseOutcome, runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import { checkDeployment } from '../../../../scenarios/check/checkDeployment.ts';
@@ -11,7 +14,7 @@ const FILE = {
   text: 'services:\n  db:\n    image: redis:7.2\n    restart: always\n    command: redis-server --save "" --requirepass example\n',
 };
 
-/** The ledger is expected to find bugs and finds none, which fails the run as a violation does. */
+/** Runs the job so that it fails as if an invariant were violated, by expecting a violation that does not occur. */
 const spoiled = ({ scenario, seed }: CheckJob): CaseOutcome => {
   const verdicts = { ...scenario.expects.verdicts, 'ledger-no-bugs': 'violated' } as const;
   return runFaultCase({ ...scenario, expects: { ...scenario.expects, verdicts } }, seed, {}, true);
@@ -29,7 +32,7 @@ const check = (isSpoiled: (job: CheckJob) => boolean) =>
   });
 
 describe('a run that fails an invariant', () => {
-  test('shows no loss, meets no requirement and proves no finding', async () => {
+  test('a run that fails an invariant is not measured, meets no requirement and proves no finding', async () => {
     const result = await check(({ scenario }) => scenario.name.endsWith('db/kill'));
     const { report, findings, required, ok } = result;
     expect(report.faults.map(shownVerdict)).toEqual(['not measured']);
@@ -39,7 +42,7 @@ describe('a run that fails an invariant', () => {
     expect(openingOf(result)[2]?.text).toMatch(/^Worst loss: not measured after db\/kill: .* ledger-no-bugs/);
   });
 
-  test('makes no rollout safe', async () => {
+  test('a run that fails an invariant cannot prove a rollout safe', async () => {
     const safety = async (isSpoiled: boolean) =>
       (await check(({ scenario }) => isSpoiled && scenario.name.endsWith('rollout'))).findings[0]?.mend?.rollout
         ?.safety;

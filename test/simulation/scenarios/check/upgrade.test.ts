@@ -1,4 +1,4 @@
-/** The way to another version: its steps, and who is left behind where it goes wrong. */
+/** Tests the upgrade plans of `check`: their steps, and which nodes can no longer sync if an upgrade goes wrong. */
 import { expect, test } from 'vitest';
 import { runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import { upgradeCourses, upgradeGist, upgradeRow } from '../../../../scenarios/check/upgrade.ts';
@@ -18,7 +18,7 @@ const topology = sentinelTopology({
 const planOf = (given: Topology, primaries: readonly string[], name: string): readonly string[] =>
   upgradeCourses(given, 'redis-8.2', primaries, 30_000).find((course) => course.name === name)?.scenario.plan as never;
 
-test('replicas first, then the role is handed over, the old primary last', () => {
+test('an upgrade plan upgrades the replicas, fails over, and upgrades the old primary last', () => {
   expect(planOf(topology, ['n1'], 'upgrade')).toMatchObject([
     { do: 'upgrade', target: 'n2', with: { to: 'redis-8.2' } },
     { do: 'upgrade', target: 'n3' },
@@ -34,7 +34,7 @@ test('replicas first, then the role is handed over, the old primary last', () =>
   ]);
 });
 
-test('who follows a newer primary is left behind, and the report says so', () => {
+test('the upgrade report names the nodes that cannot sync from a newer primary', () => {
   const rows = upgradeCourses(topology, 'redis-8.2', ['n1'], 30_000).map((course) =>
     upgradeRow(course, [runFaultCase(course.scenario, 1)]),
   );

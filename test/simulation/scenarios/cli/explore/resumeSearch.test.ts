@@ -1,6 +1,6 @@
 /**
- * A search resumes whatever has become of its importer, and only with the files and flags that it began with. A state
- * whose stored scenario was altered stands for one of a build with another importer.
+ * Checks that `explore --resume` works after the importer has changed, but only with the original files and flags. The
+ * tests simulate another importer by altering the scenario stored in the state file.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -31,7 +31,7 @@ const compose = (primary = PASSWORD, replica = primary): string => `services:
     command: redis-server --replicaof primary 6379 --requirepass ${replica} --masterauth ${primary}
 `;
 
-/** For tests that make runs. */
+/** A short scenario for the tests that execute runs. */
 const SHORT = {
   name: 'short',
   topology: { file: 'compose.yaml' },
@@ -76,7 +76,7 @@ const explore = async (flags: Flags, target = at('short.json')) => {
   return { report: JSON.parse(out) as ExploreReport, errors };
 };
 
-/** Decides how the search starts, and makes no run. */
+/** Returns the state from which the search would start, without executing any run. */
 const start = async (flags: Flags = {}, target = at('compose.yaml')) => {
   const search = { ...parseExploreFlags({ resume: at('state.json'), ...flags }), own: NOTHING_OWN };
   const { result, errors } = await printedBy(() =>
@@ -92,7 +92,7 @@ const stateIn = (name = 'state.json'): SavedCampaign =>
 const save = (campaign: object, explore = 2, name = 'state.json'): void =>
   write(name, JSON.stringify({ explore, campaigns: [campaign] }));
 
-/** As if the importer had turned the AOF off. */
+/** Alters the saved search as if another importer had read the files with the AOF disabled. */
 const ofOtherImporter = (saved: SavedCampaign): SavedCampaign => ({
   ...saved,
   digest: '0'.repeat(16),
@@ -101,8 +101,8 @@ const ofOtherImporter = (saved: SavedCampaign): SavedCampaign => ({
 
 const ofVersion1 = ({ sources: _sources, run: _run, ...saved }: SavedCampaign): SavedCampaign => saved;
 
-describe('with the same importer', () => {
-  test('comments and passwords may change, and the state has no trace of a password', async () => {
+describe('resuming with the same importer', () => {
+  test('a search resumes after comments or passwords change, and its state contains no password', async () => {
     const { saved } = await start();
     save(saved);
     write('compose.yaml', compose('another-horse-43'));
@@ -112,7 +112,7 @@ describe('with the same importer', () => {
     expect(await start()).toMatchObject({ errors: '', saved: { digest: saved.digest } });
   });
 
-  test('no hash depends on a short password, in a file or in a variable', () => {
+  test("the hashes of a search's sources do not depend on a short password in a file or variable", () => {
     const hashes = (text: string, variables: Record<string, string>): unknown => {
       write('compose.yaml', text);
       for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
@@ -126,7 +126,7 @@ describe('with the same importer', () => {
 describe.each([
   ['the same importer', (saved: SavedCampaign): SavedCampaign => saved],
   ['another importer', ofOtherImporter],
-])('a change by the user is refused, with %s', (_, alter) => {
+])("resuming after the user's changes, with %s", (_, alter) => {
   beforeEach(async () => save(alter((await start()).saved)));
 
   test.each<[string, () => unknown]>([
@@ -135,7 +135,7 @@ describe.each([
     ['redis.conf', () => write('redis.conf', 'appendonly no\n')],
     ['.env', () => write('.env', 'CACHE_TAG=7.4\n')],
     ['a shell variable that its files use', () => vi.stubEnv('CACHE_TAG', '7.4')],
-  ])('of %s', async (name, change) => {
+  ])('--resume is refused after a change to %s', async (name, change) => {
     change();
     await expect(start()).rejects.toThrow(`was saved by a different search of compose.yaml: ${name} has changed`);
   });
@@ -149,15 +149,15 @@ describe.each([
     { plant: 'votesTwice' },
     { as: 'valkey-9' },
     { data: '1GB' },
-  ])('of the flag %o', async (flags) => {
+  ])('--resume is refused if the flags change to %o', async (flags) => {
     await expect(explore(flags, at('compose.yaml'))).rejects.toThrow(
       /different search of compose\.yaml: --seed, .* has changed$/,
     );
   });
 });
 
-describe('with another importer', () => {
-  test('the search continues with the stored scenario, and its replay commands run that', async () => {
+describe('resuming with another importer', () => {
+  test('after an importer change, a resumed search and its replay commands use the stored scenario', async () => {
     save(ofOtherImporter((await startShort()).saved));
     const { report, errors } = await explore({ seeds: '1' });
     expect(errors).toMatch(/^faultline: --resume: this build reads .*short\.json differently; continuing with /);
@@ -168,11 +168,11 @@ describe('with another importer', () => {
     const again = await startShort();
     expect(again.saved).toEqual(expect.objectContaining({ digest: stateIn().digest, state: stateIn().state }));
     expect(again.input.isStored).toBe(true);
-    // An application logs in with it.
+    // The real password must be restored, because an application logs in with it.
     expect([...realPasswords(again.setup.scenario.topology).values()]).toEqual([PASSWORD]);
   });
 
-  test('it may read other files, and the shell may have other variables', async () => {
+  test('a search resumes although the importer reads other files and unrelated variables are set', async () => {
     const { sources, ...saved } = ofOtherImporter((await start()).saved);
     const files = [...(sources?.files ?? []).filter(({ file }) => file !== 'redis.conf'), { file: 'gone', hash: 'a' }];
     save({ ...saved, sources: { ...sources, files } });
@@ -180,7 +180,7 @@ describe('with another importer', () => {
     expect((await start()).input.isStored).toBe(true);
   });
 
-  test('resumed shards merge, but not with a shard of the new import', async () => {
+  test('shards resumed from a stored scenario merge with each other, but not with a newly imported one', async () => {
     const shard = async (index: number, alter: (saved: SavedCampaign) => SavedCampaign): Promise<string> => {
       rmSync(at('state.json'), { force: true });
       const flags = { shard: `${index}/2`, seeds: '2', mutate: false };
@@ -197,14 +197,14 @@ describe('with another importer', () => {
     await expect(merge(first, await shard(2, (saved) => saved))).rejects.toThrow(/search/);
   });
 
-  test('a stored scenario that is invalid is refused by its place', async () => {
+  test('an invalid stored scenario is rejected with its path in the state file', async () => {
     const saved = ofOtherImporter((await start()).saved);
     const run = saved.run as SavedRun;
     save({ ...saved, run: { ...run, scenario: { ...run.scenario, durationMs: 'long' } } });
     await expect(start()).rejects.toThrow(/state\.json: campaigns\[0\]\.run: scenario: durationMs: /);
   });
 
-  test('every built-in scenario comes back from a state as it was stored', async () => {
+  test('every built-in scenario survives a round trip through the state file', async () => {
     for (const { name } of scenarios) {
       rmSync(at('state.json'), { force: true });
       const { saved, setup } = await start({}, name);
@@ -215,7 +215,7 @@ describe('with another importer', () => {
     }
   });
 
-  // Users' states hold these hashes.
+  // These hashes must not change, because users' state files contain them.
   test('the hashes of the same files and flags never change', async () => {
     vi.stubEnv('CACHE_TAG', '7.4');
     const { sources } = (await start({ seed: '5', as: 'redis-7.2', plant: 'votesTwice' })).saved;
@@ -238,7 +238,7 @@ describe('with another importer', () => {
   });
 });
 
-describe('a state of version 1', () => {
+describe('a version 1 state file', () => {
   const flags = { plant: 'acknowledgedWriteDropped', seed: '4' };
   let saved: SavedCampaign;
   beforeAll(async () => {
@@ -249,12 +249,12 @@ describe('a state of version 1', () => {
     cleanUp();
   });
 
-  test('whose digest matches continues without a warning', async () => {
+  test('a version 1 state with a matching digest resumes without a warning', async () => {
     save(saved, 1);
     expect(await startShort(flags)).toMatchObject({ errors: '', saved });
   });
 
-  test('whose digest differs keeps all that it has, in the new format, and is never taken for verified', async () => {
+  test('a version 1 state with another digest is converted, and its runs are marked unverified', async () => {
     save({ ...saved, digest: '0'.repeat(16) }, 1);
     const { report, errors } = await explore({ ...flags, seeds: '3' });
     expect(errors).toMatch(/^faultline: --resume: an earlier release made 3 runs in .*state\.json, .*\n$/);
@@ -268,14 +268,14 @@ describe('a state of version 1', () => {
   });
 
   test.each<Flags>([{ seed: '1' }, { seed: '5' }, { shard: '1/2' }])(
-    'is refused if its seeds are not those of %o',
+    'a version 1 state is refused if its seeds do not match the flags %o',
     async (other) => {
       save(saved, 1);
       await expect(startShort({ ...flags, ...other })).rejects.toThrow(/was saved by a different search/);
     },
   );
 
-  test('is refused, and left as it is, if a plan names a server that is gone', async () => {
+  test('a version 1 state is refused and left unchanged if one of its plans names a removed server', async () => {
     const [first] = saved.state.firsts;
     const plan = [{ when: { atMs: 1000 }, do: 'kill', target: 'third' }];
     const old = { ...saved, digest: '', state: { ...saved.state, firsts: [{ ...first, plan }] } };

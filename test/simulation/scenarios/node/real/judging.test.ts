@@ -1,4 +1,4 @@
-/** What logs tell, whom roles mean, what figures are taken, and when two worlds differ. */
+/** Tests how real runs are evaluated: log parsing, target resolution, metrics, and comparison with the simulation. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/core/bytes.ts';
 import { NO_CAUSE, micros } from '../../../../../engine/core/units.ts';
@@ -22,8 +22,8 @@ import type { Verdict } from '../../../../../sim/scenario.ts';
 import { type Roster, machineNames, processNames } from '../../../../../sim/fault/roles.ts';
 import { RestartBackoff } from '../../../../../sim/machine/restartBackoff.ts';
 
-describe('logs', () => {
-  test('lines of redis-server 7.0.15 give their messages, banners none', () => {
+describe('parsing of server logs', () => {
+  test('messageOf extracts the message of a Redis log line, and returns null for a banner line', () => {
     expect(messageOf('4711:X 23 Nov 2026 04:06:11.123 # +sdown master mymain 10.0.0.1 6379')).toBe(
       '+sdown master mymain 10.0.0.1 6379',
     );
@@ -45,9 +45,9 @@ describe('logs', () => {
     ['MASTER MODE enabled', 'promoted'],
     ['Ready to accept connections', null],
     ['-1 is no event', null],
-  ])('%s is %s', (message, event) => expect(eventOf(message)).toBe(event));
+  ])('eventOf maps the log message "%s" to %s', (message, event) => expect(eventOf(message)).toBe(event));
 
-  test('each node has its events in the order of their first time', () => {
+  test("ordersOf lists each node's events in order of first occurrence", () => {
     const line = (node: string, message: string) => ({ node, atMs: 0, message });
     expect([
       ...ordersOf([
@@ -64,7 +64,7 @@ describe('logs', () => {
   });
 });
 
-describe('roles', () => {
+describe('target resolution in real runs', () => {
   const node = (name: string, role: 'primary' | 'replica' | null, offset: number, isAlive = true) => ({
     name,
     machine: `m-${name}`,
@@ -129,9 +129,11 @@ describe('roles', () => {
     ['the dead nodes', ['d', 's2']],
     ['zone east', ['a', 's1']],
     ['a minority of the machines', ['a', 's1']],
-  ])('%s', (target, names) => expect(processNames(known, target)).toEqual(names));
+  ])('the target "%s" resolves to the expected processes', (target, names) =>
+    expect(processNames(known, target)).toEqual(names),
+  );
 
-  test('machines of several processes count once', () => {
+  test('machineNames lists a machine once even if several of its processes match', () => {
     expect(machineNames(known, 'the sentinels')).toEqual(['m-a']);
     expect(machineNames(known, 'C1')).toEqual(['C1']);
     expect(machineNames(known, 'the moon')).toBeNull();
@@ -144,7 +146,9 @@ describe('roles', () => {
     ['the clients of zone west', ['P1']],
     ['a minority of the machines', ['m-a']],
     ['a majority of the machines', ['m-b', 'm-c', 'm-d']],
-  ])('as machines: %s', (target, names) => expect(machineNames(known, target)).toEqual(names));
+  ])('the target "%s" resolves to the expected machines', (target, names) =>
+    expect(machineNames(known, target)).toEqual(names),
+  );
 
   const claim = (epoch: number, ...ranges: readonly (readonly [number, number])[]) => ({ epoch, ranges });
   const sharded: Roster = {
@@ -156,7 +160,7 @@ describe('roles', () => {
       node('d', null, 0, false),
       node('e', 'primary', 1),
     ],
-    // d died with 100 to 199, of which c has taken the first half by a greater epoch.
+    // Node d died owning slots 100 to 199. Node c has since claimed 100 to 149 with a higher epoch.
     slots: slotOwners(
       new Map([
         ['a', claim(1, [0, 99])],
@@ -179,9 +183,11 @@ describe('roles', () => {
     ['a minority of the primaries', ['a']],
     ['a majority of the primaries', ['c', 'e']],
     ['the moon', null],
-  ])('in a cluster: %s', (target, names) => expect(processNames(sharded, target)).toEqual(names));
+  ])('in a cluster, the target "%s" resolves to the expected processes', (target, names) =>
+    expect(processNames(sharded, target)).toEqual(names),
+  );
 
-  test('what a node owns is in its own line of CLUSTER NODES, open slots apart', () => {
+  test("claimOf reads a node's slots from its myself line in CLUSTER NODES, ignoring open slots", () => {
     const other = 'f00 10.0.0.2:6379@16379 master - 0 1 9 connected 7-8';
     expect(
       claimOf(`${other}\nabc 10.0.0.1:6379@16379,name myself,master - 0 0 3 connected 0-5460 5462 [7->-f00]\n`),
@@ -195,7 +201,7 @@ describe('roles', () => {
     expect(claimOf(`${other}\nabc 10.0.0.1:6379@16379 myself,slave f00 0 0 3 connected\n`)).toBeNull();
   });
 
-  test('a partition has each machine in the first group that means it, and whoever is in none may be a group', () => {
+  test('a partition puts each machine in the first group that matches, and the rest in "the others"', () => {
     const cuts: string[] = [];
     const parts = {
       machineNames: (word: string) => machineNames(known, word),
@@ -218,7 +224,7 @@ describe('roles', () => {
   });
 });
 
-/** C1 adds 1 to 3 to a set and sets 1 to 4 in a register; the last add of the set is not answered. */
+/** Returns a history in which C1 adds s1 to s3 to a set and writes r1 to r4 to a register. Adding s3 gets no reply. */
 const played = (): History => {
   const history = new History();
   const play = (kind: 'setAdd' | 'register', key: string, token: string, at: number, outcome: 'ok' | 'unknown'): void =>
@@ -242,7 +248,7 @@ const readOf = (members: readonly string[], value: string | null) => ({
 });
 
 describe('the ledger of the final read', () => {
-  test('a member that is missing is lost, a value that was set later too, an earlier one is superseded', () => {
+  test("missing members and writes after a register's final value are lost; earlier ones are superseded", () => {
     const ledger = observedLedger(played(), readOf(['s1', 's3'], 'r3'));
     expect(ledger).toMatchObject({
       acknowledged: 6,
@@ -258,7 +264,7 @@ describe('the ledger of the final read', () => {
     expect(ledger.lostWrites.map(({ operation }) => operation)).toEqual(['setAdd set s2', 'register reg r4']);
   });
 
-  test('a surviving value that nobody acknowledged may have been set at any time, so what came after its invocation is not called lost', () => {
+  test('register writes are not lost if the final value is an unacknowledged write, whose time is unknown', () => {
     const history = played();
     const late = history.invoke('C1', 'register', bytes('reg'), bytes('r0'), micros(5), NO_CAUSE);
     history.complete(late, 'unknown', micros(8), NO_CAUSE);
@@ -266,7 +272,7 @@ describe('the ledger of the final read', () => {
     expect(ledger).toMatchObject({ acknowledged: 6, survived: 2, superseded: 4, lost: 0, unacknowledgedEffective: 2 });
   });
 
-  test('an emptied key has lost everything, without an answer nothing is known', () => {
+  test('an empty key loses all its writes, and without a read from a primary their outcome is unknown', () => {
     expect(observedLedger(played(), readOf([], null))).toMatchObject({ lost: 6, survived: 0, superseded: 0 });
     expect(observedLedger(played(), { ...readOf([], null), isPrimary: false })).toMatchObject({ unknown: 6, lost: 0 });
   });
@@ -322,7 +328,7 @@ describe('verdicts on real processes', () => {
   const verdictOf = (of: EndOfRun, name: string): Verdict | undefined =>
     judgeReal(of, { 'history-prefix': 'holds' }).find((one) => one.name === name)?.verdict;
 
-  test('what is seen holds, what is not seen is not said to', () => {
+  test('observable invariants hold in a healthy real run, and the others are marked not observable', () => {
     const names = [
       'convergence',
       'one-vote-per-epoch',
@@ -344,7 +350,7 @@ describe('verdicts on real processes', () => {
     expect(Object.values(needs).every((each) => each.length > 0)).toBe(true);
   });
 
-  test('each is violated by what it is about', () => {
+  test('each invariant of a real run is violated by the corresponding bad final state', () => {
     const [a, b] = end().nodes;
     const nodes = (change: object) => [a, { ...b, ...change }] as EndOfRun['nodes'];
     expect(verdictOf(end({ nodes: nodes({ differingKeys: ['set'] }) }), 'convergence')).toBe('violated');
@@ -377,7 +383,7 @@ describe('verdicts on real processes', () => {
     expect(verdictOf(end({ isCluster: true, slotMaps }), 'slot-maps-agree')).toBe('violated');
   });
 
-  test('a loss without an explanation is neither a bug nor none', () => {
+  test('ledger-no-bugs is not observable when a real run loses writes', () => {
     const history = played();
     expect(verdictOf(end({ ledger: observedLedger(history, readOf([], null)) }), 'ledger-no-bugs')).toBe(
       'not observable',
@@ -385,8 +391,8 @@ describe('verdicts on real processes', () => {
   });
 });
 
-describe('restart policies by the wall clock', () => {
-  test('wait twice as long each time, and begin anew after ten seconds of life', () => {
+describe('restart policies in real time', () => {
+  test('the restart delay doubles with each exit, and resets after the process has run long enough', () => {
     const always = new RestartBackoff('always');
     expect([
       always.ended(false, 20_000_000),
@@ -437,8 +443,8 @@ const compare = (virtual: readonly MeasuredRun[], real: readonly MeasuredRun[]) 
     { world: 'real', runs: real },
   ]);
 
-describe('figures', () => {
-  test('a failover takes from the first strike to the first word of another primary', () => {
+describe('the metrics of a run', () => {
+  test('the failover time runs from the first fault to the next log line that announces a new primary', () => {
     const { failoverMs, orders, lostPercent } = figuresOf({
       availability: {
         downtime: { measured: true, value: { recovery: 'uninterrupted', totalMs: 0 } },
@@ -459,8 +465,8 @@ describe('figures', () => {
   });
 });
 
-describe('a virtual run', () => {
-  test('is measured by what it logged and what its clients saw', () => {
+describe('a simulated run', () => {
+  test("measureVirtual derives metrics from a simulated run's logs and client history", () => {
     const scenario = resolve(
       findScenario('sentinel/primary-killed') ?? expect.fail('no such scenario'),
       readerIn(null),
@@ -479,17 +485,17 @@ describe('a virtual run', () => {
   });
 });
 
-describe('two worlds', () => {
+describe('the comparison of simulated and real runs', () => {
   const five = [4000, 4100, 4200, 4300, 4400].map((ms) => run(ms));
 
-  test('that agree within the tolerance are the same', () => {
+  test('simulated and real runs match if their metrics are within the tolerance', () => {
     const found = compare(five, [run(4600), run(4700), run(4300)]);
     expect(found).toMatchObject({ ok: true, differences: [] });
     const failover = found.figures.find(({ name }) => name === 'failover');
     expect(failover).toMatchObject({ differences: { real: 400 }, ranks: { real: 100 }, smallestShown: { real: 500 } });
   });
 
-  test('differ by a median, by a verdict that the first never gave, by an order', () => {
+  test('compareWorlds reports differences in medians, verdicts and event order', () => {
     expect(compare(five, [run(5300), run(5400), run(5500)]).differences).toEqual([
       'failover: median virtual 4200 ms, real 5400 ms',
     ]);
@@ -510,7 +516,7 @@ describe('two worlds', () => {
     ]);
   });
 
-  test('are not the same where no virtual run tested anything', () => {
+  test('a comparison fails as NOT COMPARED if no simulated run tested anything', () => {
     const idle = { ...run(null), untested: ['NOTHING WAS TESTED: no client sent a request'] };
     const found = compare([idle, idle], [run(null)]);
     expect(found).toMatchObject({
@@ -522,7 +528,7 @@ describe('two worlds', () => {
     expect(compare([idle, run(null)], [run(null)]).ok).toBe(true);
   });
 
-  test('may differ by what the scenario says', () => {
+  test("compareWorlds applies a scenario's custom tolerance", () => {
     const columns = [
       { world: 'virtual', runs: five },
       { world: 'real', runs: [run(5000), run(5000, 3), run(5000, 3)] },
@@ -539,7 +545,7 @@ describe('two worlds', () => {
     ]);
   });
 
-  test('may differ by a fifth or by the amount', () => {
+  test('isWithin allows a difference of 20 % or a fixed absolute amount', () => {
     expect([
       isWithin(1000, 1500, 'ms'),
       isWithin(1000, 1501, 'ms'),
@@ -548,7 +554,7 @@ describe('two worlds', () => {
     ]).toEqual([true, false, true, false]);
   });
 
-  test('orders of few are no orders, and what comes by chance is no difference', () => {
+  test('event orders count as different only if they differ consistently in at least three runs', () => {
     const parts = (orders: readonly (readonly string[])[]) => partsOf(orders.map((order) => ({ s1: order })));
     const abc = parts([
       ['+a', '+b'],

@@ -1,6 +1,5 @@
 /**
- * Client libraries as they are, in the virtual world: through a failover, the same in each run, and what the report
- * says of them.
+ * Runs unmodified client libraries in the simulation. Checks their behaviour in a failover, determinism and the report.
  */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
@@ -19,8 +18,8 @@ const run = async (file: string, options: AppOptions = {}): Promise<RunReport> =
 const toldBy = ({ apps = [] }: RunReport, index = 0): Readonly<Record<string, unknown>> =>
   JSON.parse(apps[index]?.output.at(-1)?.text ?? 'null') as Readonly<Record<string, unknown>>;
 
-describe('an application in the virtual world', () => {
-  test('ioredis waits through a failover, and each run is the same', async () => {
+describe('an application in the simulation', () => {
+  test('ioredis gets through a failover without errors, and repeated runs are identical', async () => {
     const report = await run('counter.cjs', { instances: 2 });
     expect(report.failures).toEqual([]);
     expect(report.apps?.map(({ name, starts }) => ({ name, starts }))).toEqual([
@@ -40,7 +39,7 @@ describe('an application in the virtual world', () => {
   });
 
   test.each(['multi', 'pipeline'])(
-    "the retries of a cluster's %s are one call, as for the application",
+    'the retries of a cluster %s count as one call, as the application sees them',
     async (KIND) => {
       const cluster = resolve(findScenario('cluster/primary-killed') as Scenario, readerIn(null));
       const workloads = appWorkloads(await loadApp(path('clusterBatches.cjs'), { env: { KIND } }));
@@ -52,21 +51,25 @@ describe('an application in the virtual world', () => {
     },
   );
 
-  test('a setting of the client changes what its code sees', async () => {
+  test('an ioredis command timeout turns long waits into timeout errors', async () => {
     const { longest, errors } = toldBy(await run('counter.cjs', { env: { COMMAND_TIMEOUT: '500' } }));
     expect(longest).toBeLessThanOrEqual(501);
     expect(errors).toEqual({ 'Command timed out': expect.any(Number) });
   });
 
-  test('BullMQ with its scripts, in TypeScript', { tags: 'nightly' }, async () => {
-    const report = await run('mails.ts');
-    const { asked, sent } = toldBy(report) as { readonly asked: number; readonly sent: number };
-    expect(asked).toBeGreaterThan(200);
-    expect(asked - sent).toBeLessThan(5);
-    expect(report.ledger.bugs).toBe(0);
-  });
+  test(
+    'a BullMQ application written in TypeScript processes its jobs through a failover',
+    { tags: 'nightly' },
+    async () => {
+      const report = await run('mails.ts');
+      const { asked, sent } = toldBy(report) as { readonly asked: number; readonly sent: number };
+      expect(asked).toBeGreaterThan(200);
+      expect(asked - sent).toBeLessThan(5);
+      expect(report.ledger.bugs).toBe(0);
+    },
+  );
 
-  test('node-redis, from an ES module', async () => {
+  test('an ES module that uses node-redis runs in the simulation', async () => {
     expect(toldBy(await run('client.mjs'))['done']).toBeGreaterThan(300);
   });
 });

@@ -1,4 +1,6 @@
-/** Jobs whose taker never heard the answer: the report knows what the program finds out at its end. */
+/**
+ * Tests jobs that are popped from a list but whose reply is lost. The report must match the application's own count.
+ */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { appWorkloads } from '../../../../../../scenarios/node/app/js/appWorkload.ts';
@@ -7,7 +9,7 @@ import { type PlanEntry, runScenario } from '../../../../../../sim/index.ts';
 import { linesOf, scenario } from '../../../../../support/appRun.ts';
 
 const FILE = fileURLToPath(new URL('../../../../../support/apps/taker.cjs', import.meta.url));
-/** Some answers are always under way, and the connections break again and again. */
+/** A plan that keeps some replies in flight, and resets the connections repeatedly. */
 const plan: readonly PlanEntry[] = [
   { when: { atMs: 100 }, do: 'clog', with: { from: 'redis', to: 'taker', delayMs: 20 } },
   ...[600, 1100, 1700, 2300, 2900, 3500].map((atMs): PlanEntry => ({
@@ -25,7 +27,7 @@ test.each([
   'lmpop 1 jobs LEFT COUNT 2',
   'blmpop 0 2 nothing jobs RIGHT COUNT 2',
   'blmove jobs busy LEFT LEFT 0',
-])('%s', async (TAKE) => {
+])('the reported lost and completed jobs match those of a worker that uses %s', async (TAKE) => {
   const workloads = appWorkloads(await loadApp(FILE, { env: { TAKE } }));
   const report = runScenario({ ...scenario, plan, durationMs: 10_000 }, 1, { workloads });
   const said = linesOf(report).join('\n');

@@ -1,4 +1,4 @@
-/** A run with applications, made again from their tapes without them. */
+/** Tests replaying a run from the recordings of its applications, without running the applications. */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { findScenario, resolve } from '../../../../../../scenarios/index.ts';
@@ -13,7 +13,7 @@ import { fewerInCi } from '../../../../../support/tiers.ts';
 
 const SLOW_MS = 120_000;
 
-/** Until the failover is over. */
+/** The base scenario, shortened to end soon after its failover. */
 const usual = {
   ...resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null)),
   durationMs: 35_000,
@@ -22,7 +22,7 @@ const usual = {
 const app = (file: string): Promise<Parameters<typeof appWorkloads>[0]> =>
   loadApp(fileURLToPath(new URL(`../../../../../support/apps/${file}`, import.meta.url)), { instances: 2 });
 
-/** The scenario with tapes in the place of the applications, through JSON as a file has it. */
+/** Returns the scenario with recordings instead of the applications, after a JSON round trip as in a saved file. */
 const taped = (scenario: ResolvedScenario, tapes: Tapes): ResolvedScenario => {
   const text = JSON.stringify({ ...scenario, workload: { ...scenario.workload, apps: tapes.all } });
   return { ...scenario, workload: validateScenario(JSON.parse(text), 'saved').workload };
@@ -34,9 +34,9 @@ const recorded = async (file: string, scenario: ResolvedScenario) => {
   return { report, again: taped(scenario, tapes) };
 };
 
-describe('the tape of an application', () => {
+describe('the recording of an application', () => {
   test.each(fewerInCi(['counter.cjs', 'client.mjs', 'mails.ts']))(
-    '%s: the same events and the same report without it',
+    'replaying the recording of %s gives the same report as the original run',
     async (file) => {
       const { report, again } = await recorded(file, usual);
       expect(runScenario(again, 1)).toEqual(report);
@@ -45,7 +45,7 @@ describe('the tape of an application', () => {
   );
 
   test(
-    'paused, killed, asked to end and started again',
+    'a recording replays identically when the application is paused, killed and terminated',
     async () => {
       const plan: readonly PlanEntry[] = [
         ...(usual.plan as readonly PlanEntry[]),
@@ -61,7 +61,7 @@ describe('the tape of an application', () => {
   );
 
   test(
-    'in another world it is silent, and says since when',
+    'a recording stops when the run diverges from the original, and the report gives the time',
     async () => {
       const { again } = await recorded('counter.cjs', usual);
       const changed: PlanEntry = { when: at(30_000), do: 'pause', target: 'the primary' };
