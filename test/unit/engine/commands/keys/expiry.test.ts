@@ -4,8 +4,8 @@ import { bytes } from '../../../../../engine/core/bytes.ts';
 import { SetReply } from '../../../../../engine/protocol/reply.ts';
 import { DirectCall } from '../../../../support/directCall.ts';
 
-describe('expiry under a reader', () => {
-  test('a primary deletes what it finds expired, and says so once', () => {
+describe('expiry on access', () => {
+  test('a primary deletes an expired key on access, and propagates one DEL', () => {
     const direct = new DirectCall();
     direct.run('SET', 'k', 'v', 'PX', '10');
     direct.nowMs += 10;
@@ -16,7 +16,7 @@ describe('expiry under a reader', () => {
     expect(direct.takeStream()).toEqual([`SET k v PXAT ${direct.nowMs - 1}`, 'DEL k']);
   });
 
-  test('a replica hides it and keeps it', () => {
+  test('a replica hides an expired key from reads, but does not delete it', () => {
     const direct = new DirectCall();
     direct.run('SADD', 'k', 'v');
     direct.run('PEXPIRE', 'k', '10');
@@ -31,7 +31,7 @@ describe('expiry under a reader', () => {
     expect(direct.takeStream()).toEqual([]);
   });
 
-  test("the primary's stream sees it, and a past time only marks it", () => {
+  test('replicated commands still see an expired key, and a past expiry time does not delete it', () => {
     const direct = new DirectCall();
     direct.keyspace.expiryMode = 'ignore';
     direct.run('SET', 'k', '5', 'PXAT', '1000');
@@ -40,7 +40,7 @@ describe('expiry under a reader', () => {
     expect(direct.keyspace.database(0).peek(bytes('k'))?.expireAtMs).toBe(0);
   });
 
-  test('RANDOMKEY passes over expired keys', () => {
+  test('RANDOMKEY skips expired keys', () => {
     const direct = new DirectCall();
     expect(direct.run('RANDOMKEY')).toBeNull();
     for (let index = 0; index < 50; index++) direct.run('SET', `old${index}`, 'v', 'PX', '1');
@@ -70,7 +70,7 @@ describe('propagation', () => {
     [['FLUSHDB'], ['FLUSHDB']],
     [['DEL', 'nothing'], []],
     [['SMOVE', 's', 's', 'a'], []],
-  ])('%j', (argv, stream) => {
+  ])('the command %j is propagated in its rewritten form, or not at all if it has no effect', (argv, stream) => {
     const direct = new DirectCall();
     direct.run('SET', 'k', 'v');
     direct.run('SET', 'n', '1');
@@ -91,7 +91,7 @@ describe('active expiry', () => {
     return direct;
   };
 
-  test('one slow cycle clears a small database, with a DEL for each key', () => {
+  test('one slow expiry cycle clears a small database, and propagates a DEL for each key', () => {
     const direct = expiring(500);
     const expiry = new ActiveExpiry();
     expect(expiry.cycle(direct.keyspace, 'slow')).toEqual({ expired: 500, sampled: 500 });
@@ -99,7 +99,7 @@ describe('active expiry', () => {
     expect(direct.takeStream()).toHaveLength(500);
   });
 
-  test('the budget stops a cycle, and the fast cycle goes on', () => {
+  test('a slow expiry cycle stops at its budget, and a fast cycle continues the work', () => {
     const direct = expiring(60_000);
     const expiry = new ActiveExpiry();
     const slow = expiry.cycle(direct.keyspace, 'slow');
@@ -111,7 +111,7 @@ describe('active expiry', () => {
     expect(expiry.cycle(direct.keyspace, 'fast').sampled).toBe(0);
   });
 
-  test('keys whose time has not come stop a cycle after one sample', () => {
+  test('an expiry cycle stops after one sample if no key in it has expired', () => {
     const direct = new DirectCall();
     for (let index = 0; index < 1000; index++) direct.run('SET', `k${index}`, 'v', 'EX', '100');
     const expiry = new ActiveExpiry();
