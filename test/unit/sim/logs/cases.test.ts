@@ -132,7 +132,7 @@ test.each([
   expect(printed(files)).toMatch(/^\d lines? (?:is|are) not explained/);
 });
 
-test('the replica output buffer limit is explained before the backlog overrun that follows it', () =>
+test('the report explains an exceeded replica output buffer before a lack of backlog', () =>
   expect(shownMessages(analysed(caseFiles('bold-line')).report, false)[0]?.id).toBe('replica-buffer-limit'));
 
 test('a clock that is set back does not reorder a log', () => {
