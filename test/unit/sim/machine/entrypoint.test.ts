@@ -1,6 +1,4 @@
-/**
- * Entrypoints in a small world: sentinels that answer or not, ports that open or not, and the directives that come out.
- */
+/** Tests the directives that container entrypoints produce, depending on whether sentinels reply and ports are open. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { ReplyDecoder, encodeReply } from '../../../../engine/index.ts';
@@ -15,7 +13,7 @@ type Directives = ProcessSpec['directives'];
 
 const SENTINEL_PORT = 26379;
 
-/** Answers every request with the address; null: it knows none. */
+/** Returns a fake sentinel that replies to every request with `address`, or with nil if `address` is null. */
 const sentinelThatSays =
   (address: readonly [string, number] | null, heard: string[] = []): Program =>
   (host) => {
@@ -78,7 +76,7 @@ const node: ProcessSpec = {
   origin: 'test',
 };
 
-/** One without files, whose runtime knows nobody. */
+/** Returns a container that has no files and cannot resolve any name. */
 const containerOn = (address: Bytes): Container => ({
   address,
   read: () => null,
@@ -94,7 +92,9 @@ interface Outcome {
   ends: ProcessEnd[];
 }
 
-/** Runs the entrypoint beside other processes, each on its own machine from 10.0.0.1 on; it comes last. */
+/**
+ * Runs the entrypoint with the processes `others`. Each gets its own machine, from 10.0.0.1 up, the entrypoint's last.
+ */
 const run = (
   spec: ProcessSpec,
   others: Readonly<Record<string, Program>>,
@@ -128,7 +128,7 @@ const run = (
 const EXIT: ProcessEnd = { kind: 'exit', status: 1 };
 
 describe('runEntrypoint', () => {
-  test('starts at once without an entrypoint, and at the first start with one', () => {
+  test('a server starts immediately if it has no entrypoint, or at its first start', () => {
     const asking = { ...node, entrypoint: { ask, waitForPrimaryMs: 30_000 } };
     for (const [spec, startsBefore] of [
       [node, 1],
@@ -143,13 +143,13 @@ describe('runEntrypoint', () => {
   test.each<[string | null, Directives]>([
     ['127.0.0.1:6379', [['replicaof', '127.0.0.1', '6379']]],
     [null, []],
-  ])('forgets an order at a later start, and follows %s', (follows, last) => {
+  ])('on a restart, an entrypoint with follows set to %s replaces the initial replicaof directive', (follows, last) => {
     const ordered = { ...node, entrypoint: { ask: null, waitForPrimaryMs: 0, follows } };
     expect(run(ordered, {}, 5, 0).started[0]?.directives).toEqual(node.directives);
     expect(run(ordered, {}, 5).started[0]?.directives).toEqual([['appendonly', 'yes'], ...last]);
   });
 
-  test('follows whom the first sentinel that knows names', () => {
+  test('a restarted node replicates from the primary reported by the first sentinel that knows one', () => {
     const heard: string[] = [];
     const { started } = run(
       { ...node, entrypoint: { ask, waitForPrimaryMs: 0 } },
@@ -165,16 +165,19 @@ describe('runEntrypoint', () => {
     expect(heard).toEqual(['SENTINEL,get-master-addr-by-name,mymain']);
   });
 
-  test.each(['10.0.0.2', 'n1', 'node-one'])('is the primary when they name itself (%s)', (own) => {
-    const { started } = run(
-      { ...node, entrypoint: { ask, waitForPrimaryMs: 30_000 } },
-      { s1: sentinelThatSays([own, 6379]) },
-      5,
-    );
-    expect(started.map(({ directives }) => directives)).toEqual([[['appendonly', 'yes']]]);
-  });
+  test.each(['10.0.0.2', 'n1', 'node-one'])(
+    'a restarted node starts as the primary if the sentinels report its own address or name (%s)',
+    (own) => {
+      const { started } = run(
+        { ...node, entrypoint: { ask, waitForPrimaryMs: 30_000 } },
+        { s1: sentinelThatSays([own, 6379]) },
+        5,
+      );
+      expect(started.map(({ directives }) => directives)).toEqual([[['appendonly', 'yes']]]);
+    },
+  );
 
-  test('is not the primary when they name its machine with another port', () => {
+  test('a restarted node starts as a replica if the sentinels report its host with another port', () => {
     const { started } = run(
       { ...node, entrypoint: { ask, waitForPrimaryMs: 0 } },
       { s1: sentinelThatSays(['n1', 6380]) },
@@ -183,7 +186,7 @@ describe('runEntrypoint', () => {
     expect(started[0]?.directives).toContainEqual(['replicaof', 'n1', '6380']);
   });
 
-  test('says the password first', () => {
+  test('the entrypoint sends AUTH before it queries a sentinel', () => {
     const heard: string[] = [];
     run(
       { ...node, entrypoint: { ask: { ...ask, password: 'tell' }, waitForPrimaryMs: 0 } },
@@ -193,7 +196,7 @@ describe('runEntrypoint', () => {
     expect(heard[0]).toBe('AUTH,tell');
   });
 
-  test('ends with status 1 when nobody knows, after all tries', () => {
+  test('the entrypoint exits with status 1 if no sentinel knows the primary after all attempts', () => {
     const once = run({ ...node, entrypoint: { ask, waitForPrimaryMs: 0 } }, { s1: sentinelThatSays(null) }, 4);
     expect([once.started, once.ends]).toEqual([[], [EXIT]]);
     const heard: string[] = [];
@@ -203,7 +206,7 @@ describe('runEntrypoint', () => {
     expect(run(thrice, { s1: sentinelThatSays(null) }, 15).ends).toEqual([EXIT]);
   });
 
-  test('takes itself for the primary when nobody knows, if the chart has it so', () => {
+  test('with the fallback "primary", a node starts as a primary if no sentinel knows one', () => {
     const { started, ends } = run(
       { ...node, entrypoint: { ask: { ...ask, otherwise: 'primary' }, waitForPrimaryMs: 0 } },
       {},
@@ -213,7 +216,7 @@ describe('runEntrypoint', () => {
     expect(ends).toEqual([]);
   });
 
-  test('starts as for the first time when nobody knows, if the chart has it so', () => {
+  test('with the fallback "directives", a node uses its initial directives if no sentinel replies', () => {
     const { started } = run(
       { ...node, entrypoint: { ask: { ...ask, otherwise: 'directives' }, waitForPrimaryMs: 0 } },
       {},
@@ -222,20 +225,20 @@ describe('runEntrypoint', () => {
     expect(started.map(({ directives }) => directives)).toEqual([node.directives]);
   });
 
-  test('asks again while the primary that they name does not answer, and ends in the end', () => {
+  test('with mustAnswer, the entrypoint retries while the reported primary is down, and finally exits', () => {
     const insisting = { ...node, entrypoint: { ask: { ...ask, tries: 3, mustAnswer: true }, waitForPrimaryMs: 0 } };
     const { started } = run(insisting, { p: openPort(6379, 7000), s1: sentinelThatSays(['machine-p', 6379]) }, 20);
     expect(started.map(({ directives, atMs }) => [directives.at(-1), Math.round(atMs / 1000)])).toEqual([
       [['replicaof', 'machine-p', '6379'], 12],
     ]);
-    // Its own port is closed as long as it does not run.
+    // The sentinel reports the node itself, whose port stays closed until it has started.
     expect(run(insisting, { s1: sentinelThatSays(['10.0.0.2', 6379]) }, 20)).toMatchObject({
       started: [],
       ends: [EXIT],
     });
   });
 
-  test('waits for the port of the primary', () => {
+  test("a replica's entrypoint waits until the primary's port is open", () => {
     const waiting = {
       ...node,
       directives: [['replicaof', 'machine-p', '6379']],
@@ -248,7 +251,7 @@ describe('runEntrypoint', () => {
     expect(ends).toEqual([]);
   });
 
-  test('gives up waiting, and has not started then, whatever the primary does to it', () => {
+  test('the entrypoint exits without starting the server if the primary is not reachable in time', () => {
     const waiting = {
       ...node,
       directives: [['replicaof', 'machine-p', '6379']],
@@ -260,7 +263,7 @@ describe('runEntrypoint', () => {
     expect(run(waiting, {}, 40)).toMatchObject({ started: [], ends: [EXIT] });
   });
 
-  test('a primary waits for nobody', () => {
+  test("a primary's entrypoint does not wait for any other server", () => {
     const { started } = run({ ...node, directives: [], entrypoint: { ask: null, waitForPrimaryMs: 30_000 } }, {}, 1);
     expect(started).toEqual([{ directives: [], atMs: 0 }]);
   });
@@ -279,7 +282,7 @@ describe('runEntrypoint', () => {
     ],
   };
 
-  test('a sentinel watches whom the others name; the old primary is a replica then', () => {
+  test('a restarted sentinel monitors the reported primary, and lists the old primary as a replica', () => {
     const { started } = run(
       { ...watch, entrypoint: { ask, waitForPrimaryMs: 0 } },
       { s1: sentinelThatSays(['pod-2.svc', 6379]) },
@@ -293,7 +296,7 @@ describe('runEntrypoint', () => {
     ]);
   });
 
-  test('a sentinel watches the node beside it when the others know nothing', () => {
+  test('a restarted sentinel monitors its co-located node if no other sentinel knows the primary', () => {
     const alone = { ...watch, entrypoint: { ask: { ...ask, otherwise: 'primary' as const }, waitForPrimaryMs: 0 } };
     expect(run(alone, {}, 5).started[0]?.directives[1]).toEqual([
       'sentinel',
@@ -314,7 +317,7 @@ describe('runEntrypoint', () => {
     ]);
   });
 
-  test('the same world gives the same events', () => {
+  test('an entrypoint produces the same number of events in two runs with the same seed', () => {
     const spec = { ...node, entrypoint: { ask: { ...ask, tries: 3 }, waitForPrimaryMs: 0 } };
     const hash = (): string => {
       const { world } = run(spec, { s1: sentinelThatSays(null), s2: sentinelThatSays(['10.0.0.7', 6379]) }, 20);

@@ -1,4 +1,4 @@
-/** What Kubernetes does about the pods of a lost node. */
+/** Tests how Kubernetes handles the pods of an unreachable node. */
 import { describe, expect, test } from 'vitest';
 import { withinOf } from '../../../../scenarios/check/caseScenario.ts';
 import type { PlanEntry, RunReport } from '../../../../sim/index.ts';
@@ -29,21 +29,24 @@ const partition = (pod: string, forMs: number): PlanEntry => ({
 const downSeconds = ({ unavailableMs }: RunReport): number => Math.round(unavailableMs / 1000);
 
 describe('a Deployment', () => {
-  test.each([step(10, 'power', 'a'), partition('a', 370_000)])('has an empty pod 352 s after $do', (fault) => {
-    const report = run(manifests('Deployment'), [fault], 390, 5000);
-    expect(downSeconds(report)).toBeGreaterThanOrEqual(352);
-    expect(downSeconds(report)).toBeLessThan(356);
-    expect(report.outcome?.data).toMatchObject({ value: { extent: 'dataset' } });
-    expect(report.nodes.map(({ name, state }) => `${name} ${state}`)).toEqual(['a dead', 'a-new running']);
-  });
+  test.each([step(10, 'power', 'a'), partition('a', 370_000)])(
+    'a Deployment replaces its pod with an empty one 352 s after the fault $do',
+    (fault) => {
+      const report = run(manifests('Deployment'), [fault], 390, 5000);
+      expect(downSeconds(report)).toBeGreaterThanOrEqual(352);
+      expect(downSeconds(report)).toBeLessThan(356);
+      expect(report.outcome?.data).toMatchObject({ value: { extent: 'dataset' } });
+      expect(report.nodes.map(({ name, state }) => `${name} ${state}`)).toEqual(['a dead', 'a-new running']);
+    },
+  );
 
-  test('keeps a pod whose node is back in time, and starts counting again at the next loss', () => {
+  test('a pod is not evicted if its node returns in time, and the next outage restarts the timer', () => {
     const again = { ...partition('a', 55_000), when: { atMs: 66_000 } };
     const report = run(manifests('Deployment', IMPATIENT), [partition('a', 55_000), again], 140);
     expect([report.ledger.lost, report.nodes.map(({ state }) => state)]).toEqual([0, ['running', 'dead']]);
   });
 
-  test('is watched by check until the pod is replaced', () => {
+  test('check observes a Deployment for long enough to see its pod replaced', () => {
     const seconds = [manifests('Deployment'), manifests('Deployment', IMPATIENT), manifests('StatefulSet')].map(
       (text) => withinOf(load(text)) / 1000,
     );

@@ -1,4 +1,7 @@
-/** Turns, costs, clocks, pauses, ends, children: what a program feels of its process. */
+/**
+ * Tests the simulated process as its program sees it: event loop turns, CPU costs, clocks, pauses, exits and child
+ * processes.
+ */
 import { describe, expect, it } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
@@ -14,8 +17,8 @@ const program = (run: (host: Host) => void): { world: World; process: SimProcess
   return { world, process };
 };
 
-describe('turns', () => {
-  it('let clocks go on with their costs, and make what falls due meanwhile wait in due order', () => {
+describe('event loop turns', () => {
+  it('a blocking turn advances the clocks, and timers that become due meanwhile fire in order', () => {
     const seen: [string, number][] = [];
     const { world } = program((host) => {
       const at = (name: string) => (): void => {
@@ -36,7 +39,7 @@ describe('turns', () => {
     expect(must(seen[2])[1]).toBeGreaterThan(must(seen[1])[1]);
   });
 
-  it("end with the program's handler, once each", () => {
+  it('the onTurnEnd handler runs once after each event loop turn', () => {
     let turns = 0;
     let callbacks = 0;
     const { world } = program((host) => {
@@ -52,7 +55,7 @@ describe('turns', () => {
     expect([turns, callbacks]).toEqual([6, 5]);
   });
 
-  it('are stretched by slow, which block is not', () => {
+  it('slowing a process multiplies the CPU cost of its commands', () => {
     const lengths: number[] = [];
     const { world, process } = program((host) => {
       const measure = (): void => {
@@ -69,7 +72,7 @@ describe('turns', () => {
     expect(must(lengths[1]) / must(lengths[0])).toBeCloseTo(10, 1);
   });
 
-  it('a cleared timer never fires, though it was due and waiting', () => {
+  it('a cleared timer never fires, even if it was already due', () => {
     const seen: string[] = [];
     const { world } = program((host) => {
       const late = host.setTimer(ms(20), () => seen.push('late'));
@@ -91,7 +94,7 @@ describe('pause', () => {
     [false, ['first', 'second', 'data']],
     [true, ['data', 'first', 'second']],
   ])(
-    'keeps everything waiting; then each due timer fires once, in due order; input first: %s',
+    'a paused process handles nothing, then fires each due timer once, in order (input first: %s)',
     (isInputFirst, order) => {
       const world = makeWorld(1);
       const seen: string[] = [];
@@ -127,8 +130,8 @@ describe('pause', () => {
   );
 });
 
-describe('ends', () => {
-  it('exit ends it after its turn; kill and power at once; nothing of it runs again', () => {
+describe('process termination', () => {
+  it('no timer of a process fires after it exits, is killed or loses power', () => {
     const world = makeWorld(1);
     const ends: ProcessEnd[] = [];
     let ticks = 0;
@@ -163,7 +166,7 @@ describe('ends', () => {
     expect(process.state).toBe('dead');
   });
 
-  it('leave no timers behind', () => {
+  it('killing a process cancels all its timers', () => {
     const { world, process } = program((host) => {
       for (let index = 0; index < 100; index++) host.setTimer(ms(1000 + index), () => undefined);
     });
@@ -175,7 +178,7 @@ describe('ends', () => {
 });
 
 describe('clocks', () => {
-  it('drift changes both clocks and the length of timers; a jump only the wall clock', () => {
+  it('clock drift affects both clocks and timers, whereas a clock jump affects only the wall clock', () => {
     const world = makeWorld(1);
     const machine = world.machine('m');
     const hosts: Host[] = [];
@@ -204,12 +207,12 @@ describe('clocks', () => {
   });
 });
 
-describe('children', () => {
+describe('child processes', () => {
   const pieces = function* (count: number, size: number): Iterator<Bytes, void> {
     for (let index = 0; index < count; index++) yield bytes(String.fromCharCode(97 + (index % 26)).repeat(size));
   };
 
-  it('write a file in slices, sync and rename it', () => {
+  it('a child process writes its file in slices, then syncs and renames it', () => {
     const results: ChildResult[] = [];
     const { world, process } = program((host) => {
       const target = { kind: 'file', temporaryPath: bytes('temp.rdb'), path: bytes('dump.rdb') } as const;
@@ -225,7 +228,7 @@ describe('children', () => {
     expect(must(process.directory.find(bytes('dump.rdb'))).size).toBe(1_000_000);
   });
 
-  it('fail when killed, or when the disk is full, and vanish with their container', () => {
+  it('a child process fails if it is killed or the disk is full, and dies with its container', () => {
     const results: ChildResult[] = [];
     const target = { kind: 'file', temporaryPath: bytes('t'), path: bytes('d') } as const;
     const { world, process } = program((host) => {
@@ -252,7 +255,7 @@ describe('children', () => {
     expect(process.directory.exists(bytes('d'))).toBe(false);
   });
 
-  it('hold the connections of before their start, if they are to: peers hear of a close when the child ends', () => {
+  it('a child that inherits connections keeps them open for their peers until it exits', () => {
     const world = makeWorld(3);
     const closed: string[] = [];
     const server = world.process('server', (host) => {
@@ -344,7 +347,7 @@ describe('children', () => {
     return { closed, files: server.directory.list(bytes('')) };
   };
 
-  it('outlive a killed process until their next report, and hold its connections as long', () => {
+  it('an orphaned child keeps inherited connections open until its next report to the parent', () => {
     const long = outlived(20_000, 'file', 500);
     expect(long.closed.map(([name]) => name)).toEqual(['after', 'before']);
     expect(must(long.closed[0])[1]).toBeLessThan(5);
@@ -353,14 +356,14 @@ describe('children', () => {
     expect(long.files).toEqual(['temp.rdb']);
   });
 
-  it('finish their file without a parent, if they need no report before', () => {
+  it('an orphaned child finishes its file if no report to the parent is due before then', () => {
     const short = outlived(200, 'file', 2000);
     expect(short.closed.map(([name]) => name)).toEqual(['after', 'before']);
     expect(must(short.closed[1])[1]).toBeGreaterThan(200);
     expect(short.files).toEqual(['dump.rdb']);
   });
 
-  it('end with their process if they write to a pipe', () => {
+  it('a child that writes to a pipe exits together with its parent', () => {
     const { closed } = outlived(20_000, 'pipe', 500);
     expect(closed.map(([name, at]) => [name, at < 5])).toEqual([
       ['before', true],
@@ -368,7 +371,7 @@ describe('children', () => {
     ]);
   });
 
-  it('feed a pipe no faster than the parent reads, and stop while paused', () => {
+  it('a child writes to a pipe no faster than the parent reads, and stops while paused', () => {
     const got: Bytes[] = [];
     const children: Child[] = [];
     const results: ChildResult[] = [];
@@ -396,8 +399,8 @@ describe('children', () => {
   });
 });
 
-describe('identity', () => {
-  it('entropy and pids depend on the seed and the process alone', () => {
+describe('process identity', () => {
+  it("a process's entropy and PID depend only on the seed and the process, not on other processes", () => {
     const draw = (seed: number, isAccompanied: boolean): { entropy: Bytes; pid: number } => {
       const world = makeWorld(seed);
       let entropy = bytes('');
@@ -421,8 +424,8 @@ describe('identity', () => {
   });
 });
 
-describe('a revision without a wrapper', () => {
-  it('lets SIGTERM reach the server of the next container, but not that of the old one', () => {
+describe('a new container revision without a wrapper script', () => {
+  it('removing a wrapper script lets SIGTERM reach the server only in the next container', () => {
     const { world, process } = program(() => {});
     process.wrapper = { onStop: 'ignores', onServerExit: 'exits' };
     process.next = { directives: [], persistentData: true, startsEmpty: false };

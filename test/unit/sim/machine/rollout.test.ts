@@ -1,4 +1,4 @@
-/** Update strategies and grace periods: the order and the times of starts and stops. */
+/** Tests update strategies and grace periods: the order and times in which pods start and stop. */
 import { describe, expect, test } from 'vitest';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { PlanEntry, PodUpdate, ProcessSpec, Topology } from '../../../../sim/index.ts';
@@ -6,7 +6,7 @@ import { withSuccessors } from '../../../../sim/topology/sparePods.ts';
 import { validateTopology } from '../../../../sim/topology/validateTopology.ts';
 import { type FaultRun, FAULT_MS, runFault } from '../fault/faultWorld.ts';
 
-/** The first `count` servers. */
+/** Returns a topology with the first `count` servers of a primary and its replicas, run as containers. */
 const containers = (count: number, process: Partial<ProcessSpec> = {}): Topology => {
   const { machines, processes, ...rest } = primaryWithReplicas(appendOnly('always'));
   return {
@@ -26,7 +26,7 @@ const set = (count: number, update: PodUpdate, process: Partial<ProcessSpec> = {
 
 const UPDATE = { do: 'rollingUpdate', target: 'redis-main', with: { startMs: 500 } } as const;
 
-/** Starts and ends of servers, in seconds after the step, to half a second. */
+/** Returns the starts, exits and kills of servers, timed in seconds after the plan step and rounded down to 0.5 s. */
 const eventsOf = ({ records }: FaultRun): readonly string[] =>
   records
     .filter(({ at, kind }) => at >= FAULT_MS * 1000 && ['start', 'exit', 'kill'].includes(kind))
@@ -34,13 +34,13 @@ const eventsOf = ({ records }: FaultRun): readonly string[] =>
     .map(({ at, kind, node }) => `${Math.floor(at / 500_000) / 2 - FAULT_MS / 1000} ${kind} ${node.slice(6)}`);
 
 describe('a StatefulSet', () => {
-  test('keeps the pods below its partition', () => {
+  test('a StatefulSet update does not replace pods with ordinals below its partition', () => {
     const run = runFault(UPDATE, set(3, { strategy: 'rolling', partition: 2 }));
     expect(eventsOf(run)).toEqual(['0 exit replica-2', '0.5 start replica-2']);
     expect(run.strike.outcome).toMatch(/^1 pod replaced/);
   });
 
-  test('waits until a new pod has been ready for long enough', () => {
+  test('a StatefulSet update continues only once the new pod has been ready for minReadyMs', () => {
     const run = runFault(UPDATE, set(3, { strategy: 'rolling', partition: 1, minReadyMs: 3000 }));
     expect(eventsOf(run)).toEqual([
       '0 exit replica-2',
@@ -51,7 +51,7 @@ describe('a StatefulSet', () => {
   });
 
   test.each<PodUpdate>([{ strategy: 'onDelete' }, { strategy: 'rolling', partition: 3 }])(
-    'that replaces nothing is no evidence of availability: %o',
+    'an update that replaces no pod leaves downtime unmeasured: %o',
     (update) => {
       const run = runFault(UPDATE, set(3, update));
       expect(eventsOf(run)).toEqual([]);
@@ -62,7 +62,7 @@ describe('a StatefulSet', () => {
 });
 
 describe('a Deployment', () => {
-  test('with Recreate starts no pod before all have ended', () => {
+  test('a Deployment with the Recreate strategy starts no pod until all old pods have stopped', () => {
     const pause = { when: { atMs: FAULT_MS - 100 }, do: 'pause', target: 'redis-replica-1', forMs: 5000 };
     const run = runFault([{ when: { atMs: FAULT_MS }, ...UPDATE }, pause], set(2, { strategy: 'recreate' }));
     expect(eventsOf(run).slice(-2)).toEqual(['3.5 start main', '3.5 start replica-1']);
@@ -70,7 +70,7 @@ describe('a Deployment', () => {
     expect(run.strike.outcome).toBe('2 pods replaced after 3.5 s');
   });
 
-  test('without a surge replaces as many at a time as may be unavailable', () => {
+  test('a Deployment without a surge replaces up to maxUnavailable pods at a time', () => {
     const run = runFault(UPDATE, set(3, { strategy: 'rolling', unavailableMax: 2, minReadyMs: 2000 }));
     expect(eventsOf(run).slice(0, 4).toSorted()).toEqual([
       '0 exit replica-1',
@@ -78,14 +78,14 @@ describe('a Deployment', () => {
       '0.5 start replica-1',
       '0.5 start replica-2',
     ]);
-    // It gets SIGTERM at 2.5 s, and waits for its replicas for the whole grace period.
+    // The primary gets SIGTERM at 2.5 s, and waits for its replicas for the whole grace period.
     expect(eventsOf(run)[4]).toBe('5.5 kill main');
     expect(run.strike.outcome).toMatch(/^3 pods replaced/);
   });
 
   const SURGE: PodUpdate = { strategy: 'rolling', surgeMax: 1, minReadyMs: 2000 };
 
-  test('with a surge has two primaries for a moment, no outage, and an empty server afterwards', () => {
+  test('a surge update briefly runs two primaries, causes no outage, and leaves an empty server', () => {
     const run = runFault(UPDATE, set(1, SURGE, { persistentData: false }));
     expect(eventsOf(run)).toEqual(['0.5 start main-new', '3 exit main']);
     const { ledger, unavailableMs, failures, nodes } = run.report;
@@ -96,7 +96,7 @@ describe('a Deployment', () => {
     expect(nodes.map(({ name, state }) => `${name} ${state}`)).toEqual(['redis-main dead', 'redis-main-new running']);
   });
 
-  test('on a volume loses what the old pod accepts after the new one has loaded it', () => {
+  test("a surge update on a shared volume loses the old pod's writes after the new pod has loaded", () => {
     const { ledger, failures } = runFault(UPDATE, set(1, SURGE, { persistentData: true })).report;
     expect(failures).toEqual([]);
     const times = ledger.lostWrites.map(({ acknowledgedMs }) => acknowledgedMs - FAULT_MS);
@@ -105,7 +105,7 @@ describe('a Deployment', () => {
     expect(ledger.lostWrites[0]?.chain[0]?.rulePhrase?.code).toBe('rule.volumeShared');
   });
 
-  test('never has more pods than its surge allows, or fewer available ones than it must', () => {
+  test('a Deployment update respects both maxSurge and maxUnavailable', () => {
     const run = runFault(UPDATE, set(3, { ...SURGE, minReadyMs: 1000 }));
     expect(eventsOf(run)).toEqual([
       '0.5 start replica-2-new',
@@ -118,7 +118,7 @@ describe('a Deployment', () => {
     expect(run.report.failures).toEqual([]);
   });
 
-  test('keeps the old pod while the new one is not ready', () => {
+  test('a surge update keeps the old pod while the new pod is not ready', () => {
     const readiness = {
       asks: [{ command: ['DBSIZE'], wants: ['never'] }],
       delayMs: 0,
@@ -133,7 +133,7 @@ describe('a Deployment', () => {
     expect(run.report.ledger.lost).toBe(0);
   });
 
-  test('can be updated again, and its expanded topology is valid and final', () => {
+  test('a Deployment can be updated twice, and adding its replacement pods is valid and idempotent', () => {
     const topology = set(1, SURGE, { persistentData: true });
     const twice = [0, 4000].map((afterMs): PlanEntry => ({ when: { atMs: FAULT_MS + afterMs }, ...UPDATE }));
     const run = runFault(twice, topology);
@@ -145,7 +145,7 @@ describe('a Deployment', () => {
   });
 });
 
-describe('a server that ignores SIGTERM is killed', () => {
+describe('the grace period of a server that does not react to SIGTERM', () => {
   const killOf = (step: Omit<PlanEntry, 'when'>, topology: Topology): string | undefined =>
     eventsOf(
       runFault(
@@ -158,13 +158,13 @@ describe('a server that ignores SIGTERM is killed', () => {
     )[0];
 
   test.each([{ do: 'terminate' }, { do: 'recreate' }, { do: 'upgrade', with: { to: 'redis-8.2' } }])(
-    "after its container's grace period: $do",
+    "$do kills an unresponsive server after its container's grace period",
     (step) => expect(killOf(step, containers(1, { graceMs: 1500 }))).toBe('1.5 kill main'),
   );
 
-  test("after the step's own grace period, if it has one", () =>
+  test("a plan step's graceMs overrides the container's grace period", () =>
     expect(killOf({ do: 'recreate', with: { graceMs: 500 } }, containers(1, { graceMs: 1500 }))).toBe('0.5 kill main'));
 
-  test("after its pod's grace period, without probes or hooks too", () =>
+  test("deletePod kills an unresponsive server after the pod's grace period, without probes or hooks", () =>
     expect(killOf({ do: 'deletePod' }, set(1, { strategy: 'rolling' }))).toBe('3 kill main'));
 });

@@ -1,4 +1,7 @@
-/** Scripts of the operator's: in the trace, ending well after their time, or by the signal that killed them. */
+/**
+ * Tests simulated external scripts, such as Sentinel's notification script: they are traced, and succeed after a fixed
+ * time unless killed.
+ */
 import { expect, test } from 'vitest';
 import { type Host, type RunningScript, type ScriptResult, bytes, micros } from '../../../../engine/index.ts';
 import { Network } from '../../../../sim/net/network.ts';
@@ -8,7 +11,7 @@ import { SCRIPT_MS } from '../../../../sim/machine/simScripts.ts';
 import { Kernel } from '../../../../sim/time/kernel.ts';
 import type { TraceRecord } from '../../../../sim/trace/traceEvent.ts';
 
-/** Runs one script in a process of its own; `act` is called a millisecond later. */
+/** Runs one script from a new process, and calls `act` one millisecond later. */
 const scripted = (
   act: (process: SimProcess, script: RunningScript) => void,
 ): { ended: [number, ScriptResult][]; trace: TraceRecord[] } => {
@@ -32,7 +35,7 @@ const scripted = (
   return { ended, trace };
 };
 
-test('it ends with status 0 after its time, and its start is in the trace', () => {
+test('a simulated script exits with status 0 after SCRIPT_MS, and its start is traced', () => {
   const { ended, trace } = scripted(() => {});
   expect(ended).toHaveLength(1);
   expect(ended[0]?.[1]).toEqual({ exitStatus: 0, signal: 0 });
@@ -43,7 +46,7 @@ test('it ends with status 0 after its time, and its start is in the trace', () =
   });
 });
 
-test('killed, it ends at once by the signal, and once only', () => {
+test('a killed script reports signal 9 immediately, and only once', () => {
   const { ended } = scripted((_, script) => {
     script.kill();
     script.kill();
@@ -51,6 +54,6 @@ test('killed, it ends at once by the signal, and once only', () => {
   expect(ended).toEqual([[1000, { exitStatus: 0, signal: 9 }]]);
 });
 
-test('nobody hears of its end in a process that is dead', () => {
+test("a script's exit is not reported to a process that has been killed", () => {
   expect(scripted((process) => process.kill()).ended).toEqual([]);
 });

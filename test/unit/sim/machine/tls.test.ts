@@ -1,4 +1,4 @@
-/** TLS in the virtual world: what it costs to connect, and when it fails. */
+/** Tests simulated TLS: the extra time to connect, and when a connection fails. */
 import { beforeEach, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
@@ -50,7 +50,7 @@ const clientOf = (server: Node, isTls?: boolean): Attempt => {
   return attempt;
 };
 
-test('a connection takes another round trip, and works', () => {
+test('a TLS connection needs an extra round trip, and then carries commands', () => {
   const [plain, secure] = [deployment.server('plain'), deployment.server('secure', SECURE)];
   const [one, other] = [clientOf(plain), clientOf(secure)];
   deployment.world.run(1);
@@ -60,7 +60,7 @@ test('a connection takes another round trip, and works', () => {
   expect(deployment.session(secure).ask('APPEND', 'key', 'abc')).toBe(3);
 });
 
-test('whoever does not speak it is cut off; whoever speaks it to others waits for an answer', () => {
+test('a plain client of a TLS port is disconnected, and a TLS client of a plain port hangs', () => {
   const [plain, secure] = [deployment.server('plain'), deployment.server('secure', SECURE)];
   const [one, other] = [clientOf(secure, false), clientOf(plain, true)];
   deployment.world.run(5);
@@ -68,7 +68,7 @@ test('whoever does not speak it is cut off; whoever speaks it to others waits fo
   expect(other.result).toBeNull();
 });
 
-test('a server that stands still accepts nobody, though its kernel does', () => {
+test('a paused server accepts TCP connections, but completes no TLS handshake until it resumes', () => {
   const [plain, secure] = [deployment.server('plain'), deployment.server('secure', SECURE)];
   for (const { process } of [plain, secure]) process.pause();
   const [one, other] = [clientOf(plain), clientOf(secure)];

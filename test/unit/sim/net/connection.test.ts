@@ -1,4 +1,6 @@
-/** TCP as applications see it: handshakes, order, loss, partitions, ends, bounds. */
+/**
+ * Tests simulated TCP as applications see it: handshakes, ordering, packet loss, partitions, closing and buffer limits.
+ */
 import { describe, expect, it } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
@@ -13,7 +15,7 @@ interface Side {
   times: number[];
   writable: number;
   closed: (NetError | null)[];
-  /** What to do at the next turn. */
+  /** The actions to run in this side's next event loop turn. */
   act: (() => void)[];
 }
 
@@ -94,7 +96,7 @@ const send = (side: Side, ...chunks: string[]): void => {
 };
 
 describe('connecting', () => {
-  it('takes a round trip', () => {
+  it('opening a TCP connection takes one round trip', () => {
     const { world, opened, atServer } = makePair();
     world.run(0.1);
     expect(opened).toHaveLength(1);
@@ -104,13 +106,13 @@ describe('connecting', () => {
     expect(atServer.connection?.localPort).toBe(PORT);
   });
 
-  it('is refused by a live machine without a listener', () => {
+  it('a running machine refuses a connection to a port without a listener', () => {
     const { world, opened } = makePair(1, 0, false);
     world.run(0.1);
     expect(opened.map(({ result }) => result)).toEqual(['refused']);
   });
 
-  it('is silent towards a dead machine, for 131 s', () => {
+  it('connecting to a machine without power times out after 131 s', () => {
     const { world, server, opened } = makePair();
     server.machine.power();
     world.run(130);
@@ -129,7 +131,7 @@ describe('connecting', () => {
     [7.5, 11],
     [11.5, 19],
     [35.5, 67],
-  ])('gets through a partition that heals after %s s with the retry at %s s', (healsAt, retry) => {
+  ])('after a partition of %s s, a connection opens with the SYN retry at %s s', (healsAt, retry) => {
     const { world, server, client, opened } = makePair();
     const partition = world.network.cut([[server.machine.stack], [client.machine.stack]]);
     world.run(healsAt);
@@ -140,8 +142,8 @@ describe('connecting', () => {
   });
 });
 
-describe('a stream', () => {
-  it('carries what one turn wrote as one segment, in order', () => {
+describe('a TCP stream', () => {
+  it('the writes of one event loop turn are sent as one segment, and segments arrive in order', () => {
     const { world, atServer, atClient } = makePair();
     world.run(0.1);
     send(atClient, 'a', 'b', 'c');
@@ -158,7 +160,7 @@ describe('a stream', () => {
     expect(must(world.kernel.eventCounts().segment) - must(segments)).toBe(50);
   });
 
-  it('stalls in a partition and arrives, merged, with the next retransmission after it heals', () => {
+  it('data sent during a partition arrives merged with the first retransmission after it heals', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
     const partition = world.network.cut([[server.machine.stack], [client.machine.stack]]);
@@ -172,14 +174,14 @@ describe('a stream', () => {
     expect(atServer.data).toEqual([]);
     world.run(1);
     expect(atServer.data).toEqual(['onetwo']);
-    // Retransmissions leave 0.2, 0.6, 1.4 and 3.0 s after the first.
+    // Retransmissions are sent 0.2, 0.6, 1.4 and 3.0 s after the first attempt.
     expect(Math.round((must(atServer.times[0]) - start) / 1e5)).toBe(30);
     send(atClient, 'three');
     world.run(0.1);
     expect(atServer.data).toEqual(['onetwo', 'three']);
   });
 
-  it('needs every overlapping partition healed', () => {
+  it('data arrives only after all overlapping partitions have healed', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
     const groups = [[server.machine.stack], [client.machine.stack]];
@@ -196,7 +198,7 @@ describe('a stream', () => {
     expect(atServer.data).toEqual(['x']);
   });
 
-  it('still arrives when only the answers are lost, and the sender gives up after a quarter of an hour', () => {
+  it('if only ACKs are lost, data still arrives and the sender times out after about 15 minutes', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
     world.network.cutOneWay([server.machine.stack], [client.machine.stack]);
@@ -209,7 +211,7 @@ describe('a stream', () => {
     expect(atServer.closed).toEqual([]);
   });
 
-  it('loses nothing on a lossy link, and takes longer on a clogged or slow one', () => {
+  it('a stream loses no data on a lossy link, and is delayed by latency or a bandwidth limit', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
     const lossy = world.network.changeLinks([client.machine.stack], [server.machine.stack], {
@@ -236,7 +238,7 @@ describe('a stream', () => {
     expect(must(atServer.times.at(-1)) - start).toBeGreaterThan(100_000);
   });
 
-  it('does not change the draws of other connections when a fault or a message goes', () => {
+  it('traffic on one connection does not change the random latencies of another', () => {
     const arrivals = (isDisturbed: boolean): number[] => {
       const { world, server, atServer, atClient } = makePair(7);
       const third = world.process('third', (host) => {
@@ -263,8 +265,8 @@ describe('a stream', () => {
   });
 });
 
-describe('the end of a connection', () => {
-  it('comes after the data, with null for a FIN', () => {
+describe('closing a connection', () => {
+  it('the peer sees a normal close after the remaining data, without an error', () => {
     const { world, atServer, atClient } = makePair();
     world.run(0.1);
     send(atClient, 'last words');
@@ -275,7 +277,7 @@ describe('the end of a connection', () => {
     expect(atClient.closed).toEqual([]);
   });
 
-  it('is a reset when the peer drops it, or closes with input unread', () => {
+  it('the peer sees a reset if a connection is aborted, or closed with unread input', () => {
     const first = makePair();
     first.world.run(0.1);
     first.atClient.act.push(() => must(first.atClient.connection).reset());
@@ -292,7 +294,7 @@ describe('the end of a connection', () => {
     expect(second.atClient.closed).toEqual(['reset']);
   });
 
-  it('follows a kill with what was held, then FIN', () => {
+  it("a killed process's buffered data is still delivered, followed by a FIN", () => {
     const { world, client, atServer, atClient } = makePair();
     world.run(0.1);
     send(atClient, 'written before');
@@ -303,7 +305,7 @@ describe('the end of a connection', () => {
     expect(atServer.closed).toEqual([null]);
   });
 
-  it('is silence after a loss of power, and a RST for the next segment after the reboot', () => {
+  it('a power loss sends nothing to the peer, whose next segment after the reboot gets a RST', () => {
     const { world, server, atServer, atClient } = makePair();
     world.run(0.1);
     server.machine.power();
@@ -319,7 +321,7 @@ describe('the end of a connection', () => {
     expect(atServer.data).toEqual([]);
   });
 
-  it('is not heard of in a partition', () => {
+  it('the peer does not see a close until the partition heals', () => {
     const { world, server, client, atServer } = makePair();
     world.run(0.1);
     const partition = world.network.cut([[server.machine.stack], [client.machine.stack]]);
@@ -331,7 +333,7 @@ describe('the end of a connection', () => {
     expect(atServer.closed).toEqual([null]);
   });
 
-  it('is found by keepalive when the other machine is gone', () => {
+  it('TCP keepalive detects a peer whose machine has lost power', () => {
     const { world, server, atClient } = makePair(1, 30_000);
     world.run(100);
     expect(atClient.closed).toEqual([]);
@@ -342,7 +344,7 @@ describe('the end of a connection', () => {
     expect(atClient.closed).toEqual(['timeout']);
   });
 
-  it('is a reset at both ends by the reset fault', () => {
+  it('the reset fault resets both ends of a connection', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
     expect(world.network.resetConnections([server.machine.stack], [client.machine.stack])).toBe(1);
@@ -350,7 +352,7 @@ describe('the end of a connection', () => {
     expect([atServer.closed, atClient.closed]).toEqual([['reset'], ['reset']]);
   });
 
-  it('by a reset leaves to the reader what had arrived, and nothing that was still under way', () => {
+  it('after a reset, data that had arrived can be read, and data in flight is lost', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
     server.pause();
@@ -366,7 +368,7 @@ describe('the end of a connection', () => {
     expect([atServer.data, atServer.closed]).toEqual([['arrived'], ['reset']]);
   });
 
-  it('by a reset is told to a program that does not read as soon as it writes', () => {
+  it('a program that has paused reading learns of a reset when it next writes', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
     atServer.act.push(() => must(atServer.connection).pause());
@@ -382,8 +384,8 @@ describe('the end of a connection', () => {
   });
 });
 
-describe('bounds', () => {
-  it('a receiver that does not read stops the sender, and lets it go on', () => {
+describe('buffer and bandwidth limits', () => {
+  it('a receiver that stops reading blocks the sender until it reads again', () => {
     const { world, atServer, atClient } = makePair();
     world.run(0.1);
     atServer.act.push(() => must(atServer.connection).pause());
@@ -414,7 +416,7 @@ describe('bounds', () => {
     expect(atClient.writable).toBe(1);
   });
 
-  it('delivers megabytes in order at a slow line', () => {
+  it('a bandwidth-limited link delivers megabytes of data in order', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
     world.network.changeLinks([client.machine.stack], [server.machine.stack], { bandwidthBytesPerMs: 10_000 });
@@ -426,7 +428,7 @@ describe('bounds', () => {
     expect(atServer.data.join('') === text).toBe(true);
   });
 
-  it('delivers what has queued up at a narrow line when that is wide again', () => {
+  it('queued data is delivered promptly once a bandwidth limit is removed', () => {
     const { world, server, client, atServer, atClient } = makePair();
     world.run(0.1);
     const narrow = world.network.changeLinks([client.machine.stack], [server.machine.stack], {
@@ -443,8 +445,8 @@ describe('bounds', () => {
   });
 });
 
-describe('a machine that moves', () => {
-  it('is silent at its old address', () => {
+describe('a machine that changes its address', () => {
+  it('a machine that reboots with a new address sends no RST from its old address', () => {
     const { world, server, atClient } = makePair();
     world.run(0.1);
     server.machine.power();
@@ -456,8 +458,8 @@ describe('a machine that moves', () => {
   });
 });
 
-describe('a process that dies in a long turn', () => {
-  it("never sent what would have left at the turn's end", () => {
+describe('a process that is killed during a long event loop turn', () => {
+  it('data written in a turn is never sent if the process is killed before the turn ends', () => {
     const world = makeWorld(1);
     const got: string[] = [];
     const server = world.process('server', (host) => {

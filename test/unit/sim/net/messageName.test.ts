@@ -16,11 +16,11 @@ describe('messageName', () => {
     ['$3\r\nabc\r\n', 'bulk'],
     ['RCmb\0\0\0\0', 'bus'],
     ['REDIS0010', 'bytes'],
-  ])('%j is %s', (chunk, name) => {
+  ])('messageName labels the chunk %j as "%s"', (chunk, name) => {
     expect(messageName(bytes(chunk))).toBe(name);
   });
 
-  test('a word without an end is cut off', () => {
+  test('messageName truncates a long unterminated word', () => {
     expect(messageName(bytes(`+${'x'.repeat(1000)}`)).length).toBeLessThan(30);
   });
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { makeWorld } from '../echo.ts';
 
-it('a resolver keeps an answer for its TTL, and no other machine does', () => {
+it("each machine's resolver has its own cache, which keeps a DNS answer for its TTL", () => {
   const world = makeWorld(1);
   const { names } = world.network;
   const [first, second] = [world.machine('m1'), world.machine('m2')];
@@ -17,7 +17,7 @@ it('a resolver keeps an answer for its TTL, and no other machine does', () => {
   expect(first.resolver.lookup(name).addresses).toEqual(['10.0.0.2']);
 });
 
-it('addresses are themselves, unknown names nothing, and a silent server takes its time', () => {
+it('an IP address resolves to itself, an unknown name to nothing, and a DNS outage costs 10 s', () => {
   const world = makeWorld(1);
   const { resolver } = world.machine('m1');
   expect(resolver.lookup(bytes('10.1.2.3')).addresses).toEqual(['10.1.2.3']);

@@ -1,4 +1,4 @@
-/** Runs of imported manifests with the clients of `check`. */
+/** Helpers that import manifests and run them with the clients that `check` uses. */
 import { wholeScenario } from '../../../../scenarios/check/caseScenario.ts';
 import { importDeployment, noOtherFiles } from '../../../../sim/importers/deployment/importDeployment.ts';
 import { type PlanEntry, type RunReport, type Topology, runScenario } from '../../../../sim/index.ts';
@@ -19,7 +19,10 @@ export const step = (seconds: number, what: string, target: string, more: Partia
   ...more,
 });
 
-/** Few operations, since these runs are long. Throws if a safety invariant is violated. */
+/**
+ * Runs the manifests with `plan` and one low-rate client, since these runs are long. Throws if a safety invariant is
+ * violated.
+ */
 export const run = (text: string, plan: readonly PlanEntry[], seconds: number, settlingMs: number = 0): RunReport => {
   const scenario = wholeScenario(load(text));
   const clients = scenario.workload.clients.slice(0, 1).map((client) => ({ ...client, operationsPerSecond: 2 }));
@@ -30,11 +33,11 @@ export const run = (text: string, plan: readonly PlanEntry[], seconds: number, s
   return report;
 };
 
-/** The operator's actions of these kinds. */
+/** Returns the descriptions of the Kubernetes operator's actions of the given kinds. */
 export const did = ({ operator }: RunReport, ...kinds: readonly string[]): readonly string[] =>
   (operator?.actions ?? []).filter(({ kind }) => kinds.includes(kind)).map(({ text }) => text);
 
-/** By data node: its role at the end, or the name of its primary. */
+/** Maps each data node to the name of its primary at the end of the run, or to its role if it has no primary. */
 export const roles = ({ nodes, addresses = {} }: RunReport): Readonly<Record<string, string | null>> =>
   Object.fromEntries(
     nodes.map(({ name, role, primary }) => [name, primary === null ? role : (addresses[primary] ?? primary)]),

@@ -28,7 +28,7 @@ const measured: Measured = {
   verdicts: [],
 };
 
-test('a scenario may bound each figure, and hears of those that are beyond', () => {
+test('a scenario can set bounds on metrics, and each metric outside its bounds is a failure', () => {
   const bounds = boundsOf(measured, {
     verdicts: {},
     lost: { max: 2 },
@@ -46,13 +46,13 @@ test('a scenario may bound each figure, and hears of those that are beyond', () 
   ]);
 });
 
-test('what there was nothing of is none of it', () => {
+test('a metric with no occurrences in the run counts as 0 for its bound', () => {
   expect(
     boundsOf(measured, { verdicts: {}, staleMs: { max: 5 }, failoverMs: { max: 5 } }).map(({ value }) => value),
   ).toEqual([0, 0]);
 });
 
-test.each(FIGURES.map(({ name }) => name))('%s is known where scenarios are read', (name) => {
+test.each(FIGURES.map(({ name }) => name))('scenario validation accepts a bound on the metric %s', (name) => {
   const expects = { verdicts: {}, [name]: { max: 3 } };
   const scenario = { ...findScenario('replication/primary-power-loss'), expects };
   expect(validateScenario(scenario, 'one').expects).toEqual(expects);

@@ -15,7 +15,7 @@ test('an outage lasts from the first write that is not served to the next that i
   ]);
 });
 
-test('a reply after more than a second is downtime too', () => {
+test('waiting more than a second for a reply counts as downtime', () => {
   expect(
     outagesOf([
       { sentMs: 0, servedMs: 1000 },
@@ -24,7 +24,7 @@ test('a reply after more than a second is downtime too', () => {
   ).toEqual([{ fromMs: 2000, toMs: 9000 }]);
 });
 
-test('a series of discarded writes ends with its last one', () => {
+test('a span of discarded writes ends with the last discarded write', () => {
   const attempts = [
     { sentMs: 0, servedMs: null, discardedMs: 1 },
     { sentMs: 100, servedMs: null, discardedMs: 101 },
@@ -33,7 +33,7 @@ test('a series of discarded writes ends with its last one', () => {
   expect(discardedSpans(attempts)).toEqual([{ fromMs: 0, toMs: 101 }]);
 });
 
-test('discarded writes of a slow writer are one outage up to its next success, but idle time is none', () => {
+test("a slow writer's discarded writes are one outage until its next success, excluding idle time", () => {
   const discarded = (...times: number[]) =>
     times.map((sentMs) => ({ sentMs, servedMs: null, discardedMs: sentMs + 1 }));
   const served = (sentMs: number) => ({ sentMs, servedMs: sentMs + 1 });
@@ -46,7 +46,7 @@ test('discarded writes of a slow writer are one outage up to its next success, b
   ]);
 });
 
-test('overlapping outages count once, and an open one up to the given end', () => {
+test('overlapping outages count once, and an open outage counts up to the given end time', () => {
   const spans = unionOf([
     { fromMs: 50, toMs: null },
     { fromMs: 0, toMs: 20 },

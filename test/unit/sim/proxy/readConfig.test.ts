@@ -1,4 +1,4 @@
-/** Reading haproxy.cfg: its words, its sections, and what is reported as not modelled. */
+/** Tests the parsing of haproxy.cfg: tokens, sections, and the keywords that are reported as not modelled. */
 import { expect, test } from 'vitest';
 import { configLines, unescaped } from '../../../../sim/proxy/configWords.ts';
 import { stepsOf } from '../../../../sim/proxy/proxyConfig.ts';
@@ -14,9 +14,11 @@ test.each([
   ['"${PW}${NONE}${NONE-x}" $PW \'$PW\' "\\$PW"', ['a bx', '$PW', '$PW', '$PW']],
   [String.raw`'a\n#' \x41\\n \d ""`, ['a\\n#', 'A\\n', '\\d', '']],
   ['é', ['\u00c3\u00a9']],
-])('the words of %s', (line, words) => expect(wordsOf(line)[0]?.map(unescaped)).toEqual(words));
+])("the haproxy.cfg line %s is split into tokens by HAProxy's quoting rules", (line, words) =>
+  expect(wordsOf(line)[0]?.map(unescaped)).toEqual(words),
+);
 
-test('a section inherits from the last defaults, or from the one that it names', () => {
+test('an HAProxy section inherits from the latest defaults section, or from the one that it names', () => {
   const { backends } = read(`defaults one
     timeout check 2s
     default-server check inter 1s
@@ -60,7 +62,7 @@ test.each([
   ['server a a:1 send-proxy track other/a observe layer4 inter 0', ['send-proxy', 'track', 'observe', 'inter']],
   ['server a', ['server']],
   ['.if defined(X)', ['.if']],
-])('%s: not modelled are %j', (line, keywords) =>
+])('the unmodelled keywords of the haproxy.cfg line %s are %j', (line, keywords) =>
   expect(read(`listen redis\n${line}`).lines[1]?.unmodelled).toEqual(keywords),
 );
 
@@ -71,4 +73,6 @@ test.each([
   [String.raw`HELLO 2 AUTH me s3\r\n`, String.raw`HELLO 2 AUTH me <s3>\r\n`],
   [String.raw`*2\r\n$4\r\nAUTH\r\n$2\r\ns3\r\n`, String.raw`*2\r\n$4\r\nAUTH\r\n$4\r\n<s3>\r\n`],
   [String.raw`info replication\r\n`, String.raw`info replication\r\n`],
-])('the password in %s', (sent, mapped) => expect(mapSent(sent, (password) => `<${password}>`)).toBe(mapped));
+])('mapSent replaces only passwords in the tcp-check payload %s', (sent, mapped) =>
+  expect(mapSent(sent, (password) => `<${password}>`)).toBe(mapped),
+);

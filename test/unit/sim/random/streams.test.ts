@@ -3,7 +3,7 @@ import { drawHash } from '../../../../sim/random/drawHash.ts';
 import { LAN_LATENCY_MICROS, QuantileTable } from '../../../../sim/random/quantiles.ts';
 import { Streams } from '../../../../sim/random/streams.ts';
 
-it('a stream is its seed and name, whatever else is drawn', () => {
+it('a random stream depends only on its seed and name, not on the use of other streams', () => {
   const alone = new Streams(42);
   const first = Array.from({ length: 20 }, () => alone.named('a').below(1000));
   const crowded = new Streams(42);
@@ -15,7 +15,7 @@ it('a stream is its seed and name, whatever else is drawn', () => {
   expect(Array.from({ length: 20 }, () => new Streams(43).named('a').below(1000))).not.toEqual(first);
 });
 
-it('draws lie in their ranges', () => {
+it('a random stream generates values within the requested ranges', () => {
   const stream = new Streams(1).named('x');
   const seen = new Set<number>();
   for (let index = 0; index < 1000; index++) seen.add(stream.between(3, 6));
@@ -27,7 +27,7 @@ it('draws lie in their ranges', () => {
   expect(() => new Streams(-1)).toThrow();
 });
 
-it('latencies have the median and the tail that they claim', () => {
+it('random LAN latencies have the specified median and tail', () => {
   const seed = { lo: 1, hi: 2 };
   const draws = Array.from({ length: 20_000 }, (_, index) => LAN_LATENCY_MICROS.at(drawHash(seed, 3, 4, index)));
   draws.sort((left, right) => left - right);

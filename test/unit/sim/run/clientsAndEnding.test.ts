@@ -1,4 +1,4 @@
-/** What clients can be told to do, and what can be expected of them, of the primary and of logs. */
+/** Tests the options of workload clients, and a scenario's expectations about clients, the primary and logs. */
 import { describe, expect, test } from 'vitest';
 import { defineScenario } from '../../../../scenarios/index.ts';
 import { type RunReport, type ScenarioFile, runScenario } from '../../../../sim/index.ts';
@@ -22,7 +22,7 @@ const run = (file: Omit<ScenarioFile, 'name' | 'topology'>, deployed: ScenarioFi
 const paused = [{ when: { atMs: 5000 }, do: 'pause', target: 'n1', forMs: 6000 }] as const;
 
 describe('clients', () => {
-  test('without a timeout one waits for its answer, with one it gives up', () => {
+  test('a client without a timeout waits for a paused server, and a client with a timeout gives up', () => {
     const { clients = [], ledger } = run({
       plan: paused,
       workload: {
@@ -38,7 +38,7 @@ describe('clients', () => {
     expect(ledger.unacknowledged).toBeGreaterThan(0);
   });
 
-  test('may have the names that a run has for its own', () => {
+  test("clients may use the names of the run's internal clients", () => {
     const names = ['reader', 'inventory', 'operator', 'console'];
     const { failures, clients = [] } = run({
       plan: [{ when: { atMs: 9000 }, do: 'command', target: 'n1', with: { argv: ['PING'] } }],
@@ -48,7 +48,7 @@ describe('clients', () => {
     expect(clients.map(({ name }) => name)).toEqual(names);
   });
 
-  test('work in their part of the run', () => {
+  test('a client sends operations only between its fromMs and untilMs', () => {
     const { clients = [], ledger } = run({ workload: { clients: [{ name: 'C1', fromMs: 5000, untilMs: 8000 }] } });
     expect(ledger.acknowledged).toBeGreaterThan(25);
     expect(ledger.acknowledged).toBeLessThan(33);
@@ -58,7 +58,7 @@ describe('clients', () => {
   test.each([
     ['a pair', topology],
     ['a cluster', { processes: ['a', 'b', 'c'].map((name) => ({ name })), cluster: {} }],
-  ] as const)('keys that expire are no lost writes, in %s', (_name, deployed) => {
+  ] as const)('expired keys do not count as lost writes in %s', (_name, deployed) => {
     const { failures, ledger } = run(
       { workload: { clients: [{ name: 'C1', kind: 'register', ttlMs: 300, keys: 9 }] } },
       deployed,
@@ -69,7 +69,7 @@ describe('clients', () => {
   });
 });
 
-test('zones are as far apart as the topology says', () => {
+test("the latency between zones follows the topology's distances, which are validated", () => {
   const far = { processes: [{ name: 'n1' }], distances: [{ zones: ['office', 'zone-a'], ms: 50, jitterMs: 20 }] };
   const client = { loop: 'closed', thinkMs: 1 } as const;
   const workload = {
@@ -87,7 +87,7 @@ test('zones are as far apart as the topology says', () => {
   );
 });
 
-test('what the end must be', () => {
+test('unmet expectations about the final primary, replicas, clients and logs are failures', () => {
   const withoutReplica = {
     plan: [{ when: { atMs: 5000 }, do: 'stop', target: 'n2' }],
     workload: { clients: [{ name: 'C1' }] },
@@ -122,7 +122,7 @@ test('what the end must be', () => {
   ).toEqual([]);
 });
 
-test('nothing can be expected of somebody who is not there', () => {
+test('an expectation that names an unknown client or process is rejected', () => {
   const expects = {
     clients: { C9: {} },
     primary: ['n1', 'n7'],

@@ -1,4 +1,4 @@
-/** What failures are about: by their codes, and in reports of version 1 by their lines. */
+/** Tests how failures are classified: by their message codes, or by their text in version 1 reports. */
 import { expect, test } from 'vitest';
 import { type Failure, failuresOf } from '../../../../sim/run/failures.ts';
 import { untestedOf } from '../../../../sim/run/judge.ts';
@@ -42,7 +42,7 @@ const CASES: readonly (readonly [Phrase, Omit<Failure, 'text'>])[] = [
   [phrase('failure.property', { check: 'property', wrong: 'too slow' }), { kind: 'property', about: 'too slow' }],
 ];
 
-/** The lines that reports of version 1 have, where the wording has changed since. */
+/** The text of failures in version 1 reports, by message code, where the wording has since changed. */
 const VERSION_1_LINES: Readonly<Record<string, string>> = {
   'failure.notExercised': "plan entry 'cut' was not exercised: not exercised: the target was nobody",
   'failure.refused': "plan entry 'command' came to nothing: n1 answered: ERR",
@@ -51,19 +51,22 @@ const VERSION_1_LINES: Readonly<Record<string, string>> = {
     "plan entry 'kill' tested no failover: the restart policy of n1 had it back before anybody missed it",
 };
 
-test.each(CASES)('$code', (failure, meaning) => {
-  const text = inWords(failure);
-  expect(failuresOf(reportWith([text], { verdicts, failurePhrases: [failure] }))).toEqual([{ text, ...meaning }]);
-  const line = VERSION_1_LINES[failure.code] ?? text;
-  expect(failuresOf(reportWith([line], { verdicts }))).toEqual([{ text: line, ...meaning }]);
-});
+test.each(CASES)(
+  'the failure $code is classified the same from its code and from its version 1 text',
+  (failure, meaning) => {
+    const text = inWords(failure);
+    expect(failuresOf(reportWith([text], { verdicts, failurePhrases: [failure] }))).toEqual([{ text, ...meaning }]);
+    const line = VERSION_1_LINES[failure.code] ?? text;
+    expect(failuresOf(reportWith([line], { verdicts }))).toEqual([{ text: line, ...meaning }]);
+  },
+);
 
-test('words of others are about themselves, whatever they begin with', () => {
+test('a plain-text failure is classified as other, even if it starts like a known message', () => {
   const text = "plan entry 'x' is what I call it";
   expect(failuresOf(reportWith([text], { failurePhrases: [text] }))).toEqual([{ text, kind: 'other', about: text }]);
 });
 
-test('an entry that did nothing was not tested; a check that is violated was', () => {
+test('a plan step that had no effect is listed as not tested, but a violated invariant is not', () => {
   const [violated, missed] = [CASES[1]?.[0], CASES[4]?.[0]] as [Phrase, Phrase];
   const report = reportWith(
     [violated, missed].map((one) => inWords(one)),

@@ -1,4 +1,7 @@
-/** All problems of a file come at once, each with its place, what was found, and what may stand there. */
+/**
+ * Tests that all problems of a scenario file are reported together, each with its path, the value found and the values
+ * allowed.
+ */
 import { expect, test } from 'vitest';
 import { readScenario } from '../../../../scenarios/index.ts';
 import { problemsOf } from '../../../../sim/schema/problems.ts';
@@ -17,7 +20,7 @@ const problems = (scenario: unknown): readonly string[] => {
 
 const processes = [{ name: 'n1' }, { name: 'n2', follows: 'n1' }];
 
-test('of every part', () => {
+test('validation reports the problems of all sections of a scenario together', () => {
   expect(
     problems({
       nmae: 'x',
@@ -49,7 +52,7 @@ test('of every part', () => {
   ]);
 });
 
-test('places and targets that this deployment does not have, too', () => {
+test('validation reports all zones, hosts and targets that the deployment does not have', () => {
   expect(
     problems({
       name: 'x',
@@ -75,7 +78,7 @@ test('places and targets that this deployment does not have, too', () => {
   ]);
 });
 
-test('of a topology by hand', () => {
+test('validation reports the problems of an inline topology together', () => {
   expect(
     problems({
       name: 'x',
@@ -104,7 +107,7 @@ test('of a topology by hand', () => {
   ]);
 });
 
-test('a million wrong entries are counted', () => {
+test('validation lists the first 20 problems and counts the rest', () => {
   const found = problems({ name: 'x', topology: { processes: Array.from({ length: 500 }, () => ({})) } });
   expect(found).toHaveLength(21);
   expect(found.at(-1)).toBe('my.json: and 480 more problems');

@@ -1,4 +1,7 @@
-/** The details of steps that no built-in scenario has. `test/simulation/trueStory.ts` judges the others. */
+/**
+ * Tests the explanations of story steps that occur in no built-in scenario. `test/simulation/trueStory.ts` checks the
+ * others.
+ */
 import { expect, test } from 'vitest';
 import type { ExplanationStep } from '../../../../sim/story/step.ts';
 import { stepPhrases } from '../../../../sim/story/stepWords.ts';
@@ -10,7 +13,7 @@ const reasonOf = (code: string, values: ExplanationStep['values']): string =>
 
 const placesOf = (template: string): readonly string[] => template.match(/(?<=\{)\w+/g) ?? [];
 
-test('a sentence needs only the values of the message that it restates', () => {
+test('a plain-language sentence uses only the values of the message that it restates', () => {
   const templates: PhraseTable = ENGLISH;
   for (const [code, sentence] of Object.entries(PLAIN).filter(([key]) => key.split('.').length > 2)) {
     const restated = templates[code.replace('plain.', '')];
@@ -19,13 +22,13 @@ test('a sentence needs only the values of the message that it restates', () => {
   }
 });
 
-test("the user's own commands and keys are named", () => {
+test("a step's explanation includes the user's commands and keys", () => {
   expect(reasonOf('doomed.only', { client: 'app', command: 'SET x 5' })).toBe('app has sent SET x 5.');
   const detail = phrase('slots.strayKey', { node: 'n1', key: 'queue:mail', slot: 7 });
   expect(reasonOf('violated', { detail })).toContain('queue:mail');
 });
 
-test('replies, and findings of custom invariants, are quoted', () => {
+test("a step's explanation quotes replies and the messages of custom invariants", () => {
   expect(reasonOf('command', { nodes: ['n1', 'n2'], outcome: 'OK' })).toBe('The servers reply OK.');
   expect(reasonOf('command', { outcome: 'ERR No failover in progress.' })).toBe(
     'The reply is "ERR No failover in progress".',

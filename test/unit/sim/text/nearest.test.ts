@@ -1,17 +1,17 @@
-/** What is answered to a name that nobody has. */
+/** Tests the suggestions and error messages for unknown names. */
 import { expect, test } from 'vitest';
 import { nearest, unknownName } from '../../../../sim/text/nearest.ts';
 
 const NAMES = ['replication/primary-power-loss', 'replication/link-cut'];
 
-test('suggests what was meant', () => {
+test('nearest suggests the intended name for a partial or misspelt name', () => {
   expect(nearest('link-cut', NAMES)).toEqual(['replication/link-cut']);
   expect(nearest('replication/primary-powr-los', NAMES)).toEqual(['replication/primary-power-loss']);
   expect(nearest('lnk-cutt', NAMES)).toEqual(['replication/link-cut']);
   expect(nearest('xyzzy', NAMES)).toEqual([]);
 });
 
-test('an unknown name is answered with the nearest and the choices', () => {
+test('the error for an unknown name gives the nearest match and the available names', () => {
   expect(String(unknownName('fault', 'powr', ['kill', 'power']))).toBe(
     "no fault named 'powr'; did you mean power? Available: kill, power",
   );

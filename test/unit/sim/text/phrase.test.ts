@@ -1,25 +1,25 @@
-/** Codes with values, and the words that are made from them. */
+/** Tests phrases, which are message codes with values, and how they are rendered as text. */
 import { expect, test } from 'vitest';
 import { allOf, inWords, phrase, phraseOf } from '../../../../sim/text/phrase.ts';
 
 const votes = phrase('found', { count: 3, what: phrase('compared.votes') });
 
-test('a phrase is plain data, in English where no other table is given', () => {
+test('a phrase is plain JSON data, and is rendered in English by default', () => {
   expect(votes).toEqual({ code: 'found', values: { count: 3, what: { code: 'compared.votes', values: {} } } });
   expect(JSON.parse(JSON.stringify(votes))).toEqual(votes);
   expect(inWords(votes)).toBe('3 votes');
   expect(inWords('ERR no such node')).toBe('ERR no such node');
 });
 
-test('another table says it, and English what that table lacks', () => {
+test('a phrase is rendered from the given table, falling back to English for missing codes', () => {
   expect(inWords(votes, { found: '{what}: {count}' })).toBe('votes: 3');
 });
 
-test('values are put in as they are, braces and all', () => {
+test("a phrase's values are inserted literally, even if they contain braces", () => {
   expect(inWords(phrase('strike.failed', { why: '{why} $& {count}' }))).toBe('failed: {why} $& {count}');
 });
 
-test('several are said one behind the other, each once', () => {
+test('allOf joins several phrases in order, without duplicates', () => {
   const gone = phrase('primary.none');
   expect(inWords(allOf([gone, votes, gone]))).toBe('clients find no primary; 3 votes');
   expect(inWords(allOf([gone, 'OK'], 'list'))).toBe('clients find no primary, OK');
@@ -27,7 +27,7 @@ test('several are said one behind the other, each once', () => {
   expect(allOf([])).toBe('');
 });
 
-test('beside the words of others there is no phrase', () => {
+test('phraseOf adds a phrase field for a phrase, but not for plain text', () => {
   expect(phraseOf(votes)).toEqual({ phrase: votes });
   expect(phraseOf('OK')).toEqual({});
 });

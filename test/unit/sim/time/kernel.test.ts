@@ -1,4 +1,4 @@
-/** Order, ids, causes and the hash. */
+/** Tests the simulation kernel: event order, record IDs, causes and the trace hash. */
 import { must } from '../echo.ts';
 import { expect, it } from 'vitest';
 import { type CauseId, micros } from '../../../../engine/core/units.ts';
@@ -20,7 +20,7 @@ class Call extends SimEvent {
   }
 }
 
-it('fires in order of time, then of scheduling; the plan before all others of its microsecond, in its own order', () => {
+it('events fire by time, then in scheduling order, with plan steps first within a microsecond', () => {
   const kernel = new Kernel(1);
   const seen: string[] = [];
   const at = (name: string, time: number): void => kernel.schedule(new Call(() => seen.push(name)), micros(time));
@@ -38,7 +38,7 @@ it('fires in order of time, then of scheduling; the plan before all others of it
   expect(() => at('late', 4)).toThrow('past');
 });
 
-it('numbers records without a gap, and names the parent of each', () => {
+it('trace records have consecutive IDs, and each names its parent', () => {
   const kernel = new Kernel(1);
   const records: TraceRecord[] = [];
   kernel.attach({ record: (record) => records.push(record) });
@@ -63,7 +63,7 @@ it('numbers records without a gap, and names the parent of each', () => {
   expect(kernel.eventCounts()).toEqual({ world: 3 });
 });
 
-it('hashes time, kind, node and both integers of everything', () => {
+it('the trace hash covers the time, kind, node and both integer fields of each record', () => {
   const hash = (time: number, a: number, observed: readonly number[] | null): string => {
     const kernel = new Kernel(1);
     kernel.addNode('n');
@@ -92,7 +92,7 @@ it('hashes time, kind, node and both integers of everything', () => {
   expect(hash(1, 1, null)).toBe(hash(1, 1, null));
 });
 
-it('keeps a cancelled event from firing, and refuses to schedule a pending one again', () => {
+it('a cancelled event never fires, and a pending event cannot be scheduled again', () => {
   const kernel = new Kernel(1);
   const event = new Call(() => {
     throw new Error('fired');
@@ -105,7 +105,7 @@ it('keeps a cancelled event from firing, and refuses to schedule a pending one a
   expect(kernel.events).toBe(0);
 });
 
-it('names every kind once', () => {
+it('every event kind has a unique name', () => {
   expect(new Set(KIND_NAMES).size).toBe(KIND_NAMES.length);
   expect(KIND_NAMES[KIND.segment]).toBe('segment');
 });

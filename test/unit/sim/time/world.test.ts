@@ -1,4 +1,6 @@
-/** Determinism: the same seed gives the same hash, another seed another one, and who watches changes nothing. */
+/**
+ * Tests determinism: the trace hash is the same for one seed, differs between seeds, and is not affected by tracing.
+ */
 import { describe, expect, it } from 'vitest';
 import { TraceWriter } from '../../../../sim/trace/traceWriter.ts';
 import { echoClient, echoLog, echoServer, makeWorld, must } from '../echo.ts';
@@ -30,14 +32,14 @@ const runEcho = (seed: number, lines: string[] | null): { hash: string; received
 };
 
 describe('a world of echo programs', () => {
-  it('is the same for the same seed and differs for another', () => {
+  it('a simulation is identical for the same seed and differs for another seed', () => {
     const first = runEcho(1, null);
     expect(runEcho(1, null)).toEqual(first);
     expect(runEcho(2, null).hash).not.toBe(first.hash);
     expect(first.received).toBeGreaterThan(500);
   });
 
-  it('is not changed by a sink, and the trace is complete and the same', () => {
+  it('writing a trace does not change a simulation, and the trace is complete and reproducible', () => {
     const lines: string[] = [];
     const again: string[] = [];
     expect(runEcho(3, lines)).toEqual(runEcho(3, null));

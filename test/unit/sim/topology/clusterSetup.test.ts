@@ -1,6 +1,6 @@
 /**
- * Who gets which slots in a new cluster. The expected parts are what redis-cli 7.0.15 prints for nodes on addresses of
- * their own.
+ * Tests how a new cluster assigns slots and replicas. The expected values are the output of redis-cli 7.0.15 for nodes
+ * with distinct addresses.
  */
 import { describe, expect, test } from 'vitest';
 import { bytes, keySlot } from '../../../../engine/index.ts';
@@ -19,32 +19,38 @@ describe('a new cluster', () => {
     [4, 0, ['0-4095', '4096-8191', '8192-12287', '12288-16383']],
     [7, 0, ['0-2340', '2341-4680', '4681-7021', '7022-9361', '9362-11702', '11703-14042', '14043-16383']],
     [5, 0, ['0-3276', '3277-6553', '6554-9829', '9830-13106', '13107-16383']],
-  ])('%i nodes with %i replicas each share the slots as redis-cli does', (nodes, replicas, expected) => {
-    expect(ranges(nodes, replicas)).toEqual(expected);
-  });
+  ])(
+    'a cluster of %i nodes with %i replicas per primary divides the slots as redis-cli does',
+    (nodes, replicas, expected) => {
+      expect(ranges(nodes, replicas)).toEqual(expected);
+    },
+  );
 
   test.each<[number, number, number[]]>([
     [6, 1, [2, 0, 1]],
     [7, 1, [0, 0, 1, 2]],
     [9, 2, [2, 0, 0, 1, 1, 2]],
     [11, 2, [1, 0, 0, 1, 1, 2, 2, 0]],
-  ])('%i nodes with %i replicas each: the others follow these', (nodes, replicas, expected) => {
-    expect(
-      clusterParts(nodes, replicas)
-        .slice(3)
-        .map((part) => (part.kind === 'replica' ? part.primary : part.kind)),
-    ).toEqual(expected);
-  });
+  ])(
+    'a cluster of %i nodes with %i replicas per primary assigns replicas as redis-cli does',
+    (nodes, replicas, expected) => {
+      expect(
+        clusterParts(nodes, replicas)
+          .slice(3)
+          .map((part) => (part.kind === 'replica' ? part.primary : part.kind)),
+      ).toEqual(expected);
+    },
+  );
 
-  test('without a primary there is no cluster', () => {
+  test('a cluster with too few nodes for one primary is rejected', () => {
     expect(() => clusterParts(1, 1)).toThrow(/would have no primary/);
   });
 });
 
-describe('a built cluster', () => {
+describe('a topology from clusterTopology', () => {
   const topology = clusterTopology({ primaries: 3, replicasEach: 1, zones: ['a', 'b'], nodeTimeoutMs: 2000 });
 
-  test('comes through JSON as it is', () => {
+  test('a cluster topology survives a JSON round trip', () => {
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
   });
 
@@ -56,11 +62,11 @@ describe('a built cluster', () => {
     ],
     ['a node twice', { create: ['n1', 'n1', 'n2'], replicas: 0 }, /'n1' is listed twice/],
     ['too few nodes', { create: ['n1'], replicas: 1 }, /would have no primary/],
-  ])('%s is refused', (_what, cluster, message) => {
+  ])('a cluster definition that lists %s is rejected', (_what, cluster, message) => {
     expect(() => validateTopology({ ...topology, cluster }, 'topology')).toThrow(message);
   });
 
-  test('each range has a key', () => {
+  test("rangeKeys gives one hash tag for each primary's slot range", () => {
     expect(clusterPlaces(topology)).toEqual(['n1:6379', 'n2:6379', 'n3:6379', 'n4:6379', 'n5:6379', 'n6:6379']);
     const slots = rangeKeys(topology).map((tag) => keySlot(bytes(`probe:${tag}:x`)));
     expect(slots.map((slot) => (slot <= 5460 ? 0 : slot <= 10922 ? 1 : 2))).toEqual([0, 1, 2]);

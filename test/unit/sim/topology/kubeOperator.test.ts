@@ -1,4 +1,4 @@
-/** A Kubernetes operator in a scenario file. */
+/** Tests Kubernetes operators in scenario files. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readScenario } from '../../../../scenarios/index.ts';
@@ -10,7 +10,7 @@ const PAIR = [{ name: 'a' }, { name: 'b', follows: 'a' }];
 
 const read = (topology: object): Topology => validateTopology(topology, 'topology');
 
-test('the example of the manual runs as it says', () => {
+test('the operator example in the manual runs as documented', () => {
   const [, example = ''] = /```json\n(.*?)```/s.exec(readFileSync('docs/reference/operators.md', 'utf8')) ?? [];
   const report = runScenario(
     readScenario(JSON.parse(example), 'example', () => ''),
@@ -21,7 +21,7 @@ test('the example of the manual runs as it says', () => {
   expect(report.failovers?.length).toBeGreaterThan(0);
 });
 
-test('a topology with an operator reads the same after it was saved', () => {
+test('a topology with an operator survives a JSON round trip', () => {
   const topology = read({
     processes: [...PAIR, { name: 's', kind: 'sentinel' }],
     operator: { resource: 'RedisFailover' },
@@ -46,6 +46,6 @@ test.each<[object, object, string]>([
     { machines: [{ name: 'a', pod: { set: 'a', graceMs: 0, update: { strategy: 'operator' } } }] },
     'machines[0].pod.update.strategy: needs the operator of a RedisFailover',
   ],
-])('%o with %o is refused', (operator, more, message) =>
+])('the operator %o is rejected with the topology fields %o', (operator, more, message) =>
   expect(refusalOf(() => read({ processes: PAIR, operator, ...more }))).toContain(message),
 );
