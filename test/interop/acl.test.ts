@@ -1,7 +1,6 @@
 /**
- * ACL beside redis-server: users by random rules, what they look like and may run; conversations of clients that act
- * for them, refusals, their log, files of users. The order of single commands in a user's rules is that of a hash table
- * there, so rules are compared sorted.
+ * Compares ACL with redis-server: users with random rules and their permissions, client sessions, denials, ACL LOG and
+ * ACL files. Redis lists a user's command rules in hash table order, so rules are sorted before comparison.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -27,7 +26,9 @@ const FILE = 'users.acl';
 
 let servers: Readonly<Record<ServerKind, ServerProcess>>;
 
-/** Rules of commands sorted behind the first; ids, ages and what a C process has of a client blanked. */
+/**
+ * Normalises a reply: sorts the command rules after `@all`, and removes client IDs, addresses, ages and buffer sizes.
+ */
 const comparable = (answer: string): string =>
   answer
     .replace(
@@ -38,7 +39,7 @@ const comparable = (answer: string): string =>
     .replace(/\bid=[0-9]+ addr=\S+ laddr=\S+ fd=[0-9]+|age=[0-9]+ idle=[0-9]+|qbuf=.* events=r/g, '')
     .replace(/(age-seconds\r\n[$,](?:\r\n)?)[0-9.]+/g, '$1');
 
-/** One connection, one command after the other; the answers as they would stand on the wire. */
+/** Sends the commands in order on one connection, and returns their normalised RESP replies. */
 const talk = async (kind: ServerKind, conversation: Conversation): Promise<string[]> => {
   const client = await RawClient.open(servers[kind].port);
   const answers: string[] = [];
@@ -55,7 +56,7 @@ const expectSame = async (conversation: Conversation): Promise<void> => {
   expect(pair(ours)).toEqual(pair(theirs));
 };
 
-/** Answers that are sets in another order. */
+/** Asserts that both servers reply to the command with the same elements, in any order. */
 const sameSet = async (...words: readonly string[]): Promise<void> => {
   const [theirs, ours] = await Promise.all(
     KINDS.map(async (kind) => {
@@ -151,7 +152,7 @@ const rule = fc.oneof(
   ),
   fc.array(right, { maxLength: 3 }).map((rights) => `(${rights.join(' ')})`),
 );
-/** What a user is asked for, without running it. */
+/** The commands whose permissions are tested with ACL DRYRUN. */
 const DRY_RUNS: Conversation = [
   ['get', 'ab'],
   ['get', 'b'],
@@ -190,7 +191,7 @@ const DRY_RUNS: Conversation = [
   ['migrate', 'h', '1', '', '0', '1', 'keys', 'ab', 'b'],
 ];
 
-describe('ACL beside redis-server 7.0', () =>
+describe('ACL compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeAll(async () => {
       const started = await Promise.all(
@@ -203,7 +204,7 @@ describe('ACL beside redis-server 7.0', () =>
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
-    test('users by random rules look alike, and may run the same', async () => {
+    test('users with random ACL rules have the same description and permissions as in Redis', async () => {
       await fc.assert(
         fc.asyncProperty(
           fc.array(fc.array(rule, { minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 4 }),
@@ -223,12 +224,12 @@ describe('ACL beside redis-server 7.0', () =>
       );
     });
 
-    test('every command with its keys and channels', async () => {
+    test('ACL DRYRUN checks the keys and channels of every command as Redis does', async () => {
       const listing = await RawClient.open(servers.redis.port);
       const rows = (await listing.run('COMMAND', 'LIST')) as readonly string[];
       listing.close();
       await sameSet('COMMAND', 'LIST', 'FILTERBY', 'PATTERN', 'c*');
-      // There are no modules here, and PFDEBUG and PFSELFTEST are for Redis's own tests.
+      // The engine has no modules, and PFDEBUG and PFSELFTEST exist only for Redis's own tests.
       const names = rows.filter((name) => !/^(?:module|pfdebug|pfselftest)/.test(name)).sort();
       expect(names.length).toBeGreaterThan(350);
       const tails = [
@@ -249,7 +250,7 @@ describe('ACL beside redis-server 7.0', () =>
       ]);
     });
 
-    test('what ACL answers for itself', async () => {
+    test('ACL subcommands reply to valid and invalid arguments as in Redis', async () => {
       await expectSame([
         ['ACL'],
         ['ACL', 'NOSUCH'],
@@ -306,7 +307,7 @@ describe('ACL beside redis-server 7.0', () =>
       }
     });
 
-    test('who is refused what, and what the log says of it', async () => {
+    test('denied commands get the same errors and ACL LOG entries as in Redis', async () => {
       await expectSame([
         ['ACL', 'LOG', 'RESET'],
         ['AUTH', 'b', 'p'],
@@ -364,7 +365,7 @@ describe('ACL beside redis-server 7.0', () =>
       ]);
     });
 
-    test('passwords of the default user', async () => {
+    test('requirepass and the passwords of the default user interact as in Redis', async () => {
       await expectSame([
         ['AUTH', 'x'],
         ['AUTH', 'default', 'x'],
@@ -393,7 +394,10 @@ describe('ACL beside redis-server 7.0', () =>
       ]);
     });
 
-    /** Whether connections go on, by the name of who acts on each. */
+    /**
+     * Opens several connections and runs the admin command `deed`. Returns the last command and the user of each
+     * connection that is still open.
+     */
     const fates = async (kind: ServerKind, deed: readonly string[]): Promise<string[]> => {
       const admin = await RawClient.open(servers[kind].port);
       await admin.run('ACL', 'SETUSER', 'u', 'reset', 'on', 'nopass', '+@all', '~*', '&a', '&b*');
@@ -428,7 +432,7 @@ describe('ACL beside redis-server 7.0', () =>
       );
       await admin.run('PING');
       await admin.run(...deed);
-      // Who was ended is ended by the next turn.
+      // Wait for one more event loop turn, by which time the killed connections are closed.
       await admin.run('PING');
       const left = String(await admin.run('CLIENT', 'LIST'))
         .split('\n')
@@ -448,13 +452,13 @@ describe('ACL beside redis-server 7.0', () =>
       ['all channels end nobody', ['ACL', 'SETUSER', 'u', 'allchannels']],
       ['rights that shrink end nobody', ['ACL', 'SETUSER', 'u', '-@all', 'off']],
       ['CLIENT KILL USER', ['CLIENT', 'KILL', 'USER', 'u']],
-    ])('%s', async (_name, deed) => {
+    ])('the same clients are disconnected as in Redis: %s', async (_name, deed) => {
       const [theirs, ours] = await Promise.all(KINDS.map((kind) => fates(kind, deed)));
       expect(ours).toEqual(theirs);
     });
   }));
 
-describe('files of users beside redis-server 7.0', () =>
+describe('ACL files compared with redis-server 7.0', () =>
   requireRedis(() => {
     const first = 'user default on nopass ~* &* +@all\nuser a on >p +get\n';
     let files: Readonly<Record<ServerKind, string>>;
@@ -476,7 +480,7 @@ describe('files of users beside redis-server 7.0', () =>
       for (const server of Object.values(servers ?? {})) rmSync(server.directory, { recursive: true, force: true });
     });
 
-    test('what is loaded at the start, and saved', async () => {
+    test('the ACL file is loaded at start-up, saved and reloaded as in Redis', async () => {
       await expectSame([
         ['ACL', 'LIST'],
         ['ACL', 'SETUSER', 'b', 'on', '+@read', '-get', '~x', '(+set ~y)'],
@@ -504,7 +508,7 @@ describe('files of users beside redis-server 7.0', () =>
       ['a pattern behind all', 'user a ~* ~x +nosuch\n'],
       ['no default user, whom requirepass had closed', 'user z on nopass +@all\n'],
       ['the default user', 'user default on nopass +@all ~x\n'],
-    ])('a file with %s', async (_name, text) => {
+    ])('ACL LOAD behaves as in Redis for a file with %s', async (_name, text) => {
       for (const kind of KINDS) writeFileSync(files[kind], text);
       await expectSame([
         ['CONFIG', 'SET', 'requirepass', ''],
@@ -517,9 +521,9 @@ describe('files of users beside redis-server 7.0', () =>
     });
   }));
 
-describe('users of sentinels and of replication beside redis-server 7.0', () =>
+describe('ACL users for sentinels and replication, compared with redis-server 7.0', () =>
   requireRedis(() => {
-    test('a sentinel has users of its own, for the commands that it has, and writes them into its file', async () => {
+    test('a sentinel applies ACL rules to its own command set and saves its users in its config file', async () => {
       const lines = ['sentinel monitor m 127.0.0.1 1 1', 'user watcher on nopass +@all -ping -sentinel|set &x*'];
       const asked: Conversation = [
         ['ACL', 'LIST'],
@@ -566,7 +570,7 @@ describe('users of sentinels and of replication beside redis-server 7.0', () =>
       expect(outcomes[1]?.filter((line) => line.startsWith('user '))).toHaveLength(4);
     });
 
-    test('a replica comes with a user that may do no more than replicate, and not with less', () =>
+    test('a replica can sync as a user with only PSYNC, REPLCONF and PING, but not without PSYNC', () =>
       Promise.all(
         (
           [

@@ -1,7 +1,7 @@
 /**
- * Append-only directories between our server and a real one: what either writes the other loads and redis-check-aof
- * accepts; after the same commands the increments are equal byte for byte; one stands in for the other on the same
- * files; and damaged files are loaded, cut back or refused alike.
+ * Tests AOF compatibility between the engine and Redis. Each loads the other's files, which redis-check-aof accepts.
+ * The same commands give byte-identical incremental files, and damaged files are loaded, truncated or rejected in the
+ * same way.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -37,7 +37,7 @@ const start = (kind: ServerKind, directory: string, ...directives: readonly stri
 const aofFiles = (directory: string): string => join(directory, 'appendonlydir');
 const manifestOf = (directory: string): string => join(aofFiles(directory), 'appendonly.aof.manifest');
 
-/** Every key with its dump-like text, over the databases that the commands use. */
+/** Returns every key of databases 0 to 2 with its value, as text. */
 const contents = (server: ServerProcess): string =>
   [0, 1, 2]
     .map((database) => {
@@ -67,7 +67,7 @@ const valueOf = (server: ServerProcess, database: number, key: string): string =
   }
 };
 
-/** A small generator, so that both servers get the same commands: the numerical recipes one. */
+/** Generates a reproducible list of commands from the seed, with the random generator from Numerical Recipes. */
 const commandsOf = (seed: number, count: number): string[][] => {
   let state = seed;
   const draw = (below: number): number => {
@@ -114,7 +114,7 @@ const run = async (server: ServerProcess, commands: readonly (readonly string[])
   }
 };
 
-/** Absolute expiry times differ by when the command came. */
+/** Masks absolute expiry times and removes timestamp annotations, which depend on when a command ran. */
 const normalised = (text: string): string =>
   text.replace(/(?<=\n)1[0-9]{12}(?=\r)/g, 'TIME').replace(/#TS:[0-9]+\r\n/g, '');
 
@@ -141,7 +141,7 @@ describe('the append-only file', () =>
   requireRedis(() => {
     for (const kind of KINDS) {
       for (const preamble of ['yes', 'no']) {
-        it(`of ${kind} with aof-use-rdb-preamble ${preamble} is sound, and ${other(kind)} loads it`, () =>
+        it(`an AOF of ${kind} with aof-use-rdb-preamble ${preamble} is valid, and ${other(kind)} loads it`, () =>
           withDirectory(async (directory) => {
             let expected = '';
             await withServers([start(kind, directory, '--aof-use-rdb-preamble', preamble)], async (server) => {
@@ -160,7 +160,7 @@ describe('the append-only file', () =>
       }
     }
 
-    it.each(fewerInCi([1, 2, 3, 4]))('has the same bytes after the same commands, seed %i', async (seed) =>
+    it.each(fewerInCi([1, 2, 3, 4]))('the same commands give the same AOF bytes as in Redis (seed %i)', async (seed) =>
       withDirectory(async (root) => {
         const texts: string[] = [];
         for (const kind of KINDS) {
@@ -181,7 +181,7 @@ describe('the append-only file', () =>
       }),
     );
 
-    it('has the same bytes on a replica of the same primary', async () =>
+    it('engine and Redis replicas of the same primary write the same AOF bytes', async () =>
       withDirectory(async (root) => {
         await withServers([startServerProcess('redis', ['--repl-diskless-sync-delay', '0'])], async (primary) => {
           if (primary === undefined) return;
@@ -216,7 +216,7 @@ describe('the append-only file', () =>
         });
       }));
 
-    it('passes from a real server to ours and back', { tags: 'nightly' }, () =>
+    it('Redis and the engine can alternate on the same AOF without losing data', { tags: 'nightly' }, () =>
       withDirectory(async (directory) => {
         let expected = '';
         for (const [turn, kind] of (['redis', 'faultline', 'redis', 'faultline'] as const).entries()) {
@@ -232,7 +232,7 @@ describe('the append-only file', () =>
       }),
     );
 
-    it('is upgraded from an old single file in the same way', () =>
+    it('a single-file AOF is upgraded to a multi-part AOF as in Redis', () =>
       withDirectory(async (root) => {
         const listings: string[] = [];
         for (const kind of KINDS) {
@@ -251,19 +251,21 @@ describe('the append-only file', () =>
         expect(listings[1]).toBe(listings[0]);
       }));
 
-    it.each(fewerInCi(damages(), { every: 4 }))('damaged, is loaded or refused alike: %s', (_name, damage) =>
-      withDirectory(async (root) => {
-        const outcomes: string[] = [];
-        for (const kind of KINDS) {
-          const directory = join(root, kind);
-          mkdirSync(aofFiles(directory), { recursive: true });
-          writeFileSync(manifestOf(directory), 'file a.base seq 1 type b\nfile b.incr seq 1 type i\n');
-          writeFileSync(join(aofFiles(directory), 'a.base'), BASE, 'latin1');
-          writeFileSync(join(aofFiles(directory), 'b.incr'), damage(INCREMENT), 'latin1');
-          outcomes.push(await outcomeOf(kind, directory));
-        }
-        expect(outcomes[1]).toBe(outcomes[0]);
-      }),
+    it.each(fewerInCi(damages(), { every: 4 }))(
+      'a damaged AOF is loaded or rejected as in Redis: %s',
+      (_name, damage) =>
+        withDirectory(async (root) => {
+          const outcomes: string[] = [];
+          for (const kind of KINDS) {
+            const directory = join(root, kind);
+            mkdirSync(aofFiles(directory), { recursive: true });
+            writeFileSync(manifestOf(directory), 'file a.base seq 1 type b\nfile b.incr seq 1 type i\n');
+            writeFileSync(join(aofFiles(directory), 'a.base'), BASE, 'latin1');
+            writeFileSync(join(aofFiles(directory), 'b.incr'), damage(INCREMENT), 'latin1');
+            outcomes.push(await outcomeOf(kind, directory));
+          }
+          expect(outcomes[1]).toBe(outcomes[0]);
+        }),
     );
   }));
 
@@ -281,7 +283,7 @@ const INCREMENT =
   command('EXEC') +
   command('SADD', 'set', 'x', 'y');
 
-/** What became of a start: the data and the length that the increment was cut to, or that it was refused. */
+/** Starts a server on the files. Returns its data and the resulting size of the incremental file, or `refused`. */
 const outcomeOf = async (kind: ServerKind, directory: string): Promise<string> => {
   try {
     const server = await start(kind, directory);
@@ -294,7 +296,10 @@ const outcomeOf = async (kind: ServerKind, directory: string): Promise<string> =
   }
 };
 
-/** Truncations at points of every kind, and flipped bytes: in a length, a type, a name, a value, a line end. */
+/**
+ * Returns named ways to damage an AOF: truncation at various points, and a changed byte in a length, type, name, value
+ * or line ending.
+ */
 function damages(): [string, (text: string) => string][] {
   const cuts = [0, 1, 3, 9, 22, 23, 30, 50, 65, 66, 90, 120, 131, 132, INCREMENT.length - 1];
   const flips: readonly (readonly [number, string])[] = [

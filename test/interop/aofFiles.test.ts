@@ -1,7 +1,6 @@
 /**
- * Which append-only files there are, by which names and numbers, while the file is switched on and off, and rewrites
- * and saves run, fail and get in each other's way: a real server and ours are taken through the same steps, and are the
- * same after each.
+ * Compares the AOF files and manifest with Redis after each step, while the AOF is switched on and off, and rewrites
+ * and saves run, fail and overlap.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +20,7 @@ const runs =
 
 const killed = ({ log }: ServerProcess): number => log().split('terminated by signal 9').length;
 
-/** Kills the child that was started last, and waits until its server knows. */
+/** Kills the most recently started child process, and waits until the server has logged that. */
 const killChild: Step = async (server) => {
   const before = killed(server);
   process.kill(Number([...server.log().matchAll(/started by pid (\d+)/g)].at(-1)?.[1]), 'SIGKILL');
@@ -47,7 +46,7 @@ const STEPS = {
   off: runs('CONFIG', 'SET', 'appendonly', 'no'),
   onInExec: inTransaction('CONFIG', 'SET', 'appendonly', 'yes'),
   rewriteInExec: inTransaction('BGREWRITEAOF'),
-  /** Children that are started from now on take ten seconds. */
+  /** Makes later child processes take ten seconds. */
   slow: runs('CONFIG', 'SET', 'rdb-key-save-delay', '100000'),
   fast: runs('CONFIG', 'SET', 'rdb-key-save-delay', '0'),
   keep: runs('CONFIG', 'SET', 'aof-disable-auto-gc', 'yes'),
@@ -100,9 +99,9 @@ const files = async (server: ServerProcess): Promise<string> => {
   ].join('\n');
 };
 
-describe('append-only files beside those of redis-server', () =>
+describe('AOF files compared with redis-server', () =>
   requireRedis(() => {
-    it.each(fewerInCi(COURSES, 2))('%s', (course) =>
+    it.each(fewerInCi(COURSES, 2))('the AOF files match those of Redis after each of the steps: %s', (course) =>
       withServers(
         (['redis', 'faultline'] as const).map((kind) => startServerProcess(kind, ['--enable-debug-command', 'local'])),
         async (theirs, ours) => {
@@ -122,16 +121,18 @@ describe('append-only files beside those of redis-server', () =>
       ),
     );
 
-    it.each(['redis', 'faultline'] as const)('DEBUG LOADAOF ends a process that has none: %s', (kind) =>
-      withServers([startServerProcess(kind, ['--enable-debug-command', 'local'])], async (server) => {
-        if (server === undefined) return;
-        expect(() => server.cli('DEBUG', 'LOADAOF')).toThrow('Server closed the connection');
-        expect(
-          await until(
-            () => Promise.resolve(server.how()),
-            (how) => how !== null,
-          ),
-        ).toBe(1);
-      }),
+    it.each(['redis', 'faultline'] as const)(
+      'DEBUG LOADAOF makes a %s server without an AOF exit with status 1',
+      (kind) =>
+        withServers([startServerProcess(kind, ['--enable-debug-command', 'local'])], async (server) => {
+          if (server === undefined) return;
+          expect(() => server.cli('DEBUG', 'LOADAOF')).toThrow('Server closed the connection');
+          expect(
+            await until(
+              () => Promise.resolve(server.how()),
+              (how) => how !== null,
+            ),
+          ).toBe(1);
+        }),
     );
   }));

@@ -1,6 +1,7 @@
 /**
- * An append-only file that ends early with others behind it: redis-server cuts it back, refuses to start, and takes it
- * at the next start, with a hole in the history. Ours does the same, start by start: status, lengths, log, data.
+ * Tests a truncated AOF file that is not the last in the manifest. redis-server trims it and refuses to start, then
+ * accepts it at the next start with a gap in the data. The engine must match at each start: exit status, file sizes,
+ * log and data.
  */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,7 +27,7 @@ const MIDDLE =
 const LAST = command('SELECT', '0') + command('SET', 'last', '5');
 const MANIFEST = 'file a.base seq 1 type b\nfile b.incr seq 1 type i\nfile c.incr seq 2 type i\n';
 
-/** What each of several starts on the same files says and leaves. */
+/** Starts a server several times on the same files, and returns each start's result and the file sizes after it. */
 const starts = async (
   kind: ServerKind,
   files: Readonly<Record<string, string>>,
@@ -69,32 +70,39 @@ const startOnce = async (kind: ServerKind, directory: string, truncates: string)
   }
 };
 
-describe('an append-only file that ends early with others behind it', () =>
+describe('a truncated AOF file that is not the last in the manifest', () =>
   requireRedis(() => {
     const queued = MIDDLE.indexOf(command('INCR', 'third'));
     const cuts = [1, 30, MIDDLE.indexOf(command('MULTI')), queued, queued + 5, MIDDLE.length - 1];
-    it.each(fewerInCi(cuts, 2))('cut at %i, three starts are alike', async (cut) => {
-      const files = {
-        'a.base': BASE,
-        'appendonly.aof.manifest': MANIFEST,
-        'b.incr': MIDDLE.slice(0, cut),
-        'c.incr': LAST,
-      };
-      const [real, ours] = [await starts('redis', files, 'yes'), await starts('faultline', files, 'yes')];
-      expect(ours).toEqual(real);
-      expect(real.join('\n').includes('the truncated file is not the last file')).toBe(
-        cut !== MIDDLE.indexOf(command('MULTI')),
-      );
-    });
+    it.each(fewerInCi(cuts, 2))(
+      'three starts on a middle AOF file truncated at byte %i behave as in Redis',
+      async (cut) => {
+        const files = {
+          'a.base': BASE,
+          'appendonly.aof.manifest': MANIFEST,
+          'b.incr': MIDDLE.slice(0, cut),
+          'c.incr': LAST,
+        };
+        const [real, ours] = [await starts('redis', files, 'yes'), await starts('faultline', files, 'yes')];
+        expect(ours).toEqual(real);
+        expect(real.join('\n').includes('the truncated file is not the last file')).toBe(
+          cut !== MIDDLE.indexOf(command('MULTI')),
+        );
+      },
+    );
 
-    it('a base that ends early, and one that may not be cut', { tags: 'nightly' }, async () => {
-      const files = {
-        'a.base': BASE.slice(0, -3),
-        'appendonly.aof.manifest': MANIFEST,
-        'b.incr': MIDDLE,
-        'c.incr': LAST,
-      };
-      for (const truncates of ['yes', 'no'])
-        expect(await starts('faultline', files, truncates)).toEqual(await starts('redis', files, truncates));
-    });
+    it(
+      'a truncated base file is handled as in Redis with aof-load-truncated on and off',
+      { tags: 'nightly' },
+      async () => {
+        const files = {
+          'a.base': BASE.slice(0, -3),
+          'appendonly.aof.manifest': MANIFEST,
+          'b.incr': MIDDLE,
+          'c.incr': LAST,
+        };
+        for (const truncates of ['yes', 'no'])
+          expect(await starts('faultline', files, truncates)).toEqual(await starts('redis', files, truncates));
+      },
+    );
   }));

@@ -1,4 +1,7 @@
-/** Scripts with one mistake each cannot start exactly if a real shell starts no server, and the quoted error is its own. */
+/**
+ * Tests start scripts with one mistake each. The importer must report "cannot start" exactly when a real shell starts
+ * no server, and must quote that shell's error.
+ */
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { CannotStartError } from '../../sim/importers/cannotStart.ts';

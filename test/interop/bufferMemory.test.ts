@@ -17,7 +17,7 @@ const BUFFER_FIELDS = [
   'mem_not_counted_for_evict',
 ] as const;
 
-/** 10 MB of writes to 1,000 keys wait for two replicas, which then disconnect. */
+/** Queues 10 MB of writes for two stalled replicas, then disconnects them. Returns INFO from before and after that. */
 const stalledStream = async (server: ObservedServer): Promise<Record<string, string>[]> => {
   const replicas = [await server.stalledReplica(), await server.stalledReplica()];
   for (let round = 0; round < 10; round++)
@@ -29,7 +29,7 @@ const stalledStream = async (server: ObservedServer): Promise<Record<string, str
   return [stalled, await server.info()];
 };
 
-/** Requests that together need more than `maxmemory-clients 1mb`, each for another reason. */
+/** Requests that each exceed `maxmemory-clients 1mb` in a different way. */
 const GREEDY: readonly (readonly [string, string])[] = [
   ['one argument', command('SET', 'k', 'x'.repeat(1.5 * MB))],
   ['many arguments', command('RPUSH', 'k', ...times(1500, () => 'x'.repeat(1000)))],
@@ -47,7 +47,7 @@ describe('memory of buffers, compared with redis-server 7.0', () =>
       expect(Number(theirs[0]?.['mem_clients_slaves'])).toBeGreaterThan(8 * MB);
       for (const [phase, real] of theirs.entries()) {
         expect([real['evicted_keys'], ours[phase]?.['evicted_keys']]).toEqual(['0', '0']);
-        // A PING in the stream may begin another block of 20 KB.
+        // Allow for one extra 20 KB buffer block, which a PING in the replication stream may start.
         for (const name of BUFFER_FIELDS)
           expect(Math.abs(Number(ours[phase]?.[name]) - Number(real[name])), name).toBeLessThan(24_000);
         expect(Math.abs(Number(ours[phase]?.['used_memory']) - Number(real['used_memory']))).toBeLessThan(MB / 2);
@@ -81,7 +81,7 @@ describe('memory of buffers, compared with redis-server 7.0', () =>
       ),
     );
 
-    test.each(KINDS)('%s: a single large reply counts while the client does not read it', (kind) =>
+    test.each(KINDS)('%s: a single large unread reply counts towards maxmemory-clients', (kind) =>
       ObservedServer.during(kind, '--maxmemory-clients 3mb', async (server) => {
         await server.client.run('SETRANGE', 'value', String(30 * MB), 'x');
         server.send('GET value\r\n').socket.pause();

@@ -1,6 +1,6 @@
 /**
- * BullMQ runs its queues on our server: everything it does is scripts of its own, over streams, sorted sets, lists and
- * hashes. The same programme runs on redis-server, and what comes of it is the same.
+ * Runs the same BullMQ programs on the engine and on redis-server, and compares the results. BullMQ works through Lua
+ * scripts on streams, sorted sets, lists and hashes.
  */
 import { FlowProducer, Queue, QueueEvents, Worker } from 'bullmq';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -15,11 +15,11 @@ interface Programme {
   readonly queue: Queue;
   readonly name: string;
   readonly connection: { readonly host: string; readonly port: number; readonly maxRetriesPerRequest: null };
-  /** Ends it with everything else. */
+  /** Registers a resource to be closed when the program ends, and returns it. */
   keep<Thing extends { close(): Promise<unknown> }>(thing: Thing): Thing;
 }
 
-/** Runs the same on both servers, at the same time, and gives what came of each. */
+/** Runs the program on both servers concurrently, and returns both results. */
 const onBoth = async <Outcome>(
   name: string,
   run: (programme: Programme) => Promise<Outcome>,
@@ -46,7 +46,7 @@ const expectSame = <Outcome>([theirs, ours]: readonly Outcome[]): Outcome => {
   return ours as Outcome;
 };
 
-/** Resolves when the worker has finished so many jobs, well or not. */
+/** Resolves when `count` jobs have either completed or failed their last attempt. */
 const finished = (worker: Worker, count: number): Promise<void> =>
   new Promise((resolve) => {
     let seen = 0;
@@ -60,7 +60,7 @@ const finished = (worker: Worker, count: number): Promise<void> =>
     });
   });
 
-describe('BullMQ on our server as on redis-server', () =>
+describe('BullMQ on the engine, compared with redis-server', () =>
   requireRedis(() => {
     beforeAll(async () => {
       const [redis, faultline] = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
@@ -71,7 +71,7 @@ describe('BullMQ on our server as on redis-server', () =>
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
-    test('jobs are added, worked on and counted; events say so', async () => {
+    test('BullMQ adds, processes and counts jobs and emits their events as on Redis', async () => {
       const outcome = expectSame(
         await onBoth('plain', async ({ queue, name, connection, keep }) => {
           const events = keep(new QueueEvents(name, { connection }));
@@ -106,7 +106,7 @@ describe('BullMQ on our server as on redis-server', () =>
       expect(outcome.value).toBe(12);
     });
 
-    test('priorities, delays, retries with backoff, and what fails in the end', async () => {
+    test('BullMQ priorities, delays, retries with backoff and final failures work as on Redis', async () => {
       const outcome = expectSame(
         await onBoth('order', async ({ queue, name, connection, keep }) => {
           const order: string[] = [];
@@ -135,7 +135,8 @@ describe('BullMQ on our server as on redis-server', () =>
           expect((await queue.getJob(late.id as string))?.processedOn).toBeGreaterThanOrEqual(late.timestamp + 500);
           const failed = await queue.getFailed();
           return {
-            // Once it is due, the delayed job overtakes those with a priority, so its place depends on the machine.
+            // Once it is due, the delayed job overtakes prioritised jobs, so its position depends on the machine's
+            // speed.
             begin: order.filter((job) => job !== 'late').slice(0, 4),
             times: order.toSorted(),
             failed: failed.map((job) => `${job.name} ${job.failedReason} ${job.attemptsMade}`),
@@ -145,7 +146,7 @@ describe('BullMQ on our server as on redis-server', () =>
       expect(outcome.begin).toEqual(['first', 'high', 'middle', 'low']);
     });
 
-    test('flows: a parent runs when its children are done', async () => {
+    test('the parent job of a BullMQ flow runs after its children have completed', async () => {
       const outcome = expectSame(
         await onBoth('family', async ({ name, connection, keep }) => {
           const flows = keep(new FlowProducer({ connection }));
@@ -182,7 +183,7 @@ describe('BullMQ on our server as on redis-server', () =>
       expect(outcome.value).toBe(6);
     });
 
-    test('a rate limit, a repeated job, pausing and emptying', async () => {
+    test('BullMQ rate limits, repeated jobs, pausing and draining work as on Redis', async () => {
       const outcome = expectSame(
         await onBoth('limits', async ({ queue, name, connection, keep }) => {
           const times: number[] = [];

@@ -1,4 +1,4 @@
-/** What the cluster bus of our server holds of the real machine's memory. */
+/** Tests the real memory use of the engine's cluster bus. */
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { type ClusterProcess, withNodes } from '../support/clusterNodes.ts';
@@ -13,7 +13,7 @@ const residentKib = (pid: number): number =>
   Number(execFileSync('ps', ['-o', 'rss=', '-p', String(pid)], { encoding: 'utf8' }));
 
 requireRedis(() =>
-  test('a length that is only claimed holds no memory', () =>
+  test('a bus message header that claims a large length does not allocate that memory', () =>
     withNodes(['faultline'], async (nodes) => {
       const [node] = nodes as [ClusterProcess];
       const head = Buffer.alloc(2256);

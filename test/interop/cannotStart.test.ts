@@ -1,6 +1,6 @@
 /**
- * Generated configurations, sound and broken, are imported and given to the real server of their image. The importer
- * says that a deployment cannot start exactly if that server exits, with its error and the line of the defect.
+ * Imports generated valid and invalid configurations, and also runs them on the real server of their image. The
+ * importer must report "cannot start" exactly when that server exits, with the same error and the faulty line.
  */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -36,7 +36,7 @@ const OF_SENTINELS = [
   'sentinel announce-hostnames no',
   'timeout 30',
 ];
-/** Only some versions accept these, or none. */
+/** Configuration lines that some or all versions reject. */
 const SUSPECT = [
   'dir /var/lib/redis-absent',
   'logfile /var/log/redis-absent/server.log',
@@ -78,7 +78,7 @@ const casesOf = (isSentinel: boolean) => {
 
 const TAGS: Readonly<Record<string, string>> = { 'valkey-8': 'valkey:8.0', 'valkey-9': 'valkey:9.1' };
 
-/** What the real server prints before it exits; null if it starts. */
+/** Starts the real server, and returns its output if it exits, or null if it becomes ready. */
 const realExit = (version: VersionName, words: readonly string[]): Promise<string | null> =>
   new Promise((resolve, reject) => {
     const child = spawn(serverOf(version), words, { cwd: mkdtempSync(join(directory, 'data-')) });
@@ -101,31 +101,34 @@ const errorOf = (load: () => unknown): unknown => {
 };
 
 requireVersions(() => {
-  test.each(REAL_VERSIONS)('a deployment of %s cannot start exactly if its real server exits', async (version) => {
-    const [port, watched] = [await freePort(), await freePort()];
-    const image = TAGS[version] ?? version.replace('-', ':');
-    const program = `${versionOf(version).product}-server`;
-    const cases = fc.sample(fc.oneof(casesOf(false), casesOf(true)), fewerInCi(300, 20));
-    const wrong = new Set<string>();
-    for (const { isSentinel, before, line, file } of cases) {
-      const lines = [isSentinel ? `sentinel monitor shop 127.0.0.1 ${watched} 1` : 'hz 10', ...before];
-      const text = file === 'marked' ? `\uFEFF# Settings\n${lines.join('\n')}\n` : `${[...lines, line].join('\n')}\n`;
-      const path = join(directory, 'own.conf');
-      const named = file === 'none' ? [] : [file === 'missing' ? `${path}.old` : path];
-      const words = [...named, ...(isSentinel ? ['--sentinel'] : []), '--port', String(port), '--bind', '127.0.0.1'];
-      const services = {
-        main: { image, network_mode: 'host', command: `${program} --port ${watched}` },
-        own: { image, network_mode: 'host', command: [program, ...words], volumes: [`./own.conf:${path}`] },
-      };
-      writeFileSync(path, text);
-      const real = await realExit(version, words);
-      const error = errorOf(() => loadTexts({ 'compose.yaml': JSON.stringify({ services }) }, { 'own.conf': text }));
-      const place = named[0] === path ? `own.conf:${file === 'marked' ? 1 : lines.length + 1}` : 'compose.yaml:1';
-      const failure = error instanceof CannotStartError ? error.failure : null;
-      const isQuoted = real?.includes(String(failure?.output)) === true;
-      if (real === null ? error !== null : !isQuoted || `${failure?.file}:${failure?.line}` !== place)
-        wrong.add(`${file}, ${line}: real: ${real?.trim().split('\n').at(-1) ?? 'starts'}; ours: ${String(error)}`);
-    }
-    expect([...wrong]).toEqual([]);
-  });
+  test.each(REAL_VERSIONS)(
+    'the importer reports that a %s deployment cannot start exactly when the real server exits',
+    async (version) => {
+      const [port, watched] = [await freePort(), await freePort()];
+      const image = TAGS[version] ?? version.replace('-', ':');
+      const program = `${versionOf(version).product}-server`;
+      const cases = fc.sample(fc.oneof(casesOf(false), casesOf(true)), fewerInCi(300, 20));
+      const wrong = new Set<string>();
+      for (const { isSentinel, before, line, file } of cases) {
+        const lines = [isSentinel ? `sentinel monitor shop 127.0.0.1 ${watched} 1` : 'hz 10', ...before];
+        const text = file === 'marked' ? `\uFEFF# Settings\n${lines.join('\n')}\n` : `${[...lines, line].join('\n')}\n`;
+        const path = join(directory, 'own.conf');
+        const named = file === 'none' ? [] : [file === 'missing' ? `${path}.old` : path];
+        const words = [...named, ...(isSentinel ? ['--sentinel'] : []), '--port', String(port), '--bind', '127.0.0.1'];
+        const services = {
+          main: { image, network_mode: 'host', command: `${program} --port ${watched}` },
+          own: { image, network_mode: 'host', command: [program, ...words], volumes: [`./own.conf:${path}`] },
+        };
+        writeFileSync(path, text);
+        const real = await realExit(version, words);
+        const error = errorOf(() => loadTexts({ 'compose.yaml': JSON.stringify({ services }) }, { 'own.conf': text }));
+        const place = named[0] === path ? `own.conf:${file === 'marked' ? 1 : lines.length + 1}` : 'compose.yaml:1';
+        const failure = error instanceof CannotStartError ? error.failure : null;
+        const isQuoted = real?.includes(String(failure?.output)) === true;
+        if (real === null ? error !== null : !isQuoted || `${failure?.file}:${failure?.line}` !== place)
+          wrong.add(`${file}, ${line}: real: ${real?.trim().split('\n').at(-1) ?? 'starts'}; ours: ${String(error)}`);
+      }
+      expect([...wrong]).toEqual([]);
+    },
+  );
 });

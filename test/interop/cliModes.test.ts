@@ -1,7 +1,6 @@
 /**
- * redis-cli's modes on our server and on redis-server, side by side: what it finds by scanning, what it measures, what
- * it pipes in, the snapshots that it takes as a replica would, and its ways of printing. What may differ (the order of
- * SCAN, times, estimates) is left out of the comparison by name.
+ * Compares the modes of redis-cli on the engine and on redis-server: key scans, measurements, `--pipe`, snapshot
+ * downloads and output formats. SCAN order, times and estimates are excluded from the comparison.
  */
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -13,7 +12,7 @@ import { type ServerKind, type ServerProcess, startServerProcess } from '../supp
 import { requireRedis } from '../support/requireRedis.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
-/** A mode that should have ended by itself is ended, and the test fails. */
+/** The time after which redis-cli is killed and the test fails. */
 const MODE_MS_MAX = 20_000;
 const LIBRARY = "#!lua name=mine\nredis.register_function('mine', function(keys, arguments) return arguments[1] end)";
 
@@ -36,18 +35,18 @@ const run = (server: ServerProcess, words: readonly string[], input = ''): Promi
         else resolve({ text: said + complaints, status: child.exitCode ?? 0 });
       },
     );
-    // It may end without having read anything.
+    // Ignore write errors, because redis-cli may exit without reading its input.
     child.stdin?.on('error', () => {});
     child.stdin?.end(input, 'latin1');
   });
 
-/** The same on both; both answers. */
+/** Runs redis-cli with the same arguments against both servers, and returns both results. */
 const onBoth = async (words: readonly string[], input = ''): Promise<readonly [redis: Said, ours: Said]> => {
   const [redis, ours] = await Promise.all(KINDS.map((kind) => run(servers[kind], words, input)));
   return [redis as Said, ours as Said];
 };
 
-/** The same on both, and the same comes of it, after `relevant` has taken away what is each one's own. */
+/** Asserts that redis-cli has the same exit status and output for both servers, after filtering with `relevant`. */
 const expectSame = async (
   words: readonly string[],
   relevant: (text: string) => string = (text) => text,
@@ -65,7 +64,10 @@ const request = (...words: readonly (string | number)[]): string =>
 const each = <Value>(count: number, make: (index: number) => Value): Value[] =>
   Array.from({ length: count }, (_, index) => make(index));
 
-/** Strings, lists, sets, hashes, sorted sets and streams, of each kind one that is clearly the largest. */
+/**
+ * Returns commands that create strings, lists, sets, hashes, sorted sets and streams, with one clearly largest key of
+ * each type.
+ */
 const data = (): string =>
   [
     ...each(300, (size) => request('SET', `string:${size}`, 'x'.repeat(size))),
@@ -79,10 +81,12 @@ const data = (): string =>
     ]),
   ].join('');
 
-/** From the summary on: what was found on the way depends on the order of SCAN. */
+/** Returns the output from the summary onwards. The progress lines before it depend on the order of SCAN. */
 const summary = (text: string): string => text.slice(text.indexOf('-------- summary'));
 
-/** Runs a mode that has no end until it has said enough. What it says into a pipe it would keep back otherwise. */
+/**
+ * Runs an endless redis-cli mode until its output satisfies `isEnough`. `stdbuf` stops it from buffering the output.
+ */
 const untilSaid = (words: readonly string[], isEnough: (text: string) => boolean): Promise<string> =>
   new Promise((resolve, reject) => {
     const child: ChildProcess = spawn('stdbuf', ['-oL', 'redis-cli', ...words], { stdio: ['ignore', 'pipe', 'pipe'] });
@@ -101,7 +105,7 @@ const untilSaid = (words: readonly string[], isEnough: (text: string) => boolean
     });
   });
 
-describe("redis-cli's modes on our server as on redis-server", () =>
+describe('redis-cli modes on the engine, compared with redis-server', () =>
   requireRedis(() => {
     beforeAll(async () => {
       const directives = ['--repl-diskless-sync-delay', '0'];
@@ -115,15 +119,15 @@ describe("redis-cli's modes on our server as on redis-server", () =>
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
-    it('--pipe counts errors, and takes inline commands too', async () => {
+    it('redis-cli --pipe counts errors and accepts inline commands', async () => {
       const text = `${request('SET', 'piped', 1)}PING\r\n${request('LPUSH', 'piped', 'x')}${request('NOSUCH')}`;
       expect(await expectSame(['--pipe', '-n', '1'], undefined, text)).toContain('errors: 2, replies: 4');
     });
 
-    it('--bigkeys, --memkeys and --hotkeys find what is largest and asked for most', async () => {
+    it('redis-cli --bigkeys, --memkeys and --hotkeys find the largest and most accessed keys', async () => {
       expect(await expectSame(['--bigkeys'], summary)).toContain('Biggest stream found \'"stream:60"\' has 60 entries');
-      // How much a key takes is an estimate; which one takes most is not, but for short streams: redis-server gives
-      // each the same block.
+      // Sizes are estimates, so compare only which key is largest. Skip streams, because redis-server allocates the
+      // same block size for all short streams.
       const largest = (text: string): string =>
         summary(text).replace(/with [0-9]+ bytes.*|has [0-9]+ bytes|Biggest stream.*/g, '');
       for (const samples of [[], ['--memkeys-samples', '0']]) {
@@ -137,7 +141,7 @@ describe("redis-cli's modes on our server as on redis-server", () =>
       await expectSame(['CONFIG', 'SET', 'maxmemory-policy', 'noeviction']);
     });
 
-    it('--latency and --stat measure for as long as they are told', async () => {
+    it('redis-cli --latency and --stat print measurements for the given interval', async () => {
       for (const said of await onBoth(['--latency', '-i', '0.2']))
         expect(said.text).toMatch(/^[0-9]+ [0-9]+ [0-9.]+ [1-9][0-9]*$/m);
       const { port } = servers.faultline;
@@ -148,7 +152,7 @@ describe("redis-cli's modes on our server as on redis-server", () =>
       expect(stat).toMatch(/^32[0-9] +[0-9.]+[KM] +[1-9][0-9]* +0 +[0-9]+ \(\+[0-9]+\) +[0-9]+/m);
     });
 
-    it('--scan, -r, -x, -X, --eval and the ways of printing', async () => {
+    it('redis-cli --scan, -r, -x, -X, --eval and the output formats work as with Redis', async () => {
       const sorted = (text: string): string => text.split('\n').sort().join('\n');
       expect((await expectSame(['--scan', '--pattern', 'string:1*'], sorted)).split('\n')).toHaveLength(112);
       await expectSame(['-r', '3', '-i', '0.01', 'INCR', 'counter']);
@@ -168,7 +172,7 @@ describe("redis-cli's modes on our server as on redis-server", () =>
       expect(await expectSame(['--eval', script, 'string:3', ',', 'argument'])).toBe('string:3\nargument\nxxx\n');
     });
 
-    it('-u, --user and -a say who asks; without the password nobody is answered', async () => {
+    it('redis-cli authenticates with -a and -u, and gets NOAUTH without a password', async () => {
       await expectSame(['CONFIG', 'SET', 'requirepass', 'secret']);
       try {
         expect(await expectSame(['PING'])).toContain('NOAUTH');
@@ -189,7 +193,7 @@ describe("redis-cli's modes on our server as on redis-server", () =>
       }
     });
 
-    it('--rdb and --functions-rdb fetch a snapshot that redis-server reads: everything, or the functions alone', async () => {
+    it('redis-cli --rdb and --functions-rdb download snapshots that redis-server can load', async () => {
       for (const diskless of ['yes', 'no']) {
         await expectSame(['CONFIG', 'SET', 'repl-diskless-sync', diskless]);
         for (const mode of ['--rdb', '--functions-rdb']) {
@@ -210,12 +214,12 @@ describe("redis-cli's modes on our server as on redis-server", () =>
           await reader.stop();
         }
       }
-      // Who wanted the snapshot only is no replica any more.
+      // A client that requested only the snapshot must not remain connected as a replica.
       expect(servers.faultline.cli('INFO', 'replication')).toContain('connected_slaves:0');
       expect(servers.faultline.log()).toContain('should be disconnected asap');
     });
 
-    it('--replica shows the stream of commands behind the snapshot, of which it wants nothing', async () => {
+    it('redis-cli --replica skips the snapshot and prints the replication stream', async () => {
       for (const kind of KINDS) {
         const server = servers[kind];
         const writer = setInterval(() => void run(server, ['SET', 'streamed', 'to the replica']).catch(() => {}), 100);
@@ -229,7 +233,7 @@ describe("redis-cli's modes on our server as on redis-server", () =>
       }
     });
 
-    it('REPLCONF takes what redis-cli asks for, and refuses the rest in the same words', async () => {
+    it('REPLCONF rdb-only and rdb-filter-only accept and reject the same values as in Redis', async () => {
       for (const words of [
         'rdb-only 2',
         'rdb-only x',

@@ -1,6 +1,6 @@
 /**
- * COMMAND beside redis-server's, for all commands that we have: every fact of INFO and DOCS, the lists, and which
- * words are keys. The prose is our own.
+ * Compares COMMAND with redis-server for all the engine's commands: INFO, DOCS, LIST and key extraction. Descriptive
+ * text is not compared, because the engine has its own.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type RespVersion, encodeReply } from '../../engine/protocol/encode.ts';
@@ -11,12 +11,12 @@ import { type ServerKind, type ServerProcess, startServerProcess } from '../supp
 import { requireRedis } from '../support/requireRedis.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
-/** Commands that ours lacks or knows otherwise; the list of what is left out in `docs/reference/server.md`. */
+/** Commands that the engine lacks or defines differently. `docs/reference/server.md` lists what is unsupported. */
 const LEFT_OUT: readonly string[] = ['module', 'acl'];
 
 const PROSE: readonly string[] = ['summary', 'complexity', 'history', 'replaced_by', 'notes'];
 
-/** Sets have no order, nor have maps by name. */
+/** Converts a reply to a comparable value that ignores the order of sets and maps, and omits descriptive text. */
 const plain = (reply: Reply): unknown => {
   if (reply instanceof Status) return `+${reply.text}`;
   if (reply instanceof SetReply) return { set: reply.items.map((item) => JSON.stringify(plain(item))).toSorted() };
@@ -27,7 +27,7 @@ const plain = (reply: Reply): unknown => {
   return Array.isArray(reply) ? (reply as readonly Reply[]).map(plain) : reply;
 };
 
-/** A row of INFO by the command's name, its subcommands by theirs. */
+/** Indexes the rows of COMMAND INFO, and the subcommands within each row, by name. */
 const byName = (rows: Reply): Map<string, unknown> =>
   new Map(
     (rows as readonly (readonly Reply[])[]).map((row) => {
@@ -42,7 +42,7 @@ const byName = (rows: Reply): Map<string, unknown> =>
     }),
   );
 
-describe('COMMAND beside redis-server 7.0', () =>
+describe('COMMAND compared with redis-server 7.0', () =>
   requireRedis(() => {
     let servers: readonly ServerProcess[] = [];
     let clients: readonly RawClient[] = [];
@@ -61,14 +61,14 @@ describe('COMMAND beside redis-server 7.0', () =>
     const ask = (...words: readonly string[]): Promise<Reply[]> =>
       Promise.all(clients.map((client) => client.run(...words)));
 
-    test('every field of every command and subcommand that we have', async () => {
+    test('COMMAND returns the same fields as Redis for every command and subcommand', async () => {
       const [theirs, ours] = (await ask('COMMAND')).map(byName) as [Map<string, unknown>, Map<string, unknown>];
       expect(ours.size).toBeGreaterThan(200);
       for (const [name, row] of ours) if (!LEFT_OUT.includes(name)) expect(row, name).toEqual(theirs.get(name));
       expect([...theirs.keys()].filter((name) => !ours.has(name) && !LEFT_OUT.includes(name))).toEqual([]);
     });
 
-    test('the documentation of each', async () => {
+    test('COMMAND DOCS matches Redis for every command, apart from descriptive text', async () => {
       const [theirs, ours] = (await ask('COMMAND', 'DOCS')).map(plain) as [
         Record<string, unknown>,
         Record<string, unknown>,
@@ -108,7 +108,7 @@ describe('COMMAND beside redis-server 7.0', () =>
       ['NOTHING'],
       ['LIST', 'FILTERBY', 'x', 'y'],
       ['LIST', 'FILTERBY', 'MODULE', 'x'],
-    ])('COMMAND %s %s %s', async (...words) => {
+    ])('COMMAND %s %s %s gives the same reply as Redis', async (...words) => {
       const [theirs, ours] = await ask('COMMAND', ...words);
       const shown = (reply: Reply | undefined): unknown => plainOrText(reply as Reply, 3);
       expect(shown(ours)).toEqual(shown(theirs));
@@ -120,18 +120,18 @@ describe('COMMAND beside redis-server 7.0', () =>
       ['ACLCAT', 'nothing'],
       ['PATTERN', 'config|*'],
       ['PATTERN', 'GEO*'],
-    ])('COMMAND LIST FILTERBY %s %s', async (kind, name) => {
+    ])('COMMAND LIST FILTERBY %s %s lists the same commands as Redis', async (kind, name) => {
       const [theirs, ours] = await ask('COMMAND', 'LIST', 'FILTERBY', kind, name);
       expect([...(ours as readonly string[])].toSorted()).toEqual([...(theirs as readonly string[])].toSorted());
     });
 
-    test('since when there is each command of data', async () => {
+    test('each data command has the same "since" version as in the COMMAND DOCS of Redis', async () => {
       const [docs] = (await ask('COMMAND', 'DOCS')).map(plain) as [
         Record<string, { since: string; subcommands?: Record<string, { since: string }> }>,
       ];
       for (const { name, since, flags, movableKeys } of familyRows) {
         const own = docs[name] ?? docs[name.split('|')[0] as string]?.subcommands?.[name];
-        // What came later is compared with servers that have it.
+        // Commands newer than 7.0 must be unknown to this server. Other tests compare them with newer servers.
         expect(/^(?:7\.[1-9]|[89])/.test(since) ? undefined : since, name).toBe(own?.since);
         expect(movableKeys !== undefined, name).toBe(flags.includes('movablekeys'));
       }

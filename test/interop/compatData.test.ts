@@ -1,6 +1,6 @@
 /**
- * What servers and sentinels of earlier builds left on disks: this build starts from it and answers as they did, and a
- * real redis-server takes over what this one writes of it. The ports in the files become ports that nobody listens on.
+ * Tests files written by servers and sentinels of earlier builds. This build must load them and give the same replies,
+ * and redis-server must load what this build then writes. Ports in the files are replaced with free ports.
  */
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,7 +17,7 @@ import { CORPUS, GENERATIONS } from '../compat/generations.ts';
 const BUS_OFFSET = 10_000;
 const directories: string[] = [];
 
-/** A directory of its own with these files in it. */
+/** Copies `source` to a new temporary directory, and returns its path. */
 const copyOf = (source: string): string => {
   const directory = mkdtempSync(join(tmpdir(), 'faultline-compat-'));
   directories.push(directory);
@@ -25,7 +25,7 @@ const copyOf = (source: string): string => {
   return directory;
 };
 
-/** Nobody may be reached by chance at an address that stands in a file. */
+/** Replaces the ports in a file with free ports, so that the server cannot accidentally reach another process. */
 const withFreePorts = async (text: string): Promise<string> => {
   let changed = text;
   for (const port of new Set([...text.matchAll(/\b70\d\d\b/g)].map(([found]) => Number(found)))) {
@@ -38,7 +38,7 @@ const withFreePorts = async (text: string): Promise<string> => {
 };
 
 describe.each(GENERATIONS.filter((generation) => existsSync(join(CORPUS, generation, 'data'))))(
-  'what %s left on disks',
+  'data files written by %s',
   (generation) =>
     requireRedis(() => {
       const data = join(CORPUS, generation, 'data');
@@ -52,20 +52,23 @@ describe.each(GENERATIONS.filter((generation) => existsSync(join(CORPUS, generat
         ['snapshot', 'no', async (server) => server.cli('SAVE')],
         ['append-only', 'yes', rewriteLog],
         ['append-only-text', 'yes', async () => {}],
-      ])('%s holds every key, here and then in a real redis-server', async (name, appendonly, rewrite) => {
-        const directory = copyOf(join(data, name));
-        for (const kind of ['faultline', 'redis'] satisfies ServerKind[]) {
-          await withServers(
-            [startServerProcess(kind, ['--appendonly', appendonly], [], [], null, directory)],
-            async (server) => {
-              expect(answersOf(server.port, read('asked.redis'))).toBe(read('answers.txt'));
-              await rewrite(server);
-            },
-          );
-        }
-      });
+      ])(
+        'the engine and then redis-server load every key from the older %s directory',
+        async (name, appendonly, rewrite) => {
+          const directory = copyOf(join(data, name));
+          for (const kind of ['faultline', 'redis'] satisfies ServerKind[]) {
+            await withServers(
+              [startServerProcess(kind, ['--appendonly', appendonly], [], [], null, directory)],
+              async (server) => {
+                expect(answersOf(server.port, read('asked.redis'))).toBe(read('answers.txt'));
+                await rewrite(server);
+              },
+            );
+          }
+        },
+      );
 
-      test.concurrent('a rewritten redis.conf and its users', async () => {
+      test.concurrent('a redis.conf and an ACL file written by an earlier build load with the same settings', async () => {
         const directory = copyOf(join(data, 'configuration'));
         await withServers(
           [startServerProcess('faultline', [], [], [join(directory, 'redis.conf')], null, directory)],
@@ -106,7 +109,7 @@ describe.each(GENERATIONS.filter((generation) => existsSync(join(CORPUS, generat
         );
       });
 
-      test.concurrent("a sentinel's file", async () => {
+      test.concurrent('a sentinel restores its state from a configuration file written by an earlier build', async () => {
         const lines = (await withFreePorts(read('sentinel.conf')))
           .split('\n')
           .filter((line) => !/^(?:port|bind|dir|logfile) /.test(line));
@@ -135,13 +138,13 @@ describe.each(GENERATIONS.filter((generation) => existsSync(join(CORPUS, generat
         }
       });
 
-      test.concurrent('a nodes.conf', async () => {
+      test.concurrent('a cluster node restores its state from a nodes.conf written by an earlier build', async () => {
         const directory = mkdtempSync(join(tmpdir(), 'faultline-compat-'));
         directories.push(directory);
         writeFileSync(join(directory, 'nodes.conf'), await withFreePorts(read('nodes.conf')), 'latin1');
         const node = await startNode('faultline', [], { directory });
         try {
-          // Without addresses and times: who is there, as what, with which epoch and slots.
+          // Compare each node's ID, flags, primary, epoch and slots, but not its address or times.
           const nodes = (text: string): readonly string[] =>
             text
               .split('\n')

@@ -1,6 +1,6 @@
 /**
- * CONFIG REWRITE beside redis-server 7.0: the same file and the same changes, and the file that comes out. New
- * directives come in the order of a hash table there, so the lines behind the signature are compared sorted.
+ * Compares the files that CONFIG REWRITE writes on the engine and on redis-server 7.0 after the same changes. Redis
+ * appends new directives in hash table order, so the lines after the signature comment are sorted.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,11 +26,11 @@ const makeDirectory = (): string => {
   return directory;
 };
 
-/** What differs from process to process. */
+/** Normalises a rewritten file: sorts the appended lines, and masks the server's directory and port. */
 const comparable = (text: string, server: ServerProcess): string => {
   const [own, added] = text.split(`${SIGNATURE}\n`);
   const sorted = added === undefined ? '' : `${SIGNATURE}\n${added.split('\n').toSorted().join('\n')}`;
-  // The digits of the port may also occur in the hash of a password.
+  // Match whole words only, because the digits of the port may also occur in a password hash.
   const port = new RegExp(`\\b${server.port}\\b`, 'g');
   return `${own}${sorted}`.replaceAll(server.directory, '<directory>').replaceAll(port, '<port>');
 };
@@ -41,7 +41,9 @@ interface Rewritten {
   readonly replies: readonly string[];
 }
 
-/** Starts a server on the file, runs the commands, rewriting where `rewrite` stands. */
+/**
+ * Starts a server with this configuration and runs the commands. Returns the replies and the file after each rewrite.
+ */
 const rewrite = async (
   kind: ServerKind,
   text: string,
@@ -157,19 +159,22 @@ const CASES: readonly [string, string, readonly (readonly string[])[]][] = [
   ],
 ];
 
-describe('CONFIG REWRITE beside redis-server 7.0', () =>
+describe('CONFIG REWRITE compared with redis-server 7.0', () =>
   requireRedis(() => {
     afterAll(() => {
       for (const directory of directories) rmSync(directory, { recursive: true });
     });
 
-    test.each(fewerInCi(CASES, { every: 3 }))('%s', async (_name, text, commands) => {
-      const [theirs, ours] = await Promise.all(KINDS.map((kind) => rewrite(kind, text, commands)));
-      expect(ours).toEqual(theirs);
-      expect(ours?.files).not.toEqual([]);
-    });
+    test.each(fewerInCi(CASES, { every: 3 }))(
+      'CONFIG REWRITE writes the same file as Redis: %s',
+      async (_name, text, commands) => {
+        const [theirs, ours] = await Promise.all(KINDS.map((kind) => rewrite(kind, text, commands)));
+        expect(ours).toEqual(theirs);
+        expect(ours?.files).not.toEqual([]);
+      },
+    );
 
-    test('what was rewritten is what the next start reads', async () => {
+    test('settings saved by CONFIG REWRITE are in effect after a restart', async () => {
       const directory = makeDirectory();
       const path = join(directory, 'redis.conf');
       const port = await freePort();
@@ -183,10 +188,10 @@ describe('CONFIG REWRITE beside redis-server 7.0', () =>
         first.cli('CONFIG', 'REWRITE');
         before = shown.map((name) => first.cli('CONFIG', 'GET', name));
       });
-      // The test's own options would win over the file's: without them.
+      // `save` is not compared below, because the test's command-line options override the file.
       const second = readFileSync(path, 'latin1');
       expect(second).toContain(`replicaof 127.0.0.1 ${port}\n`);
-      // In the same directory: that is in the file too, and there must be one.
+      // Restart in the same directory, because the rewritten file names it in `dir` and it must exist.
       await withServers([startServerProcess('faultline', [], [], [path], null, directory)], async (server) => {
         const saved = shown.filter((name) => name !== 'save');
         expect(saved.map((name) => (server as ServerProcess).cli('CONFIG', 'GET', name))).toEqual(
@@ -195,7 +200,7 @@ describe('CONFIG REWRITE beside redis-server 7.0', () =>
       });
     });
 
-    test('without a file, and where it cannot be written', async () => {
+    test('CONFIG REWRITE fails as in Redis if there is no config file or it cannot be written', async () => {
       const replies = await Promise.all(
         KINDS.map(async (kind) => {
           const said: string[] = [];

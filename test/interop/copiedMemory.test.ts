@@ -1,5 +1,6 @@
 /**
- * What redis-server takes of the machine beside a child that saves: the estimate by which containers run out of memory.
+ * Measures the memory that redis-server uses during BGSAVE, to validate the copy-on-write estimate that decides when
+ * simulated containers run out of memory.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -14,9 +15,9 @@ const KEYS = 20_000;
 /** The factor by which an estimate may be wrong. */
 const TOLERANCE = 2;
 
-describe('memory beside a child', () =>
+describe('memory use during a background save', () =>
   requireRedis(() => {
-    test('used_memory is what the process takes, and each write copies pages until all are copied', async () => {
+    test('used_memory is close to resident memory, and copy-on-write is within twice the estimate', async () => {
       const directory = mkdtempSync(join(tmpdir(), 'faultline-copied-'));
       const port = await freePort();
       const server = spawn(
@@ -58,7 +59,7 @@ describe('memory beside a child', () =>
         expect(resident / used).toBeLessThan(1.2);
         for (const writes of [500, 3000, 20_000]) {
           cli(['BGSAVE']);
-          // A prime steps through all keys as if at random.
+          // Multiplying by a prime visits all keys in a scattered order.
           cli(
             ['--pipe'],
             Array.from({ length: writes }, (_, index) => `SET k:${(index * 7919) % KEYS} ${'y'.repeat(500)}\r\n`).join(

@@ -1,4 +1,4 @@
-/** DEBUG beside redis-server 7.0: the same conversations, and what is there afterwards. */
+/** Compares the replies and effects of DEBUG subcommands with redis-server 7.0. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import { RawClient } from '../support/rawClient.ts';
@@ -13,13 +13,14 @@ import { requireRedis } from '../support/requireRedis.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 const DIRECTIVES = ['--enable-debug-command', 'local', '--appendonly', 'yes', '--repl-diskless-sync-delay', '0'];
-/** A string of RDB version 10, and a checksum that is none. */
+/** A DUMP payload of a string in RDB version 10, with an invalid checksum. */
 const DAMAGED = '\0\x03abc\x0a\0\x01\x02\x03\x04\x05\x06\x07\x08';
 
 let servers: Readonly<Record<ServerKind, ServerProcess>>;
 
 /**
- * Where a value lies and the clock of its last use are the process's own; a shared number was last used at the start.
+ * Masks memory addresses, LRU times and the replication ID, which differ between processes. A shared integer's idle
+ * time counts from the server's start.
  */
 const blank = (answer: string): string =>
   answer
@@ -59,7 +60,7 @@ SELECT 3
 SET c 1
 SELECT 0`);
 
-describe('DEBUG beside redis-server 7.0', () =>
+describe('DEBUG compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeAll(async () => {
       const started = await Promise.all(KINDS.map((kind) => startServerProcess(kind, DIRECTIVES)));
@@ -178,11 +179,11 @@ MULTI
 DEBUG POPULATE 1 m
 EXEC`,
       ],
-    ])('%s', async (_name, text) => {
+    ])('DEBUG gives the same replies as Redis: %s', async (_name, text) => {
       await expectSame(lines(text));
     });
 
-    test('RELOAD and LOADAOF give back the same data; WATCH sees them', async () => {
+    test('DEBUG RELOAD and LOADAOF restore the data and affect WATCH as in Redis', async () => {
       await Promise.all(
         KINDS.map((kind) =>
           eventually(
@@ -228,7 +229,7 @@ GET c`),
       }
     });
 
-    test('RELOAD beside the data that are there', async () => {
+    test('DEBUG RELOAD with NOFLUSH and MERGE combines the snapshot with existing data as in Redis', async () => {
       await expectSame([
         ...DATA,
         ...lines(`SAVE
@@ -246,7 +247,7 @@ DEBUG DIGEST`),
       ]);
     });
 
-    test('key-load-delay and rdb-key-save-delay hold loading and saving up', async () => {
+    test('key-load-delay and rdb-key-save-delay slow down loading and saving', async () => {
       await Promise.all(
         KINDS.map(async (kind) => {
           const { cli } = servers[kind];
@@ -254,7 +255,7 @@ DEBUG DIGEST`),
           cli('DEBUG', 'POPULATE', '200');
           cli('CONFIG', 'SET', 'rdb-key-save-delay', '8000');
           const from = performance.now();
-          // Once a second Redis asks its child how far it is: a shorter save may be over by then, each time anew.
+          // Redis gets the child's progress only once a second and may miss a save, so keep starting new saves.
           const seen = await eventually(
             () => {
               cli('BGSAVE');
@@ -277,7 +278,7 @@ DEBUG DIGEST`),
       );
     });
 
-    test('REPLICATE reaches replicas and nobody else', () =>
+    test('DEBUG REPLICATE sends a command to replicas without running it on the primary', () =>
       withServers(
         KINDS.map((kind) => startServerProcess(kind, ['--replicaof', '127.0.0.1', String(servers[kind].port)])),
         async (...replicas) => {
@@ -306,27 +307,30 @@ DEBUG DIGEST`),
       ['SEGFAULT', []],
       // The memory test of Redis's crash report overwrites memory under its other threads, which can then crash first.
       ['PANIC', ['--use-exit-on-panic', 'yes', '--crash-memcheck-enabled', 'no']],
-    ])('%s ends the process as it ends redis-server', async (subcommand, directives) => {
-      const ended = await Promise.all(
-        KINDS.map(async (kind) => {
-          const server = await startServerProcess(kind, ['--enable-debug-command', 'yes', ...directives]);
-          try {
-            expect(() => server.cli('DEBUG', subcommand)).toThrow();
-            await eventually(server.log, (log) => log.includes('REDIS BUG REPORT START'));
-            await eventually(
-              () => server.how(),
-              (how) => how !== null,
-            );
-            return server.how();
-          } finally {
-            await server.stop();
-          }
-        }),
-      );
-      expect(ended[1]).toBe(ended[0]);
-    });
+    ])(
+      'DEBUG %s terminates the engine with the same status or signal as redis-server',
+      async (subcommand, directives) => {
+        const ended = await Promise.all(
+          KINDS.map(async (kind) => {
+            const server = await startServerProcess(kind, ['--enable-debug-command', 'yes', ...directives]);
+            try {
+              expect(() => server.cli('DEBUG', subcommand)).toThrow();
+              await eventually(server.log, (log) => log.includes('REDIS BUG REPORT START'));
+              await eventually(
+                () => server.how(),
+                (how) => how !== null,
+              );
+              return server.how();
+            } finally {
+              await server.stop();
+            }
+          }),
+        );
+        expect(ended[1]).toBe(ended[0]);
+      },
+    );
 
-    test('a checksum that is wrong, and is not looked at', async () => {
+    test('RESTORE accepts a wrong checksum only with DEBUG SET-SKIP-CHECKSUM-VALIDATION', async () => {
       await expectSame([
         ['FLUSHALL'],
         ['RESTORE', 'k', '0', DAMAGED],
@@ -338,7 +342,7 @@ DEBUG DIGEST`),
       ]);
     });
 
-    test('OBJECT: references, encoding, length as stored', async () => {
+    test('DEBUG OBJECT reports the same reference count, encoding and serialised length as Redis', async () => {
       await expectSame([
         ...DATA,
         ['SET', 'long', 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'],
@@ -348,7 +352,7 @@ DEBUG DIGEST`),
       ]);
     });
 
-    test('CHANGE-REPL-ID: another ID, and no second one', async () => {
+    test('DEBUG CHANGE-REPL-ID sets a new replication ID and leaves master_replid2 empty', async () => {
       const [before, after] = (await Promise.all(
         [0, 1].map(async (round) => {
           if (round === 1) for (const kind of KINDS) servers[kind].cli('DEBUG', 'CHANGE-REPL-ID');
@@ -367,7 +371,7 @@ DEBUG DIGEST`),
       }
     });
 
-    test('is refused unless the configuration allows it', async () => {
+    test('DEBUG is refused unless enable-debug-command allows it', async () => {
       const asked = await Promise.all(
         KINDS.map(async (kind) => {
           const server = await startServerProcess(kind);
