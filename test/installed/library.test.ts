@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { describe, expect, inject, test } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 
-/** A TypeScript module that uses named imports from each entry point of the package. */
+/** A TypeScript module that uses named imports from four entry points of the package. */
 const TYPED = `
 import { type Exploration, type RunReport, explore, sentinelTopology } from 'faultline';
 import { scenarios } from 'faultline/arbitraries';
