@@ -70,7 +70,7 @@ describe('propagation', () => {
     [['FLUSHDB'], ['FLUSHDB']],
     [['DEL', 'nothing'], []],
     [['SMOVE', 's', 's', 'a'], []],
-  ])('the command %j is propagated in its rewritten form, or not at all if it has no effect', (argv, stream) => {
+  ])('the command %j adds the expected commands, if any, to the replication stream', (argv, stream) => {
     const direct = new DirectCall();
     direct.run('SET', 'k', 'v');
     direct.run('SET', 'n', '1');
