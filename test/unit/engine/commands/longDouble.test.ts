@@ -23,11 +23,11 @@ test.each([
   [['5', '0x10'], '21'],
   [['1e21', '10100000000000000000'], '1010100000000000000000'],
   [['1021', '1e-20'], '1021'],
-])('%j', (texts, text) => {
+])('the long double sum of %j is formatted as in Redis', (texts, text) => {
   expect(sum(...texts)).toBe(text);
 });
 
-test('what is no number, or too large or too small for one', () => {
+test('long doubles reject invalid text, out-of-range values and sums that overflow', () => {
   for (const text of ['', ' 1', '1 ', 'nan', 'x', '1e', '.', '+', '1e5000', '1e-5000', '1\0', '0x']) {
     expect(parseLongDouble(bytes(text)), text).toBeNull();
   }

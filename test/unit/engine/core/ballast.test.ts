@@ -1,4 +1,7 @@
-/** Sizes of ballast add up however a text is cut. */
+/**
+ * Tests ballast, in which short placeholders ("grains") represent large data. Sizes must add up however a text is
+ * split.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ballastBytes, grainOf, sizeOf, upToOneGrain } from '../../../../engine/core/ballast.ts';
@@ -14,7 +17,7 @@ const parts = fc.array(
   ),
 );
 
-test('a grain has its kind, and its size within 0.2 %', () => {
+test('a ballast placeholder encodes its kind, and its size to within 0.2 %', () => {
   fc.assert(
     fc.property(kinds, sizes, (kind, size) => {
       const grain = grainOf(kind, size);
@@ -24,7 +27,7 @@ test('a grain has its kind, and its size within 0.2 %', () => {
   );
 });
 
-test('a list of sizes returns each part at its position', () => {
+test('a ChunkList with ballast returns each part at the offset that the represented sizes give', () => {
   fc.assert(
     fc.property(parts, (all) => {
       const list = new ChunkList();
@@ -36,7 +39,7 @@ test('a list of sizes returns each part at its position', () => {
   );
 });
 
-test('a text is cut before its second grain', () => {
+test('upToOneGrain cuts a text before its second ballast placeholder', () => {
   const grain = grainOf('stored', 1024);
   expect([`a${grain}b${grain}c`, `a${grain}`, 'a'].map((text) => upToOneGrain(bytes(text)))).toEqual([
     `a${grain}b`,

@@ -1,4 +1,4 @@
-/** Byte strings: encoding at the edge of text, quoting, and that a detached slice lets its chunk go. */
+/** Tests byte strings: UTF-8 encoding, quoting, and that a detached slice does not keep its source in memory. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
@@ -16,26 +16,26 @@ import {
   utf8,
 } from '../../../../engine/core/bytes.ts';
 
-/** Below a megabyte, where Node begins to keep strings outside the heap. */
+/** The chunk size. It stays below 1 MB, from which Node.js stores strings outside the heap. */
 const CHUNK_BYTES = 512 * 1024;
 const CHUNKS = 96;
 
-/** Bytes of the heap that come free when what `cut` returned for each of many chunks is let go. */
+/** Applies `cut` to many chunks, and returns the heap bytes that the results keep alive. */
 const heldBy = (cut: (chunk: Bytes) => Bytes): number => {
   setFlagsFromString('--expose-gc');
   const gc = runInNewContext('gc') as () => void;
-  // The second one waits until what the first one found is swept away.
+  // Collect twice: the second collection waits for the sweeping of the first to finish.
   const collect = (): void => {
     gc();
     gc();
   };
   const kept: Bytes[] = [];
   for (let index = 0; index < CHUNKS; index++) {
-    // From a buffer, as chunks come from sockets: a flat string of one-byte characters.
+    // Create the chunk from a buffer, as a socket does, to get a flat one-byte string.
     const chunk = Buffer.alloc(CHUNK_BYTES, 97 + (index % 26)).toString('latin1') as Bytes;
     kept.push(cut(chunk));
   }
-  // What earlier tests have left goes with the first collection, and so does not count.
+  // Collect first, so that the garbage of earlier tests is not counted.
   collect();
   const held = process.memoryUsage().heapUsed;
   expect(kept).toHaveLength(CHUNKS);
@@ -45,7 +45,7 @@ const heldBy = (cut: (chunk: Bytes) => Bytes): number => {
 };
 
 describe('detach', () => {
-  test('returns an equal string', () => {
+  test('detach returns an equal string', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         expect(detach(utf8(text))).toBe(utf8(text));
@@ -53,15 +53,15 @@ describe('detach', () => {
     );
   });
 
-  test('lets the chunk go that a plain slice keeps alive', () => {
+  test('a detached slice does not keep its source string in memory, unlike a plain slice', () => {
     const slice = (chunk: Bytes): Bytes => bytes(chunk.slice(1000, 1040));
     expect(heldBy(slice)).toBeGreaterThan((CHUNKS * CHUNK_BYTES) / 2);
     expect(heldBy((chunk) => detach(slice(chunk)))).toBeLessThan((CHUNKS * CHUNK_BYTES) / 8);
   });
 });
 
-describe('text', () => {
-  test('utf8 encodes as every other encoder does', () => {
+describe('byte string helpers', () => {
+  test('utf8 encodes text as Buffer does', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(utf8(text)).toBe(Buffer.from(text, 'utf8').toString('latin1'));
@@ -70,17 +70,17 @@ describe('text', () => {
     expect(utf8('\ud800')).toBe('\xef\xbf\xbd');
   });
 
-  test('knows what is bytes', () => {
+  test('isBytes accepts only characters up to U+00FF', () => {
     expect(isBytes('\x00\xff')).toBe(true);
     expect(isBytes('\u0100')).toBe(false);
   });
 
-  test('folds ASCII letters only, as the C locale does', () => {
+  test('lower and upper change only ASCII letters, as the C locale does', () => {
     expect(lower(bytes('SeT\xc4'))).toBe('set\xc4');
     expect(upper(bytes('SeT\xe4'))).toBe('SET\xe4');
   });
 
-  test('compares as memcmp, then by length', () => {
+  test('compare orders byte strings like memcmp, and then by length', () => {
     fc.assert(
       fc.property(fc.uint8Array(), fc.uint8Array(), (left, right) => {
         const ours = compare(
@@ -92,7 +92,7 @@ describe('text', () => {
     );
   });
 
-  test('quotes and spells in hex', () => {
+  test('quote escapes special bytes, and toHex encodes bytes as hex digits', () => {
     expect(quote(bytes('a"\\\r\n\t\x07\x08\x00\xff'))).toBe('"a\\"\\\\\\r\\n\\t\\a\\b\\x00\\xff"');
     expect(toHex(bytes('\x00\x7f\xff'))).toBe('007fff');
   });

@@ -6,7 +6,7 @@ import { ChunkList } from '../../../../engine/core/chunkList.ts';
 import { InvariantError } from '../../../../engine/core/errors.ts';
 
 const step = fc.oneof(
-  // Some so long that chunks are joined.
+  // Some appended texts are long enough to make the list join its chunks.
   fc.record({
     do: fc.constant('append' as const),
     text: fc
@@ -19,7 +19,7 @@ const step = fc.oneof(
   }),
 );
 
-test('is a string with a start offset', () => {
+test('a ChunkList behaves like a string with a start offset', () => {
   fc.assert(
     fc.property(fc.nat(1000), fc.array(step, { maxLength: 200 }), (startAt, steps) => {
       const list = new ChunkList(startAt);
@@ -54,7 +54,7 @@ test('is a string with a start offset', () => {
   );
 });
 
-test('refuses what it does not hold', () => {
+test('a ChunkList throws for offsets outside its range', () => {
   const list = new ChunkList(10);
   list.append(bytes('abc'));
   list.dropBefore(11);

@@ -1,7 +1,4 @@
-/**
- * The engine's sine, cosine and arc sine beside those of the platform, which are close to the truth though not the same
- * everywhere.
- */
+/** Compares the engine's sin, cos and asin with those of `Math`, which are accurate but differ between platforms. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PI, asin, cos, sin } from '../../../../engine/core/math.ts';
@@ -13,7 +10,7 @@ const close = (ours: number, theirs: number): void => {
 test.each([
   [sin, Math.sin],
   [cos, Math.cos],
-] as const)('%o agrees to the last bits', (ours, theirs) => {
+] as const)("the engine's %o matches that of Math except in the last bits", (ours, theirs) => {
   fc.assert(
     fc.property(fc.double({ min: -20, max: 20, noNaN: true }), (x) => close(ours(x), theirs(x))),
     { numRuns: 2000 },
@@ -21,7 +18,7 @@ test.each([
   for (const x of [0, -0, PI, PI / 2, -PI / 2, PI / 4, 1e-300, 3 * PI]) close(ours(x), theirs(x));
 });
 
-test('the arc sine agrees to the last bits', () => {
+test("the engine's asin matches Math.asin except in the last bits", () => {
   fc.assert(
     fc.property(fc.double({ min: -1, max: 1, noNaN: true }), (x) => close(asin(x), Math.asin(x))),
     { numRuns: 2000 },

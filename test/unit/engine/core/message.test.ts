@@ -5,7 +5,7 @@ import { particleFor } from '../../../../engine/core/particle.ts';
 
 const fill = (code: string, values: Record<string, string | number>) => render({ code, values });
 
-/** As each is read aloud, by its last sound. */
+/** Words whose Korean pronunciation ends in a vowel. Those in `CLOSED` end in a consonant, and in `LIQUID` in ㄹ. */
 const OPEN = [
   'n2',
   'C4',
@@ -42,8 +42,8 @@ const CLOSED = [
 ];
 const LIQUID = ['n1', 'C7', '8', 'seoul', 'label', 'file', 'table', '센티널', '파일'];
 
-describe('a particle fits the last sound before it', () => {
-  test.each(OPEN)('%s ends in a vowel', (word) => {
+describe('the choice of Korean particles', () => {
+  test.each(OPEN)('%s takes the Korean particles for a final vowel', (word) => {
     expect(['은', '이', '을', '과', '으로', '이라'].map((particle) => particleFor(word, particle))).toEqual([
       '는',
       '가',
@@ -54,7 +54,7 @@ describe('a particle fits the last sound before it', () => {
     ]);
   });
 
-  test.each(CLOSED)('%s ends in a consonant', (word) => {
+  test.each(CLOSED)('%s takes the Korean particles for a final consonant', (word) => {
     expect(['는', '가', '를', '와', '로', '라'].map((particle) => particleFor(word, particle))).toEqual([
       '은',
       '이',
@@ -65,7 +65,7 @@ describe('a particle fits the last sound before it', () => {
     ]);
   });
 
-  test.each(LIQUID)('%s ends in ㄹ, behind which 로 stands as behind a vowel', (word) => {
+  test.each(LIQUID)('%s ends in ㄹ, so it takes 로 but otherwise the particles for a final consonant', (word) => {
     expect(['은', '이', '을', '과', '으로', '이라'].map((particle) => particleFor(word, particle))).toEqual([
       '은',
       '이',
@@ -76,7 +76,7 @@ describe('a particle fits the last sound before it', () => {
     ]);
   });
 
-  test('signs at the end are not heard, and other particles stay', () => {
+  test('particleFor ignores trailing punctuation, and leaves invariable particles unchanged', () => {
     expect(particleFor('redis-main (10.0.0.3)', '을')).toBe('을');
     expect(particleFor("'n2'", '은')).toBe('는');
     expect(particleFor('n1', '에서')).toBe('에서');
@@ -84,7 +84,7 @@ describe('a particle fits the last sound before it', () => {
   });
 });
 
-test('a template asks for it behind the name of a value', () => {
+test('a placeholder such as {node:은} appends the Korean particle that fits its value', () => {
   expect(fill('{node:은} {other:을} 따름', { node: 'n1', other: 'n2' })).toBe('n1은 n2를 따름');
   expect(fill('{0:으로} 종료됨', { 0: 1 })).toBe('1로 종료됨');
   expect(fill('{0:이어}야 함, {1:이었}음', { 0: '정수', 1: 'n1' })).toBe('정수여야 함, n1이었음');
@@ -92,11 +92,11 @@ test('a template asks for it behind the name of a value', () => {
   expect(fill('{node:은} {}', {})).toBe('{node:은} {}');
 });
 
-test('a template asks for commas between thousands', () => {
+test('a placeholder such as {0,} formats a number with thousands separators', () => {
   expect(fill('{0,} {0} {1,} {2,:을}', { 0: 1_234_567, 1: 999, 2: '1000' })).toBe('1,234,567 1234567 999 1,000을');
 });
 
-test('a plural follows its value', () => {
+test('a plural placeholder selects the singular only for a count of 1', () => {
   expect([0, 1, 2, 1405].map((count) => fill('{count,} {count|write is|writes are} lost', { count }))).toEqual([
     '0 writes are lost',
     '1 write is lost',
@@ -105,11 +105,11 @@ test('a plural follows its value', () => {
   ]);
 });
 
-test('a missing value leaves its place visible, and a value is never read as a template', () => {
+test('a placeholder without a value stays visible, and a value is never expanded as a template', () => {
   expect(fill('{a} of {b} {constructor}', { a: '{c}', c: 1 })).toBe('{c} of {b} {constructor}');
 });
 
-test('the first table that has a code renders it, in nested messages too', () => {
+test('a message is rendered by the first translation table that has its code, also when nested', () => {
   const message = { code: 'outer', values: { inner: { code: 'inner', values: {} } } };
   expect(render(message, { inner: '안' }, { outer: '[{inner}]', inner: 'in' })).toBe('[안]');
 });

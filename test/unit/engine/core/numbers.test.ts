@@ -1,4 +1,4 @@
-/** Integers as Redis reads them, the checksum of RDB files, and the scan that misses nobody. */
+/** Tests integer parsing, the RDB checksum, cursor scans and the random number generator. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes, toHex } from '../../../../engine/core/bytes.ts';
@@ -8,7 +8,7 @@ import { narrow, parseInt64, parseSafeInteger } from '../../../../engine/core/in
 import { Random } from '../../../../engine/core/random.ts';
 
 describe('integers', () => {
-  test('the canonical form of every 64-bit integer is read, and no other text', () => {
+  test('integer parsing accepts the canonical form of every 64-bit integer, and no other text', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (value) => {
         expect(parseInt64(bytes(String(value)))).toBe(value);
@@ -39,7 +39,7 @@ describe('integers', () => {
 });
 
 describe('the checksum of RDB files', () => {
-  test('has the check value of CRC-64/Jones, in one piece or in many', () => {
+  test('Crc64 gives the CRC-64/Jones check value, whether its input comes whole or in pieces', () => {
     const whole = new Crc64();
     whole.update(bytes('123456789'));
     // Little endian: e9c6d914c4b8d9ca.
@@ -50,8 +50,8 @@ describe('the checksum of RDB files', () => {
   });
 });
 
-describe('scanning while members come and go', () => {
-  test('returns whoever is there from the first call to the last', () => {
+describe('scans of a changing set', () => {
+  test('scanDown returns every member that is present throughout the scan', () => {
     const change = fc.record({ member: fc.nat(60), adds: fc.boolean() });
     fc.assert(
       fc.property(
@@ -83,8 +83,8 @@ describe('scanning while members come and go', () => {
   });
 });
 
-describe('the generator', () => {
-  test('repeats for a seed, differs between seeds, and stays below its bound', () => {
+describe('the random number generator', () => {
+  test('Random repeats its output for a seed, differs between seeds and stays below its bound', () => {
     const draw = (seed: string): number[] => {
       const random = new Random(bytes(seed));
       return Array.from({ length: 50 }, () => random.below(1000));

@@ -1,4 +1,4 @@
-/** The forms of IP addresses that the C library's resolver takes, as getaddrinfo of glibc answered them. */
+/** Tests the IP address formats that the C resolver accepts. The expected results come from glibc's getaddrinfo. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { numericAddress } from '../../../../engine/core/numericAddress.ts';
@@ -56,6 +56,8 @@ const REFUSED: readonly string[] = [
 ];
 
 describe('an IP address', () => {
-  test.each(TAKEN)('%s is %s', (text, address) => expect(numericAddress(bytes(text))).toBe(address));
-  test.each(REFUSED)('%j is none', (text) => expect(numericAddress(bytes(text))).toBeNull());
+  test.each(TAKEN)('the IP address %s is normalised to %s', (text, address) =>
+    expect(numericAddress(bytes(text))).toBe(address),
+  );
+  test.each(REFUSED)('%j is rejected as an IP address', (text) => expect(numericAddress(bytes(text))).toBeNull());
 });

@@ -1,4 +1,4 @@
-/** Sentences that keep their values apart. */
+/** Tests inline messages, which keep their values separate from their template so that they can be translated. */
 import { expect, test } from 'vitest';
 import { ConfigError, ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
@@ -7,23 +7,23 @@ import { inWords } from '../../../../sim/text/phrase.ts';
 const sentence = said`${'plan.json'}: ${said`'${'x{0}'}' is given ${2} times`}`;
 const korean = { "'{0}' is given {1} times": "'{0}'{:이} {1}번 지정되었습니다" };
 
-test('its code is the English sentence, and it reads as that', () => {
+test('an inline message uses its English template as its code, and converts to English text', () => {
   expect(said`is given twice`).toMatchObject({ code: 'is given twice', values: {} });
   expect(sentence.code).toBe('{0}: {1}');
   expect(String(sentence)).toBe("plan.json: 'x{0}' is given 2 times");
 });
 
-test('another table says it, at every depth; what that lacks stays English', () => {
+test('nested inline messages are translated, and those without a translation stay English', () => {
   expect(inWords(sentence, korean)).toBe("plan.json: 'x{0}'이 2번 지정되었습니다");
   expect(inWords(sentence)).toBe(String(sentence));
   expect(inWords(said`no ${'file'}`, korean)).toBe('no file');
 });
 
-test('as JSON it is a phrase like any other', () => {
+test('an inline message can still be translated after a JSON round trip', () => {
   expect(inWords(JSON.parse(JSON.stringify(sentence)), korean)).toBe(inWords(sentence, korean));
 });
 
-test('errors have it beside their message', () => {
+test('ScenarioError and ConfigError keep the translatable message as well as the English text', () => {
   expect(new ScenarioError(sentence)).toMatchObject({ message: String(sentence), said: sentence });
   expect(new ConfigError('as Redis says it')).toMatchObject({ message: 'as Redis says it', said: 'as Redis says it' });
 });

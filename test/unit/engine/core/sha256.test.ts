@@ -1,4 +1,4 @@
-/** SHA-256 beside Node's. */
+/** Compares the engine's SHA-256 with that of Node.js. */
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -7,14 +7,14 @@ import { sha256 } from '../../../../engine/core/sha256.ts';
 
 const theirs = (text: string): string => createHash('sha256').update(Buffer.from(text, 'latin1')).digest('hex');
 
-test('texts of every length around a block', () => {
+test('sha256 matches node:crypto at every length around a block boundary', () => {
   for (let length = 0; length <= 200; length++) {
     const text = bytes('a'.repeat(length));
     expect(toHex(sha256(text))).toBe(theirs(text));
   }
 });
 
-test('any bytes', () => {
+test('sha256 matches node:crypto for random bytes', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (array) => {
       const text = bytes(Buffer.from(array).toString('latin1'));

@@ -4,7 +4,7 @@ import { xxh3 } from '../../../../engine/core/xxh3.ts';
 
 const text = (length: number): Bytes => bytes('abcdefghijklmnopq'.repeat(200).slice(0, length));
 
-/** Of a Redis 8.8.0; each length takes another way. */
+/** The expected digests come from Redis 8.8.0. The lengths exercise different code paths. */
 test.each([
   [0, '2d06800538d394c2'],
   [3, '78af5f94892f3950'],
@@ -17,4 +17,6 @@ test.each([
   [241, '7e271525f17cd051'],
   [1025, '523e1ffdfea75661'],
   [3000, '7daff00829ad1188'],
-])('%i bytes', (length, digest) => expect(xxh3(text(length)).toString(16).padStart(16, '0')).toBe(digest));
+])('xxh3 matches Redis for an input of %i bytes', (length, digest) =>
+  expect(xxh3(text(length)).toString(16).padStart(16, '0')).toBe(digest),
+);

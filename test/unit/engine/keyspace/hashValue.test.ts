@@ -11,7 +11,7 @@ const step = fc.tuple(
   fc.constantFrom('1', '2', 'v') as fc.Arbitrary<Bytes>,
 );
 
-test('behaves as a map that keeps its order, and loses it as a hashtable only', () => {
+test('a HashValue behaves like a map, and keeps insertion order while it is a listpack', () => {
   fc.assert(
     fc.property(
       fc.array(step, { maxLength: 60 }),
@@ -46,7 +46,7 @@ test('behaves as a map that keeps its order, and loses it as a hashtable only', 
   );
 });
 
-test('a long word makes it a hashtable for good', () => {
+test('a value over 64 bytes converts a hash to a hashtable permanently', () => {
   const hash = new HashValue();
   hash.set('f' as Bytes, 'v'.repeat(64) as Bytes, ENCODING_LIMITS_DEFAULT);
   expect(hash.encoding).toBe('listpack');

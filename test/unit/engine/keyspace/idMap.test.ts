@@ -1,4 +1,4 @@
-/** The map by ID beside a plain one that is sorted when it is looked at. */
+/** Compares `IdMap` with a plain map that is sorted by stream ID when read. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { IdMap } from '../../../../engine/keyspace/idMap.ts';
@@ -15,7 +15,7 @@ const step = fc.oneof(
   { weight: 2, arbitrary: fc.tuple(fc.constant('delete' as const), id, fc.nat()) },
 );
 
-test('does what a sorted list does', () => {
+test('an IdMap behaves like a list sorted by stream ID', () => {
   fc.assert(
     fc.property(fc.nat({ max: 350 }), fc.array(step, { maxLength: 80, size: 'max' }), id, (filled, steps, from) => {
       const map = new IdMap<Item>();
@@ -24,7 +24,7 @@ test('does what a sorted list does', () => {
         map.set(item);
         model.set(`${item.id.ms}-${item.id.seq}`, item);
       };
-      // Several chunks.
+      // Fill the map first, so that it can span several chunks.
       for (let index = 0; index < filled; index++)
         set({ id: { ms: (index * 17) % 40, seq: (index * 7) % 9 }, tag: index });
       for (const [what, at, tag] of steps) {

@@ -1,4 +1,4 @@
-/** The index behaves as a map beside a dense list, whatever is added and removed, also where hashes collide. */
+/** Tests that `KeyIndex` behaves like a map with a dense list of its items, even when hashes collide. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
@@ -12,7 +12,7 @@ interface Item {
 
 const item = (key: Bytes): Item => ({ key, place: -1 });
 
-/** What must hold of an index that should hold exactly these. */
+/** Asserts that the index holds exactly the expected items, each at its recorded position. */
 const check = (index: KeyIndex<Item>, expected: ReadonlyMap<Bytes, Item>): void => {
   expect(index.items.length).toBe(expected.size);
   for (const [place, one] of index.items.entries()) {
@@ -24,7 +24,7 @@ const check = (index: KeyIndex<Item>, expected: ReadonlyMap<Bytes, Item>): void 
 
 const KEYS = Array.from({ length: 60 }, (_, number) => bytes(`key:${number}`));
 
-test('adds, finds and removes as a map does', () => {
+test('a KeyIndex adds, finds and removes items as a Map does', () => {
   const step = fc.record({ key: fc.constantFrom(...KEYS), adds: fc.boolean() });
   fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
@@ -47,7 +47,7 @@ test('adds, finds and removes as a map does', () => {
   );
 });
 
-test('the last entry takes the place of one that is removed', () => {
+test('removing an item from a KeyIndex moves the last item into its position', () => {
   const index = new KeyIndex<Item>();
   const items = KEYS.map(item);
   for (const one of items) index.add(one);
@@ -57,7 +57,7 @@ test('the last entry takes the place of one that is removed', () => {
   expect(index.items.length).toBe(KEYS.length - 2);
 });
 
-test('grows and shrinks with thousands of keys', () => {
+test('a KeyIndex stays correct while it grows to 20,000 keys and shrinks again', () => {
   const index = new KeyIndex<Item>();
   const model = new Map<Bytes, Item>();
   for (let number = 0; number < 20_000; number++) {
@@ -75,7 +75,7 @@ test('grows and shrinks with thousands of keys', () => {
   check(index, model);
 });
 
-test('keys with one hash are told apart, and closing the gap of one loses none', () => {
+test('a KeyIndex distinguishes keys with the same hash, and removing one keeps the others', () => {
   const byHash = new Map<number, Bytes>();
   const pairs: (readonly [Bytes, Bytes])[] = [];
   for (let number = 0; pairs.length < 3; number++) {

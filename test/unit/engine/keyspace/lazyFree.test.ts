@@ -1,4 +1,4 @@
-/** Which values are freed in the background: a value of any length can be asked about. */
+/** Tests that the check for lazy freeing also handles collections with a single element. */
 import { expect, test } from 'vitest';
 import { DirectCall } from '../../../support/directCall.ts';
 
@@ -7,7 +7,7 @@ test.each([
   ['SADD', 'a'],
   ['ZADD', '1', 'a'],
   ['HSET', 'a', 'b'],
-])('UNLINK of a value with one element (%s)', (command, ...element) => {
+])('UNLINK removes a collection with one element, created by %s', (command, ...element) => {
   const direct = new DirectCall();
   direct.run(command as string, 'k', ...element);
   expect(direct.run('UNLINK', 'k')).toBe(1);

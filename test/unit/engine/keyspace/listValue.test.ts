@@ -22,7 +22,7 @@ const step = fc.record({
   flag: fc.boolean(),
 });
 
-/** The same on an array. */
+/** A model of LREM on an array: removes up to `limit` matches, and returns their number. */
 const removeFrom = (model: Bytes[], one: Bytes, limit: number, fromRight: boolean): number => {
   let removed = 0;
   for (
@@ -39,7 +39,7 @@ const removeFrom = (model: Bytes[], one: Bytes, limit: number, fromRight: boolea
   return removed;
 };
 
-test('behaves as an array, and its digest is that of a list made afresh', () => {
+test('a ListValue behaves like an array, and its incremental digest equals a recomputed one', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), fc.boolean(), (steps, keepsDigest) => {
       let list = new ListValue();
@@ -93,6 +93,6 @@ const digestOf = (elements: readonly Bytes[]): ListValue => {
   return list;
 };
 
-test('the order of elements is part of the digest', () => {
+test("a list's digest depends on the order of its elements", () => {
   expect(digestOf(['a', 'b'] as Bytes[]).digestLo).not.toBe(digestOf(['b', 'a'] as Bytes[]).digestLo);
 });

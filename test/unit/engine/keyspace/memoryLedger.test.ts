@@ -1,11 +1,11 @@
-/** The kept sum of what keys weigh is that of the keys themselves, whatever was done to them. */
+/** Tests that the tracked memory total equals the sum of the keys' sizes after any commands. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MemoryLedger } from '../../../../engine/keyspace/memoryLedger.ts';
 import { allocated, entryBytes } from '../../../../engine/keyspace/memoryEstimate.ts';
 import { DirectCall } from '../../../support/directCall.ts';
 
-test('after any commands the sum is right', () => {
+test('the tracked memory total equals the sum of all key sizes after random commands', () => {
   const key = fc.constantFrom('a', 'b', 'c', 'd');
   const text = fc.string({ unit: 'binary-ascii', maxLength: 80 });
   const command = fc.oneof(
@@ -51,4 +51,4 @@ test.each([
   [257, 320],
   [1025, 1280],
   [4097, 5120],
-])('the allocator gives for %i bytes %i', (size, given) => expect(allocated(size)).toBe(given));
+])('an allocation of %i bytes takes %i bytes', (size, given) => expect(allocated(size)).toBe(given));

@@ -1,4 +1,4 @@
-/** The index of keys by slot tells what the database holds, the newest first, whatever is done to the database. */
+/** Tests that the index of keys by slot lists the database's keys, newest first, after any changes. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
@@ -29,7 +29,7 @@ const apply = (keyspace: Keyspace, model: Bytes[], { does, key }: Step): void =>
     expect(entry !== undefined).toBe(isThere);
     if (entry === undefined) return;
     db.setExpiry(entry, keyspace.nowMs - 1);
-    // It counts until somebody looks.
+    // An expired key stays in the index until it is accessed.
     expect(keyspace.slotKeys.keys(keySlot(key), Infinity)).toContain(key);
     expect(db.lookupRead(key)).toBeUndefined();
     model.splice(model.indexOf(key), 1);
@@ -44,7 +44,7 @@ const apply = (keyspace: Keyspace, model: Bytes[], { does, key }: Step): void =>
   }
 };
 
-test('as a list of all keys would, of each slot', () => {
+test("the slot index lists and counts each slot's keys, newest first, after random changes", () => {
   const step: fc.Arbitrary<Step> = fc.record({
     does: fc.oneof(
       { weight: 10, arbitrary: fc.constantFrom('put', 'add', 'remove', 'expire') },
@@ -72,7 +72,7 @@ test('as a list of all keys would, of each slot', () => {
   );
 });
 
-test('outside a cluster there is none, and asking for it is a mistake', () => {
+test('there is no slot index outside cluster mode, and using it throws', () => {
   const keyspace = new Keyspace(1, HOOKS, false);
   keyspace.database(0).put(bytes('a'), bytes('x'));
   expect(keyspace.database(0).slots).toBeNull();

@@ -11,7 +11,7 @@ const step = fc.record({
   score: fc.oneof(fc.integer({ min: -3, max: 3 }), fc.double({ noNaN: true })),
 });
 
-test('behaves as a sorted array, in both encodings, with a digest that does not drift', () => {
+test('a sorted set behaves like a sorted array in both encodings, and its digest does not drift', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
       let set = new SortedSetValue();
@@ -20,7 +20,7 @@ test('behaves as a sorted array, in both encodings, with a digest that does not 
         const old = model.get(member);
         const expected = old === undefined ? 'added' : old === score ? 'same' : 'changed';
         expect(set.set(member, score, ENCODING_LIMITS_DEFAULT)).toBe(expected);
-        // A listpack has no -0.
+        // A listpack stores -0 as 0.
         if (expected !== 'same') model.set(member, set.encoding === 'listpack' ? score + 0 : score);
       };
       expect(set.digestLo).toBe(0);
@@ -59,7 +59,7 @@ test('behaves as a sorted array, in both encodings, with a digest that does not 
   );
 });
 
-test('a large one keeps its order through changes of score', () => {
+test('a large sorted set stays ordered through score changes and deletions', () => {
   const set = new SortedSetValue();
   for (let index = 0; index < 20_000; index++)
     set.set(`m${index}` as Bytes, (index * 7919) % 10_007, ENCODING_LIMITS_DEFAULT);

@@ -28,7 +28,7 @@ const id: fc.Arbitrary<StreamId> = fc.record({ ms: wide, seq: wide });
 const big = ({ ms, seq }: StreamId): bigint => (BigInt(ms) << 64n) | BigInt(seq);
 
 describe('stream IDs', () => {
-  test('sort as integers of 128 bits do, and so do their bytes', () => {
+  test('stream IDs and their binary forms sort like 128-bit integers', () => {
     fc.assert(
       fc.property(id, id, (left, right) => {
         const order = big(left) < big(right) ? -1 : big(left) > big(right) ? 1 : 0;
@@ -38,7 +38,7 @@ describe('stream IDs', () => {
     );
   });
 
-  test('come back from their bytes', () => {
+  test('a stream ID survives a round trip through its binary form', () => {
     fc.assert(
       fc.property(id, (one) => {
         expect(idOfRaw(rawId(one))).toEqual(one);
@@ -46,7 +46,7 @@ describe('stream IDs', () => {
     );
   });
 
-  test('have neighbours, but for the two ends', () => {
+  test('every stream ID has a predecessor and a successor, except at the ends of the range', () => {
     fc.assert(
       fc.property(id, (one) => {
         const after = idAfter(one);
@@ -61,7 +61,7 @@ describe('stream IDs', () => {
     expect(idBefore({ ms: 7, seq: 0 })).toEqual({ ms: 6, seq: WIDE_MAX });
   });
 
-  test('differ by what leads from one to the other', () => {
+  test('adding the difference of two 64-bit ID parts to the first gives the second', () => {
     fc.assert(
       fc.property(wide, wide, (from, to) => {
         const step = difference(from, to);
@@ -71,13 +71,13 @@ describe('stream IDs', () => {
     );
   });
 
-  test('counters wrap as signed integers do', () => {
+  test('plusSigned wraps like a signed 64-bit integer', () => {
     expect(plusSigned(2n ** 63n - 1n, 1)).toBe(-(2n ** 63n));
     expect(plusSigned(Number.MAX_SAFE_INTEGER, 1)).toBe(2n ** 53n);
     expect(plusSigned(3, -5)).toBe(-2);
   });
 
-  test('show both parts', () => {
+  test('a stream ID is formatted as milliseconds-sequence, exactly up to 64 bits', () => {
     expect(idText({ ms: 12, seq: WIDE_MAX })).toBe('12-18446744073709551615');
   });
 });

@@ -1,6 +1,6 @@
 /**
- * The stream as a value: beside a plain list of entries it gives the same ranges; its blocks take the bytes that their
- * listpacks take; a copy stays what it was.
+ * Tests `StreamValue`: its ranges match a plain list, its block sizes match their listpacks, and copies are
+ * independent.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -44,7 +44,7 @@ const rowsOf = (stream: StreamValue, start = ID_MIN, end = ID_MAX, max = Infinit
     .entries(start, end, max, isReverse)
     .map((entry) => ({ id: entry.id, words: entry.fields.flatMap((field, at) => [field, entry.values[at] as Bytes]) }));
 
-/** Whole blocks go, or as much as was asked for: never more, always from the start. */
+/** Asserts that a trim deleted the requested count (at most, if by whole blocks), and returns the remaining entries. */
 const trimmed = (rows: readonly Row[], one: Extract<Step, { do: 'length' | 'from' }>, deleted: number): Row[] => {
   const wanted =
     one.do === 'length'
@@ -70,7 +70,7 @@ const apply = (stream: StreamValue, rows: readonly Row[], one: Step): readonly R
 };
 
 describe('a stream', () => {
-  test('holds what a plain list holds, in blocks of the bytes that Redis would count', () => {
+  test('a stream holds the same entries as a plain list, in blocks sized like their listpacks', () => {
     fc.assert(
       fc.property(
         fc.array(step, { maxLength: 60, size: 'max' }),
@@ -104,7 +104,7 @@ describe('a stream', () => {
     );
   });
 
-  test('begins a block where the last one is full', () => {
+  test('a stream starts a new block when the last one is full', () => {
     const stream = new StreamValue();
     for (let seq = 1; seq <= 13; seq++) stream.append({ ms: 1, seq }, ['f', 'v'] as never, LIMITS);
     expect(stream.blocks.map((block) => block.live)).toEqual([6, 6, 1]);
@@ -114,7 +114,7 @@ describe('a stream', () => {
     expect(stream.trim({ length: 1 }, true, 5)).toBe(0);
   });
 
-  test('knows the lag of a group only where no deletion lies ahead', () => {
+  test("a consumer group's lag is known only if no deleted entry follows its last delivered ID", () => {
     const stream = new StreamValue();
     for (let seq = 1; seq <= 5; seq++) stream.append({ ms: 1, seq }, ['f', 'v'] as never, LIMITS);
     const group = new StreamGroup('g' as Bytes, { ms: 1, seq: 2 }, 2);

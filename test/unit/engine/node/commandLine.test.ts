@@ -7,27 +7,27 @@ const options = (...argv: string[]): string => {
 };
 
 describe('the command line of the server', () => {
-  it('takes directives with their values', () => {
+  it("the server's command line accepts directives followed by their values", () => {
     expect(options('--port', '7000', '--replicaof', '127.0.0.1', '7001')).toBe(
       'port "7000"\nreplicaof "127.0.0.1" "7001"',
     );
   });
 
-  it('takes name and values in one argument', () => {
+  it("the server's command line accepts a directive and its values in one argument", () => {
     expect(options('--replicaof 127.0.0.1 7001', '--port', '1')).toBe('replicaof 127.0.0.1 7001\nport "1"');
   });
 
-  it('takes a value that looks like a directive', () => {
+  it("the server's command line accepts a value that starts with --", () => {
     expect(options('--requirepass', '--secret', '--port', '1')).toBe('requirepass "--secret"\nport "1"');
   });
 
-  it('lets save stand without a value', () => {
+  it('--save without a value means save ""', () => {
     expect(options('--save', '--port', '1')).toBe('save ""\nport "1"');
     expect(options('--save')).toBe('save ""');
     expect(options('--save', '')).toBe('save ""');
   });
 
-  it('takes a file first and standard input last', () => {
+  it("the server's command line accepts a configuration file first, and - for stdin last", () => {
     expect(parseCommandLine(['redis.conf', '--port', '1', '-'])).toEqual({
       kind: 'start',
       configFile: 'redis.conf',
@@ -38,7 +38,7 @@ describe('the command line of the server', () => {
     expect(parseCommandLine(['-'])).toMatchObject({ configFile: null, fromStandardInput: true });
   });
 
-  it('knows version, help and sentinel', () => {
+  it("the server's command line recognises -v, --help and --sentinel", () => {
     expect(parseCommandLine(['-v']).kind).toBe('version');
     expect(parseCommandLine(['--help']).kind).toBe('help');
     expect(parseCommandLine(['sentinel.conf', '--sentinel'])).toMatchObject({ sentinel: true, options: 'sentinel' });
@@ -48,7 +48,7 @@ describe('the command line of the server', () => {
     });
   });
 
-  it('writes text as UTF-8', () => {
+  it("the server's command-line arguments are encoded as UTF-8", () => {
     expect(options('--requirepass', 'é')).toBe('requirepass "\\xc3\\xa9"');
   });
 });

@@ -25,7 +25,7 @@ const read = (configFile: string | null, options = ''): readonly string[] =>
   }).directives.map(({ name, values, place }) => `${[name, ...values].join(' ')} @ ${place}`);
 
 describe('the configuration', () => {
-  it('is the file, then the options', () => {
+  it("the configuration file's directives come before those of the command line", () => {
     const file = write('plain.conf', 'port 1\nhz 20\n');
     expect(read(file, 'port 2')).toEqual([
       `port 1 @ line 1 of ${file}`,
@@ -35,13 +35,13 @@ describe('the configuration', () => {
     expect(read(null)).toEqual([]);
   });
 
-  it('has what include names where include stands', () => {
+  it("an included file's directives are inserted at the position of the include", () => {
     const inner = write('inner.conf', 'hz 20\n');
     const outer = write('outer.conf', `port 1\ninclude ${inner}\nport 2\n`);
     expect(read(outer).map((line) => line.split(' @ ')[0])).toEqual(['port 1', 'hz 20', 'port 2']);
   });
 
-  it('takes wildcards in the last part of a path, in order of the names', () => {
+  it('include expands wildcards in the file name, in alphabetical order', () => {
     write('20-b.part', 'port 20\n');
     write('10-a.part', 'port 10\n');
     write('.hidden.part', 'port 99\n');
@@ -53,7 +53,7 @@ describe('the configuration', () => {
     expect(read(null, `include ${directory}/*.none`)).toEqual([]);
   });
 
-  it('names what it cannot read', () => {
+  it('a missing configuration file or an include loop is reported as an error', () => {
     const missing = join(directory, 'missing.conf');
     expect(() => read(missing)).toThrow(ConfigError);
     const outer = write('broken.conf', `port 1\ninclude ${missing}\n`);

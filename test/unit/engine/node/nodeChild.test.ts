@@ -1,4 +1,4 @@
-/** The snapshot child is a real process, run from what is built. */
+/** Tests the child process that writes snapshots. It is a real process, started from the build output. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -42,7 +42,7 @@ const alive = (pid: number): boolean => {
 };
 
 describe('the snapshot child', () => {
-  it('writes, syncs and renames a file', async () => {
+  it('the snapshot child writes a temporary file, renames it and exits', async () => {
     let pid = 0;
     expect(
       await run(snapshot(1000), TO_FILE, (child) => {
@@ -55,13 +55,13 @@ describe('the snapshot child', () => {
     expect(alive(pid)).toBe(false);
   });
 
-  it('writes an empty file', async () => {
+  it('the snapshot child can write an empty file', async () => {
     const target = { ...TO_FILE, path: bytes('empty.rdb') };
     expect(await run(snapshot(0), target)).toEqual({ ok: true });
     expect(readFileSync(join(directory, 'empty.rdb'))).toHaveLength(0);
   });
 
-  it('fails when it is killed from outside, and leaves the good file alone', async () => {
+  it('a snapshot child that is killed externally fails, and leaves the previous file intact', async () => {
     const target = { ...TO_FILE, path: bytes('kept.rdb') };
     await run(snapshot(1), target);
     let pid = 0;
@@ -78,13 +78,13 @@ describe('the snapshot child', () => {
     expect(readFileSync(join(directory, 'kept.rdb'), 'latin1')).toBe(CHUNK);
   });
 
-  it('fails when the engine kills it, and says why when the disk refuses', async () => {
+  it('the snapshot child fails when the engine kills it, and reports file errors', async () => {
     expect(await run(snapshot(1e9), TO_FILE, (child) => child.kill())).toMatchObject({ ok: false });
     const refused = await run(snapshot(1e9), { ...TO_FILE, temporaryPath: bytes('no/such/directory') });
     expect(refused.ok ? '' : refused.reason).toMatch(/^exited with status 1: ENOENT/);
   });
 
-  it('streams through a pipe; while paused the snapshot is not walked on', async () => {
+  it('the snapshot child streams through a pipe, and stops reading the snapshot while paused', async () => {
     const total = 4000;
     let walked = 0;
     let received = 0;
@@ -118,7 +118,7 @@ describe('the snapshot child', () => {
     expect(walkedWhilePaused).toBeLessThan(total / 2);
   });
 
-  it('dies with its parent, and names nothing', async () => {
+  it('the snapshot child exits when its parent dies, and leaves no file', async () => {
     const program = `
       const [program, begin] = process.argv.slice(1);
       const child = require('node:child_process').spawn(process.execPath, [program, 'file'], { stdio: ['pipe', 'ignore', 'ignore'] });
@@ -140,7 +140,7 @@ describe('the snapshot child', () => {
     ]);
   });
 
-  it('fails at once when it is killed while paused', async () => {
+  it('a paused snapshot child fails immediately when it is killed', async () => {
     const target: ChildTarget = { kind: 'pipe', onChunk: () => {} };
     const result = await run(snapshot(1e9), target, (child) => {
       child.pause();

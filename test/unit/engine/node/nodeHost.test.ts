@@ -1,4 +1,4 @@
-/** The host over real sockets, files and timers of this machine. */
+/** Tests `NodeHost` on real sockets, files and timers. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createConnection, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -51,7 +51,7 @@ const opened = async (host: NodeHost, port: number, part: Partial<ConnectionHand
 const allBytes = bytes(Array.from({ length: 256 }, (_, code) => String.fromCharCode(code)).join(''));
 
 describe('connections', () => {
-  it('carry every byte, and the end of the stream', async () => {
+  it('a NodeHost connection carries all byte values, and signals the end of the stream', async () => {
     const host = new NodeHost();
     const listener = await listen(host, (connection) =>
       handlers({
@@ -73,7 +73,7 @@ describe('connections', () => {
     expect(received).toBe(`${allBytes}|null`);
   });
 
-  it('are written once a turn, behind the handler of its end', async () => {
+  it('NodeHost flushes writes once per event loop turn, after the turn-end handler', async () => {
     const host = new NodeHost();
     const order: string[] = [];
     let served: Connection | null = null;
@@ -102,7 +102,7 @@ describe('connections', () => {
     expect(order.slice(order.indexOf('data'))).toEqual(['data', 'turn end']);
   });
 
-  it('answer what came before a FIN in the same segment', async () => {
+  it('a NodeHost connection can reply to data that arrives together with a FIN', async () => {
     const host = new NodeHost();
     const closed: (NetError | null)[] = [];
     const listener = await listen(host, (connection) =>
@@ -129,7 +129,7 @@ describe('connections', () => {
     expect(closed).toEqual([null]);
   });
 
-  it('report a reset, a refusal and a port in use in the words of the host', async () => {
+  it('NodeHost reports a reset, a refused connection and a port in use with Host error codes', async () => {
     const host = new NodeHost();
     const listener = await listen(host, (connection) => handlers({ onData: () => connection.reset() }));
     const error = await new Promise((resolve) => {
@@ -149,7 +149,7 @@ describe('connections', () => {
     expect(await connect(host, port, {})).toBe('refused');
   });
 
-  it('say when they are full and when there is room again', async () => {
+  it('a NodeHost connection signals when its buffer is full and when it is writable again', async () => {
     const host = new NodeHost();
     const chunk = bytes('x'.repeat(64 * 1024));
     let sent = 0;
@@ -184,7 +184,7 @@ describe('connections', () => {
     expect(stops).toBeGreaterThan(0);
   });
 
-  it('stop reading while paused', async () => {
+  it('a NodeHost connection delivers no data while it is paused', async () => {
     const host = new NodeHost();
     const received: string[] = [];
     const arrived = new Promise<void>((resolve) => {
@@ -207,8 +207,8 @@ describe('connections', () => {
   });
 });
 
-describe('names, timers and clocks', () => {
-  it('resolve an address to itself, a name to addresses and nonsense to none', async () => {
+describe('DNS, timers and clocks', () => {
+  it('NodeHost resolves an IP to itself, a hostname to addresses and an invalid name to none', async () => {
     const host = new NodeHost();
     const resolve = (name: string): Promise<readonly Bytes[]> => new Promise((done) => host.resolve(bytes(name), done));
     expect(await resolve('10.1.2.3')).toEqual(['10.1.2.3']);
@@ -216,7 +216,7 @@ describe('names, timers and clocks', () => {
     expect(await resolve('no such name')).toEqual([]);
   });
 
-  it('call a timer back once, in a turn, and never after it was cleared', async () => {
+  it('a NodeHost timer fires once, before the turn-end handler, and never after it is cleared', async () => {
     const host = new NodeHost();
     const order: string[] = [];
     await new Promise<void>((resolve) => {
@@ -231,7 +231,7 @@ describe('names, timers and clocks', () => {
     expect(order).toEqual(['timer', 'turn end']);
   });
 
-  it('name the same millisecond by both readings of the wall clock', () => {
+  it('wallMs and wallMicros agree on the current millisecond', () => {
     const host = new NodeHost();
     for (let reading = 0; reading < 1000; reading++) {
       const before = host.wallMs();
@@ -241,18 +241,18 @@ describe('names, timers and clocks', () => {
     }
   });
 
-  it('know the wall clock at a reading of the other one', () => {
+  it('wallMsAt converts a monotonic time to wall-clock time', () => {
     const host = new NodeHost();
     for (let reading = 0; reading < 10_000; reading++) {
       const before = host.wallMs();
       const at = host.wallMsAt(host.monotonicMicros());
-      // The reading before may have been the last moment of its millisecond.
+      // Allow 1 ms of slack, because the readings may fall on a millisecond boundary.
       expect(at).toBeGreaterThanOrEqual(before - 1);
       expect(at).toBeLessThanOrEqual(host.wallMs());
     }
   });
 
-  it('gives entropy as bytes and ends the process behind the turn', async () => {
+  it('NodeHost returns random bytes, and exits only after the turn-end handler', async () => {
     const order: string[] = [];
     const status = await new Promise<number>((resolve) => {
       const host = new NodeHost({ endProcess: resolve });
@@ -269,7 +269,7 @@ describe('files', () => {
   const directory = mkdtempSync(join(tmpdir(), 'faultline-host-'));
   const { files } = new NodeHost({ dataDirectory: directory });
 
-  it('are appended to, read, cut, synced and renamed', async () => {
+  it('NodeHost files can be appended to, read, truncated, synced and renamed', async () => {
     const file = files.open(bytes('a'), 'create');
     file.append(allBytes);
     file.append(bytes('tail'));
@@ -293,7 +293,7 @@ describe('files', () => {
     expect([files.exists(bytes('a')), files.exists(bytes('b'))]).toEqual([false, true]);
   });
 
-  it('keep names of any bytes', () => {
+  it('NodeHost file names may contain bytes that are not valid UTF-8', () => {
     files.makeDirectory(bytes('d'));
     files.open(bytes('d/\xff\xe9'), 'create').close();
     expect(files.list(bytes('d'))).toEqual(['\xff\xe9']);
@@ -302,7 +302,7 @@ describe('files', () => {
     expect(files.exists(bytes('d'))).toBe(false);
   });
 
-  it('fail in the words of the host', () => {
+  it('NodeHost file operations fail with Host error codes', () => {
     const codeOf = (operation: () => unknown): string => {
       try {
         operation();

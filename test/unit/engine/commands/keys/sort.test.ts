@@ -1,4 +1,4 @@
-/** SORT: what is sorted by, what is shown for it, what is stored; which of its words are keys. */
+/** Tests SORT: the sort order, GET patterns, STORE, and which of its arguments are keys. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../../engine/core/bytes.ts';
 import { sortCommands } from '../../../../../engine/commands/keys/sort.ts';
@@ -26,11 +26,11 @@ describe('SORT', () => {
     ['BY nosort', ['3', '1', '2', '10']],
     ['BY nosort DESC', ['10', '2', '1', '3']],
     ['GET h_*->f GET #', ['x', '1', null, '2', null, '3', null, '10']],
-  ])('of a list: %s', (options, expected) => {
+  ])('SORT returns the expected elements of a list with the options "%s"', (options, expected) => {
     expect(filled().run('SORT', 'l', ...options.split(' ').filter((word) => word !== ''))).toEqual(expected);
   });
 
-  test('STORE replaces what was there, and an empty result removes it', () => {
+  test('SORT STORE writes the result to its destination, and deletes that key if the result is empty', () => {
     const call = filled();
     expect(call.run('SORT', 'l', 'GET', 'h_*->f', 'STORE', 'd')).toBe(4);
     expect(call.run('LRANGE', 'd', '0', '-1')).toEqual(['x', '', '', '']);
@@ -38,7 +38,7 @@ describe('SORT', () => {
     expect(call.run('EXISTS', 'd')).toBe(0);
   });
 
-  test('what cannot be sorted is refused', () => {
+  test('SORT rejects non-numeric elements, keys of the wrong type and invalid options', () => {
     const call = filled();
     call.run('RPUSH', 'texts', 'a');
     const text = (...words: string[]): string => {
@@ -51,7 +51,7 @@ describe('SORT', () => {
     expect(text('SORT_RO', 'l', 'STORE', 'd')).toBe('ERR syntax error');
   });
 
-  test('its keys are the source and the last target', () => {
+  test('the key arguments of SORT are its source and the last STORE destination', () => {
     const keys = (line: string): unknown => sortCommands[0]?.movableKeys?.(line.split(' ').map((word) => bytes(word)));
     expect(keys('SORT a BY x GET store STORE b STORE c')).toEqual(['a', 'c']);
     expect(keys('SORT a LIMIT store 1')).toEqual(['a']);

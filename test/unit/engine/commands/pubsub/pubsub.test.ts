@@ -1,4 +1,4 @@
-/** The registry of subscriptions: who gets what in which order, and that nothing is left of who is gone. */
+/** Tests the Pub/Sub registry: which clients receive a message, in which order, and the cleanup of removed clients. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/core/bytes.ts';
@@ -20,7 +20,7 @@ const connection: Connection = {
 
 const KINDS: readonly SubscriptionKind[] = ['channel', 'pattern', 'shard'];
 
-/** Clients whose output is taken as words, and in which order they came to have some. */
+/** Creates fake clients. `said` drains a client's output as text, and `order` lists their IDs as they get output. */
 const party = (count: number): { clients: Client[]; order: number[]; said: (index: number) => string } => {
   const order: number[] = [];
   const clients = Array.from(
@@ -40,7 +40,7 @@ const party = (count: number): { clients: Client[]; order: number[]; said: (inde
 };
 
 describe('delivery', () => {
-  test('channels before patterns, each in the order of subscription; the count is of messages', () => {
+  test('PUBLISH serves channels before patterns, in subscription order, and counts each delivery', () => {
     const pubsub = new PubSub();
     const { clients, order, said } = party(3);
     const [a, b, c] = clients as [Client, Client, Client];
@@ -60,7 +60,7 @@ describe('delivery', () => {
     expect(pubsub.publishToShard(bytes('news'), bytes('hello'))).toBe(0);
   });
 
-  test('a push in RESP3, an array in RESP2', () => {
+  test('a Pub/Sub message is a push in RESP3 and an array in RESP2', () => {
     const pubsub = new PubSub();
     const { clients } = party(2);
     const [two, three] = clients as [Client, Client];
@@ -72,7 +72,7 @@ describe('delivery', () => {
     expect(three.output).toEqual(['>3\r\n$7\r\nmessage\r\n$1\r\nc\r\n$1\r\nm\r\n']);
   });
 
-  test('who is about to go, and who has become a replica, is sent nothing', () => {
+  test('a subscriber that is closing or has become a replica receives no messages', () => {
     const pubsub = new PubSub();
     const { clients, said } = party(2);
     const [going, replica] = clients as [Client, Client];
@@ -85,7 +85,7 @@ describe('delivery', () => {
   });
 });
 
-test('only RESP2 restricts a subscriber', () => {
+test("a subscribed client's commands are restricted in RESP2, but not in RESP3", () => {
   const pubsub = new PubSub();
   const { clients } = party(1);
   const [client] = clients as [Client];
@@ -121,7 +121,7 @@ const action: fc.Arbitrary<Action> = fc.oneof(
   fc.record({ do: fc.constant('forget' as const), who }),
 );
 
-test('the registry and the clients say the same, and a forgotten client stands nowhere', () => {
+test('the Pub/Sub registry matches its clients after any subscriptions and removals', () => {
   fc.assert(
     fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
       const pubsub = new PubSub();

@@ -7,7 +7,7 @@ import { DirectCall } from '../../../../support/directCall.ts';
 const items = (reply: Reply): readonly Bytes[] => (reply instanceof SetReply ? reply.items : reply) as readonly Bytes[];
 
 describe('random members', () => {
-  test('SPOP takes what it says, and the stream follows member by member', () => {
+  test('SPOP removes the members that it returns, and is propagated as one SREM each or as DEL', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 45 }), (size, count) => {
         const direct = new DirectCall();
@@ -24,7 +24,7 @@ describe('random members', () => {
     );
   });
 
-  test('SRANDMEMBER: different ones for a positive count, any for a negative one', () => {
+  test('SRANDMEMBER returns distinct members for a positive count, and repeats for a negative one', () => {
     const direct = new DirectCall();
     direct.run('SADD', 'k', 'a', 'b', 'c', 'd', 'e', 'f', 'g');
     for (const count of [1, 2, 3, 6, 7, 20]) {
@@ -35,7 +35,7 @@ describe('random members', () => {
     expect(direct.run('SCARD', 'k')).toBe(7);
   });
 
-  test('equal seeds give equal choices', () => {
+  test('SPOP picks the same members with the same seed', () => {
     const pop = (seed: string): Reply => {
       const direct = new DirectCall(16, seed);
       direct.run('SADD', 'k', ...Array.from({ length: 100 }, (_, index) => String(index)));
@@ -47,7 +47,7 @@ describe('random members', () => {
 });
 
 describe('scans', () => {
-  /** Whoever stays from the first call to the last is found, whatever happens to the others meanwhile. */
+  /** Asserts that a scan returns every element that is present throughout, while others are added and removed. */
   const staying = (
     start: (direct: DirectCall, name: string) => void,
     end: (direct: DirectCall, name: string) => void,
@@ -75,7 +75,7 @@ describe('scans', () => {
     );
   };
 
-  test('SCAN', () => {
+  test('SCAN returns every key that exists throughout the scan', () => {
     staying(
       (direct, name) => direct.run('SET', name, 'v'),
       (direct, name) => direct.run('DEL', name),
@@ -83,7 +83,7 @@ describe('scans', () => {
     );
   });
 
-  test('SSCAN', () => {
+  test('SSCAN returns every member that exists throughout the scan', () => {
     staying(
       (direct, name) => direct.run('SADD', 'k', name),
       (direct, name) => direct.run('SREM', 'k', name),
@@ -92,7 +92,7 @@ describe('scans', () => {
   });
 });
 
-test('an intset is shown in order of value', () => {
+test('SMEMBERS returns an intset in numeric order', () => {
   const direct = new DirectCall();
   direct.run('SADD', 'k', '10', '9', '-2', '-10', '0', '9223372036854775807', '-9223372036854775808');
   expect(items(direct.run('SMEMBERS', 'k'))).toEqual([
@@ -106,7 +106,7 @@ test('an intset is shown in order of value', () => {
   ]);
 });
 
-test('a reply keeps what it showed when the set changes', () => {
+test('an SMEMBERS or SUNION reply is not affected by later changes to the set', () => {
   const direct = new DirectCall();
   direct.run('SADD', 'k', 'a', 'b');
   const before = direct.run('SMEMBERS', 'k');

@@ -1,6 +1,6 @@
 /**
- * The stream commands where redis-server is not asked: its own clock, waiting, what goes into the stream, what is left
- * of a group.
+ * Tests stream behaviour that is not compared with redis-server: clock-based IDs, blocking, propagation and group
+ * state.
  */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/core/bytes.ts';
@@ -19,7 +19,7 @@ const run = (line: string): Reply => direct.run(...line.split(' '));
 const entry = (id: string, ...words: readonly string[]): Reply => [bytes(id), words.map((word) => bytes(word))];
 
 describe('XADD', () => {
-  test('takes the clock for the ID, and never goes back with it', () => {
+  test('XADD derives IDs from the clock, and keeps them increasing when the clock goes back', () => {
     expect(run('XADD s * f v')).toBe('1700000000000-0');
     expect(run('XADD s * f v')).toBe('1700000000000-1');
     direct.nowMs -= 5000;
@@ -34,7 +34,7 @@ describe('XADD', () => {
     ]);
   });
 
-  test('beyond the last sequence of a millisecond goes on with the next', () => {
+  test('XADD moves to the next millisecond after the maximum sequence number', () => {
     run('XADD s 1800000000000-18446744073709551615 f v');
     expect(run('XADD s * f v')).toBe('1800000000001-0');
     expect(errorOf(run('XADD s 1800000000001-0 f v'))).toContain('equal or smaller');
@@ -44,7 +44,7 @@ describe('XADD', () => {
     expect(errorOf(run('XADD s * f v'))).toContain('exhausted');
   });
 
-  test('trims by whole nodes, and tells replicas where that ended', () => {
+  test('approximate trimming removes whole stream nodes, and is propagated as an exact trim', () => {
     direct.keyspace.limits.streamNodeMaxEntries = 3;
     for (let seq = 1; seq <= 8; seq++) run(`XADD s 1-${seq} f v`);
     direct.takeStream();
@@ -60,7 +60,7 @@ describe('XADD', () => {
     ]);
   });
 
-  test('obeys a limit of its primary that it would refuse from a client', () => {
+  test('XADD accepts LIMIT without ~ from the primary, but not from a client', () => {
     expect(errorOf(run('XADD s MAXLEN = 1 LIMIT 5 1-1 f v'))).toContain(
       'LIMIT cannot be used without the special ~ option',
     );
@@ -69,13 +69,13 @@ describe('XADD', () => {
   });
 });
 
-describe('reading by a group', () => {
+describe('consumer group reads', () => {
   beforeEach(() => {
     for (const line of ['XADD s 1-1 f a', 'XADD s 1-2 f b', 'XADD s 1-3 f c', 'XGROUP CREATE s g 0']) run(line);
     direct.takeStream();
   });
 
-  test('goes into the stream as claims, or as the place of the group where nothing is to be acknowledged', () => {
+  test('XREADGROUP is propagated as XCLAIM, or as XGROUP SETID with NOACK', () => {
     run('XREADGROUP GROUP g one COUNT 1 STREAMS s >');
     run('XREADGROUP GROUP g two NOACK STREAMS s >');
     expect(direct.takeStream()).toEqual([
@@ -85,7 +85,7 @@ describe('reading by a group', () => {
     ]);
   });
 
-  test('gives the history again, counts it, and shows what is deleted as nothing', () => {
+  test('XREADGROUP redelivers pending entries, counts the delivery and returns null for deleted ones', () => {
     run('XREADGROUP GROUP g one STREAMS s >');
     run('XDEL s 1-2');
     direct.nowMs += 70;
@@ -112,14 +112,14 @@ describe('reading by a group', () => {
     expect(run('XACK s g 1-1 1-1 9-9')).toBe(1);
   });
 
-  test('answers with a map in RESP3', () => {
+  test('XREADGROUP replies with a map in RESP3', () => {
     direct.client.protocol = 3;
     const reply = run('XREADGROUP GROUP g one COUNT 1 STREAMS s >');
     expect(reply).toBeInstanceOf(MapReply);
     expect((reply as MapReply).entries).toEqual([['s', [entry('1-1', 'f', 'a')]]]);
   });
 
-  test('may not wait in a script', () => {
+  test('XREAD with BLOCK is rejected in a script', () => {
     direct.client.scriptTargets = 3;
     expect(errorOf(run('XREAD BLOCK 0 STREAMS s 0'))).toBe(
       'ERR XREAD command is not allowed with BLOCK option from scripts',
@@ -127,7 +127,7 @@ describe('reading by a group', () => {
   });
 });
 
-describe('waiting for entries', () => {
+describe('blocking stream reads', () => {
   beforeEach(() => {
     direct.waits = true;
     run('XGROUP CREATE s g $ MKSTREAM');
@@ -136,7 +136,7 @@ describe('waiting for entries', () => {
   const served = (): string[] =>
     direct.served.map(({ reply }) => (reply instanceof ErrorReply ? reply.text : JSON.stringify(reply)));
 
-  test('each plain reader gets the entry, of a group only the first', () => {
+  test('a new entry wakes each blocked XREAD, but only the first blocked consumer of a group', () => {
     run('XREAD BLOCK 0 STREAMS s $');
     run('XREADGROUP GROUP g one BLOCK 0 STREAMS s >');
     run('XREADGROUP GROUP g two BLOCK 0 STREAMS s >');
@@ -155,7 +155,7 @@ describe('waiting for entries', () => {
     ]);
   });
 
-  test('an ID that lies ahead is waited for', () => {
+  test('XREAD with a future ID stays blocked until an entry with a higher ID is added', () => {
     run('XREAD BLOCK 0 STREAMS s 7');
     run('XADD s 6-0 f v');
     expect(served()).toEqual([]);
@@ -163,7 +163,7 @@ describe('waiting for entries', () => {
     expect(served()).toEqual(['[["s",[["7-1",["f","v"]]]]]']);
   });
 
-  test('ends when the group, the stream or its type goes', () => {
+  test('a blocked XREADGROUP fails when its group is destroyed or its stream is removed or replaced', () => {
     run('XREAD BLOCK 0 STREAMS s $');
     run('XREADGROUP GROUP g one BLOCK 0 STREAMS s >');
     run('XGROUP DESTROY s g');
@@ -179,11 +179,11 @@ describe('waiting for entries', () => {
   });
 });
 
-test('the nodes of the radix tree are counted as Redis has them', () => {
+test("radixNodes counts the nodes of a stream's radix tree as Redis does", () => {
   const keys = (...ids: readonly (readonly [number, number])[]): Bytes[] => ids.map(([ms, seq]) => rawId({ ms, seq }));
   expect(radixNodes([])).toBe(1);
   expect(radixNodes(keys([1, 0]))).toBe(2);
-  // A shared part, where they part, and for each the rest and its end.
+  // There is a node for the shared prefix, one for the branch, and for each key a leaf and any remaining suffix.
   expect(radixNodes(keys([1, 0], [1, 1]))).toBe(4);
   expect(radixNodes(keys([1, 0], [2, 0]))).toBe(6);
 });

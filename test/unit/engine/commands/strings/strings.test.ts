@@ -3,7 +3,7 @@ import { MapReply, OK, SYNTAX_ERROR, WRONG_TYPE, error } from '../../../../../en
 import { DirectCall } from '../../../../support/directCall.ts';
 
 describe('SET', () => {
-  test('conditions and the old value', () => {
+  test('SET honours NX, XX and GET, and rejects invalid options', () => {
     const direct = new DirectCall();
     expect(direct.run('SET', 'k', 'a', 'XX')).toBeNull();
     expect(direct.run('SET', 'k', 'a', 'NX')).toBe(OK);
@@ -17,7 +17,7 @@ describe('SET', () => {
     expect(direct.run('SET', 's', 'c')).toBe(OK);
   });
 
-  test('the expiry goes, unless it is kept', () => {
+  test("SET clears a key's TTL unless KEEPTTL is given", () => {
     const direct = new DirectCall();
     direct.run('SET', 'k', 'a', 'EX', '5');
     direct.run('SET', 'k', 'b', 'KEEPTTL');
@@ -29,7 +29,7 @@ describe('SET', () => {
 });
 
 describe('counters', () => {
-  test('exact over the whole 64-bit range', () => {
+  test('INCR, INCRBY and DECRBY are exact over the 64-bit range, and reject overflow', () => {
     const direct = new DirectCall();
     direct.run('SET', 'k', '9223372036854775806');
     expect(direct.run('INCR', 'k')).toBe(9223372036854775807n);
@@ -82,13 +82,13 @@ describe('OBJECT ENCODING', () => {
       ],
       'raw',
     ],
-  ])('%j', (commands, encoding) => {
+  ])('OBJECT ENCODING reports the expected encoding after %j', (commands, encoding) => {
     const direct = new DirectCall();
     for (const argv of commands) direct.run(...argv);
     expect(direct.run('OBJECT', 'ENCODING', 'k')).toBe(encoding);
   });
 
-  test('a set of integers grows out of its encoding', () => {
+  test('an intset becomes a hashtable when it exceeds 512 members', () => {
     const direct = new DirectCall();
     direct.run('SADD', 'k', ...Array.from({ length: 512 }, (_, index) => String(index - 256)));
     expect(direct.run('OBJECT', 'ENCODING', 'k')).toBe('intset');
@@ -96,7 +96,7 @@ describe('OBJECT ENCODING', () => {
     expect(direct.run('OBJECT', 'ENCODING', 'k')).toBe('hashtable');
   });
 
-  test('looking at an object is no access', () => {
+  test("TTL and TYPE do not reset a key's idle time, but GET does", () => {
     const direct = new DirectCall();
     direct.run('SET', 'k', 'v');
     direct.nowMs += 5000;
@@ -108,7 +108,7 @@ describe('OBJECT ENCODING', () => {
   });
 });
 
-test('LCS gives text, length and ranges', () => {
+test('LCS returns the common subsequence, its length or the matching ranges', () => {
   const direct = new DirectCall();
   direct.run('MSET', 'a', 'ohmytext', 'b', 'mynewtext');
   expect(direct.run('LCS', 'a', 'b')).toBe('mytext');
