@@ -1,4 +1,4 @@
-/** Sentinels in the virtual world: what strikes them and their nodes, what comes of it, and why. */
+/** Tests simulated Sentinel failovers: faults of sentinels and data nodes, their results and the reported causes. */
 import { describe, expect, test } from 'vitest';
 import {
   type PlanEntry,
@@ -42,7 +42,7 @@ const problemsOf = (report: RunReport): unknown => ({
 });
 const CLEAN = (report: RunReport): unknown => ({ failures: [], problems: [], replay: report.replay });
 
-/** Every promise of Sentinel kept, and the end as it should be. */
+/** The expected verdicts when every Sentinel guarantee holds and the deployment recovers. */
 const KEPT: Readonly<Record<string, Verdict>> = {
   'one-vote-per-epoch': 'holds',
   'one-leader-per-epoch': 'holds',
@@ -85,34 +85,37 @@ const FAULTS: readonly (readonly [name: string, plan: readonly PlanEntry[], caus
   ],
 ];
 
-describe.each(FAULTS)('%s', (_, plan, cause) => {
+describe.each(FAULTS)('a Sentinel failover of the primary when %s', (_, plan, cause) => {
   const scenario = sentinelScenario(plan, {}, KEPT);
 
-  test.each(fewerInCi([1, 2, 3]))('seed %i: a failover, every promise kept, every loss explained', (seed) => {
-    const report = runScenario(scenario, seed);
-    expect(problemsOf(report)).toEqual(CLEAN(report));
-    expect(report.ledger.unknown).toBe(0);
-    const [first] = sentinelFailovers(report);
-    expect(first).toMatchObject({ name: NAME, outcome: 'switched', epoch: 1 });
-    expect((first?.atMs ?? 0) - 10_000).toBeGreaterThan(900);
-    expect((first?.switchedMs ?? 0) - 10_000).toBeLessThan(5000);
-    const chain = first?.because.join('\n') ?? '';
-    expect(chain).toMatch(
-      /^at 1\d\.\d{3} s s\d started a failover of mymain \(#\d+\)\nbecause .*ODOWN: [23] sentinels agree, quorum 2/,
-    );
-    // Found on its own, and by every other that said so.
-    const agreeing = Number(/(\d) sentinels agree/.exec(chain)?.[1]);
-    expect(chain.match(/marked 10\.0\.0\.1:6379 SDOWN: no valid reply .*, last message received: #\d+/g)).toHaveLength(
-      agreeing,
-    );
-    expect(chain).toMatch(new RegExp(`because at 10\\.000 s ${cause.replaceAll('|', '\\|')} \\(#\\d+\\)`));
-  });
+  test.each(fewerInCi([1, 2, 3]))(
+    'sentinels fail over, all invariants hold, and the report traces the cause (seed %i)',
+    (seed) => {
+      const report = runScenario(scenario, seed);
+      expect(problemsOf(report)).toEqual(CLEAN(report));
+      expect(report.ledger.unknown).toBe(0);
+      const [first] = sentinelFailovers(report);
+      expect(first).toMatchObject({ name: NAME, outcome: 'switched', epoch: 1 });
+      expect((first?.atMs ?? 0) - 10_000).toBeGreaterThan(900);
+      expect((first?.switchedMs ?? 0) - 10_000).toBeLessThan(5000);
+      const chain = first?.because.join('\n') ?? '';
+      expect(chain).toMatch(
+        /^at 1\d\.\d{3} s s\d started a failover of mymain \(#\d+\)\nbecause .*ODOWN: [23] sentinels agree, quorum 2/,
+      );
+      // The chain of causes has one SDOWN for each sentinel that agreed, including the leader.
+      const agreeing = Number(/(\d) sentinels agree/.exec(chain)?.[1]);
+      expect(
+        chain.match(/marked 10\.0\.0\.1:6379 SDOWN: no valid reply .*, last message received: #\d+/g),
+      ).toHaveLength(agreeing);
+      expect(chain).toMatch(new RegExp(`because at 10\\.000 s ${cause.replaceAll('|', '\\|')} \\(#\\d+\\)`));
+    },
+  );
 });
 
 describe('the trace', () => {
   const scenario = sentinelScenario([CUT]);
 
-  test('a kept trace explains what the report does, and nobody who watches changes anything', () => {
+  test('the trace explains a failover as the report does, and tracing does not change the run', () => {
     const { report, trace } = traced(scenario, 5);
     expect(runScenario(scenario, 5)).toEqual(report);
     expect(verifyScenario(scenario, 5)).toEqual({ equal: true, traceHash: report.traceHash });
@@ -120,7 +123,7 @@ describe('the trace', () => {
     expect(explain(recordsOfTrace(trace), first?.event ?? 0)).toEqual(first?.because);
   });
 
-  test('the record of a silence lists what swallowed the next word', () => {
+  test('the trace records of an SDOWN and of a missing reply point to the fault that caused them', () => {
     const { trace } = traced(scenario, 5);
     const step = trace.find((record) => record.kind === 'fault')?.id;
     const down = trace.filter(
@@ -129,7 +132,7 @@ describe('the trace', () => {
     );
     expect(down.length).toBeGreaterThan(1);
     expect(down[0]?.detail?.['because']).toEqual([expect.any(Number), step]);
-    // Clients that never heard the answer, and replicas whose primary fell silent.
+    // Client calls that got no reply must also point to the fault.
     const unheard = trace.filter((record) => record.kind === 'complete' && record.detail?.['outcome'] === 'unknown');
     expect(unheard.length).toBeGreaterThan(0);
     expect(unheard.some((record) => (record.detail?.['because'] as number[] | undefined)?.includes(step ?? 0))).toBe(
@@ -137,7 +140,7 @@ describe('the trace', () => {
     );
   });
 
-  test('a replica that gives its primary up after repl-timeout says why', () => {
+  test("a replica's repl-timeout is traced to the partition that caused it", () => {
     const cut = entry(10_000, 'partition', undefined, { forMs: 15_000, with: { groups: [['r0'], ['r1']] } });
     const { trace } = traced(sentinelScenario([cut], { directives: [['repl-timeout', '5']], downAfterMs: 60_000 }));
     const step = trace.find((record) => record.kind === 'fault')?.id;
@@ -147,8 +150,8 @@ describe('the trace', () => {
   });
 });
 
-describe('roles and events of sentinels in a plan', () => {
-  test('without a majority nobody fails over', () => {
+describe('sentinel targets and events in a plan', () => {
+  test('no failover happens when a majority of the sentinels is dead', () => {
     const report = runScenario(
       sentinelScenario(
         [entry(9000, 'kill', 'a majority of the sentinels'), entry(10_000, 'kill', 'the primary')],
@@ -169,7 +172,7 @@ describe('roles and events of sentinels in a plan', () => {
     expect(report.failovers).toEqual([]);
   });
 
-  test('the leader is killed the moment it is elected: another leads, in another epoch', () => {
+  test('if the leader is killed on election, another sentinel fails over in a later epoch', () => {
     const plan: PlanEntry[] = [
       entry(10_000, 'kill', 'the primary'),
       {
@@ -189,11 +192,11 @@ describe('roles and events of sentinels in a plan', () => {
     expect(second?.sentinel).not.toBe(first?.sentinel);
     expect(second?.epoch).toBeGreaterThan(1);
     expect(report.strikes[1]?.resolved).toBe(first?.sentinel);
-    // Nothing is begun anew before two failover-timeouts.
+    // A new failover does not start until twice `failover-timeout` has passed.
     expect((second?.atMs ?? 0) - (first?.atMs ?? 0)).toBeGreaterThan(19_000);
   });
 
-  test('a pattern may name the sentinel, the event and the delay', () => {
+  test('a plan step can be triggered by an event of a given sentinel, after a delay', () => {
     const plan: PlanEntry[] = [
       entry(10_000, 'kill', 'the primary'),
       {
@@ -211,7 +214,7 @@ describe('roles and events of sentinels in a plan', () => {
     expect(report.strikes[1]).toMatchObject({ resolved: 's1', atMs: (found?.at ?? 0) / 1000 + 7 });
   });
 
-  test('an operator asks for a failover', () => {
+  test('SENTINEL FAILOVER switches the primary without a quorum, and is reported as the cause', () => {
     const report = runScenario(
       sentinelScenario([entry(10_000, 'command', 'a sentinel', { with: { argv: ['SENTINEL', 'FAILOVER', NAME] } })]),
       2,
@@ -223,15 +226,15 @@ describe('roles and events of sentinels in a plan', () => {
     expect(report.verdicts.find(({ name }) => name === 'failover-needs-quorum-and-majority')?.verdict).toBe(
       'not exercised',
     );
-    // The old primary goes on until it is told: what it takes meanwhile is discarded, and that is said.
+    // The old primary accepts writes until it is demoted. These are discarded, and the report gives that cause.
     expect(new Set(report.ledger.lostWrites.map(({ cause }) => cause))).toEqual(
       new Set(['accepted by a primary that had already been replaced, and discarded when it rejoined']),
     );
   });
 });
 
-describe('what Redis itself does not promise', () => {
-  test('a sentinel in TILT begins a forced failover without a vote, dies, and forgets that epoch', () => {
+describe("behaviour outside Sentinel's guarantees", () => {
+  test('a sentinel killed during a forced failover in TILT may forget its epoch without a violation', () => {
     const plan = [
       entry(10_000, 'pause', 's1', { forMs: 5000 }),
       entry(20_000, 'command', 's1', { with: { argv: ['SENTINEL', 'FAILOVER', NAME] } }),
@@ -247,7 +250,7 @@ describe('what Redis itself does not promise', () => {
 });
 
 describe('configuration files', () => {
-  test('a sentinel remembers over a restart: its ID, its epochs, the new primary', () => {
+  test('a sentinel keeps its ID, its epochs and the new primary across a restart', () => {
     const plan = [
       entry(5000, 'kill', 'the primary'),
       entry(15_000, 'kill', 's1'),
@@ -279,7 +282,7 @@ describe('configuration files', () => {
   test.each([
     ['kept', 'replica'],
     ['rewritten', 'primary'],
-  ] as const)('a data node whose file is %s comes back as a %s', (configFile, role) => {
+  ] as const)('a demoted primary whose configuration file is %s restarts as a %s', (configFile, role) => {
     const base = sentinelScenario(
       [
         entry(5000, 'kill', 'the primary'),
@@ -321,7 +324,7 @@ describe('configuration files', () => {
     });
   });
 
-  test('notification scripts stand in the trace, and end well', () => {
+  test('calls of a notification script appear in the trace and succeed', () => {
     const { trace } = traced(
       sentinelScenario(
         [entry(5000, 'kill', 'the primary')],

@@ -1,6 +1,6 @@
 /**
- * The scenarios of Sentinel: each meets its expectations, and what it teaches is seen in its reports, in the figures
- * that its line is about, and in a plan or a deployment apart in one thing alone, where the opposite comes out.
+ * Checks that each built-in Sentinel scenario meets its expectations and that its metrics show what it teaches. A
+ * variant with one change to the plan or deployment must give the opposite result.
  */
 import { describe, expect, test } from 'vitest';
 import { clientsOf, watched } from '../../scenarios/catalog/sentinel/deployment.ts';
@@ -25,7 +25,7 @@ type Change = (scenario: ExpandedScenario) => ResolvedScenario;
 const run = rememberedRuns();
 const reports = (name: string): readonly RunReport[] => SEEDS.map((seed) => run(name, seed));
 
-/** Another scenario that comes of it: nothing is expected but safety. */
+/** Runs a variant of the scenario with each seed, asserts only the safety invariants, and returns the reports. */
 const changed = (name: string, change: Change): readonly RunReport[] =>
   SEEDS.map((seed) => {
     const report = runScenario({ ...change(listedScenario(name)), expects: { verdicts: {} } }, seed);
@@ -43,7 +43,7 @@ const onTopology =
 
 type Directives = ResolvedScenario['topology']['processes'][number]['directives'];
 
-/** Those processes get `directives` in place of their own of the same names. */
+/** Returns a change that appends `directives` to the selected processes, overriding their earlier values. */
 const withDirectivesOf =
   (isMeant: (name: string) => boolean, directives: Directives): Change =>
   (scenario) => ({
@@ -56,7 +56,7 @@ const withDirectivesOf =
     },
   });
 
-/** The data nodes are `n1`, `n2`, … */
+/** Returns a change that appends the directives to all data nodes (`n1`, `n2`, …). */
 const withDirectives = (...directives: Directives): Change =>
   withDirectivesOf((name) => /^n\d+$/.test(name), directives);
 
@@ -72,24 +72,24 @@ const losers = (report: RunReport): readonly string[] =>
 
 testEveryScenario(/^sentinel\/(?!chaos)/, SEEDS, run);
 
-describe('the primary dies', () => {
+describe('failures of the primary', () => {
   test.each([
     ['sentinel/primary-killed', 'redis-main'],
     ['sentinel/primary-power-loss', 'redis-main'],
     ['sentinel/primary-paused', 'n1'],
     ['sentinel/primary-isolated', 'redis-main'],
     ['sentinel/primary-disk-full', 'n1'],
-  ])('%s: %s comes back and is made a replica of one that was not it', (name, primary) => {
+  ])('in %s, the old primary %s rejoins as a replica after one failover', (name, primary) => {
     for (const report of reports(name)) {
       expect(roleOf(report, primary)).toBe('replica');
       expect(report.nodes.filter(({ role }) => role === 'primary').length).toBe(1);
       expect(switched(report).length).toBe(1);
-      // Why it began is known from the fault on.
+      // The report traces the failover back to its cause.
       expect(failovers(report)[0]?.because.length).toBeGreaterThan(1);
     }
   });
 
-  test('a command shorter than down-after costs nobody the role', () => {
+  test('a command that blocks for less than down-after-milliseconds causes no failover', () => {
     const short = withPlan((plan) => plan.map((entry) => ({ ...entry, with: { argv: ['DEBUG', 'SLEEP', '2'] } })));
     for (const report of changed('sentinel/primary-paused', short)) {
       expect(failovers(report)).toEqual([]);
@@ -97,7 +97,7 @@ describe('the primary dies', () => {
     }
   });
 
-  test('isolated: what is lost are writes of the client that went along, accepted beside the new primary', () => {
+  test('only the client isolated with the primary loses writes, mostly after the failover', () => {
     for (const report of reports('sentinel/primary-isolated')) {
       expect(losers(report)).toEqual(['C1']);
       const beside = report.ledger.lostWrites.filter(({ cause }) =>
@@ -107,7 +107,7 @@ describe('the primary dies', () => {
     }
   });
 
-  test('full disk: where nothing is written to it, PING is answered and nobody is replaced', () => {
+  test('a full disk causes no failover or downtime when the AOF is disabled', () => {
     for (const report of changed('sentinel/primary-disk-full', withDirectives(['appendonly', 'no']))) {
       expect(failovers(report)).toEqual([]);
       expect(report.unavailableMs).toBe(0);
@@ -116,7 +116,7 @@ describe('the primary dies', () => {
 });
 
 describe('minority-primary', () => {
-  test('only clients beside it lose writes: a third of everything, while the others wait a few seconds', () => {
+  test('minority-side clients lose a third of all writes, while the majority waits a few seconds', () => {
     for (const report of reports('sentinel/minority-primary')) {
       expect(losers(report)).toEqual(['C1', 'C2']);
       expect(report.ledger.lost / report.ledger.acknowledged).toBeGreaterThan(0.3);
@@ -127,7 +127,7 @@ describe('minority-primary', () => {
     }
   });
 
-  test('min-replicas-to-write 2 bounds that to a seventh, 1 bounds nothing, 3 keeps the majority from writing too', () => {
+  test("min-replicas-to-write 2 limits a minority's loss, 1 does not, and 3 also blocks the majority", () => {
     const unbounded = reports('sentinel/minority-primary').map(({ ledger }) => ledger.lost);
     for (const [index, report] of reports('sentinel/minority-primary-min-replicas').entries()) {
       expect(report.ledger.lost * 6).toBeLessThan(unbounded[index] ?? 0);
@@ -145,8 +145,8 @@ describe('minority-primary', () => {
   });
 });
 
-describe('who must live', () => {
-  test('two sentinels: the one left finds the primary down, tries, and is not elected; a third one makes it work', () => {
+describe('the number of sentinels that a failover needs', () => {
+  test('the survivor of two sentinels cannot be elected, but three sentinels fail over', () => {
     for (const report of reports('sentinel/two-sentinels')) {
       expect(failovers(report).map(({ outcome }) => outcome)).toContain('-failover-abort-not-elected');
       expect(roleOf(report, 'n1')).toBe('primary');
@@ -155,7 +155,7 @@ describe('who must live', () => {
     for (const report of changed('sentinel/two-sentinels', onTopology(three))) expect(switched(report).length).toBe(1);
   });
 
-  test('quorum 2 of 5: with three dead nobody is elected, with two dead somebody is', () => {
+  test('five sentinels with quorum 2 fail over with two of them dead, but not with three', () => {
     for (const report of reports('sentinel/quorum-against-majority')) {
       expect(failovers(report).length).toBeGreaterThan(0);
       expect(switched(report)).toEqual([]);
@@ -168,7 +168,7 @@ describe('who must live', () => {
     for (const report of changed('sentinel/quorum-against-majority', twoDead)) expect(switched(report).length).toBe(1);
   });
 
-  test('the leader that dies: another sentinel finishes', () => {
+  test('another sentinel completes the failover after the leader dies', () => {
     for (const report of reports('sentinel/crash-of-the-leader')) {
       const ended = failovers(report).find(({ outcome }) => outcome === 'its sentinel ended');
       const [finished] = switched(report);
@@ -181,7 +181,7 @@ describe('who must live', () => {
   test.each([
     ['sentinel/helm-three-pods', 1],
     ['sentinel/helm-five-pods', 2],
-  ])('%s survives %i pods, and not one more', (name, pods) => {
+  ])('%s fails over after losing %i pods, but not after losing one more', (name, pods) => {
     for (const report of reports(name)) expect(switched(report).length).toBe(1);
     const another = withPlan((plan) =>
       plan.flatMap((entry) =>
@@ -198,8 +198,8 @@ describe('who must live', () => {
   });
 });
 
-describe('who is promoted', () => {
-  test('the lowest priority; and with 0 alone left nobody', () => {
+describe('the choice of the replica to promote', () => {
+  test('the replica with the lowest replica-priority is promoted, but never one with priority 0', () => {
     for (const report of reports('sentinel/replica-priorities')) {
       expect(switched(report).map(({ chosen }) => chosen)).toEqual(['10.0.0.3:6379']);
       expect(failovers(report).map(({ outcome }) => outcome)).toContain('-failover-abort-no-good-slave');
@@ -211,7 +211,7 @@ describe('who is promoted', () => {
     }
   });
 
-  test('a stale replica is refused; one that has not noticed yet that it is cut off is promoted, and half a minute is lost', () => {
+  test('a stale replica is not promoted, unless it has not yet noticed that its link is down', () => {
     for (const report of reports('sentinel/stale-replica-refused')) {
       expect(failovers(report).map(({ outcome }) => outcome)).toContain('-failover-abort-no-good-slave');
     }
@@ -225,7 +225,7 @@ describe('who is promoted', () => {
 });
 
 describe('clients', () => {
-  test('SENTINEL FAILOVER: clients that listen to the news lose until its leader has finished, and not much longer', () => {
+  test('clients subscribed to sentinel events lose fewer writes during SENTINEL FAILOVER', () => {
     const listening: Change = (scenario) => ({
       ...scenario,
       workload: {
@@ -242,7 +242,7 @@ describe('clients', () => {
     }
   });
 
-  test('the stubborn one loses, and never writes again; the one that asks loses nothing', () => {
+  test('a client that never asks Sentinel again loses writes and stays down, unlike one that does', () => {
     for (const report of reports('sentinel/stubborn-client')) {
       expect(losers(report)).toEqual(['C1']);
       expect(writeMs(report, 'stubborn')).toBeGreaterThan(60_000);
@@ -251,21 +251,21 @@ describe('clients', () => {
   });
 });
 
-describe('what sentinels do not see, or must not trust', () => {
-  test('a reborn primary: everything of its life is gone; with an append-only file nothing is', () => {
+describe('failures that sentinels miss or handle late', () => {
+  test('a quickly restarted primary keeps its role, and loses no write if it has an AOF', () => {
     for (const report of reports('sentinel/unpersisted-primary-reborn')) expect(roleOf(report, 'n1')).toBe('primary');
     for (const report of changed('sentinel/unpersisted-primary-reborn', withDirectives(['appendonly', 'yes']))) {
       expect(report.ledger.lost).toBe(0);
     }
   });
 
-  test('a flapping primary is never replaced; away for a quarter of that time in one piece it is', () => {
+  test('a flapping primary is never replaced, but a single 5 s outage causes a failover', () => {
     for (const report of reports('sentinel/flapping-primary')) expect(failovers(report)).toEqual([]);
     const onePiece = withPlan((plan) => plan.slice(0, 1).map((entry) => ({ ...entry, forMs: 5000 })));
     for (const report of changed('sentinel/flapping-primary', onePiece)) expect(switched(report).length).toBe(1);
   });
 
-  test('clocks that jump: a majority in TILT delays the failover, a minority does not', () => {
+  test('a clock jump delays the failover if it puts a majority in TILT, but not a minority', () => {
     for (const report of reports('sentinel/clock-jump')) {
       expect(switched(report)[0]?.atMs).toBeGreaterThan(50_000);
       expect(report.sentinels?.some(({ isTilted }) => isTilted)).toBe(false);

@@ -1,4 +1,4 @@
-/** A small deployment with sentinels, as data: what the tests of Sentinel in the virtual world share. */
+/** Builds the small Sentinel deployment and scenario that simulated Sentinel tests share. */
 import type {
   Bounds,
   MachineSpec,
@@ -15,10 +15,10 @@ export interface Deployment {
   readonly quorum?: number;
   readonly downAfterMs?: number;
   readonly failoverTimeoutMs?: number;
-  /** More directives for every data node, or for one of them. */
+  /** Extra directives for every data node. `directivesOf` adds directives for single nodes. */
   readonly directives?: readonly (readonly string[])[];
   readonly directivesOf?: Readonly<Record<string, readonly (readonly string[])[]>>;
-  /** More lines of every sentinel. */
+  /** Extra configuration lines for every sentinel. */
   readonly sentinelLines?: readonly (readonly string[])[];
 }
 
@@ -26,7 +26,7 @@ export const NAME = 'mymain';
 const PORT = 6379;
 const SENTINEL_PORT = 26379;
 
-/** Data nodes r0 (the primary), r1, …; sentinels s1, s2, …: each on a machine of its own. */
+/** Returns the data nodes r0 (the primary), r1, … and the sentinels s1, s2, …, each on its own machine. */
 export const deployment = (options: Deployment = {}): { machines: MachineSpec[]; processes: ProcessSpec[] } => {
   const { replicas = 2, sentinels = 3 } = options;
   const nodes = Array.from({ length: replicas + 1 }, (_, index) => `r${index}`);
@@ -78,7 +78,7 @@ const sentinelLines = ({
   ...more,
 ];
 
-/** Two writers and a probe that ask the sentinels. */
+/** Returns two writers and an availability probe, which find the primary through the sentinels. */
 const workload = (sentinels: number): WorkloadSpec => {
   const sentinel = {
     name: NAME,

@@ -1,4 +1,4 @@
-/** What is reported of an outside client: which lists are queues, and what counts as its downtime and its writes. */
+/** Tests the metrics of an external client: which lists count as job queues, and what counts as downtime or a write. */
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes, encodeCommand } from '../../../../engine/index.ts';
@@ -15,7 +15,7 @@ const session = (shape: Shape = 'standalone', clients = ['outside']) => {
   const run = new InteractiveRun(openScenario(idleScenario(shapeTopology(shape)), { clients }), 1);
   run.warmUp();
   const pass = (ms: number) => run.advance(run.nowMicros + ms * 1000);
-  /** Each command has a connection of its own. */
+  /** Sends each command from the given client to `host`, on a new connection. */
   const sendAs = (client: string, host: string, ...commands: readonly (string | readonly string[])[]) => {
     for (const command of commands) {
       const words = typeof command === 'string' ? command.split(' ') : command;
@@ -30,7 +30,7 @@ const session = (shape: Shape = 'standalone', clients = ['outside']) => {
     return { app: report.apps?.[0] ?? expect.fail('no report'), apps: report.apps ?? [], downtime: group?.downtime };
   };
   const sendTo = sendAs.bind(null, 'outside');
-  /** A connection that stays open. Returns what sends a command on it. */
+  /** Opens a persistent connection, and returns a function that sends a command on it. */
   const connect = (host: string, port = 6379) => {
     let write: (chunk: Bytes) => unknown = ignore;
     const handlers = { onData: ignore, onWritable: ignore, onClose: ignore };
@@ -51,18 +51,19 @@ const appAfter = (...commands: readonly (string | readonly string[])[]) => {
   return finish().app;
 };
 
-describe('a list', () => {
+describe('the detection of list-based job queues', () => {
   test.each(['LPOP l', 'BRPOP l 1', 'LMOVE l m LEFT RIGHT', 'LMPOP 1 l LEFT', 'BLMPOP 1 2 k l RIGHT'])(
-    'is a queue with %s',
+    'a list filled with RPUSH counts as a job queue when it is read with %s',
     (take) =>
       expect(appAfter('RPUSH l a b', take).jobs).toEqual({ added: 2, run: 1, runTwice: 0, lost: 0, neverRun: 1 }),
   );
 
-  test.each(['RPOP l', 'RPOPLPUSH l m', 'LRANGE l 0 -1', 'LTRIM l 0 0'])('is no queue with %s', (take) =>
-    expect(harmsOf([appAfter('RPUSH l a b', take)])).toEqual({ duplicates: 0 }),
+  test.each(['RPOP l', 'RPOPLPUSH l m', 'LRANGE l 0 -1', 'LTRIM l 0 0'])(
+    'a list filled with RPUSH does not count as a job queue when it is used with %s',
+    (take) => expect(harmsOf([appAfter('RPUSH l a b', take)])).toEqual({ duplicates: 0 }),
   );
 
-  test('is not measured if a script replies with something else than its element', () => {
+  test('a queue is not measured if a script pops an element but returns something else', () => {
     const take = (reply: string) => ['EVAL', `local id = redis.call('LPOP', 'l') return ${reply}`, '0'];
     expect(appAfter('RPUSH l a', take('id')).jobs).toMatchObject({ run: 1 });
     const app = appAfter('RPUSH l a', take("'payload'"));
@@ -79,21 +80,21 @@ describe('a list', () => {
     [['LTRIM l 1 -1']],
     [['LINSERT l BEFORE b d']],
     [[['EVAL', "local all = redis.call('LRANGE', 'l', 0, -1) redis.call('DEL', 'l') return all", '0']]],
-  ])('is not measured if elements are edited or taken without a pop: %j', (drain) => {
+  ])('a queue is not measured if its elements are edited or removed without a pop: %j', (drain) => {
     const app = appAfter('RPUSH l a b c', 'BLPOP l 1', ...drain);
     expect([app.jobs, app.unmeasuredQueues]).toEqual([undefined, ['l']]);
   });
 
-  test('is not measured if an element that names its job comes back after it was received', () => {
+  test('a queue of unique elements is not measured if a received element is pushed again', () => {
     expect(appAfter('RPUSH l a b c', 'BLPOP l 1', 'RPUSH l a').unmeasuredQueues).toEqual(['l']);
     expect(appAfter('RPUSH l a a', 'BLPOP l 1', 'RPUSH l a').jobs).toMatchObject({ added: 3, run: 1 });
   });
 
-  test.each(['LRANGE l 0 9', 'EXPIRE l 60'])('stays measured with %s alone', (command) =>
+  test.each(['LRANGE l 0 9', 'EXPIRE l 60'])('a queue is still measured when the client also sends %s', (command) =>
     expect(appAfter('RPUSH l a b c', 'BLPOP l 1', command).jobs).toMatchObject({ added: 3, run: 1 }),
   );
 
-  test('is not measured if a script replaces it as a whole', () => {
+  test('a queue is not measured if a script replaces the whole list', () => {
     const signal = ['EVAL', "redis.call('DEL', 'l') redis.call('LPUSH', 'l', 1)", '0'];
     expect(appAfter('BLPOP l 0.01', signal, signal, signal).unmeasuredQueues).toEqual(['l']);
   });
@@ -103,25 +104,28 @@ describe('a list', () => {
     ["redis.call('DEL', 'l') redis.call('LPUSH', 'l', 'free')", undefined],
     ["redis.call('LPUSH', 'l', ARGV[1])", undefined],
     ["redis.call('LPUSH', 'l', 'job of ' .. ARGV[1])", 2],
-  ])('that the release of a lock fills is a queue only if its elements carry something: %s', (push, added) => {
+  ])('a list filled by a lock release counts as a queue only if its elements carry a payload: %s', (push, added) => {
     const release = `${push} redis.call('DEL', 'lock')`;
     const turn = (token: string) => [`SET lock ${token} NX`, 'BLPOP l 1', ['EVAL', release, '0', token]];
     const app = appAfter(...turn('first'), ...turn('second'));
     expect([app.jobs?.added, app.unmeasuredQueues, app.locks?.acquired]).toEqual([added, undefined, 2]);
   });
 
-  test.each([{ id: '1', task: 't' }, {}])('is not measured if Celery or Kombu has put a task back: %j', (own) => {
-    const envelope = (headers: object) =>
-      JSON.stringify({ body: '', headers: { ...own, ...headers }, properties: { delivery_tag: 'x' } });
-    const take = 'BRPOP celery 1';
-    const app = appAfter(
-      ['LPUSH', 'celery', envelope({})],
-      take,
-      ['RPUSH', 'celery', envelope({ redelivered: true })],
-      take,
-    );
-    expect(app.unmeasuredQueues).toEqual(['celery']);
-  });
+  test.each([{ id: '1', task: 't' }, {}])(
+    'a queue is not measured if Celery or Kombu has redelivered a task with the headers %j',
+    (own) => {
+      const envelope = (headers: object) =>
+        JSON.stringify({ body: '', headers: { ...own, ...headers }, properties: { delivery_tag: 'x' } });
+      const take = 'BRPOP celery 1';
+      const app = appAfter(
+        ['LPUSH', 'celery', envelope({})],
+        take,
+        ['RPUSH', 'celery', envelope({ redelivered: true })],
+        take,
+      );
+      expect(app.unmeasuredQueues).toEqual(['celery']);
+    },
+  );
 });
 
 test.each([
@@ -137,7 +141,7 @@ test.each([
   [["redis.call('PUBLISH', KEYS[1], 1)", '1', 'news'], null],
   [["redis.call('publish', 'ne' .. ARGV[1], 1)", '0', 'ws'], null],
   [["redis.call('PUBLISH', ARGV[1], 1)", '1', 'news', 'other'], 0],
-])('messages of a script are not measured although none arrives: %j', (words, missed) => {
+])('missed messages are not measured if a script may publish to the subscribed channel: %j', (words, missed) => {
   const { run, sendAs, pass, finish } = session('standalone', ['outside', 'other']);
   sendAs('outside', 'n1', 'PSUBSCRIBE n*');
   run.inject({ do: 'kill', target: 'n1', forMs: 500 });
@@ -148,7 +152,7 @@ test.each([
   expect(APP_FIGURES.find(({ key }) => key === 'messagesPublished')?.of(apps[1] ?? app)).toBe(UNKNOWN);
 });
 
-test('a script that releases a lock may also write', () => {
+test('a lock release is recognised in a script that also writes another key', () => {
   const source = "if redis.call('GET', 'lock') == ARGV[1] then redis.call('SET', 'k', 1) redis.call('DEL', 'lock') end";
   const turn = (token: string) => [`SET lock ${token} NX PX 9000`, ['EVAL', source, '0', token]];
   expect(appAfter(...turn('a'), ...turn('b')).locks).toEqual({ acquired: 2, conflicts: 0, conflictMs: 0 });
@@ -158,7 +162,7 @@ describe('the release of a lock', () => {
   const source = "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end";
   const release = ['EVALSHA', createHash('sha1').update(source).digest('hex'), '1', 'lock', 'a'];
 
-  test('begins with the EVALSHA that gets NOSCRIPT', () => {
+  test('a lock release counts from its first EVALSHA, even if that gets NOSCRIPT', () => {
     const [load, other] = [['SCRIPT', 'LOAD', source], 'SET lock b NX PX 1'];
     const { send, pass, finish } = session();
     send('SET lock a NX PX 100', release);
@@ -167,7 +171,7 @@ describe('the release of a lock', () => {
     expect(finish().app.locks).toEqual({ acquired: 2, conflicts: 0, conflictMs: 0 });
   });
 
-  test('begins with the SCRIPT LOAD that it waits for', () => {
+  test('a lock release counts from the SCRIPT LOAD that it has to wait for', () => {
     const { run, send, connect, pass, finish } = session();
     const [holder, other] = [connect('n1'), connect('n1')];
     send('SET lock a NX PX 100');
@@ -182,7 +186,7 @@ describe('the release of a lock', () => {
   test.each([
     [0, null],
     [1500, 1],
-  ])('that is sent %i ms after a reconnection may have waited for it only if that is soon', (ms, conflicts) => {
+  ])('a lock conflict is uncertain only if the release closely follows a reconnection (%i ms)', (ms, conflicts) => {
     const { run, send, connect, pass, finish } = session();
     connect('n1')('SET', 'lock', 'a', 'NX', 'PX', '9000');
     run.inject({ do: 'kill', target: 'n1', forMs: 500 });
@@ -195,7 +199,7 @@ describe('the release of a lock', () => {
   });
 });
 
-test('a script that another application has loaded is understood', () => {
+test('EVALSHA is recognised as a lock even if another application loaded the script', () => {
   const { send, sendAs, finish } = session('standalone', ['outside', 'other']);
   const source = "return redis.call('SET', 'lock', ARGV[1], 'NX', 'PX', 9000)";
   sendAs('other', 'n1', ['SCRIPT', 'LOAD', source]);
@@ -203,7 +207,7 @@ test('a script that another application has loaded is understood', () => {
   expect(finish().app.locks).toMatchObject({ acquired: 1 });
 });
 
-test('a script that is never loaded again is work that is refused', () => {
+test('a client that keeps getting NOSCRIPT is reported as never recovering', () => {
   const { send, pass, finish } = session();
   for (let time = 0; time < 10; time++) {
     send('GET a', `EVALSHA ${'0'.repeat(40)} 0`);
@@ -212,7 +216,7 @@ test('a script that is never loaded again is work that is refused', () => {
   expect(finish().downtime).toMatchObject(NEVER);
 });
 
-test('an outage names the command that subscribed', () => {
+test("a subscriber's outage is attributed to its PSUBSCRIBE command", () => {
   const { run, send, pass, finish } = session();
   send('SET a 1', 'PSUBSCRIBE news.*');
   run.inject({ do: 'pause', target: 'n1', forMs: 3000 });
@@ -221,7 +225,7 @@ test('an outage names the command that subscribed', () => {
   expect(finish().app.outageSource?.command).toBe('PSUBSCRIBE');
 });
 
-test('a subscription that is closed while its server is gone was never restored', () => {
+test('a subscription whose server is still down at the end is reported as disconnected', () => {
   const { run, send, pass, finish } = session();
   send('SUBSCRIBE news');
   run.inject({ do: 'power', target: 'n1' });
@@ -229,23 +233,23 @@ test('a subscription that is closed while its server is gone was never restored'
   expect(finish().app.messages?.disconnected).toBe(1);
 });
 
-test('more runs than jobs and repetitions are impossible', () => {
+test('assertPossible rejects more job runs than added and repeated jobs can explain', () => {
   const totals = { added: 10, run: 11, runTwice: 0, lost: 0 };
   expect(() => assertPossible([totals])).toThrow(/more jobs ran/);
   for (const more of [{ runTwice: 1 }, { retried: 1 }, { unacknowledged: 1 }])
     expect(() => assertPossible([{ ...totals, ...more }])).not.toThrow();
 });
 
-test('finding a key expired is no write', () => {
+test('a read that finds its key expired does not count as a write', () => {
   const { send, pass, finish } = session();
-  // The server's own cycle runs every 100 ms, and may find some of them first.
+  // Use several reads, because active expiry runs every 100 ms and may delete the key first.
   for (const read of ['GET k', 'EXISTS k', 'LPOP k', 'TTL k', 'EXPIRETIME k']) send('SET k 1 PX 5', read);
   send('SET k 1', 'DEL k');
   pass(100);
   expect(finish().app.writes?.acknowledged).toBe(7);
 });
 
-describe('downtime', () => {
+describe('the downtime of an external client', () => {
   const restarted = () => {
     const one = session();
     one.send('SET a 1', 'BLPOP jobs 0');
@@ -254,7 +258,7 @@ describe('downtime', () => {
     return one;
   };
 
-  test('is not measured for a consumer that never returns, whatever a producer does', () => {
+  test('downtime is not measured if a consumer never reconnects, even though the producer does', () => {
     const { send, pass, finish } = restarted();
     send('RPUSH jobs a');
     pass(2000);
@@ -262,7 +266,7 @@ describe('downtime', () => {
     expect(finish().downtime).toMatchObject(unmeasured('waited for jobs until'));
   });
 
-  test('includes the pauses of a slow writer whose writes are discarded, and does not begin with the failure after them', () => {
+  test("downtime covers the whole period in which a slow writer's writes are discarded", () => {
     const { run, send, sendTo, pass, finish } = session('sentinel');
     send('SET a 0');
     run.inject({ do: 'partition', with: { groups: [['n1', 'outside']] }, forMs: 40_000 });
@@ -277,7 +281,7 @@ describe('downtime', () => {
     expect(app.outageSource).toBeUndefined();
   });
 
-  test('is not measured if regular work goes on later than other work', () => {
+  test('downtime is not measured if one regular command resumes much later than the others', () => {
     const { run, send, pass, finish } = session();
     const repeat = (times: number, ...commands: string[]) => {
       for (let time = 0; time < times; time++) {
@@ -292,7 +296,7 @@ describe('downtime', () => {
     expect(finish().downtime).toMatchObject(unmeasured("add --progress 'SET a'"));
   });
 
-  test('does not last until work that also pauses without an outage', () => {
+  test('downtime is not extended by a command that also pauses when there is no outage', () => {
     const { run, send, pass, finish } = session();
     for (let tick = 0; tick < 90; tick++) {
       if (tick === 50) run.inject({ do: 'kill', target: 'n1', forMs: 500 });
@@ -302,7 +306,7 @@ describe('downtime', () => {
     expect(finish().downtime).toMatchObject({ value: { totalMs: expect.closeTo(600, -3) } });
   });
 
-  test('does not last until regular work that is not due yet', () => {
+  test('downtime is not extended by a periodic command that is not yet due', () => {
     const { run, send, pass, finish } = session();
     for (let push = 1; push <= 64; push++) {
       if (push === 41) run.inject({ do: 'pause', target: 'n1', forMs: 3000 });
@@ -313,14 +317,17 @@ describe('downtime', () => {
     expect(finish().downtime).toMatchObject({ value: { totalMs: expect.closeTo(3000, -3) } });
   });
 
-  test.each(['BLPOP jobs 0', 'BLPOP other jobs 0', 'LPOP jobs'])('ends with %s', (take) => {
-    const { send, pass, finish } = restarted();
-    send('RPUSH jobs a', take);
-    pass(2000);
-    expect(finish().downtime).toMatchObject({ value: { totalMs: expect.closeTo(600, -3) } });
-  });
+  test.each(['BLPOP jobs 0', 'BLPOP other jobs 0', 'LPOP jobs'])(
+    "a consumer's downtime ends when it sends %s",
+    (take) => {
+      const { send, pass, finish } = restarted();
+      send('RPUSH jobs a', take);
+      pass(2000);
+      expect(finish().downtime).toMatchObject({ value: { totalMs: expect.closeTo(600, -3) } });
+    },
+  );
 
-  test('leaves out skipped time, also in a replay', () => {
+  test('downtime excludes skipped time, also in a replay', () => {
     const { run, send, finish } = restarted();
     run.skip(60_000_000);
     send('BLPOP jobs 1', 'SET a 2');
@@ -333,7 +340,7 @@ describe('downtime', () => {
   test.each([
     [4, { value: { recovery: 'recovered' } }],
     [30, { reason: { phrase: { code: 'unmeasured.shardQuiet' } } }],
-  ])('of a client that uses only other shards for %i s', (seconds, expected) => {
+  ])("a shard's downtime is measured only if the client returns to it soon (after %i s)", (seconds, expected) => {
     const { run, sendTo, pass, finish } = session('cluster');
     // Key b is on n1, and key c on n2.
     sendTo('n1', 'SET b 1');
@@ -346,7 +353,7 @@ describe('downtime', () => {
     expect(finish().downtime).toMatchObject(expected);
   });
 
-  test('is not measured if the client may have been idle', () => {
+  test('downtime is not measured if the client may have been idle', () => {
     const { send, pass, finish } = restarted();
     pass(10_000);
     send('BLPOP jobs 1', 'SET a 2');
@@ -354,8 +361,8 @@ describe('downtime', () => {
   });
 });
 
-describe('work that succeeds does not hide', () => {
-  /** A producer writes to `host` and a consumer polls the endpoint, as far as `after` says, around a failover. */
+describe("downtime while only some of a client's commands succeed", () => {
+  /** Runs a producer and a consumer, fails over, calls `after` every 200 ms, and returns the reported downtime. */
   const downtimeWith = (after: (send: ReturnType<typeof session>['sendTo'], atMs: number) => void) => {
     const { run, pass, sendTo, finish } = session('replication');
     const repeat = (count: number, act: (atMs: number) => void) => {
@@ -372,12 +379,12 @@ describe('work that succeeds does not hide', () => {
     return finish().downtime;
   };
 
-  test('a producer that is refused to the end', () => {
+  test('a producer that is refused until the end never recovers, although the consumer succeeds', () => {
     const downtime = downtimeWith((send) => [send('n1', 'RPUSH l a'), send('n2', 'LPOP l')]);
     expect(downtime).toMatchObject(NEVER);
   });
 
-  test('a second client that sends the same command to the old primary', () => {
+  test("a command's success on the new primary does not hide its rejection by the old primary", () => {
     const always = downtimeWith((send) => [send('n1', 'RPUSH l a'), send('n2', 'RPUSH l b', 'LPOP l')]);
     expect(always).toMatchObject(unmeasured('RPUSH of outside failed or waited'));
     const atFirst = downtimeWith((send, atMs) => [
@@ -387,7 +394,7 @@ describe('work that succeeds does not hide', () => {
     expect(atFirst).toMatchObject({ value: { recovery: 'recovered', totalMs: expect.closeTo(3200, -3) } });
   });
 
-  test('a producer that is refused for a while', () => {
+  test("a producer's period of rejections counts as downtime, although the consumer succeeds", () => {
     const downtime = downtimeWith((send, atMs) => [send(atMs < 4000 ? 'n1' : 'n2', 'RPUSH l a'), send('n2', 'LPOP l')]);
     expect(downtime).toMatchObject({ value: { recovery: 'recovered', totalMs: expect.closeTo(4000, -3) } });
   });
@@ -395,12 +402,12 @@ describe('work that succeeds does not hide', () => {
   test.each([
     ['RPUSH', 'LPOP l'],
     ['LPOP', 'RPUSH l a'],
-  ])('the end of %s at the outage', (ended, other) =>
+  ])('downtime is not measured if a regular %s stops at the outage while other commands continue', (ended, other) =>
     expect(downtimeWith((send) => send('n2', other))).toMatchObject(unmeasured(`sent ${ended} l regularly`)),
   );
 });
 
-test('an outage that outlasts a healed partition has recovered by itself', () => {
+test('an outage that ends after its partition is healed is reported as recovered', () => {
   const { run, pass, send } = session('sentinel');
   send('SET a 1');
   run.inject({ do: 'partition', with: { groups: [['primary', 'outside']] } });
@@ -414,7 +421,7 @@ test.each([
   [['SET a 1', 'QUIT']],
   [['SUBSCRIBE news', 'QUIT']],
   [['SET a 1', 'BRPOP l 2', 'BRPOP l 2', 'BRPOP l 2', 'GET a']],
-])('%j on one connection is no downtime', (commands) => {
+])('the pipeline %j causes no reported downtime', (commands) => {
   const { run, pass, send, finish } = session();
   const handlers = { onData: ignore, onWritable: ignore, onClose: ignore };
   run.connect('outside', { host: 'n1', port: 6379 }, handlers, (link) => {
@@ -425,7 +432,7 @@ test.each([
   expect(finish().downtime).toMatchObject({ measured: true, value: { totalMs: 0 } });
 });
 
-test('a worker whose every new wait is refused has one outage', () => {
+test("repeated rejections of a worker's BRPOP count as one continuous outage", () => {
   const { run, pass, send, sendTo, finish } = session('replication');
   send('RPUSH l a', 'BRPOP l 0', 'BRPOP l 0');
   // FAILOVER waits for the replica's next acknowledgement, which comes once a second.
@@ -442,7 +449,7 @@ test('a worker whose every new wait is refused has one outage', () => {
   });
 });
 
-test('a WATCH that succeeds does not hide the transactions that are refused', () => {
+test('rejected transactions count as downtime, although their WATCH succeeds', () => {
   const { run, pass, finish } = session('replication');
   const transfer = (host: string) => {
     run.connect('outside', { host, port: 6379 }, { onData: ignore, onWritable: ignore, onClose: ignore }, (link) => {
@@ -458,7 +465,7 @@ test('a WATCH that succeeds does not hide the transactions that are refused', ()
   expect(finish().downtime).toMatchObject({ value: { recovery: 'recovered', totalMs: expect.closeTo(4000, -3) } });
 });
 
-test('a client that ends its own wait on a reachable server has no downtime', () => {
+test('a client that abandons a blocking call on a reachable server has no downtime', () => {
   const { run, send, pass, finish } = session();
   send('SET a 1');
   for (let count = 0; count < 3; count++) {
@@ -476,7 +483,7 @@ test('a client that ends its own wait on a reachable server has no downtime', ()
   expect(finish().app.outageMs).toBe(0);
 });
 
-test('lists that are named after a time hold scheduled jobs, which are not measured', () => {
+test('lists with a timestamp in their name are treated as scheduled jobs, and are not measured', () => {
   const app = appAfter(
     'RPUSH due:1700000020 a',
     'RPUSH due:1700000021 b',
@@ -486,7 +493,7 @@ test('lists that are named after a time hold scheduled jobs, which are not measu
   expect([app.jobs, app.unmeasuredQueues]).toEqual([undefined, ['due:*']]);
 });
 
-test('a script that succeeds does not end the refusals of one that the server lacks', () => {
+test('a successful script does not end the outage of another script that gets NOSCRIPT', () => {
   const { send, pass, finish } = session();
   for (let count = 0; count < 30; count++) {
     send(`EVALSHA ${'a'.repeat(40)} 0`, ['EVAL', 'return 1', '0']);
@@ -495,7 +502,7 @@ test('a script that succeeds does not end the refusals of one that the server la
   expect(finish().downtime).toMatchObject(NEVER);
 });
 
-test('the extension of a later hold does not revive one that has expired', () => {
+test('extending a lock for a later holder does not count as extending an expired one', () => {
   const { send, pass, finish } = session();
   send('SET lock forgotten NX PX 100');
   pass(200);
@@ -505,7 +512,7 @@ test('the extension of a later hold does not revive one that has expired', () =>
   expect(finish().app.locks).toMatchObject({ acquired: 3, conflicts: 0 });
 });
 
-test('messages that were published before a subscription returned are missed, although it ends at once', () => {
+test('messages published before a resubscription count as missed, even if it ends immediately', () => {
   const { run, send, connect, pass, finish } = session();
   connect('n1')('SUBSCRIBE', 'news');
   run.inject({ do: 'kill', target: 'n1', forMs: 200 });
@@ -517,7 +524,7 @@ test('messages that were published before a subscription returned are missed, al
   expect(finish().app.messages).toMatchObject({ published: 2, missed: 2 });
 });
 
-test('a Bull job that is removed is not lost, and its deduplication key is no lock', () => {
+test('a removed Bull job does not count as lost, and its deduplication key does not count as a lock', () => {
   const { run, send, pass, finish } = session();
   const add = `redis.call('SET', 'bull:q:de:x', '1', 'NX')
     redis.call('HSET', 'bull:q:1', 'name', 'n', 'data', '{}', 'opts', '{}', 'timestamp', '5')`;
@@ -528,7 +535,7 @@ test('a Bull job that is removed is not lost, and its deduplication key is no lo
   expect([jobs, locks]).toEqual([expect.objectContaining({ added: 1, lost: 0 }), undefined]);
 });
 
-describe('entries that a script reads in a group', () => {
+describe('stream entries that a script reads with XREADGROUP', () => {
   const READ = "redis.call('XREADGROUP', 'GROUP', 'g', 'c', 'COUNT', 1, 'STREAMS', 's', '>')";
   const after = (script: string) =>
     appAfter(
@@ -539,15 +546,15 @@ describe('entries that a script reads in a group', () => {
       ['EVAL', script, '0'],
     );
 
-  test('are processed if it returns them', () =>
+  test('stream entries count as processed if the script that reads them returns them', () =>
     expect(after(`return ${READ}`).streams).toMatchObject({ added: 2, processed: 2, neverProcessed: 0 }));
 
   test.each([`return cjson.encode(${READ})`, `return #${READ.replace("'STREAMS'", "'NOACK', 'STREAMS'")}`])(
-    'are not measured with %s',
+    'stream entries are not measured when they are read by the script %s',
     (script) => expect(harmsOf([after(script)])).toMatchObject({ 'unprocessed-jobs': null }),
   );
 
-  test('stay measured if it only renews a claim', () =>
+  test('stream entries are still measured if a script only renews a claim', () =>
     expect(after("return redis.call('XAUTOCLAIM', 's', 'g', 'c', 0, 0, 'JUSTID')").jobs).toMatchObject({
       run: 1,
       runTwice: 0,
@@ -555,7 +562,7 @@ describe('entries that a script reads in a group', () => {
     }));
 });
 
-test('a job that a BullMQ worker gives back is retried, and one that stalls runs twice', () => {
+test('a BullMQ job that its worker releases counts as retried, and a stalled job as run twice', () => {
   const script = (source: string) => ['EVAL', source, '1', 'q:id'];
   const add = script("redis.call('HSET', 'q:1', 'name', 'n', 'data', '{}', 'opts', '{}', 'timestamp', '5')");
   const take = script("redis.call('SET', 'q:1:lock', 't') return {redis.call('HGETALL', 'q:1'), '1'}");
@@ -585,12 +592,13 @@ describe('sentinels that do not reply', () => {
     return finish().downtime;
   };
 
-  test('withhold the downtime if regular work stops with them', () =>
+  test('downtime is not measured if regular writes stop while a sentinel does not reply', () =>
     expect(downtimeOf(false)).toMatchObject(unmeasured('sent SET k regularly')));
-  test('are no downtime if it goes on', () => expect(downtimeOf(true)).toMatchObject({ value: { totalMs: 0 } }));
+  test('an unresponsive sentinel causes no downtime if regular writes continue', () =>
+    expect(downtimeOf(true)).toMatchObject({ value: { totalMs: 0 } }));
 });
 
-test('a job from the last second of the client may still be on its way', () => {
+test("a job added in the client's last second is not counted as never run", () => {
   const { send, pass, finish } = session();
   send('RPUSH l a', 'BLPOP l 1', 'RPUSH l b');
   pass(100);
@@ -598,7 +606,7 @@ test('a job from the last second of the client may still be on its way', () => {
 });
 
 test.each(['XADD s MAXLEN 2 4-1 n 4', 'XADD s MINID 3 4-1 n 4', 'XTRIM s MAXLEN 1'])(
-  '%s loses an entry that nobody has read',
+  'an unread stream entry that %s trims counts as lost',
   (trim) => {
     const added = [1, 2, 3].map((n) => `XADD s ${n}-1 n ${n}`);
     const app = appAfter('XGROUP CREATE s g 0 MKSTREAM', ...added, 'XREADGROUP GROUP g c COUNT 1 STREAMS s >', trim);
@@ -606,7 +614,7 @@ test.each(['XADD s MAXLEN 2 4-1 n 4', 'XADD s MINID 3 4-1 n 4', 'XTRIM s MAXLEN 
   },
 );
 
-test('a consumer that is refused until it ends has not recovered', () => {
+test('a consumer that is refused until the end of the run is reported as never recovering', () => {
   const { run, pass, connect, finish } = session();
   const [producer, consumer] = [connect('n1'), connect('n1')];
   producer('XGROUP', 'CREATE', 's', 'g', '0', 'MKSTREAM');
@@ -619,7 +627,7 @@ test('a consumer that is refused until it ends has not recovered', () => {
   expect(finish().downtime).toMatchObject({ value: { recovery: 'never' } });
 });
 
-test('a read that is given up within a second does not pass if regular reads stop with it, although writes go on', () => {
+test('downtime is not measured if regular reads stop after an abandoned read, while writes continue', () => {
   const { run, pass, connect, finish } = session('sentinel');
   const writer = connect('n1');
   const handlers = { onData: ignore, onWritable: ignore, onClose: ignore };
@@ -646,7 +654,7 @@ test('a read that is given up within a second does not pass if regular reads sto
   expect(finish().downtime).toMatchObject(unmeasured('sent GET k regularly'));
 });
 
-test('a script that succeeds does not end the outage of another', () => {
+test('downtime is not measured if one regular script resumes much later than another', () => {
   const { run, pass, send, finish } = session();
   const [add, take] = ['a', 'b'].map((key) => ['EVAL', `return redis.call('INCR', '${key}')`, '0']) as [
     string[],
@@ -665,7 +673,7 @@ test('a script that succeeds does not end the outage of another', () => {
   expect(finish().downtime).toMatchObject(unmeasured('sent EVAL regularly'));
 });
 
-test('a subscriber that gives up on a silent server may have left', () => {
+test('downtime is not measured if a subscriber disconnects from a dead server and never returns', () => {
   const { run, pass, sendTo, finish } = session('replication');
   const handlers = { onData: ignore, onWritable: ignore, onClose: ignore };
   let close = ignore as () => void;
@@ -682,7 +690,7 @@ test('a subscriber that gives up on a silent server may have left', () => {
   expect(finish().downtime).toMatchObject(unmeasured('waited for news until'));
 });
 
-test('a retry that finds its member present acknowledges the first attempt, and a pause is the cause', () => {
+test('a retried SADD acknowledges its first attempt, and the downtime is blamed on the pause', () => {
   const { run, pass, send } = session('replication');
   send('SADD s a');
   run.inject({ do: 'partition', with: { groups: [['n2', 'n3']] } });
@@ -705,7 +713,7 @@ test('a retry that finds its member present acknowledges the first attempt, and 
   ]);
 });
 
-test('a producer that goes on does not hide a consumer that died during a job', () => {
+test('downtime is not measured if a consumer disappears during a job while the producer continues', () => {
   const { run, pass, send, finish } = session();
   for (const job of ['a', 'b', 'c']) send(`RPUSH q ${job}`, 'BLPOP q 1');
   pass(500);
@@ -720,7 +728,7 @@ test('a producer that goes on does not hide a consumer that died during a job', 
   });
 });
 
-describe('regular work that ends with its first success after an outage', () => {
+describe('regular writes that stop after their first success following an outage', () => {
   const downtimeOf = (then: 'stays' | 'leaves' | 'reads' | 'ends') => {
     const { run, pass, send, finish } = session();
     for (let count = 0; count < 20; count++) {
@@ -746,10 +754,12 @@ describe('regular work that ends with its first success after an outage', () => 
     return finish().downtime;
   };
 
-  test('is not measured if the client stays, because its library may have sent an abandoned call', () =>
+  test("downtime is not measured if a client idles after one success, which may be a library's retry", () =>
     expect(downtimeOf('stays')).toMatchObject(unmeasured('sent SET order:* regularly')));
 
-  test.each(['leaves', 'reads', 'ends'] as const)('has a downtime if the client then %s', (then) =>
-    expect(downtimeOf(then)).toMatchObject({ value: { recovery: 'recovered', totalMs: expect.closeTo(2700, -2) } }),
+  test.each(['leaves', 'reads', 'ends'] as const)(
+    'downtime is measured if, after its first success, the client %s',
+    (then) =>
+      expect(downtimeOf(then)).toMatchObject({ value: { recovery: 'recovered', totalMs: expect.closeTo(2700, -2) } }),
   );
 });

@@ -1,4 +1,4 @@
-/** The clients with the engine's own servers and sentinels in the virtual world: nothing by hand. */
+/** Tests the built-in clients against simulated engine servers and sentinels, without mocks. */
 import { describe, expect, test } from 'vitest';
 import { bytes, parseConfigText, startSentinel } from '../../../../engine/index.ts';
 import { at, client, partition, power, sentinelClients, sentinelPlaces } from '../../../../scenarios/authoring/plan.ts';
@@ -40,8 +40,8 @@ const startSentinels = (deployment: Deployment, primary: Node): readonly string[
     return `${process.machine.address}:${SENTINEL_PORT}`;
   });
 
-describe('clients of the engine with its sentinels', () => {
-  test('follow a failover, unless they asked only once; readers read from the replica that is left', () => {
+describe("built-in clients with the engine's sentinels", () => {
+  test('writers follow a failover unless they ask Sentinel only once, and readers use the other replica', () => {
     const deployment = new Deployment();
     const { world } = deployment;
     const auth = `requirepass ${PASSWORD}\nmasterauth ${PASSWORD}`;
@@ -153,7 +153,7 @@ describe('a scenario with sentinels', () => {
   };
 
   test.each([false, true])(
-    'listening: %s; clients, probe and the last read find the promoted primary, each time alike',
+    'clients, probe and final read deterministically find the promoted primary (listens: %s)',
     (listens) => {
       const report = runScenario(scenario(listens), 1);
       const verdict = (name: string): string | undefined => report.verdicts.find((one) => one.name === name)?.verdict;
@@ -161,14 +161,14 @@ describe('a scenario with sentinels', () => {
       expect(verdict('model-agrees'), report.replay).toBe('holds');
       expect(report.ledger.acknowledged).toBeGreaterThan(600);
       expect(report.ledger.bugs).toBe(0);
-      // Down after 1 s, an election, a promotion; and no client waits much longer.
+      // The downtime is 1 s of detection plus the election and promotion. Clients reconnect soon afterwards.
       expect(report.unavailableMs).toBeGreaterThan(1000);
       expect(report.unavailableMs).toBeLessThan(8000);
       expect(runScenario(scenario(listens), 1).traceHash).toBe(report.traceHash);
     },
   );
 
-  test('clients that still reach a replaced primary write to it until it is told; those that listen leave at the news', () => {
+  test('clients subscribed to sentinel events lose far fewer writes on a replaced primary', () => {
     const plan = [partition(at(20_000), [['n1'], ['n2', 'n3', 's1', 's2', 's3']], 15_000)];
     const [plain, listening] = [false, true].map((listens) => runScenario(scenario(listens, plan), 1).ledger);
     expect([plain?.bugs, listening?.bugs]).toEqual([0, 0]);

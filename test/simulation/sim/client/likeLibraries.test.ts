@@ -1,6 +1,6 @@
 /**
- * Built-in clients with the habits of a library, held against the library itself: what its program showed in the same
- * failures, as `docs/reference/clients.md` has it, and `clients.test.ts` runs it anew.
+ * Compares the built-in clients that imitate a library with the library's own results under the same faults. These
+ * results are listed in `docs/reference/clients.md`, and reproduced by `clients.test.ts`.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -13,15 +13,12 @@ import { runScenario } from '../../../../sim/index.ts';
 
 const RECORD = readRecord(readFileSync(new URL('../../../measurements/clients.jsonl', import.meta.url), 'utf8'));
 const FAILURES = ['killed', 'power', 'paused', 'isolated', 'failover'] as const;
-/** As `scenarios/clients/measured.mjs` has them. */
+/** How long the client writes. This and the next two constants match `scenarios/clients/measured.mjs`. */
 const WRITE_MS = 48_000;
 const PAUSE_MS = 500;
 const PER_SECOND = 20;
 
-/**
- * The same figures as of the library's program: for how long nothing was acknowledged, and which share of the writes
- * was lost.
- */
+/** Runs the imitating client, and returns its time without acknowledged writes and its percentage of lost writes. */
 const figuresOf = (
   like: ClientLibrary,
   failure: string,
@@ -66,8 +63,8 @@ const figuresOf = (
   };
 };
 
-describe.each(CLIENT_LIBRARIES)('a client like %s', (like) => {
-  test.each(FAILURES)('%s: nothing works for as long, and as much is lost', (failure) => {
+describe.each(CLIENT_LIBRARIES)('a built-in client that imitates %s', (like) => {
+  test.each(FAILURES)('the imitating client has the library\'s downtime and loss for the fault "%s"', (failure) => {
     const {
       runs: [first],
     } =
@@ -75,7 +72,7 @@ describe.each(CLIENT_LIBRARIES)('a client like %s', (like) => {
         (cell) => cell.world === 'virtual' && cell.library === like && cell.settings === '' && cell.failure === failure,
       ) ?? expect.fail('not measured');
     const { outageMs, lostPercent } = figuresOf(like, failure);
-    // The same seed, since it decides how long the sentinels take.
+    // Compare with the library's run of the same seed, because the seed decides how long the failover takes.
     const itself =
       first === undefined
         ? expect.fail('not measured')

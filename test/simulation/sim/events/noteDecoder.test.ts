@@ -1,4 +1,4 @@
-/** The domain events agree with what the servers log, which is also all that real servers offer. */
+/** Checks that the decoded domain events agree with the servers' logs, which are the only source on real servers. */
 import { describe, expect, test } from 'vitest';
 import type { DomainEvent } from '../../../../sim/events/domainEvent.ts';
 import { NoteDecoder } from '../../../../sim/events/noteDecoder.ts';
@@ -49,11 +49,11 @@ const observe = (name: string) => {
   return { lines, events: domainEventsOf(recording) };
 };
 
-describe('each domain event has a log line of the same server', () => {
+describe('domain events compared with server logs', () => {
   test.each([
     ['sentinel/primary-isolated', OF_SENTINEL],
     ['cluster/minority-partition', OF_CLUSTER],
-  ])('%s', (name, rows) => {
+  ])('in %s, each domain event has a matching log line on the same server', (name, rows) => {
     const { lines, events } = observe(name);
     for (const [line, isEvent] of [...rows, ...OF_REPLICATION]) {
       const logged = lines.filter(({ message }) => line.test(message)).map(({ node }) => node);
@@ -66,7 +66,7 @@ describe('each domain event has a log line of the same server', () => {
   });
 });
 
-test('a link that ends during the transfer is a failed sync, and a lost link after it', () => {
+test('a replication link that ends during the transfer is syncFailed, and after it linkLost', () => {
   const decoder = new NoteDecoder(() => null);
   const kinds: string[] = [];
   decoder.subscribe(({ kind }) => kinds.push(kind));

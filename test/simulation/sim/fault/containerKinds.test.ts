@@ -1,4 +1,4 @@
-/** Containers and machines that are replaced or moved, and processes that an operator stops. */
+/** Tests faults that replace or move containers and machines, or that stop processes. */
 import { describe, expect, test } from 'vitest';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { Topology } from '../../../../sim/index.ts';
@@ -13,13 +13,13 @@ const volumes = (persistentData: boolean): Topology => {
 describe('recreate', () => {
   const entry = { do: 'recreate', target: 'redis-main', forMs: 2000 };
 
-  test('on a volume the data are there again', () => {
+  test('a recreated container keeps its data if it has a volume', () => {
     const { report, strike } = runFault(entry, volumes(true));
     expect(strike.outcome).toBe('container replaced; data kept on a volume');
     expect(report.ledger.lost).toBe(0);
   });
 
-  test('without one they are gone, and the replicas are emptied', () => {
+  test('a recreated primary without a volume loses its acknowledged writes', () => {
     const run = runFault(entry, volumes(false));
     expect(run.strike.outcome).toBe('container replaced; its disk is erased');
     // Three clients write ten times a second.
@@ -27,7 +27,7 @@ describe('recreate', () => {
     expect(run.report.ledger.bugs).toBe(0);
   });
 
-  test('it starts when the fault ends, not when its restart policy would', () => {
+  test('a recreated container starts when the fault ends, regardless of its restart policy', () => {
     const run = runFault(entry, volumes(true));
     expect(run.between(FAULT_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
       `${FAULT_MS + 2000} redis-main`,
@@ -38,7 +38,7 @@ describe('recreate', () => {
 describe('terminate', () => {
   const replica = { do: 'terminate', target: 'redis-replica-1', forMs: 2000 };
 
-  test('a server ends as by SHUTDOWN, loses nothing, and starts again after that time', () => {
+  test('a terminated server shuts down cleanly, loses nothing and restarts after forMs', () => {
     const run = runFault({ do: 'terminate', target: 'redis-main', forMs: 2000 });
     expect(run.strike.outcome).toMatch(/^exited with status 0, \d+ ms after SIGTERM$/);
     expect(run.between(FAULT_MS, END_MS, 'start').map(({ at, node }) => `${at / 1000} ${node}`)).toEqual([
@@ -47,7 +47,7 @@ describe('terminate', () => {
     expect(run.report.ledger.lost).toBe(0);
   });
 
-  test('one that stands still does not hear it, is killed, and only then replaced', () => {
+  test("a paused server ignores SIGTERM, and restarts only after the grace period's kill", () => {
     const pause = { when: { atMs: FAULT_MS - 1000 }, do: 'pause', target: 'redis-replica-1', forMs: 5000 };
     const run = runFault([{ when: { atMs: FAULT_MS }, ...replica, with: { graceMs: 3000 } }, pause]);
     expect(run.strike.outcome).toBe('still running 3,000 ms after SIGTERM, so it was killed');
@@ -56,7 +56,7 @@ describe('terminate', () => {
     ]);
   });
 
-  test('a program that does nothing about it ends at once; who does not run cannot end', () => {
+  test('terminate ends a process without a handler immediately, and does nothing to a stopped one', () => {
     expect(runFault({ do: 'terminate', target: 'C1' }).strike.outcome).toBe(
       'exited with status 143, 0 ms after SIGTERM',
     );
@@ -70,12 +70,12 @@ describe('terminate', () => {
 });
 
 describe('stop', () => {
-  test('no restart policy starts it', () => {
+  test('a stopped process is not restarted by its restart policy', () => {
     const run = runFault({ do: 'stop', target: 'redis-replica-1' });
     expect(run.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state).toBe('dead');
   });
 
-  test('nor does its machine when it boots; a start does', () => {
+  test('a stopped process stays down after a reboot, until a start step', () => {
     const stop = { when: { atMs: FAULT_MS }, do: 'stop', target: 'redis-replica-1' };
     const power = { when: { atMs: FAULT_MS + 1000 }, do: 'power', target: 'redis-replica-1', forMs: 1000 };
     const stateAfter = (...plan: Parameters<typeof runFault>[0] & readonly unknown[]): string | undefined =>
@@ -91,14 +91,14 @@ describe('stop', () => {
 describe('newAddress', () => {
   const entry = { do: 'newAddress', target: 'redis-main', forMs: 2000, with: { address: '10.0.0.77' } };
 
-  test('names follow the machine: clients and replicas find it again', () => {
+  test('clients find a machine by name after it gets a new address', () => {
     const run = runFault(entry);
     expect(run.strike.outcome).toBe('goes down and comes back as 10.0.0.77');
     expect(completed(run, 'C1', END_MS - 2000, END_MS)).toBeGreaterThan(10);
     expect(run.between(FAULT_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.77']);
   });
 
-  test('an address that somebody has is not taken', () => {
+  test('newAddress keeps the old address if the new one is in use', () => {
     const run = runFault({ ...entry, with: { address: '10.0.0.11' } });
     expect(run.strike.outcome).toBe('came back at its old address: 10.0.0.11 is in use');
     expect(run.between(FAULT_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.10']);
@@ -106,7 +106,7 @@ describe('newAddress', () => {
   });
 });
 
-test('a restart policy with a limit starts a process so often, and no more', () => {
+test('a restart policy restarts a process at most restartsMax times', () => {
   const topology = primaryWithReplicas(appendOnly('always'));
   const limited: Topology = {
     ...topology,
@@ -130,23 +130,26 @@ test.each([
   ['had exited with status 0', [{ do: 'command', with: { argv: ['SHUTDOWN'] } }], 'dead'],
   ['had used up its restarts', [{ do: 'kill' }, { do: 'kill' }], 'dead'],
   ['had been stopped', [{ do: 'stop' }], 'dead'],
-] as const)('after a power loss, an on-failure container that %s', (_what, before, state) => {
-  const topology = primaryWithReplicas(appendOnly('always'));
-  const run = runFault(
-    [...before, { do: 'power', forMs: 1000 }].map((entry, index) => ({
-      when: { atMs: FAULT_MS + index * 1000 },
-      target: 'redis-replica-1',
-      ...entry,
-    })),
-    {
-      ...topology,
-      processes: topology.processes.map((process) => ({ ...process, restart: 'on-failure', restartsMax: 1 })),
-    },
-  );
-  expect(run.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state).toBe(state);
-});
+] as const)(
+  'after a power loss, an on-failure container restarts only if it was running (here it %s)',
+  (_what, before, state) => {
+    const topology = primaryWithReplicas(appendOnly('always'));
+    const run = runFault(
+      [...before, { do: 'power', forMs: 1000 }].map((entry, index) => ({
+        when: { atMs: FAULT_MS + index * 1000 },
+        target: 'redis-replica-1',
+        ...entry,
+      })),
+      {
+        ...topology,
+        processes: topology.processes.map((process) => ({ ...process, restart: 'on-failure', restartsMax: 1 })),
+      },
+    );
+    expect(run.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state).toBe(state);
+  },
+);
 
-test('a pod starts again at once, then after 10 s', () => {
+test('a killed pod restarts immediately the first time, and after 10 s the second time', () => {
   const topology = primaryWithReplicas(appendOnly('always'));
   const pods: Topology = {
     ...topology,
@@ -168,7 +171,7 @@ test('a pod starts again at once, then after 10 s', () => {
   expect(starts).toEqual([0, 11_000]);
 });
 
-test('a machine whose clock is ahead from the start', () => {
+test("clockOffsetMs puts a machine's clock ahead, so that absolute expiry times pass earlier", () => {
   const topology = primaryWithReplicas(appendOnly('always'));
   const ahead: Topology = {
     ...topology,

@@ -1,4 +1,4 @@
-/** Each fault of a disk as a plan strikes it: it is seen in the trace, it ends with its time, and with settling. */
+/** Tests each disk fault in a plan: it appears in the trace, and ends after `forMs` or at the recovery phase. */
 import { describe, expect, test } from 'vitest';
 import { at, slowDisk, threeClients } from '../../../../scenarios/authoring/plan.ts';
 import { appendOnly, loneNode } from '../../../../scenarios/catalog/persistence/deployment.ts';
@@ -43,29 +43,29 @@ const faults: readonly (readonly [string, Omit<PlanEntry, 'when' | 'target'>])[]
   ['undoneRename', { do: 'undoneRename' }],
 ];
 
-describe.each(faults)('%s', (name, entry) => {
-  test('ends with its time', () => {
+describe.each(faults)('the disk fault %s', (name, entry) => {
+  test('the disk fault ends after forMs', () => {
     expect(changes(run({ ...entry, forMs: 1500 }).records, name)).toEqual([
       [3000, 1],
       [4500, 0],
     ]);
   });
 
-  test('ends with settling', () =>
+  test('the disk fault ends at the recovery phase if it has no forMs', () =>
     expect(changes(run(entry).records, name)).toEqual([
       [3000, 1],
       [8000, 0],
     ]));
 
-  test('leaves a service behind it', () => {
+  test('service is restored after the disk fault ends', () => {
     const { report } = run({ ...entry, forMs: 1500 });
     expect(report.failures, report.replay).toEqual([]);
     expect(report.verdicts.find((verdict) => verdict.name === 'service-restored')?.verdict).toBe('holds');
   });
 });
 
-describe('what a disk does to its server', () => {
-  test('full: writes and PING are refused until there is room again', () => {
+describe('the effects of disk faults on a server', () => {
+  test('a full disk makes the server refuse writes until there is space again', () => {
     const { records, report } = run({ do: 'fullDisk', forMs: 3000 });
     expect(logged(records, 'Error writing to the AOF file: No space left on device')).toBe(true);
     expect(logged(records, 'AOF write error looks solved, Redis can write again.')).toBe(true);
@@ -73,13 +73,13 @@ describe('what a disk does to its server', () => {
     expect(report.ledger.lost).toBe(0);
   });
 
-  test('nearly full: what was written in part is taken back', () => {
+  test('a nearly full disk causes a short write to the AOF', () => {
     expect(
       logged(run({ do: 'fullDisk', forMs: 3000, with: { roomBytes: 100 } }).records, 'Short write while writing'),
     ).toBe(true);
   });
 
-  test('full under always: the process ends with status 1, and no reply goes out', () => {
+  test('with appendfsync always, a full disk makes the server exit with status 1 and lose no write', () => {
     const { records, report } = run({ do: 'fullDisk', forMs: 2000 }, 'always');
     expect(
       logged(records, "Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting..."),
@@ -88,12 +88,12 @@ describe('what a disk does to its server', () => {
     expect(report.ledger).toMatchObject({ lost: 0, bugs: 0 });
   });
 
-  test('a sync fails: writes are refused until one succeeds', () => {
+  test('a failed fsync of the AOF is logged', () => {
     const { records } = run({ do: 'ioError', with: { on: 'sync', times: 2 } });
     expect(logged(records, 'Fail to fsync the AOF file: Input/output error')).toBe(true);
   });
 
-  /** A lone node under everysec. One sync fails at about 3 s; a rewrite comes at 6 s. */
+  /** Runs a single node with `appendfsync everysec`, one failed fsync at about 3 s, and an AOF rewrite at 6 s. */
   const withFailedSync = (seed: number, faults: readonly PlanEntry[] = []): ReturnType<typeof runScenario> =>
     runScenario(
       {
@@ -115,16 +115,16 @@ describe('what a disk does to its server', () => {
   const restored = (report: ReturnType<typeof runScenario>): string | undefined =>
     report.verdicts.find(({ name }) => name === 'service-restored')?.detail;
 
-  test('what was written while the sync ran brings another one, and that ends it', () => {
+  test('writes made during a failed fsync trigger another fsync, which clears the error', () => {
     const report = withFailedSync(1, [{ when: at(2000), do: 'slowDisk', target: 'redis-main', with: { byMs: 300 } }]);
     expect(report.marks).toMatchObject({ aofSyncFailed: 1, aofSyncMended: 1 });
     expect(report.failures).toEqual([]);
     expect(restored(report)).toMatch(/accepts? writes/);
   });
 
-  // As redis-server 7.0.15 does, whose fdatasync was made to fail once: MISCONF ten seconds later still, and behind a
-  // BGREWRITEAOF.
-  test('otherwise nothing is written, so nothing is synced: it refuses for good, a rewrite or not', () => {
+  // This matches redis-server 7.0.15: after one failed fdatasync it still replies MISCONF ten seconds later, and after
+  // a BGREWRITEAOF.
+  test('a failed fsync with no pending writes blocks writes permanently, even after an AOF rewrite', () => {
     const stuck = [1, 2, 3, 4]
       .map((seed) => withFailedSync(seed))
       .filter(({ marks }) => marks['aofSyncMended'] === undefined);
@@ -136,18 +136,18 @@ describe('what a disk does to its server', () => {
     }
   });
 
-  test('stuck: the write is postponed, then the process stands still', () => {
+  test('a stuck disk first postpones AOF writes, and then blocks the server', () => {
     const { records, report } = run({ do: 'stuckDisk', forMs: 4500 });
     expect(logged(records, 'Asynchronous AOF fsync is taking too long')).toBe(true);
     expect(report.unavailableMs).toBeGreaterThan(1000);
   });
 
-  test('bit rot in the log: the next start refuses it or has other data, and says so', () => {
+  test('bitRot on an AOF is recorded once in the trace', () => {
     const { records } = run({ do: 'bitRot', with: { file: 'appendonlydir/appendonly.aof.1.incr.aof' } });
     expect(records.filter((record) => record.kind === 'disk' && record.detail?.['fault'] === 'rot')).toHaveLength(1);
   });
 
-  test('a parameter that is missing or wrong is refused', () => {
+  test('a disk fault with a missing or invalid parameter is rejected', () => {
     expect(() => run({ do: 'ioError', with: { on: 'everything' } })).toThrow(/must be one of read, write, sync/);
     expect(() => run({ do: 'slowDisk' })).toThrow(/with\.byMs: is required/);
   });
@@ -155,8 +155,7 @@ describe('what a disk does to its server', () => {
 
 describe('undoneRename', () => {
   /**
-   * The snapshot of 5 s has taken the place of the one of 3 s; before that was synced, power is lost. What is lost
-   * begins when?
+   * Saves at 3 s and 5 s, and cuts power before the second rename is synced. Returns the time of the first lost write.
    */
   const lostFromMs = (seed: number, faults: readonly PlanEntry[]): number => {
     const save = (atMs: number): PlanEntry => ({
@@ -192,7 +191,7 @@ describe('undoneRename', () => {
   };
   const seeds = [1, 2, 3, 4, 5, 6];
 
-  test('brings the old snapshot back, whatever would have been drawn', () => {
+  test('undoneRename always restores the old snapshot at a power loss, which is otherwise random', () => {
     const undone = seeds.map((seed) =>
       lostFromMs(seed, [{ when: at(4500), do: 'undoneRename', target: 'redis-main' }]),
     );
@@ -205,7 +204,7 @@ describe('undoneRename', () => {
   });
 });
 
-test('of two slow disks whatever ends first, the disk is as fast as before when both have ended', () => {
+test('a disk returns to normal speed after two overlapping slowDisk faults have ended', () => {
   const report = runScenario(
     {
       name: 'disk',

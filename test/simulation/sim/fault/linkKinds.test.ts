@@ -1,4 +1,4 @@
-/** Faults of links as a plan strikes them: what stops, what slows down, and who is left alone. */
+/** Tests network faults in a plan: which traffic stops or slows down, and which is unaffected. */
 import { describe, expect, test } from 'vitest';
 import { END_MS, FAULT_MS, completed, runFault } from '../../../unit/sim/fault/faultWorld.ts';
 
@@ -7,7 +7,7 @@ const DURING = [FAULT_MS, FAULT_MS + FOR_MS] as const;
 const BEFORE = [FAULT_MS - FOR_MS, FAULT_MS] as const;
 
 describe('partition', () => {
-  test('the others are all that no group names, clients too', () => {
+  test('the partition group "the others" contains every unnamed machine, including clients', () => {
     const run = runFault({ do: 'partition', forMs: FOR_MS, with: { groups: [['redis-main', 'C1'], ['the others']] } });
     expect(run.strike.resolved).toBe('redis-main C1 | redis-replica-1 redis-replica-2 C2 C3 P1 operator');
     expect(completed(run, 'C1', ...DURING)).toBeGreaterThan(20);
@@ -15,7 +15,7 @@ describe('partition', () => {
     expect(completed(run, 'C2', END_MS - 2000, END_MS)).toBeGreaterThan(10);
   });
 
-  test('a machine that two groups mean stands in the first', () => {
+  test('a machine that matches two partition groups belongs to the first', () => {
     const run = runFault({
       do: 'partition',
       forMs: FOR_MS,
@@ -24,7 +24,7 @@ describe('partition', () => {
     expect(run.strike.resolved).toBe('redis-main | redis-replica-1');
   });
 
-  test('one way: requests arrive and are executed, answers do not', () => {
+  test('in a one-way partition, requests are executed but their replies do not arrive', () => {
     const run = runFault({
       do: 'partition',
       forMs: FOR_MS,
@@ -35,7 +35,7 @@ describe('partition', () => {
     expect(run.report.ledger.lost).toBe(0);
   });
 
-  test('three groups: nobody reaches anybody', () => {
+  test('a three-way partition separates its groups, and does not affect unnamed machines', () => {
     const run = runFault({
       do: 'partition',
       forMs: FOR_MS,
@@ -46,7 +46,7 @@ describe('partition', () => {
   });
 });
 
-test('clog: what takes half a millisecond takes the delay twice', () => {
+test("clog adds its delay in both directions, only on the target's links", () => {
   const run = runFault({ do: 'clog', target: 'C1', forMs: FOR_MS, with: { delayMs: 200 } });
   const latencies = run
     .between(...DURING, 'complete')
@@ -56,7 +56,7 @@ test('clog: what takes half a millisecond takes the delay twice', () => {
   expect(completed(run, 'C2', ...DURING)).toBeGreaterThan(20);
 });
 
-test('jitter: no two take the same time, and none longer than is said', () => {
+test('jitter varies the latency, by at most upToMs in each direction', () => {
   const run = runFault({ do: 'jitter', target: 'C1', forMs: FOR_MS, with: { upToMs: 200 } });
   const latencies = run
     .between(...DURING, 'complete')
@@ -67,7 +67,7 @@ test('jitter: no two take the same time, and none longer than is said', () => {
   expect(Math.max(...latencies)).toBeLessThan(2 * 200 + 10);
 });
 
-test("lossy: segments are dropped, and nobody else's", () => {
+test("lossy drops segments only on the target's links", () => {
   const run = runFault({ do: 'lossy', target: 'C1', forMs: FOR_MS, with: { percent: 50 } });
   const lost = run.between(...DURING, 'drop').filter(({ detail }) => detail?.['reason'] === 'lost');
   expect(lost.length).toBeGreaterThan(5);
@@ -76,7 +76,7 @@ test("lossy: segments are dropped, and nobody else's", () => {
   expect(run.between(...BEFORE, 'drop')).toEqual([]);
 });
 
-test('bandwidth: an answer waits for the line', () => {
+test('a reply is delayed while a bandwidth-limited link is busy', () => {
   const latency = (bytesPerSecond: number): number => {
     const run = runFault({ do: 'bandwidth', target: 'C1', forMs: FOR_MS, with: { bytesPerSecond } });
     const times = run
@@ -86,13 +86,13 @@ test('bandwidth: an answer waits for the line', () => {
       .map(({ at, detail }) => (at - Number(detail?.['invokedAt'])) / 1000);
     return Math.min(...times);
   };
-  // A request of about 40 bytes and its answer of 4 at 1000 bytes a second.
+  // A request of about 40 bytes and a 4-byte reply take over 30 ms at 1000 bytes per second.
   expect(latency(1000)).toBeGreaterThan(30);
   expect(latency(1_000_000)).toBeLessThan(5);
 });
 
 describe('reset', () => {
-  test('the connections of the target end at both sides, and are made anew', () => {
+  test("reset closes the target's connection, and the client reconnects", () => {
     const run = runFault({ do: 'reset', target: 'C1' });
     expect(run.strike.outcome).toBe('1 connection reset');
     expect(
@@ -101,7 +101,7 @@ describe('reset', () => {
     expect(completed(run, 'C1', FAULT_MS + 2000, END_MS)).toBeGreaterThan(40);
   });
 
-  test('from one side to another: only those', () => {
+  test('reset with from and to closes only the connections between those two nodes', () => {
     const run = runFault({ do: 'reset', with: { from: 'the primary', to: 'redis-replica-1' } });
     expect(run.strike.outcome).toBe('1 connection reset');
     expect(run.report.syncs.partialOk).toBe(1);
