@@ -9,7 +9,7 @@ const load = (text: string, file = 'a.yaml'): readonly ProcessSpec[] =>
 const service = (lines: string, more = ''): string => `services:\n  a:\n    image: redis:7\n${lines}${more}`;
 const MEBI = 1024 * 1024;
 
-describe('sizes', () => {
+describe('memory sizes', () => {
   test.each([
     ['512m', 512 * MEBI],
     ['512M', 512 * MEBI],
@@ -20,7 +20,7 @@ describe('sizes', () => {
     ['100b', 100],
     ['12 parsecs', null],
     ['', null],
-  ])('Docker reads %s', (text, size) => expect(dockerBytes(text)).toBe(size));
+  ])('dockerBytes parses or rejects "%s" as Docker does', (text, size) => expect(dockerBytes(text)).toBe(size));
   test.each([
     ['512Mi', 512 * MEBI],
     ['1G', 1e9],
@@ -29,11 +29,11 @@ describe('sizes', () => {
     ['1.5Gi', 1536 * MEBI],
     ['1g', null],
     ['64MB', null],
-  ])('Kubernetes reads %s', (text, size) => expect(quantityBytes(text)).toBe(size));
+  ])('quantityBytes parses or rejects "%s" as Kubernetes does', (text, size) => expect(quantityBytes(text)).toBe(size));
 });
 
 describe('memory limits', () => {
-  test('of Compose, by either key', () => {
+  test('a Compose memory limit is read from deploy.resources, or else from mem_limit', () => {
     expect(load(service('    mem_limit: 256m\n'))[0]?.memoryBytesMax).toBe(256 * MEBI);
     expect(
       load(service('    mem_limit: 1g\n    deploy: { resources: { limits: { memory: 256M } } }\n'))[0]?.memoryBytesMax,
@@ -42,7 +42,7 @@ describe('memory limits', () => {
     expect(load(service(''))[0]?.memoryBytesMax).toBeUndefined();
   });
 
-  test('that no container can have are refused, with their place', () => {
+  test('an invalid or too small memory limit is rejected with its line and key', () => {
     expect(refusalOf(() => load(service('    mem_limit: lots\n')))).toBe(
       "a.yaml:4: services.a.mem_limit: 'lots' is not a valid memory size",
     );
@@ -58,7 +58,7 @@ describe('memory limits', () => {
     );
   });
 
-  test('of charts: their presets, unless the values have resources of their own', () => {
+  test("a chart's memory limit comes from its resources preset, unless the values set resources", () => {
     const chart = (lines: string): number | undefined =>
       load(`sentinel: { enabled: true }\nauth: { enabled: false }\n${lines}`, 'values.yaml').find(
         ({ kind }) => kind === 'redis',
@@ -83,9 +83,10 @@ describe('health checks', () => {
     successes: 1,
   };
 
-  test('end nobody with Docker alone', () => expect(load(service(check))[0]?.probes).toBeUndefined());
+  test('a health check does not become a liveness probe under plain Docker', () =>
+    expect(load(service(check))[0]?.probes).toBeUndefined());
 
-  test('end containers of a swarm, which waits before it starts them again', () => {
+  test('in a Swarm, a health check becomes a liveness probe, and restarts are delayed', () => {
     const [process] = load(service(`${check}    deploy: { placement: {}, restart_policy: { delay: 10s } }\n`));
     expect(process).toMatchObject({
       restart: 'always',
@@ -94,7 +95,7 @@ describe('health checks', () => {
     });
   });
 
-  test('end containers that autoheal looks after', () => {
+  test('a health check becomes a liveness probe if autoheal watches the container', () => {
     const healer =
       '  healer:\n    image: willfarrell/autoheal\n    volumes: [/var/run/docker.sock:/var/run/docker.sock]\n';
     expect(load(service(check, healer))[0]?.probes).toBeUndefined();
@@ -104,7 +105,7 @@ describe('health checks', () => {
     });
   });
 
-  test('that say no duration are refused', () => {
+  test('a health check with an invalid duration is rejected', () => {
     expect(
       refusalOf(() =>
         load(

@@ -1,8 +1,8 @@
-/** What an importer says of a file that it must refuse. */
+/** Test helper for the error with which an importer rejects a file. */
 import { expect } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 
-/** The one line of the refusal. Fails where nothing is refused. */
+/** Returns the one-line message of the `ScenarioError` that `load` throws. Fails the test if `load` does not throw. */
 export const refusalOf = (load: () => unknown): string => {
   try {
     load();

@@ -1,4 +1,7 @@
-/** Topologies from strangers: what the two kinds of processes may say, and one line for everything else. */
+/**
+ * Tests the validation of user-supplied topologies: the fields that data nodes and sentinels accept, and the errors for
+ * the rest.
+ */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
@@ -43,7 +46,7 @@ const topology = (...processes: readonly unknown[]): unknown => ({
 });
 
 describe('validateTopology', () => {
-  test('takes data nodes and sentinels, with every field and with the fewest', () => {
+  test('validateTopology accepts data nodes and sentinels, with or without optional fields', () => {
     expect(validateTopology(topology(redis, sentinel), 'topology')).toEqual(topology(redis, sentinel));
     for (const configFile of ['none', 'rewritten', 'set', 'kept']) {
       const given = topology(
@@ -54,7 +57,7 @@ describe('validateTopology', () => {
     }
   });
 
-  test('takes what the helpers build, after a way through JSON', () => {
+  test('a topology from sentinelTopology is valid after a JSON round trip', () => {
     const built = sentinelTopology({ replicas: 4, sentinels: 5, quorum: 3, placement: 'beside' });
     expect(validateTopology(JSON.parse(JSON.stringify(built)), 'topology')).toEqual(built);
   });
@@ -137,7 +140,7 @@ describe('validateTopology', () => {
       { ...redis, entrypoint: { ask: { ...ask, otherwise: 'wait' }, waitForPrimaryMs: 0 } },
       /ask\.otherwise: must be one of exit, primary, directives, not "wait"$/,
     ],
-  ])('refuses %s', (_name, process, message) => {
+  ])('validateTopology rejects an invalid process: %s', (_name, process, message) => {
     let said: unknown;
     try {
       validateTopology(topology(process), 't');
@@ -149,7 +152,7 @@ describe('validateTopology', () => {
   });
 });
 
-describe('what a process spec says', () => {
+describe('accessors of a process specification', () => {
   const spec = (directives: ProcessSpec['directives'], kind: ProcessSpec['kind'] = 'redis'): ProcessSpec => ({
     ...redis,
     restart: 'no',
@@ -157,13 +160,13 @@ describe('what a process spec says', () => {
     directives,
   });
 
-  test('of its configuration file: none for a data node, kept for a sentinel, unless it says otherwise', () => {
+  test('configFile defaults to none for a data node, and to kept for a sentinel', () => {
     expect(configFileOf(spec([]))).toBe('none');
     expect(configFileOf(spec([], 'sentinel'))).toBe('kept');
     expect(configFileOf({ ...spec([]), configFile: 'set' })).toBe('set');
   });
 
-  test('of a directive: the last one counts', () => {
+  test('directiveOf returns the last occurrence of a directive', () => {
     expect(
       directiveOf(
         spec([
@@ -176,7 +179,7 @@ describe('what a process spec says', () => {
     expect(directiveOf(spec([]), 'port')).toBeNull();
   });
 
-  test('of its password: an empty one is none', () => {
+  test('passwordOf treats an empty requirepass as no password', () => {
     expect(passwordOf(spec([['requirepass', 'a']]))).toBe('a');
     expect(passwordOf(spec([['requirepass', '']]))).toBeNull();
     expect(passwordOf(spec([]))).toBeNull();

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { TraceWriter } from '../../../../sim/trace/traceWriter.ts';
 
-it('writes a header and one line a record, its detail beside the fixed fields', () => {
+it('TraceWriter writes a header, then one line per record with its details inlined', () => {
   const lines: string[] = [];
   const writer = new TraceWriter((line) => lines.push(line), 7, { scenario: 'x' });
   writer.record({ id: 1, at: 5, parent: 0, kind: 'log', node: 'r1', a: 2, b: 3, detail: { message: 'hi' } });
@@ -13,7 +13,7 @@ it('writes a header and one line a record, its detail beside the fixed fields', 
   ]);
 });
 
-it('refuses records out of order and details that hide a fixed field', () => {
+it('TraceWriter rejects out-of-order records, and details that reuse the name of a fixed field', () => {
   const writer = new TraceWriter(() => undefined, 1);
   const record = { id: 1, at: 0, parent: 0, kind: 'log', node: 'x', a: 0, b: 0, detail: null } as const;
   writer.record(record);

@@ -18,9 +18,11 @@ test.each<[object, string]>([
     { server: 'redis-man:6379' },
     "workload.clients[0]: no host named 'redis-man'; did you mean redis-main? Available: redis-main, redis-replica-1, redis-replica, redis-replica-2",
   ],
-])('%j', (change, message) => expect(refusalOf(() => checkClientPlaces(withClient(change)))).toBe(message));
+])('a client with an unknown zone or host is rejected with a suggestion: %j', (change, message) =>
+  expect(refusalOf(() => checkClientPlaces(withClient(change)))).toBe(message),
+);
 
-test('an address, and a name that an operator gives, may be asked for', () => {
+test('a client may use an IP address, or a host name that a plan step creates', () => {
   checkClientPlaces(withClient({ server: '10.9.9.9:6379' }));
   checkClientPlaces({
     ...withClient({ server: 'later:6379' }),
@@ -28,6 +30,6 @@ test('an address, and a name that an operator gives, may be asked for', () => {
   });
 });
 
-test('every scenario that ships passes', () => {
+test('the clients of every built-in scenario use known zones and hosts', () => {
   for (const { name } of scenarios) checkClientPlaces(resolvedScenario(name));
 });

@@ -1,5 +1,6 @@
 /**
- * The schema accepts every scenario that ships, and rejects a wrong value in each field: as the check of files does.
+ * Tests that the JSON Schema, like the validator, accepts every built-in scenario and rejects a wrong value in each
+ * field.
  */
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { readFileSync, readdirSync } from 'node:fs';
@@ -24,7 +25,7 @@ const shipped: readonly (readonly [string, unknown])[] = [
     .map((file) => [file, JSON.parse(readFileSync(new URL(file, OLD), 'utf8')) as unknown] as const),
 ];
 
-test.each(shipped)('accepts %s', (_name, scenario) => {
+test.each(shipped)('the JSON Schema accepts the scenario %s', (_name, scenario) => {
   accepts(scenario);
   expect(accepts.errors).toBeNull();
 });
@@ -37,7 +38,7 @@ interface Found {
   readonly value: unknown;
 }
 
-/** Every place of the scenarios, one for each field: the names of maps and places in lists do not count. */
+/** One occurrence of each field in the scenarios, by path. Map keys and list indexes are ignored in the path. */
 const fields = new Map<string, Found>();
 const visit = (scenario: unknown, path: Path, value: unknown): void => {
   const kind =
@@ -48,7 +49,7 @@ const visit = (scenario: unknown, path: Path, value: unknown): void => {
     .map((part) => (typeof part === 'number' ? '[]' : part))
     .join('.')
     .replace(/(verdicts|phrases|fields)\..*/, '$1.*')}`;
-  // Only programs write these two, and the schema leaves them to their own readers.
+  // `phrases` and `outside` are written only by programs. Their own readers validate them, not the schema.
   if (path.at(-1) === 'phrases' || path.at(-1) === 'outside') return;
   if (!fields.has(name)) fields.set(name, { scenario, path, value });
   if (typeof value !== 'object' || value === null) return;
@@ -74,28 +75,31 @@ const isRefused = (value: unknown): boolean => {
   }
 };
 
-describe('a fault planted in each field', () => {
-  test.each([...fields].filter(([, { path }]) => path.length > 0))('%s', (_name, found) => {
-    const { value } = found;
-    // An amount may be text as well, such as 20GB.
-    const text = found.path.at(-2) === 'size' ? 'two\nlines' : 'many';
-    const wrong =
-      typeof value === 'number'
-        ? [1e300, -1e300, text, null, {}]
-        : // A word of a command may be text as well.
-          typeof value === 'object'
-          ? [
-              7,
-              ...(found.path.at(-2) === 'argv' ? [] : ['text']),
-              true,
-              ...(Array.isArray(value) ? [] : [{ ...value, unheardOf: { of: 1 } }]),
-            ]
-          : [{ of: 1 }, 7.5, 'two\nlines'];
-    for (const one of wrong) {
-      const scenario = planted(found, one);
-      expect([accepts(scenario), isRefused(scenario)], JSON.stringify(one)).toEqual([false, true]);
-    }
-  });
+describe('an invalid value in each field', () => {
+  test.each([...fields].filter(([, { path }]) => path.length > 0))(
+    'both the JSON Schema and the validator reject wrong values in the field %s',
+    (_name, found) => {
+      const { value } = found;
+      // A size may also be a string, such as 20GB, so it needs a string that is never valid.
+      const text = found.path.at(-2) === 'size' ? 'two\nlines' : 'many';
+      const wrong =
+        typeof value === 'number'
+          ? [1e300, -1e300, text, null, {}]
+          : // A command argument may also be a string, so a string is not a wrong value there.
+            typeof value === 'object'
+            ? [
+                7,
+                ...(found.path.at(-2) === 'argv' ? [] : ['text']),
+                true,
+                ...(Array.isArray(value) ? [] : [{ ...value, unheardOf: { of: 1 } }]),
+              ]
+            : [{ of: 1 }, 7.5, 'two\nlines'];
+      for (const one of wrong) {
+        const scenario = planted(found, one);
+        expect([accepts(scenario), isRefused(scenario)], JSON.stringify(one)).toEqual([false, true]);
+      }
+    },
+  );
 
-  test('there are many', () => expect(fields.size).toBeGreaterThan(100));
+  test('the schema test covers more than 100 fields', () => expect(fields.size).toBeGreaterThan(100));
 });

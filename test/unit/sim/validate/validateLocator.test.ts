@@ -1,4 +1,7 @@
-/** Where clients connect, as strangers write it: one way and no other, every wrong field named by its path. */
+/**
+ * Tests the validation of how clients find their server: exactly one method must be given, and errors give the field's
+ * path.
+ */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { scenarios } from '../../../../scenarios/index.ts';
@@ -14,11 +17,11 @@ const validate = (workload: unknown): WorkloadSpec =>
 const service = { name: 'mymain', sentinels: ['s1:26379', 's2:26379'] };
 const followed = { ...service, listens: true };
 
-/** A client that writes registers, without a way to its server. */
+/** The fields of a client that writes registers, except those that locate its server. */
 const work: Json = { name: 'C1', zone: 'a', kind: 'register', operationsPerSecond: 10, timeoutMs: 1000 };
 const reads: Json = { ...work, name: 'R1', kind: 'reader' };
 
-describe('locators of a scenario', () => {
+describe('server locators of clients and probes', () => {
   test.each<[string, Json]>([
     ['server', { server: 'redis:6379' }],
     ['server and password', { server: 'redis:6379', password: 'pass wörd' }],
@@ -26,12 +29,12 @@ describe('locators of a scenario', () => {
     ['sentinel with passwords', { sentinel: { ...followed, password: 'for sentinels' }, password: 'for nodes' }],
     ['sentinelOnce', { sentinelOnce: service }],
     ['cluster', { cluster: { nodes: ['n1:6379', 'n2:6379'] } }],
-  ])('%s comes out as it went in, for clients and probes', (_what, locator) => {
+  ])('clients and probes that connect by %s pass validation unchanged', (_what, locator) => {
     const workload = { clients: [{ ...work, ...locator }], probes: [{ name: 'P1', zone: 'a', ...locator }] };
     expect(validate(workload)).toEqual(workload);
   });
 
-  test('readers with sentinels', () => {
+  test('a reader that uses sentinels may read from the primary or from replicas', () => {
     for (const readsFrom of ['primary', 'replicas']) {
       const clients = [
         { ...work, server: 'a:1' },
@@ -66,7 +69,7 @@ describe('locators of a scenario', () => {
     ['an empty password', { server: 'a:1', password: '' }, 'password'],
     ['a password that is no text', { sentinel: { ...followed, password: 7 } }, 'sentinel.password'],
     ['a writer that reads', { sentinel: followed, readsFrom: 'replicas' }, 'readsFrom'],
-  ])('%s', (_what, locator, named) => {
+  ])("invalid connection settings of a client are rejected with the field's path: %s", (_what, locator, named) => {
     expect(() => validate({ clients: [{ ...work, ...locator }], probes: [] })).toThrow(ScenarioError);
     expect(() => validate({ clients: [{ ...work, ...locator }], probes: [] })).toThrow(
       `x: workload.clients[0].${named}: `,
@@ -78,7 +81,7 @@ describe('locators of a scenario', () => {
     ['replicas listed once', { sentinelOnce: service, readsFrom: 'replicas' }, 'readsFrom'],
     ['neither', { sentinel: followed, readsFrom: 'both' }, 'readsFrom'],
     ['servers beside sentinels', { sentinel: followed, servers: ['a:1'] }, 'servers'],
-  ])('of a reader: %s', (_what, fields, named) => {
+  ])("invalid connection settings of a reader are rejected with the field's path: %s", (_what, fields, named) => {
     expect(() =>
       validate({
         clients: [
@@ -90,15 +93,15 @@ describe('locators of a scenario', () => {
     ).toThrow(`x: workload.clients[1].${named}: `);
   });
 
-  test('a probe has one way too', () => {
+  test('a probe cannot set both server and sentinelOnce', () => {
     expect(() =>
       validate({ clients: [], probes: [{ name: 'P1', zone: 'a', server: 'a:1', sentinelOnce: service }] }),
     ).toThrow('x: workload.probes[0].sentinelOnce: ');
   });
 });
 
-describe('helpers of scripts', () => {
-  test('three clients and a probe with sentinels', () => {
+describe('helpers for writing workloads', () => {
+  test('sentinelClients builds three valid clients and a probe that use the sentinels', () => {
     const workload = sentinelClients('mymain', service.sentinels, {
       listens: true,
       password: 'nodes',
@@ -118,7 +121,7 @@ describe('helpers of scripts', () => {
     expect(validate(plain)).toEqual(plain);
   });
 
-  test('one that reads from replicas, one that asks once', () => {
+  test('the client helper supports readsFrom and sentinelOnce, with a default timeout', () => {
     expect(client('R1', 'reader', { sentinel: followed, readsFrom: 'replicas' })).toMatchObject({
       readsFrom: 'replicas',
       timeoutMs: 1000,

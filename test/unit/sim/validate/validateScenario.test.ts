@@ -1,4 +1,6 @@
-/** Scenarios from strangers: what comes out is what went in, and every wrong field is named by its path. */
+/**
+ * Tests the validation of user-supplied scenarios: valid input is returned unchanged, and errors give the field's path.
+ */
 import { describe, expect, test } from 'vitest';
 import fc from 'fast-check';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
@@ -9,7 +11,7 @@ type Json = Record<string, unknown>;
 
 const sample = (): Json => JSON.parse(JSON.stringify(scenarios[0])) as Json;
 
-/** The sample with the field at `path` set to `value`. */
+/** Returns the sample scenario with the field at `path` set to `value`. */
 const changed = (path: readonly (string | number)[], value: unknown): Json => {
   const scenario = sample();
   let target: Json = scenario;
@@ -29,11 +31,14 @@ const reader = (fields: Json): Json => ({
 });
 
 describe('validateScenario', () => {
-  test.each(scenarios.map((scenario) => [scenario.name, scenario]))('%s survives JSON', (_name, scenario) => {
-    expect(validateScenario(JSON.parse(JSON.stringify(scenario)), 'x')).toEqual(scenario);
-  });
+  test.each(scenarios.map((scenario) => [scenario.name, scenario]))(
+    'the scenario %s survives a JSON round trip',
+    (_name, scenario) => {
+      expect(validateScenario(JSON.parse(JSON.stringify(scenario)), 'x')).toEqual(scenario);
+    },
+  );
 
-  test('times as patterns and as microseconds', () => {
+  test('the time of a plan step may be an event pattern or a number of microseconds', () => {
     const plan = [
       {
         when: { after: { kind: 'note.role', node: 'a', fields: { role: 'primary' } }, nth: 2, delayMs: 5 },
@@ -44,7 +49,7 @@ describe('validateScenario', () => {
     expect(validateScenario(changed(['plan'], plan), 'x').plan).toEqual(plan);
   });
 
-  test('clients that share their keys, each with the fields of its kind and no others', () => {
+  test('clients that share keys accept only the fields of their own kind', () => {
     const base = { name: 'C1', zone: 'a', operationsPerSecond: 10, server: 'a:1', timeoutMs: 1000 };
     const read = (fields: Json): unknown =>
       validateScenario(changed(['workload', 'clients'], [{ ...base, ...fields }]), 'x').workload.clients[0];
@@ -106,9 +111,9 @@ describe('validateScenario', () => {
     [['workload', 'clients', 2], reader({ wait: { replicas: 1, timeoutMs: 1 } }), 'workload.clients[2].wait'],
     [['workload', 'clients', 2], reader({ valueBytes: 10 }), 'workload.clients[2].valueBytes'],
     [['workload', 'clients', 2], reader({ servers: ['a:1', 'b'] }), 'workload.clients[2].servers[1]'],
-    // The third client of the sample is the one that writes registers.
+    // The reader replaces the sample's third client, which is the one that writes registers.
     [['workload', 'clients', 2], reader({}), 'workload.clients'],
-  ])('names the field %j', (path, value, named) => {
+  ])("a wrong value at %j gives a one-line error with the field's path", (path, value, named) => {
     let message = '';
     try {
       validateScenario(changed(path, value), 'x.json');
@@ -120,12 +125,12 @@ describe('validateScenario', () => {
     expect(message).not.toContain('\n');
   });
 
-  test('a name of the prototype is a name like any other, and refused', () => {
+  test('a parameter named __proto__ is rejected like any other unknown name', () => {
     const plan = '[{"when":{"atMs":1},"do":"heal","with":{"__proto__":{"polluted":true}}}]';
     expect(() => validateScenario(changed(['plan'], JSON.parse(plan)), 'x')).toThrow(ScenarioError);
   });
 
-  test('too much work is refused', () => {
+  test('a workload with too many operations is rejected', () => {
     const scenario = changed(['durationMs'], 86_400_000);
     (scenario['workload'] as Json)['clients'] = Array.from({ length: 64 }, (_, index) => ({
       name: `C${index}`,
@@ -138,7 +143,7 @@ describe('validateScenario', () => {
     expect(() => validateScenario(scenario, 'x')).toThrow(/workload\.clients: request more than/);
   });
 
-  test('too many bytes are refused', () => {
+  test('a workload that writes too many bytes is rejected', () => {
     const scenario = sample();
     const [first] = (scenario['workload'] as { clients: Json[] }).clients;
     Object.assign(first ?? {}, { valueBytes: 1_048_576 });
@@ -147,7 +152,7 @@ describe('validateScenario', () => {
     );
   });
 
-  test('whatever the JSON, a scenario or a ScenarioError', () => {
+  test('arbitrary JSON in a top-level field gives either a scenario or a ScenarioError', () => {
     fc.assert(
       fc.property(fc.constantFrom(...Object.keys(sample())), fc.jsonValue(), (name, value) => {
         try {

@@ -1,4 +1,4 @@
-/** What a user is told about the usual mistakes in a scenario file. */
+/** Tests the messages for common mistakes in a scenario file. */
 import { expect, test } from 'vitest';
 import { readScenario } from '../../../../scenarios/authoring/resolve.ts';
 import { type RunReport, runScenario } from '../../../../sim/index.ts';
@@ -31,11 +31,11 @@ test.each([
     { kind: 'sentinel', directives: [['sentinel', 'monitor', 'm', '10.0.0.1', '6379', '0']] },
     "directives[0]: 'sentinel monitor m 10.0.0.1 6379 0': Quorum must be 1 or greater",
   ],
-])('a wrong directive is cited by its field: %j', (process, message) => {
+])('the error for an invalid directive gives its path in the scenario: %j', (process, message) => {
   expect(() => run([{ name: 'a' }, { name: 'b', ...process }])).toThrow(`s.json: topology.processes[1].${message}`);
 });
 
-test('a directive of another version names the process and its version', () => {
+test('the error for a directive of another version names the process and its version', () => {
   const directives = [['dual-channel-replication-enabled', 'yes']];
   expect(() => run([{ name: 'a', directives }])).toThrow("a: directives: redis-7.0 rejects 'dual-channel");
   expect(run([{ name: 'a', directives, version: 'valkey-9' }]).ok).toBe(true);
@@ -47,18 +47,21 @@ test.each([
   ['no', { do: 'kill', forMs: 1000 }, false],
   ['no', { do: 'stop' }, false],
   ['always', { do: 'power', forMs: 1000 }, false],
-])('with restart %s, a replica after %j is reported as lacking a policy: %s', (restart, step, isReported) => {
-  const { outcome } = run([{ name: 'a' }, { name: 'b', follows: 'a', restart }], {
-    when: { atMs: 6000 },
-    target: 'b',
-    ...step,
-  });
-  expect(outcome?.summary.some(({ text }) => text.startsWith('Still down: b, for lack of a restart policy'))).toBe(
-    isReported,
-  );
-});
+])(
+  'the summary blames the restart policy only if it kept a replica down (restart %s, %j: %s)',
+  (restart, step, isReported) => {
+    const { outcome } = run([{ name: 'a' }, { name: 'b', follows: 'a', restart }], {
+      when: { atMs: 6000 },
+      target: 'b',
+      ...step,
+    });
+    expect(outcome?.summary.some(({ text }) => text.startsWith('Still down: b, for lack of a restart policy'))).toBe(
+      isReported,
+    );
+  },
+);
 
-test('an action that the plan interrupts points to mayMiss, which then accepts it', () => {
+test('an action that another step interrupts fails with a hint to set mayMiss, which allows it', () => {
   const server = [{ name: 'a', restart: 'always' }];
   const action = { when: { atMs: 2000 }, do: 'command', target: 'a', with: { argv: ['BLPOP', 'x', '3'] } };
   const kill = { when: { atMs: 3000 }, do: 'kill', target: 'a' };
@@ -69,7 +72,7 @@ test('an action that the plan interrupts points to mayMiss, which then accepts i
   expect(run(server, { ...action, with: { argv: ['SETT'] } }, kill).failures.join()).not.toContain('mayMiss');
 });
 
-test('a step without a target says so once', () => {
+test('a plan step whose target matches nothing gives exactly one failure', () => {
   expect(run([{ name: 'a' }], { when: { atMs: 2000 }, do: 'kill', target: 'a replica' }).failures).toEqual([
     `plan step 'kill' was not exercised: its target matched nothing. If this is intended, set "mayMiss": true on the step`,
   ]);

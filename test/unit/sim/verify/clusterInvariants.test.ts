@@ -1,4 +1,4 @@
-/** The checks of a cluster's promises, each shown a world in which it holds and one in which it does not. */
+/** Tests each cluster invariant with one state in which it holds and one in which it is violated. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Note, SLOTS, bytes, causeId, micros } from '../../../../engine/index.ts';
 import type { Check, CheckResult, FinalState } from '../../../../sim/verify/check.ts';
@@ -44,14 +44,14 @@ const node = (name: string, id: Bytes, config: number, process: SimProcess['stat
   return made;
 };
 
-/** Three primaries that know of a third of the slots each. */
+/** Returns three primaries that each own a third of the slots, and all know the full slot map. */
 const three = (): [ClusterView, ClusterView, ClusterView] => {
   const all: [ClusterView, ClusterView, ClusterView] = [node('a', A, 1), node('b', B, 2), node('c', C, 3)];
   for (const one of all) for (const [which, id] of [A, B, C].entries()) one.note(slots(id, which + 1, third(which)));
   return all;
 };
 
-/** Tells the view, then the check. */
+/** Passes a node's instrumentation events to `check`, and returns its result. */
 const tell = (check: Check, { node: told }: { readonly node: NodeView }, ...notes: readonly Note[]): CheckResult => {
   for (const note of notes) check.note?.(told, note, causeId(7));
   return check.finish(state);
@@ -60,7 +60,7 @@ const tell = (check: Check, { node: told }: { readonly node: NodeView }, ...note
 const [a, b] = [node('a', A, 1), node('b', B, 2)];
 
 describe('one-owner-per-slot-and-epoch', () => {
-  /** Each view hears its own notes, then the check does. */
+  /** Passes each instrumentation event to its node's view and then to the invariant, and returns the result. */
   const claims = (...told: readonly (readonly [ClusterView, Note])[]): CheckResult => {
     const check = new OneOwnerPerSlotEpoch([a, b]);
     for (const [one, note] of told) {
@@ -70,32 +70,32 @@ describe('one-owner-per-slot-and-epoch', () => {
     for (const one of [a, b]) one.ended();
     return check.finish();
   };
-  test('holds while epochs grow', () => {
+  test('one-owner-per-slot-and-epoch holds if each new owner has a higher epoch', () => {
     expect(
       claims([a, slots(A, 1)], [b, slots(B, 2)], [a, slots(B, 2)], [a, slots(null, 0)], [a, slots(A, 3)]).verdict,
     ).toBe('holds');
   });
-  test('epoch 0 is none', () => {
+  test('one-owner-per-slot-and-epoch ignores claims with epoch 0', () => {
     expect(claims([a, slots(A, 0)], [b, slots(B, 0)]).verdict).toBe('not exercised');
   });
-  test('does not ask what others hold of an owner: they may be behind', () => {
+  test("one-owner-per-slot-and-epoch ignores a node's possibly stale view of other owners", () => {
     expect(claims([b, slots(B, 7)], [a, slots(C, 7)]).verdict).toBe('holds');
   });
-  test('is violated by two that claim a slot in one epoch', () => {
+  test('two nodes that claim a slot in the same epoch violate one-owner-per-slot-and-epoch', () => {
     expect(claims([a, slots(A, 1)], [b, slots(B, 1, [2])])).toMatchObject({
       verdict: 'violated',
       detail: 'b sees bbbbbbbb as the owner of slot 2 in epoch 1, but aaaaaaaa owned it in that epoch',
       event: 7,
     });
   });
-  test('both ends of a move by an operator may take one epoch', () => {
+  test('the source and target of a manual slot move may claim the slot with the same epoch', () => {
     const taken: Note = { kind: 'epoch', name: A, current: 4, config: 4 };
     expect(claims([a, slots(A, 1)], [b, slots(B, 4, [2], true)], [a, taken]).verdict).toBe('holds');
     expect(claims([a, slots(A, 1)], [b, slots(B, 4, [2], true)], [b, slots(B, 4, [1])], [a, taken]).verdict).toBe(
       'violated',
     );
   });
-  test('is violated by an owner that takes the epoch of another', () => {
+  test('an owner that adopts the epoch of another owner of its slot violates the one-owner invariant', () => {
     const taken: Note = { kind: 'epoch', name: B, current: 4, config: 4 };
     expect(claims([a, slots(A, 4)], [b, slots(B, 2)], [b, taken])).toMatchObject({
       verdict: 'violated',
@@ -105,12 +105,12 @@ describe('one-owner-per-slot-and-epoch', () => {
 });
 
 describe('slot-epochs-never-go-back', () => {
-  test('holds while epochs grow, and where an operator moves a slot', () => {
+  test('slot-epochs-never-go-back holds if epochs do not decrease, or an operator moves the slot', () => {
     expect(tell(new SlotEpochsNeverGoBack(), a, slots(A, 1), slots(B, 2), slots(A, 2)).verdict).toBe('holds');
     expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(A, 1, [2], true)).verdict).toBe('holds');
     expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(B, 9, [3])).verdict).toBe('not exercised');
   });
-  test('a slot that nobody owned, and another life of the process, start anew', () => {
+  test("a slot's epoch is not compared after the slot was unowned or the node restarted", () => {
     expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(null, 0), slots(A, 1)).verdict).toBe(
       'not exercised',
     );
@@ -119,18 +119,18 @@ describe('slot-epochs-never-go-back', () => {
     check.ended(a.node);
     expect(tell(check, a, slots(A, 1)).verdict).toBe('not exercised');
   });
-  test('each node is judged by itself', () => {
+  test('slot-epochs-never-go-back checks each node separately', () => {
     const check = new SlotEpochsNeverGoBack();
     tell(check, a, slots(B, 9));
     expect(tell(check, b, slots(A, 1)).verdict).toBe('not exercised');
   });
-  test('is violated by an owner with a smaller epoch', () => {
+  test('a new slot owner with a lower epoch violates slot-epochs-never-go-back', () => {
     expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(A, 1, [2]))).toMatchObject({
       verdict: 'violated',
       detail: 'a sees aaaaaaaa as the owner of slot 2 with epoch 1, but previously saw an owner with epoch 9',
       event: 7,
     });
-    // Given back by hand, it may not go back by itself.
+    // After an operator's command has lowered the epoch, it must still not decrease without a command.
     expect(tell(new SlotEpochsNeverGoBack(), a, slots(B, 9), slots(A, 5, [2], true), slots(B, 4, [2])).verdict).toBe(
       'violated',
     );
@@ -138,14 +138,14 @@ describe('slot-epochs-never-go-back', () => {
 });
 
 describe('votes and elections', () => {
-  test('one vote for each epoch', () => {
+  test('a cluster node may vote only once per epoch, even for the same candidate', () => {
     expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(2, C)).verdict).toBe('holds');
     expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(1, C)).detail).toMatch(
       /^a voted in epoch 1 for b+ and also for c+$/,
     );
     expect(tell(new OneClusterVotePerEpoch(), a, say.vote(1, B), say.vote(1, B)).verdict).toBe('violated');
   });
-  test('one elected in each epoch', () => {
+  test('only one cluster node may be elected in each epoch', () => {
     const check = new OneElectedPerEpoch();
     expect(tell(check, a, say.leader(1, A, 2)).verdict).toBe('holds');
     expect(tell(check, b, say.leader(2, B, 2)).verdict).toBe('holds');
@@ -154,7 +154,7 @@ describe('votes and elections', () => {
 });
 
 describe('newest-claim-stays', () => {
-  test('an owner with a greater epoch may take over, one with a smaller may not', () => {
+  test('newest-claim-stays allows a takeover with a higher epoch, but not with a lower one', () => {
     const [first, second, other] = three();
     const check = new NewestClaimStays([first, second, other]);
     const told = (which: ClusterView, ...notes: readonly Note[]): CheckResult => {
@@ -162,7 +162,7 @@ describe('newest-claim-stays', () => {
       return tell(check, which, ...notes);
     };
     expect(told(first, slots(A, 1, third(0))).verdict).toBe('holds');
-    // The check speaks at the end, when all have heard of it.
+    // Only the last result counts, after all nodes have learnt of the new owner.
     const [, , last] = [second, first, other].map((one) => told(one, slots(B, 2, [0])));
     expect(last?.verdict).toBe('holds');
     expect(told(other, slots(A, 1, [0]))).toMatchObject({
@@ -175,12 +175,12 @@ describe('newest-claim-stays', () => {
 });
 
 describe('slot-maps-agree and config-epochs-unique', () => {
-  test('hold where all know the same', () => {
+  test('slot-maps-agree and config-epochs-unique hold in a consistent cluster', () => {
     const all = three();
     expect(new SlotMapsAgree(all).finish().verdict).toBe('holds');
     expect(new ConfigEpochsUnique(all).finish().verdict).toBe('holds');
   });
-  test('a different map, an unowned slot, a dead owner, a replica as owner', () => {
+  test('slot-maps-agree reports differing maps, an unowned slot, a dead owner and a replica as owner', () => {
     const different = three();
     different[1].note(slots(C, 3, [0]));
     expect(new SlotMapsAgree(different).finish().detail).toBe('b sees c as the owner of slot 0, but a sees a');
@@ -194,7 +194,7 @@ describe('slot-maps-agree and config-epochs-unique', () => {
     replica[0].node.note({ kind: 'role', role: 'replica', primary: null, because: [] });
     expect(new SlotMapsAgree(replica).finish().detail).toBe('slot 0 belongs to a, which is a replica');
   });
-  test('one epoch for two', () => {
+  test('config-epochs-unique reports two primaries with the same config epoch', () => {
     const all = three();
     all[2].note({ kind: 'epoch', name: C, current: 3, config: 2 });
     expect(new ConfigEpochsUnique(all).finish().detail).toBe('b and c both have config epoch 2');
@@ -202,7 +202,7 @@ describe('slot-maps-agree and config-epochs-unique', () => {
 });
 
 describe('minority-stops-writes', () => {
-  /** `a` reaches the others or not; time in ms. */
+  /** Creates the invariant for three primaries. `at` sets the time in ms and whether node a can reach the others. */
   const setUp = (
     isNear: (peer: { name: string }) => boolean = () => false,
   ): {
@@ -243,7 +243,7 @@ describe('minority-stops-writes', () => {
     return { check, views, at, write };
   };
 
-  test('writes within the time, and after the majority is back, are in order', () => {
+  test('a primary may accept writes shortly after losing the majority, and after regaining it', () => {
     const { at, write } = setUp();
     expect(write().verdict).toBe('not exercised');
     at(10_000, false);
@@ -256,7 +256,7 @@ describe('minority-stops-writes', () => {
     expect(write().verdict).toBe('holds');
   });
 
-  test('a write one and a half timeouts and two ticks later is not', () => {
+  test('a write more than 1.5 node timeouts plus a margin after losing the majority is a violation', () => {
     const { at, write } = setUp();
     at(10_000, false);
     write();
@@ -267,7 +267,7 @@ describe('minority-stops-writes', () => {
     });
   });
 
-  test('the time begins anew when a node on the same side starts', () => {
+  test("a minority primary's deadline to stop writes restarts when a node on its side starts", () => {
     const { views, at, write } = setUp((peer) => peer.name === 'replica');
     const replica = { ...views[1], node: { name: 'replica', process: { state: 'running', startedAt: 11_000_000 } } };
     views.push(replica as never);
@@ -279,7 +279,7 @@ describe('minority-stops-writes', () => {
     expect(write().verdict).toBe('violated');
   });
 
-  test('one that belongs to no slot is', () => {
+  test('a primary in the minority may still accept a write that belongs to no slot', () => {
     const { at, write } = setUp();
     at(10_000, false);
     write();
@@ -287,7 +287,7 @@ describe('minority-stops-writes', () => {
     expect(write('FUNCTION').verdict).toBe('holds');
   });
 
-  test('a peer that starts again is a majority again, though no fault ended', () => {
+  test("restarted peers restore a primary's majority, even though no fault has ended", () => {
     const { check, views, at, write } = setUp();
     const peers = views.slice(1).map(({ node: { process } }) => process as { state: SimProcess['state'] });
     const all = (state: SimProcess['state']): void => {

@@ -1,7 +1,4 @@
-/**
- * Events that a scenario expects in an order: they came, one is missing, one came too early, or nobody could ever have
- * heard of it.
- */
+/** Tests a scenario's expected order of events: events that are in order, missing, too early, or impossible. */
 import { describe, expect, test } from 'vitest';
 import { defineScenario } from '../../../../scenarios/index.ts';
 import { type EventPattern, type ScenarioFile, runScenario } from '../../../../sim/index.ts';
@@ -30,12 +27,12 @@ const ODOWN = { kind: 'note.odown' } as const;
 const PROMOTED = { kind: 'note.role', node: 'n2', fields: { role: 'primary' } } as const;
 const FOLLOWS = { kind: 'note.role', node: 'n2', fields: { role: 'replica' } } as const;
 
-describe('a run', () => {
-  test('in which they come in that order is as expected', () => {
+describe('a run with an expected order of events', () => {
+  test('a run passes if its events occur in the expected order', () => {
     expect(failures([FOLLOWS, ODOWN, { kind: 'note.leader', node: 's1' }, PROMOTED])).toEqual([]);
   });
 
-  test('says which came too early, which is missing, and since when it was waited for', () => {
+  test('an order failure names the early or missing event, and when the preceding event occurred', () => {
     expect(failures([ODOWN, FOLLOWS])[0]).toMatch(
       /^expected order: note\.role of n2 \(role replica\) occurred too early, at [\d,]+ ms; note\.odown occurred at 1[2-4],\d{3} ms$/,
     );
@@ -46,7 +43,7 @@ describe('a run', () => {
   });
 });
 
-test('one event stands for one place, and one that came too early may come again', () => {
+test('each event matches one position in the expected order, and an early event may occur again', () => {
   const heard = (events: string): string | null => {
     const order = new EventOrder(['a', 'b', 'b'].map((kind): EventPattern => ({ kind })));
     [...events].forEach((event, index) => order.happened(index, ({ kind }) => kind === event));
@@ -67,4 +64,6 @@ test.each<readonly [string, unknown, string]>([
     "expects.order[0].node: no process named 's9'",
   ],
   ['none', [], 'expects.order: must not be empty'],
-])('refused: %s', (_, order, message) => expect(() => failures(order as Order)).toThrow(message));
+])('an invalid expects.order is rejected: %s', (_, order, message) =>
+  expect(() => failures(order as Order)).toThrow(message),
+);

@@ -1,4 +1,4 @@
-/** Notes and views by hand: what the tests of the checks share. */
+/** Shared fixtures for invariant tests: constructed instrumentation events and node views. */
 import {
   type Bytes,
   type CauseId,
@@ -18,7 +18,7 @@ export const A: Bytes = bytes('a'.repeat(40));
 export const B: Bytes = bytes('b'.repeat(40));
 export const C: Bytes = bytes('c'.repeat(40));
 
-/** A view of a process that is only a name, a state and a disk that never failed. */
+/** Returns a node view of a stub process that has a name, a state and a disk that never failed. */
 export const view = (name: string, state: SimProcess['state'] = 'running'): NodeView => {
   const disk = { trouble: { lied: false, failedSync: false, rotted: false, tore: false } };
   return new NodeView(
@@ -69,13 +69,13 @@ export const stream = (role: StreamNote['role'], id: Bytes, end: number, chunk: 
   digestHi: digest,
 });
 
-/** A sentinel's view of a process that is only a name. */
+/** Returns a sentinel view of a stub process that has only a name and a state. */
 export const sentinel = (name: string, state: SimProcess['state'] = 'running'): SentinelView =>
   new SentinelView({ name, state, starts: 1, kernel: { now: 0 } } as unknown as SimProcess, 26379);
 
 export const NAME: Bytes = bytes('mymain');
 
-/** Notes of sentinels about `NAME`, as short as a test can have them. */
+/** Shorthand constructors for the instrumentation events of sentinels that monitor `NAME`. */
 export const say = {
   vote: (epoch: number, candidate: Bytes, voter: Bytes = A): Note => ({
     kind: 'vote',

@@ -1,4 +1,7 @@
-/** The online invariants over notes by hand: what they compare, what they call violated, and what they leave alone. */
+/**
+ * Tests the invariants that are checked during a run, using constructed instrumentation events: what they compare,
+ * report and ignore.
+ */
 import { describe, expect, test } from 'vitest';
 import { type CauseId, type Note, bytes, causeId, replOffset } from '../../../../engine/index.ts';
 import type { Check } from '../../../../sim/verify/check.ts';
@@ -13,7 +16,7 @@ import { A, B, history, stream, view } from './fixtures.ts';
 const primary = view('primary');
 const replica = view('replica');
 
-/** Feeds notes with event numbers 1, 2, 3… and returns the verdict. */
+/** Passes the instrumentation events to `check` with the event IDs 1, 2, 3…, and returns its verdict. */
 const verdict = (
   check: Check,
   tree: HistoryTree,
@@ -51,7 +54,7 @@ const data = (...notes: readonly (readonly [NodeView, Note])[]): ReturnType<Chec
 describe('history-prefix', () => {
   const start = [primary, history('start', A, 0)] as const;
 
-  test('the same bytes, however they are cut', () => {
+  test("history-prefix holds if a replica applies its primary's bytes, however they are split", () => {
     expect(
       prefix(
         start,
@@ -63,11 +66,11 @@ describe('history-prefix', () => {
     ).toMatchObject({ verdict: 'holds' });
   });
 
-  test('nobody applied anything', () => {
+  test('history-prefix is not exercised if no replica applied anything', () => {
     expect(prefix(start, [primary, stream('primary', A, 4, 'abcd')])).toMatchObject({ verdict: 'not exercised' });
   });
 
-  test('other bytes; bytes that were never produced', () => {
+  test('history-prefix is violated by bytes that differ or that the primary never produced', () => {
     expect(
       prefix(start, [primary, stream('primary', A, 4, 'abcd')], [replica, stream('replica', A, 4, 'abxd')]),
     ).toMatchObject({ verdict: 'violated', event: 3 });
@@ -77,7 +80,7 @@ describe('history-prefix', () => {
     expect(prefix([replica, stream('replica', A, 4, 'abcd')])).toMatchObject({ verdict: 'violated', event: 1 });
   });
 
-  test('under the new ID of a promotion, old and new bytes in one go', () => {
+  test('history-prefix accepts a chunk that spans the replication ID change of a promotion', () => {
     expect(
       prefix(
         start,
@@ -89,7 +92,7 @@ describe('history-prefix', () => {
     ).toMatchObject({ verdict: 'holds' });
   });
 
-  test('going on from a place that both share; and from beyond the fork', () => {
+  test('history-prefix allows a partial resync from a shared offset, but not from beyond the fork', () => {
     const fork = [
       start,
       [primary, stream('primary', A, 8, 'abcdefgh')],
@@ -103,7 +106,7 @@ describe('history-prefix', () => {
     ).toMatchObject({ verdict: 'violated', event: 5 });
   });
 
-  test('of several violations the first is named and the others are counted', () => {
+  test('history-prefix describes the first violation and counts the rest', () => {
     expect(
       prefix([replica, stream('replica', A, 4, 'abcd')], [replica, stream('replica', A, 8, 'abcd')]).detail,
     ).toMatch(/aaaaaaaa:4, which its primary never produced \(and 1 more\)$/);
@@ -111,7 +114,7 @@ describe('history-prefix', () => {
 });
 
 describe('equal-offset-equal-data', () => {
-  test('keys of a slot that a primary has lost are gone there alone, which is no difference to complain of', () => {
+  test('equal-offset-equal-data ignores differences after a primary drops the keys of a lost slot', () => {
     const dropped: Note = {
       kind: 'moved',
       stage: 'dropped',
@@ -136,25 +139,25 @@ describe('equal-offset-equal-data', () => {
 
   const made = [primary, stream('primary', A, 4, 'abcd', 11)] as const;
 
-  test('equal, different, and nothing to compare with', () => {
+  test('equal-offset-equal-data compares digests only at equal offsets, and fails if they differ', () => {
     expect(data(made, [replica, stream('replica', A, 4, 'abcd', 11)])).toMatchObject({ verdict: 'holds' });
     expect(data(made, [replica, stream('replica', A, 4, 'abcd', 12)])).toMatchObject({ verdict: 'violated', event: 2 });
     expect(data(made, [replica, stream('replica', A, 3, 'abc', 12)])).toMatchObject({ verdict: 'not exercised' });
   });
 
-  test('a full synchronisation is compared', () => {
+  test("a replica's data after a full sync is compared with the primary's at that offset", () => {
     expect(data(made, [replica, history('full-sync', A, 4, null, 4, 11)])).toMatchObject({ verdict: 'holds' });
     expect(data(made, [replica, history('full-sync', A, 4, null, 4, 12)])).toMatchObject({ verdict: 'violated' });
   });
 
-  test('a snapshot that goes on under its own ID is compared, and does not become what others are held against', () => {
+  test('data loaded under an existing replication ID is compared, and does not replace the reference', () => {
     expect(data(made, [replica, history('load', A, 4, A, 4, 12)])).toMatchObject({ verdict: 'violated', event: 2 });
     expect(
       data(made, [replica, history('load', A, 4, A, 4, 11)], [replica, stream('replica', A, 4, '', 11)]),
     ).toMatchObject({ verdict: 'holds' });
   });
 
-  test('a promoted node has the data of the place that it left', () => {
+  test("a promoted replica must have the old primary's data at the offset of the promotion", () => {
     expect(data(made, [replica, history('promotion', B, 4, A, 4, 11)])).toMatchObject({ verdict: 'holds' });
     expect(data(made, [replica, history('promotion', B, 4, A, 4, 12)])).toMatchObject({
       verdict: 'violated',
@@ -162,7 +165,7 @@ describe('equal-offset-equal-data', () => {
     });
   });
 
-  test('a primary’s last word at an offset counts', () => {
+  test("a replica is compared with the primary's latest digest at an offset", () => {
     expect(
       data([primary, history('newBacklog', A, 4, null, 4, 10)], made, [replica, stream('replica', A, 4, 'abcd', 11)]),
     ).toMatchObject({ verdict: 'holds' });
@@ -190,12 +193,15 @@ describe('min-replicas-stop-writes', () => {
   const judge = (...notes: readonly (readonly [NodeView, Note])[]): string =>
     verdict(new MinReplicasStopWrites(new Map([[primary, 1]])), new HistoryTree(), notes).verdict;
 
-  test('a replica counts from its snapshot on, until it is dropped', () => {
+  test('a replica counts towards min-replicas-to-write from its full sync until it is dropped', () => {
     expect(judge(linked('full-sync'), write)).toBe('holds');
     expect(judge(linked('full-sync'), linked('dropped', 'online'), write)).toBe('violated');
   });
 
-  test.each(['waitStart', 'waitChannel'])('one that is dropped before that was none: %s', (state) => {
-    expect(judge(linked('full-sync'), linked('dropped', state), write)).toBe('holds');
-  });
+  test.each(['waitStart', 'waitChannel'])(
+    'dropping a replica that is still in the state %s does not reduce the replica count',
+    (state) => {
+      expect(judge(linked('full-sync'), linked('dropped', state), write)).toBe('holds');
+    },
+  );
 });

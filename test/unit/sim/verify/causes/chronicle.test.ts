@@ -1,4 +1,6 @@
-/** Why did this failover start? Notes by hand, with the silence that they rest on and what caused it. */
+/**
+ * Tests the causal chains that explain failovers, using constructed instrumentation events and the faults behind them.
+ */
 import { describe, expect, test } from 'vitest';
 import {
   type Bytes,
@@ -20,13 +22,13 @@ import { A, B, C, say } from '../fixtures.ts';
 const R0 = '10.0.0.1:6379';
 const process = (name: string): SimProcess => ({ name, machine: { name, stack: { name } } }) as unknown as SimProcess;
 
-/** A chronicle, and the trace of the same notes beside it. */
+/** A fixture that records the same instrumentation events in a `Chronicle` and in a trace. */
 class Told {
   readonly r0 = process('r0');
   readonly s1 = process('s1');
   readonly s2 = process('s2');
   readonly hindrances = new Hindrances();
-  /** By their names in a cluster. */
+  /** The processes by cluster node ID. */
   readonly nodes: Map<Bytes, SimProcess> = new Map();
   readonly trace: TraceRecord[] = [];
   readonly chronicle = new Chronicle({
@@ -37,7 +39,7 @@ class Told {
     clusterName: (of) => [...this.nodes].find(([, process]) => process === of)?.[0] ?? null,
   });
 
-  /** Record `id` at `id` ms inside event `parent`. */
+  /** Records an instrumentation event with the ID `id`, at `id` ms, as a child of the event `parent`. */
   note(id: number, from: SimProcess, parent: number, note: Note): void {
     const because = this.chronicle.because(from, note);
     this.chronicle.note(from, note, causeId(id), id * 1000, causeId(parent));
@@ -71,7 +73,7 @@ class Told {
 const odown = (agreeing: number, ...because: readonly number[]): Note =>
   say.odown(agreeing, 2, because.map(causeId) as CauseId[]);
 
-/** r0 is killed; s2 and then s1 find that out, and s1 begins a failover. */
+/** Returns a fixture in which r0 is killed, s2 and then s1 mark it SDOWN, and s1 starts a failover. */
 const failover = (): Told => {
   const told = new Told();
   for (const one of [told.s1, told.s2]) told.note(one === told.s1 ? 1 : 2, one, 0, say.belief(R0));
@@ -92,18 +94,18 @@ const CHAIN = [
 ];
 
 describe('explain', () => {
-  test('the chain from a failover back to what struck, from what was kept and from a trace alike', () => {
+  test('explain traces a failover back to its fault, from the chronicle and from a trace alike', () => {
     const told = failover();
     expect(explain(told.chronicle, 232)).toEqual(CHAIN);
     expect(explain(recordsOfTrace(told.trace), 232)).toEqual(CHAIN);
   });
 
-  test('the records list what was found', () => {
+  test('trace records list the causes that the chronicle inferred', () => {
     const because = (id: number): unknown => failover().trace.find((record) => record.id === id)?.detail?.['because'];
     expect([because(211), because(231), because(232)]).toEqual([[99, 100], [210, 220, 201], undefined]);
   });
 
-  test('who went silent only after the last word here has not agreed', () => {
+  test("a sentinel's SDOWN is not a cause of an ODOWN if it came after the last reply counted", () => {
     const told = failover();
     told.note(301, told.s2, 300, say.event(SENTINEL_EVENT.noSdown, R0, [299]));
     told.note(311, told.s2, 310, say.event(SENTINEL_EVENT.sdown, R0, [299]));
@@ -113,13 +115,13 @@ describe('explain', () => {
     expect(told.chronicle.because(told.s1, odown(2, 210, 312))).toEqual([]);
   });
 
-  test('another instance of the name is not its primary', () => {
+  test("a -sdown for another instance does not clear a sentinel's SDOWN of the primary", () => {
     const told = failover();
     told.note(401, told.s2, 400, say.event(SENTINEL_EVENT.noSdown, '10.0.0.2:6379', [399]));
     expect(told.chronicle.because(told.s1, odown(2, 210, 402))).toEqual([210, 402, 201]);
   });
 
-  test('a failover that was asked for names the asking', () => {
+  test('a requested failover is explained by the command that requested it', () => {
     const told = failover();
     told.hindrances.add(causeId(500), 500_000, 'command: s1', { processes: [told.s1] }, false);
     told.note(502, told.s1, 501, say.event(SENTINEL_EVENT.tryFailover, R0, [0]));
@@ -129,7 +131,7 @@ describe('explain', () => {
     ]);
   });
 
-  test('what is no decision has no chain; votes and leaders have', () => {
+  test('explain describes votes and elections, but not events that are not decisions', () => {
     const told = failover();
     told.note(601, told.s1, 600, say.vote(1, A));
     told.note(602, told.s1, 600, say.leader(1, A, 2));
@@ -141,7 +143,7 @@ describe('explain', () => {
   });
 });
 
-describe('a cluster', () => {
+describe('causal chains in a cluster', () => {
   const cluster = (
     event: ClusterNote['event'],
     detail: string,
@@ -159,7 +161,7 @@ describe('a cluster', () => {
       told.note(told.trace.length + 1, process, 0, { kind: 'epoch', name: id, current: 1, config: 1 });
   };
 
-  /** s1 and s2 miss r0, s1 finds it to have failed and says so, s2 asks for votes and is elected. */
+  /** Returns a fixture in which s1 and s2 mark r0 PFAIL, s1 broadcasts FAIL, and s2 wins the election. */
   const replaced = (): Told => {
     const told = new Told();
     names(told);
@@ -182,7 +184,7 @@ describe('a cluster', () => {
     return told;
   };
 
-  test('from the slots that a replica serves back to what struck its primary', () => {
+  test("explain traces a replica's takeover of slots back to the fault of its primary", () => {
     const told = replaced();
     const chain = [
       'at 0.262 s s2 started serving 2 slots with epoch 7 (#262)',
@@ -199,7 +201,7 @@ describe('a cluster', () => {
     expect(explain(recordsOfTrace(told.trace), 262)).toEqual(chain);
   });
 
-  test('a node that misses others stops serving because of them, not of those that are back', () => {
+  test('a cluster-down state is attributed to failed nodes, but not to nodes that have recovered', () => {
     const told = replaced();
     const down = (): readonly CauseId[] =>
       told.chronicle.because(told.s1, cluster('down', '1 of 3 primaries reachable', [300]));
@@ -208,7 +210,7 @@ describe('a cluster', () => {
     expect(down()).toEqual([]);
   });
 
-  test('what an operator did is the cause of what was asked for by hand', () => {
+  test("a manual failover is attributed to the operator's command", () => {
     const told = new Told();
     names(told);
     told.hindrances.add(causeId(100), 100_000, 'command: s2', { processes: [told.s2] }, false);

@@ -1,7 +1,4 @@
-/**
- * Histories by hand for the tests of the consistency checkers, and the plainest checker there is to hold the others
- * against.
- */
+/** Builds histories for tests of the consistency checkers, and provides a brute-force checker to compare them with. */
 import { NO_CAUSE, bytes, micros } from '../../../../../engine/index.ts';
 import type { Model } from '../../../../../sim/verify/consistency/model.ts';
 import type { Call, CallKind, CallResult, DataModel } from '../../../../../sim/client/call.ts';
@@ -14,7 +11,7 @@ export interface Line {
   readonly argument?: string | null;
   readonly result?: string | readonly string[] | null;
   readonly from: number;
-  /** Null: no answer came. */
+  /** The completion time in microseconds, or null if the call got no reply. */
   readonly to: number | null;
   readonly outcome?: Call['outcome'];
   readonly leaseMs?: number;
@@ -42,7 +39,10 @@ export const callsOf = (lines: readonly Line[]): readonly Call[] =>
     completedBy: NO_CAUSE,
   }));
 
-/** Tries every order of every choice of open calls. For a handful of calls only. */
+/**
+ * Returns whether the calls are linearizable, by trying every order with every subset of the unanswered calls. Suitable
+ * only for a handful of calls.
+ */
 export const isLinearizable = (model: Model, calls: readonly Call[]): boolean => {
   const end = (call: Call): number => (call.outcome === 'ok' ? (call.completedAt ?? Infinity) : Infinity);
   const visit = (state: string, left: readonly Call[]): boolean => {
@@ -50,7 +50,7 @@ export const isLinearizable = (model: Model, calls: readonly Call[]): boolean =>
     const first = Math.min(...left.filter(({ outcome }) => outcome === 'ok').map(end));
     return left.some((call) => {
       if (call.invokedAt > first || call.outcome === 'failed') return false;
-      // An open read, and an open call that changes nothing, need not be.
+      // A read without a reply changes nothing, so it never needs to be part of the order.
       if (call.outcome !== 'ok' && call.what === 'read') return false;
       const after = model.step(state, call);
       return (

@@ -1,4 +1,7 @@
-/** Known histories, good and bad, for linearizability; and what the other consistency checks say of small ones. */
+/**
+ * Tests the linearizability checker with known good and bad histories, and the other consistency checks with small
+ * histories.
+ */
 import { describe, expect, test } from 'vitest';
 import { NO_CAUSE, bytes, micros } from '../../../../../engine/index.ts';
 import type { CheckResult } from '../../../../../sim/verify/check.ts';
@@ -156,16 +159,19 @@ describe('linearizability', () => {
       'ok',
       0,
     ],
-  ])('%s', (_name, model, lines, verdict, most) => {
-    const calls = callsOf(of(model, lines));
-    const judged = judge(modelOf(model), calls);
-    expect(judged.verdict).toBe(verdict);
-    expect(judged.refutation.length).toBeLessThanOrEqual(most);
-    expect(judged.refutation.length > 0).toBe(verdict === 'illegal');
-    expect(search(modelOf(model), calls).verdict).toBe(verdict);
-  });
+  ])(
+    'the linearizability checker gives the known verdict for this history: %s',
+    (_name, model, lines, verdict, most) => {
+      const calls = callsOf(of(model, lines));
+      const judged = judge(modelOf(model), calls);
+      expect(judged.verdict).toBe(verdict);
+      expect(judged.refutation.length).toBeLessThanOrEqual(most);
+      expect(judged.refutation.length > 0).toBe(verdict === 'illegal');
+      expect(search(modelOf(model), calls).verdict).toBe(verdict);
+    },
+  );
 
-  test('a budget that is used up decides nothing', () => {
+  test('the linearizability search returns unknown when its budget is exhausted', () => {
     const calls = callsOf(
       of(
         'counter',
@@ -177,7 +183,7 @@ describe('linearizability', () => {
     expect(search(modelOf('counter'), calls).verdict).toBe('ok');
   });
 
-  test('of many calls only those are shown that cannot all be right', () => {
+  test('the counterexample for a long history contains only the few conflicting calls', () => {
     const quiet = Array.from({ length: 60 }, (_, index) => [
       w(`q${index}`, index * 10, index * 10 + 3),
       r(`q${index}`, index * 10 + 5, index * 10 + 6),
@@ -187,7 +193,7 @@ describe('linearizability', () => {
   });
 });
 
-/** What one check says of a history with these calls; `end`: what was found in the end. */
+/** Returns the result of the check `name` for a history of these calls. `end` is the value of the final read. */
 const say = (name: string, model: DataModel, lines: readonly Short[], end?: Line['result']): CheckResult => {
   const history = new History();
   for (const { client, key, what, argument, leaseMs, invokedAt, completedAt, outcome, result } of callsOf(
@@ -214,16 +220,16 @@ const say = (name: string, model: DataModel, lines: readonly Short[], end?: Line
 
 const verdict = (...asked: Parameters<typeof say>): string => say(...asked).verdict;
 
-describe('sessions', () => {
+describe('session guarantees', () => {
   const c1 = { client: 'C1' };
   const c2 = { client: 'C2' };
 
-  test('read your writes', () => {
+  test('read-your-writes is violated if a client reads a value older than its own write', () => {
     expect(verdict('read-your-writes', 'register', [w('a', 0, 1, c2), w('b', 2, 3, c1), r('a', 4, 5, c1)])).toBe(
       'violated',
     );
     expect(verdict('read-your-writes', 'register', [w('b', 2, 3, c1), r(null, 4, 5, c1)])).toBe('violated');
-    // Another one's may have come after its own.
+    // The other client's concurrent write may have taken effect after C1's write.
     expect(verdict('read-your-writes', 'register', [w('a', 0, 9, c2), w('b', 2, 3, c1), r('a', 4, 5, c1)])).toBe(
       'holds',
     );
@@ -231,7 +237,7 @@ describe('sessions', () => {
     expect(verdict('read-your-writes', 'counter', [increment('5', 0, 1, c1), r('4', 2, 3, c1)])).toBe('violated');
   });
 
-  test('monotonic reads', () => {
+  test('monotonic-reads is violated if a client reads an older value after a newer one', () => {
     const writes = [w('a', 0, 1, c2), w('b', 2, 3, c2)];
     expect(verdict('monotonic-reads', 'register', [...writes, r('b', 4, 5, c1), r('a', 6, 7, c1)])).toBe('violated');
     expect(verdict('monotonic-reads', 'register', [...writes, r('b', 4, 9, c1), r('a', 6, 7, c1)])).toBe(
@@ -243,7 +249,7 @@ describe('sessions', () => {
     expect(evidence?.map(({ what }) => what)).toEqual(['write', 'write', 'read', 'read']);
   });
 
-  test('monotonic writes, and writes that follow reads', () => {
+  test('monotonic-writes and writes-follow-reads are violated if ordered writes are read in reverse', () => {
     const writes = [w('a', 0, 1, c1), w('b', 2, 3, c1)];
     expect(verdict('monotonic-writes', 'register', [...writes, r('b', 4, 5, c2), r('a', 6, 7, c2)])).toBe('violated');
     expect(verdict('monotonic-writes', 'register', [...writes, r('a', 4, 5, c2), r('b', 6, 7, c2)])).toBe('holds');
@@ -265,7 +271,7 @@ describe('sessions', () => {
 });
 
 describe('locks, queues, counters', () => {
-  test('two holders at once, by what each believes', () => {
+  test('lock-mutual-exclusion is violated if two clients consider themselves holders at the same time', () => {
     const first = acquire('C1', 't1', 0, 1000);
     expect(verdict('lock-mutual-exclusion', 'lock', [first, acquire('C2', 't2', 2000, 3000)])).toBe('violated');
     expect(
@@ -281,7 +287,7 @@ describe('locks, queues, counters', () => {
     expect(verdict('lock-mutual-exclusion', 'lock', [{ ...first, result: null }])).toBe('not exercised');
   });
 
-  test('an element must be somewhere', () => {
+  test('queue-no-loss requires each acknowledged item to be delivered or still in the queue', () => {
     const pushes = [push('a', 0, 1), push('b', 2, 3)];
     expect(verdict('queue-no-loss', 'queue', [...pushes, pop('a', 4, 5)], ['b'])).toBe('holds');
     expect(verdict('queue-no-loss', 'queue', [...pushes, pop('a', 4, 5)], [])).toBe('violated');
@@ -293,7 +299,7 @@ describe('locks, queues, counters', () => {
     ).toBe('holds');
   });
 
-  test('and be delivered once', () => {
+  test('queue-no-duplicates is violated if a delivered item is delivered again or is still queued', () => {
     expect(verdict('queue-no-duplicates', 'queue', [push('a', 0, 1), pop('a', 4, 5)], [])).toBe('holds');
     expect(verdict('queue-no-duplicates', 'queue', [push('a', 0, 1), pop('a', 4, 5), pop('a', 6, 7)], [])).toBe(
       'violated',
@@ -309,7 +315,7 @@ describe('locks, queues, counters', () => {
     ).toBe('violated');
   });
 
-  test('a counter ends between what was acknowledged and what may have been', () => {
+  test('counter-exact requires a final value between the acknowledged and the attempted increments', () => {
     const calls = [increment('1', 0, 1), increment('2', 2, 3), increment(null, 4, null)];
     expect(['1', '2', '3', '4'].map((end) => verdict('counter-exact', 'counter', calls, end))).toEqual([
       'violated',

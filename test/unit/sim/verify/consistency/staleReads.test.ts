@@ -1,4 +1,4 @@
-/** Staleness of reads, from histories written by hand. */
+/** Tests the staleness of reads in constructed histories. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, NO_CAUSE, bytes, micros } from '../../../../../engine/index.ts';
@@ -8,7 +8,7 @@ import { History } from '../../../../../sim/client/history.ts';
 const KEY = bytes('register:C1:0');
 const MS = 1000;
 
-/** Times in ms. `acknowledged`: null for a write that never was. */
+/** The times of a write, in ms. `acknowledged` is null if the write was never acknowledged. */
 interface WriteStep {
   readonly invoked: number;
   readonly acknowledged: number | null;
@@ -42,7 +42,7 @@ const WRITES: readonly WriteStep[] = [
 ];
 
 describe('judgeReads', () => {
-  test('the newest acknowledged value is fresh, and so is one that is newer still', () => {
+  test('a read is fresh if it returns the latest acknowledged value or a newer one', () => {
     const history = historyOf(WRITES);
     read(history, 25, bytes('C1:1'));
     read(history, 25, bytes('C1:2'));
@@ -50,7 +50,7 @@ describe('judgeReads', () => {
     expect(staleMs(history)).toEqual([0, 0, 0]);
   });
 
-  test('staleness counts from the first acknowledgement of anything newer', () => {
+  test('staleness is measured from the first acknowledgement of any newer write', () => {
     const history = historyOf(WRITES);
     read(history, 40, bytes('C1:0'));
     read(history, 40, bytes('C1:1'));
@@ -60,21 +60,21 @@ describe('judgeReads', () => {
     expect(staleness(judgeReads(history))).toEqual({ reads: 4, stale: 3, maxMs: 29, medianMs: 19 });
   });
 
-  test('who finds nothing where a key was evicted saw no old data; who finds an old value did', () => {
+  test('reading nil from an evicted key is not stale, but reading an old value is', () => {
     const history = historyOf(WRITES);
     read(history, 40, null);
     read(history, 40, bytes('C1:1'));
     expect(judgeReads(history, new Set([KEY])).map((judged) => judged.staleMicros / MS)).toEqual([9]);
   });
 
-  test('a write that was never acknowledged replaces nothing for certain', () => {
+  test('an unacknowledged write does not make the previous value stale', () => {
     const history = historyOf([WRITES[0] as WriteStep, { invoked: 20, acknowledged: null }]);
     read(history, 5000, bytes('C1:0'));
     read(history, 5000, bytes('C1:1'));
     expect(staleMs(history)).toEqual([0, 0]);
   });
 
-  test('a later write acknowledged earlier counts; reads without an answer and strangers’ values do not', () => {
+  test('staleness uses out-of-order acknowledgements, and ignores unanswered reads and foreign values', () => {
     const history = historyOf([
       { invoked: 10, acknowledged: 90 },
       { invoked: 20, acknowledged: 50 },
@@ -87,13 +87,13 @@ describe('judgeReads', () => {
     expect(staleMs(history)).toEqual([20]);
   });
 
-  test('a key that nobody wrote is fresh when it is empty', () => {
+  test('reading nil from a key that was never written is fresh', () => {
     const history = historyOf(WRITES);
     read(history, 40, null, bytes('register:C2:0'));
     expect(staleMs(history)).toEqual([0]);
   });
 
-  test('as the definition says, whatever the history', () => {
+  test('judgeReads matches the definition of staleness for random histories', () => {
     const step = fc.record({ gap: fc.nat({ max: 20 }), answer: fc.option(fc.integer({ min: 1, max: 60 })) });
     const look = fc.record({ atMs: fc.nat({ max: 400 }), place: fc.nat({ max: 21 }) });
     fc.assert(
@@ -117,7 +117,7 @@ describe('judgeReads', () => {
 });
 
 describe('fresh-reads', () => {
-  test('not exercised without reads, holds when all are fresh, names the worst otherwise', () => {
+  test('fresh-reads needs at least one read, holds if all are fresh, and otherwise names the stalest', () => {
     const history = historyOf(WRITES);
     const check = new FreshReads(history);
     expect(check.isSafety).toBe(false);

@@ -1,4 +1,6 @@
-/** What a violated check takes from the explanations of losses, and what it leaves. */
+/**
+ * Tests which explanations of lost writes a violated invariant invalidates, so that the loss is no longer permitted.
+ */
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type CauseId, micros } from '../../../../../engine/index.ts';
@@ -24,7 +26,7 @@ const explanation = (...chain: LossStep[]): Explanation => ({ permitted: true, c
 const replaced = explanation(step(50, DIED), step(60, ASYNCHRONOUS));
 const died = explanation(step(50, DIED));
 
-/** Accepted in event 30; with WAIT 2 and its answer. */
+/** Returns a write that was executed in event 30, and that WAIT confirmed on `waitedFor` replicas. */
 const write = (waitedFor = 0): WriteRecord =>
   ({
     executedIn: 30 as CauseId,
@@ -37,48 +39,50 @@ const violated = (name: string, event: number): Parameters<typeof doubtsOf>[0] =
 const permitted = (name: string, event: number, given: Explanation, of: WriteRecord = write()): boolean =>
   doubted(given, of, doubtsOf(violated(name, event))).permitted;
 
-test('the steps of the examples are what they are said to be', () => {
+test('only the second step of the example loss counts as the replacement of a primary', () => {
   expect(replaced.chain.map(isReplacement)).toEqual([false, true]);
 });
 
-describe('positions: every step since the violation', () => {
-  test('explains nothing', () => {
+describe('violated invariants about replication positions', () => {
+  test('a loss is not permitted if any of its steps is at or after a history-prefix violation', () => {
     expect(permitted('history-prefix', 55, replaced)).toBe(false);
     expect(permitted('history-prefix', 50, died)).toBe(false);
   });
-  test('before it, it does', () => expect(permitted('history-prefix', 61, replaced)).toBe(true));
-  test('the end of the run is after it', () =>
+  test('a loss stays permitted if all its steps precede a history-prefix violation', () =>
+    expect(permitted('history-prefix', 61, replaced)).toBe(true));
+  test('a loss step at the end of the run counts as later than any violation', () =>
     expect(permitted('history-prefix', 61, explanation(step(0, DIED)))).toBe(false));
 });
 
-describe('promotions: what was lost because a primary was replaced since', () => {
-  test('explains nothing', () => expect(permitted('one-vote-per-epoch', 60, replaced)).toBe(false));
-  test('before it, or by death alone, it does', () => {
+describe('violated invariants about promotions', () => {
+  test('a loss by failover is not permitted after a one-vote-per-epoch violation', () =>
+    expect(permitted('one-vote-per-epoch', 60, replaced)).toBe(false));
+  test('a one-vote-per-epoch violation does not affect earlier losses, or losses by a kill alone', () => {
     expect(permitted('one-vote-per-epoch', 61, replaced)).toBe(true);
     expect(permitted('one-vote-per-epoch', 1, died)).toBe(true);
   });
 });
 
-describe('acceptance: writes that should have been refused', () => {
-  test('explains nothing of these, however they were lost', () => {
+describe('violated invariants about writes that should be refused', () => {
+  test('the loss of a write that should have been refused is never permitted', () => {
     expect(permitted('minority-stops-writes', 30, replaced)).toBe(false);
     expect(permitted('min-replicas-stop-writes', 30, died)).toBe(false);
   });
-  test('of others it does, accepted sooner or later', () => {
+  test('a wrongly accepted write does not affect the losses of earlier or later writes', () => {
     for (const event of [1, 29, 31]) expect(permitted('minority-stops-writes', event, replaced)).toBe(true);
   });
 });
 
-describe('waits: what WAIT said', () => {
-  test('explains nothing of what it acknowledged', () =>
+describe('violated invariants about WAIT', () => {
+  test('the loss of a write confirmed by WAIT is not permitted after a wait-counts-replicas violation', () =>
     expect(permitted('wait-counts-replicas', 50, died, write(2))).toBe(false));
-  test('of other writes, or of what was lost before, it does', () => {
+  test('a wait-counts-replicas violation does not affect writes without WAIT, or earlier losses', () => {
     expect(permitted('wait-counts-replicas', 50, died)).toBe(true);
     expect(permitted('wait-counts-replicas', 51, died, write(2))).toBe(true);
   });
 });
 
-test('every safety check of ours is about something', () => {
+test('every built-in safety invariant invalidates some explanations of loss when it is violated', () => {
   const folder = new URL('../../../../../sim/verify/', import.meta.url);
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
@@ -90,8 +94,8 @@ test('every safety check of ours is about something', () => {
   expect(names.filter((name) => doubtsOf(violated(name, 1)).length === 0)).toEqual([]);
 });
 
-describe('what nobody rests on', () => {
-  test('a check of the user’s own, a check that holds, a loss that is a bug already', () => {
+describe('verdicts that affect no explanation', () => {
+  test('a loss is unaffected by custom or holding invariants, or if it already counts as a bug', () => {
     expect(permitted('our-own-rule', 1, replaced)).toBe(true);
     expect(doubtsOf([{ name: 'history-prefix', verdict: 'holds', detail: 'x' }])).toEqual([]);
     const bug = { ...died, permitted: false };

@@ -1,4 +1,7 @@
-/** Evictions in the tree of histories: who has one in his history lacks what the key held before. */
+/**
+ * Tests evictions in the tree of replication histories. A node whose history includes an eviction lacks the key's
+ * earlier value.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bytes, causeId, micros, replOffset } from '../../../../../engine/index.ts';
@@ -8,7 +11,7 @@ import { A, B, history, view } from '../fixtures.ts';
 
 const KEY = bytes('k');
 
-/** A is the first history, and B left it at 100. */
+/** Returns evictions of `KEY` at the given positions. History B forks from history A at offset 100. */
 const evictedAt = (...places: readonly (readonly [typeof A, number])[]): Evictions => {
   const tree = new HistoryTree();
   tree.add(history('start', A, 0));
@@ -25,8 +28,8 @@ const evictedAt = (...places: readonly (readonly [typeof A, number])[]): Evictio
   return evictions;
 };
 
-describe('the first eviction behind a write', () => {
-  test('counts where the history has come that far, in whatever part of it', () => {
+describe('the first eviction after a write', () => {
+  test("an eviction counts only if it is in the node's replication history, including inherited parts", () => {
     const evictions = evictedAt([A, 40], [A, 90], [A, 130], [B, 120]);
     const first = (since: number, id: typeof A, offset: number): number | undefined =>
       evictions.first(KEY, { id: A, offset: since }, { id, offset })?.offset;
@@ -34,13 +37,13 @@ describe('the first eviction behind a write', () => {
     expect(first(10, A, 39)).toBeUndefined();
     expect(first(40, A, 200)).toBe(90);
     expect(first(95, A, 200)).toBe(130);
-    // B never had what A evicted at 130.
+    // History B forked at 100, so it does not include the eviction at offset 130 of A.
     expect(first(95, B, 200)).toBe(120);
     expect(first(50, B, 200)).toBe(90);
     expect(evictions.first(bytes('other'), { id: A, offset: 1 }, { id: A, offset: 200 })).toBeNull();
   });
 
-  test('is the one that a search one after the other finds', () => {
+  test('Evictions.first finds the same eviction as a linear search', () => {
     fc.assert(
       fc.property(
         fc.uniqueArray(fc.integer({ min: 1, max: 100 })),
@@ -57,7 +60,7 @@ describe('the first eviction behind a write', () => {
     );
   });
 
-  test('does not count what the last read itself drives out', () => {
+  test('Evictions.first ignores evictions caused by the final read', () => {
     const evictions = evictedAt();
     evictions.lastReadBegins();
     evictions.note(

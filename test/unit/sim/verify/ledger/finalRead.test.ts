@@ -1,4 +1,4 @@
-/** The final read: whole, or tried again; and what the ledger's account is held against. */
+/** Tests the final read, which is retried until it is complete, and its comparison with the write ledger. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes, micros } from '../../../../../engine/index.ts';
 import { type FinalReadResult, finalReader, newFinalRead } from '../../../../../sim/verify/ledger/finalRead.ts';
@@ -13,7 +13,7 @@ const KEYS = [
 ];
 const fresh = newFinalRead;
 
-/** A server that answers the whole request with `replies[n]` at the n-th time. */
+/** Returns a world whose server answers the n-th attempt with `replies[n]`, or disconnects if that is empty. */
 const world = (replies: readonly string[]): World => {
   const made = makeWorld(1);
   let times = 0;
@@ -55,7 +55,7 @@ describe('finalReader', () => {
     return result;
   };
 
-  test('reads everything once', () => {
+  test('the final read returns the value of every key', () => {
     const result = run([WHOLE]);
     expect(result).toMatchObject({ isPrimary: true, done: true, server: `10.0.0.1:${PORT}` });
     expect(result.askedAt).toBeGreaterThan(0);
@@ -67,7 +67,7 @@ describe('finalReader', () => {
     );
   });
 
-  test('gone keys: an empty set, a nil', () => {
+  test('the final read records a missing key as an empty set or nil', () => {
     const result = run([`${ROLE}*0\r\n$-1\r\n+PONG\r\n`]);
     expect(result.values).toEqual(
       new Map<Bytes, unknown>([
@@ -77,14 +77,14 @@ describe('finalReader', () => {
     );
   });
 
-  test('tries again after a connection that went, and while the server loads', () => {
+  test('the final read retries after a closed connection or a LOADING error', () => {
     const loading = '-LOADING Redis is loading the dataset in memory\r\n';
     const result = run(['', `${ROLE}${loading.repeat(3)}`, `${ROLE}*0\r\n${loading}+PONG\r\n`, WHOLE]);
     expect(result.done).toBe(true);
     expect(result.values.get(bytes('set'))).toEqual(new Set(['a', 'b']));
   });
 
-  test('a replica says so; a name that nobody has leaves it undone, and time goes on', () => {
+  test('the final read notes that its server is a replica, and stays incomplete for an unknown host', () => {
     expect(run([WHOLE.replace('$6\r\nmaster', '$5\r\nslave')])).toMatchObject({ isPrimary: false, done: true });
     expect(run([WHOLE], 'nobody')).toMatchObject({ server: null, done: false });
   });
@@ -124,7 +124,8 @@ describe('modelAgrees', () => {
   const verdict = (surviving: readonly WriteRecord[], found: FinalReadResult): string =>
     modelAgrees(surviving, history, found).verdict;
 
-  test('agreement', () => expect(verdict(writes, read(['b', 'a'], 'w'))).toBe('holds'));
+  test('modelAgrees holds if the final read matches the surviving writes', () =>
+    expect(verdict(writes, read(['b', 'a'], 'w'))).toBe('holds'));
 
   test.each([
     ['a member is missing', ['a'], 'w'],
@@ -132,9 +133,11 @@ describe('modelAgrees', () => {
     ['the set is empty', [], 'w'],
     ['an older value', ['a', 'b'], 'v'],
     ['no value', ['a', 'b'], null],
-  ])('%s', (_name, set, register) => expect(verdict(writes, read(set, register))).toBe('violated'));
+  ])('modelAgrees is violated if the final read differs from the ledger: %s', (_name, set, register) =>
+    expect(verdict(writes, read(set, register))).toBe('violated'),
+  );
 
-  test('what was executed after the read was asked for may be seen or not', () => {
+  test('a write executed after the final read started may or may not be visible', () => {
     const surviving = [...writes, ...late];
     expect(verdict(surviving, read(['a', 'b'], 'w'))).toBe('holds');
     expect(verdict(surviving, read(['a', 'b', 'late'], 'later'))).toBe('holds');
@@ -142,7 +145,7 @@ describe('modelAgrees', () => {
     expect(verdict(surviving, read(['a', 'b'], 'v'))).toBe('violated');
   });
 
-  test('nobody answered, or not a primary: unknown', () => {
+  test('modelAgrees is unknown if the final read did not finish or did not reach a primary', () => {
     expect(verdict(writes, read([], null, { done: false }))).toBe('unknown');
     expect(verdict(writes, read([], null, { isPrimary: false }))).toBe('unknown');
   });
