@@ -1,7 +1,6 @@
 /**
- * Damaged append-only files in the virtual world: at every truncation point the start recovers a prefix (or refuses,
- * where the configuration says so), and every flipped byte gives data or a refusal that names its offset, never a crash
- * or a hang.
+ * Tests corrupted AOFs in the simulation. After any truncation, the server loads a prefix, or refuses to start if so
+ * configured. After any flipped byte, it loads data or reports an offset, and never crashes or hangs.
  */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Note, bytes, parseConfigText, startServer } from '../../../../engine/index.ts';
@@ -12,9 +11,11 @@ import type { TraceRecord } from '../../../../sim/trace/traceEvent.ts';
 import { makeWorld } from '../../sim/echo.ts';
 
 interface Outcome {
-  /** The process still runs. */
+  /** Whether the server process is still running. */
   readonly lives: boolean;
-  /** Digest of the data, `position` of the load note; null when nothing was loaded. */
+  /**
+   * The digest of the loaded data, or null if nothing was loaded. `position` is the loaded replication ID and offset.
+   */
   readonly digest: string | null;
   readonly position: string | null;
   readonly log: string;
@@ -31,7 +32,7 @@ const UNITS: readonly string[] = [
 ];
 const MANIFEST = 'file base.aof seq 1 type b\nfile incr.aof seq 1 type i\n';
 
-/** Starts a server on these files and looks at it a second later. */
+/** Starts a server on these files, and returns its state one second later. */
 const startOn = (files: Readonly<Record<string, string>>, directives = ''): Outcome => {
   const world = makeWorld(1);
   const log: string[] = [];
@@ -71,13 +72,14 @@ const onIncrement = (text: string, directives?: string): Outcome =>
   );
 
 const WHOLE = UNITS.join('');
-/** The data after each whole unit, and after none. */
+/** The data digest after each number of complete commands or transactions, starting with none. */
 const prefixes = [...UNITS.keys(), UNITS.length].map((count) => onIncrement(UNITS.slice(0, count).join('')).digest);
 
 describe('an append-only file', () => {
-  test('gives other data after each unit', () => expect(new Set(prefixes).size).toBe(UNITS.length + 1));
+  test('each command or transaction of the test AOF changes the data digest', () =>
+    expect(new Set(prefixes).size).toBe(UNITS.length + 1));
 
-  test('cut anywhere gives the data of the last whole unit, and is cut back to it', () => {
+  test('an AOF truncated at any byte loads up to its last complete command or transaction', () => {
     for (let cut = 0; cut <= WHOLE.length; cut++) {
       const outcome = onIncrement(WHOLE.slice(0, cut));
       const ends = UNITS.map((_, index) => UNITS.slice(0, index + 1).join('').length);
@@ -86,12 +88,12 @@ describe('an append-only file', () => {
     }
   });
 
-  test('cut is refused without aof-load-truncated, unless between commands', () => {
+  test('an AOF truncated inside a command is rejected with aof-load-truncated no', () => {
     expect(onIncrement(WHOLE.slice(0, -3), 'aof-load-truncated no')).toMatchObject({ lives: false, digest: null });
     expect(onIncrement(WHOLE, 'aof-load-truncated no').digest).toBe(prefixes[UNITS.length]);
   });
 
-  test('with any byte changed gives data or a refusal', () => {
+  test('an AOF with any byte changed is either loaded, or rejected with an offset', () => {
     for (let at = 0; at < WHOLE.length; at++) {
       for (const mask of [0x01, 0x20, 0x80]) {
         const changed = WHOLE.slice(0, at) + String.fromCharCode(WHOLE.charCodeAt(at) ^ mask) + WHOLE.slice(at + 1);
@@ -102,7 +104,7 @@ describe('an append-only file', () => {
     }
   });
 
-  /** Two increments, the first as `text` has it. */
+  /** Starts a server on two incremental AOF files, of which the first contains `text`. */
   const inFrontOfAnother = (text: string, directives?: string): Outcome =>
     startOn(
       {
@@ -117,11 +119,11 @@ describe('an append-only file', () => {
   const lengthOf = (outcome: Outcome): number | undefined =>
     outcome.directory.find(bytes('appendonlydir/incr.aof'))?.size;
 
-  test('cut in front of another one is refused, but cut back all the same, so that the next start takes it', () => {
+  test('a truncated AOF that is not the last file fails the start, but is trimmed for a later one', () => {
     const first = (UNITS[0] as string).length;
     const multi = UNITS.slice(0, 2).join('').length;
     const queued = multi + words('MULTI').length + words('INCR', 'a').length;
-    // Inside a queued command the cut is behind the one before; the start after that takes it back to the MULTI.
+    // A cut inside a queued command is trimmed to the previous command. The next start trims back to the MULTI.
     for (const [cut, left] of [
       [first + 1, first],
       [queued + 4, queued],
@@ -138,19 +140,19 @@ describe('an append-only file', () => {
     }
   });
 
-  test('cut in front of another one stays as it is without aof-load-truncated', () => {
+  test('a truncated AOF that is not the last file is left unchanged with aof-load-truncated no', () => {
     const outcome = inFrontOfAnother(WHOLE.slice(0, -1), 'aof-load-truncated no');
     expect([outcome.lives, lengthOf(outcome)]).toEqual([false, WHOLE.length - 1]);
     expect(outcome.log).toContain('Unexpected end of file reading the append only file incr.aof.');
   });
 
-  test('that the manifest names and nobody has is refused', () => {
+  test('a server does not start if a file in the AOF manifest is missing', () => {
     const outcome = startOn({ 'appendonlydir/appendonly.aof.manifest': MANIFEST, 'appendonlydir/base.aof': '' });
     expect(outcome.log).toContain('Unable to obtain the AOF file incr.aof length. stat: No such file or directory');
     expect(outcome.lives).toBe(false);
   });
 
-  test('with annotations says where it ends, and never more than it holds', () => {
+  test('a truncated AOF with annotations restores the replication offset of its last complete write', () => {
     const id = 'ab'.repeat(20);
     const annotated = UNITS.map((unit, index) => `#FL:${id}:${(index + 1) * 100}\r\n${unit}`);
     const text = annotated.join('');
@@ -165,7 +167,7 @@ describe('an append-only file', () => {
     }
   });
 
-  test('of an older Redis moves into the directory', () => {
+  test('a single-file AOF from an older Redis is moved into the AOF directory', () => {
     const outcome = startOn({ 'appendonly.aof': WHOLE });
     expect(outcome.lives).toBe(true);
     expect(outcome.log).toContain(

@@ -1,4 +1,4 @@
-/** The manifest: its text both ways, the steps that change it, and every complaint that Redis makes. */
+/** Tests the AOF manifest: parsing, formatting, its changes during a rewrite, and Redis's error messages. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import {
@@ -15,15 +15,15 @@ import {
 const NAME = bytes('appendonly.aof');
 const fresh = withNewIncrement(withNewBase(EMPTY_MANIFEST, NAME, true), NAME);
 
-describe('a manifest', () => {
-  test('of a new directory', () => {
+describe('the AOF manifest', () => {
+  test('a new AOF manifest lists one base file and one incremental file', () => {
     expect(formatManifest(fresh)).toBe(
       'file appendonly.aof.1.base.rdb seq 1 type b\nfile appendonly.aof.1.incr.aof seq 1 type i\n',
     );
     expect(parseManifest(formatManifest(fresh))).toEqual(fresh);
   });
 
-  test('through a rewrite: the old base and increments become history, the last increment stays', () => {
+  test('a rewrite marks the old base and incremental files as history, and keeps the newest one', () => {
     const during = withNewIncrement(fresh, NAME);
     const after = withRewrittenIncrements(withNewBase(during, NAME, false), 1);
     expect(formatManifest(after)).toBe(
@@ -40,13 +40,13 @@ describe('a manifest', () => {
     expect(fresh.increments).toHaveLength(1);
   });
 
-  test('a name with spaces is quoted, and comes back', () => {
+  test('a file name with spaces is quoted in the AOF manifest, and parsed back', () => {
     const odd = withNewBase(EMPTY_MANIFEST, bytes('my "log"\x01'), true);
     expect(formatManifest(odd)).toBe('file "my \\"log\\"\\x01.1.base.rdb" seq 1 type b\n');
     expect(parseManifest(formatManifest(odd))).toEqual(odd);
   });
 
-  test('comments, other pairs and any case of the keys are taken', () => {
+  test('the AOF manifest may have comments, unknown keys and keys in upper case', () => {
     const text = '# a comment\nFILE a SEQ 3 TYPE b later 7\n';
     expect(parseManifest(bytes(text))).toMatchObject({ base: { name: 'a', sequence: 3 }, baseSequence: 3 });
   });
@@ -68,7 +68,7 @@ const complaints: readonly (readonly [string, string, number])[] = [
   [`file ${'a'.repeat(1100)} seq 1 type b\n`, 'The AOF manifest file contains too long line', 0],
 ];
 
-test.each(complaints)('%j is refused', (text, message, line) => {
+test.each(complaints)('the AOF manifest %j is rejected with the error message of Redis', (text, message, line) => {
   let failure: unknown;
   try {
     parseManifest(bytes(text));

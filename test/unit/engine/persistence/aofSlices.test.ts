@@ -1,6 +1,5 @@
 /**
- * An append-only file is loaded in slices, between which a server answers LOADING: whether annotations stand between
- * the commands or not.
+ * Tests that an AOF is loaded in slices, with or without annotations, so that the server can reply LOADING in between.
  */
 import { expect, test } from 'vitest';
 import { type Bytes, bytes, parseConfigText, startServer } from '../../../../engine/index.ts';
@@ -12,7 +11,7 @@ import { makeWorld } from '../../sim/echo.ts';
 const COMMANDS = 5000;
 const SET = encodeCommand(['SET', 'k', 'v'] as unknown as readonly Bytes[]);
 
-/** How often others had their turn before all was loaded. */
+/** Loads an AOF that repeats `line`, and returns how many timers fired before loading finished. */
 const slicesOf = (line: string): number => {
   const world = makeWorld(1);
   let timers = 0;
@@ -44,7 +43,7 @@ test.each([
   ['commands alone', SET],
   ['an annotation before each', `#TS:1700000000\r\n${SET}`],
   ['one behind each', `${SET}#TS:1700000000\r\n`],
-])('%s: a slice for each thousand', (_what, line) => {
-  // Not counting the turn in which it begins.
+])('AOF loading yields to the event loop every 1024 commands: %s', (_what, line) => {
+  // The count excludes the event loop turn in which loading begins.
   expect(slicesOf(line)).toBeGreaterThanOrEqual(Math.floor(COMMANDS / 1024));
 });

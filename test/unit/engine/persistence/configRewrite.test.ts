@@ -1,7 +1,4 @@
-/**
- * The text of a configuration file before and after, as an algorithm: what redis-server makes of it is compared
- * elsewhere.
- */
+/** Tests the text algorithm of CONFIG REWRITE. Other tests compare the result with redis-server. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
@@ -18,35 +15,35 @@ const option = (name: string, ...lines: readonly string[]): RewrittenOption => (
 const rewritten = (old: string | null, ...options: readonly RewrittenOption[]): string =>
   rewriteConfig(old === null ? null : bytes(old), options, ([name]) => KNOWN.find((known) => known === name) ?? null);
 
-describe('the rewritten text', () => {
-  test('what is not the default is added once, under a signature', () => {
+describe('CONFIG REWRITE', () => {
+  test('CONFIG REWRITE appends non-default settings once, below a single signature comment', () => {
     const first = rewritten(null, option('a', '!a 1'), option('b', 'b 2'));
     expect(first).toBe(`${SIGNATURE}\na 1\n`);
     expect(rewritten(first, option('a', '!a 3'), option('b', '!b 4'))).toBe(`${SIGNATURE}\na 3\n\nb 4\n`);
   });
 
-  test('a line is replaced where it stands, whatever its case and its spaces; the first of several counts', () => {
+  test("CONFIG REWRITE replaces a directive's first line in any case or spacing, and drops repeats", () => {
     expect(rewritten('# x\n\n  A   1 \nb 2\na 3\n', option('a', 'a 9'), option('b', 'b 2'))).toBe(
       '# x\n\na 9\nb 2\n\n',
     );
   });
 
-  test('several lines of one directive: as many as are needed, the rest is added or goes', () => {
+  test('CONFIG REWRITE reuses the lines of a repeated directive, and appends or removes the rest', () => {
     expect(rewritten('a 1\n# x\na 2', option('a', '!a 7', '!a 8', '!a 9'))).toBe(`a 7\n# x\na 8\n${SIGNATURE}\na 9\n`);
     expect(rewritten('a 1\n# x\na 2', option('a'))).toBe('\n# x\n\n');
   });
 
-  test('what the rewriter says nothing of stays', () => {
+  test('CONFIG REWRITE keeps the known directives that it has no new value for', () => {
     expect(rewritten('user x on\nb 2', option('a'))).toBe('user x on\nb 2\n');
   });
 
-  test('what cannot be understood is kept as a comment', () => {
+  test('CONFIG REWRITE turns invalid lines into comments', () => {
     expect(rewritten('nonsense 1\na "unclosed\na 1', option('a', 'a 2'))).toBe(
       '# ??? nonsense 1\n# ??? a "unclosed\na 2\n',
     );
   });
 
-  test('a second time changes nothing but empty lines, and a third nothing at all', () => {
+  test('a second CONFIG REWRITE changes only empty lines, and a third changes nothing', () => {
     const line = fc.constantFrom('# c', '', 'a 1', 'A 2', 'b 3', 'nonsense', SIGNATURE, '  # d');
     const wanted = fc.constantFrom(option('a', '!a 5'), option('a', 'a 5'), option('a'), option('a', '!a 5', '!a 6'));
     fc.assert(

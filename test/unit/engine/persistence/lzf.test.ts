@@ -7,7 +7,7 @@ import { anyText } from '../../../support/randomData.ts';
 const decompressor = new LzfDecompressor();
 const decompressLzf = (compressed: Bytes, length: number): Bytes | null => decompressor.decompress(compressed, length);
 
-test('what is compressed comes back, whatever was compressed before', () => {
+test('LZF data decompresses to the original, and does not depend on earlier input', () => {
   const compressor = new LzfCompressor();
   fc.assert(
     fc.property(
@@ -25,7 +25,7 @@ test('what is compressed comes back, whatever was compressed before', () => {
   );
 });
 
-test('repetition shrinks to almost nothing, across the longest match and distance', () => {
+test('LZF compresses repetition that exceeds the maximum match length and distance', () => {
   for (const [text, most] of [
     ['a'.repeat(100_000), 1200],
     ['0123456789'.repeat(5000), 650],
@@ -37,12 +37,12 @@ test('repetition shrinks to almost nothing, across the longest match and distanc
   }
 });
 
-test('a limit is kept', () => {
+test('LZF compression returns null if the output would exceed its limit', () => {
   expect(new LzfCompressor().compress('abcdefghijklmnopqrstuvwxyz' as Bytes, 25)).toBeNull();
   expect(new LzfCompressor().compress('abcabcabcabcabcabcabcabc' as Bytes, 20)?.length).toBeLessThan(21);
 });
 
-test('what is no LZF of that length is refused', () => {
+test('LZF decompression rejects invalid data or a wrong length', () => {
   expect(decompressLzf('\x00a' as Bytes, 2)).toBeNull();
   expect(decompressLzf('\x05a' as Bytes, 6)).toBeNull();
   expect(decompressLzf('\x20\x00' as Bytes, 3)).toBeNull();

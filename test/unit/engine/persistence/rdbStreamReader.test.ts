@@ -1,4 +1,4 @@
-/** A snapshot that is read while it comes: cut anywhere it gives what the whole file gives, or waits, or is refused. */
+/** Tests reading an RDB snapshot as it arrives: in chunks split anywhere, incomplete, or corrupted. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { redisDigest } from '../../../../engine/keyspace/redisDigest.ts';
@@ -29,7 +29,7 @@ const source = filled(
 const FILE = saveRdb(source.keyspace);
 const DIGEST = redisDigest(source.keyspace);
 
-/** Feeds the chunks one after another, each read as far as it goes. */
+/** Feeds the chunks to a reader in order, and parses as much as possible after each. */
 const read = (
   chunks: readonly string[],
   isWhole = true,
@@ -50,7 +50,7 @@ const read = (
 };
 
 describe('RdbStreamReader', () => {
-  test('reads the same wherever the snapshot is cut, and says where it ended', () => {
+  test('RdbStreamReader loads the same data wherever the snapshot is split, and reports its end', () => {
     for (let at = 1; at < FILE.length; at++) {
       const { digest, last } = read([FILE.slice(0, at), FILE.slice(at)]);
       expect([at, digest, last.state]).toEqual([at, DIGEST, 'done']);
@@ -58,14 +58,14 @@ describe('RdbStreamReader', () => {
     }
   });
 
-  test('reads it byte by byte, and with other bytes behind it', () => {
+  test('RdbStreamReader loads a snapshot that arrives byte by byte, or is followed by other bytes', () => {
     expect(read([...FILE]).digest).toBe(DIGEST);
     const { last, reader } = read([`${FILE}and more`], false);
     expect(last).toMatchObject({ state: 'done', contents: { end: FILE.length } });
     expect(reader.size).toBe(FILE.length + 8);
   });
 
-  test('waits for what is missing, wherever that is, and has not stored a part of a value', () => {
+  test('RdbStreamReader waits for the rest of a snapshot, and never stores a partial value', () => {
     for (let at = 0; at < FILE.length; at++) {
       const target = new DirectCall();
       const reader = new RdbStreamReader(target.keyspace, {
@@ -83,7 +83,7 @@ describe('RdbStreamReader', () => {
     }
   });
 
-  test('a snapshot that ends early is told from one that is damaged', () => {
+  test('RdbStreamReader distinguishes a truncated snapshot from a corrupted one', () => {
     for (let at = 0; at < FILE.length; at++) expect(() => read([FILE.slice(0, at)])).toThrow(RdbEndError);
     const half = FILE.length >> 1;
     for (const change of [0x01, 0x80]) {
@@ -99,7 +99,7 @@ describe('RdbStreamReader', () => {
     }
   });
 
-  test('checks the sum over all chunks', () => {
+  test('RdbStreamReader verifies the checksum across all chunks', () => {
     const damaged = FILE.slice(0, -1) + String.fromCharCode(FILE.charCodeAt(FILE.length - 1) ^ 1);
     for (const size of [1, 7, 64]) {
       const chunks = Array.from({ length: Math.ceil(FILE.length / size) }, (_, index) =>
@@ -109,7 +109,7 @@ describe('RdbStreamReader', () => {
     }
   });
 
-  test('a large value in many chunks is tried a few times, not once for each', () => {
+  test('RdbStreamReader reparses a large value only a few times, not once per chunk', () => {
     const large = filled(
       ['SADD', 'set', ...Array.from({ length: 20_000 }, (_, index) => `member ${index}`)],
       ['SET', 'behind', '1'],

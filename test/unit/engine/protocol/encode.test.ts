@@ -39,12 +39,12 @@ describe('encodeReply', () => {
     [new BooleanReply(false), ':0\r\n', '#f\r\n'],
     [new VerbatimReply('txt', bytes('hi')), '$2\r\nhi\r\n', '=6\r\ntxt:hi\r\n'],
     [new RawReply('+X\r\n'), '+X\r\n', '+X\r\n'],
-  ])('%#', (reply, two, three) => {
+  ])('a reply is encoded correctly in RESP2 and RESP3 (case %#)', (reply, two, three) => {
     expect(encodeReply(reply, 2)).toBe(two);
     expect(encodeReply(reply, 3)).toBe(three);
   });
 
-  test('long answers are their items one behind the other, whatever the pieces they were joined from', () => {
+  test('a long array or map is encoded as its header followed by all its items', () => {
     const items = Array.from({ length: 700 }, (_, index) => bytes('x'.repeat(index)));
     const wire = items.map((item) => `$${item.length}\r\n${item}\r\n`).join('');
     expect(encodeReply(items, 2)).toBe(`*700\r\n${wire}`);
@@ -55,7 +55,7 @@ describe('encodeReply', () => {
     );
   });
 
-  test('a command is an array of bulks', () => {
+  test('a command is encoded as an array of bulk strings', () => {
     expect(encodeCommand([bytes('GET'), bytes('')])).toBe('*2\r\n$3\r\nGET\r\n$0\r\n\r\n');
   });
 });
@@ -80,6 +80,6 @@ test.each([
   [2 ** 60, '1.152921504606847e+18'],
   [NaN, 'nan'],
   [Infinity, 'inf'],
-])('doubleText(%d)', (value, text) => {
+])('doubleText formats %d as C does with 17 significant digits', (value, text) => {
   expect(doubleText(value)).toBe(text);
 });

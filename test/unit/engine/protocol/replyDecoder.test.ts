@@ -50,7 +50,7 @@ describe('replies', () => {
     ['=6\r\ntxt:hi\r\n', new VerbatimReply('txt', bytes('hi'))],
     ['!5\r\nERR x\r\n', error('ERR x')],
     ['*1\r\n*1\r\n*1\r\n$1\r\nx\r\n', [[[bytes('x')]]]],
-  ])('%j', (text, reply) => {
+  ])('the reply %j is decoded only once it is complete', (text, reply) => {
     expect(decode(text)).toEqual([reply]);
     expect(decode(text.slice(0, -1))).toEqual([]);
   });
@@ -71,11 +71,11 @@ describe('replies', () => {
     '\r\n',
     '*1\r\n'.repeat(100),
     '$600000000\r\n',
-  ])('malformed %j', (text) => {
+  ])('the malformed reply %j throws a ProtocolError', (text) => {
     expect(() => decode(text)).toThrow(ProtocolError);
   });
 
-  test('what follows a reply is handed over', () => {
+  test('takeRest returns the undecoded bytes that follow a reply', () => {
     const decoder = new ReplyDecoder();
     decoder.skipsNewlines = true;
     decoder.push(bytes('\n\n+FULLRESYNC abc 0\r\n$5\r\nREDI'));

@@ -14,7 +14,7 @@ const decode = (text: string, change: (decoder: RequestDecoder) => void = () => 
 };
 
 describe('requests', () => {
-  test('multibulk and inline requests, one after the other', () => {
+  test('multibulk and inline requests can be mixed on one connection', () => {
     expect(decode('*2\r\n$3\r\nGET\r\n$1\r\na\r\nset "b c" \'d\'\r\nPING\n')).toEqual([
       ['GET', 'a'],
       ['set', 'b c', 'd'],
@@ -22,19 +22,19 @@ describe('requests', () => {
     ]);
   });
 
-  test('quotes and escapes of inline requests', () => {
+  test('inline requests support quotes and escape sequences', () => {
     expect(decode('x "\\x41\\n\\"\\q" \'it\\\'s\' ""\r\n')).toEqual([['x', 'A\n"q', "it's", '']]);
   });
 
-  test('an argument may hold any byte, and be empty', () => {
+  test("a request's argument may be empty or contain any byte", () => {
     expect(decode('*3\r\n$0\r\n\r\n$2\r\n\r\n\r\n$3\r\n\0\xff*\r\n')).toEqual([['', '\r\n', '\0\xff*']]);
   });
 
-  test('the byte behind CR is not looked at, as in Redis', () => {
+  test('the request decoder does not check the byte after CR, like Redis', () => {
     expect(decode('*1\rX$4\rYPINGZZ')).toEqual([['PING']]);
   });
 
-  test('empty lines and empty requests are passed over and counted', () => {
+  test('the request decoder skips empty lines and empty requests, and counts their bytes', () => {
     const decoder = new RequestDecoder();
     decoder.push(bytes('\n\r\n*0\r\n*-5\r\n  \n*1\r\n$4\r\nPING\r\n\n'));
     expect(decoder.next()).toEqual(['PING']);
@@ -45,7 +45,7 @@ describe('requests', () => {
     expect(decoder.buffered).toBe(0);
   });
 
-  test('the frame comes back verbatim, and what follows it is buffered', () => {
+  test("takeFrame returns a request's raw bytes, and later bytes stay buffered", () => {
     const decoder = new RequestDecoder();
     const first = encodeCommand(['SET', 'key', 'some longer value'].map(bytes));
     decoder.push(bytes(`${first}*1\r\n$4\r\nPI`));
@@ -60,7 +60,7 @@ describe('requests', () => {
     expect(decoder.buffered).toBe(0);
   });
 
-  test('a value in very many chunks costs one join', () => {
+  test('the request decoder reassembles a 4 MB value from 100-byte chunks', () => {
     const value = 'v'.repeat(4_000_000);
     const frame = encodeCommand([bytes('SET'), bytes('k'), bytes(value)]);
     const decoder = new RequestDecoder();
@@ -91,11 +91,11 @@ describe('malformed requests', () => {
     [`*${'1'.repeat(70_000)}`, 'too big mbulk count string'],
     [`*1\r\n$${'1'.repeat(70_000)}`, 'too big bulk count string'],
     [`*1\r\n${long}`, 'too big bulk count string'],
-  ])('%#', (text, message) => {
+  ])('a malformed request throws the protocol error of Redis (case %#)', (text, message) => {
     expect(() => decode(text)).toThrow(new ProtocolError(`Protocol error: ${message}`));
   });
 
-  test('strangers get small limits', () => {
+  test('unauthenticated clients have lower limits on argument count and length', () => {
     const stranger = (decoder: RequestDecoder): void => {
       decoder.isAuthenticated = false;
     };
@@ -104,7 +104,7 @@ describe('malformed requests', () => {
     expect(decode('*1\r\n$4\r\nAUTH\r\n', stranger)).toEqual([['AUTH']]);
   });
 
-  test("an inline command in the primary's stream means that it is out of step; a newline does not", () => {
+  test('an inline command in the replication stream is a protocol error, but a newline is not', () => {
     const stream = (decoder: RequestDecoder): void => {
       decoder.isPrimaryStream = true;
     };

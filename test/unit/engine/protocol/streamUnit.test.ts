@@ -1,4 +1,4 @@
-/** An execution unit as it enters a stream: bare or wrapped, with SELECT where the stream's database is another. */
+/** Tests how an execution unit is encoded for replicas and the AOF: when it gets MULTI/EXEC, and when SELECT. */
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { encodeCommand } from '../../../../engine/protocol/encode.ts';
@@ -8,7 +8,7 @@ const wire = (...lines: string[]): string =>
   lines.map((line) => encodeCommand(line.split(' ').map((word) => bytes(word)))).join('');
 const argv = (line: string): readonly Bytes[] => line.split(' ').map((word) => bytes(word));
 
-test('one command goes bare, more are wrapped, and SELECT comes before MULTI', () => {
+test('only several commands are wrapped in MULTI and EXEC, and SELECT precedes MULTI', () => {
   const one = new StreamUnit([{ database: 0, argv: argv('SET a 1') }], true);
   expect(one.encode(0)).toEqual({ text: wire('SET a 1'), database: 0 });
   const two = new StreamUnit(
@@ -32,7 +32,7 @@ test('one command goes bare, more are wrapped, and SELECT comes before MULTI', (
   expect(loose.encode(0).text).toBe(wire('DEL a', 'DEL b'));
 });
 
-test('what is for replicas only goes into no file', () => {
+test('a command that is only for replicas is not written to the AOF', () => {
   const set = { database: 0, argv: argv('SET a 1') };
   const publish = { database: 0, argv: argv('PUBLISH c m'), target: 'replicas' as const };
   const plain = new StreamUnit([set], true);
@@ -42,7 +42,7 @@ test('what is for replicas only goes into no file', () => {
   expect(new StreamUnit([publish], true).forFile()).toBeNull();
 });
 
-test('what a file does not get counts for its MULTI and EXEC, as in redis-server', () => {
+test('replica-only commands still cause MULTI and EXEC in the AOF, as in redis-server', () => {
   const set = { database: 5, argv: argv('SET a 1') };
   const publish = { database: 4, argv: argv('PUBLISH c m'), target: 'replicas' as const };
   const text = (...commands: (typeof set)[]): string | undefined =>
@@ -53,7 +53,7 @@ test('what a file does not get counts for its MULTI and EXEC, as in redis-server
   expect(text(publish, publish)).toBe(wire('SELECT 4', 'MULTI', 'EXEC'));
 });
 
-test('two streams get their own text where their databases differ, and the same one where they do not', () => {
+test('a StreamUnit adds SELECT only for a stream in another database, and caches its encoding', () => {
   const unit = new StreamUnit([{ database: 1, argv: argv('SET a 1') }], true);
   expect(unit.encode(1).text).toBe(wire('SET a 1'));
   expect(unit.encode(0).text).toBe(wire('SELECT 1', 'SET a 1'));

@@ -8,21 +8,21 @@ import {
   roleWord,
 } from '../../../../engine/protocol/wireNames.ts';
 
-test('roles go to the wire and back', () => {
+test('roles are converted to their protocol names and back', () => {
   expect(roleOfWord(roleWord('primary'))).toBe('primary');
   expect(roleOfWord(roleWord('replica'))).toBe('replica');
   expect(roleOfWord('replica')).toBe('replica');
   expect(roleOfWord('sentinel')).toBeNull();
 });
 
-test('an option answers to both of its names', () => {
+test('a setting is recognised by both its replica- and its slave- name', () => {
   expect(configName('slave-priority')).toBe('replica-priority');
   expect(configName('replica-priority')).toBe('replica-priority');
   expect(configAlias('replica-priority')).toBe('slave-priority');
   expect(configAlias('maxmemory')).toBeNull();
 });
 
-test('replicas of INFO are numbered', () => {
+test("a replica's index is parsed from its slaveN field name in INFO", () => {
   expect(infoReplicaIndex(infoReplicaName(12))).toBe(12);
   expect(infoReplicaIndex('slave_priority')).toBeNull();
 });

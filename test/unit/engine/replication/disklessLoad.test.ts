@@ -1,7 +1,6 @@
 /**
- * `repl-diskless-load` on real servers in a virtual world: where the snapshot goes, what clients see meanwhile, and
- * what is left when the link goes in the middle. The figures are those of redis-server 7.0.15
- * (`test/binary/disklessLoad.test.ts`).
+ * Tests `repl-diskless-load` on simulated servers: whether a file is written, what clients see while loading, and the
+ * state after a broken transfer. Expected values come from redis-server 7.0.15 (`test/binary/disklessLoad.test.ts`).
  */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
@@ -14,7 +13,7 @@ beforeEach(() => {
   deployment = new Deployment();
 });
 
-/** A snapshot of this many keys is more than what the kernels of both ends hold, so its link can go in the middle. */
+/** Enough keys for the snapshot to exceed both socket buffers, so that the link can break mid-transfer. */
 const KEYS = 12_000;
 const VALUE_BYTES = 1000;
 
@@ -40,7 +39,7 @@ const fill = (session: Session, keys: number): void => {
   }
 };
 
-/** Clients are served while a snapshot is read, each time so many bytes more are there. */
+/** A directive that makes a loading server reply to clients after every 20,000 bytes. */
 const OFTEN = 'loading-process-events-interval-bytes 20000';
 
 interface Pair {
@@ -50,7 +49,7 @@ interface Pair {
   readonly two: Session;
 }
 
-/** Two nodes apart, `keys` keys on the primary; `own` on the replica-to-be. */
+/** Starts two unlinked nodes, with `keys` keys on the primary. With `own`, the future replica has one key too. */
 const apart = (configuration: string, keys: number, own: boolean): Pair => {
   const primary = deployment.server('primary', 'rdbcompression no');
   const replica = deployment.server('replica', `${configuration}\n${OFTEN}`);
@@ -62,16 +61,14 @@ const apart = (configuration: string, keys: number, own: boolean): Pair => {
   return { primary, replica, one, two };
 };
 
-/** So that a snapshot of thousands of keys takes its time. */
+/** Limits the bandwidth between the nodes, so that transferring thousands of keys takes a while. */
 const slowDown = (primary: Node, replica: Node): void => {
   deployment.world.network.changeLinks([primary.machine.stack], [replica.machine.stack], {
     bandwidthBytesPerMs: 20_000,
   });
 };
 
-/**
- * The link goes while the snapshot is on its way; no other one is begun for some seconds. Runs until it was noticed.
- */
+/** Kills the replication link mid-transfer, delays the next sync by 5 s, and runs until the replica stops loading. */
 const cutInTheMiddle = ({ one, two, replica }: Pair): void => {
   replica.notes.length = 0;
   one.ask('CONFIG', 'SET', 'repl-diskless-sync-delay', '5');
@@ -84,7 +81,7 @@ const cutInTheMiddle = ({ one, two, replica }: Pair): void => {
 const follow = (session: Session, node: Node): void =>
   expect(textOf(session.ask('REPLICAOF', node.machine.address, String(PORT)))).toBe('OK');
 
-/** Runs until the replica loads. */
+/** Runs the simulation until the replica reports that it is loading. */
 const untilLoading = (two: Session, name: 'loading' | 'async_loading'): void => {
   for (let step = 0; step < 2000; step++) {
     if (field(two, 'persistence', name) === '1') return;
@@ -94,8 +91,8 @@ const untilLoading = (two: Session, name: 'loading' | 'async_loading'): void => 
 };
 
 /**
- * A replica that has an old state of the primary's data under the same replication ID and needs all of it anew, since
- * the backlog no longer holds what it missed.
+ * Creates a replica with old data under the primary's replication ID. It needs a full sync, because the backlog no
+ * longer has the writes that it missed.
  */
 const fallenBehind = (configuration: string, keys: number): Pair => {
   const primary = deployment.server('primary', 'rdbcompression no\nrepl-backlog-size 16384\nrepl-timeout 5');
@@ -113,8 +110,8 @@ const fallenBehind = (configuration: string, keys: number): Pair => {
   return { primary, replica, one, two };
 };
 
-describe('on-empty-db', () => {
-  test('an empty node loads from the socket: no file, the primary’s data and place', () => {
+describe('repl-diskless-load on-empty-db', () => {
+  test('with on-empty-db, an empty replica loads from the socket and writes no file', () => {
     const { one, two, primary, replica } = apart('repl-diskless-load on-empty-db', 5000, false);
     follow(two, primary);
     untilLoading(two, 'loading');
@@ -132,7 +129,7 @@ describe('on-empty-db', () => {
     const last = histories(replica).at(-1);
     expect(last?.reason).toBe('full-sync');
     expect(field(two, 'replication', 'master_repl_offset')).toBe(field(one, 'replication', 'master_repl_offset'));
-    // At equal offsets, equal data.
+    // The last events of both replication streams must have the same offset and data digest.
     const lastOf = (node: Node): string | undefined =>
       node.notes
         .flatMap((note) => (note.kind === 'stream' ? [`${note.offset} ${note.digestLo} ${note.digestHi}`] : []))
@@ -141,19 +138,19 @@ describe('on-empty-db', () => {
     expect(lastOf(replica)).toBe(lastOf(primary));
   });
 
-  test('nobody is answered while the snapshot stands still, until the timeout', () => {
+  test('a replica replies to no client while a diskless load is stalled, until repl-timeout', () => {
     const { two, primary } = apart('repl-diskless-load on-empty-db\nrepl-timeout 4', KEYS, false);
     follow(two, primary);
     untilLoading(two, 'loading');
     primary.process.pause();
-    // What is on its way arrives.
+    // Let the data in transit arrive.
     run(1);
     const from = deployment.world.kernel.now;
     expect(textOf(two.ask('PING'))).toBe('PONG');
     expect(deployment.world.kernel.now - from).toBeGreaterThan(2_500_000);
   });
 
-  test('a node with data loads by way of a file', () => {
+  test('with on-empty-db, a replica that has data loads the snapshot through a file', () => {
     const { two, primary, replica } = apart('repl-diskless-load on-empty-db', 100, true);
     follow(two, primary);
     run(3);
@@ -161,7 +158,7 @@ describe('on-empty-db', () => {
     expect(hasSnapshot(replica)).toBe(true);
   });
 
-  test('a link that goes in the middle leaves nothing, and the next attempt, made at once, is a full one', () => {
+  test('with on-empty-db, a broken transfer leaves no data, and the replica retries a full sync', () => {
     const pair = apart('repl-diskless-load on-empty-db', KEYS, false);
     const { two, primary, replica } = pair;
     follow(two, primary);
@@ -180,10 +177,10 @@ describe('on-empty-db', () => {
   });
 });
 
-describe('swapdb', () => {
+describe('repl-diskless-load swapdb', () => {
   const SWAP = 'repl-diskless-load swapdb';
 
-  test('with another history requests are refused, and the old data are kept until the new ones are there', () => {
+  test('with swapdb and a different replication ID, a replica replies LOADING during the sync', () => {
     const { two, primary, replica } = apart(SWAP, 5000, true);
     follow(two, primary);
     untilLoading(two, 'loading');
@@ -194,7 +191,7 @@ describe('swapdb', () => {
     expect(hasSnapshot(replica)).toBe(false);
   });
 
-  test('with another history too a link that goes in the middle leaves the old data', () => {
+  test('with swapdb and a different replication ID, a broken transfer keeps the old data', () => {
     const pair = apart(SWAP, KEYS, true);
     const { two, primary, replica } = pair;
     follow(two, primary);
@@ -206,7 +203,7 @@ describe('swapdb', () => {
     expect(two.ask('DBSIZE')).toBe(KEYS);
   });
 
-  test('with the same history the old data are served meanwhile; what would disturb the loading is refused', () => {
+  test('with swapdb and the same replication ID, a loading replica serves reads but rejects saves', () => {
     const { one, two } = fallenBehind(SWAP, KEYS);
     untilLoading(two, 'async_loading');
     expect(field(two, 'persistence', 'loading')).toBe('0');
@@ -226,7 +223,7 @@ describe('swapdb', () => {
     expect(field(two, 'replication', 'master_repl_offset')).toBe(field(one, 'replication', 'master_repl_offset'));
   });
 
-  test('and a transaction that watched a key fails once the data were swapped', () => {
+  test('with swapdb, a transaction that watched a key fails after the data is swapped', () => {
     const { two } = fallenBehind(SWAP, KEYS);
     untilLoading(two, 'async_loading');
     two.ask('WATCH', 'k1');
@@ -237,7 +234,7 @@ describe('swapdb', () => {
     expect(two.ask('DBSIZE')).toBe(KEYS + 1);
   });
 
-  test('a link that goes in the middle leaves the old data, their place, and whoever follows them', () => {
+  test('with swapdb, a broken transfer keeps the old data and offset, and the replica is promotable', () => {
     const pair = fallenBehind(SWAP, KEYS);
     const { two, replica } = pair;
     const third = deployment.server('third', `replicaof ${replica.machine.address} ${PORT}`);
@@ -247,7 +244,7 @@ describe('swapdb', () => {
     expect(two.ask('GET', 'old')).toBe('1');
     expect(field(two, 'replication', 'master_repl_offset')).toBe(before);
     expect(histories(replica)).toEqual([]);
-    // What was not given up is asked for again.
+    // The replica has kept its replication history, so it can be promoted and serve its own replica.
     expect(textOf(two.ask('REPLICAOF', 'NO', 'ONE'))).toBe('OK');
     expect(histories(replica).map(({ reason }) => reason)).toEqual(['promotion']);
     two.ask('SET', 'new', '1');
@@ -255,7 +252,7 @@ describe('swapdb', () => {
     expect(deployment.session(third).ask('GET', 'new')).toBe('1');
   });
 
-  test('the append-only file stops for it, and starts anew with the new data', () => {
+  test('after a swapdb load, the AOF is rewritten with the new data', () => {
     const { two, replica } = fallenBehind(`${SWAP}\nappendonly yes`, 3000);
     run(5);
     expect(two.ask('DBSIZE')).toBe(3001);
@@ -268,7 +265,7 @@ describe('swapdb', () => {
     expect(deployment.session(replica).ask('DBSIZE')).toBe(3001);
   });
 
-  test('a snapshot with a primary that saves to disk first is read from the socket too', () => {
+  test('with swapdb, a replica loads from the socket even if the primary uses disk-based sync', () => {
     const { one, two, primary, replica } = apart(SWAP, 3000, true);
     one.ask('CONFIG', 'SET', 'repl-diskless-sync', 'no');
     follow(two, primary);

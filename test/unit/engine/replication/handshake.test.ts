@@ -1,4 +1,4 @@
-/** What a replica says, and what it makes of the answers. */
+/** Tests the commands of a replica's handshake, and how the replica interprets the replies. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { PONG, type Reply, Status, error } from '../../../../engine/protocol/reply.ts';
@@ -20,8 +20,8 @@ const settings = (values: Readonly<Record<string, string>>): Config => {
 };
 const words = (questions: readonly Question[]): string[] => questions.map(({ argv }) => argv.join(' '));
 
-describe('questions', () => {
-  test('plain', () => {
+describe('handshake commands', () => {
+  test("by default, a replica's handshake sends PING, its listening port and its capabilities", () => {
     expect(words(pingQuestions())).toEqual(['PING']);
     expect(words(introduceQuestions(settings({})))).toEqual([
       'REPLCONF listening-port 6379',
@@ -29,7 +29,7 @@ describe('questions', () => {
     ]);
   });
 
-  test('with a password, a user, and what is to be announced', () => {
+  test("a replica's handshake includes the configured credentials and announced address", () => {
     expect(words(introduceQuestions(settings({ masterauth: 'secret' })))[0]).toBe('AUTH secret');
     expect(
       words(
@@ -51,23 +51,26 @@ describe('questions', () => {
   });
 });
 
-describe('answers on the way', () => {
+describe('handshake replies', () => {
   const ask = (onError: Question['onError'], answer: Reply): string | null =>
     handshakeProblem({ argv: [] as Bytes[], onError }, answer);
 
-  test('anything but an error is fine', () => expect(ask('ping', PONG)).toBeNull());
-  test('an old primary may not know REPLCONF', () => expect(ask('ignored', error('ERR unknown'))).toBeNull());
-  test('a PING that wants a password is answered all the same', () => {
+  test("a replica's handshake continues after a reply that is not an error", () =>
+    expect(ask('ping', PONG)).toBeNull());
+  test('a replica ignores a REPLCONF error, since an old primary may not support it', () =>
+    expect(ask('ignored', error('ERR unknown'))).toBeNull());
+  test("a replica's handshake continues after an authentication error to PING, but not other errors", () => {
     for (const text of ['NOAUTH Authentication required.', 'NOPERM no', 'ERR operation not permitted']) {
       expect(ask('ping', error(text))).toBeNull();
     }
     expect(ask('ping', error('LOADING wait'))).toContain('LOADING wait');
     expect(ask('ping', error('MISCONF disk'))).toContain('MISCONF disk');
   });
-  test('wrong credentials end the attempt', () => expect(ask('auth', error('WRONGPASS no'))).toContain('WRONGPASS'));
+  test("a replica's handshake fails if AUTH is rejected", () =>
+    expect(ask('auth', error('WRONGPASS no'))).toContain('WRONGPASS'));
 });
 
-describe('the answer to PSYNC', () => {
+describe('the reply to PSYNC', () => {
   test.each<[Reply, ReturnType<typeof readPsyncAnswer>]>([
     [new Status(`FULLRESYNC ${ID} 0`), { kind: 'full', id: bytes(ID), offset: 0 }],
     [new Status(`FULLRESYNC ${ID} 123456789012345`), { kind: 'full', id: bytes(ID), offset: 123456789012345 }],
@@ -88,5 +91,7 @@ describe('the answer to PSYNC', () => {
     [new Status('FULLRESYNC short 1'), { kind: 'refused', reason: '+FULLRESYNC short 1' }],
     [new Status('OK'), { kind: 'refused', reason: '+OK' }],
     [5, { kind: 'refused', reason: 'no status' }],
-  ])('%j', (answer, meaning) => expect(readPsyncAnswer(answer)).toEqual(meaning));
+  ])('readPsyncAnswer classifies the PSYNC reply %j', (answer, meaning) =>
+    expect(readPsyncAnswer(answer)).toEqual(meaning),
+  );
 });

@@ -1,4 +1,4 @@
-/** Replication ID and offset: what each change of role does to them, and which requests a backlog can continue. */
+/** Tests how role changes affect the replication ID and offset, and which PSYNC requests the backlog can serve. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { Random } from '../../../../engine/core/random.ts';
@@ -15,7 +15,7 @@ beforeEach(() => {
 const append = (text: string): boolean => history.append(bytes(text), BACKLOG);
 
 describe('offsets', () => {
-  test('without a backlog nothing is counted but the position of notes', () => {
+  test('without a backlog, writes advance the instrumentation position but not the offset', () => {
     append('abc');
     expect(history).toMatchObject({ offset: 0, position: 3, backlog: null });
     history.createBacklog();
@@ -23,7 +23,7 @@ describe('offsets', () => {
     expect(history.offset).toBe(4);
   });
 
-  test('the backlog gives up whole blocks, as soon as the rest is long enough and nobody needs them', () => {
+  test('the backlog drops whole blocks once the rest is large enough and no replica needs them', () => {
     history.createBacklog();
     expect(append('a'.repeat(900))).toBe(true);
     expect(append('b'.repeat(20_000))).toBe(true);
@@ -41,8 +41,8 @@ describe('offsets', () => {
   });
 });
 
-describe('continuation', () => {
-  test('under the current ID: from the first byte held to one past the last', () => {
+describe('partial resync', () => {
+  test('the current ID allows a partial resync from the first backlog byte to one past the last', () => {
     history.adopt(bytes('x'.repeat(40)), replOffset(500));
     history.createBacklog();
     append('abcdef');
@@ -55,7 +55,7 @@ describe('continuation', () => {
     expect(history.continuation(NO_ID, 501)).toBeNull();
   });
 
-  test('under the second ID: up to one past the byte where it ended, which a promotion fixed', () => {
+  test('the previous ID allows a partial resync only up to the offset of the promotion', () => {
     history.createBacklog();
     append('abcdef');
     const before = history.id;
@@ -69,11 +69,12 @@ describe('continuation', () => {
     expect(history.continuation(history.id, 8)).toBe('hi');
   });
 
-  test('no backlog, no continuation', () => expect(history.continuation(history.id, 1)).toBeNull());
+  test('a partial resync is impossible without a backlog', () =>
+    expect(history.continuation(history.id, 1)).toBeNull());
 });
 
-describe('changes of name', () => {
-  test('a second promotion forgets the ID of before the first', () => {
+describe('changes of replication ID', () => {
+  test('a second promotion discards the replication ID from before the first', () => {
     history.createBacklog();
     append('abc');
     const first = history.id;
@@ -85,7 +86,7 @@ describe('changes of name', () => {
     expect(history.continuation(first, 4)).toBeNull();
   });
 
-  test('following a promoted primary keeps our own ID as the second', () => {
+  test('a replica of a promoted primary keeps its previous replication ID as the secondary ID', () => {
     history.createBacklog();
     append('abc');
     const before = history.id;
@@ -93,7 +94,7 @@ describe('changes of name', () => {
     expect(history).toMatchObject({ id: 'z'.repeat(40), secondId: before, secondOffset: 4, offset: 3 });
   });
 
-  test('a new ID forgets the second; another node’s history forgets everything', () => {
+  test('newId clears the secondary ID, and adopt also replaces the offset and drops the backlog', () => {
     history.createBacklog();
     append('abc');
     history.shiftId();
@@ -103,7 +104,7 @@ describe('changes of name', () => {
     expect(history).toMatchObject({ id: 'w'.repeat(40), offset: 70, backlog: null, secondId: NO_ID, position: 70 });
   });
 
-  test('what nobody counted is in no offset of the new name', () => {
+  test('writes made without a backlog do not count towards the position under a new replication ID', () => {
     append('abc');
     history.newId();
     expect(history.position).toBe(0);

@@ -1,5 +1,6 @@
 /**
- * What a primary tells of its replicas and does to slow and silent ones; what wrong credentials and late replicas meet.
+ * Tests replication links: how a primary lists its replicas, slow and stalled syncs, wrong credentials and late
+ * replicas.
  */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
@@ -30,13 +31,13 @@ const histories = (node: Node): string[] =>
 const replicaOf = (primary: Node, name: string, configuration = ''): Node =>
   deployment.server(name, `${configuration}\nreplicaof ${primary.machine.address} ${PORT}`);
 
-/** More than the kernels of both ends hold. */
+/** Writes `megabytes` of data, so that a snapshot can exceed the socket buffers of both ends. */
 const fill = (session: Session, megabytes: number): void => {
   for (let count = 0; count < megabytes * 10; count++) session.ask('SET', `k${count}`, 'v'.repeat(100_000));
 };
 
-describe('what a replica announces', () => {
-  test('address and port are what INFO and ROLE of its primary show', () => {
+describe("a replica's announced settings", () => {
+  test("a primary's INFO and ROLE show a replica's announced address and port", () => {
     const primary = deployment.server('primary');
     replicaOf(primary, 'replica', 'replica-announce-ip 1.2.3.4\nreplica-announce-port 77');
     run(2);
@@ -45,7 +46,7 @@ describe('what a replica announces', () => {
     expect(one.ask('ROLE')).toEqual(['master', expect.any(Number), [['1.2.3.4', '77', expect.any(String)]]]);
   });
 
-  test('without them, the address it comes from and the port it listens to', () => {
+  test('by default, a primary lists a replica by its source address and listening port', () => {
     const primary = deployment.server('primary');
     const replica = replicaOf(primary, 'replica');
     run(2);
@@ -54,20 +55,20 @@ describe('what a replica announces', () => {
     );
   });
 
-  test('priority and whether it is to be listed are in its own INFO, and follow CONFIG SET', () => {
+  test("a replica's INFO shows replica-priority and replica-announced, also after CONFIG SET", () => {
     const primary = deployment.server('primary');
     const two = deployment.session(replicaOf(primary, 'replica', 'replica-priority 7\nreplica-announced no'));
     run(1.2);
     expect([field(two, 'slave_priority'), field(two, 'replica_announced')]).toEqual(['7', '0']);
     two.ask('CONFIG', 'SET', 'replica-priority', '0', 'replica-announced', 'yes');
     expect([field(two, 'slave_priority'), field(two, 'replica_announced')]).toEqual(['0', '1']);
-    // A primary has neither.
+    // A primary's INFO has neither field.
     expect(field(deployment.session(primary), 'slave_priority')).toBeUndefined();
   });
 });
 
 describe('credentials', () => {
-  test('a wrong masterauth is said at each attempt, a second apart; the right one mends it', () => {
+  test('a replica logs a wrong masterauth once a second, and connects when it is corrected', () => {
     const primary = deployment.server('primary', 'requirepass good');
     const two = deployment.session(replicaOf(primary, 'replica', 'masterauth bad'));
     run(5);
@@ -80,7 +81,7 @@ describe('credentials', () => {
     expect(field(two, 'master_link_status')).toBe('up');
   });
 
-  test('without masterauth the handshake goes as far as PSYNC', () => {
+  test("without the required masterauth, a replica's handshake fails only at PSYNC", () => {
     const primary = deployment.server('primary', 'requirepass good');
     const two = deployment.session(replicaOf(primary, 'replica'));
     run(3);
@@ -92,8 +93,8 @@ describe('credentials', () => {
   });
 });
 
-describe('a full synchronisation that does not get on', () => {
-  /** A primary with much to send over a slow link, and a replica that begins to take it. */
+describe('a slow or stalled full sync', () => {
+  /** Starts a full sync of 20 MB over a slow link. */
   const slow = (
     configuration: string,
     bytesPerMs: number,
@@ -114,7 +115,7 @@ describe('a full synchronisation that does not get on', () => {
     return { primary, replica, one };
   };
 
-  test('the primary drops a replica that reads nothing of a diskless one for repl-timeout', () => {
+  test('a primary drops a replica that reads nothing of a diskless sync for repl-timeout', () => {
     const { one, replica } = slow('repl-timeout 4', 2000);
     expect(field(one, 'slave0')).toContain('state=wait_bgsave');
     replica.process.pause();
@@ -125,7 +126,7 @@ describe('a full synchronisation that does not get on', () => {
     expect(field(one, 'rdb_bgsave_in_progress', 'persistence')).toBe('0');
   });
 
-  test('a slow one may take longer than repl-timeout', () => {
+  test('a slow full sync that makes progress may take longer than repl-timeout', () => {
     const { one, replica } = slow('repl-timeout 4', 2000);
     run(6);
     expect(field(one, 'slave0')).toContain('state=wait_bgsave');
@@ -138,7 +139,7 @@ describe('a full synchronisation that does not get on', () => {
   test.each([
     ['disabled', 'Timeout receiving bulk data from MASTER...'],
     ['on-empty-db', 'Failed trying to load the MASTER synchronization DB from socket: Connection timed out'],
-  ])('with %s the replica gives up a transfer that is silent for repl-timeout, and begins anew', (mode, said) => {
+  ])('with repl-diskless-load %s, a replica retries a transfer that stalls for repl-timeout', (mode, said) => {
     const primary = deployment.server('primary', 'rdbcompression no\nrepl-ping-replica-period 1\nrepl-timeout 4');
     const one = deployment.session(primary);
     fill(one, 20);
@@ -162,7 +163,7 @@ describe('a full synchronisation that does not get on', () => {
   });
 
   test.each(['yes', 'no'])(
-    'a replica whose stream outgrows its limit meanwhile is dropped (diskless %s), and comes again',
+    'a replica that overflows its output buffer during a sync is dropped and retries (diskless %s)',
     (diskless) => {
       const { one, replica } = slow(
         'client-output-buffer-limit replica 1mb 0 0\nrepl-backlog-size 16384',
@@ -182,7 +183,7 @@ describe('a full synchronisation that does not get on', () => {
 });
 
 describe('a replica with old data', () => {
-  /** The longest that anybody waits for an answer while it follows its first primary. */
+  /** Returns the longest reply latency of a node with 200,000 keys during its first full sync. */
   const silenceMs = (configuration: string): number => {
     const primary = deployment.server('primary');
     const two = deployment.session(deployment.server('replica', `enable-debug-command yes\n${configuration}`));
@@ -199,11 +200,13 @@ describe('a replica with old data', () => {
     return longest;
   };
 
-  test('is silent while it forgets them, which grows with the keys', () => expect(silenceMs('')).toBeGreaterThan(250));
-  test('is not, where it may do so beside', () => expect(silenceMs('replica-lazy-flush yes')).toBeLessThan(20));
+  test('a replica is unresponsive while a full sync flushes its old data', () =>
+    expect(silenceMs('')).toBeGreaterThan(250));
+  test('with replica-lazy-flush, a replica stays responsive while its old data is flushed', () =>
+    expect(silenceMs('replica-lazy-flush yes')).toBeLessThan(20));
 });
 
-test('a replica that comes while somebody fetches the snapshot alone gets what is written meanwhile', () => {
+test('a replica that connects during an rdb-only sync still gets the writes made meanwhile', () => {
   const primary = deployment.server('primary', 'repl-diskless-sync no\nrdb-key-save-delay 10000');
   const one = deployment.session(primary);
   for (let key = 0; key < 300; key++) one.ask('SET', `k${key}`, 'v');
@@ -217,7 +220,7 @@ test('a replica that comes while somebody fetches the snapshot alone gets what i
   expect(deployment.session(replica).ask('GET', 'late')).toBe('1');
 });
 
-test('when the replica goes that a diskless transfer waited for, it goes on for the others', () => {
+test('a diskless transfer resumes for the other replicas when a stalled replica disconnects', () => {
   const primary = deployment.server('primary', 'rdbcompression no\nrepl-diskless-sync-delay 1');
   fill(deployment.session(primary), 20);
   const [stuck, other] = [deployment.server('stuck'), deployment.server('other')];
@@ -227,7 +230,7 @@ test('when the replica goes that a diskless transfer waited for, it goes on for 
   const two = deployment.session(other);
   for (const session of [deployment.session(stuck), two])
     session.ask('REPLICAOF', primary.machine.address, String(PORT));
-  // One child serves both.
+  // Wait until one child process is sending the snapshot to both replicas.
   run(2.5);
   stuck.process.pause();
   run(20);
@@ -240,7 +243,7 @@ test('when the replica goes that a diskless transfer waited for, it goes on for 
 test.each([
   ['', '0'],
   ['save 3600 1000', '1'],
-])('a save that only a replica waited for ends with it, unless there are save points: "%s"', (save, running) => {
+])('a BGSAVE for a replica is cancelled when it disconnects, unless there are save points: "%s"', (save, running) => {
   const primary = deployment.server('primary', `repl-diskless-sync no\nrdb-key-save-delay 10000\n${save}`);
   const one = deployment.session(primary);
   for (let key = 0; key < 500; key++) one.ask('SET', `k${key}`, 'v');
@@ -252,8 +255,8 @@ test.each([
   expect(field(one, 'rdb_bgsave_in_progress', 'persistence')).toBe(running);
 });
 
-describe('the backlog’s time to live', () => {
-  /** A replica that is away for `seconds`. */
+describe('repl-backlog-ttl', () => {
+  /** Disconnects a replica for `seconds` from a primary with this `repl-backlog-ttl`, then reconnects it. */
   const awayFor = (
     seconds: number,
     ttl: number,
@@ -272,27 +275,27 @@ describe('the backlog’s time to live', () => {
     return { primary, replica, id, one };
   };
 
-  test('within it a replica resumes', () => {
+  test('a replica that returns within repl-backlog-ttl gets a partial resync', () => {
     const { replica, id, one } = awayFor(4, 6);
     expect(histories(replica)).toEqual(['start', 'full-sync', 'partial-sync']);
     expect(field(one, 'master_replid')).toBe(id);
   });
 
-  test('after it the backlog and the ID are gone, and the replica is filled anew', () => {
+  test('after repl-backlog-ttl, the primary has a new ID, and a returning replica needs a full sync', () => {
     const { replica, primary, id, one } = awayFor(12, 6);
     expect(histories(replica)).toEqual(['start', 'full-sync', 'full-sync']);
     expect(histories(primary)).toEqual(['start', 'newBacklog', 'backlogExpired', 'newBacklog']);
     expect(field(one, 'master_replid')).not.toBe(id);
   });
 
-  test('0 is for ever', () => {
+  test('with repl-backlog-ttl 0, the backlog never expires', () => {
     const { replica, id, one } = awayFor(7200, 0);
     expect(histories(replica)).toEqual(['start', 'full-sync', 'partial-sync']);
     expect(field(one, 'master_replid')).toBe(id);
   });
 });
 
-test('a promotion in the middle of a chain: everything below resumes, link by link, under the new ID', () => {
+test('after a promotion in a replication chain, all downstream replicas partially resync to the new ID', () => {
   const first = deployment.server('first');
   const one = deployment.session(first);
   const second = replicaOf(first, 'second');
@@ -314,7 +317,7 @@ test('a promotion in the middle of a chain: everything below resumes, link by li
     expect(field(session, 'master_repl_offset')).toBe(field(two, 'master_repl_offset'));
     expect(session.ask('DBSIZE')).toBe(2);
   }
-  // Who was above follows too, from the place where the histories part.
+  // The old primary can also partially resync, from the offset at which the histories diverge.
   one.ask('REPLICAOF', second.machine.address, String(PORT));
   run(2);
   expect(histories(first).at(-1)).toBe('partial-sync');

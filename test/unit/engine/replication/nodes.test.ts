@@ -1,4 +1,7 @@
-/** Two and three real servers: what each change of role, link and process does to histories, databases and backlogs. */
+/**
+ * Tests on two or three simulated servers how role changes, broken links and restarts affect replication IDs, databases
+ * and backlogs.
+ */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
 import { Deployment, type Node, PORT, type Session, textOf } from '../server/deployment.ts';
@@ -12,7 +15,7 @@ const run = (seconds: number): void => deployment.world.run(seconds);
 const follow = (session: Session, node: Node): void =>
   expect(textOf(session.ask('REPLICAOF', node.machine.address, String(PORT)))).toBe('OK');
 
-/** INFO replication as a map. */
+/** Returns a section of INFO as a map from field to value. */
 const info = (session: Session, section = 'replication'): ReadonlyMap<string, string> => {
   const reply = session.ask('INFO', section);
   const text = typeof reply === 'string' ? reply : (reply as { text: string }).text;
@@ -30,7 +33,7 @@ const field = (session: Session, name: string): string | undefined => info(sessi
 const histories = (node: Node): string[] =>
   node.notes.filter((note): note is HistoryNote => note.kind === 'history').map((note) => note.reason);
 
-/** A primary and a replica of it, linked up. */
+/** Starts a primary and a replica, and waits until the link is up. */
 const pair = (configuration = ''): { primary: Node; replica: Node; one: Session; two: Session } => {
   const primary = deployment.server('primary', configuration);
   const replica = deployment.server('replica', configuration);
@@ -46,13 +49,13 @@ const cut = (...nodes: readonly Node[]): { heal(): void } =>
   deployment.world.network.cut(nodes.map((node) => [node.machine.stack]));
 
 describe('a replica that is paused', () => {
-  test('counts every command that it applies afterwards, and resumes behind the last one', () => {
+  test('after CLIENT PAUSE, a replica counts each delayed command, and resyncs from the right offset', () => {
     const { replica, one, two } = pair();
     one.ask('SET', 'first', '1');
     run(0.1);
     two.ask('CLIENT', 'PAUSE', '3000', 'WRITE');
     const before = Number(field(two, 'slave_repl_offset'));
-    // Each arrives by itself, the later ones while the first waits.
+    // Send the commands separately, so that the later ones arrive while the first is waiting.
     for (const element of ['1', '2', '3']) {
       one.ask('RPUSH', 'list', element);
       run(0.1);
@@ -69,7 +72,7 @@ describe('a replica that is paused', () => {
 });
 
 describe('databases', () => {
-  test('a partial resynchronisation goes on in the database that was selected', () => {
+  test('a partial resync continues in the previously selected database', () => {
     const { primary, replica, one, two } = pair();
     one.ask('SELECT', '3');
     one.ask('SET', 'before', '1');
@@ -87,7 +90,7 @@ describe('databases', () => {
     expect(primary.notes.some((note) => note.kind === 'replica' && note.event === 'partial-sync')).toBe(true);
   });
 
-  test('a replica that resumes from its snapshot does too', () => {
+  test('a replica that restarts from its snapshot continues in the previously selected database', () => {
     const primary = deployment.server('primary');
     const one = deployment.session(primary);
     const replica = deployment.server('replica', `replicaof ${primary.machine.address} ${PORT}`);
@@ -104,7 +107,7 @@ describe('databases', () => {
     expect(info(deployment.session(replica), 'keyspace').get('db5')).toContain('keys=2,');
   });
 
-  test('a full synchronisation begins in the database that the snapshot names', () => {
+  test('after a full sync, the stream continues in the database that the snapshot specifies', () => {
     const { replica, one } = pair();
     one.ask('SELECT', '2');
     one.ask('SET', 'a', '1');
@@ -117,12 +120,12 @@ describe('databases', () => {
 });
 
 describe('an open MULTI in the stream', () => {
-  test('a link lost before its EXEC resumes at the MULTI, and the unit is applied once', () => {
+  test('a replica that loses its link before EXEC resumes at MULTI, and applies the transaction once', () => {
     const { primary, replica, one, two } = pair();
     one.ask('SET', 'n', '0');
     run(0.1);
     const before = field(two, 'master_repl_offset');
-    // The unit is larger than a segment, so that the partition cuts it in the middle.
+    // The transaction spans many TCP segments, so that packet loss interrupts it in the middle.
     const commands = [
       ['MULTI'],
       ...Array.from({ length: 200 }, (_, index) => ['SET', `k${index}`, 'x'.repeat(1000)]),
@@ -146,7 +149,7 @@ describe('an open MULTI in the stream', () => {
 });
 
 describe('promotion', () => {
-  test('the old ID becomes the second, valid to the next byte; sub-replicas go on from it', () => {
+  test('a promoted replica keeps its old ID as master_replid2, so its replicas can partially resync', () => {
     const { replica, two, one } = pair();
     const third = deployment.server('third', `replicaof ${replica.machine.address} ${PORT}`);
     run(3);
@@ -164,7 +167,7 @@ describe('promotion', () => {
     expect(deployment.session(third).ask('DBSIZE')).toBe(2);
   });
 
-  test('a replica that was never linked up has no backlog after it either', () => {
+  test('a replica that never connected has no backlog after its promotion', () => {
     const node = deployment.server('node');
     const session = deployment.session(node);
     session.ask('REPLICAOF', '10.9.9.9', '1');
@@ -174,7 +177,7 @@ describe('promotion', () => {
     expect(field(session, 'second_repl_offset')).toBe('1');
   });
 
-  test('the backlog’s time to live begins with it, however long nobody had followed the replica', () => {
+  test('repl-backlog-ttl counts from a promotion, even if the node had no replicas before', () => {
     const { two, replica, primary } = pair('repl-backlog-ttl 5');
     run(20);
     const id = field(two, 'master_replid');
@@ -187,7 +190,7 @@ describe('promotion', () => {
     expect(histories(primary).at(-1)).toBe('partial-sync');
   });
 
-  test('a backlog that nobody follows is freed with its ID', () => {
+  test('a primary without replicas frees its backlog and drops its ID after repl-backlog-ttl', () => {
     const { one, two, primary } = pair('repl-backlog-ttl 3');
     one.ask('SET', 'a', '1');
     two.ask('REPLICAOF', 'NO', 'ONE');
@@ -199,7 +202,7 @@ describe('promotion', () => {
 });
 
 describe('demotion', () => {
-  test('its replicas stay until it has another history', () => {
+  test('a demoted primary keeps its replicas until it syncs to a different replication ID', () => {
     const { primary, replica, one, two } = pair();
     const other = deployment.server('other');
     const silence = cut(primary, other);
@@ -214,7 +217,7 @@ describe('demotion', () => {
     expect(histories(replica)).toEqual(['start', 'full-sync', 'full-sync']);
   });
 
-  test('a primary whose replica took over goes on from the fork, when it has written nothing since', () => {
+  test('a demoted primary gets a partial resync if it had no writes after the promotion', () => {
     const { primary, replica, one, two } = pair();
     one.ask('SET', 'a', '1');
     run(0.2);
@@ -226,7 +229,7 @@ describe('demotion', () => {
     expect(one.ask('DBSIZE')).toBe(2);
   });
 
-  test('and is filled anew when it has', () => {
+  test('a demoted primary needs a full sync if it had writes after the promotion', () => {
     const { primary, replica, one, two } = pair();
     two.ask('REPLICAOF', 'NO', 'ONE');
     one.ask('SET', 'lost', '1');
@@ -238,7 +241,7 @@ describe('demotion', () => {
 });
 
 describe('snapshots', () => {
-  /** Enough keys that loading them takes several slices. */
+  /** Writes `keys` small keys in batches. With enough keys, loading them takes several event loop turns. */
   const fill = (session: Session, keys: number): void => {
     for (let from = 0; from < keys; from += 500) {
       const words = Array.from({ length: Math.min(500, keys - from) }, (_, index) => [`k${from + index}`, 'v']).flat();
@@ -246,7 +249,7 @@ describe('snapshots', () => {
     }
   };
 
-  test.each(['yes', 'no'])('diskless %s: everything arrives', (diskless) => {
+  test.each(['yes', 'no'])('a full sync transfers all keys with repl-diskless-sync %s', (diskless) => {
     const { one, two, replica } = pair(`repl-diskless-sync ${diskless}`);
     two.ask('REPLICAOF', 'NO', 'ONE');
     fill(one, 2000);
@@ -256,7 +259,7 @@ describe('snapshots', () => {
     expect(two.ask('DBSIZE')).toBe(2000);
   });
 
-  test('a primary that dies while its snapshot is loaded: the history is the snapshot’s, and goes on from there', () => {
+  test('a replica finishes loading a snapshot even if its primary dies meanwhile', () => {
     const { primary, replica, one, two } = pair();
     two.ask('REPLICAOF', 'NO', 'ONE');
     fill(one, 60_000);
@@ -276,13 +279,13 @@ describe('snapshots', () => {
     expect(histories(replica).at(-1)).toBe('full-sync');
     expect(field(two, 'master_link_status')).toBe('down');
     expect(two.ask('DBSIZE')).toBe(60_000);
-    // The snapshot's place in the history is what a sub-replica, or a promotion, goes on from.
+    // A promotion, like a sub-replica, continues from the snapshot's replication ID and offset.
     two.ask('REPLICAOF', 'NO', 'ONE');
     expect(two.ask('DBSIZE')).toBe(60_000);
     expect(histories(replica).at(-1)).toBe('promotion');
   });
 
-  test('a save that runs while a snapshot comes in is ended: it would put older data in its place', () => {
+  test("a full sync cancels the replica's BGSAVE, which would overwrite the new snapshot", () => {
     const { primary, replica, one, two } = pair();
     two.ask('REPLICAOF', 'NO', 'ONE');
     fill(two, 200_000);
@@ -299,7 +302,7 @@ describe('snapshots', () => {
     expect(deployment.session(replica).ask('DBSIZE')).toBe(1);
   });
 
-  test('a replica whose disk is full tries again until there is room', () => {
+  test('a replica with a full disk retries its full sync until space is free', () => {
     const primary = deployment.server('primary');
     const one = deployment.session(primary);
     fill(one, 100);
@@ -329,7 +332,7 @@ describe('snapshots', () => {
     expect(two.ask('DBSIZE')).toBe(1);
   });
 
-  test('expired keys: a replica hides them, and deletes only what its primary says', () => {
+  test('a replica hides an expired key, and deletes it only when the primary does', () => {
     const { one, two } = pair();
     one.ask('DEBUG', 'SET-ACTIVE-EXPIRE', '0');
     one.ask('SET', 'k', '1', 'PX', '300');

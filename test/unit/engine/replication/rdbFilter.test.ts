@@ -3,7 +3,7 @@ import { bytes } from '../../../../engine/core/bytes.ts';
 import { ErrorReply } from '../../../../engine/protocol/reply.ts';
 import { filteredParts, switchError } from '../../../../engine/replication/rdbFilter.ts';
 
-test('a filter names what is left; what it does not name is left out', () => {
+test('rdb-filter-only keeps only the named parts of a snapshot, and rejects unknown names', () => {
   expect(filteredParts(bytes('functions'))).toEqual({ hasKeys: false, hasFunctions: true });
   expect(filteredParts(bytes('Functions functions'))).toEqual({ hasKeys: false, hasFunctions: true });
   expect(filteredParts(bytes(''))).toEqual({ hasKeys: false, hasFunctions: false });
@@ -11,7 +11,7 @@ test('a filter names what is left; what it does not name is left out', () => {
   expect(filteredParts(bytes('"functions'))).toEqual({ problem: 'ERR Missing rdb-filter-only values' });
 });
 
-test('a switch is 0 or 1', () => {
+test('a boolean REPLCONF option rejects values other than 0 and 1', () => {
   expect(switchError(bytes('2'))).toEqual(new ErrorReply('ERR value is out of range, value must between 0 and 1'));
   expect(switchError(bytes('yes'))).toEqual(new ErrorReply('ERR value is not an integer or out of range'));
 });

@@ -1,10 +1,10 @@
-/** A snapshot on its way in, cut at every byte, in both forms of its header. */
+/** Tests receiving a snapshot split at every byte, with a length header or an EOF marker. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { type File, type Files, type Host, HostFileError } from '../../../../engine/host.ts';
 import { SnapshotTransfer } from '../../../../engine/replication/snapshotTransfer.ts';
 
-/** A directory in memory; `failing` names the call that the disk refuses. */
+/** An in-memory directory. `failing` is the name of the file operation that throws. */
 class Disk {
   readonly files: Map<string, string> = new Map();
   failing: string | null = null;
@@ -52,7 +52,7 @@ class Disk {
 const MARK = 'f0e1'.repeat(10);
 const BODY = `REDIS0010 some bytes \r\n $5 \n ${MARK.slice(0, 20)} and more \xff\x00`;
 
-/** The outcome of feeding these chunks: what is left over, or why it is broken. */
+/** Feeds chunks to a transfer. Returns the file and the leftover bytes, the reason for failure, or 'more'. */
 const feed = (disk: Disk, chunks: readonly string[]): { rest: string; file: string | undefined } | string => {
   const transfer = new SnapshotTransfer(disk.host());
   for (const [index, chunk] of chunks.entries()) {
@@ -71,27 +71,28 @@ describe('SnapshotTransfer', () => {
   const sized = `\n\n$${BODY.length}\r\n${BODY}`;
   const marked = `\n$EOF:${MARK}\r\n${BODY}${MARK}`;
 
-  test('by length, cut at every byte, with the stream behind it', () => {
+  test('a snapshot with a length header can be split at any byte, and the bytes after it are kept', () => {
     for (let at = 0; at <= sized.length; at++) {
       expect([at, feed(new Disk(), cutAt(`${sized}*1\r\n`, at))]).toEqual([at, { rest: '*1\r\n', file: BODY }]);
     }
   });
 
-  test('by its end mark, cut at every byte', () => {
+  test('a snapshot with an EOF marker can be split at any byte', () => {
     for (let at = 0; at <= marked.length; at++)
       expect([at, feed(new Disk(), cutAt(marked, at))]).toEqual([at, { rest: '', file: BODY }]);
   });
 
-  test('byte by byte', () => {
+  test('a snapshot can be received one byte at a time', () => {
     expect(feed(new Disk(), [...sized])).toEqual({ rest: '', file: BODY });
     expect(feed(new Disk(), [...marked])).toEqual({ rest: '', file: BODY });
   });
 
-  test('newlines in front of the header keep the link alive and mean nothing', () => {
+  test('keepalive newlines before the snapshot header are ignored', () => {
     expect(feed(new Disk(), ['\n', '\n', '\n\n', '$2\r\nab'])).toEqual({ rest: '', file: 'ab' });
   });
 
-  test('an empty snapshot', () => expect(feed(new Disk(), ['$0\r\n'])).toEqual({ rest: '', file: '' }));
+  test('a snapshot of length 0 gives an empty file', () =>
+    expect(feed(new Disk(), ['$0\r\n'])).toEqual({ rest: '', file: '' }));
 
   test.each([
     ['-ERR no\r\n', 'MASTER aborted replication with an error: ERR no'],
@@ -99,9 +100,11 @@ describe('SnapshotTransfer', () => {
     ['$12x\r\n', "Bad protocol from MASTER, the first byte is not '$'"],
     ['$EOF:short\r\n', "Bad protocol from MASTER, the first byte is not '$'"],
     ['x'.repeat(65), 'no end of the snapshot header'],
-  ])('%j is broken', (input, reason) => expect(feed(new Disk(), [input])).toBe(reason));
+  ])('the invalid snapshot header %j aborts the transfer', (input, reason) =>
+    expect(feed(new Disk(), [input])).toBe(reason),
+  );
 
-  test('a finished file is synced, renamed, and its directory synced, in that order; then it stays', () => {
+  test('a finished transfer syncs the file, renames it and syncs the directory, in that order', () => {
     const disk = new Disk();
     const transfer = new SnapshotTransfer(disk.host());
     transfer.receive(bytes('$2\r\nab'));
@@ -111,7 +114,7 @@ describe('SnapshotTransfer', () => {
     expect([...disk.files]).toEqual([['dump.rdb', 'ab']]);
   });
 
-  test('an abandoned one leaves nothing, whatever the disk says', () => {
+  test('an abandoned transfer removes its temporary file, and ignores disk errors', () => {
     const disk = new Disk();
     const transfer = new SnapshotTransfer(disk.host());
     transfer.receive(bytes('$5\r\nab'));
@@ -121,7 +124,7 @@ describe('SnapshotTransfer', () => {
     expect(() => new SnapshotTransfer(disk.host()).abandon()).not.toThrow();
   });
 
-  test.each(['open', 'append'])('a disk that fails at %s ends the transfer', (call) => {
+  test.each(['open', 'append'])('a disk error at %s aborts the snapshot transfer', (call) => {
     const disk = new Disk();
     disk.failing = call;
     expect(() => new SnapshotTransfer(disk.host()).receive(bytes('$2\r\nab'))).toThrow(HostFileError);
@@ -131,7 +134,7 @@ describe('SnapshotTransfer', () => {
     ['syncNow', 'sync the temp DB to disk'],
     ['rename', 'rename the temp DB into dump.rdb'],
     ['syncDirectory', 'sync DB directory dump.rdb'],
-  ])('a disk that fails at %s is told of at the end', (call, what) => {
+  ])('a disk error at %s is reported when the snapshot transfer finishes', (call, what) => {
     const disk = new Disk();
     disk.failing = call;
     const transfer = new SnapshotTransfer(disk.host());

@@ -1,4 +1,4 @@
-/** Text of Lua 5.1 in the words of 5.3. */
+/** Tests the rewriting of Lua 5.1 source for a Lua 5.3 interpreter. */
 import { expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { sourceOf51 } from '../../../../engine/scripting/luaSource.ts';
@@ -9,7 +9,7 @@ test.each<[string, string]>([
   ['return a ~= b', 'return a ~= b'],
   ['return 5 & 3 | ~1', 'return 5 \x01 3 \x02 \x031'],
   ['a << b >> c :: d', 'a < < b > > c : : d'],
-  // Strings, comments and long brackets mean what they meant.
+  // Strings, comments and long brackets keep their Lua 5.1 meaning.
   ['return "//" .. \'&\'', 'return "//" .. \'&\''],
   ['-- a // b\nreturn 1//2', '-- a // b\nreturn 1/ /2'],
   ['--[[ // ]] return [==[ & ]] ]==] & 1', '--[[ // ]] return [==[ & ]] ]==] \x01 1'],
@@ -17,4 +17,6 @@ test.each<[string, string]>([
   ['return "open // \n1//2', 'return "open // \n1/ /2'],
   ['--[[ open // ', '--[[ open // '],
   ['return "a\\\n//b"', 'return "a\\\n//b"'],
-])('%s', (source, expected) => expect(sourceOf51(bytes(source))).toBe(expected));
+])('the Lua source %s is rewritten to keep its 5.1 meaning in 5.3', (source, expected) =>
+  expect(sourceOf51(bytes(source))).toBe(expected),
+);

@@ -1,4 +1,6 @@
-/** Numbers as C prints and reads them. Compared with redis-server in test/interop/scripting.test.ts. */
+/**
+ * Tests that numbers are formatted and parsed as in C. test/interop/scripting.test.ts compares them with redis-server.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -9,7 +11,7 @@ import {
   readNumber,
 } from '../../../../engine/scripting/numberText.ts';
 
-describe('as printf writes them', () => {
+describe('number formatting', () => {
   test.each<[string, string]>([
     [luaNumberText(5), '5'],
     [luaNumberText(10 / 3), '3.3333333333333'],
@@ -20,7 +22,7 @@ describe('as printf writes them', () => {
     [luaNumberText(0.0001), '0.0001'],
     [luaNumberText(0.00001), '1e-05'],
     [generalText(0.1, 17), '0.10000000000000001'],
-    // What lies in the middle goes to the even side.
+    // Ties are rounded to even.
     [fixedText(0.5, 0), '0'],
     [fixedText(1.5, 0), '2'],
     [fixedText(0.125, 2), '0.12'],
@@ -29,10 +31,10 @@ describe('as printf writes them', () => {
     [generalText(100000, 6), '100000'],
     [generalText(1000000, 6), '1e+06'],
     [generalText(1.5, 4, true), '1.500'],
-  ])('%s', (text, expected) => expect(text).toBe(expected));
+  ])('the number %s is formatted as by printf', (text, expected) => expect(text).toBe(expected));
 });
 
-describe('as strtod reads them', () => {
+describe('number parsing', () => {
   test.each<[string, number | null]>([
     ['10', 10],
     [' 12 ', 12],
@@ -49,9 +51,9 @@ describe('as strtod reads them', () => {
     ['0x', null],
     ['1e', null],
     ['abc', null],
-  ])('%s', (text, expected) => expect(readNumber(text)).toBe(expected));
+  ])('readNumber accepts or rejects "%s" as strtod does', (text, expected) => expect(readNumber(text)).toBe(expected));
 
-  test('what was written with 17 digits is read as it was', () => {
+  test('a double formatted with 17 digits is parsed back exactly', () => {
     fc.assert(
       fc.property(fc.double({ noNaN: true }), (value) => {
         expect(readNumber(generalText(value, 17))).toBe(value);
