@@ -1,4 +1,4 @@
-/** When entries strike, what ends them, and what is said of those that never took effect. */
+/** Tests when plan steps run, what ends their faults, and how steps that never took effect are reported. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/index.ts';
 import {
@@ -19,7 +19,7 @@ const SIDES = [['redis-replica-1'], ['redis-main', 'redis-replica-2', 'C1', 'C2'
 interface Outcome {
   readonly report: RunReport;
   readonly strikes: readonly StrikeReport[];
-  /** Records of these kinds as `<ms> <kind> <node>`. */
+  /** Returns the trace records of the given kinds, each as `<ms> <kind> <node>`. */
   seen(...kinds: readonly string[]): string[];
 }
 
@@ -38,8 +38,8 @@ const run = (...plan: readonly PlanEntry[]): Outcome => {
 
 const stepOf = ({ strikes }: Outcome, index = 0): StrikeReport => strikes[index] as StrikeReport;
 
-describe('times', () => {
-  test('milliseconds and microseconds, and the order of the plan within one microsecond', () => {
+describe('the timing of plan steps', () => {
+  test('steps run at their atMs or atMicros, and simultaneous steps run in plan order', () => {
     const outcome = run(
       { when: { atMs: 3000 }, do: 'pause', target: 'redis-replica-2' },
       { when: { atMicros: 2_000_001 }, do: 'kill', target: 'a replica' },
@@ -57,7 +57,7 @@ describe('times', () => {
     ]);
   });
 
-  test('behind the n-th note that matches, after a delay', () => {
+  test('a step can run a given delay after the nth matching event', () => {
     const linked: PlanEntry = {
       when: { after: { kind: 'note.sync', fields: { state: 'connected' } }, nth: 2, delayMs: 250 },
       do: 'kill',
@@ -76,7 +76,7 @@ describe('times', () => {
     expect(stepOf(outcome).atMs).toBe((notes[1] as number) / 1000 + 250);
   });
 
-  test('a pattern may name the node', () => {
+  test("a step's event pattern can be restricted to one node", () => {
     const outcome = run({
       when: { after: { kind: 'note.history', node: 'redis-replica-2', fields: { reason: 'full-sync' } } },
       do: 'pause',
@@ -88,13 +88,13 @@ describe('times', () => {
   });
 });
 
-describe('ends', () => {
-  test('forMs', () => {
+describe('the end of faults', () => {
+  test('a pause ends after forMs', () => {
     const outcome = run({ when: { atMs: 2000 }, do: 'pause', target: 'redis-replica-1', forMs: 1500 });
     expect(outcome.seen('pause', 'unpause')).toEqual(['2000 pause redis-replica-1', '3500 unpause redis-replica-1']);
   });
 
-  test('a kill with forMs: it stays dead for so long, whatever its policy, and starts again', () => {
+  test('a process killed with forMs restarts after that time, regardless of its restart policy', () => {
     const outcome = run({ when: { atMs: 2000 }, do: 'kill', target: 'redis-replica-1', forMs: 3000 });
     expect(
       outcome
@@ -105,7 +105,7 @@ describe('ends', () => {
     expect(outcome.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state).toBe('running');
   });
 
-  test('settling ends what is still open of the environment, and nothing else', () => {
+  test('the recovery phase ends pauses and partitions, but does not restart a killed process', () => {
     const outcome = run(
       { when: { atMs: 2000 }, do: 'pause', target: 'redis-replica-1' },
       { when: { atMs: 2000 }, do: 'partition', with: { groups: SIDES } },
@@ -116,7 +116,7 @@ describe('ends', () => {
     expect(outcome.report.nodes.find(({ name }) => name === 'redis-replica-2')?.state).toBe('dead');
   });
 
-  test('a machine without power is on again, but starts only what its policy starts', () => {
+  test('the recovery phase restores power, but starts only processes that have a restart policy', () => {
     const outcome = run({ when: { atMs: 2000 }, do: 'power', target: 'redis-replica-1' });
     expect(outcome.seen('power', 'up').map((line) => line.replace(/ machine\//, ' '))).toEqual([
       '2000 power redis-replica-1',
@@ -125,7 +125,7 @@ describe('ends', () => {
     expect(outcome.report.nodes.find(({ name }) => name === 'redis-replica-1')?.state).toBe('dead');
   });
 
-  test('heal ends partitions and link faults before their time, and leaves a pause', () => {
+  test('heal ends partitions and link faults early, but does not end a pause', () => {
     const outcome = run(
       { when: { atMs: 2000 }, do: 'partition', with: { groups: SIDES }, forMs: 8000 },
       { when: { atMs: 2000 }, do: 'clog', target: 'redis-main', with: { delayMs: 50 } },
@@ -138,7 +138,7 @@ describe('ends', () => {
   });
 });
 
-describe('not exercised', () => {
+describe('plan steps that are not exercised', () => {
   test.each<[string, PlanEntry]>([
     ['a role without anybody', { when: { atMs: 2000 }, do: 'kill', target: 'replica 3' }],
     [
@@ -150,14 +150,14 @@ describe('not exercised', () => {
       'a partition with an empty side',
       { when: { atMs: 2000 }, do: 'partition', with: { groups: [['replica 3'], ['redis-main']] } },
     ],
-  ])('%s makes the run fail', (_name, entry) => {
+  ])('a run fails if a plan step is not exercised: %s', (_name, entry) => {
     const { report, strikes } = run(entry);
     expect(strikes[0]).toMatchObject({ resolved: null });
     expect(report.ok).toBe(false);
     expect(report.failures.join('\n')).toContain(`plan step '${entry.do}' was not exercised`);
   });
 
-  test('a pattern that comes only during settling strikes no more', () => {
+  test('a step does not run if its event has not occurred before the recovery phase', () => {
     const outcome = run(
       { when: { atMs: 11_900 }, do: 'pause', target: 'redis-main' },
       {
@@ -170,8 +170,8 @@ describe('not exercised', () => {
   });
 });
 
-describe('actions', () => {
-  test('what a server answered is kept', () => {
+describe('operator actions', () => {
+  test("the report records the server's reply or other outcome of each action", () => {
     const outcome = run(
       { when: { atMs: 2000 }, do: 'command', target: 'redis-main', with: { argv: ['GET', 'nothing'] } },
       { when: { atMs: 2000 }, do: 'command', target: 'redis-replica-1', with: { argv: ['SET', 'a', 'b'] } },
@@ -193,7 +193,7 @@ describe('actions', () => {
   });
 });
 
-describe('plans that cannot be', () => {
+describe('invalid plans', () => {
   const at = { atMs: 1 };
   const waiting = (after: EventPattern): PlanEntry => ({ when: { after }, do: 'kill', target: 'redis-main' });
   test.each<[PlanEntry, string]>([
@@ -249,18 +249,18 @@ describe('plans that cannot be', () => {
       waiting({ kind: 'note.role', node: 'redis-man' }),
       "plan[0].when.after.node: no process named 'redis-man'; did you mean redis-main",
     ],
-  ])('%j', (entry, message) => {
+  ])('the invalid plan step %j is rejected with an explanation', (entry, message) => {
     expect(() => run(entry)).toThrow(ScenarioError);
     expect(() => run(entry)).toThrow(message);
   });
 
-  test('what was drawn may say how long a kill lasts: nobody wrote it, and it does nothing', () => {
+  test('forMs has no effect on a generated kill step, which has mayMiss set', () => {
     const drawn: PlanEntry = { when: { atMs: 2000 }, do: 'kill', target: 'redis-replica-1', forMs: 500, mayMiss: true };
     const { forMs: _, ...plain } = drawn;
     expect(run(drawn).report.traceHash).toBe(run(plain).report.traceHash);
   });
 
-  test('an expected check that nobody knows is answered with the nearest, and makes the run fail', () => {
+  test('an unknown invariant in expects fails the run, with a suggestion of the closest name', () => {
     const scenario = withPlan(SCENARIO, [], DURATION_MS, SETTLING_MS);
     const { failures } = runScenario({ ...scenario, expects: { verdicts: { convergense: 'holds' } } }, 5);
     expect(failures).toEqual([

@@ -1,4 +1,6 @@
-/** Pods that are replaced: hooks, grace periods, readiness and disruption budgets, as data of a topology. */
+/**
+ * Tests the replacement of pods with the hooks, grace periods, probes and disruption budgets that a topology specifies.
+ */
 import { describe, expect, test } from 'vitest';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { HealthProbe, PlanEntry, Pod, ProcessSpec, Topology } from '../../../../sim/index.ts';
@@ -14,7 +16,7 @@ const PROBE: HealthProbe = {
   successes: 1,
 };
 
-/** All machines are pods of one set. */
+/** Returns a topology in which all machines are pods of one set. */
 const pods = (pod: Partial<Pod>, process: Partial<ProcessSpec>, host?: string): Topology => {
   const topology = primaryWithReplicas(appendOnly('always'));
   return {
@@ -37,7 +39,7 @@ const startsOf = (run: FaultRun): readonly string[] =>
 const with500 = { with: { startMs: 500 } };
 
 describe('deletePod', () => {
-  test('a new pod has the volume, and another address that names lead to', () => {
+  test('a replaced pod keeps its volume and gets a new address', () => {
     const run = runFault(
       { do: 'deletePod', target: 'redis-main', ...with500 },
       pods({}, { probes: { readiness: PROBE } }),
@@ -48,12 +50,12 @@ describe('deletePod', () => {
     expect(run.report.nodes.map(({ state }) => state)).toEqual(['running', 'running', 'running']);
   });
 
-  test('one whose service has an address keeps that', () => {
+  test('a replaced pod keeps its address if keepsAddress is set', () => {
     const run = runFault({ do: 'deletePod', target: 'redis-main', ...with500 }, pods({ keepsAddress: true }, {}));
     expect(run.between(FAULT_MS, END_MS, 'up').map(({ detail }) => detail?.['address'])).toEqual(['10.0.0.10']);
   });
 
-  test('the hook runs within the grace period, and two seconds are left for SIGTERM', () => {
+  test('a preStop hook is cut off at the grace period, and SIGTERM then gets two more seconds', () => {
     const pause = { when: { atMs: FAULT_MS - 100 }, do: 'pause', target: 'redis-replica-1', forMs: 10_000 };
     const run = runFault(
       [{ when: { atMs: FAULT_MS }, do: 'deletePod', target: 'redis-replica-1', ...with500 }, pause],
@@ -63,7 +65,7 @@ describe('deletePod', () => {
     expect(startsOf(run)).toEqual(['5.5 redis-replica-1']);
   });
 
-  test('a machine without power has no pod that could be deleted', () => {
+  test('deletePod has no effect on a machine without power', () => {
     const power = { when: { atMs: FAULT_MS - 1000 }, do: 'power', target: 'redis-replica-1', forMs: 3000 };
     const run = runFault(
       [{ when: { atMs: FAULT_MS }, do: 'deletePod', target: 'redis-replica-1' }, power],
@@ -74,7 +76,7 @@ describe('deletePod', () => {
 });
 
 describe('rollingUpdate', () => {
-  test('from the last to the first, each when all are ready', () => {
+  test('a rolling update replaces the pods from the last to the first', () => {
     const run = runFault(
       { do: 'rollingUpdate', target: 'redis-main', ...with500 },
       pods({}, { probes: { readiness: PROBE } }),
@@ -87,7 +89,7 @@ describe('rollingUpdate', () => {
     expect(run.strike.outcome).toMatch(/^3 pods replaced after/);
   });
 
-  test('stands still at a pod that does not become ready', () => {
+  test('a rolling update waits indefinitely for pods that never become ready', () => {
     const never = { ...PROBE, asks: [{ command: ['PING'], wants: ['nothing that it says'] }] };
     const run = runFault(
       { do: 'rollingUpdate', target: 'redis-main', ...with500 },
@@ -98,7 +100,7 @@ describe('rollingUpdate', () => {
 });
 
 describe('drain', () => {
-  test('takes as many pods of a computer at once as the budget allows', () => {
+  test('a drain evicts only as many pods simultaneously as the disruption budget allows', () => {
     const together = runFault({ do: 'drain', target: 'redis-main', ...with500 }, pods({}, {}, 'a'));
     expect(startsOf(together)).toHaveLength(3);
     expect(new Set(startsOf(together).map((start) => start.split(' ')[0])).size).toBe(1);
@@ -108,7 +110,7 @@ describe('drain', () => {
 });
 
 describe('scale', () => {
-  /** A pod's process has its name, and one of them is still to come. */
+  /** Renames the pods and their processes to `redis-N`, and adds a spare pod that has not started yet. */
   const spare = (topology: Topology): Topology =>
     withSparePods(
       {
@@ -125,7 +127,7 @@ describe('scale', () => {
       1,
     );
 
-  test('a pod that is not there yet comes, as a replica, and goes again', () => {
+  test('scaling up starts a spare pod, and scaling down stops it again', () => {
     const scaled = (count: number, atMs: number): PlanEntry => ({
       when: { atMs },
       do: 'scale',
@@ -144,8 +146,8 @@ describe('scale', () => {
   });
 });
 
-describe('services', () => {
-  test('lead to ready pods only: a primary that is back at once is away until its readiness probe has succeeded', () => {
+describe('Kubernetes Services', () => {
+  test('a Service routes to a restarted primary only after its readiness probe has succeeded', () => {
     const topology = pods({}, { probes: { readiness: { ...PROBE, delayMs: 3000 } } });
     const services: Topology = {
       ...topology,
@@ -162,8 +164,8 @@ describe('services', () => {
   });
 });
 
-describe('probes', () => {
-  test('a container that hangs is ended after so many failures, and started again by its policy', () => {
+describe('Kubernetes probes', () => {
+  test('a hung container is killed after failing its liveness probe, and then restarts', () => {
     const run = runFault({ do: 'pause', target: 'redis-replica-1' }, pods({}, { probes: { liveness: PROBE } }));
     const [killed] = run.between(FAULT_MS, END_MS, 'kill').map(({ at }) => at / 1000 - FAULT_MS);
     expect(killed).toBeGreaterThan(3000);
@@ -171,7 +173,7 @@ describe('probes', () => {
     expect(startsOf(run)).toHaveLength(1);
   });
 
-  test('until the startup probe has succeeded nobody else asks; one that never does ends the container', () => {
+  test('a startup probe that never succeeds terminates a restarted container', () => {
     const never = { ...PROBE, asks: [{ command: ['PING'], wants: ['nothing that it says'] }], failures: 3 };
     const topology = pods({}, {});
     const run = runFault(
@@ -183,7 +185,7 @@ describe('probes', () => {
         ),
       },
     );
-    // Who was there from the beginning is not asked. Three times half a second after the start, and up to another half.
+    // Containers present from the start skip the probe. Three failures take 1.5 s, plus up to 0.5 s of offset.
     expect(run.between(0, FAULT_MS, 'exit')).toEqual([]);
     const [ended = 0] = run.between(FAULT_MS, END_MS, 'exit').map(({ at }) => at / 1000 - FAULT_MS);
     expect(ended).toBeGreaterThanOrEqual(1500);

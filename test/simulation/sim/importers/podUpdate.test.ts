@@ -33,7 +33,7 @@ spec: { selector: { app: ${name} } }
 
 const surge = (options: string): string => `strategy: { rollingUpdate: { ${options} } }`;
 
-describe('manifests', () => {
+describe('update strategies in Kubernetes manifests', () => {
   test.each([
     ['StatefulSet', 3, '', undefined],
     ['StatefulSet', 3, 'updateStrategy: { type: RollingUpdate, rollingUpdate: { partition: 0 } }', undefined],
@@ -45,11 +45,11 @@ describe('manifests', () => {
     ['Deployment', 1, 'strategy: { type: Recreate }', { strategy: 'recreate' }],
     ['Deployment', 1, surge('maxSurge: 0, maxUnavailable: 1'), undefined],
     ['Deployment', 5, surge('maxSurge: 0, maxUnavailable: 50%'), { strategy: 'rolling', unavailableMax: 2 }],
-  ])('%s of %i with "%s"', (kind, replicas, spec, update) => {
+  ])('the update strategy of a %s with %i replicas and "%s" is imported', (kind, replicas, spec, update) => {
     expect(updateIn(workload(kind, replicas, spec))).toEqual(update);
   });
 
-  test('a strategy that Kubernetes rejects is an error with its place', () => {
+  test('an update strategy that Kubernetes rejects gives an error with its file, line and key', () => {
     expect(() => load(workload('StatefulSet', 1, 'updateStrategy: { type: Recreate }'))).toThrow(
       /a\.yaml:7: .*updateStrategy\.type: must be RollingUpdate or OnDelete, not 'Recreate'/,
     );
@@ -58,12 +58,12 @@ describe('manifests', () => {
     );
   });
 
-  test('what is not modelled is an omission', () => {
+  test('maxUnavailable of a StatefulSet is reported as not modelled', () => {
     const { omissions } = load(workload('StatefulSet', 3, 'updateStrategy: { rollingUpdate: { maxUnavailable: 2 } }'));
     expect(omissions).toEqual([{ name: 'setting', text: expect.stringContaining('maxUnavailable: is not modelled') }]);
   });
 
-  test("an operator's resource passes its strategy on", () => {
+  test("the update strategy in an operator's custom resource applies to its pods", () => {
     const text = `apiVersion: redis.redis.opstreelabs.in/v1beta2
 kind: RedisReplication
 metadata: { name: cache }
@@ -84,15 +84,17 @@ test.each([
   ['cluster: { slaveCount: 2 }\nslave: { statefulset: { updateStrategy: OnDelete } }', { strategy: 'onDelete' }],
   ['valkeyConfig: ""\ndataStorage: { enabled: false }', { strategy: 'rolling', surgeMax: 1 }],
   ['valkeyConfig: ""\ndeploymentStrategy: Recreate', { strategy: 'recreate' }],
-])('chart values %j', (text, update) => expect(updateIn(text)).toEqual(update));
+])('the update strategy is imported from the chart values %j', (text, update) =>
+  expect(updateIn(text)).toEqual(update),
+);
 
-describe('the rolling update of check', () => {
+describe('the rolling update fault case of check', () => {
   const run = (text: string): ReturnType<typeof runFaultCase> => {
     const topology = load(text);
     return runFaultCase(caseScenario(topology, faultCaseNamed(topology, 'redis/rolling-update'), 30_000), 1);
   };
 
-  test('finds an outage with Recreate, and none with a surge', () => {
+  test('updating a Deployment causes an outage with Recreate, but almost none with a surge pod', () => {
     expect(run(workload('Deployment', 1, 'strategy: { type: Recreate }')).writeOutageMs).toBeGreaterThan(2000);
     const { writeOutageMs, problems, primaries, before } = run(workload('Deployment', 1));
     expect(writeOutageMs).toBeLessThan(300);
@@ -100,29 +102,29 @@ describe('the rolling update of check', () => {
     expect(before.lost).toBeGreaterThan(0);
   });
 
-  test('leads the replicas to the new primary', () => {
+  test('replicas reconnect to the new pod after a rolling update of the primary', () => {
     const replicas = workload('Deployment', 2, '', '--replicaof, redis, "6379"', 'replica');
     const { problems, outcome } = run(`${workload('Deployment', 1)}---${replicas}`);
     expect(problems).toEqual([]);
     expect(outcome.redundancy).toMatchObject({ value: { state: 'restored' } });
   });
 
-  test('does not count a surge pod as one more replica', () => {
+  test('a surge pod does not count as an extra replica when redundancy is measured', () => {
     const replicas = workload('Deployment', 2, 'minReadySeconds: 10', '--replicaof, main, "6379"');
     const { outcome } = run(`${workload('Deployment', 1, '', '', 'main')}---${replicas}`);
     expect(outcome.redundancy).toMatchObject({ value: { state: 'kept' } });
   });
 
-  test('lasts until the pauses between pods are over', () => {
+  test('a rolling update lasts until minReadySeconds has passed', () => {
     expect(run(workload('StatefulSet', 1, 'minReadySeconds: 300')).strikes[0]).toMatch(/^1 pod replaced after 30\d/);
   });
 
-  test('measures no downtime with OnDelete', () => {
+  test('the downtime of a rolling update is not measured with the strategy OnDelete', () => {
     const { outcome, problems } = run(workload('StatefulSet', 1, 'updateStrategy: { type: OnDelete }'));
     expect([outcome.downtime.measured, problems]).toEqual([false, []]);
   });
 
-  test('measures no downtime for a drain that the disruption budget blocks', () => {
+  test('downtime is not measured for a drain that the disruption budget blocks', () => {
     const drained = (minAvailable: number): ReturnType<typeof runFaultCase> => {
       const topology = load(`${workload('StatefulSet', 1)}---
 apiVersion: policy/v1
@@ -143,13 +145,13 @@ describe('stop_grace_period', () => {
   const stepOf = (topology: Topology): unknown =>
     caseScenario(topology, faultCaseNamed(topology, 'redis/replace'), 30_000).plan;
 
-  test('is the grace period of the fault replace', () => {
+  test('stop_grace_period sets the grace period of the replace fault case', () => {
     expect(stepOf(compose('stop_grace_period: 1m30s'))).toMatchObject([{ with: { graceMs: 90_000 } }]);
     expect(stepOf(compose(''))).toMatchObject([{ with: { graceMs: 10_000 } }]);
     expect(compose('').processes[0]).not.toHaveProperty('graceMs');
   });
 
-  test('must be a duration', () => {
+  test('a stop_grace_period that is not a duration is rejected', () => {
     expect(() => compose('stop_grace_period: soon')).toThrow(/stop_grace_period: 'soon' is not a valid duration/);
   });
 });

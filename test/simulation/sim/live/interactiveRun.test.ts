@@ -33,7 +33,9 @@ const started = (shape: Shape, open: OpenOptions = {}, options: InteractiveOptio
 
 const pass = (run: InteractiveRun, seconds: number): void => run.advance(run.nowMicros + seconds * SECOND);
 
-/** A connection whose function returns the reply within 10 ms, if there is one. */
+/**
+ * Connects, and returns a function that sends a command and returns its reply, or undefined after 10 ms without one.
+ */
 const dial = (run: InteractiveRun, host: string, port = 6379, client = 'outside') => {
   const decoder = new ReplyDecoder();
   let connection: Connection | undefined;
@@ -47,7 +49,7 @@ const dial = (run: InteractiveRun, host: string, port = 6379, client = 'outside'
   };
 };
 
-/** Through a file, as `replay` reads it. */
+/** Serialises the recording as a saved run, reads it back as `replay` does, and runs it. */
 const replayed = (recording: ExpandedScenario | null): RunReport => {
   const text = savedRunText(saveRun(recording as ExpandedScenario, 1, ''));
   return runScenario(readSavedRun(JSON.parse(text), 'run.json').scenario, 1);
@@ -57,7 +59,7 @@ const lineOf = ({ outcome }: RunReport, topic: string): string | undefined =>
   outcome?.summary.find((line) => line.topic === topic)?.text;
 
 describe('an interactive run', () => {
-  test.each(SHAPES)('%s starts healthy and with an empty database', (shape) => {
+  test.each(SHAPES)('an interactive %s deployment starts healthy and with an empty database', (shape) => {
     const run = started(shape);
     pass(run, 1);
     expect(dial(run, 'n1')('DBSIZE')).toBe(0);
@@ -66,7 +68,7 @@ describe('an interactive run', () => {
     expect([...failures, ...verdicts.filter(({ verdict }) => verdict === 'violated')]).toEqual([]);
   });
 
-  test('loses the write that an isolated primary acknowledges, and only that one', () => {
+  test('an interactive run loses only the write that an isolated primary acknowledged', () => {
     const run = started('sentinel');
     const send = dial(run, 'n1');
     send('SET', 'kept', '1');
@@ -86,7 +88,7 @@ describe('an interactive run', () => {
     ]);
   });
 
-  test('refuses, is silent or accepts according to the fault', () => {
+  test('connections are refused after a kill, unanswered after a power loss and accepted in a pause', () => {
     const run = started('replication');
     const reach = (): string => run.reach('outside', { host: 'n2', port: 6379 });
     const seen = ['kill', 'power', 'pause'].map((fault) => {
@@ -114,7 +116,7 @@ describe('an interactive run', () => {
     { minLength: 4, maxLength: 14 },
   );
 
-  test('has a recording that gives the same report, whatever was done', () => {
+  test('replaying the recording of a random interactive session gives the same report', () => {
     fc.assert(
       fc.property(fc.constantFrom(...SHAPES), moves, (shape, all) => {
         const run = started(shape);
@@ -130,19 +132,22 @@ describe('an interactive run', () => {
     );
   });
 
-  test.each(['sentinel/primary-killed', 'sentinel/helm-rolling-update'])('replays %s, ended early or late', (name) => {
-    const scenario = openScenario(scenarioOf('test', name));
-    for (const seconds of [3, 33]) {
-      const run = new InteractiveRun(scenario, 1);
-      pass(run, seconds);
-      const recording = run.recording();
-      const report = run.finish();
-      expect(report.strikes.every(({ atMs }) => atMs === null || atMs <= seconds * 1000)).toBe(true);
-      expect(replayed(recording)).toEqual(report);
-    }
-  });
+  test.each(['sentinel/primary-killed', 'sentinel/helm-rolling-update'])(
+    'an interactive run of %s replays identically, whether it is ended early or late',
+    (name) => {
+      const scenario = openScenario(scenarioOf('test', name));
+      for (const seconds of [3, 33]) {
+        const run = new InteractiveRun(scenario, 1);
+        pass(run, seconds);
+        const recording = run.recording();
+        const report = run.finish();
+        expect(report.strikes.every(({ atMs }) => atMs === null || atMs <= seconds * 1000)).toBe(true);
+        expect(replayed(recording)).toEqual(report);
+      }
+    },
+  );
 
-  test('stops a recorded client that receives other replies, but not a scripted one', () => {
+  test('a replay stops a recorded client that receives different replies, unless it is scripted', () => {
     const [reactive, scripted] = [false, true].map((isScripted) => {
       const run = started('standalone', { isScripted });
       const send = dial(run, 'n1');
@@ -154,7 +159,7 @@ describe('an interactive run', () => {
     expect([scripted?.commands, scripted?.silentFromMs]).toEqual([3, undefined]);
   });
 
-  test('counts a lost shard as downtime until the client uses its slots again', () => {
+  test('a dead shard counts as downtime until the client uses its slots again', () => {
     const outageOf = (returnsAfterSeconds: number | null) => {
       const run = started('cluster');
       const [first, second] = [dial(run, 'n1'), dial(run, 'n2')];
@@ -176,7 +181,7 @@ describe('an interactive run', () => {
     expect(outageOf(null)).toMatchObject({ measured: false, reason: { text: expect.stringContaining('slots of n1') } });
   });
 
-  test('counts the time in which a client could not connect, although it had no connection to lose', () => {
+  test("a power loss counts as a client's downtime even if none of its commands failed", () => {
     const run = started('standalone');
     const once = dial(run, 'n1');
     once('SET', 'a', '1');
@@ -189,7 +194,7 @@ describe('an interactive run', () => {
     expect(own?.downtime).toMatchObject({ value: { totalMs: expect.closeTo(3050, -2.4) } });
   });
 
-  test('ends the downtime of a client with a read from the primary, and blames no failover on a single server', () => {
+  test("a successful read ends a client's downtime, which is attributed to the partition", () => {
     const run = started('standalone');
     const send = dial(run, 'n1');
     send('SET', 'a', '1');
@@ -204,7 +209,7 @@ describe('an interactive run', () => {
     expect(lineOf(report, 'applications')).toContain('does not prove that all work resumed');
   });
 
-  test('lists the faults that still have an effect, and repairs an outside client too', () => {
+  test("the run's state lists only active faults, and repair also restores an external client", () => {
     const run = started('replication');
     const active = (...steps: string[]): string[] => {
       for (const [kind = '', target = ''] of steps.map((step) => step.split(' '))) run.inject({ do: kind, target });
@@ -216,7 +221,7 @@ describe('an interactive run', () => {
     expect(dial(run, 'n1')('ECHO', 'back')).toBe('back');
   });
 
-  test('does not count a mistyped command or a write to a replica as downtime', () => {
+  test('a mistyped command or a write to a replica does not count as downtime', () => {
     const run = started('replication');
     const send = dial(run, 'n1');
     send('SET', 'a', '1');
@@ -227,7 +232,7 @@ describe('an interactive run', () => {
     expect(run.finish().outcome?.availability.downtime).toMatchObject({ value: { totalMs: 0 } });
   });
 
-  test('reads the data back from a replica that was promoted manually', () => {
+  test('the final read uses a replica that was promoted manually', () => {
     const run = started('replication');
     dial(run, 'n1')('SET', 'a', '1');
     run.inject({ do: 'kill', target: 'primary' });
@@ -236,7 +241,7 @@ describe('an interactive run', () => {
     expect(run.finish().ledger).toMatchObject({ acknowledged: 2, survived: 2 });
   });
 
-  test('keeps serving beyond the limit of its recording, and reports what it did not measure', () => {
+  test('an interactive run keeps serving past its recording limit, and reports what was not measured', () => {
     const run = started('standalone', {}, { recordingBytesMax: 20_000 });
     const send = dial(run, 'n1');
     const replies = Array.from({ length: 100 }, () => send('INCR', 'n'));
@@ -247,7 +252,7 @@ describe('an interactive run', () => {
     expect(report.outcome?.availability.downtime.measured).toBe(false);
   });
 
-  test('keeps passwords out of its recording', () => {
+  test('the recording of an interactive run contains no passwords', () => {
     const run = started('standalone');
     run.inject({ do: 'command', target: 'n1', with: { argv: ['CONFIG', 'SET', 'requirepass', 'hunter2-secret'] } });
     const send = dial(run, 'n1');
@@ -262,7 +267,7 @@ describe('an interactive run', () => {
     [{ do: 'kill' }, /requires a target/],
     [{ do: 'partition', with: { groups: 'n1' } }, /inject\.with\.groups/],
     [null, /expected an object/],
-  ])('refuses the step %j and continues', (step, message) => {
+  ])('injecting the invalid step %j throws and leaves the plan unchanged', (step, message) => {
     const run = started('standalone');
     expect(() => run.inject(step as Step)).toThrow(message);
     expect(run.recording()?.plan).toEqual([]);

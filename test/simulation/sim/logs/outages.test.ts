@@ -1,4 +1,4 @@
-/** Real outages: the report is compared with what was done to the servers, and with what their writers counted. */
+/** Analyses the logs of real outages, and compares the report with the known faults and the writers' own counts. */
 import { describe, expect, test } from 'vitest';
 import type { Incident, TimeBounds } from '../../../../sim/logs/incidents/finding.ts';
 import { byHarm } from '../../../../sim/logs/incidentLines.ts';
@@ -19,8 +19,8 @@ const expectWithin = (bounds: TimeBounds | null | undefined, clock: string, widt
   expect(Number(latestMs) - Number(earliestMs)).toBeLessThanOrEqual(widthMs);
 };
 
-describe('with all logs', () => {
-  test('a killed primary is replaced, at a loss that cannot be known', () => {
+describe('log analysis with the logs of all nodes', () => {
+  test('the logs of a killed primary show its replacement and a loss of unknown size', () => {
     const incident = first(outageFiles('killed'));
     expect(incident).toMatchObject({ node: 'redis-a', successor: 'redis-c', loss: { extent: 'unknown' } });
     expectWithin(incident.outage?.began, '10:08:31.731', 500);
@@ -28,7 +28,7 @@ describe('with all logs', () => {
     expect(kindsOf(incident, 'cause')).toEqual(['inferred killed']);
   });
 
-  test('a paused primary is not taken for a killed one, and its loss has an upper limit', () => {
+  test('a paused primary is not mistaken for a killed one, and its loss has an upper bound', () => {
     const incident = first(outageFiles('paused'));
     expectWithin(incident.outage?.began, '10:09:49.126', 3000);
     expectWithin(incident.outage?.ended, '10:09:56.945', 2500);
@@ -37,7 +37,7 @@ describe('with all logs', () => {
     expect(incident.loss).toEqual({ extent: 'bytes', bytesMax: 256_348 });
   });
 
-  test('a full buffer is no outage', () => {
+  test("a replica's output buffer overflow is reported as a replication incident, not an outage", () => {
     const { incidents } = analysed(outageFiles('buffer')).report;
     expect(incidents).toMatchObject([{ kind: 'replication', node: 'redis-b' }]);
     expect(incidents[0]).not.toHaveProperty('outage');
@@ -46,7 +46,7 @@ describe('with all logs', () => {
     );
   });
 
-  test('sentinels that are gone prevent a failover, and the empty primary is copied', () => {
+  test('the analysis finds that removed sentinels prevented a failover, and that all data was lost', () => {
     const incident = first(outageFiles('forgotten'));
     expectWithin(incident.outage?.began, '10:12:32.621', 500);
     expectWithin(incident.outage?.ended, '10:13:32.702', 500);
@@ -58,22 +58,22 @@ describe('with all logs', () => {
   });
 });
 
-describe.each(['killed', 'paused', 'buffer', 'forgotten'])('%s', (name) => {
+describe.each(['killed', 'paused', 'buffer', 'forgotten'])('the logs of the outage "%s"', (name) => {
   const files = outageFiles(name);
   const expected = first(files);
 
-  test('every statement cites lines that say what it quotes', () => {
+  test('every statement of the analysis quotes its log lines accurately', () => {
     for (const { lines } of expected.statements) {
       expect(lines.length).toBeGreaterThan(0);
       for (const { file, line, text } of lines) expect(files[file]?.split('\n')[line - 1]).toContain(text);
     }
   });
 
-  test.each(Object.keys(COLLECTORS))('reads the same through %s', (collector) =>
+  test.each(Object.keys(COLLECTORS))('the analysis is the same for logs in the format of %s', (collector) =>
     expect(textsOf(first(COLLECTORS[collector]?.(outageLines(name)) ?? {}))).toEqual(textsOf(expected)),
   );
 
-  test('reads the same from rotated files that overlap', () => {
+  test('the analysis is the same for rotated log files that overlap', () => {
     const rotated = Object.entries(files).flatMap(([file, text]) => {
       const lines = text.split('\n');
       return [
@@ -84,7 +84,7 @@ describe.each(['killed', 'paused', 'buffer', 'forgotten'])('%s', (name) => {
     expect(textsOf(first(Object.fromEntries(rotated) as Files))).toEqual(textsOf(expected));
   });
 
-  test('has the same limits if all logs are pasted into one text', () => {
+  test('the outage and loss are the same if all logs are pasted into one text', () => {
     const { outage, loss } = first({
       '<stdin>': Object.entries(files)
         .map(([file, text]) => `From ${file}:\n\n${text}`)
@@ -94,7 +94,7 @@ describe.each(['killed', 'paused', 'buffer', 'forgotten'])('%s', (name) => {
   });
 });
 
-test('a log in another time zone is aligned', () => {
+test('a log in another time zone is aligned with the other logs', () => {
   const files = outageFiles('paused');
   const { report } = analysed({
     ...files,
@@ -106,7 +106,7 @@ test('a log in another time zone is aligned', () => {
   expect(report.incidents.map(textsOf)).toEqual(analysed(files).report.incidents.map(textsOf));
 });
 
-test('sentinels alone cannot tell a crash from a pause, and name the log that would', () => {
+test('with only sentinel logs the cause is unknown, and the report names the log that is needed', () => {
   const incident = first(only(outageFiles('killed'), /sentinel/));
   expect(kindsOf(incident, 'cause')).toEqual(['unknown unreachable']);
   expect(textsOf(incident).join(' ')).toContain('The log of 127.0.0.1:21900');

@@ -7,7 +7,7 @@ import type { Timers } from '../../../../sim/scenario.ts';
 const scenario = { ...loadInput('cluster/primary-killed').scenario, durationMs: 30_000, settlingMs: 1000 };
 const hashOf = (timers: Timers) => runScenario({ ...scenario, timers }, 1).traceHash;
 
-test('a saved run replays with the timers that it records, and an older one with aligned timers', () => {
+test('a saved run replays with its recorded timers mode, or with aligned timers if it has none', () => {
   const [spread, aligned] = [hashOf('spread'), hashOf('aligned')];
   const { timers, ...older } = saveRun(scenario, 1, spread);
   const replayed = (saved: object) => runScenario(readSavedRun(saved, 'run.json').scenario, 1).traceHash;

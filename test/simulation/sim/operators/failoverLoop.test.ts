@@ -1,11 +1,11 @@
-/** spotahome's operator, judged by the state of the servers after its passes. */
+/** Tests the model of spotahome's redis-operator by the state of the servers after its reconcile passes. */
 import { describe, expect, test } from 'vitest';
 import { did, failover, roles, run, step } from '../../../unit/sim/operators/operatedRun.ts';
 
 const SHOP = failover('redis: { replicas: 2 }');
 
 describe('the operator of a RedisFailover', () => {
-  test('leaves a healthy deployment alone, and names the version that was read', () => {
+  test('the operator leaves a healthy deployment alone, and the summary names the modelled version', () => {
     const report = run(SHOP, [], 80);
     expect(report.operator?.actions).toEqual([]);
     expect(report.outcome?.summary.map(({ text }) => text)).toContainEqual(
@@ -13,7 +13,7 @@ describe('the operator of a RedisFailover', () => {
     );
   });
 
-  test('updates one pod per pass, each once the other is in sync, and the primary last', () => {
+  test('the operator updates one pod at a time, waits for its sync, and updates the primary last', () => {
     const report = run(SHOP, [step(20, 'rollingUpdate', 'rfr-a-0')], 220);
     expect(did(report, 'delete', 'attach')).toEqual([
       'deleted rfr-a-1 to update it',
@@ -29,21 +29,21 @@ describe('the operator of a RedisFailover', () => {
     expect(report.ledger.lostWrites.filter(({ acknowledgedMs }) => acknowledgedMs < deletedMs)).toEqual([]);
   });
 
-  test('gives each new pod of an update the start time of the step', () => {
+  test("the step's startMs applies to each pod that the operator replaces", () => {
     const report = run(SHOP, [step(20, 'rollingUpdate', 'rfr-a-0', { with: { startMs: 100_000 } })], 400);
     expect(Number(/^2 pods replaced after ([\d.]+) s/.exec(report.strikes[0]?.outcome ?? '')?.[1])).toBeGreaterThan(
       200,
     );
   });
 
-  test('sets up new sentinels, which clients do not ask until then', () => {
+  test('the operator configures replaced sentinels, so that a later failover still works', () => {
     const report = run(SHOP, [step(20, 'rollingUpdate', 'rfs-a-0'), step(230, 'power', 'rfr-a-0')], 260);
     expect(did(report, 'monitor')).toEqual([2, 1, 0].map((index) => `pointed rfs-a-${index}-new at rfr-a-0`));
     expect(roles(report)['rfr-a-1']).toBe('primary');
     expect(report.unavailableMs).toBeLessThan(10_000);
   });
 
-  test('attaches no new pod while it is down, and does after its restart and the lease', () => {
+  test('a new pod is attached only after the operator has restarted and acquired its lease', () => {
     const plan = [step(20, 'kill', 'redis-operator', { forMs: 60_000 }), step(21, 'deletePod', 'rfr-a-1')];
     expect(roles(run(SHOP, plan, 79))['rfr-a-1']).toBe('127.0.0.1:6379');
     const report = run(SHOP, plan, 110);
@@ -51,7 +51,7 @@ describe('the operator of a RedisFailover', () => {
     expect(Math.floor((report.operator?.actions[0]?.atMs ?? 0) / 1000)).toBe(95);
   });
 
-  test('promotes the oldest pod after all have restarted, and the causes of the losses name it', () => {
+  test("the operator promotes the oldest pod after all have restarted, and is named as the loss's cause", () => {
     const plan = [step(20, 'deletePod', 'rfr-a-1'), step(22, 'kill', 'rfr-a-0')];
     const report = run(SHOP, [step(16, 'pause', 'redis-operator', { forMs: 14_000 }), ...plan], 70);
     expect(did(report, 'promote')).toEqual([
@@ -61,7 +61,7 @@ describe('the operator of a RedisFailover', () => {
     expect(report.ledger.lostWrites[0]?.cause).toContain('redis-operator promoted rfr-a-0');
   });
 
-  test('does nothing while an evicted pod is terminating on a lost node', () => {
+  test('the operator does nothing while an evicted pod is terminating on a lost node', () => {
     const text = failover(
       'redis: { replicas: 2 }, sentinel: { tolerations: [{ operator: Exists, tolerationSeconds: 0 }] }',
     );
@@ -70,7 +70,7 @@ describe('the operator of a RedisFailover', () => {
     expect(did(report, 'attach')).toEqual([]);
   });
 
-  test('applies customConfig again only at its next pass', () => {
+  test('the operator reapplies customConfig to a restarted server only at its next reconcile pass', () => {
     const text = failover('redis: { replicas: 2, customConfig: ["maxmemory 1gb"] }');
     const get = { with: { argv: ['CONFIG', 'GET', 'maxmemory'] } };
     const plan = [5, 11, 60].map((seconds) => step(seconds, 'command', 'rfr-a-1', get));

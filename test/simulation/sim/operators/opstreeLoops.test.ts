@@ -1,11 +1,11 @@
-/** OT-CONTAINER-KIT's operator, with the probes and hooks of its pods. */
+/** Tests the model of OT-CONTAINER-KIT's operator, with the probes and hooks of its pods. */
 import { describe, expect, test } from 'vitest';
 import { did, opstree, roles, run, step } from '../../../unit/sim/operators/operatedRun.ts';
 
 const replication = (spec: string): string => opstree('RedisReplication', 'a', `clusterSize: 2, ${spec}`);
 
 describe('a RedisReplication', () => {
-  test('keeps the recorded primary although it is empty, and the cause says who emptied the other', () => {
+  test("the operator keeps its recorded primary even when empty, and is named as the loss's cause", () => {
     const down = step(20, 'kill', 'redis-operator', { forMs: 15_000 });
     const promotion = step(21, 'promote', 'a-1');
     const report = run(replication(''), [down, promotion, step(22, 'deletePod', 'a-0')], 80);
@@ -14,7 +14,7 @@ describe('a RedisReplication', () => {
     expect(report.ledger.lostWrites[0]?.cause).toContain('redis-operator made a-1 a replica of a-0');
   });
 
-  test('serves no client from a new pod until the operator has labelled it', () => {
+  test('a new primary pod serves no clients until the operator has labelled it', () => {
     const report = run(
       replication('storage: {}'),
       [step(20, 'pause', 'redis-operator', { forMs: 50_000 }), step(21, 'deletePod', 'a-0')],
@@ -25,17 +25,17 @@ describe('a RedisReplication', () => {
     expect([report.ledger.lost, roles(report)]).toEqual([0, { 'a-0': 'primary', 'a-1': 'a-0' }]);
   });
 
-  test('has a server killed that hangs for half a minute', () => {
+  test('a hung RedisReplication server is restarted by its liveness probe', () => {
     const { nodeHistories = [] } = run(replication('storage: {}'), [step(20, 'pause', 'a-1')], 100);
     const restartedMs = nodeHistories[1]?.states.find(
       ({ fromMs, state }) => fromMs > 21_000 && state !== 'paused',
     )?.fromMs;
-    // Three probes, 10 s apart, and the grace period.
+    // The restart follows three failed probes, 10 s apart, and the grace period.
     expect(restartedMs).toBeGreaterThan(71_000);
     expect(restartedMs).toBeLessThan(82_000);
   });
 
-  test('with embedded sentinels fails over before the primary is terminated', () => {
+  test('a RedisReplication with embedded sentinels fails over before its primary is terminated', () => {
     const report = run(opstree('RedisReplication', 'a', 'sentinel: { size: 3 }'), [step(20, 'deletePod', 'a-0')], 100);
     expect(report.failovers?.[0]?.atMs).toBeLessThan(20_100);
     expect(roles(report)['a-0']).toMatch(/^a-[12]$/);
@@ -63,13 +63,13 @@ describe('a RedisCluster', () => {
   const cluster = (keepsNodes: boolean): string =>
     opstree('RedisCluster', 'a', `storage: { nodeConfVolume: ${keepsNodes} }`);
 
-  test("orders a failover in a primary's hook", () => {
+  test('deleting a RedisCluster primary triggers a failover from its preStop hook', () => {
     const report = run(cluster(true), [step(20, 'deletePod', 'a-leader-1')], 45);
     expect(roles(report)).toMatchObject({ 'a-leader-1': 'a-follower-1', 'a-follower-1': 'primary' });
     expect(report.failovers?.[0]?.atMs).toBeLessThan(21_000);
   });
 
-  test('is joined again after all pods have moved', () => {
+  test('the operator rejoins a RedisCluster with CLUSTER MEET after all pods have new addresses', () => {
     const report = run(
       cluster(true),
       ['leader', 'follower'].flatMap((set) => [0, 1, 2].map((index) => step(20, 'deletePod', `a-${set}-${index}`))),
@@ -79,10 +79,10 @@ describe('a RedisCluster', () => {
     expect(report.verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('holds');
   });
 
-  test('is not repaired once a pod has lost nodes.conf', () => {
+  test('the operator does not repair a RedisCluster after a pod has lost its nodes.conf', () => {
     const report = run(cluster(false), [step(20, 'deletePod', 'a-follower-1')], 100);
     expect(did(report, 'wait').at(-1)).toBe('waits: a-leader-0 lists 7 nodes instead of 6');
-    // It claims the slots of the keys on its volume, and replicates from the primary to which it loses them.
+    // The new pod claims the slots of the keys on its volume, loses them to their primary, and becomes its replica.
     expect(roles(report)['a-follower-1']).toBe('a-leader-1');
   });
 });

@@ -1,4 +1,4 @@
-/** What can be seen of real servers gives the downtime that the simulation knows exactly. */
+/** Checks that downtime estimated only from data observable on real servers matches the simulation's exact value. */
 import { expect, test } from 'vitest';
 import { measureVirtual } from '../../../../scenarios/cli/compare/measureVirtual.ts';
 import { FIDELITY_SCENARIOS } from '../../../tools/fidelity/fidelityList.ts';
@@ -7,15 +7,18 @@ import { downtimeLengths } from '../../../../sim/outcome/availability.ts';
 import { resolvedScenario } from '../../resolved.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
 
-/** Discarded writes, a crash that is no downtime before it, and one shard of several. */
+/** The scenarios that CI always runs: discarded writes, writes lost in a later crash, and an outage of one shard. */
 const FIRST = ['sentinel/minority-primary', 'replication/wait-and-still-lost', 'cluster/partial-coverage'];
-/** Clients write ten times a second. */
+/** The tolerance is two write intervals, as clients write ten times a second. */
 const TOLERANCE_MS = 200;
 
-test.each(fewerInCi([...new Set([...FIRST, ...FIDELITY_SCENARIOS])], FIRST.length))('%s', (name) => {
-  const scenario = resolvedScenario(name);
-  const known = downtimeLengths(runScenario(scenario, 1).outcome?.availability ?? expect.fail('no outcome'));
-  const { figures } = measureVirtual(scenario, 1);
-  expect(Math.abs((figures.downtimeMs ?? Infinity) - (known.downtimeMs ?? 0))).toBeLessThan(TOLERANCE_MS);
-  expect(Math.abs((figures.cutOffMs ?? 0) - (known.cutOffMs ?? 0))).toBeLessThan(TOLERANCE_MS);
-});
+test.each(fewerInCi([...new Set([...FIRST, ...FIDELITY_SCENARIOS])], FIRST.length))(
+  'the observed downtime of %s matches its exact simulated downtime',
+  (name) => {
+    const scenario = resolvedScenario(name);
+    const known = downtimeLengths(runScenario(scenario, 1).outcome?.availability ?? expect.fail('no outcome'));
+    const { figures } = measureVirtual(scenario, 1);
+    expect(Math.abs((figures.downtimeMs ?? Infinity) - (known.downtimeMs ?? 0))).toBeLessThan(TOLERANCE_MS);
+    expect(Math.abs((figures.cutOffMs ?? 0) - (known.cutOffMs ?? 0))).toBeLessThan(TOLERANCE_MS);
+  },
+);

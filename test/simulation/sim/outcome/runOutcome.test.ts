@@ -1,5 +1,6 @@
 /**
- * The outcome of small runs whose result follows from their plan. `test/gate` compares it with an independent client.
+ * Tests the outcome of small runs whose result is evident from their plan. `test/gate` compares outcomes with an
+ * independent client.
  */
 import { describe, expect, test } from 'vitest';
 import { runReportText } from '../../../../scenarios/cli/output/runReport.ts';
@@ -20,7 +21,7 @@ const PAIR = { processes: [{ name: 'n1' }, { name: 'n2', follows: 'n1' }] };
 const KILL = { when: { atMs: 10_000 }, do: 'kill', target: 'n1' } as const;
 
 describe('data loss', () => {
-  test('is not measured if nothing can be read back, and is after a restart', () => {
+  test('data loss is not measured if the server stays down, unless restartsIfDown is set', () => {
     const dead = { topology: alone(['save', '']), plan: [KILL] };
     expect(outcomeOf(dead)).toMatchObject({ data: { measured: false }, restarted: [] });
     expect(outcomeOf({ ...dead, restartsIfDown: true })).toMatchObject({
@@ -30,7 +31,7 @@ describe('data loss', () => {
     });
   });
 
-  test('with snapshots only is bounded by their interval, whenever the crash comes', () => {
+  test('with only snapshots, the RPO follows the save interval, whenever the crash happens', () => {
     for (const atMs of [7000, 10_000]) {
       const { data } = outcomeOf({
         topology: alone(['save', '5', '1']),
@@ -40,7 +41,7 @@ describe('data loss', () => {
     }
   });
 
-  test('under replication lag is that lag', () => {
+  test('the RPO of a failover to a lagging replica equals the lag', () => {
     const { data } = outcomeOf({
       topology: {
         processes: [
@@ -61,7 +62,7 @@ describe('data loss', () => {
     });
   });
 
-  test('by FLUSHALL is the whole dataset', () => {
+  test('FLUSHALL is reported as a loss of the whole dataset', () => {
     const { data } = outcomeOf({
       topology: alone(),
       plan: [{ when: { atMs: 10_000 }, do: 'command', target: 'n1', with: { argv: ['FLUSHALL'] } }],
@@ -69,7 +70,7 @@ describe('data loss', () => {
     expect(data).toMatchObject({ value: { extent: 'dataset' } });
   });
 
-  test('of workloads that the ledger does not follow is not zero', () => {
+  test('data loss is not measured for a workload that the ledger does not track', () => {
     expect(
       outcomeOf({ topology: alone(), workload: { clients: [{ name: 'C1', kind: 'counter' }] } }).data,
     ).toMatchObject({ measured: false });
@@ -77,7 +78,7 @@ describe('data loss', () => {
 });
 
 describe('downtime', () => {
-  test('of less than a second is not none', () => {
+  test('a downtime of less than a second is still reported', () => {
     const { downtime } = outcomeOf({
       topology: alone(['appendonly', 'yes']),
       plan: [{ ...KILL, forMs: 500 }],
@@ -87,7 +88,7 @@ describe('downtime', () => {
     });
   });
 
-  test('that lasts as long as its fault has no length', () => {
+  test('an outage that lasts until its fault is cleared is reported as afterRepair, with no total', () => {
     const { downtime } = outcomeOf({ topology: alone(), plan: [{ ...KILL, do: 'pause' }] }).availability;
     expect(downtime).toEqual({
       measured: true,
@@ -100,7 +101,7 @@ describe('downtime', () => {
     });
   });
 
-  test('is not measured in a cluster that was never created', () => {
+  test('downtime is not measured in a cluster that was never created', () => {
     const processes = ['n1', 'n2', 'n3'].map((name) => ({ name }));
     const { availability } = outcomeOf({
       topology: { processes, cluster: {} },
@@ -109,7 +110,7 @@ describe('downtime', () => {
     expect(availability).toMatchObject({ downtime: { measured: false }, groups: [] });
   });
 
-  test('that never ends meets no bound, however long', () => {
+  test('an outage that never ends fails any downtime limit, however large', () => {
     const expects = { downtimeMs: { max: 3_600_000 }, verdicts: { 'service-restored': 'any' } } as const;
     const failuresAfter = (step: typeof KILL & { forMs?: number }) =>
       runScenario(
@@ -130,7 +131,7 @@ describe('downtime', () => {
     expect(failuresAfter({ ...KILL, forMs: 1000 })).toEqual([]);
   });
 
-  test('that reaches the recovery phase does not hide earlier outages', () => {
+  test('an outage that lasts into the recovery phase does not hide earlier outages', () => {
     const pause = { do: 'pause', target: 'n1' } as const;
     const outcome = outcomeOf({
       topology: alone(),
@@ -144,7 +145,7 @@ describe('downtime', () => {
     );
   });
 
-  test('in a split brain counts the discarded writes, and the report neither hides the loss nor shows addresses', () => {
+  test('a split brain counts discarded writes as downtime, and its report leads with the loss', () => {
     const scenario = resolvedScenario('sentinel/minority-primary');
     const report = runScenario(scenario, 1);
     const [minority, majority] = report.outcome?.availability.groups ?? [];
@@ -166,7 +167,7 @@ describe('downtime', () => {
 });
 
 describe('redundancy', () => {
-  test('does not count a replica of a second primary that no client uses', () => {
+  test('a replica of an unused second primary does not count towards redundancy', () => {
     const { redundancy } = outcomeOf({
       topology: {
         processes: [{ name: 'n1', aliases: ['db'] }, ...['n2', 'n3'].map((name) => ({ name, follows: 'n1' }))],
@@ -181,7 +182,7 @@ describe('redundancy', () => {
     expect(redundancy).toMatchObject({ value: { state: 'degraded', replicas: 2, inSync: 0, missing: ['n1', 'n3'] } });
   });
 
-  test('is kept, restored or never restored', () => {
+  test('redundancy is reported as kept, restored or never restored', () => {
     const kill = { ...KILL, target: 'n2' };
     expect(outcomeOf({ topology: PAIR }).redundancy).toEqual({ measured: true, value: { state: 'kept' } });
     expect(
@@ -194,7 +195,7 @@ describe('redundancy', () => {
     );
   });
 
-  test('is not kept by a replica that a partition has cut off without its noticing', () => {
+  test('a partitioned replica counts as lost redundancy even before it notices the partition', () => {
     const { redundancy } = outcomeOf({
       topology: PAIR,
       plan: [{ when: { atMs: 10_000 }, do: 'partition', with: { groups: [['n1'], ['the others']] } }],
@@ -203,7 +204,7 @@ describe('redundancy', () => {
   });
 });
 
-test('the cause of a failure without clients is the broken invariant, not the missing clients', () => {
+test('the summary of a failed run without clients names the violated invariant as the cause', () => {
   const scenario = { ...resolvedScenario('sentinel/chaos'), workload: { clients: [], probes: [] } };
   const { outcome } = runScenario(scenario, 7, { bugs: ['votesTwice'] });
   expect(lineOf(outcome as RunOutcome, 'cause')).toMatch(/^Violated: one-vote-per-epoch: /);

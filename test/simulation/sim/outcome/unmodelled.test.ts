@@ -1,4 +1,4 @@
-/** A result names the unmodelled behaviour that it depends on, and no other. */
+/** Checks that a report lists exactly the unmodelled server behaviour that could affect its run. */
 import { expect, test } from 'vitest';
 import { MARKS, UNMODELLED, type VersionName } from '../../../../engine/index.ts';
 import { runAs } from '../../../../scenarios/cli/options/versionFlag.ts';
@@ -9,7 +9,7 @@ import { resolvedScenario } from '../../resolved.ts';
 
 const run = (name: string, version: VersionName) => runScenario(runAs(resolvedScenario(name), version), 1);
 
-test('a row needs its version and its circumstances', () => {
+test('unmodelled behaviour is listed only if both the server version and the situation match', () => {
   const added = run('cluster/adding-a-node', 'valkey-8');
   expect(added.outcome?.scope.unmodelled).toContain('meet-retry');
   expect(added.outcome?.summary.at(-1)?.text).toMatch(/^Server behaviour not modelled .*meet-retry/);
@@ -19,7 +19,7 @@ test('a row needs its version and its circumstances', () => {
   expect([added, killed].reduce(addCoverage, NO_COVERAGE).unmodelled).toContain('meet-retry');
 });
 
-test('the coverage points and steps of the rows exist', () => {
+test('every coverage point and plan step named in UNMODELLED exists', () => {
   const known = [...Object.keys(MARKS).map((name) => `mark ${name}`), ...KINDS.map(({ name }) => `step ${name}`)];
   const named = Object.values(UNMODELLED).flatMap(
     ({ when }) => when?.filter((one) => /^(?:mark|step) /.test(one)) ?? [],
@@ -37,7 +37,7 @@ const namedBy = (directives: string[][], plan: ScenarioFile['plan'] = []) => {
   ).outcome?.scope.unmodelled;
 };
 
-test('a setting that is not modelled is named unless it has its default value', () => {
+test('an unmodelled setting is reported unless it has its default value', () => {
   expect(namedBy([['import-mode', 'yes']])).toEqual(['import-mode']);
   expect(
     namedBy([

@@ -4,10 +4,10 @@ import { Visit, ask } from '../../../../sim/run/visit.ts';
 import type { World } from '../../../../sim/run/world.ts';
 import { resolvedScenario } from '../../resolved.ts';
 
-describe('a visit', () => {
+describe('inspecting a run at a chosen time with Visit', () => {
   const scenario = resolvedScenario('sentinel/primary-killed');
 
-  test('is the same run up to its instant, settling included', () => {
+  test('a Visit has the same trace as the full run up to its time, also in the recovery phase', () => {
     for (const atMs of [30_000, scenario.durationMs + 5_000]) {
       const wanted: string[] = [];
       const seen: string[] = [];
@@ -21,7 +21,7 @@ describe('a visit', () => {
         },
       });
       const visit = new Visit(scenario, 1, { record: (record) => seen.push(key(record)) });
-      // In steps as odd as they may be: there and back, and across the beginning of settling.
+      // Advance in irregular steps, across the start of the recovery phase, and finally try to go backwards.
       for (let at = 0; at < atMs * 1000; at += 1_234_567) visit.advance(at);
       visit.advance(atMs * 1000);
       visit.advance(1000);
@@ -37,7 +37,7 @@ describe('a visit', () => {
     return visit.world;
   };
 
-  test('asks a node for itself', () => {
+  test('ask sends commands to a node at the visited time and returns its replies', () => {
     const before = ask(worldAt(15_000_000), 'redis-main', [['ROLE'], ['DBSIZE']]);
     expect(before.failure).toBeNull();
     expect(before.replies[0]).toMatchObject(['master', expect.any(Number), expect.any(Array)]);
@@ -46,7 +46,7 @@ describe('a visit', () => {
     expect(sentinel.replies[0]).not.toEqual(['10.0.0.1', '6379']);
   });
 
-  test('a dead node says nothing', () => {
+  test('ask reports a failure for a dead node, and throws for an unknown node', () => {
     const dead = ask(worldAt(25_000_000), 'redis-main', [['PING']]);
     expect(dead).toMatchObject({ replies: [], failure: expect.any(String) });
     expect(() => ask(worldAt(1000), 'nobody', [['PING']])).toThrow("no server named 'nobody'");

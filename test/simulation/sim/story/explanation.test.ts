@@ -25,8 +25,8 @@ const CHAINS: Readonly<Record<string, string>> = {
   'lessons/quorum-and-majority': 'kill kill suspected noQuorum back.primary served',
 };
 
-describe.each(Object.entries(CHAINS))('%s', (name, chain) => {
-  test('has the chain that an operator would give', () => {
+describe.each(Object.entries(CHAINS))('the explanation of %s', (name, chain) => {
+  test('the explanation has the expected chain of causes', () => {
     expect(
       whyOf(run(name, 1))
         .map(({ code }) => code)
@@ -34,12 +34,12 @@ describe.each(Object.entries(CHAINS))('%s', (name, chain) => {
     ).toBe(chain);
   });
 
-  test('asserts only what the nodes show', () => {
+  test('every fact in the explanation agrees with the state of the nodes', () => {
     expect(falseSteps(resolvedScenario(name), run(name, 1))).toEqual([]);
   });
 });
 
-test('a lost election has its numbers, and no primary is called new', () => {
+test('a lost election is explained with its vote counts, and mentions no new primary', () => {
   const texts = textsOf(run('sentinel/two-sentinels', 1));
   expect(texts).toContain('n2-sentinel has 1 vote and needs 2 of the 2 sentinels that it knows');
   expect(texts).not.toMatch(/new primary|promoted/);
@@ -57,7 +57,7 @@ test('operations are shown as Redis commands', () => {
   ]);
 });
 
-describe('the check of facts', () => {
+describe('the fact check of explanations, falseSteps', () => {
   const name = 'lessons/split-brain';
   const altered = (code: string, change: (step: ExplanationStep) => Partial<ExplanationStep>): readonly string[] => {
     const report = run(name, 1);
@@ -70,11 +70,11 @@ describe('the check of facts', () => {
     });
   };
 
-  test('rejects a sentence that comes too early', () => {
+  test('falseSteps rejects an explanation step that is dated too early', () => {
     expect(altered('promoted.rival.two', ({ atMs }) => ({ atMs: atMs - 1 }))).not.toEqual([]);
   });
 
-  test('rejects a wrong count', () => {
+  test('falseSteps rejects a wrong count of discarded writes', () => {
     const facts = ({ facts: all }: ExplanationStep): ExplanationStep['facts'] =>
       all.map((fact) => ({ ...fact, writes: 1 }));
     expect(
@@ -82,7 +82,7 @@ describe('the check of facts', () => {
     ).toHaveLength(1);
   });
 
-  test('rejects a name that no fact has', () => {
+  test("falseSteps rejects a node name that none of the step's facts contains", () => {
     expect(altered('agreed', ({ values }) => ({ values: { ...values, other: 'n9' } }))).toEqual([
       expect.stringContaining('No fact has n9'),
     ]);
@@ -92,7 +92,7 @@ describe('the check of facts', () => {
 describe('a run with little to measure', () => {
   const failover = withPlan('lessons/two-sentinels', [kill(at(8000), 'n1')], 16_000, 2000);
 
-  test('without clients and probes, tells the failover and claims nothing about data or downtime', () => {
+  test('a run without clients explains the failover, and reports loss and downtime as not measured', () => {
     const scenario = { ...failover, workload: { clients: [], probes: [] } };
     const report = runScenario(scenario, 1);
     expect(whyOf(report).map(({ code }) => code)).toEqual(['kill', 'suspected', 'agreed.alone', 'elected', 'promoted']);
@@ -100,7 +100,7 @@ describe('a run with little to measure', () => {
     expect(falseSteps(scenario, report)).toEqual([]);
   });
 
-  test('with a single write, follows that write until it is discarded', () => {
+  test("the explanation follows a run's only write from its acknowledgement until it is discarded", () => {
     const split = resolvedScenario('lessons/split-brain');
     const client = { name: 'C1', zone: 'zone-a', kind: 'setAdd', server: 'n1:6379', timeoutMs: 1000 } as const;
     const clients = [{ ...client, operationsPerSecond: 1, fromMs: 16_000, untilMs: 17_000 }];
@@ -123,7 +123,7 @@ describe('a run with little to measure', () => {
   });
 });
 
-describe('the end of a step', () => {
+describe('the end of plan steps in explanations', () => {
   const repair = (atMs: number, target?: string) =>
     ({ when: at(atMs), do: 'repair', ...(target && { target }) }) as const;
   const cut = partition(at(10_000), [['n1'], ['the others']]);
@@ -131,14 +131,14 @@ describe('the end of a step', () => {
   test.each([
     ['n2', 20_000],
     [undefined, 12_000],
-  ])('with a repair of %s, a partition heals at %i', (target, atMs) => {
+  ])('after a repair with the target %s, the explanation has the partition healing at %i ms', (target, atMs) => {
     const scenario = withPlan('lessons/split-brain', [cut, repair(12_000, target)], 20_000, 20_000);
     const report = runScenario(scenario, 1);
     expect(report.explanation?.steps.find(({ code }) => code === 'healed')?.atMs).toBe(atMs);
     expect(falseSteps(scenario, report)).toEqual([]);
   });
 
-  test('a finished slot migration has no part in a later outage', () => {
+  test('a finished slot migration is not listed as a cause of a later outage', () => {
     const move = { when: at(10_000), do: 'moveSlots', target: 'n1', with: { to: 'n2', slots: 5 } } as const;
     const report = runScenario(withPlan('cluster/primary-killed', [move, kill(at(20_000), 'n3')], 40_000, 10_000), 1);
     expect(whyOf(report).map(({ code }) => code)).toContain('kill');
@@ -146,7 +146,7 @@ describe('the end of a step', () => {
   });
 });
 
-test('without probes, an outage that lasts until the clients stop is not called endless', () => {
+test('without availability probes, an outage that outlasts the clients is reported as not measured', () => {
   const base = withPlan(
     'replication/primary-power-loss',
     [{ when: at(10_000), do: 'power', target: 'the primary', forMs: 6000 }],
@@ -157,7 +157,7 @@ test('without probes, an outage that lasts until the clients stop is not called 
   expect(report.outcome?.availability.downtime.measured).toBe(false);
 });
 
-test('an outage that ends before an operator acts did not wait for one', () => {
+test("an outage that ends before an operator's action is not described as waiting for the operator", () => {
   const plan = [kill(at(10_000), 'n1'), { when: at(39_000), do: 'fixSlots', target: 'n2' } as const];
   const report = runScenario(withPlan('cluster/primary-killed', plan, 40_000, 10_000), 1);
   const text = report.outcome?.summary.map((line) => line.text).join(' ');

@@ -1,6 +1,6 @@
 /**
- * What the cluster image does with nodes.conf at each start; and what comes of it when all nodes move at once, or one
- * is missing.
+ * Tests how the redis-cluster image updates addresses in nodes.conf at each start, and the result when all nodes change
+ * address simultaneously or one is missing.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -16,7 +16,7 @@ import { clientsFor, zonesOf } from '../../../../sim/client/usualClients.ts';
 
 const NODES: NodeNames = { names: ['a', 'b', 'c'], tries: 3, pauseMs: 5000, whileRunning: true };
 
-/** A container with files, among others whose addresses a test may change. */
+/** Returns a mock container with the given files, which resolves names through the mutable map `addresses`. */
 const containerWith = (addresses: Map<string, string>, files: Map<string, Bytes>): Container => ({
   address: bytes('10.0.0.1'),
   read: (file) => files.get(file) ?? null,
@@ -28,7 +28,7 @@ const containerWith = (addresses: Map<string, string>, files: Map<string, Bytes>
   addressOf: (name) => (addresses.has(name) ? bytes(addresses.get(name) ?? '') : null),
 });
 
-/** Seconds after which the server would start; null: its container ended instead. */
+/** Returns the seconds until the server would start, or null if its container exits instead. */
 const startOf = (container: Container, changes: Readonly<Record<number, () => void>> = {}): number | null => {
   const world = makeWorld(1);
   let startedAt: number | null = null;
@@ -46,7 +46,7 @@ const startOf = (container: Container, changes: Readonly<Record<number, () => vo
   return startedAt;
 };
 
-describe('names of nodes at a start', () => {
+describe('the resolution of node names at startup', () => {
   const known = (): Map<string, string> =>
     new Map([
       ['a', '10.0.0.1'],
@@ -54,7 +54,7 @@ describe('names of nodes at a start', () => {
       ['c', '10.0.0.3'],
     ]);
 
-  test('old addresses in nodes.conf give way to new ones, also where two were exchanged', () => {
+  test("startup replaces old addresses in nodes.conf, even if one node has taken another's address", () => {
     const addresses = known();
     const files = new Map([
       ['nodes.conf', bytes('n1 10.0.0.1:6379@16379 myself\nn2 10.0.0.2:6379@16379 x\nn3 10.0.0.3:6379@16379,c x\n')],
@@ -68,7 +68,7 @@ describe('names of nodes at a start', () => {
     );
   });
 
-  test('one that the node heard of later stays wrong: the image knows those of its own last start', () => {
+  test('an address that the node learnt after its last start is not updated in nodes.conf', () => {
     const addresses = known();
     const files = new Map([['nodes.conf', EMPTY]]);
     const container = containerWith(addresses, files);
@@ -79,7 +79,7 @@ describe('names of nodes at a start', () => {
     expect(files.get('nodes.conf')).toBe('n2 10.0.0.22:6379@16379 x\n');
   });
 
-  test('it waits for a name that nobody has, and gives up in the end', () => {
+  test('startup waits for a node name that does not resolve, and eventually gives up', () => {
     const addresses = known();
     addresses.delete('c');
     const container = containerWith(addresses, new Map());
@@ -95,7 +95,7 @@ describe('names of nodes at a start', () => {
   });
 });
 
-describe('a cluster of that image', () => {
+describe('a cluster that runs the redis-cluster image', () => {
   const run = (plan: readonly PlanEntry[]): RunReport => {
     const file = 'cluster.compose.yaml';
     const text = readFileSync(new URL(`../../../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
@@ -119,7 +119,7 @@ describe('a cluster of that image', () => {
   };
   const at = (atMs: number): Pick<PlanEntry, 'when'> => ({ when: { atMs } });
 
-  test('recovers when all its nodes come back at other addresses', () => {
+  test('the cluster recovers when all of its nodes restart with new addresses', () => {
     const report = run(
       [0, 1, 2, 3, 4, 5].map((node) => ({
         ...at(20_000),
@@ -140,7 +140,7 @@ describe('a cluster of that image', () => {
     ]);
   });
 
-  test('does not get a node back while another container is stopped', () => {
+  test("a restarted container does not start its server while another node's container is stopped", () => {
     const report = run([
       { ...at(20_000), do: 'stop', target: 'redis-node-5' },
       { ...at(21_000), do: 'kill', target: 'redis-node-4' },

@@ -1,6 +1,6 @@
 /**
- * Deployments with sentinels, run: the primary's machine loses its power for a while, a replica is promoted, all follow
- * it.
+ * Runs Sentinel deployments whose primary loses power temporarily. A replica must be promoted, and all nodes must
+ * replicate from it.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -22,7 +22,7 @@ const importSeed = (name: string, from: string, to: string): Topology => {
   return importDeployment([{ file: name, text: changed }], noOtherFiles);
 };
 
-/** Clients that are told nothing but the topology. */
+/** Returns a power loss scenario whose clients take their sentinels and password from the topology. */
 const scenarioOf = (topology: Topology): ResolvedScenario => {
   const [service] = sentinelServices(topology);
   const [first] = topology.processes;
@@ -70,7 +70,7 @@ describe('a deployment with sentinels', () => {
           restart: 'always',
         }),
     ],
-  ])('%s outlives its primary, which comes back as a replica', (_name, topologyFor) => {
+  ])('a Sentinel deployment %s fails over, and its old primary rejoins as a replica', (_name, topologyFor) => {
     const topology = topologyFor();
     const report = runScenario(scenarioOf(topology), SEED);
     const said = `seed ${SEED}\n${JSON.stringify(report.nodes, null, 1)}`;

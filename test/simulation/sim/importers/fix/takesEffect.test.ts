@@ -1,4 +1,7 @@
-/** Settings that a fix changes become effective in every format, also twice and over the user's own value. */
+/**
+ * Checks that the settings which a fix changes take effect in every file format, also when they are changed twice or
+ * override the user's value.
+ */
 import { diffLines } from 'diff';
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
@@ -48,10 +51,10 @@ const OTHERS: readonly Fix[] = [
   { kind: 'minReady', seconds: 60 },
 ];
 
-describe.each(Object.entries(DEPLOYMENTS))('%s', (_name, sample) => {
+describe.each(Object.entries(DEPLOYMENTS))('fixes to the deployment: %s', (_name, sample) => {
   const before = load(sample);
 
-  test('each directive takes effect, and a second value takes the place of the first', () => {
+  test('a directive fix takes effect, and a second value replaces the first', () => {
     let files = filesOf(sample);
     for (const [name, first, second] of [
       ['min-replicas-max-lag', '1', '3'],
@@ -76,12 +79,12 @@ describe.each(Object.entries(DEPLOYMENTS))('%s', (_name, sample) => {
     }
   });
 
-  test('the AOF is turned on', () => {
+  test('the appendOnly fix enables the AOF on every data node', () => {
     const nodes = load(sample, fixed(sample, { kind: 'appendOnly' })).processes.filter(({ kind }) => kind === 'redis');
     expect(nodes.map((node) => directiveOf(node, 'appendonly'))).toEqual(nodes.map(() => ['yes']));
   });
 
-  test('every other fix gives files that load, and keeps the directives', () => {
+  test('fixes to container and pod settings give importable files with unchanged directives', () => {
     const loaded = OTHERS.map((fix) => load(sample, fixed(sample, fix)));
     const kept = ({ processes }: Topology): readonly string[] =>
       processes.flatMap(({ name, directives }) => directives.map((words) => `${name} ${words.join(' ')}`));
@@ -92,7 +95,7 @@ describe.each(Object.entries(DEPLOYMENTS))('%s', (_name, sample) => {
     test.each([
       ['downAfter', 'down-after-milliseconds'],
       ['failoverTimeout', 'failover-timeout'],
-    ] as const)('%s takes effect twice', (kind, option) => {
+    ] as const)('the %s fix takes effect on every sentinel, and a second value replaces the first', (kind, option) => {
       const once = fixed(sample, { kind, ms: 4321 });
       const twice = fixed(sample, { kind, ms: 1234 }, once);
       for (const [edited, ms] of [
@@ -110,7 +113,7 @@ describe.each(Object.entries(DEPLOYMENTS))('%s', (_name, sample) => {
     });
 });
 
-/** The added and removed lines. */
+/** Returns the lines that the fix adds and removes, prefixed with `+` and `-`. */
 const changeOf = (sample: Sample, fix: Fix): string =>
   fixed(sample, fix)
     .flatMap(({ file, text }) => diffLines(sample.files[file] ?? '', text))
@@ -186,11 +189,11 @@ test.each<[string, Sample, Fix, string]>([
     { kind: 'restart' },
     '+    restart: unless-stopped\r\n',
   ],
-])('a fix keeps %s', (_what, sample, fix, change) => {
+])('a fix preserves %s', (_what, sample, fix, change) => {
   expect(changeOf(sample, fix)).toBe(change);
 });
 
-test('services that share their mounts get a volume each', () => {
+test('the volume fix gives separate volumes to services that share their mounts through an anchor', () => {
   const sample = {
     files: {
       'c.yaml':
@@ -202,7 +205,7 @@ test('services that share their mounts get a volume each', () => {
   );
 });
 
-test('a change that hides the flags of an env_file does not count', () => {
+test('takesEffect rejects a fix that overrides the flags from an env_file', () => {
   const sample = {
     files: { 'c.yaml': 'services:\n  a: { image: bitnami/redis, env_file: a.env }\n' },
     beside: { 'a.env': 'ALLOW_EMPTY_PASSWORD=yes\nREDIS_EXTRA_FLAGS=--maxmemory 1gb\n' },

@@ -11,7 +11,7 @@ import { outageFiles, timeOf } from '../../../../support/outageLogs.ts';
 const line = (ms: number, message: string, role = 'S') => `${logLineText(1, ms, { role, level: 'notice', message })}\n`;
 const START_MS = timeOf('00:00');
 
-test('a day is that of the civil calendar', () =>
+test('dayMs agrees with Date.UTC for any calendar date', () =>
   fc.assert(
     fc.property(
       fc.integer({ min: 1970, max: 2400 }),
@@ -21,7 +21,7 @@ test('a day is that of the civil calendar', () =>
     ),
   ));
 
-test('the text may come in any pieces', () => {
+test('the log analysis is the same however the text is split into chunks', () => {
   const text = outageFiles('paused')['redis-a.log'] ?? '';
   const { report } = analysed({ log: text });
   fc.assert(
@@ -35,7 +35,7 @@ test('the text may come in any pieces', () => {
   );
 });
 
-test('any selection of lines, in any order, gives a report', () => {
+test('shuffled and truncated log lines give a report without NaN, undefined or Infinity', () => {
   const lines = Object.entries(outageFiles('killed')).flatMap(([file, text]) =>
     text
       .trim()
@@ -51,7 +51,7 @@ test('any selection of lines, in any order, gives a report', () => {
   );
 });
 
-test('a day of failed connections is a few entries, and none is dropped', () => {
+test('a day of repeated connection errors collapses into two entries with exact counts', () => {
   const collector = new LogCollector();
   for (let ms = START_MS; ms < START_MS + 86_400_000; ms += 1000)
     collector.write(
@@ -64,7 +64,7 @@ test.each([
   [{}, 2 * ENTRIES_MAX - 1],
   [{ until: parseGivenTime('2026-12-23T00:10') ?? expect.fail('a time') }, 599],
 ])(
-  'of too many events, those near the window %j are kept, and the report says so',
+  'with too many log events, those near the window %j are kept and the report warns',
   { tags: 'nightly' },
   (window, second) => {
     const collector = new LogCollector(window);
@@ -77,7 +77,7 @@ test.each([
   },
 );
 
-test('an overlong line is skipped, and named', () => {
+test('an overlong log line is skipped and reported with its location', () => {
   const { report } = analysed({
     'a.log': `${line(START_MS, 'x'.repeat(RECORD_LENGTH_MAX))}${line(START_MS, 'Ready to accept connections')}`,
   });
@@ -86,7 +86,7 @@ test('an overlong line is skipped, and named', () => {
   expect(() => analysed({ 'a.log': 'x'.repeat(RECORD_LENGTH_MAX + 1) })).toThrow(/^a\.log:1: longer than/);
 });
 
-test.each(['"', "'"])('no password in %s reaches the report', (quote) => {
+test.each(['"', "'"])('no password appears in the log report when the configuration quotes it with %s', (quote) => {
   const errors = [
     "Unable to AUTH to MASTER: -ERR unknown command 'AUTH', with args beginning with: 'hunter2'",
     'Unexpected reply to PSYNC from master: -ERR Tr0ub4dor&3 redis://app:sesame@db',
@@ -104,7 +104,7 @@ test.each(['"', "'"])('no password in %s reaches the report', (quote) => {
   expect(JSON.stringify(report)).not.toMatch(/hunter2|Tr0ub4dor|sesame|swordfish|other-secret/);
 });
 
-test.each(['\r', '\r\n', ' '])('lines may be separated by %j', (separator) => {
+test.each(['\r', '\r\n', ' '])('log lines may be separated by %j', (separator) => {
   const text = outageFiles('killed')['sentinel-2.log'] ?? '';
   const textsOf = (log: string) =>
     analysed({ log }).report.incidents.map(({ statements }) => statements.map((one) => one.text));
