@@ -1,8 +1,8 @@
-/** The tokeniser behind `test/tidy.test.ts`. */
+/** Tests the tokeniser that `test/tidy.test.ts` uses. */
 import { describe, expect, test } from 'vitest';
 import { lineAt, readSource } from '../../support/sourceText.ts';
 
-/** The code without the blanks that stand for what was taken out. */
+/** Returns the code of `text`, collapsing the spaces that replace its comments and literals. */
 const codeOf = (text: string): string => readSource(text).code.replace(/ +/g, ' ').trim();
 
 describe('readSource', () => {
@@ -15,9 +15,9 @@ describe('readSource', () => {
     ['x = a / b / c; // d', 'x = a / b / c;'],
     ['return /"/.test(y) ? "z" : 1', 'return / /.test(y) ? " " : 1'],
     ['x = `${{ a: 1 }.a}`; y', 'x = `${{ a: 1 }.a}`; y'],
-  ])('%j', (text, code) => expect(codeOf(text)).toBe(code));
+  ])('readSource blanks out the comments and literal text in %j', (text, code) => expect(codeOf(text)).toBe(code));
 
-  test('keeps lines, and the strings by themselves', () => {
+  test('readSource preserves positions, and lists string literals with their line numbers', () => {
     const text = "a\n'slave'\n// 'x'\n`b ${'c'} d`";
     const source = readSource(text);
     expect(source.code).toHaveLength(text.length);

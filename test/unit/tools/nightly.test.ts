@@ -1,4 +1,4 @@
-/** The areas, seeds and violations of the nightly run. */
+/** Tests the test areas, seeds and recorded violations of the nightly run. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,14 +11,14 @@ import { Violations } from '../../tools/nightly/violations.ts';
 const directory = mkdtempSync(join(tmpdir(), 'faultline-nightly-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-test('every test file belongs to an area, and every area has tests', () => {
+test('every test file belongs to a nightly area, and every area has tests', () => {
   const files = filesIn('test').filter((file) => file.endsWith('.test.ts'));
   const areas = Object.values(AREAS);
   expect(files.filter((file) => !areas.some((area) => area.test(file)))).toEqual([]);
   expect(areas.filter((area) => !files.some((file) => area.test(file)))).toEqual([]);
 });
 
-test('an interrupted run keeps its seed, and the next run gets that of its date', () => {
+test('an interrupted nightly run keeps its seed, and a new run derives its seed from the date', () => {
   const begin = (name: string, day: string) => beginNight(directory, name, new Date(day));
   expect(begin('a', '2027-01-31').seed).toBe(20_270_131);
   expect(begin('b', '2027-02-01').seed).toBe(20_270_201);
@@ -28,7 +28,7 @@ test('an interrupted run keeps its seed, and the next run gets that of its date'
   expect(begin('a', '2027-02-02').seed).toBe(20_270_202);
 });
 
-test('a violation fails later nights too, until it is fixed or listed', () => {
+test('a violation also fails later nightly runs, until it is fixed or listed as known', () => {
   const [file, violation] = [join(directory, 'violations.json'), { id: 'lost', argv: ['replay', 'lost.json'] }];
   new Violations(file).add([violation]);
   const nextNight = new Violations(file);

@@ -1,4 +1,4 @@
-/** Sentinel's promises, each with notes that keep it and notes that break it. */
+/** Tests each Sentinel invariant with instrumentation events that satisfy it and events that violate it. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Note, SENTINEL_EVENT, bytes, causeId } from '../../../../engine/index.ts';
 import type { Check, FinalState } from '../../../../sim/verify/check.ts';
@@ -12,7 +12,7 @@ import { PriorityZero } from '../../../../sim/verify/invariants/priorityZero.ts'
 import type { SentinelView } from '../../../../sim/verify/views/sentinelView.ts';
 import { A, B, say, sentinel, view } from './fixtures.ts';
 
-/** Lets named sentinels say their notes; event 1 is the first. */
+/** Passes the instrumentation events of the named sentinels to `check`, numbered from 1, and returns its result. */
 const verdictOf = (check: Check, notes: readonly (readonly [string, Note])[]): readonly [string, string, number?] => {
   const views = new Map<string, SentinelView>();
   for (const [index, [name, note]] of notes.entries()) {
@@ -26,7 +26,7 @@ const verdictOf = (check: Check, notes: readonly (readonly [string, Note])[]): r
 };
 
 describe('one-vote-per-epoch', () => {
-  test('one for each epoch, and each sentinel its own', () => {
+  test('one-vote-per-epoch holds if each sentinel votes for one candidate per epoch', () => {
     expect(
       verdictOf(new OneVotePerEpoch(), [
         ['s1', say.vote(1, A)],
@@ -37,7 +37,7 @@ describe('one-vote-per-epoch', () => {
     ).toEqual(['holds', '4 votes']);
   });
 
-  test('two in one epoch, with other votes between them, as after a restart', () => {
+  test('votes for two candidates in one epoch are a violation, even across a restart', () => {
     const check = new OneVotePerEpoch();
     const first = sentinel('s1');
     check.sentinelNote(first, say.vote(3, A), causeId(1));
@@ -51,7 +51,7 @@ describe('one-vote-per-epoch', () => {
     });
   });
 
-  test('a primary that is watched anew is another one', () => {
+  test('a sentinel may vote again in an epoch after its primary was removed and monitored again', () => {
     expect(
       verdictOf(new OneVotePerEpoch(), [
         ['s1', say.vote(1, A)],
@@ -64,28 +64,32 @@ describe('one-vote-per-epoch', () => {
   test.each([
     [true, 'holds'],
     [false, 'violated'],
-  ])('a restart with a new configuration file (%s), as some entrypoints make one', (hasNewConfig, verdict) => {
-    const [voter, other] = [sentinel('s1'), sentinel('s2')];
-    const [votes, leaders] = [new OneVotePerEpoch(), new OneLeaderPerEpoch([voter, other])];
-    for (const [index, [leader, candidate]] of (
-      [
-        [voter, A],
-        [other, B],
-      ] as const
-    ).entries()) {
-      Object.assign(voter.process, { starts: index + 1, hasNewConfig });
-      voter.note(say.vote(1, candidate));
-      votes.sentinelNote(voter, say.vote(1, candidate), causeId(index));
-      leaders.sentinelNote(leader, say.leader(1, candidate, 2), causeId(index));
-    }
-    expect([votes.finish().verdict, leaders.finish().verdict]).toEqual([verdict, verdict]);
-  });
+  ])(
+    'a second vote in an epoch is allowed only after a restart with a new configuration file (%s)',
+    (hasNewConfig, verdict) => {
+      const [voter, other] = [sentinel('s1'), sentinel('s2')];
+      const [votes, leaders] = [new OneVotePerEpoch(), new OneLeaderPerEpoch([voter, other])];
+      for (const [index, [leader, candidate]] of (
+        [
+          [voter, A],
+          [other, B],
+        ] as const
+      ).entries()) {
+        Object.assign(voter.process, { starts: index + 1, hasNewConfig });
+        voter.note(say.vote(1, candidate));
+        votes.sentinelNote(voter, say.vote(1, candidate), causeId(index));
+        leaders.sentinelNote(leader, say.leader(1, candidate, 2), causeId(index));
+      }
+      expect([votes.finish().verdict, leaders.finish().verdict]).toEqual([verdict, verdict]);
+    },
+  );
 
-  test('nobody votes', () => expect(verdictOf(new OneVotePerEpoch(), [])[0]).toBe('not exercised'));
+  test('one-vote-per-epoch is not exercised without votes', () =>
+    expect(verdictOf(new OneVotePerEpoch(), [])[0]).toBe('not exercised'));
 });
 
 describe('one-leader-per-epoch', () => {
-  test('each epoch has its own', () => {
+  test('one-leader-per-epoch holds for different leaders in different epochs', () => {
     expect(
       verdictOf(new OneLeaderPerEpoch([]), [
         ['s1', say.leader(1, A, 2)],
@@ -94,7 +98,7 @@ describe('one-leader-per-epoch', () => {
     ).toEqual(['holds', '2 elections']);
   });
 
-  test('two in one epoch', () => {
+  test('two leaders in the same epoch violate one-leader-per-epoch', () => {
     expect(
       verdictOf(new OneLeaderPerEpoch([]), [
         ['s1', say.leader(1, A, 2)],
@@ -103,7 +107,7 @@ describe('one-leader-per-epoch', () => {
     ).toEqual(['violated', 's1 and s2 were both elected in epoch 1 of mymain', 2]);
   });
 
-  test('who was told to lead was not elected', () => {
+  test('the leader of a forced failover does not count as elected', () => {
     expect(
       verdictOf(new OneLeaderPerEpoch([]), [
         ['s1', say.leader(1, A, 1, 3, 2, true)],
@@ -116,7 +120,7 @@ describe('one-leader-per-epoch', () => {
 describe('elections as Redis counts them', () => {
   const late = (note: Note): Note => ({ ...note, countedEpoch: 2 }) as Note;
 
-  test('two groups that do not know each other may have a leader each', () => {
+  test('two groups of sentinels that do not know each other may each elect a leader in one epoch', () => {
     const all = ['s1', 's2', 's3', 's4'].map((name) => sentinel(name));
     for (const one of all) one.note(say.belief('10.0.0.1:6379'));
     const verdict = (known: number): string => {
@@ -129,7 +133,7 @@ describe('elections as Redis counts them', () => {
     expect(verdict(4)).toBe('violated');
   });
 
-  test('votes of the current epoch count for a failover of an earlier one', () => {
+  test('votes in the current epoch count for a failover that started in an earlier epoch', () => {
     expect(
       verdictOf(new OneLeaderPerEpoch([]), [
         ['s1', say.leader(1, A, 2)],
@@ -148,7 +152,7 @@ describe('elections as Redis counts them', () => {
 });
 
 describe('epochs-never-go-back', () => {
-  test('forward, or the same again after a restart', () => {
+  test("epochs-never-go-back holds if each sentinel's epochs increase or stay the same", () => {
     expect(
       verdictOf(new EpochsNeverGoBack(), [
         ['s1', say.epoch(0, 0)],
@@ -162,7 +166,7 @@ describe('epochs-never-go-back', () => {
   test.each([
     [say.epoch(2, 1), 's1 went back from epoch 3 to 2'],
     [say.epoch(3, 0), 's1 went back from config epoch 1 to 0 for mymain'],
-  ])('back, though the process was another', (note, detail) => {
+  ])('a lower current epoch or config epoch is a violation, even after a restart', (note, detail) => {
     const check = new EpochsNeverGoBack();
     const first = sentinel('s1');
     check.sentinelNote(first, say.epoch(3, 1), causeId(1));
@@ -171,7 +175,7 @@ describe('epochs-never-go-back', () => {
     expect(check.finish()).toMatchObject({ verdict: 'violated', detail, event: 2 });
   });
 
-  test('the epoch of a failover that was begun counts over a restart once a vote was given in it', () => {
+  test('the epoch of a started failover must survive a restart only once a vote was cast in it', () => {
     const begun = (...more: readonly Note[]): string => {
       const check = new EpochsNeverGoBack();
       const first = sentinel('s1');
@@ -183,11 +187,11 @@ describe('epochs-never-go-back', () => {
     };
     expect(begun()).toBe('holds');
     expect(begun(say.vote(2, A))).toBe('violated');
-    // Within one life nothing goes back.
+    // Without a restart, the epoch must never decrease.
     expect(begun(say.epoch(1, 0))).toBe('violated');
   });
 
-  test('a newer configuration with the same primary counts over a restart once something was saved behind it', () => {
+  test('a newer config epoch for the same primary must survive a restart only after a later save', () => {
     const heard = (...more: readonly Note[]): string => {
       const check = new EpochsNeverGoBack();
       const first = sentinel('s1');
@@ -201,7 +205,7 @@ describe('epochs-never-go-back', () => {
     expect(heard(say.vote(3, A))).toBe('violated');
   });
 
-  test('a primary that is watched anew begins anew, the sentinel does not', () => {
+  test("removing a monitored primary resets its config epoch, but not the sentinel's current epoch", () => {
     const removed = [
       ['s1', say.epoch(3, 3)],
       ['s1', say.event(SENTINEL_EVENT.unmonitor)],
@@ -220,14 +224,14 @@ describe('failover-needs-quorum-and-majority', () => {
   const verdict = (...notes: readonly (readonly [string, Note])[]): readonly [string, string, number?] =>
     verdictOf(new FailoverNeedsQuorum(), notes);
 
-  test('enough agreed, enough voted', () => {
+  test('a failover is valid if the quorum agreed on ODOWN and a majority voted', () => {
     expect(verdict(...begun, ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)])).toEqual([
       'holds',
       '1 election with the votes counted',
     ]);
   });
 
-  test('the primary came back after the start: the election goes on', () => {
+  test('an election stays valid if the primary leaves ODOWN after the failover has started', () => {
     expect(
       verdict(
         ...begun,
@@ -238,7 +242,7 @@ describe('failover-needs-quorum-and-majority', () => {
     ).toBe('holds');
   });
 
-  test('forced: nothing is needed', () => {
+  test('a forced failover needs neither a quorum nor a majority', () => {
     expect(verdict(['s1', say.leader(1, A, 1, 3, 2, true)])[0]).toBe('not exercised');
   });
 
@@ -285,19 +289,22 @@ describe('failover-needs-quorum-and-majority', () => {
       [['s1', say.odown(1, 2)], ...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
       's1 led a failover of mymain in epoch 1, but only 1 agreed that the primary was down and the quorum is 2',
     ],
-  ] as readonly (readonly [string, readonly (readonly [string, Note])[], string])[])('%s', (_, notes, detail) => {
-    expect(verdict(...notes).slice(0, 2)).toEqual(['violated', detail]);
-  });
+  ] as readonly (readonly [string, readonly (readonly [string, Note])[], string])[])(
+    'a failover without the required quorum and majority is a violation: %s',
+    (_, notes, detail) => {
+      expect(verdict(...notes).slice(0, 2)).toEqual(['violated', detail]);
+    },
+  );
 });
 
 describe('priority-zero-never-promoted', () => {
-  test('any other priority', () => {
+  test('a sentinel may select a replica with a non-zero priority', () => {
     expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 1)]])).toEqual([
       'holds',
       '1 replica selected for promotion',
     ]);
   });
-  test('zero', () => {
+  test('selecting a replica with priority 0 is a violation', () => {
     expect(verdictOf(new PriorityZero(), [['s1', say.selected('10.0.0.2:6379', 0)]])).toEqual([
       'violated',
       's1 selected 10.0.0.2:6379, whose priority is 0',
@@ -310,7 +317,7 @@ describe('only-listed-replicas-promoted', () => {
   const nodes = { '1': view('r0'), '2': view('r1'), '3': view('below') };
   const find = (place: Bytes): (typeof nodes)['1'] | null => nodes[place.slice(7, 8) as keyof typeof nodes] ?? null;
 
-  /** r1 follows r0, and `below` follows r1; the sentinels believe in r0. */
+  /** Returns the verdict for the events of s1. r1 replicates from r0, the monitored primary, and `below` from r1. */
   const chosen = (...notes: readonly Note[]): readonly [string, string, number?] => {
     const named = new NamedNodes(find);
     for (const [node, primary] of [
@@ -328,7 +335,7 @@ describe('only-listed-replicas-promoted', () => {
     );
   };
 
-  test('a direct replica; and the primary that was, once it was replaced', () => {
+  test('a sentinel may select a direct replica, or a former primary after its replacement', () => {
     expect(chosen(say.selected('10.0.0.2:6379'))[0]).toBe('holds');
     expect(chosen(say.selected('10.0.0.2:6379'), say.belief('10.0.0.2:6379'), say.selected('10.0.0.1:6379'))).toEqual([
       'holds',
@@ -336,7 +343,7 @@ describe('only-listed-replicas-promoted', () => {
     ]);
   });
 
-  test('a replica of a replica, before and after that one was a primary', () => {
+  test('a sentinel may select a sub-replica only after the node above it has become the primary', () => {
     expect(chosen(say.selected('10.0.0.3:6379'))).toEqual([
       'violated',
       's1 selected below, which was never a replica of any primary of mymain',
@@ -345,7 +352,7 @@ describe('only-listed-replicas-promoted', () => {
     expect(chosen(say.belief('10.0.0.2:6379'), say.selected('10.0.0.3:6379'))[0]).toBe('holds');
   });
 
-  test('nobody at all', () => {
+  test('selecting an address that belongs to no data node is a violation', () => {
     expect(chosen(say.selected('10.0.0.9:6379'))).toEqual([
       'violated',
       's1 selected 10.0.0.9:6379, which is not a data node',
@@ -353,7 +360,7 @@ describe('only-listed-replicas-promoted', () => {
     ]);
   });
 
-  test('who only asked for a synchronisation in vain is not listed', () => {
+  test('a replica does not count as listed by its primary if its only PSYNC was refused', () => {
     const named = new NamedNodes(find);
     const asked = nodes['3'];
     asked.primary = bytes('10.0.0.1:6379');
@@ -373,7 +380,7 @@ describe('only-listed-replicas-promoted', () => {
     expect(named.has(bytes('mymain'), asked)).toBe(true);
   });
 
-  test('who has waited for a snapshot was listed, even if it is refused later', () => {
+  test('a replica that once waited for a snapshot counts as listed, even if it is refused later', () => {
     const named = new NamedNodes(find);
     const asked = nodes['3'];
     asked.primary = bytes('10.0.0.1:6379');

@@ -1,4 +1,7 @@
-/** What must be so in the end: sentinels agree, and exactly one data node of a name is a primary, the right one. */
+/**
+ * Tests the invariants at the end of a run: sentinels agree, and each monitored name has exactly one primary, the one
+ * that they report.
+ */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, SENTINEL_EVENT, bytes, micros } from '../../../../engine/index.ts';
 import type { FinalState } from '../../../../sim/verify/check.ts';
@@ -26,7 +29,7 @@ const state = (over: Partial<FinalState>): FinalState => ({
 });
 
 describe('views of sentinels', () => {
-  test('the newest configuration counts; of equals what more believe', () => {
+  test("the sentinels' primary is the one with the highest config epoch, then with most sentinels", () => {
     const all = [sentinel('s1'), sentinel('s2'), sentinel('s3'), sentinel('s4', 'dead')];
     for (const one of all) one.note(say.belief(R0));
     expect(believedPrimary(all, NAME)).toBe(R0);
@@ -34,19 +37,19 @@ describe('views of sentinels', () => {
     expect(believedPrimary(all, NAME)).toBe(R0);
     (all[2] as SentinelView).note(say.epoch(1, 1));
     expect(believedPrimary(all, NAME)).toBe(R1);
-    // The dead know nothing, whatever they knew.
+    // A dead sentinel is ignored, even if it had the highest epoch.
     (all[3] as SentinelView).note(say.epoch(2, 2));
     expect(believedPrimary(all, NAME)).toBe(R1);
     expect(believedPrimary(all, bytes('another'))).toBeNull();
     expect(watchedNames(all)).toEqual([NAME]);
   });
 
-  test('down and back, TILT, and a restart', () => {
+  test('a sentinel view tracks SDOWN, ODOWN and TILT, and is cleared when the process ends', () => {
     const one = sentinel('s1');
     one.note(say.belief(R0));
     one.note(say.event(SENTINEL_EVENT.sdown, R0));
     one.note(say.event(SENTINEL_EVENT.odown, R0));
-    // Another instance of the same name is not the primary.
+    // A -sdown for another instance of the same service does not affect the primary's state.
     one.note(say.event(SENTINEL_EVENT.noSdown, R1));
     one.note(say.event(SENTINEL_EVENT.tilt));
     expect([one.watched.get(NAME), one.isTilted]).toMatchObject([{ isSdown: true, isOdown: true }, true]);
@@ -64,7 +67,7 @@ describe('views of sentinels', () => {
 describe('sentinels-agree', () => {
   const END = micros(100_000_000);
 
-  /** Three sentinels of which each believes what it is given, heard of at the given time. */
+  /** Returns the verdict for sentinels that each report the given primary and config epoch, learnt at `sinceMs`. */
   const verdict = (
     beliefs: readonly (readonly [primary: string, configEpoch: number, sinceMs?: number])[],
     hinderedMs: Readonly<Record<string, number>> = {},
@@ -88,7 +91,7 @@ describe('sentinels-agree', () => {
     return [found, detail];
   };
 
-  test('all agree', () => {
+  test('sentinels-agree holds if all sentinels report the same primary', () => {
     expect(
       verdict([
         [R1, 1],
@@ -98,7 +101,7 @@ describe('sentinels-agree', () => {
     ).toEqual(['holds', `3 sentinels agree that the primary of 'mymain' is ${R1}`]);
   });
 
-  test('one holds an older configuration', () => {
+  test('sentinels-agree is violated if one sentinel has an older configuration', () => {
     expect(
       verdict([
         [R1, 1],
@@ -108,7 +111,7 @@ describe('sentinels-agree', () => {
     ).toEqual(['violated', `s2 reports ${R0} (epoch 0) as the primary of mymain, expected ${R1}`]);
   });
 
-  test('who had no time to hear the news is not judged, and the newest counts all the same', () => {
+  test('a sentinel that had no time to catch up is not judged, but its configuration counts if newest', () => {
     const late = 100_000 - NEWS_MS_MAX + 1;
     expect(
       verdict(
@@ -149,7 +152,7 @@ describe('sentinels-agree', () => {
     ).toBe('violated');
   });
 
-  test('the dead and the stopped are left out; one alone agrees with nobody', () => {
+  test('sentinels-agree ignores dead and paused sentinels, and needs at least two running ones', () => {
     expect(
       verdict(
         [
@@ -187,7 +190,7 @@ describe('sentinels-agree', () => {
 });
 
 describe('one-writable-primary', () => {
-  /** r0 with its replica r1, one sentinel that believes in r0, and a clock. */
+  /** Returns a fixture with the primary r0, its replica r1, one sentinel that reports r0, and a clock. */
   const world = (): {
     readonly check: OneWritablePrimary;
     readonly r0: NodeView;
@@ -218,7 +221,7 @@ describe('one-writable-primary', () => {
     return parts;
   };
 
-  test('one primary, and the other follows it', () => {
+  test('one-writable-primary holds for one primary with a connected replica', () => {
     expect(world().check.finish(state({}))).toMatchObject({
       verdict: 'holds',
       detail: 'one primary at the start of the recovery phase',
@@ -244,13 +247,16 @@ describe('one-writable-primary', () => {
       ({ r1 }) => Object.assign(r1, { primary: '10.0.0.9:6379' }),
       'r1 does not replicate from r0',
     ],
-  ] as readonly (readonly [string, (parts: ReturnType<typeof world>) => void, string])[])('%s', (_, spoil, detail) => {
-    const parts = world();
-    spoil(parts);
-    expect(parts.check.finish(state({}))).toMatchObject({ verdict: 'violated', detail });
-  });
+  ] as readonly (readonly [string, (parts: ReturnType<typeof world>) => void, string])[])(
+    'one-writable-primary is violated by wrong primaries or replicas at the end: %s',
+    (_, spoil, detail) => {
+      const parts = world();
+      spoil(parts);
+      expect(parts.check.finish(state({}))).toMatchObject({ verdict: 'violated', detail });
+    },
+  );
 
-  test('put right in time, and too late', () => {
+  test('one-writable-primary holds only if replication is restored within the time limit', () => {
     for (const [afterMs, verdict] of [
       [RIGHT_MS_MAX, 'holds'],
       [RIGHT_MS_MAX + 1, 'violated'],
@@ -266,7 +272,7 @@ describe('one-writable-primary', () => {
     }
   });
 
-  test('a dead node is nobody; without a living sentinel nothing is judged', () => {
+  test('one-writable-primary ignores dead nodes, and is not exercised without a live sentinel', () => {
     const parts = world();
     Object.assign(parts.r1.process, { state: 'dead' });
     Object.assign(parts.r1, { role: 'primary' });

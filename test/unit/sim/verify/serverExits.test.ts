@@ -1,4 +1,6 @@
-/** From servers' logs and other findings to failure classes: one for each bug, with its own sentence. */
+/**
+ * Tests how server logs and other findings become failure classes: one class for each bug, with its own description.
+ */
 import { expect, test } from 'vitest';
 import { detailOf, failureClasses, sameFailure } from '../../../../sim/explore/failureClass.ts';
 import type { ProcessEnd, SimProcess } from '../../../../sim/machine/simProcess.ts';
@@ -24,7 +26,7 @@ const reportOf = (results: readonly Omit<Judged, 'excuse'>[]): RunReport => {
 
 const sentencesOf = (report: RunReport) => failureClasses(report).map((one) => detailOf(report, one)?.detail);
 
-/** A server that logs the lines of each start, and then exits. */
+/** Returns a fake server whose `start` logs the given lines and then exits with status 1. */
 const server = () => {
   const exits = new ServerExits();
   const state = { name: 'n1', state: 'dead', starts: 0, startedAt: 0, kernel: { now: 0, lastId: 1 } };
@@ -58,14 +60,14 @@ test.each([
   ['one directive with other values', [">>> 'user a'", 'Duplicate user'], [">>> 'user b'", 'Duplicate user'], 1],
   ['two directives', [">>> 'save x'", 'Bad directive'], [">>> 'bind x'", 'Bad directive'], 2],
   ['two reasons', [">>> 'user a'", 'Duplicate user'], [">>> 'user a'", 'Syntax error'], 2],
-])('the classes and sentences of %s', (_, first, second, count) => {
+])('server exits get one failure class and one description per distinct bug: %s', (_, first, second, count) => {
   const { start, results } = server();
   for (const lines of [[READY], first, second, first]) start(lines);
   const sentences = sentencesOf(reportOf(results()));
   expect([sentences.length, new Set(sentences).size]).toEqual([count, count]);
 });
 
-test('the crash of a child does not hide that of its server', () => {
+test('a crash of a child process and a crash of its server are reported separately', () => {
   const { start, results } = server();
   const report = '=== REDIS BUG REPORT START';
   start([READY, report, ...assertion('rdb.c:1', 'a'), ...signal('abort+0x1'), report, ...signal('call+0x1')]);
@@ -80,7 +82,7 @@ test.each([
   ['7.0.15', '7.2.4', CORRUPT, 'violated'],
   ['7.2.4', '7.0.15', CORRUPT, 'holds'],
   ['7.0.15', '7.2.4', ">>> 'removed yes'", 'holds'],
-])('%s has written a file, and %s logs "%s": %s', (writer, reader, line, verdict) => {
+])('if Redis %s wrote a file and Redis %s then logs "%s", the verdict is %s', (writer, reader, line, verdict) => {
   const { start, results } = server();
   start([READY], writer);
   start([line], reader);
@@ -97,7 +99,7 @@ test('a rejected file does not explain a later start that hangs', () => {
   expect(results()[1]?.failingStarts?.size).toBe(0);
 });
 
-test('differences are told apart by their kind and the type of the key, not by its name', () => {
+test('replica data differences are classified by their kind and key type, not by key name', () => {
   const differs = (code: string, key: string, type: string): Phrase => ({
     code,
     values: { node: 'n2', primary: 'n1', key, type },
@@ -119,7 +121,7 @@ test('differences are told apart by their kind and the type of the key, not by i
   expect(failureClasses(report).map((one) => sameFailure(one, released))).toEqual([true, false, false]);
 });
 
-test('findings without a key are told apart by the messages of their first statement', () => {
+test('findings without a key are classified by the message codes of their first statement', () => {
   const lists = (node: string, listed: Phrase) =>
     allOf([phrase('list.otherRole', { node, other: 'n3', listed, role: 'down' }), node]);
   const [primary, replica] = [phrase('stall.aPrimary'), phrase('stall.replicaOf', { primary: 'n1' })];
@@ -130,7 +132,7 @@ test('findings without a key are told apart by the messages of their first state
   ]);
 });
 
-test('a stall is one sentence without the names of invariants', () => {
+test('a failure to recover is described in one sentence, without the names of invariants', () => {
   const detail = allOf([
     phrase('stall.unproven', { check: 'convergence', detail: phrase('primary.none') }),
     phrase('stall.unproven', { check: 'slot-maps-agree', detail: phrase('slots.unowned', { slot: 7 }) }),

@@ -1,6 +1,6 @@
 /**
- * What a user's own checks, workloads and properties state: what must always be so fails a run, what must be so
- * sometimes a campaign.
+ * Tests assertions in custom checks, workloads and properties. A false `always` fails the run, and a `sometimes` that
+ * is never true fails the campaign.
  */
 import { describe, expect, test } from 'vitest';
 import { expectHolds, explore } from '../../../../scenarios/api/library.ts';
@@ -28,7 +28,7 @@ const scenario = defineScenario({
   expects: { verdicts: { 'service-restored': 'any', convergence: 'any' } },
 });
 
-/** A check that says what it is told to whenever a node gets a role, and at the end. */
+/** Returns a custom check that runs the given assertions at each role change and at the end of the run. */
 const stating =
   (say: (statements: Statements, at: 'role' | 'end') => void): CheckFactory =>
   (context) => ({
@@ -46,7 +46,7 @@ const run = (say: Parameters<typeof stating>[0]): ReturnType<typeof runScenario>
   runScenario(scenario, 1, { checks: [stating(say)] });
 
 describe('always', () => {
-  test('fails the run where it was false once, with the reason and the time, and names the event', () => {
+  test('a false always assertion fails the run, with its reason, time and event', () => {
     const report = run(({ always }, at) => always('nobody is promoted', at === 'end', 'somebody was'));
     expect(report.ok).toBe(false);
     expect(report.failures[0]).toMatch(/^nobody is promoted: violated \(somebody was, at \d+ ms \(and \d+ more\)\)$/);
@@ -61,7 +61,7 @@ describe('always', () => {
     });
   });
 
-  test('holds where it was true each time, and changes nothing of the run', () => {
+  test('an always assertion that is true every time holds, and does not change the trace hash', () => {
     const report = run(({ always }) => always('one is one', true));
     expect(report.failures).toEqual([]);
     expect(report.verdicts.at(-2)).toMatchObject({
@@ -74,7 +74,7 @@ describe('always', () => {
 });
 
 describe('sometimes', () => {
-  test('is no failure of a run, and counted over many', () => {
+  test('a sometimes assertion never fails a single run, and is counted across runs', () => {
     const [never, once] = [false, true].map((isTrue) =>
       run(({ sometimes }, at) => sometimes('it ends', isTrue && at === 'end')),
     );
@@ -90,7 +90,7 @@ describe('sometimes', () => {
     expect(addCoverage(NO_COVERAGE, runScenario(scenario, 1))).not.toHaveProperty('sometimes');
   });
 
-  test('fails a test that explored and never saw it', async () => {
+  test('expectHolds fails if a sometimes assertion was never true in a campaign', async () => {
     const property: Property = ({ ledger }, statements) =>
       statements?.sometimes('a write is lost', ledger.lost > 1_000_000) ?? null;
     const found = await explore({ scenario, seeds: 2, property, workers: 1, saveTo: null });
@@ -99,7 +99,7 @@ describe('sometimes', () => {
   });
 });
 
-test('a property states things of the report, and of its own what is wrong', () => {
+test('a property can make assertions about the report, and also return its own failure', () => {
   const property = ({ ledger }: ReturnType<typeof runScenario>, { always, sometimes }: Statements): string => {
     always('few writes', ledger.acknowledged < 3, `${ledger.acknowledged} writes`);
     sometimes('writes', ledger.acknowledged > 0);
@@ -113,7 +113,7 @@ test('a property states things of the report, and of its own what is wrong', () 
   expect(report.verdicts.at(-1)).toMatchObject({ name: 'writes', verdict: 'holds', isSometimes: true });
 });
 
-test('a workload states things too', () => {
+test('a custom workload can make always assertions', () => {
   const { failures } = runScenario(scenario, 1, {
     workloads: [
       ({ always, every }) => ({
@@ -142,4 +142,4 @@ test.each<readonly [string, Parameters<typeof stating>[0], string]>([
     ({ always }) => Array.from({ length: 1001 }, (_, index) => always(`write ${index}`, true)),
     'more than 1000 distinct assertions',
   ],
-])('refused: %s', (_, say, message) => expect(() => run(say)).toThrow(message));
+])('invalid assertion names are rejected: %s', (_, say, message) => expect(() => run(say)).toThrow(message));

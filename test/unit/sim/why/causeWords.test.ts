@@ -6,7 +6,7 @@ import type { Observation } from '../../../../sim/why/observation.ts';
 const run = (lost: number, unverified: number) =>
   ({ lost, unverified, violated: [], missingReplicas: 0 }) as unknown as Observation;
 
-test('a loss that the original run could not verify is not charged to a change', () => {
+test('a change is not blamed for lost writes that the original run could not verify', () => {
   expect(inWords(describePrice([], run(2, 756), run(14, 0), [{ kind: 'loss' }]) ?? '')).toContain(
     '14 writes are known to be lost instead of 2, with 0 unverified instead of 756',
   );

@@ -1,4 +1,4 @@
-/** The search, with made-up results in place of runs. */
+/** Tests the search for causes of `--why`, with fake results instead of runs. */
 import { describe, expect, test } from 'vitest';
 import type { ExpandedScenario } from '../../../../sim/scenario.ts';
 import type { Change } from '../../../../sim/why/change.ts';
@@ -44,7 +44,7 @@ const search = (changes: readonly Change[], run: (ids: string[], seed: number) =
 };
 
 describe('causes', () => {
-  test('each necessary setting is one', () => {
+  test('each setting whose change alone prevents the loss is a separate cause', () => {
     const { found } = search(settings(10), (ids) => (ids.includes('s2') || ids.includes('s7') ? WELL : LOSS));
     expect(found).toEqual(['s2', 's7']);
   });
@@ -53,7 +53,7 @@ describe('causes', () => {
     [16, 39, ['s0', 's15']],
     [60, 119, ['s3', 's41']],
     [60, 119, ['s11', 's12', 's59']],
-  ])('among %i settings, within %i runs: %j only together', (count, runsMax, needed) => {
+  ])('among %i settings and within %i runs, the search finds that %j help only together', (count, runsMax, needed) => {
     const { found, runs } = search(
       settings(count),
       (ids) => (needed.every((id) => ids.includes(id)) ? WELL : LOSS),
@@ -63,24 +63,24 @@ describe('causes', () => {
     expect(runs).toBeLessThanOrEqual(runsMax);
   });
 
-  test('a group that the budget could not reduce is not reported', () => {
+  test('a group of changes that could not be minimised within the budget is not reported', () => {
     expect(search(settings(16), (ids) => (ids.includes('s0') && ids.includes('s15') ? WELL : LOSS), 30).found).toEqual(
       [],
     );
   });
 });
 
-describe('luck', () => {
-  test('a change that helps with one seed is no cause', () => {
+describe('results that depend on the seed', () => {
+  test('a change that helps with only one seed is not a cause', () => {
     expect(search(settings(3), (ids, seed) => (ids.includes('s1') && seed === 1 ? WELL : LOSS)).found).toEqual([]);
   });
 
-  test('nothing is tried for a harm that most seeds lack', () => {
+  test('no change is tried for a loss that does not occur with most seeds', () => {
     const result = search(settings(3), (ids, seed) => (ids.length === 0 && seed === 1 ? LOSS : WELL));
     expect(result).toMatchObject({ isSteady: false, harmed: [1], found: [], runs: 4 });
   });
 
-  test('a gain must exceed the differences between seeds', () => {
+  test('an improvement counts only if it exceeds the variation between seeds', () => {
     const lostWith = (seed: number): number => [300, 100, 280][seed - 1] ?? 0;
     const { found } = search(settings(2), (ids, seed) => ({
       ...LOSS,
@@ -98,24 +98,24 @@ test.each<[string, Partial<Observation> | null]>([
   ['rejects writes for longer than the loss lasted', { downtimeMs: 30_000 }],
   ['violates an invariant', { violated: ['linearizable'] }],
   ['cannot be run', null],
-])('a fix is none if it %s', (_, result) => {
+])('the search rejects a fix that %s', (_, result) => {
   const fixed = result && { ...WELL, ...result };
   expect(search([change('fix', 'fix')], (ids) => (ids.length > 0 ? fixed : LOSS)).found).toEqual([]);
 });
 
-test('fewer writes in a dataset that is still lost are no gain', () => {
+test('losing fewer writes is no improvement if the whole dataset is still lost', () => {
   const all = { ...LOSS, isTotalLoss: true };
   const run = (ids: string[]) => (ids.includes('s0') ? { ...all, lost: 100 } : ids.includes('s1') ? WELL : all);
   expect(search(settings(2), run).found).toEqual(['s1']);
 });
 
-test('a loss that only the probes still have is no gain', () => {
+test('a change is no improvement if the availability probes still lose writes', () => {
   const run = (ids: string[]) =>
     ids.includes('s0') ? { ...WELL, probesLostMs: 11_000 } : ids.includes('s1') ? WELL : LOSS;
   expect(search(settings(2), run).found).toEqual(['s1']);
 });
 
-test('a setting that keeps the replicas at the price of a loss is no cause of their absence', () => {
+test('a setting is not a cause of missing replicas if changing it loses data instead', () => {
   const missing = { ...WELL, missingReplicas: 1 };
   const run = (ids: string[]) => (ids.includes('s0') ? LOSS : ids.includes('s1') ? WELL : missing);
   expect(search(settings(2), run).found).toEqual(['s1']);

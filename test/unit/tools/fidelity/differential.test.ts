@@ -21,14 +21,15 @@ const run = (promoted: string | null, downtimeMs: number, lostPercent = 0): Meas
   },
 });
 
-describe('a real run beside simulated ones', () => {
+describe('comparison of a real run with simulated runs', () => {
   const simulated = [run('n4', 4000), run('n4', 6000), run('n5', 18_000), run(null, 0)];
 
-  test.each([run('n4', 5000), run('n4', 7000), run('n5', 17_000), run(null, 100)])('is explained: %#', (real) =>
-    expect(unexplained(real, simulated)).toEqual([]),
+  test.each([run('n4', 5000), run('n4', 7000), run('n5', 17_000), run(null, 100)])(
+    'a real run that resembles a simulated run has no unexplained differences (case %#)',
+    (real) => expect(unexplained(real, simulated)).toEqual([]),
   );
 
-  test('differs by who is promoted, by when, or by what is lost', () => {
+  test('a real run differs if its promoted node, timing or data loss matches no simulated run', () => {
     expect(unexplained(run('n6', 5000), simulated)).toEqual(['promoted: real n6; simulated n4 or n5 or nobody']);
     expect(unexplained(run('n4', 18_000), simulated)).toHaveLength(2);
     expect(unexplained(run('n4', 5000, 3), simulated)).toEqual([
@@ -36,18 +37,18 @@ describe('a real run beside simulated ones', () => {
     ]);
   });
 
-  test('is no pass if the real servers never served', () => {
+  test('a real run does not pass the comparison if it acknowledged no writes', () => {
     const idle = run(null, 0);
     expect(unexplained({ ...idle, figures: { ...idle.figures, acknowledged: 0 } }, simulated)).toEqual([
       'not measured: the real servers acknowledged no writes',
     ]);
   });
 
-  test('is no pass if a step was skipped', () =>
+  test('a real run does not pass the comparison if a plan step was skipped', () =>
     expect(unexplained({ ...run('n4', 5000), notDone: ['kill'] }, simulated)).toHaveLength(1));
 });
 
-test('generated plans are valid scenario files, and differ', () => {
+test('generated plans are valid scenario files, and vary between seeds', () => {
   const plans = Array.from({ length: 40 }, (_, seed) => {
     const file: unknown = JSON.parse(JSON.stringify(generatedPlan('valkey-9', seed)));
     const { topology, ...scenario } = readScenario(file, 'generated.json', readerIn(null));
@@ -59,7 +60,7 @@ test('generated plans are valid scenario files, and differ', () => {
   expect(new Set(plans).size).toBeGreaterThan(10);
 });
 
-describe('the share of slow runs', () => {
+describe('the proportion of slow runs', () => {
   test("Fisher's test gives the textbook value for the tea tasting experiment", () =>
     expect(fisherP({ slow: 3, runs: 4 }, { slow: 1, runs: 4 })).toBeCloseTo(34 / 70, 10));
 
@@ -73,7 +74,7 @@ describe('the share of slow runs', () => {
       { slowMs: 10_000 },
     ).differences;
 
-  test('decides instead of the median', () => {
+  test('with slowMs, runs are compared by their proportion of slow runs instead of the median', () => {
     expect(differences(9, 12)).toEqual([]);
     expect(differences(0, 9)).toEqual(['write outage above 10000 ms: w0 0 of 20 runs, w1 9 of 20 runs']);
   });

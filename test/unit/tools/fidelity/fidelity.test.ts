@@ -43,7 +43,7 @@ const compare = (virtual: readonly number[], real: readonly number[]) =>
     { world: 'real', runs: real.map(measured) },
   ]);
 
-describe('the state of a campaign', () => {
+describe('the state file of a fidelity campaign', () => {
   let directory = '';
   let file = '';
   beforeEach(() => {
@@ -52,7 +52,7 @@ describe('the state of a campaign', () => {
   });
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  test('is written at once and read again, and a line that was cut off is made again', () => {
+  test('the fidelity state saves each run immediately, and drops a truncated line on resuming', () => {
     const state = new FidelityState(file, false);
     state.add(finished());
     state.add(finished({ world: 'ours on TCP' }));
@@ -63,7 +63,7 @@ describe('the state of a campaign', () => {
     expect(new FidelityState(file, true).runs.map(({ load }) => load)).toEqual([3, 3, 4]);
   });
 
-  test('is not gone on with by mistake, nor read from another file', () => {
+  test('an existing fidelity state file is used only when resuming, and an invalid file is rejected', () => {
     new FidelityState(file, false).add(finished());
     expect(() => new FidelityState(file, false)).toThrow(ConfigError);
     writeFileSync(file, '{"scenario":1}\n');
@@ -73,7 +73,7 @@ describe('the state of a campaign', () => {
     expect(readFileSync(file, 'utf8')).toBe('nothing\n');
   });
 
-  test('counts what a busy machine disturbed and what came to nothing apart, and runs of another text not at all', () => {
+  test('disturbed and failed runs are counted separately, and runs of a changed scenario are ignored', () => {
     expect(
       [finished(), finished({ stallMs: STALL_MS_MAX + 1 }), finished({ run: null, stallMs: 0 })].map(kindOf),
     ).toEqual(['counted', 'disturbed', 'failed']);
@@ -88,7 +88,7 @@ describe('the state of a campaign', () => {
 });
 
 describe('docs/reference/fidelity-real-time.md', () => {
-  test('its table has a row for each world', () => {
+  test('the fidelity table has one row for simulated runs and one for real runs', () => {
     const text = fidelityTable([compare([4000, 4100], [5000, 6000])]);
     expect(text).toContain(
       '| `x/y` | virtual | 2 | 0 % (0–0) | 4050 ms (4000–4100) | 1000 ms (1000–1000) | – | – | 0 |  |',
@@ -99,7 +99,7 @@ describe('docs/reference/fidelity-real-time.md', () => {
     expect(fidelityTable([compare([4000], [])])).toContain('| not measured |');
   });
 
-  test('tells the machine, what differs, and every run that does not count', () => {
+  test('the fidelity page states the versions, the differences and the number of excluded runs', () => {
     const runs = [
       finished(),
       finished({ stallMs: 900 }),
@@ -118,7 +118,7 @@ describe('docs/reference/fidelity-real-time.md', () => {
     expect(fidelityPage([compare([4000], [4100])], [], runs, '0.1.0')).toContain('No row differs.');
   });
 
-  test('its scenarios are of the library, twenty at least, of all four kinds, and nothing in them is beyond the real world', () => {
+  test('at least 20 built-in fidelity scenarios cover all four areas and can run on real Redis', () => {
     expect(FIDELITY_SCENARIOS.length).toBeGreaterThanOrEqual(20);
     expect(FIDELITY_SCENARIOS.map((name) => name.split('/')[0])).toEqual(
       expect.arrayContaining(['replication', 'persistence', 'sentinel', 'cluster']),

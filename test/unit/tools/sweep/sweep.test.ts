@@ -19,16 +19,16 @@ test.each([
   [{ lostPercent: 5 }, ['loss: engine 2 %, binary 5 %']],
   [{ promoted: [] }, ['only the engine promotes a replica']],
   [{ promoted: ['n3'] }, ['only the engine promotes n2', 'only the binary promotes n3']],
-])('a binary with %j differs by %j', (binary, differences) => {
+])('a real binary with the metrics %j differs from the engine by %j', (binary, differences) => {
   expect(thrice(binary)).toEqual({ kind: 'compared', seeds: 3, differences });
 });
 
-test('one seed in three is no difference, and two seeds are no result', () => {
+test('a sweep ignores a difference in one of three seeds, and needs three seeds for a result', () => {
   expect(against({}, {}, { downtimeMs: 9000, promoted: ['n3'] })).toMatchObject({ differences: [] });
   expect(against({}, {})).toEqual({ kind: 'open' });
 });
 
-test('the page counts compared rows only, and lists the others', () => {
+test('the sweep page counts only compared rows, and lists the others', () => {
   const results = [thrice({}), thrice({ lostPercent: 9 }), against({ refused: 'needs TLS' }), against()];
   const rows = results.map((result, index) => ({ scenario: `s${index}`, version: 'v', result }));
   const page = sweepPage(rows, ['Redis 7.0.15']);
@@ -41,7 +41,7 @@ test('the page counts compared rows only, and lists the others', () => {
     expect(page).toContain(part);
 });
 
-test('a sweep resumes after a line that was cut short', () => {
+test('a sweep resumes from a state file whose last line is truncated', () => {
   const directory = mkdtempSync(join(tmpdir(), 'sweep-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const file = join(directory, 'runs.jsonl');

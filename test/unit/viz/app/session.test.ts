@@ -16,7 +16,7 @@ const tiny = JSON.stringify({
   expects: { verdicts: {} },
 });
 
-/** The worker's side, in the same heap. */
+/** Returns a client that calls `runStore` directly instead of through a web worker. */
 const clientOf = (runStore: RunStore): RunStoreClient => {
   const answers: Readonly<Record<string, (ask: never) => unknown>> = {
     openText: ({ text, name, seed }: { text: string; name: string; seed: number }) =>
@@ -41,7 +41,7 @@ const opened = async (): Promise<Session> => {
 };
 
 describe('Session', () => {
-  test('keeps a tree of forks, and shows what it is told', async () => {
+  test('a session keeps a tree of forks, and switches branch only when a view is recorded', async () => {
     const session = await opened();
     const [root] = session.branches;
     const first = await session.fork(killAt(10_001));
@@ -53,7 +53,7 @@ describe('Session', () => {
     expect(session.source).toMatchObject({ kind: 'text', seed: 3 });
   });
 
-  test('what the worker has forgotten is made again, the same bytes, and so are its parents', async () => {
+  test('a run that the worker has evicted is rebuilt with its parents, with the same trace hash', async () => {
     const session = await opened();
     const root = session.branches[0] as Branch;
     const first = await session.fork(killAt(10_001));
@@ -70,7 +70,7 @@ describe('Session', () => {
     expect(await session.difference(first, first)).toBeNull();
   });
 
-  test('another root begins another tree', async () => {
+  test('opening an unrelated run starts a new tree of forks', async () => {
     const session = await opened();
     await session.fork(killAt(10_001));
     const other = finished(new RunStore().open(readSource(tiny, 'tiny.json', 8, read).scenario as never, 8));
@@ -79,7 +79,7 @@ describe('Session', () => {
     expect(session.source).toEqual({ kind: 'named', scenario: 'replication/primary-killed', seed: 8 });
   });
 
-  test('without a run there is nothing to fork or to ask', async () => {
+  test('forking or querying a session fails if no run is open', async () => {
     const session = new Session(clientOf(new RunStore()));
     await expect(session.fork(killAt(1))).rejects.toThrow('no run to fork from');
     await expect(session.ask(() => Promise.resolve(1))).rejects.toThrow('no run is open');

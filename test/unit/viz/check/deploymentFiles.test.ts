@@ -1,4 +1,4 @@
-/** Which of many files describe a deployment, and how the others are found. */
+/** Tests which of the user's files are taken as the deployment, and how the files that they refer to are found. */
 import { expect, test } from 'vitest';
 import { describing, readerAmong } from '../../../../viz/check/deploymentFiles.ts';
 
@@ -10,7 +10,7 @@ const compose = (name: string): ReturnType<typeof file> => file(name, 'services:
 const namesOf = (...files: readonly ReturnType<typeof file>[]): readonly string[] =>
   describing(files).map((one) => one.file);
 
-test('a Compose file goes before all others, by its name and as far above as can be', () => {
+test('a Compose file takes precedence over other files, preferring the one in the topmost folder', () => {
   expect(
     namesOf(
       file('shop/redis.conf'),
@@ -22,7 +22,7 @@ test('a Compose file goes before all others, by its name and as far above as can
   expect(namesOf(compose('stack.yml'), file('redis.conf'))).toEqual(['stack.yml']);
 });
 
-test('without one it is the values of a chart, else the configuration files; a note is none of them', () => {
+test('without a Compose file, Helm values are preferred to configuration files, and notes are ignored', () => {
   expect(namesOf(file('values.yaml', 'replica:\n  replicaCount: 2\n'), file('redis.conf'))).toEqual(['values.yaml']);
   expect(namesOf(file('redis.conf'), file('sentinel.conf'), file('notes.txt'))).toEqual([
     'redis.conf',
@@ -31,7 +31,7 @@ test('without one it is the values of a chart, else the configuration files; a n
   expect(() => describing([file('notes.txt', 'hello')])).toThrow('no deployment found in these files');
 });
 
-test('manifests go together, without what is beside them; a chart is known by its values, not by its templates', () => {
+test("manifests are selected together, and a chart's values are selected rather than its templates", () => {
   const manifest = (name: string, text: string): ReturnType<typeof file> =>
     file(name, `apiVersion: v1\nkind: Service\nmetadata: { name: ${text} }\n`);
   expect(
@@ -50,7 +50,7 @@ test('manifests go together, without what is beside them; a chart is known by it
   ).toEqual(['values.yaml']);
 });
 
-test('what they refer to is found by its path, else by what only one has of its end, which is said', () => {
+test('a referenced file is found by its path, or else by a unique suffix, which is reported', () => {
   const assumed: string[] = [];
   const read = readerAmong(
     [

@@ -1,4 +1,4 @@
-/** The lessons and the sentences of "True or false?". */
+/** Tests the lesson links and text formatting of the "True or false?" page. */
 import { expect, test } from 'vitest';
 import { findClaim } from '../../../../scenarios/catalog/claims/index.ts';
 import { findLesson } from '../../../../scenarios/index.ts';
@@ -10,7 +10,7 @@ test.each(Object.entries(LESSON_CLAIMS))('the lesson %s and its claims exist', (
   expect(findLesson(name)).not.toBeNull();
 });
 
-test('clauses become sentences, and names keep their case', () => {
+test('asSentences turns clauses into sentences without capitalising node names', () => {
   expect(asSentences('a replica died; n3 took over; redis-main returned; then, it synced')).toBe(
     'A replica died. n3 took over. redis-main returned. Then, it synced.',
   );

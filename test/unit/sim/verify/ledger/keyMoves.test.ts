@@ -1,4 +1,4 @@
-/** Keys that go from one shard to another: what a position holds of them, and why a write that was moved is gone. */
+/** Tests keys that migrate between shards: which of their writes each node has, and why a migrated write was lost. */
 import { describe, expect, test } from 'vitest';
 import {
   type Bytes,
@@ -20,14 +20,14 @@ import type { LedgerReport } from '../../../../../sim/report.ts';
 import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
 import { A, B, C, history, stream, view } from '../fixtures.ts';
 
-/** The connection that its writes came over. */
+/** The client connection on which the test's writes arrive. */
 const BY_CLIENT = { address: bytes('10.1.0.1'), port: 1, request: 1 };
 const KEY: Bytes = bytes('k');
 const D: Bytes = bytes('d'.repeat(40));
 
 /**
- * Two shards: `source` with its replica in history A, `target` with its replica in history B. Events are numbered by
- * their call.
+ * A fixture with two shards: `source` and its replica in history A, `target` and its replica in history B. Events are
+ * numbered in call order.
  */
 class Story {
   readonly views: Readonly<Record<'source' | 'sourceReplica' | 'target' | 'targetReplica', NodeView>> = {
@@ -62,12 +62,12 @@ class Story {
     this.ledger.note(this.views[name], note, causeId(this.event), micros(this.event * 1000));
   }
 
-  /** The node, and those who follow it, have come this far. */
+  /** Advances the named nodes to the given replication ID and offset. */
   at(id: Bytes, offset: number, ...names: readonly (keyof Story['views'])[]): void {
     for (const name of names) this.note(name, stream(this.views[name].role ?? 'primary', id, offset, ''));
   }
 
-  /** An acknowledged SADD of the key at this node, which its replica has too unless it lags. */
+  /** Records an acknowledged SADD of `KEY` on the node. Its replica also gets the write if `isReplicated` is true. */
   write(name: 'source' | 'target', id: Bytes, offset: number, isReplicated = true): void {
     const token = bytes(`C1:${this.written++}`);
     const operation = this.clients.invoke('C1', 'setAdd', KEY, token, micros(this.event * 1000), causeId(0));
@@ -135,7 +135,7 @@ class Story {
     });
   }
 
-  /** The whole move, as it should be, and replicated. */
+  /** Records a complete, successful migration of `KEY`, replicated in both shards. */
   move(): void {
     this.sent('source', A, 100);
     this.restored('target', B, 50);
@@ -157,7 +157,7 @@ class Story {
     this.views[name].role = 'primary';
   }
 
-  /** What became of the writes, when this node serves the key. */
+  /** Returns the ledger's report for the case that the node `serving` serves the key at the end. */
   report(serving: keyof Story['views']): LedgerReport {
     const state: FinalState = {
       tree: this.tree,
@@ -171,22 +171,22 @@ class Story {
     return this.ledger.report(state, []);
   }
 
-  /** The values that the key has there, in their order. */
+  /** Returns the values that survive in `KEY` on the node `serving`, in write order. */
   surviving(serving: keyof Story['views']): readonly string[] {
     const serves = servedByRanges(new Map([[KEY, this.views[serving]]]), () => null);
     return this.ledger.surviving({ serving: serves } as FinalState).map(({ operation }) => operation.token);
   }
 }
 
-/** One write at the source. */
+/** Returns a fixture with one write on the source. */
 const written = (): Story => {
   const story = new Story();
   story.write('source', A, 100);
   return story;
 };
 
-describe('what survives', () => {
-  test('a key that was moved is held by its target and no more by its source', () => {
+describe('writes that survive a migration', () => {
+  test('the writes of a migrated key survive on the target, and no longer on the source', () => {
     const story = written();
     story.move();
     story.write('target', B, 80);
@@ -194,14 +194,14 @@ describe('what survives', () => {
     expect(story.report('target')).toMatchObject({ survived: 2, lost: 0 });
   });
 
-  test('what was written behind the move does not go back with it', () => {
+  test('a write to the source after a migration stays on the source', () => {
     const story = written();
     story.move();
     story.write('source', A, 150);
     expect([story.surviving('target'), story.surviving('source')]).toEqual([['C1:0'], ['C1:1']]);
   });
 
-  test('there and back again, in the order of the writes', () => {
+  test('a key that is migrated away and back keeps all its writes in order', () => {
     const story = written();
     story.move();
     story.write('target', B, 80);
@@ -212,14 +212,14 @@ describe('what survives', () => {
     expect([story.surviving('source'), story.surviving('target')]).toEqual([['C1:0', 'C1:1', 'C1:2'], []]);
   });
 
-  test('an aborted move leaves the key with both', () => {
+  test('an aborted migration leaves the key on both nodes', () => {
     const story = written();
     story.sent('source', A, 100);
     story.restored('target', B, 50);
     expect([story.surviving('source'), story.surviving('target')]).toEqual([['C1:0'], ['C1:0']]);
   });
 
-  test('a RESTORE that is executed again brings what its own MIGRATE read', () => {
+  test('a repeated RESTORE restores the value that its own MIGRATE read', () => {
     const story = written();
     story.sent('source', A, 100, 'earlier.');
     story.restored('target', B, 50, 'earlier.');
@@ -228,12 +228,12 @@ describe('what survives', () => {
     story.restored('target', B, 70, 'laterone', 'REPLACE');
     story.deleted('source', A, 140);
     expect(story.surviving('target')).toEqual(['C1:0', 'C1:1']);
-    // The late one of the first attempt would have taken that back.
+    // A delayed RESTORE from the first attempt overwrites the key with the older value.
     story.restored('target', B, 90, 'earlier.', 'REPLACE');
     expect(story.surviving('target')).toEqual(['C1:0']);
   });
 
-  test("the target's replica has what it has replicated, and a promoted one keeps it", () => {
+  test("the target's replica gets the migrated writes, and keeps them when it is promoted", () => {
     const story = written();
     story.move();
     expect(story.surviving('targetReplica')).toEqual(['C1:0']);
@@ -242,7 +242,7 @@ describe('what survives', () => {
     expect(story.report('targetReplica').lost).toBe(0);
   });
 
-  test('a replica of the source that never heard of the deletion has the key still', () => {
+  test('a replica of the source still has a migrated key if it never received the deletion', () => {
     const story = written();
     story.sent('source', A, 100);
     story.restored('target', B, 50);
@@ -253,11 +253,11 @@ describe('what survives', () => {
   });
 });
 
-describe('why it is lost', () => {
+describe('causes of loss in a migration', () => {
   const causes = (report: LedgerReport): readonly (readonly [string, boolean])[] =>
     report.lostWrites.map(({ cause, permitted }) => [cause, permitted] as const);
 
-  test('migrated, not yet replicated when the target died', () => {
+  test('a migrated write may be lost if the target dies before replicating it', () => {
     const story = written();
     story.sent('source', A, 100);
     story.restored('target', B, 50);
@@ -270,7 +270,7 @@ describe('why it is lost', () => {
     ]);
   });
 
-  test('a deletion without anybody who took the key is a bug', () => {
+  test('deleting a migrating key that no node has restored is a bug', () => {
     const story = written();
     story.sent('source', A, 100);
     story.deleted('source', A, 120);
@@ -278,15 +278,15 @@ describe('why it is lost', () => {
     expect(causes(story.report('target'))).toEqual([['lost from a node without explanation', false]]);
   });
 
-  test('a target that has the key and then has not, without an event, is a bug', () => {
+  test('a migrated key that vanishes from its target without an event is a bug', () => {
     const story = written();
     story.move();
-    // A history of its own that does not come from what it held.
+    // The target starts a new history that does not descend from its previous data.
     story.note('target', history('start', C, 0));
     expect(causes(story.report('target')).map(([, permitted]) => permitted)).toEqual([false]);
   });
 
-  test('the death of the source long after the move excuses nothing', () => {
+  test('the death of the source after a completed migration does not explain a loss on the target', () => {
     const story = written();
     story.move();
     story.ends('source');
@@ -296,7 +296,7 @@ describe('why it is lost', () => {
     expect(story.report('target').bugs).toBe(1);
   });
 
-  test("the source's replica was promoted in the middle: what had been moved stays where it is", () => {
+  test('a failover of the source during a slot move strands migrated writes on the importing node', () => {
     const story = written();
     story.move();
     story.write('target', B, 80);
@@ -308,7 +308,7 @@ describe('why it is lost', () => {
     ]);
   });
 
-  test('overwritten by a MIGRATE with REPLACE; without REPLACE that is a bug', () => {
+  test('MIGRATE may overwrite a write on the target only with REPLACE, otherwise the loss is a bug', () => {
     for (const [options, expected] of [
       [['REPLACE'], true],
       [[], false],
@@ -323,7 +323,7 @@ describe('why it is lost', () => {
     }
   });
 
-  test('keys of a slot that somebody else has claimed are deleted', () => {
+  test('a write may be lost when its node deletes the keys of a slot that has a newer owner', () => {
     const story = written();
     story.dropped('source', A, 120);
     story.at(A, 120, 'sourceReplica');
@@ -332,7 +332,7 @@ describe('why it is lost', () => {
     ]);
   });
 
-  test('the last write before that is deleted with them, though the stream stands where it stood', () => {
+  test("deleting a lost slot's keys also explains the loss of a write at the same offset", () => {
     const story = written();
     story.dropped('source', A, 100);
     expect(causes(story.report('target'))).toEqual([

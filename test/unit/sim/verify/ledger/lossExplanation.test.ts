@@ -1,4 +1,4 @@
-/** Why a write is gone: each rule that permits it, and what no rule permits. */
+/** Tests the explanations of lost writes: each rule that permits a loss, and losses that no rule permits. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, causeId, micros, replOffset, bytes } from '../../../../../engine/index.ts';
 import type { FinalState } from '../../../../../sim/verify/check.ts';
@@ -16,7 +16,10 @@ import { servedByOne } from '../../../../../sim/verify/views/serving.ts';
 import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
 import { A, B, C, history, stream, view } from '../fixtures.ts';
 
-/** One primary (history A) and two replicas, brought to the write's end by hand. Events are numbered by their call. */
+/**
+ * A fixture with a primary (history A) and two replicas, whose offsets the test sets. Events are numbered in call
+ * order.
+ */
 class Story {
   readonly tree = new HistoryTree();
   readonly log = new PositionLog();
@@ -60,7 +63,7 @@ class Story {
     this.note(name, note);
   }
 
-  /** The write that ends at A:100, held by these when it was acknowledged. */
+  /** Explains the loss of the write that ends at A:100. `holders` had the write when it was acknowledged. */
   explain(serving: keyof Story['views'], ...holders: readonly (keyof Story['views'])[]): ReturnType<typeof reportLoss> {
     const { tree, evictions } = this;
     const state: FinalState = {
@@ -93,7 +96,9 @@ class Story {
   }
 }
 
-/** The write was made, and the first replica has it where `replicated`. The second never has it. */
+/**
+ * Returns a fixture after one write. The first replica has the write if `replicated` is true, and the second never has.
+ */
 const written = (replicated: boolean): Story => {
   const story = new Story();
   story.at('primary', 'primary', A, 100);
@@ -102,8 +107,8 @@ const written = (replicated: boolean): Story => {
   return story;
 };
 
-describe('permitted', () => {
-  test('not yet replicated when its primary died', () => {
+describe('permitted losses', () => {
+  test('a loss is permitted if the primary died before replicating the write', () => {
     const story = written(false);
     story.ends('primary');
     story.note('first', history('promotion', B, 50, A));
@@ -119,7 +124,7 @@ describe('permitted', () => {
     ]);
   });
 
-  test('its snapshot held it, but nobody started it again', () => {
+  test('a loss is permitted if the write is only in the snapshot of a server that stays down', () => {
     const story = written(false);
     story.note('primary', { kind: 'saved', id: A, offset: replOffset(100) });
     story.ends('primary', 'kill');
@@ -132,7 +137,7 @@ describe('permitted', () => {
     });
   });
 
-  test('a later snapshot without it took the place of the one that held it', () => {
+  test('a loss is permitted if a later snapshot without the write replaced the one that had it', () => {
     const story = written(true);
     story.note('first', { kind: 'saved', id: A, offset: replOffset(100) });
     story.note('first', { kind: 'saved', id: A, offset: replOffset(60) });
@@ -142,7 +147,7 @@ describe('permitted', () => {
     expect(story.explain('second', 'primary', 'first')).toMatchObject({ permitted: true });
   });
 
-  test('accepted by an isolated primary and discarded at resynchronisation', () => {
+  test('a loss is permitted if an isolated primary accepted the write and discarded it in a full sync', () => {
     const story = written(false);
     story.note('first', history('promotion', B, 50, A));
     story.note('primary', history('full-sync', B, 70, A));
@@ -152,7 +157,7 @@ describe('permitted', () => {
     });
   });
 
-  test('replicated, then discarded with a primary that came back empty', () => {
+  test('a replicated write may be lost when replicas resync from a primary that restarted empty', () => {
     const story = written(true);
     story.ends('primary', 'kill');
     story.starts('primary', history('start', C, 0));
@@ -163,7 +168,7 @@ describe('permitted', () => {
     });
   });
 
-  test('replicated only after it was acknowledged, then discarded the same way', () => {
+  test('a write replicated after its acknowledgement may also be lost to a primary that restarts empty', () => {
     const story = written(false);
     story.at('first', 'replica', A, 100);
     story.ends('primary', 'kill');
@@ -175,7 +180,7 @@ describe('permitted', () => {
     });
   });
 
-  test('still held by a primary that clients are not sent to', () => {
+  test('a loss is permitted if the write is stranded on a primary that clients no longer use', () => {
     const story = written(false);
     story.note('primary', { kind: 'role', role: 'primary', primary: null, because: [] });
     story.note('first', history('promotion', B, 50, A));
@@ -187,7 +192,7 @@ describe('permitted', () => {
     expect(chain[0]).toMatchObject({ event: 0, rule: 'clients are sent to another primary, which lacks the data' });
   });
 
-  test('still held by a replica that never came to resynchronise', () => {
+  test('a loss is permitted if the write is only on a disconnected replica that was not promoted', () => {
     const story = written(true);
     story.ends('primary');
     story.note('second', history('promotion', B, 50, A));
@@ -200,8 +205,8 @@ describe('permitted', () => {
   });
 });
 
-describe('bugs', () => {
-  test('a copy that vanished without an event', () => {
+describe('losses that are bugs', () => {
+  test('a write that vanishes from a replica without an event is a bug', () => {
     const story = written(true);
     story.ends('primary');
     story.at('first', 'replica', A, 60);
@@ -211,7 +216,7 @@ describe('bugs', () => {
     expect(chain[1]).toMatchObject({ node: 'first', event: 0, rule: null });
   });
 
-  test('a partial synchronisation that took it away', () => {
+  test('a write that is lost in a partial resync is a bug', () => {
     const story = written(false);
     story.note('first', history('promotion', B, 50, A));
     story.note('primary', history('partial-sync', B, 100, A));
@@ -220,7 +225,7 @@ describe('bugs', () => {
     expect(chain[0]).toMatchObject({ what: 'its data was replaced (partial-sync)', rule: null });
   });
 
-  test('a snapshot on the disk of a node that was started again, and did not bring it back', () => {
+  test("a write that was in a node's snapshot but is missing after its restart is a bug", () => {
     const story = written(false);
     story.note('primary', { kind: 'saved', id: A, offset: replOffset(100) });
     story.ends('primary');
@@ -228,7 +233,7 @@ describe('bugs', () => {
     expect(story.explain('primary', 'primary')).toMatchObject({ permitted: false });
   });
 
-  test('a replica that holds it and follows the serving primary, which does not', () => {
+  test('a write that a connected replica has but its serving primary lacks is a bug', () => {
     const story = written(true);
     story.note('second', history('promotion', B, 50, A));
     story.note('first', { kind: 'role', role: 'replica', primary: null, because: [] });
@@ -237,7 +242,7 @@ describe('bugs', () => {
     expect(story.explain('second', 'first')).toMatchObject({ permitted: false });
   });
 
-  test('one copy without an explanation is enough', () => {
+  test('a loss is a bug if even one copy of the write disappeared without explanation', () => {
     const story = written(true);
     story.ends('primary');
     story.note('first', history('partial-sync', B, 100, A));
@@ -245,8 +250,8 @@ describe('bugs', () => {
   });
 });
 
-describe('where sentinels replace primaries', () => {
-  /** The first replica is promoted at A:50, where the write ends at A:100: before the write, or after it. */
+describe('losses in Sentinel failovers', () => {
+  /** Returns a fixture in which the first replica is promoted at A:50, before or after the write that ends at A:100. */
   const replaced = (when: 'before' | 'after'): Story => {
     const story = written(false);
     story.sentinels = [new SentinelView({ name: 's1', state: 'running' } as unknown as SimProcess, 26379)];
@@ -266,7 +271,7 @@ describe('where sentinels replace primaries', () => {
       'accepted by a primary that had already been replaced and then went down',
       'a replaced primary keeps accepting writes until a sentinel reaches it and converts it to a replica',
     ],
-  ] as const)('its primary died, replaced %s the write', (when, cause, rule) => {
+  ] as const)('a loss is explained if the primary was replaced %s the write and died', (when, cause, rule) => {
     const story = replaced(when);
     story.at('primary', 'primary', A, 101);
     story.ends('primary', 'kill');
@@ -283,19 +288,22 @@ describe('where sentinels replace primaries', () => {
       'not yet replicated when its primary went down and was replaced; discarded when the old primary rejoined',
     ],
     ['before', false, 'accepted by a primary that had already been replaced, and discarded when it rejoined'],
-  ] as const)('its primary was replaced %s the write and rejoins (having died: %s)', (when, died, cause) => {
-    const story = replaced(when);
-    story.at('primary', 'primary', A, 101);
-    if (died) {
-      story.note('primary', { kind: 'saved', id: A, offset: replOffset(101) });
-      story.ends('primary', 'kill');
-      story.starts('primary', history('load', C, 101, A, 101));
-    }
-    story.note('primary', history('full-sync', B, 70, A));
-    expect(story.explain('first', 'primary')).toMatchObject({ permitted: true, cause });
-  });
+  ] as const)(
+    'a loss is explained if the primary was replaced %s the write and rejoined (it died first: %s)',
+    (when, died, cause) => {
+      const story = replaced(when);
+      story.at('primary', 'primary', A, 101);
+      if (died) {
+        story.note('primary', { kind: 'saved', id: A, offset: replOffset(101) });
+        story.ends('primary', 'kill');
+        story.starts('primary', history('load', C, 101, A, 101));
+      }
+      story.note('primary', history('full-sync', B, 70, A));
+      expect(story.explain('first', 'primary')).toMatchObject({ permitted: true, cause });
+    },
+  );
 
-  test('a copy that vanished without an event is a bug all the same', () => {
+  test('a write that vanishes without explanation is a bug even after a Sentinel failover', () => {
     const story = replaced('after');
     story.note('primary', history('partial-sync', B, 70, A));
     expect(story.explain('first', 'primary')).toMatchObject({ permitted: false });

@@ -1,10 +1,10 @@
-/** Where nodes stood: jumps are kept, mere advances are not. */
+/** Tests the log of nodes' replication positions, which records jumps but not ordinary advances of the offset. */
 import { expect, test } from 'vitest';
 import { type Note, bytes, causeId, micros, replOffset } from '../../../../../engine/index.ts';
 import { PositionLog } from '../../../../../sim/verify/ledger/positionLog.ts';
 import { A, B, history, stream, view } from '../fixtures.ts';
 
-test('a change keeps where the node stood before, advances included', () => {
+test("each position change records the node's previous replication ID and latest offset", () => {
   const log = new PositionLog();
   const node = view('node');
   const tell = (event: number, at: number, note: Note): void => {
@@ -32,7 +32,7 @@ test('a change keeps where the node stood before, advances included', () => {
   ]);
 });
 
-test('saved positions by node; a node without a word has none', () => {
+test('saved positions are kept per node, and a node without events has none', () => {
   const log = new PositionLog();
   const node = view('node');
   log.note(node, { kind: 'saved', id: A, offset: replOffset(9) }, causeId(4), micros(1));

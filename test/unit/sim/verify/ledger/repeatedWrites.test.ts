@@ -1,6 +1,6 @@
 /**
- * Writes that were executed more than once: a client sent them again, and whoever stood still executes what he got
- * first when he goes on.
+ * Tests writes that are executed more than once: a client retries them, and a paused node executes the original request
+ * when it resumes.
  */
 import { expect, test } from 'vitest';
 import { type Bytes, bytes, causeId, micros, replOffset } from '../../../../../engine/index.ts';
@@ -39,7 +39,7 @@ const executed = (node: 0 | 1, id: Bytes, offset: number, token: Bytes): void =>
   );
 };
 
-test('the place that is left counts, and the last one for a register', () => {
+test("a repeated write counts at each position in the serving node's history, in execution order", () => {
   for (const [node, id] of [
     [0, A],
     [1, B],
@@ -51,19 +51,19 @@ test('the place that is left counts, and the last one for a register', () => {
     clients.invoke('C', 'register', KEY, bytes(token), micros(0), causeId(0)),
   );
   if (old === undefined || later === undefined) throw new Error('nothing was invoked');
-  // What one request writes at one place counts once.
+  // Executions of one write at the same replication position count once.
   executed(1, B, 10, old.token);
   executed(1, B, 10, old.token);
   clients.complete(old, 'ok', micros(20), causeId(1));
   executed(1, B, 20, later.token);
   clients.complete(later, 'ok', micros(30), causeId(2));
-  // The first node goes on, and finds what it was sent before all that.
+  // The first node resumes, and executes the original request that it had received earlier.
   executed(0, A, 50, old.token);
   const surviving = (node: 0 | 1): readonly string[] =>
     ledger.surviving({ serving: servedByOne(views[node]) } as FinalState).map(({ operation }) => operation.token);
   expect(surviving(1)).toEqual(['C:1', 'C:2']);
   expect(surviving(0)).toEqual(['C:1']);
-  // Another time in the same history: now that is the value.
+  // The old write is executed again in history B, so it becomes the register's value.
   executed(1, B, 30, old.token);
   expect(surviving(1)).toEqual(['C:1', 'C:2', 'C:1']);
 });

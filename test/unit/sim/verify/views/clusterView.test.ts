@@ -1,11 +1,11 @@
-/** Who owns slots in the map of a node is counted as they move, and comes to the same as counting all. */
+/** Tests that a cluster view's incremental count of slots per owner equals a full recount. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/index.ts';
 import { ClusterView } from '../../../../../sim/verify/views/clusterView.ts';
 import { view } from '../fixtures.ts';
 
-test('the owners of slots are those that stand in the map, with the number of their slots', () => {
+test('slotOwners matches a full count of the slot map after any sequence of moves', () => {
   const owner = fc.constantFrom<Bytes | null>(bytes('a'), bytes('b'), bytes('c'), null);
   const move = fc.record({ slots: fc.array(fc.nat(20), { maxLength: 8 }), owner });
   fc.assert(

@@ -1,10 +1,10 @@
-/** The tree of histories: which position holds which write. */
+/** Tests the tree of replication histories, which determines whether a position includes a given write. */
 import { describe, expect, test } from 'vitest';
 import { HistoryTree } from '../../../../../sim/verify/views/historyTree.ts';
 import { A, B, C, history } from '../fixtures.ts';
 
 describe('HistoryTree', () => {
-  test('one history: a position holds what was written up to it', () => {
+  test('within one history, a position includes all writes up to its offset', () => {
     const tree = new HistoryTree();
     tree.add(history('start', A, 0));
     expect(tree.contains(A, 100, A, 100)).toBe(true);
@@ -12,7 +12,7 @@ describe('HistoryTree', () => {
     expect(tree.contains(A, 100, B, 1)).toBe(false);
   });
 
-  test('a promotion: the child holds its parent up to the fork, the parent nothing of the child', () => {
+  test('after a promotion, the new history includes the old one up to the fork, but not vice versa', () => {
     const tree = new HistoryTree();
     tree.add(history('start', A, 0));
     tree.add(history('promotion', B, 100, A));
@@ -22,7 +22,7 @@ describe('HistoryTree', () => {
     expect(tree.contains(B, 110, B, 120)).toBe(false);
   });
 
-  test('promotions in a row: each fork cuts', () => {
+  test('after several promotions, each ancestor history is included only up to its fork', () => {
     const tree = new HistoryTree();
     tree.add(history('start', A, 0));
     tree.add(history('promotion', B, 100, A));
@@ -34,7 +34,7 @@ describe('HistoryTree', () => {
     expect(tree.path(C)).toEqual([A, B, C]);
   });
 
-  test('a replica that follows under the new ID and has not come up to the fork holds only what it has', () => {
+  test('a replica that has the new ID but has not reached the fork includes only its own offset', () => {
     const tree = new HistoryTree();
     tree.add(history('start', A, 0));
     tree.add(history('promotion', B, 100, A));
@@ -43,7 +43,7 @@ describe('HistoryTree', () => {
     expect(tree.contains(B, 90, A, 100)).toBe(false);
   });
 
-  test('bytes that no offset counted: the new ID begins lower than its parent ended', () => {
+  test("a new history can start at a lower offset than its parent's end, and still include the parent", () => {
     const tree = new HistoryTree();
     tree.add(history('start', A, 0));
     tree.add(history('newBacklog', B, 0, A, 500));
@@ -52,14 +52,14 @@ describe('HistoryTree', () => {
     expect(tree.contains(B, 10, B, 10)).toBe(true);
   });
 
-  test('a synchronisation takes another node’s history and makes none', () => {
+  test('a full sync or partial resync creates no new history', () => {
     const tree = new HistoryTree();
     tree.add(history('full-sync', A, 100, B));
     tree.add(history('partial-sync', A, 100, B));
     expect(tree.branch(A)).toBeUndefined();
   });
 
-  test('the first word about an ID counts; a load that goes on under its own ID makes no circle', () => {
+  test('the first event for a replication ID defines it, and loading under the same ID makes no cycle', () => {
     const tree = new HistoryTree();
     tree.add(history('load', A, 100, A));
     expect(tree.branch(A)).toEqual({ parent: null, parentOffset: 100, start: 100 });
@@ -68,7 +68,7 @@ describe('HistoryTree', () => {
     expect(tree.path(A)).toEqual([A]);
   });
 
-  test('what lies behind a place, history by history', () => {
+  test('HistoryTree.parts lists the offset ranges after a position, one for each history', () => {
     const tree = new HistoryTree();
     tree.add(history('start', A, 0));
     tree.add(history('promotion', B, 100, A));

@@ -1,4 +1,4 @@
-/** Who serves which key, and whose data a node should have. */
+/** Tests which primary serves each key, and which primary's data a node should have. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../../engine/index.ts';
 import type { NodeView } from '../../../../../sim/verify/views/nodeView.ts';
@@ -26,25 +26,25 @@ describe('serving', () => {
     (place) => all.find(({ name }) => name === place) ?? null,
   );
 
-  test('nobody serves anything', () => {
+  test('without a serving primary, no key is served', () => {
     expect(NOBODY_SERVES.primaries).toEqual([]);
     expect(servedByOne(null).of(bytes('k'))).toBeNull();
   });
 
-  test('one serves everything, and all should have its data', () => {
+  test('a single primary serves every key, and every node should have its data', () => {
     const one = servedByOne(first);
     expect([one.primaries, one.of(bytes('k')), one.above(second)]).toEqual([[first], first, first]);
   });
 
-  test('each key by its own primary; one that has no answer by nobody', () => {
+  test('in a cluster, each known key is served by its own primary, and an unknown key by none', () => {
     expect(serving.primaries.map(({ name }) => name)).toEqual(['first', 'second']);
     expect([serving.of(bytes('a')), serving.of(bytes('c')), serving.of(bytes('d'))]).toEqual([first, second, null]);
   });
 
-  test('a replica should have what stands at the end of its chain', () => {
+  test('a replica should have the data of the primary at the top of its replication chain', () => {
     expect([serving.above(below), serving.above(replica), serving.above(second)]).toEqual([first, first, second]);
     expect(serving.above(node('astray', 'replica', 'nobody'))).toBeNull();
-    // Two replicas of each other have nobody above them.
+    // Two nodes that replicate from each other have no primary.
     const left = node('left', 'replica', 'right');
     const right = node('right', 'replica', 'left');
     expect(servedByRanges(new Map(), (place) => (place === 'left' ? left : right)).above(left)).toBeNull();
