@@ -1,4 +1,4 @@
-/** Who is down, for how long it must be silent, and what others have to say to it. */
+/** Tests a sentinel's failure detection: SDOWN, ODOWN and TILT mode. */
 import { describe, expect, test } from 'vitest';
 import { error } from '../../../../engine/protocol/reply.ts';
 import { PRIMARY, SentinelBench } from '../../../support/sentinelBench.ts';
@@ -6,12 +6,12 @@ import { PRIMARY, SentinelBench } from '../../../support/sentinelBench.ts';
 const SLACK_MS = 250;
 
 describe('subjectively down', () => {
-  test('only when the first PING without a valid reply is older than down-after', () => {
+  test('a node is SDOWN only when its oldest unanswered PING is older than down-after-milliseconds', () => {
     const bench = new SentinelBench();
     bench.group(0);
     bench.start();
     bench.silence(PRIMARY);
-    // The next PING goes out within a second; from then on it counts.
+    // The next PING is sent within a second, and the timeout counts from then.
     while (bench.primary.link.activePingMs === 0) bench.host.advance(1);
     const pingedMs = bench.primary.link.activePingMs;
     bench.host.advance(pingedMs + 5000 - bench.host.nowMs);
@@ -21,7 +21,7 @@ describe('subjectively down', () => {
     expect(bench.primary.sdownSinceMs).toBeGreaterThan(pingedMs + 5000);
   });
 
-  test('a node that never answered counts from the start', () => {
+  test("the SDOWN timeout of a node that never replied counts from the sentinel's start", () => {
     const bench = new SentinelBench();
     bench.start();
     bench.host.advance(3400);
@@ -31,16 +31,19 @@ describe('subjectively down', () => {
     expect(bench.events()).toContain('+sdown master one 10.0.1.1 6379');
   });
 
-  test.each(['LOADING Redis is loading', 'MASTERDOWN Link is down'])('alive: %s', (text) => {
-    const bench = new SentinelBench();
-    bench.group(0).primary.ping = error(text);
-    bench.start();
-    bench.host.advance(10_000);
-    expect(bench.primary.isSdown).toBe(false);
-  });
+  test.each(['LOADING Redis is loading', 'MASTERDOWN Link is down'])(
+    'a node is not SDOWN while it replies to PING with %s',
+    (text) => {
+      const bench = new SentinelBench();
+      bench.group(0).primary.ping = error(text);
+      bench.start();
+      bench.host.advance(10_000);
+      expect(bench.primary.isSdown).toBe(false);
+    },
+  );
 
   test.each(['BUSY script', 'MISCONF disk', 'NOAUTH password', 'ERR other'])(
-    'not a valid reply, yet the connection is kept: %s',
+    'a node is SDOWN but stays connected while it replies to PING with %s',
     (text) => {
       const bench = new SentinelBench();
       const { primary } = bench.group(0);
@@ -53,7 +56,7 @@ describe('subjectively down', () => {
     },
   );
 
-  test('it comes back with its next PONG', () => {
+  test('SDOWN is cleared by the next valid reply to PING', () => {
     const bench = new SentinelBench();
     const { primary } = bench.group(0);
     bench.start();
@@ -66,7 +69,7 @@ describe('subjectively down', () => {
     expect(bench.eventNames().filter((name) => name.endsWith('sdown'))).toEqual(['+sdown', '-sdown']);
   });
 
-  test('a silent connection is made anew after half of down-after, not before it is 15 s old', () => {
+  test('a sentinel reopens a silent connection after half of down-after-milliseconds', () => {
     const bench = new SentinelBench({ lines: ['down-after-milliseconds one 60000'] });
     bench.group(0);
     bench.start();
@@ -77,7 +80,7 @@ describe('subjectively down', () => {
     expect(bench.host.connections.length).toBeGreaterThan(opened);
   });
 
-  test('a primary that calls itself a replica, for longer than down-after and two INFO periods', () => {
+  test('a primary that reports the replica role is SDOWN after down-after plus two INFO periods', () => {
     const bench = new SentinelBench();
     const { primary } = bench.group(0);
     bench.start();
@@ -100,7 +103,7 @@ describe('objectively down', () => {
     return { bench, peers };
   };
 
-  test('when itself and the others that say so reach the quorum', () => {
+  test('a primary is ODOWN when a quorum of sentinels, including this one, sees it as down', () => {
     const { bench, peers } = withPeers();
     bench.silence(PRIMARY);
     Object.assign(peers[0] as object, { isDown: true });
@@ -113,7 +116,7 @@ describe('objectively down', () => {
     expect(bench.events()).toContain('+odown master one 10.0.1.1 6379 #quorum 3/3');
   });
 
-  test('what a sentinel said counts for five seconds', () => {
+  test("another sentinel's down report counts towards ODOWN for five seconds", () => {
     const { bench, peers } = withPeers();
     for (const peer of peers) peer.isDown = true;
     bench.silence(PRIMARY);
@@ -127,7 +130,7 @@ describe('objectively down', () => {
     expect(bench.primary.isSdown).toBe(true);
   });
 
-  test('the others are asked once a second, and only while it is down for us', () => {
+  test('a sentinel queries its peers once a second, and only while the primary is SDOWN', () => {
     const { bench, peers } = withPeers();
     bench.host.advance(5000);
     expect(peers[0]?.asked).toEqual([]);
@@ -144,7 +147,7 @@ describe('objectively down', () => {
 });
 
 describe('TILT', () => {
-  test.each([-10_000, 5000])('a clock that jumps by %i ms stops it from acting for 30 s', (jumpMs) => {
+  test.each([-10_000, 5000])('a clock jump of %i ms puts a sentinel into TILT mode for 30 s', (jumpMs) => {
     const bench = new SentinelBench();
     bench.group(0);
     bench.start();
@@ -162,7 +165,7 @@ describe('TILT', () => {
     expect(bench.eventNames().filter((name) => name.endsWith('tilt'))).toEqual(['+tilt', '-tilt']);
   });
 
-  test('down is not said then, but a vote is given', () => {
+  test('a sentinel in TILT mode does not report the primary as down, but still votes', () => {
     const bench = new SentinelBench();
     bench.start();
     bench.host.advance(5000);

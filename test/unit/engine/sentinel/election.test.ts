@@ -1,4 +1,4 @@
-/** One vote in each epoch, and how many votes make a leader. */
+/** Tests Sentinel's leader election: one vote per epoch, and the number of votes that a leader needs. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
@@ -10,7 +10,7 @@ const ask = (bench: SentinelBench, epoch: number, candidate: string): unknown =>
   bench.run('sentinel', 'is-master-down-by-addr', '10.0.1.1', '6379', String(epoch), candidate);
 
 describe('voting', () => {
-  test('the first who asks gets the vote of an epoch, later ones hear who', () => {
+  test('a sentinel votes for the first candidate of an epoch, and reports that vote to later ones', () => {
     const bench = new SentinelBench();
     expect(ask(bench, 3, id('b'))).toEqual([0, id('b'), 3]);
     expect(ask(bench, 3, id('c'))).toEqual([0, id('b'), 3]);
@@ -24,7 +24,7 @@ describe('voting', () => {
     ]);
   });
 
-  test('no vote is given without a candidate, or about a primary that is not watched', () => {
+  test('a sentinel does not vote without a candidate, or for a primary that it does not monitor', () => {
     const bench = new SentinelBench();
     expect(ask(bench, 3, '*')).toEqual([0, '*', 0]);
     expect(bench.run('sentinel', 'is-master-down-by-addr', '10.9.9.9', '6379', '3', id('b'))).toEqual([0, '*', 0]);
@@ -33,7 +33,7 @@ describe('voting', () => {
   });
 
   test.each(['-1', '9007199254740993', '9223372036854775807'])(
-    'no vote is given in epoch %s, which no election reaches',
+    'a sentinel does not vote in the out-of-range epoch %s',
     (epoch) => {
       const bench = new SentinelBench();
       expect(bench.run('sentinel', 'is-master-down-by-addr', '10.0.1.1', '6379', epoch, id('b'))).toEqual([0, '*', 0]);
@@ -42,7 +42,7 @@ describe('voting', () => {
     },
   );
 
-  test('it is saved before the answer leaves, and blocks an own attempt for a while', () => {
+  test("a vote is saved before the reply, and delays the voter's own failover attempt", () => {
     const bench = new SentinelBench();
     const before = bench.host.nowMs;
     ask(bench, 3, id('b'));
@@ -52,33 +52,33 @@ describe('voting', () => {
     expect(bench.events()).toEqual(['+new-epoch 3', `+vote-for-leader ${id('b')} 3`]);
   });
 
-  test('a vote for itself does not', () => {
+  test("a sentinel's vote for itself does not delay its own failover attempt", () => {
     const bench = new SentinelBench();
     vote(bench.sentinel, bench.primary, 3, OWN_ID);
     expect(bench.primary.failoverStartMs).toBe(0);
   });
 
-  test('an epoch that has passed gets no vote, even where none was given in it', () => {
+  test('a sentinel does not vote in a past epoch, even if it cast no vote in that epoch', () => {
     const bench = new SentinelBench({ lines: ['current-epoch 9', 'leader-epoch one 2'] });
     expect(ask(bench, 5, id('b'))).toEqual([0, '*', 2]);
   });
 
-  test('a failed save is only logged: the vote stands', () => {
+  test("a sentinel's vote is valid even if saving the configuration fails", () => {
     const bench = new SentinelBench();
     bench.canSave = false;
     expect(ask(bench, 3, id('b'))).toEqual([0, id('b'), 3]);
   });
 
-  test('the planted bug votes twice', () => {
+  test('the injected bug votesTwice makes a sentinel vote twice in one epoch', () => {
     const bench = new SentinelBench({ bugs: { votesTwice: true } });
     ask(bench, 3, id('b'));
     expect(ask(bench, 3, id('c'))).toEqual([0, id('c'), 3]);
   });
 });
 
-describe('counting', () => {
+describe('vote counting', () => {
   /**
-   * The rule, in words: the votes of this epoch with the own one at the front-runner; majority of all known, and
+   * A reference model: this sentinel votes for the front-runner, which needs a majority of all sentinels and the
    * quorum.
    */
   const winnerOf = (votes: readonly (string | null)[], quorum: number): string | null => {
@@ -93,7 +93,7 @@ describe('counting', () => {
     return total >= Math.max(Math.floor(known / 2) + 1, quorum) ? front[0] : null;
   };
 
-  test('property: a leader has the majority of all known sentinels, and the quorum', () => {
+  test('a leader needs a majority of all known sentinels and the quorum, for any set of votes', () => {
     const candidates = fc.option(fc.constantFrom(id('b'), id('c'), String(OWN_ID)), { nil: null });
     fc.assert(
       fc.property(fc.array(candidates, { maxLength: 6 }), fc.integer({ min: 1, max: 8 }), (votes, quorum) => {
@@ -109,7 +109,7 @@ describe('counting', () => {
     );
   });
 
-  test('votes of another epoch do not count, dead sentinels do', () => {
+  test('votes from another epoch are ignored, and silent sentinels still raise the majority needed', () => {
     const bench = new SentinelBench({ lines: ['current-epoch 7'] });
     for (const digit of ['1', '2', '3', '4']) bench.peer(digit);
     for (const digit of ['1', '2']) bench.peerState(digit).leader = OWN_ID;
@@ -120,7 +120,7 @@ describe('counting', () => {
     expect(leaderOf(bench.sentinel, bench.primary, 7)).toMatchObject({ leader: OWN_ID, votes: 3, known: 5 });
   });
 
-  test('a vote given to another in this epoch counts for that one', () => {
+  test('a sentinel that has voted for another candidate cannot count its own vote for itself', () => {
     const bench = new SentinelBench({ quorum: 1 });
     bench.peer('1');
     bench.peer('2');

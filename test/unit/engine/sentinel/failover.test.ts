@@ -1,4 +1,4 @@
-/** A failover from its start to the switch, and every way in which it ends early. */
+/** Tests a Sentinel failover from its start to +switch-master, and each way in which it is aborted. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { sentinelCommands } from '../../../../engine/sentinel/sentinelCommands.ts';
@@ -21,7 +21,9 @@ interface Deployment {
   readonly peers: readonly FakePeer[];
 }
 
-/** A primary with two replicas, of which the first is ahead, and two more sentinels; all is well and known. */
+/**
+ * Sets up a healthy primary, two replicas (the first with the higher offset) and two peer sentinels, all discovered.
+ */
 const deploy = (options: BenchOptions = {}): Deployment => {
   const bench = new SentinelBench(options);
   const {
@@ -36,7 +38,7 @@ const deploy = (options: BenchOptions = {}): Deployment => {
   return { bench, primary, replicas: [first, second], peers };
 };
 
-/** The primary dies, the other sentinels agree; runs until the failover has started. */
+/** Silences the primary, makes the peers report it as down, and runs until the failover has started. */
 const kill = ({ bench, peers }: Deployment, votesFor: string | null = 'asker'): void => {
   bench.silence(PRIMARY);
   for (const peer of peers) Object.assign(peer, { isDown: true, votesFor });
@@ -51,7 +53,7 @@ const runUntil = (bench: SentinelBench, isDone: () => boolean, limitMs = 60_000)
   }
 };
 
-/** What a node does with REPLICAOF: it obeys. */
+/** Applies the last SLAVEOF command that a fake node received. */
 const obey = (node: FakeNode, from: string): void => {
   const command = [...node.said].reverse().find((said) => said.startsWith('slaveof '));
   if (command === undefined) return;
@@ -61,7 +63,7 @@ const obey = (node: FakeNode, from: string): void => {
 };
 
 describe('a failover', () => {
-  test('goes through its states, in order, and ends with the switch', () => {
+  test('a failover passes through its states in order, and ends with +switch-master', () => {
     const deployment = deploy();
     const {
       bench,
@@ -87,7 +89,7 @@ describe('a failover', () => {
     expect(bench.run('sentinel', 'get-master-addr-by-name', 'one')).toEqual(['10.0.1.1', '6379']);
     obey(first, REPLICA);
     runUntil(bench, () => bench.primary.failoverState === 'reconf-replicas');
-    // From now on this is what clients hear, and what is written.
+    // From now on, the sentinel gives clients the new address, and has the new config epoch.
     expect(bench.primary.configEpoch).toBe(1);
     expect(bench.run('sentinel', 'get-master-addr-by-name', 'one')).toEqual(['10.0.1.2', '6379']);
     runUntil(bench, () => second.said.includes('slaveof 10.0.1.2 6379'));
@@ -120,13 +122,13 @@ describe('a failover', () => {
     ]);
   });
 
-  test('asks the others for their votes with its own ID and its new epoch, at once', () => {
+  test('a sentinel that starts a failover immediately requests votes with its ID and new epoch', () => {
     const deployment = deploy();
     kill(deployment);
     expect(deployment.peers[0]?.asked.at(-1)).toBe(`SENTINEL is-master-down-by-addr 10.0.1.1 6379 1 ${OWN_ID}`);
   });
 
-  test('hellos go out at once after the promotion, with the new address', () => {
+  test('a sentinel publishes a hello with the new address immediately after the promotion', () => {
     const deployment = deploy();
     const {
       bench,
@@ -141,8 +143,8 @@ describe('a failover', () => {
   });
 });
 
-describe('it ends early', () => {
-  test('not elected: after min(10 s, failover-timeout)', () => {
+describe('an aborted failover', () => {
+  test('a sentinel that is not elected aborts after min(10 s, failover-timeout)', () => {
     const deployment = deploy();
     const { bench } = deployment;
     kill(deployment, 'f'.repeat(40));
@@ -153,7 +155,7 @@ describe('it ends early', () => {
     expect(bench.eventNames()).toContain('-failover-abort-not-elected');
   });
 
-  test('then none is started again before 2 x failover-timeout', () => {
+  test('after a lost election, a sentinel waits twice failover-timeout before trying again', () => {
     const deployment = deploy();
     const { bench } = deployment;
     kill(deployment, 'f'.repeat(40));
@@ -167,7 +169,7 @@ describe('it ends early', () => {
     expect(bench.sentinel.currentEpoch).toBe(2);
   });
 
-  test('no good replica', () => {
+  test('a failover is aborted if no replica is suitable', () => {
     const deployment = deploy();
     for (const replica of deployment.replicas) replica.priority = 0;
     deployment.bench.host.advance(12_000);
@@ -179,7 +181,7 @@ describe('it ends early', () => {
   test.each([
     ['the selected replica cannot be reached', 'send-replicaof-noone'],
     ['it does not become a primary', 'wait-promotion'],
-  ] as const)('%s: after failover-timeout', (_name, state) => {
+  ] as const)("a replica's promotion is aborted after failover-timeout if %s", (_name, state) => {
     const deployment = deploy();
     const { bench } = deployment;
     kill(deployment);
@@ -199,7 +201,7 @@ describe('it ends early', () => {
   });
 });
 
-describe('the other replicas', () => {
+describe('the reconfiguration of the other replicas', () => {
   const promoted = (options: BenchOptions = {}): Deployment => {
     const deployment = deploy(options);
     kill(deployment);
@@ -209,7 +211,7 @@ describe('the other replicas', () => {
     return deployment;
   };
 
-  test('one that takes too long is told again after 10 s, and not waited for', () => {
+  test('a replica that is not reconfigured within 10 s is sent SLAVEOF again, and not waited for', () => {
     const { bench, replicas } = promoted({ lines: ['parallel-syncs one 2'] });
     const second = replicas[1];
     runUntil(bench, () => bench.replica(OTHER)?.reconf === 'sent');
@@ -220,7 +222,7 @@ describe('the other replicas', () => {
     expect(names).not.toContain('+failover-end-for-timeout');
   });
 
-  test('with parallel-syncs 1 the one that takes too long holds everything up until failover-timeout', () => {
+  test("with parallel-syncs 1, a stuck replica delays the failover's end until failover-timeout", () => {
     const { bench } = promoted();
     const sinceMs = bench.primary.failoverStateChangedMs;
     runUntil(bench, () => bench.primary.address.ip === '10.0.1.2');
@@ -228,7 +230,7 @@ describe('the other replicas', () => {
     expect(bench.eventNames()).not.toContain('-slave-reconf-sent-timeout');
   });
 
-  test('after failover-timeout it ends anyway, with a last word to those that were not told', () => {
+  test('a failover ends after failover-timeout even if replicas are not yet reconfigured', () => {
     const { bench } = promoted({ lines: ['failover-timeout one 8000'] });
     const sinceMs = bench.primary.failoverStateChangedMs;
     runUntil(bench, () => bench.primary.address.ip === '10.0.1.2');
@@ -236,7 +238,7 @@ describe('the other replicas', () => {
     expect(bench.eventNames()).toContain('+failover-end-for-timeout');
   });
 
-  test('one that is down is not waited for', () => {
+  test('a failover does not wait for the reconfiguration of a replica that is SDOWN', () => {
     const { bench } = promoted();
     bench.replica(OTHER).isSdown = true;
     bench.silence(OTHER);
@@ -248,7 +250,7 @@ describe('the other replicas', () => {
 });
 
 describe('SENTINEL FAILOVER', () => {
-  test('needs no votes, and refuses a second one', () => {
+  test('SENTINEL FAILOVER needs no votes, and is rejected while a failover is in progress', () => {
     const { bench } = deploy({ quorum: 3 });
     expect(bench.run('sentinel', 'failover', 'one')).toMatchObject({ text: 'OK' });
     expect(bench.run('sentinel', 'failover', 'one')).toMatchObject({ text: 'INPROG Failover already in progress' });
@@ -259,7 +261,7 @@ describe('SENTINEL FAILOVER', () => {
     ]);
   });
 
-  test('wants a good replica', () => {
+  test('SENTINEL FAILOVER is rejected without a suitable replica, or for an unknown primary', () => {
     const bench = new SentinelBench();
     bench.group(0);
     bench.start();
@@ -272,7 +274,7 @@ describe('SENTINEL FAILOVER', () => {
   test.each([
     ['crash-after-election', '+elected-leader'],
     ['crash-after-promotion', '+promoted-slave'],
-  ])('%s', (how, last) => {
+  ])('SENTINEL SIMULATE-FAILURE %s makes the sentinel exit with status 99', (how, last) => {
     const { bench, replicas } = deploy();
     bench.run('sentinel', 'simulate-failure', how);
     bench.run('sentinel', 'failover', 'one');
@@ -297,7 +299,7 @@ describe('SENTINEL FAILOVER … COORDINATED', () => {
     return deployment;
   };
 
-  test('has the primary hand its role over, then cuts off the clients of both', () => {
+  test("a coordinated failover sends FAILOVER to the primary, then disconnects both nodes' clients", () => {
     const {
       bench,
       primary,
@@ -327,7 +329,7 @@ describe('SENTINEL FAILOVER … COORDINATED', () => {
     expect(primary.said.filter((words) => words.startsWith('PUBLISH'))).toEqual([]);
   });
 
-  test('needs votes', () => {
+  test('a coordinated failover needs an election', () => {
     const { bench } = begin({ quorum: 3 });
     expect(bench.run('sentinel', 'master', 'one')).toMatchObject({
       entries: expect.arrayContaining([['flags', expect.stringContaining('coordinated_failover')]]),
@@ -338,13 +340,13 @@ describe('SENTINEL FAILOVER … COORDINATED', () => {
     ]);
   });
 
-  test('is given up if less than a second of its time is left', () => {
+  test('a coordinated failover is aborted if less than a second of failover-timeout is left', () => {
     const { bench } = begin({ lines: ['failover-timeout one 999'] });
     runUntil(bench, () => bench.primary.failoverState === 'none');
     expect(bench.eventNames()).toContain('-failover-abort-master-timeout');
   });
 
-  test('needs a primary that knows FAILOVER, and a sentinel of Valkey 9', () => {
+  test('a coordinated failover needs a Valkey 9 sentinel and a primary that supports FAILOVER', () => {
     const { bench } = deploy({ version: 'valkey-9' });
     expect(bench.run('sentinel', 'failover', 'one', 'coordinated')).toMatchObject({
       text: 'NOGOODPRIMARY Primary does not support FAILOVER command',
@@ -358,7 +360,7 @@ describe('SENTINEL FAILOVER … COORDINATED', () => {
   });
 });
 
-test('priority, then offset: the one that is ahead is promoted', () => {
+test('of two replicas with equal priority, the one with the higher offset is promoted', () => {
   const deployment = deploy();
   kill(deployment);
   runUntil(deployment.bench, () => deployment.bench.primary.promoted !== null);

@@ -1,4 +1,4 @@
-/** Hellos: what a sentinel says of itself, what it believes of others, and what it ignores. */
+/** Tests the hello messages that a sentinel publishes, and which received ones it applies or ignores. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { error } from '../../../../engine/protocol/reply.ts';
@@ -17,8 +17,8 @@ const hello = (
 
 const hear = (bench: SentinelBench, text: string): unknown => bench.run('publish', '__sentinel__:hello', text);
 
-describe('what it says', () => {
-  test('eight fields, every two seconds, to primaries, replicas and sentinels', () => {
+describe('published hello messages', () => {
+  test('a sentinel publishes an eight-field hello every two seconds to the primary and replicas', () => {
     const bench = new SentinelBench({ lines: ['announce-port 5000', 'current-epoch 4', 'config-epoch one 3'] });
     const { primary, replicas } = bench.group(1);
     bench.start();
@@ -31,7 +31,7 @@ describe('what it says', () => {
   });
 });
 
-test('an address that CONFIG SET made empty is told as it is; one of the file is as if it were not there', () => {
+test('an empty announce-ip is announced if set by SENTINEL CONFIG SET, but ignored in the file', () => {
   const said = (...lines: readonly string[]): string | undefined => {
     const bench = new SentinelBench({ lines });
     const { primary } = bench.group(0);
@@ -44,8 +44,8 @@ test('an address that CONFIG SET made empty is told as it is; one of the file is
   expect(said('announce-ip ')).toBe('PUBLISH __sentinel__:hello 10.0.0.1');
 });
 
-describe('what it hears', () => {
-  test('a new sentinel is met, once, and saved', () => {
+describe('received hello messages', () => {
+  test('a hello from an unknown sentinel adds it once, and saves the configuration', () => {
     const bench = new SentinelBench();
     expect(hear(bench, hello({}))).toBe(1);
     hear(bench, hello({}));
@@ -53,7 +53,7 @@ describe('what it hears', () => {
     expect(bench.saves).toBe(1);
   });
 
-  test('over the channel of a node too', () => {
+  test("a sentinel discovers peers through a data node's hello channel", () => {
     const bench = new SentinelBench();
     const { primary } = bench.group(0);
     bench.start();
@@ -62,7 +62,7 @@ describe('what it hears', () => {
     expect(bench.peerState('b').address).toMatchObject({ ip: '10.0.2.9', port: 26379 });
   });
 
-  test('one that moved is known at its new address only', () => {
+  test('a hello from a known sentinel at a new address replaces its old address', () => {
     const bench = new SentinelBench();
     hear(bench, hello({}));
     bench.events();
@@ -73,7 +73,7 @@ describe('what it hears', () => {
     expect(bench.primary.sentinels.size).toBe(1);
   });
 
-  test('another one at the same address takes its place', () => {
+  test('a hello with a new ID replaces the known sentinel at the same address', () => {
     const bench = new SentinelBench();
     hear(bench, hello({}));
     hear(bench, hello({ id: 'c'.repeat(40) }));
@@ -81,7 +81,7 @@ describe('what it hears', () => {
     expect(bench.eventNames()).toEqual(['+sentinel', '+sentinel-invalid-addr', '+sentinel']);
   });
 
-  test('a greater current epoch is taken over and saved, a smaller one not', () => {
+  test('a sentinel adopts a higher current epoch from a hello, but not a lower one', () => {
     const bench = new SentinelBench();
     hear(bench, hello({ epoch: '6' }));
     hear(bench, hello({ epoch: '5' }));
@@ -89,7 +89,7 @@ describe('what it hears', () => {
     expect(bench.eventNames()).toEqual(['+sentinel', '+new-epoch']);
   });
 
-  test('a newer configuration is adopted: the name means another address, the old primary becomes a replica', () => {
+  test('a hello with a higher config epoch switches the primary, and makes the old one a replica', () => {
     const bench = new SentinelBench({
       lines: ['client-reconfig-script one /script', 'known-replica one 10.0.1.2 6379'],
     });
@@ -117,7 +117,7 @@ describe('what it hears', () => {
       state: 'reconf-replicas',
       what: 'but not for a configuration that is older than it',
     },
-  ])('$what', ({ lines, heard, state }) => {
+  ])('a hello naming the old primary arrives during a failover: $what', ({ lines, heard, state }) => {
     const bench = new SentinelBench({ lines: [...lines, 'known-replica one 10.0.1.2 6379', 'config-epoch one 4'] });
     const { primary } = bench;
     primary.promoted = bench.replica('10.0.1.2:6379');
@@ -131,14 +131,14 @@ describe('what it hears', () => {
     }).toEqual({ state, at: '10.0.1.1', epoch: heard, replicas: ['10.0.1.2:6379'] });
   });
 
-  test('an older or equal configuration is not', () => {
+  test('a hello with an equal or lower config epoch does not switch the primary', () => {
     const bench = new SentinelBench({ lines: ['config-epoch one 6'] });
     hear(bench, hello({ primaryIp: '10.0.1.2', configEpoch: '6' }));
     hear(bench, hello({ primaryIp: '10.0.1.2', configEpoch: '5' }));
     expect(bench.primary.address.ip).toBe('10.0.1.1');
   });
 
-  test('its own hello changes nothing', () => {
+  test('a sentinel ignores its own hello', () => {
     const bench = new SentinelBench();
     hear(bench, hello({ id: OWN_ID, epoch: '9', configEpoch: '9', primaryIp: '10.0.1.2' }));
     expect(bench.sentinel.currentEpoch).toBe(0);
@@ -157,7 +157,7 @@ describe('what it hears', () => {
     hello({ primaryPort: '99999' }),
     hello({ name: 'two' }),
     `${hello({})},more`,
-  ])('ignored: %s', (text) => {
+  ])('a sentinel ignores the invalid hello "%s"', (text) => {
     const bench = new SentinelBench();
     hear(bench, text);
     expect(bench.primary.sentinels.size).toBe(0);
@@ -165,7 +165,7 @@ describe('what it hears', () => {
     expect(bench.saves).toBe(0);
   });
 
-  test('property: no garbage breaks it', () => {
+  test('a random malformed hello neither throws nor switches the primary', () => {
     const piece = fc.oneof(
       fc.string(),
       fc.constantFrom('one', ID, OWN_ID, '6379', '10.0.1.1', '-1', '1e9', '99999999999999999999'),
@@ -179,7 +179,7 @@ describe('what it hears', () => {
     );
   });
 
-  test('nothing but hellos is accepted', () => {
+  test('a sentinel rejects PUBLISH on any channel except the hello channel', () => {
     const bench = new SentinelBench();
     expect(bench.run('publish', 'news', 'text')).toEqual(
       error('ERR Only HELLO messages are accepted by Sentinel instances.'),

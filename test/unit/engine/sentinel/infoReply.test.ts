@@ -1,4 +1,4 @@
-/** What INFO makes a sentinel do: replicas found, reboots seen, nodes that went astray put right. */
+/** Tests how a sentinel reacts to INFO: it discovers replicas, detects reboots and reconfigures misconfigured nodes. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { refreshInfo } from '../../../../engine/sentinel/infoReply.ts';
@@ -15,7 +15,7 @@ const deploy = (lines: readonly string[] = []): { bench: SentinelBench; primary:
   return { bench, primary, replica: replicas[0] as FakeNode };
 };
 
-test('replicas are found in the INFO of their primary, and saved', () => {
+test("a sentinel discovers replicas from the primary's INFO, and saves them", () => {
   const { bench } = deploy();
   expect([...bench.primary.replicas.keys()]).toEqual([REPLICA]);
   expect(bench.saves).toBe(1);
@@ -28,7 +28,7 @@ test('replicas are found in the INFO of their primary, and saved', () => {
   });
 });
 
-test('INFO is asked every 10 s, every second of a replica whose link is down', () => {
+test('a sentinel sends INFO every 10 s, and every second to a replica whose link is down', () => {
   const { bench, replica } = deploy();
   const count = (): number => replica.said.filter((said) => said === 'INFO').length;
   bench.host.advance(10_500);
@@ -43,7 +43,7 @@ test('INFO is asked every 10 s, every second of a replica whose link is down', (
   expect(bench.replica(REPLICA).primaryLinkDownMs).toBe(3000);
 });
 
-test('a node that tells no role is not what it was, is shown as a replica, and is not down for it', () => {
+test('a primary whose INFO has no role is reported as changing to a replica, but is not SDOWN', () => {
   const { bench } = deploy();
   refreshInfo(bench.sentinel, bench.primary, bytes('connected_slaves:0\r\n'));
   expect(bench.events()).toEqual(['-role-change master one 10.0.1.1 6379 new reported role is slave']);
@@ -52,19 +52,19 @@ test('a node that tells no role is not what it was, is shown as a replica, and i
   expect(bench.events()).toEqual(['+role-change master one 10.0.1.1 6379 new reported role is master']);
 });
 
-test('another run ID is a reboot; with a period for it, a primary that does not come back is down then', () => {
+test('a new run ID is reported as +reboot, but a rebooted primary that replies is not SDOWN', () => {
   const { bench, primary } = deploy(['master-reboot-down-after-period one 3000']);
   primary.runId = 'f'.repeat(40);
   bench.host.advance(10_500);
   expect(bench.eventNames()).toContain('+reboot');
-  // It answers PONG: nothing is wrong.
+  // The primary replies PONG, so it is not marked down.
   bench.host.advance(4000);
   expect(bench.primary.isRebooting).toBe(false);
   expect(bench.primary.isSdown).toBe(false);
 });
 
-describe('nodes that went astray', () => {
-  test('a replica that calls itself primary is converted after more than 8 s', () => {
+describe('misconfigured replicas', () => {
+  test('a replica that reports the primary role is converted back after more than 8 s', () => {
     const { bench, replica } = deploy();
     replica.role = 'primary';
     while (bench.replica(REPLICA).roleReported === 'replica') bench.host.advance(100);
@@ -74,7 +74,7 @@ describe('nodes that went astray', () => {
     expect(bench.eventNames()).toContain('+convert-to-slave');
   });
 
-  test('a replica of the wrong primary is put right after more than failover-timeout', () => {
+  test('a replica of the wrong primary is reconfigured after more than failover-timeout', () => {
     const { bench, replica } = deploy();
     replica.follows = '10.0.1.7:6379';
     while (bench.replica(REPLICA).primaryHost === '10.0.1.1') bench.host.advance(100);
@@ -84,7 +84,7 @@ describe('nodes that went astray', () => {
     expect(bench.eventNames()).toContain('+fix-slave-config');
   });
 
-  test('neither, while the primary is not in good order', () => {
+  test('a sentinel does not reconfigure replicas while the primary is unhealthy', () => {
     const { bench, replica } = deploy();
     bench.silence(PRIMARY);
     replica.role = 'primary';

@@ -1,4 +1,4 @@
-/** Which replica is promoted, against the rules written out plainly. */
+/** Compares Sentinel's choice of the replica to promote with a simple reference model. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
@@ -33,7 +33,7 @@ const candidate: fc.Arbitrary<Candidate> = fc.record({
 const DOWN_FOR_MS = 7000;
 const DOWN_AFTER_MS = 5000;
 
-/** The rules, one after the other. */
+/** The reference model of whether a replica is eligible for promotion. */
 const isGood = (one: Candidate, primaryIsDown: boolean): boolean => {
   if (one.isSdown || one.isDisconnected || one.priority === 0) return false;
   if (one.availableAgoMs > 5000) return false;
@@ -48,7 +48,7 @@ const isBetter = (left: Candidate, right: Candidate): boolean => {
   return left.runId !== null && left.runId.toLowerCase() < right.runId.toLowerCase();
 };
 
-test('property: the best of the good ones by priority, offset and run ID', () => {
+test('selectReplica picks the best eligible replica by priority, then offset, then run ID', () => {
   fc.assert(
     fc.property(fc.array(candidate, { maxLength: 5 }), fc.boolean(), (candidates, primaryIsDown) => {
       const bench = new SentinelBench();
@@ -81,7 +81,7 @@ test('property: the best of the good ones by priority, offset and run ID', () =>
   );
 });
 
-test('the planted bug promotes priority 0', () => {
+test('the injected bug promotesPriorityZero selects a replica with priority 0', () => {
   const bench = new SentinelBench({ bugs: { promotesPriorityZero: true } });
   const { replicas } = bench.group(1);
   (replicas[0] as { priority: number }).priority = 0;

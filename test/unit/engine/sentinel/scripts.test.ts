@@ -1,4 +1,4 @@
-/** The queue of scripts: a few at a time, retried while they ask for it, killed when they take too long. */
+/** Tests Sentinel's script queue: its limits, retries and timeout. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { newPeriods } from '../../../../engine/sentinel/periods.ts';
@@ -15,7 +15,7 @@ const newQueue = (): { host: FakeHost; queue: ScriptQueue; events: string[]; tic
 };
 
 describe('scripts', () => {
-  test('sixteen at a time', () => {
+  test('a sentinel runs at most 16 scripts simultaneously', () => {
     const { host, queue, tick } = newQueue();
     for (let index = 0; index < 20; index++) queue.add(PATH, [bytes(String(index))]);
     tick();
@@ -27,7 +27,7 @@ describe('scripts', () => {
     expect(queue.length).toBe(19);
   });
 
-  test('256 wait; the oldest that does not run goes first', () => {
+  test('the script queue holds 256 scripts, and then drops the oldest that is not running', () => {
     const { host, queue, tick } = newQueue();
     for (let index = 0; index < 256; index++) queue.add(PATH, [bytes(String(index))]);
     tick();
@@ -39,7 +39,7 @@ describe('scripts', () => {
     expect(waiting.at(-1)).toBe('last');
   });
 
-  test('status 1, or a signal, asks for a retry: after 30 s, doubling, ten times in all', () => {
+  test('after status 1 or a signal, a script is retried with a doubling delay, for ten attempts', () => {
     const { host, queue, events, tick } = newQueue();
     queue.add(PATH, []);
     const startsMs: number[] = [];
@@ -60,7 +60,7 @@ describe('scripts', () => {
     expect(events.at(-1)).toBe('-script-error /script 9 0');
   });
 
-  test('any other status is an error, and no retry', () => {
+  test('a script that exits with status 2 is reported as an error, and is not retried', () => {
     const { host, queue, events, tick } = newQueue();
     queue.add(PATH, []);
     tick();
@@ -69,7 +69,7 @@ describe('scripts', () => {
     expect(events).toEqual(['+script-child 100', '-script-child 100 2 0', '-script-error /script 0 2']);
   });
 
-  test('after a minute it is killed', () => {
+  test('a sentinel kills a script after 60 seconds', () => {
     const { host, queue, events, tick } = newQueue();
     queue.add(PATH, []);
     tick();
@@ -82,7 +82,7 @@ describe('scripts', () => {
     expect(events.at(-1)).toBe('-script-timeout /script 100');
   });
 
-  test('one that cannot be started is tried again at the next tick', () => {
+  test('a script that cannot be started is retried at the next tick', () => {
     const { host, queue, events, tick } = newQueue();
     host.scriptPid = null;
     queue.add(PATH, []);

@@ -1,4 +1,6 @@
-/** SENTINEL's subcommands: replies and errors as redis-sentinel 7.0.15 gives them, events, and what is saved. */
+/**
+ * Tests the SENTINEL subcommands: their replies and errors as in redis-sentinel 7.0.15, their events and their saves.
+ */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import {
@@ -58,15 +60,15 @@ const ERRORS: readonly (readonly [string, string])[] = [
   ['debug info-period 0', "ERR Invalid argument '0' for SENTINEL DEBUG 'info-period'"],
 ];
 
-test.each(ERRORS)('refused: %s', (words, expected) => {
+test.each(ERRORS)('SENTINEL %s is rejected without side effects', (words, expected) => {
   const bench = new SentinelBench();
   expect(said(bench.run('sentinel', ...words.split(' ')))).toBe(expected);
   expect(bench.saves).toBe(0);
   expect(bench.events()).toEqual([]);
 });
 
-describe('what it shows', () => {
-  test('a primary: fields in their places', () => {
+describe('SENTINEL subcommands that report state', () => {
+  test('SENTINEL MASTER returns its fields in the same order as Redis', () => {
     const bench = new SentinelBench({ lines: ['deny-scripts-reconfig no'] });
     bench.group(1);
     bench.start();
@@ -103,9 +105,9 @@ describe('what it shows', () => {
     expect(bench.run('sentinel', 'masters')).toEqual([reply]);
   });
 
-  test('one that is down and fails over: more fields', () => {
+  test('SENTINEL MASTER has extra fields while the primary is down and failing over', () => {
     const bench = new SentinelBench({ quorum: 1 });
-    // Nobody else is there to vote.
+    // The peers never vote, so the failover stays in wait_start.
     for (const digit of ['1', '2']) bench.peer(digit).isSilent = true;
     bench.start();
     bench.host.advance(4000);
@@ -125,7 +127,7 @@ describe('what it shows', () => {
     ]);
   });
 
-  test('replicas that want to be announced', () => {
+  test('SENTINEL REPLICAS lists only announced replicas', () => {
     const bench = new SentinelBench();
     bench.group(2);
     bench.start();
@@ -148,7 +150,7 @@ describe('what it shows', () => {
     expect(fields(bench.run('sentinel', 'master', 'one')).get('num-slaves')).toBe('2');
   });
 
-  test('other sentinels, with what they said', () => {
+  test("SENTINEL SENTINELS shows each peer's down report and vote", () => {
     const bench = new SentinelBench();
     const peer = bench.peer('b');
     Object.assign(peer, { isDown: true, votesFor: 'c'.repeat(40) });
@@ -160,7 +162,7 @@ describe('what it shows', () => {
     expect(shown.get('voted-leader-epoch')).toBe('1');
   });
 
-  test('addresses, ROLE, MYID, INFO-CACHE', () => {
+  test("GET-MASTER-ADDR-BY-NAME, ROLE, MYID and INFO-CACHE return the sentinel's state", () => {
     const bench = new SentinelBench();
     expect(bench.run('sentinel', 'get-master-addr-by-name', 'one')).toEqual(['10.0.1.1', '6379']);
     expect(bench.run('sentinel', 'get-master-addr-by-name', 'two')).toBe(NULL_ARRAY);
@@ -175,7 +177,7 @@ describe('what it shows', () => {
     ]);
   });
 
-  test('INFO', () => {
+  test("a sentinel's INFO shows each primary's status, and TILT mode", () => {
     const bench = new SentinelBench({ lines: ['known-replica one 10.0.1.2 6379'] });
     bench.peer('b');
     bench.start();
@@ -193,7 +195,7 @@ describe('what it shows', () => {
     expect(new Map(sentinelInfoLines(bench.sentinel)).get('sentinel_tilt_since_seconds')).toBe(4);
   });
 
-  test('CKQUORUM', () => {
+  test('SENTINEL CKQUORUM reports whether enough sentinels are usable for quorum and majority', () => {
     const bench = new SentinelBench({ quorum: 3 });
     bench.peer('1');
     bench.peer('2');
@@ -212,8 +214,8 @@ describe('what it shows', () => {
   });
 });
 
-describe('what it changes', () => {
-  test('MONITOR saves and says so; REMOVE forgets', () => {
+describe('SENTINEL subcommands that change state', () => {
+  test('SENTINEL MONITOR and REMOVE publish an event and save the configuration', () => {
     const bench = new SentinelBench();
     expect(bench.run('sentinel', 'monitor', 'two', '10.0.5.1', '6380', '3')).toBe(OK);
     expect(bench.run('sentinel', 'remove', 'two')).toBe(OK);
@@ -222,7 +224,7 @@ describe('what it changes', () => {
     expect(bench.sentinel.primaries.size).toBe(1);
   });
 
-  test('MONITOR of a name: answered once it is looked up, and refused where nobody knows it', () => {
+  test('SENTINEL MONITOR with a hostname replies after the DNS lookup, and rejects an unknown name', () => {
     const bench = new SentinelBench({ lines: ['resolve-hostnames yes'] });
     bench.host.names.set('redis-0', '10.0.5.7');
     expect(bench.run('sentinel', 'monitor', 'two', 'redis-0', '6380', '3')).toBe(NO_REPLY);
@@ -241,7 +243,7 @@ describe('what it changes', () => {
     ]);
   });
 
-  test('SET: one event an option, the password hidden, and all before a wrong one stays', () => {
+  test('SENTINEL SET publishes each option, hides passwords, and keeps options before an invalid one', () => {
     const bench = new SentinelBench();
     const reply = bench.run(
       'sentinel',
@@ -271,20 +273,23 @@ describe('what it changes', () => {
     expect(bench.primary.options.authPass).toBeNull();
   });
 
-  test.each(['auth-pass', 'auth-user'])('SET %s: connections to the nodes are made anew with it', (option) => {
-    const bench = new SentinelBench();
-    const { primary, replicas } = bench.group(1);
-    bench.start();
-    bench.host.advance(1500);
-    bench.run('sentinel', 'set', 'one', option, 'word', 'auth-pass', 'secret');
-    expect(bench.primary.link.isDisconnected).toBe(true);
-    bench.host.advance(1500);
-    expect(bench.primary.link.isDisconnected).toBe(false);
-    const auth = option === 'auth-user' ? 'AUTH word secret' : 'AUTH secret';
-    expect([primary, replicas[0]].map((node) => node?.said.includes(auth))).toEqual([true, true]);
-  });
+  test.each(['auth-pass', 'auth-user'])(
+    'SENTINEL SET %s reconnects to the nodes with the new credentials',
+    (option) => {
+      const bench = new SentinelBench();
+      const { primary, replicas } = bench.group(1);
+      bench.start();
+      bench.host.advance(1500);
+      bench.run('sentinel', 'set', 'one', option, 'word', 'auth-pass', 'secret');
+      expect(bench.primary.link.isDisconnected).toBe(true);
+      bench.host.advance(1500);
+      expect(bench.primary.link.isDisconnected).toBe(false);
+      const auth = option === 'auth-user' ? 'AUTH word secret' : 'AUTH secret';
+      expect([primary, replicas[0]].map((node) => node?.said.includes(auth))).toEqual([true, true]);
+    },
+  );
 
-  test('RESET: what was learnt goes, the name stays; nothing is saved for it', () => {
+  test('SENTINEL RESET forgets replicas and peers, keeps the config epoch and does not save', () => {
     const bench = new SentinelBench({ lines: ['known-replica one 10.0.1.2 6379', 'config-epoch one 3'] });
     bench.peer('b');
     bench.run('sentinel', 'monitor', 'two', '10.0.5.1', '6380', '3');
@@ -297,7 +302,7 @@ describe('what it changes', () => {
     expect(bench.run('sentinel', 'reset', '*')).toBe(2);
   });
 
-  test('CONFIG SET and GET', () => {
+  test('SENTINEL CONFIG GET returns the values from SENTINEL CONFIG SET', () => {
     const bench = new SentinelBench();
     expect(bench.run('sentinel', 'config', 'set', 'announce-ip', '1.2.3.4')).toBe(OK);
     bench.run('sentinel', 'config', 'set', 'Announce-Port', '99');
@@ -318,7 +323,7 @@ describe('what it changes', () => {
     ]);
   });
 
-  test('a save that fails is said, and what was changed stays', () => {
+  test('a sentinel reports a failed save of its configuration, but keeps the change', () => {
     const bench = new SentinelBench();
     bench.canSave = false;
     expect(said(bench.run('sentinel', 'flushconfig'))).toBe('ERR Failed to save config file. Check server logs.');
@@ -328,7 +333,7 @@ describe('what it changes', () => {
     expect(bench.primary.options.quorum).toBe(7);
   });
 
-  test('DEBUG: periods are changed one after the other', () => {
+  test('SENTINEL DEBUG applies the periods that precede an invalid argument', () => {
     const bench = new SentinelBench();
     expect((bench.run('sentinel', 'debug') as MapReply).entries[4]).toEqual(['DEFAULT-DOWN-AFTER', '30000']);
     expect(said(bench.run('sentinel', 'debug', 'PING-period', '500', 'ask-period', 'x'))).toBe(
@@ -337,7 +342,7 @@ describe('what it changes', () => {
     expect(bench.sentinel.periods.ping).toBe(500);
   });
 
-  test('PENDING-SCRIPTS', () => {
+  test('SENTINEL PENDING-SCRIPTS lists scheduled and running scripts', () => {
     const bench = new SentinelBench({ lines: ['notification-script one /s'] });
     bench.run('sentinel', 'set', 'one', 'quorum', '1');
     const scheduled = fields((bench.run('sentinel', 'pending-scripts') as readonly Reply[])[0] as Reply);
@@ -354,7 +359,7 @@ describe('what it changes', () => {
     expect(running.get('flags')).toBe('running');
   });
 
-  test('SIMULATE-FAILURE: each call starts from none', () => {
+  test('each SENTINEL SIMULATE-FAILURE call replaces the previous flags', () => {
     const bench = new SentinelBench();
     const flags = (): unknown => new Map(sentinelInfoLines(bench.sentinel)).get('sentinel_simulate_failure_flags');
     bench.run('sentinel', 'simulate-failure', 'crash-after-election', 'CRASH-after-promotion');
@@ -367,8 +372,8 @@ describe('what it changes', () => {
   });
 });
 
-describe('at the start', () => {
-  test('without an ID it draws one and saves it; it says whom it watches', () => {
+describe("a sentinel's start-up", () => {
+  test('a new sentinel generates and saves an ID, and logs the primaries that it monitors', () => {
     const bench = new SentinelBench();
     bench.sentinel.id = bytes('');
     bench.start();
@@ -380,7 +385,7 @@ describe('at the start', () => {
     ]);
   });
 
-  test('where it cannot be saved, the sentinel does not start', () => {
+  test('a sentinel exits at start-up if it cannot save its new ID', () => {
     const bench = new SentinelBench();
     bench.sentinel.id = bytes('');
     bench.canSave = false;

@@ -1,7 +1,4 @@
-/**
- * The lines of a sentinel's configuration: those that are refused, with redis-sentinel 7.0.15's words, and what is
- * written back.
- */
+/** Tests how a sentinel's directives are read and rewritten. Error messages are those of redis-sentinel 7.0.15. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { type RewrittenOption, rewriteConfig } from '../../../../engine/persistence/configRewrite.ts';
@@ -42,13 +39,13 @@ const REFUSED: readonly (readonly [string, string])[] = [
   ['master-reboot-down-after-period one -3', 'negative time parameter.'],
 ];
 
-describe('refused', () => {
-  test.each(REFUSED)('%s', (line, reason) => {
+describe('invalid sentinel directives', () => {
+  test.each(REFUSED)('the directive "sentinel %s" is rejected', (line, reason) => {
     const bench = new SentinelBench();
     expect(() => bench.configure(line)).toThrow(`${line}: ${reason}`);
   });
 
-  test('what may stand once only', () => {
+  test('duplicate known-replica, known-sentinel and rename-command directives are rejected', () => {
     const bench = new SentinelBench({
       lines: [
         'known-replica one 10.0.1.2 6379',
@@ -64,8 +61,8 @@ describe('refused', () => {
   });
 });
 
-describe('read', () => {
-  test('in whatever order they stand: settings of the whole, then primaries, then the rest', () => {
+describe('the loading of sentinel directives', () => {
+  test("global sentinel settings are applied first, then monitor lines, whatever the file's order", () => {
     const bench = new SentinelBench();
     bench.configure('known-replica two redis-1 6380', 'monitor two redis-0 6379 1', 'resolve-hostnames YES', '');
     const two = bench.sentinel.primaries.get(bytes('two'));
@@ -73,14 +70,14 @@ describe('read', () => {
     expect(two?.replicas.size).toBe(1);
   });
 
-  test('down-after holds for all that belong to the primary, whenever they were read', () => {
+  test('down-after-milliseconds applies to replicas that are declared before or after it', () => {
     const bench = new SentinelBench({ lines: ['known-replica one 10.0.1.2 6379'] });
     bench.configure('down-after-milliseconds one 777');
     bench.configure('known-replica one 10.0.1.3 6379');
     expect([...bench.primary.replicas.values()].map(({ downAfterMs }) => downAfterMs)).toEqual([777, 777]);
   });
 
-  test('an epoch of a configuration raises the current one', () => {
+  test('a config-epoch directive raises the current epoch', () => {
     const bench = new SentinelBench({
       lines: ['current-epoch 3', 'config-epoch one 5', 'leader-epoch one 9', 'current-epoch 2'],
     });
@@ -94,8 +91,8 @@ const textOf = (options: readonly RewrittenOption[]): readonly string[] =>
     lines.filter(({ isForced }) => isForced).map(({ text }) => text.replace(/^sentinel /, '')),
   );
 
-describe('written', () => {
-  /** As redis-sentinel 7.0.15 writes it into an empty file. */
+describe('the rewriting of sentinel directives', () => {
+  /** Every sentinel directive, in the form in which redis-sentinel 7.0.15 writes them to an empty file. */
   const ALL: readonly string[] = [
     `myid ${'c'.repeat(40)}`,
     'deny-scripts-reconfig no',
@@ -123,13 +120,13 @@ describe('written', () => {
     'sentinel-pass sp',
   ];
 
-  test('every directive, in order', () => {
+  test('a sentinel writes all its directives in a fixed order', () => {
     const bench = new SentinelBench();
     bench.configure(...ALL.filter((line) => !line.startsWith('monitor')).map((line) => line.replaceAll('"', '')));
     expect(textOf(sentinelConfigLines(bench.sentinel))).toEqual(ALL);
   });
 
-  test('what is as usual is not', () => {
+  test('a sentinel does not write settings that have their default value', () => {
     const bench = new SentinelBench();
     bench.run('sentinel', 'monitor', 'two', '10.0.5.1', '6379', '1');
     expect(textOf(sentinelConfigLines(bench.sentinel)).filter((line) => line.includes('two'))).toEqual([
@@ -139,7 +136,7 @@ describe('written', () => {
     ]);
   });
 
-  test('after the promotion the new primary stands there, and the old one as its replica', () => {
+  test('after a promotion, the configuration names the new primary, and the old one as a replica', () => {
     const bench = new SentinelBench({ lines: ['known-replica one 10.0.1.2 6379', 'known-replica one 10.0.1.3 6379'] });
     bench.primary.promoted = bench.replica('10.0.1.2:6379');
     bench.primary.failoverState = 'wait-promotion';
@@ -154,7 +151,7 @@ describe('written', () => {
 
   const owner = (words: readonly Bytes[]): string => (words[0] === 'sentinel' ? sentinelOptionOf(words) : 'other');
 
-  test('into an old file: comments and places stay, surplus lines go, older spellings too', () => {
+  test('rewriting sentinel.conf keeps comments and positions, and drops stale lines and old spellings', () => {
     const bench = new SentinelBench({ lines: ['known-replica one 10.0.1.2 6379'] });
     const old =
       '# mine\nsentinel known-slave one 10.0.1.9 6379\nsentinel auth-pass one gone\n# end\nsentinel monitor one 10.0.1.7 6379 9\n';
@@ -165,7 +162,7 @@ describe('written', () => {
     expect(lines.filter((line) => line.includes('monitor'))).toEqual(['sentinel monitor one 10.0.1.1 6379 2']);
   });
 
-  test('it reads its own file back, and writes the same again', () => {
+  test('rewriting sentinel.conf a second time changes only empty lines', () => {
     const bench = new SentinelBench();
     bench.configure(...ALL.filter((line) => !line.startsWith('monitor')).map((line) => line.replaceAll('"', '')));
     const text = rewriteConfig(null, sentinelConfigLines(bench.sentinel), owner);

@@ -1,4 +1,4 @@
-/** Users from configurations: who needs a password, what a rule gives, and how rules read; the log of refusals. */
+/** Tests ACL users from configuration files: passwords, the parsing and display of rules, and the ACL log. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/core/bytes.ts';
 import { ConfigError } from '../../../../../engine/core/errors.ts';
@@ -17,11 +17,11 @@ const loaded = (text: string): Config => {
 
 const userOf = (rules: string, name = 'a'): User => loaded(`user ${name} ${rules}`).acl.user(bytes(name)) as User;
 
-/** The hash of `x`. */
+/** The SHA-256 hash of the password `x`. */
 const HASH = '2d711642b726b04401627ca9fbac32f5c8530fb1903cc4db02258717921a4881';
 
 describe('requirepass', () => {
-  test('none, one, and none again', () => {
+  test("setting and clearing requirepass changes the default user's password", () => {
     const config = loaded('');
     const { defaultUser } = config.acl;
     expect(defaultUser.accepts(bytes('anything'))).toBe(true);
@@ -44,8 +44,8 @@ describe('requirepass', () => {
   });
 });
 
-describe('a user line', () => {
-  test('wins over requirepass, wherever it stands, and begins from nothing', () => {
+describe('the user directive', () => {
+  test('a "user default" directive overrides a later requirepass, and starts with no permissions', () => {
     const { defaultUser } = loaded(`user default on #${HASH} >second ~* &* +@all\nrequirepass other`).acl;
     expect(['x', 'second', 'other'].map((word) => defaultUser.accepts(bytes(word)))).toEqual([true, true, false]);
     expect(loaded('user default on').acl.defaultUser.describe()).toBe('on sanitize-payload resetchannels -@all');
@@ -58,9 +58,9 @@ describe('a user line', () => {
     ['(+get ~x) (%R~y +@all)', 'off resetchannels -@all (~x resetchannels -@all +get) (%R~y resetchannels +@all)'],
     ['on nopass allkeys allchannels allcommands clearselectors', 'on nopass ~* &* +@all'],
     ['on nopass reset', 'off sanitize-payload resetchannels -@all'],
-  ])('%s is shown as %s', (rules, shown) => {
+  ])('the ACL rules %s are shown as %s', (rules, shown) => {
     expect(userOf(rules).describe()).toBe(shown);
-    // And read back as it was.
+    // Parsing the displayed rules must give the same user.
     expect(userOf(shown).describe()).toBe(shown);
   });
 
@@ -75,24 +75,24 @@ describe('a user line', () => {
     ['user a (+get', "Unmatched parenthesis in acl selector starting at '(+get'."],
     ['user a ~* ~b', "Error in user declaration '~b': Adding a pattern after the * pattern"],
     ['user a on\nuser a off', "Error in user declaration 'a': Duplicate user found."],
-  ])('%s is refused, and its place is named', (line, reason) => {
+  ])('the directive %s is rejected with its file and line', (line, reason) => {
     expect(() => loaded(`# users\n${line}`)).toThrow(ConfigError);
     expect(() => loaded(`# users\n${line}`)).toThrow(/at line [23] of redis.conf/);
     expect(() => loaded(`# users\n${line}`)).toThrow(reason);
   });
 
-  test('acl-pubsub-default is what new users begin with', () => {
+  test('acl-pubsub-default sets the initial channel permissions of new users', () => {
     expect(loaded('user a on\nacl-pubsub-default allchannels').acl.user(bytes('a'))?.describe()).toBe('on &* -@all');
   });
 });
 
-test('words between parentheses are one rule', () => {
+test('ACL arguments in parentheses are joined into one selector', () => {
   const words = (text: string): Bytes[] => text.split(' ').map(bytes);
   expect(joinSelectors(words('on (+get ~x) (+set) ( )'))).toEqual(['on', '(+get ~x)', '(+set)', '( )']);
   expect(joinSelectors(words('on (+get ~x'))).toEqual({ unclosed: '(+get' });
 });
 
-test('the log counts what happens again within a minute, and forgets the oldest', () => {
+test('the ACL log merges repeats within a minute, and drops the oldest entry when full', () => {
   const log = new AclLog();
   const add = (object: string, nowMs: number): void =>
     log.add(
@@ -113,7 +113,7 @@ test('the log counts what happens again within a minute, and forgets the oldest'
   expect(shown().map((entry) => (entry as unknown[])[0])).toEqual([1, 2]);
 });
 
-test('rename-command is read, two words to a line', () => {
+test('rename-command is parsed, and requires two arguments', () => {
   expect(
     loaded('rename-command FLUSHALL ""\nrename-command CONFIG hidden').renames.map(({ from, to }) => [from, to]),
   ).toEqual([

@@ -1,4 +1,4 @@
-/** Who may come in while protected mode is on. */
+/** Tests which connections protected mode accepts. */
 import { expect, test } from 'vitest';
 import { bytes } from '../../../../../engine/core/bytes.ts';
 import type { Connection } from '../../../../../engine/host.ts';
@@ -29,7 +29,7 @@ test.each<[string, Connection, boolean]>([
   ['user default on nopass', from('10.0.0.2'), false],
   ['user default off', from('10.0.0.2'), true],
   ['bind 10.0.0.1', from('10.0.0.2'), false],
-])('with "%s" %o comes in: %s', (text, connection, comesIn) => {
+])('with the configuration "%s", protected mode accepts %o: %s', (text, connection, comesIn) => {
   const config = new Config();
   config.load(parseConfigText(bytes(text), 'redis.conf'));
   const refusal = refusalByProtectedMode(config, connection);

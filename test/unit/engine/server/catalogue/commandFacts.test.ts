@@ -1,6 +1,5 @@
 /**
- * A command's row (what dispatch goes by) and its facts (what ACLs and COMMAND go by) stand in two tables: they must
- * say the same.
+ * Tests that the dispatch table (`CommandRow`) agrees with the command metadata that ACLs and COMMAND use (`factOf`).
  */
 import { describe, expect, test } from 'vitest';
 import { factOf } from '../../../../../engine/server/catalogue/commandFactReader.ts';
@@ -28,7 +27,7 @@ const readRow = (reply: Reply): readonly Row[] => {
 const deployment = new Deployment();
 const rows = (deployment.session(deployment.server('node')).ask('COMMAND') as readonly Reply[]).flatMap(readRow);
 
-/** A flag of the row, and the category that says the same. */
+/** Pairs of a command flag and its equivalent ACL category. */
 const SAME: readonly (readonly [flag: string, category: string])[] = [
   ['write', 'write'],
   ['fast', 'fast'],
@@ -36,18 +35,18 @@ const SAME: readonly (readonly [flag: string, category: string])[] = [
   ['pubsub', 'pubsub'],
 ];
 
-describe('rows and facts', () => {
-  test('there are facts of every command', () => {
+describe('the dispatch table and the command metadata', () => {
+  test('every command has at least one ACL category', () => {
     expect(rows.length).toBeGreaterThan(300);
     expect(rows.filter(({ name }) => factOf(name).categories.length === 0).map(({ name }) => name)).toEqual([]);
   });
 
-  test.each(SAME)('%s', (flag, category) => {
+  test.each(SAME)('a command has the %s flag exactly if it is in the ACL category of that name', (flag, category) => {
     const wrong = rows.filter(({ name, flags }) => flags.includes(flag) !== factOf(name).categories.includes(category));
     expect(wrong.map(({ name }) => name)).toEqual([]);
   });
 
-  test('who administers is in that category, and two others are', () => {
+  test('the @admin category has the commands with the admin flag, plus LASTSAVE and ROLE', () => {
     const admins = rows.filter(({ name }) => factOf(name).categories.includes('admin'));
     expect(
       admins
@@ -58,7 +57,7 @@ describe('rows and facts', () => {
     expect(rows.filter(({ flags }) => flags.includes('admin')).every((row) => admins.includes(row))).toBe(true);
   });
 
-  test('the first key is where the facts find one', () => {
+  test("a command's first key position matches its first key specification", () => {
     const wrong = rows.filter(({ name, firstKey }) => {
       const [first] = factOf(name).keySpecs;
       return (

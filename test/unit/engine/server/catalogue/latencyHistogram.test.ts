@@ -1,4 +1,6 @@
-/** Durations in classes of two digits, the steps that LATENCY HISTOGRAM shows, and percentiles. */
+/**
+ * Tests the latency histogram, which keeps two significant digits: its LATENCY HISTOGRAM buckets and its percentiles.
+ */
 import { expect, test } from 'vitest';
 import { LatencyHistogram } from '../../../../../engine/server/catalogue/latencyHistogram.ts';
 
@@ -8,7 +10,7 @@ const histogramOf = (durations: readonly number[]): LatencyHistogram => {
   return histogram;
 };
 
-test('steps double, are named by their last microsecond, and count all that was no longer', () => {
+test('latency buckets double in size, are labelled by their upper bound, and are cumulative', () => {
   expect(histogramOf([1, 1, 2, 3, 20, 33, 500]).steps()).toEqual([
     [1, 2],
     [2, 3],
@@ -21,7 +23,7 @@ test('steps double, are named by their last microsecond, and count all that was 
   expect(histogramOf([10 ** 9]).calls).toBe(1);
 });
 
-test('percentiles are as redis-server prints them: 7 microseconds are 7.007', () => {
+test('latency percentiles match those of redis-server, which reports 7 microseconds as 7.007', () => {
   expect(histogramOf([7]).percentile(50)).toBe(7007);
   expect(histogramOf([130]).percentile(99)).toBe(130_047);
   const many = histogramOf(Array.from({ length: 100 }, (_, index) => index + 1));

@@ -1,10 +1,10 @@
-/** WAIT and the question that it puts into the stream. */
+/** Tests WAIT and the REPLCONF GETACK that it adds to the replication stream. */
 import { expect, test } from 'vitest';
 import { Deployment, takeStream } from '../deployment.ts';
 
 const GETACK = 'REPLCONF GETACK *';
 
-test('replicas are asked when a pause ends, though the time of who waited has run out in it', () => {
+test('GETACK is sent when CLIENT PAUSE ends, even if the WAIT timed out during the pause', () => {
   const deployment = new Deployment();
   const node = deployment.server('node');
   deployment.server('replica', `replicaof ${node.machine.address} 6379`);

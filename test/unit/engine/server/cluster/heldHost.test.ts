@@ -6,7 +6,7 @@ import { OK } from '../../../../../engine/protocol/reply.ts';
 import { HeldHost } from '../../../../../engine/server/cluster/heldHost.ts';
 import { FakeHost } from '../../../../support/fakeHost.ts';
 
-/** A fake host that is listened on, and whose turns end when the test says so. */
+/** A fake host that supports `listen`, and lets the test end each event loop turn. */
 class Listened extends FakeHost {
   accept: (connection: Connection) => ConnectionHandlers = () => {
     throw new Error('nobody listens yet');
@@ -45,7 +45,7 @@ const recorder = (heard: string[], name: string, onData: (chunk: string) => void
 });
 
 describe('HeldHost', () => {
-  it('keeps what happens from a held program until the release, in order', () => {
+  it('HeldHost queues events while it is held, and delivers them in order on release', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
@@ -79,7 +79,7 @@ describe('HeldHost', () => {
     ]);
   });
 
-  it('accepts at the release who came meanwhile, and then hears him', () => {
+  it('HeldHost accepts a connection made while held only on release, and then delivers its data', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
@@ -99,7 +99,7 @@ describe('HeldHost', () => {
     expect(heard).toEqual(['accepted', 'late got a']);
   });
 
-  it('drops what was called off before the release: a timer, and the input of a connection that was closed', () => {
+  it('HeldHost drops the queued events of a cleared timer or a closed connection', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
@@ -128,7 +128,7 @@ describe('HeldHost', () => {
     expect(heard).toEqual(['first got a']);
   });
 
-  it('stops again where what it hands over holds the program', () => {
+  it('HeldHost stops delivering queued events if a handler holds it again', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
@@ -152,7 +152,7 @@ describe('HeldHost', () => {
     expect(heard).toEqual(['client got hold', 'client got b', 'client got c']);
   });
 
-  it('lets him who holds talk through the host within', () => {
+  it('connections of the inner host keep working while HeldHost is held', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
@@ -170,7 +170,7 @@ describe('HeldHost', () => {
     expect(heard.slice(2)).toEqual(['held opened']);
   });
 
-  it('holds the program while it looks names up, one after the other', () => {
+  it('HeldHost resolves names one at a time, and blocks other events meanwhile', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
@@ -186,7 +186,7 @@ describe('HeldHost', () => {
     expect(heard).toEqual(['one: 10.0.0.1', 'two: ', 'others']);
   });
 
-  it('gives up a connection that was opened while held and cancelled since', () => {
+  it('HeldHost closes a connection that opened while held if the attempt was then cancelled', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];

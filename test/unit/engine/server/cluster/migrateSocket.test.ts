@@ -34,7 +34,7 @@ const socketOf = (result: MigrateSocket | NetError | undefined): MigrateSocket =
 };
 
 describe('the connections of MIGRATE', () => {
-  it('gathers the replies of one conversation and keeps the connection for the next', () => {
+  it('a MIGRATE socket collects the replies of one exchange, and is reused for the next', () => {
     const { host, sockets, get } = bench((argv) => (argv[0] === 'PING' ? OK : error('ERR no')));
     const socket = socketOf(get());
     const results: TalkResult[] = [];
@@ -45,7 +45,7 @@ describe('the connections of MIGRATE', () => {
     expect([sockets.size, host.connections.length]).toEqual([1, 1]);
   });
 
-  it('gives each reply its own time, and drops a connection that was silent for longer', () => {
+  it('a MIGRATE socket times each reply separately, and is closed after a timeout', () => {
     const { host, sockets, get } = bench((argv) => (argv[0] === 'LATE' ? null : OK));
     const socket = socketOf(get());
     const results: TalkResult[] = [];
@@ -61,7 +61,7 @@ describe('the connections of MIGRATE', () => {
     expect([sockets.size, host.connections[0]?.isOpen]).toEqual([0, false]);
   });
 
-  it('tells a lost connection from a timeout, and forgets one that is lost between conversations', () => {
+  it('a lost MIGRATE connection is not reported as a timeout, and is dropped even when idle', () => {
     const { host, sockets, get } = bench(() => null);
     const results: TalkResult[] = [];
     socketOf(get()).talk(command('PING'), 1, 100, (result) => results.push(result));
@@ -72,7 +72,7 @@ describe('the connections of MIGRATE', () => {
     expect(sockets.size).toBe(0);
   });
 
-  it('closes what nobody used for more than ten seconds', () => {
+  it('a MIGRATE socket is closed after more than ten idle seconds', () => {
     const { host, sockets, get } = bench(() => OK);
     socketOf(get());
     host.advance(10_000);
@@ -83,14 +83,14 @@ describe('the connections of MIGRATE', () => {
     expect([sockets.size, host.connections[0]?.isOpen]).toEqual([0, false]);
   });
 
-  it('says why there is no connection', () => {
+  it('MigrateSockets reports a refused connection or an invalid port', () => {
     const { get } = bench(() => OK);
     expect(get(bytes('7001'))).toBe('refused');
     expect(get(bytes('x'))).toBe('badAddress');
     expect(get(bytes('65536'))).toBe('badAddress');
   });
 
-  it('keeps at most 64 connections', () => {
+  it('MigrateSockets keeps at most 64 connections', () => {
     const { host, sockets, get } = bench(() => OK);
     for (let port = 1; port <= 70; port++) {
       host.answerers.set(`${NODE}:${port}`, () => OK);
