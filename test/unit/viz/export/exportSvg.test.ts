@@ -17,7 +17,7 @@ describe('sceneSvg', () => {
     'a "title" <b>',
   );
 
-  test('is well-formed: every tag that opens closes, and texts are escaped', () => {
+  test('the exported SVG is well-formed, with balanced tags and escaped text', () => {
     const open: string[] = [];
     for (const [, slash, name = '', rest = ''] of svg.matchAll(/<(\/?)([\w]+)((?:\s[\w-]+="[^"<]*")*\s*\/?)>/g)) {
       if (slash === '/') expect(open.pop()).toBe(name);
@@ -30,7 +30,7 @@ describe('sceneSvg', () => {
     expect(svg).not.toMatch(/NaN|undefined|Infinity/);
   });
 
-  test('shows names, states, the fault, and the messages that are not hidden', () => {
+  test('the exported SVG shows node names, states, the fault and the messages that are not hidden', () => {
     const wanted = [
       ...names.map((name) => `>${name}</text>`),
       'fill="states-primary"',
@@ -42,7 +42,7 @@ describe('sceneSvg', () => {
     expect(svg.includes('stroke="families-sentinel"')).toBe(false);
   });
 
-  test('what a lesson still covers is not in the file either', () => {
+  test('the exported SVG omits the part of the timeline that a lesson has not yet revealed', () => {
     const covered = sceneSvg({ ...scene, coveredFrom: 20_000_000 }, '');
     expect(svg.includes('url(#crosses-states-dead)')).toBe(true);
     expect(covered.includes('url(#crosses-states-dead)')).toBe(false);

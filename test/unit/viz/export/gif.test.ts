@@ -1,8 +1,8 @@
-/** The film's file, read again by the rules of its format: every frame comes back as it was drawn. */
+/** Tests the GIF encoder by decoding its output according to the format's specification. */
 import { expect, test } from 'vitest';
 import { compressed, gifOf } from '../../../../viz/export/gif.ts';
 
-/** LZW as GIF89a describes its reading. */
+/** Decompresses LZW data as the GIF89a specification describes. */
 const expanded = (packed: Uint8Array): number[] => {
   const [clear, end] = [256, 257];
   let [held, bits, width, place] = [0, 0, 9, 0];
@@ -49,11 +49,11 @@ test.each([
   ['few colours', noise(30_000, 4)],
   ['all colours, which fill the table again and again', noise(60_000, 255)],
   ['a length at which codes grow', noise(256, 255)],
-])('%s', (_name, pixels) => {
+])('pixels survive an LZW round trip: %s', (_name, pixels) => {
   expect(expanded(compressed(pixels))).toEqual([...pixels]);
 });
 
-test('only what has changed is written, and a picture without a change is one pixel', () => {
+test('a GIF frame contains only the changed region, and an unchanged frame is a single pixel', () => {
   const first = new Uint8Array(100 * 80).fill(1);
   const second = first.slice();
   second[50 * 100 + 20] = 2;
@@ -71,7 +71,7 @@ test('only what has changed is written, and a picture without a change is one pi
   expect(film.at(-1)).toBe(0x3b);
   const places: number[][] = [];
   for (let at = 13 + 768; at < film.length; at++) {
-    // An image stands behind its control block: where it begins, and how large it is.
+    // The image descriptor follows the graphic control extension, and holds the frame's position and size.
     if (film[at] === 0x21 && film[at + 1] === 0xf9 && film[at + 8] === 0x2c)
       places.push([...film.subarray(at + 9, at + 17)].filter((_, place) => place % 2 === 0));
   }

@@ -1,4 +1,4 @@
-/** The way from one step of a lesson to the next. */
+/** Tests the playback segments (legs) that lead from one step of a lesson to the next. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { legsOf } from '../../../../viz/lessons/legs.ts';
@@ -6,14 +6,14 @@ import { legsOf } from '../../../../viz/lessons/legs.ts';
 const flight = (sentAt: number, takes: number) =>
   ({ sentAt, at: sentAt + takes, from: 'a', to: 'b', kind: 'ask', text: '' }) as const;
 
-test('a request and its reply are played slowly, after a quick approach', () => {
+test('playback moves quickly to a request, then plays the request and its reply slowly', () => {
   expect(legsOf([flight(2e6, 10), flight(2e6 + 10, 10)], 0, 2e6 + 20)).toEqual([
     { at: 2e6, seconds: 0.8 },
     { at: 2e6 + 20, seconds: 1.6 },
   ]);
 });
 
-test('the legs ascend, and end at the step', () => {
+test('playback segments have increasing times, and the last one ends at the lesson step', () => {
   const time = fc.nat(5000);
   fc.assert(
     fc.property(fc.array(fc.tuple(time, fc.nat(1500))), time, time, (flights, from, to) => {

@@ -37,8 +37,8 @@ const FILLED: ActionValues = {
   side: 'redis-main\nC1',
 };
 
-describe('actions', () => {
-  test('every one is offered somewhere, and strikes right behind the time that is shown', () => {
+describe('actions of the timeline menu', () => {
+  test('every action is offered in some menu, and is scheduled just after the displayed time', () => {
     const offered = [server, client, link, time].flatMap((place) => actionsAt(place).map(({ name }) => name));
     expect(new Set(offered)).toEqual(new Set(ACTION_NAMES));
     for (const name of ACTION_NAMES) {
@@ -50,7 +50,7 @@ describe('actions', () => {
     }
   });
 
-  test('what comes of them is a plan that runs, each of them', () => {
+  test('every menu action produces a valid plan step that runs', () => {
     const scenario = {
       ...resolvedScenario('sentinel/primary-killed'),
       durationMs: 2500,
@@ -61,12 +61,12 @@ describe('actions', () => {
       actionsAt(place).flatMap(({ name }) => entriesFor(name, place, { ...FILLED, byMs: '5' })),
     );
     expect(validateScenario({ ...scenario, plan }, 'menu').plan).toEqual(plan);
-    // One that ends the others' targets would leave them nobody, so it is enough that all could be struck.
+    // One action may kill the target of another, so only check that every step was attempted on time.
     const { report } = finished(play({ ...scenario, plan }, 1));
     expect(report.strikes.map(({ atMs }) => atMs)).toEqual(plan.map(() => 1500.001));
   });
 
-  test('shapes', () => {
+  test('the isolate, cutOneWay and clog actions produce the expected plan steps', () => {
     expect(entriesFor('isolate', client, { forMs: '' })[0]).toMatchObject({
       do: 'partition',
       with: { groups: [['C1'], ['the others']] },
@@ -92,12 +92,12 @@ describe('actions', () => {
     ['pause', server, { forMs: '1.5' }, 'forMs'],
     ['split', time, { side: '\n' }, 'side: select at least one node'],
     ['kill', time, {}, 'cannot be applied to a time'],
-  ] as const)('%s says what is filled in wrong', (name, place, values, message) => {
+  ] as const)('the action %s reports which of its inputs is invalid', (name, place, values, message) => {
     expect(() => entriesFor(name, place, values)).toThrow(message);
   });
 });
 
-test('whatever kind has a label is offered, with the bounds of its own table', () => {
+test('every fault kind with a label is offered in the menu, with the limits of its parameters', () => {
   const labelled = KINDS.filter(({ label }) => label !== null);
   expect(labelled.length).toBeGreaterThan(10);
   expect(ACTION_NAMES).toEqual(expect.arrayContaining(labelled.map(({ name }) => name)));
@@ -114,7 +114,7 @@ test.each([
   ['paused', ['resume', 'kill', 'restart', 'isolate'], ['start', 'boot', 'pause']],
   ['down', ['start', 'isolate'], ['kill', 'boot', 'pause', 'restart']],
   ['off', ['boot', 'isolate'], ['kill', 'start', 'power']],
-] as const)('a primary that is %s is offered what applies to it', (state, quick, absent) => {
+] as const)('the menu of a primary that is %s offers only the actions that apply to it', (state, quick, absent) => {
   const place = { ...server, standing: { state, isReplica: false, isPod: false } };
   expect(quickActionsAt(place)).toEqual(quick);
   for (const name of quick) expect(entriesFor(name, place, {})).toHaveLength(1);

@@ -5,7 +5,7 @@ import { played } from './played.ts';
 
 const { recording } = played('lessons/two-sentinels');
 
-test('a strike is found by its place in the plan, at its time', () => {
+test('findAnchors locates an executed plan step by its index in the plan', () => {
   const [power, boot, none] = findAnchors(recording, [onStep(0), onStep(1), onStep(2)]);
   expect(power).toMatchObject({ at: 10_000_000 });
   expect(recording.detail(power?.row as number)).toMatchObject({ do: 'power', resolved: 'n1' });
@@ -13,7 +13,7 @@ test('a strike is found by its place in the plan, at its time', () => {
   expect(none).toBeNull();
 });
 
-test('a note is found by kind, fields, node and how many came before it', () => {
+test('findAnchors locates an instrumentation event by kind, fields, node and occurrence', () => {
   const [down, secondDown, odown, elsewhere] = findAnchors(recording, [
     onDown(),
     onDown(2),
@@ -22,13 +22,13 @@ test('a note is found by kind, fields, node and how many came before it', () => 
   ]);
   expect(down?.node).toBe('n2-sentinel');
   expect(recording.detail(down?.row as number)?.['note']).toMatchObject({ event: '+sdown', instance: FIRST_PRIMARY });
-  // It is alone: nobody else finds the primary down.
+  // Only one sentinel is left, so there is no second SDOWN of the primary.
   expect(secondDown).toBeNull();
   expect(odown?.row).toBeGreaterThan(down?.row as number);
   expect(elsewhere).toBeNull();
 });
 
-test('a record that is no note is found by its kind', () => {
+test('findAnchors locates an ordinary trace record by its kind', () => {
   const [first, second] = findAnchors(recording, [
     { event: { kind: 'start', node: 'n1' } },
     { event: { kind: 'start', node: 'n1' }, nth: 2 },

@@ -4,7 +4,7 @@ import { play } from '../../../../viz/model/play.ts';
 import { played } from './played.ts';
 import { finished } from '../../../support/finished.ts';
 
-test('a run differs from itself nowhere, and from its fork where that begins', () => {
+test("a run does not differ from itself, and first differs from a fork at the fork's new step", () => {
   const { recording, scenario } = played('sentinel/primary-killed');
   expect(firstDifference(recording, recording)).toBeNull();
   const atMicros = 15_000_001;

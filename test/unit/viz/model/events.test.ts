@@ -8,7 +8,7 @@ describe('EventList', () => {
   const { recording } = played('sentinel/primary-killed');
   const list = new EventList(recording);
 
-  test('shows a window of all events, from a place or around a time', () => {
+  test('the event list returns a window of events from an index or around a time', () => {
     const first = list.window(ALL);
     expect(first.total).toBe(recording.count);
     expect(first.rows.map(({ row }) => row)).toEqual(Array.from({ length: 20 }, (_, index) => index));
@@ -26,7 +26,7 @@ describe('EventList', () => {
     expect(list.window({ ...ALL, count: 1e9 }).rows).toHaveLength(EVENTS_MAX);
   });
 
-  test('filters by node, kind and words', () => {
+  test('the event list filters by node, kind and text', () => {
     const votes = list.window({ ...ALL, node: 'redis-sentinel-1', kind: 'note', text: 'voted' });
     expect(votes.total).toBeGreaterThan(0);
     for (const { node, text } of votes.rows)
@@ -40,7 +40,7 @@ describe('EventList', () => {
     expect(list.window(ALL).total).toBe(recording.count);
   });
 
-  test('counts the messages by their words', () => {
+  test('messageWords counts messages by name, the most frequent first', () => {
     const words = messageWords(recording);
     expect(words.reduce((sum, { count }) => sum + count, 0)).toBe(recording.messageCount);
     expect(words.map(({ word }) => word)).toContain('PING');

@@ -7,8 +7,8 @@ import { claimHolds } from '../../../../viz/model/lessonTask.ts';
 
 const view = finished(new RunStore().open(resolvedScenario('lessons/which-replica'), 1));
 
-describe('figures of a run', () => {
-  test('are those of its report', () => {
+describe('lesson metrics of a run', () => {
+  test('lesson metrics match the report of the run', () => {
     expect(figureOf(view, 'acknowledged')).toBe(view.report.ledger.acknowledged);
     expect(figureOf(view, 'unavailable')).toBe(view.board.outageMs);
     expect(figureOf(view, 'lost')).toBe(0);
@@ -16,18 +16,18 @@ describe('figures of a run', () => {
     expect(figureOf(view, 'leaders')).toBe(1);
   });
 
-  test('name who was promoted, as people call it', () => {
+  test('the metric "chosen" is the name of the promoted node, or null without a failover', () => {
     expect(figureOf(view, 'chosen')).toBe('n2');
     expect(figureOf({ ...view, report: { ...view.report, failovers: [] } }, 'chosen')).toBeNull();
   });
 
-  test('count who found the primary objectively down, not who took that back', () => {
+  test('the metric "odown" counts +odown events, but not -odown events', () => {
     expect(figureOf(view, 'odown')).toBe(view.moments.filter(({ label }) => label.startsWith('+odown')).length);
     expect(view.moments.some(({ kind }) => kind === 'notDown')).toBe(true);
   });
 });
 
-test('a claim holds within its bounds only, and of a name only by that name', () => {
+test('a claim about a metric holds only within its bounds, or for the exact name that it gives', () => {
   expect(claimHolds(view, { figure: 'failovers', min: 1, max: 1 })).toBe(true);
   expect(claimHolds(view, { figure: 'failovers', min: 2 })).toBe(false);
   expect(claimHolds(view, { figure: 'failovers', max: 0 })).toBe(false);

@@ -5,25 +5,25 @@ import { played } from './played.ts';
 const statesOf = (lanes: readonly Lane[], name: string): readonly string[] =>
   lanes.find((lane) => lane.name === name)?.spans.map(({ state }) => state) ?? [];
 
-describe('lanes', () => {
+describe('timeline lanes', () => {
   const { recording, scenario } = played('sentinel/primary-killed');
   const lanes = buildLanes(recording, scenario);
 
-  test('a killed primary is dead, starts again, and ends as a replica', () => {
+  test('the lane of a killed primary shows it dead, and ends with it as a replica', () => {
     const states = statesOf(lanes, 'redis-main');
     expect(states.slice(0, 2)).toEqual(['starting', 'primary']);
     expect(states).toContain('dead');
     expect(states.at(-1)).toBe('replica');
   });
 
-  test('one sentinel leads for a while, one replica becomes the primary', () => {
+  test('the lanes of a failover show one sentinel as leader and one replica promoted', () => {
     const leaders = lanes.filter(({ name }) => statesOf(lanes, name).includes('leader'));
     expect(leaders.map(({ kind }) => kind)).toEqual(['sentinel']);
     const promoted = lanes.filter(({ name }) => name !== 'redis-main' && statesOf(lanes, name).at(-1) === 'primary');
     expect(promoted).toHaveLength(1);
   });
 
-  test('spans cover the run without a gap, and neighbours differ', () => {
+  test("a lane's spans cover the run without gaps, and adjacent spans have different states", () => {
     for (const { name, spans } of lanes) {
       expect(spans[0]?.from, name).toBe(0);
       expect(spans.at(-1)?.to, name).toBe(recording.endAt);
@@ -34,7 +34,7 @@ describe('lanes', () => {
     }
   });
 
-  test('clients come first, then zone by zone', () => {
+  test('client lanes come first, then probes, then data nodes', () => {
     const kinds = lanes.map(({ kind }) => kind);
     expect(kinds.indexOf('probe')).toBeGreaterThan(kinds.lastIndexOf('client'));
     expect(kinds.indexOf('data')).toBeGreaterThan(kinds.indexOf('probe'));

@@ -13,14 +13,14 @@ describe('Links', () => {
     throw new Error(`no ${kind}`);
   };
 
-  test('a leader is there because the primary was killed', () => {
+  test("the causes of a leader's election include votes, and all precede it", () => {
     const causes = links.causes(rowOf('note', 'leader'));
     expect(causes.map((row) => recording.word(row))).toContain('vote');
     for (const row of causes) expect(row).toBeLessThan(rowOf('note', 'leader'));
     expect(links.because(rowOf('note', 'odown'))).not.toHaveLength(0);
   });
 
-  test('effects are the other way round', () => {
+  test('the effects of an event are the inverse of the cause links', () => {
     const kill = rowOf('kill');
     const plan = links.parent(kill);
     expect(recording.kindName(plan)).toBe('plan');
@@ -29,7 +29,7 @@ describe('Links', () => {
     for (const cause of links.because(odown)) expect(links.children(cause)).toContain(odown);
   });
 
-  test('an election leads to a promotion, and a promotion to more', () => {
+  test('the effects of an election include the replica selection, and a promotion has later effects', () => {
     const events = links.effects(rowOf('note', 'leader')).map((row) => JSON.stringify(recording.detail(row) ?? ''));
     for (const step of [SENTINEL_EVENT.selectedReplica, SENTINEL_EVENT.switchPrimary])
       expect(

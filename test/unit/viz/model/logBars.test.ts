@@ -13,14 +13,14 @@ const drawn = (files: Files) => {
   };
 };
 
-test('a paused primary keeps its role until it is demoted', () => {
+test('the log chart shows a paused primary as a primary until it is demoted', () => {
   expect(drawn(outageFiles('paused'))).toEqual({
     roles: ['primary replica', 'replica', 'replica primary'],
     rivalSeconds: [24],
   });
 });
 
-test('a killed primary is a second one only after its restart', () => {
+test('the log chart shows a killed primary as a second primary only after its restart', () => {
   const { roles, rivalSeconds } = drawn(outageFiles('killed'));
   expect([roles[0], rivalSeconds]).toEqual(['primary down primary replica', [10]]);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { buildMoments } from '../../../../viz/model/moments.ts';
 import { played } from './played.ts';
 
-test('a failover leaves its marks in their order', () => {
+test('a failover produces timeline markers for SDOWN, ODOWN, leader, promotion and switch, in order', () => {
   const { recording, report } = played('sentinel/primary-killed');
   const moments = buildMoments(recording, report);
   const first = (kind: string, label: string): number =>
@@ -19,7 +19,7 @@ test('a failover leaves its marks in their order', () => {
   expect(moments.filter(({ kind }) => kind === 'vote').length).toBeGreaterThanOrEqual(2);
 });
 
-test('a violation stands at the record that it names', () => {
+test("a violation's timeline marker is placed at the trace record that it refers to", () => {
   const { recording, report } = played('sentinel/primary-killed');
   const verdict = { name: 'made-up', verdict: 'violated' as const, expected: null, detail: 'so it is', event: 1234 };
   const moment = buildMoments(recording, { ...report, verdicts: [verdict] }).find(({ kind }) => kind === 'violation');

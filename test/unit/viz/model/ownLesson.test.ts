@@ -1,4 +1,4 @@
-/** A lesson of somebody's own comes back as it was saved; what is no lesson is refused in one line. */
+/** Tests that a custom lesson is read back as it was saved, and that an invalid lesson gives a one-line error. */
 import { expect, test } from 'vitest';
 import { type OwnLesson, ownLessonText, readOwnLesson, readOwnLessonFile } from '../../../../viz/model/ownLesson.ts';
 
@@ -12,7 +12,7 @@ const LESSON: OwnLesson = {
 };
 const RUN = '?scenario=sentinel/minority-primary&seed=1';
 
-test('it comes back as it was saved, with its run', () => {
+test('a custom lesson is read back as it was saved, with its run', () => {
   expect(readOwnLessonFile(ownLessonText(RUN, LESSON))).toEqual({ faultlineLesson: 1, run: RUN, ...LESSON });
   expect(readOwnLesson({ ...LESSON, question: null })).toEqual({ ...LESSON, question: null });
   expect(readOwnLessonFile('{"name": "a scenario"}')).toBeNull();
@@ -26,11 +26,11 @@ test.each<[string, unknown]>([
   ['question: answer', { ...LESSON, question: { ...LESSON.question, answer: 2 } }],
   ['2 to 8 answers', { ...LESSON, question: { ...LESSON.question, options: ['one'] } }],
   ['must be an object', [LESSON]],
-])('%s', (said, value) => {
+])('an invalid custom lesson is rejected with an error containing "%s"', (said, value) => {
   expect(() => readOwnLesson(value)).toThrow(said);
 });
 
-test('a file leads nowhere but to a run of this page', () => {
+test('a lesson file may link only to a run in the web UI, not to another URL', () => {
   for (const run of ['https://example.org/', 'javascript:alert(1)', '//example.org/?', '/?seed=1'])
     expect(() => readOwnLessonFile(ownLessonText(run, LESSON)), run).toThrow('run must be the query string of a link');
   expect(() => readOwnLessonFile('{"faultlineLesson": 1, ')).toThrow('is truncated');

@@ -6,7 +6,7 @@ import { play } from '../../../../viz/model/play.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
 
-describe('worlds parked along a run', () => {
+describe('paused simulations cached along a run', () => {
   const scenario = {
     ...resolvedScenario('sentinel/primary-killed'),
     durationMs: 5000,
@@ -16,7 +16,7 @@ describe('worlds parked along a run', () => {
   };
   const { recording } = finished(play(scenario, 4));
 
-  /** What the trace says of each record, kept or not. */
+  /** The details of every trace record by row, including those that the recording drops. */
   const whole = new Map<number, TraceDetail | null>();
   new Visit(scenario, 4, { record: ({ id, detail }) => void whole.set(id - 1, detail) }).advance(Infinity);
 
@@ -26,7 +26,7 @@ describe('worlds parked along a run', () => {
     return times;
   };
 
-  /** A world in a few words: the hash of all that has happened in it, and what a node says of itself. */
+  /** Returns a summary of a simulation's state: its time, trace hash, event count, and one node's INFO and DBSIZE. */
   const stateOf = ({ at, world }: Visit): readonly unknown[] => [
     at,
     world.kernel.hash,
@@ -34,13 +34,13 @@ describe('worlds parked along a run', () => {
     ask(world, 'redis-replica-1', [['INFO'], ['DBSIZE']]),
   ];
 
-  test('nobody works ahead before somebody has looked', () => {
+  test('no simulation is prepared in advance before the first inspection', () => {
     const parking = new Parking(scenario, 4, recording);
     expect(parking.tend()).toBe(false);
     expect(parking.places).toEqual([]);
   });
 
-  test('a world that waited is the world that a run up to there makes, wherever it waited, settling included', () => {
+  test('a resumed cached simulation equals a fresh run to the same time, even in the recovery phase', () => {
     const parking = new Parking(scenario, 4, recording);
     for (const at of [3_700_000, 3_699_000, 5_300_000, 4_999_999]) {
       const fresh = new Visit(scenario, 4);
@@ -51,20 +51,20 @@ describe('worlds parked along a run', () => {
     }
   });
 
-  test('the next look near the last one begins near it', () => {
+  test('after an inspection, a paused simulation is cached shortly before that time', () => {
     const parking = new Parking(scenario, 4, recording);
     parking.take(3_700_000);
     tendAll(parking);
     const { rows } = recording;
     const near = parking.places.filter((at) => at < 3_700_000).at(-1) as number;
     expect(recording.firstAt(3_700_000) - recording.firstAt(near)).toBeLessThanOrEqual(2100);
-    // Everywhere else it begins no further off than the ladder's steps are wide.
+    // Elsewhere, the gaps between cached simulations are about as small as even spacing allows.
     const steps = [0, ...parking.places, rows.at[recording.count - 1] as number].map((at) => recording.firstAt(at));
     const widest = Math.max(...steps.slice(1).map((row, step) => row - (steps[step] as number)));
     expect(widest).toBeLessThanOrEqual(recording.count / (LADDER_MAX + 1) + 2100);
   });
 
-  test('what the recording dropped is said as the whole trace says it, there and back', () => {
+  test('details that the recording dropped are recomputed to match the full trace, in any order', () => {
     const parking = new Parking(scenario, 4, recording);
     const dropped = Array.from({ length: recording.count }, (_, row) => row).filter(
       (row) => recording.hasDropped(row) && whole.has(row),

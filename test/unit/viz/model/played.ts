@@ -1,4 +1,4 @@
-/** Runs of real scenarios for the timeline's tests, each made once. */
+/** Runs built-in scenarios for the timeline's tests, and caches each run. */
 import { type Played, play } from '../../../../viz/model/play.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';

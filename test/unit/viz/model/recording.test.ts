@@ -6,13 +6,13 @@ import { played } from './played.ts';
 describe('Recording', () => {
   const { recording, report } = played('sentinel/primary-killed');
 
-  test('holds a row for each record, with parents before their children', () => {
+  test('a recording has a row for each trace record, with parents before their children', () => {
     const { rows, count } = recording;
     expect(count).toBeGreaterThan(report.events);
     expect(rows.parent.slice(0, count).findIndex((parent, row) => parent > row)).toBe(NONE);
   });
 
-  test('knows of each message when it left, from whom, and what it was', () => {
+  test('a recording stores the send time and name of each network message', () => {
     const { rows, messages, messageCount } = recording;
     const words = new Set<string>();
     for (let index = 0; index < messageCount; index++) {
@@ -28,21 +28,21 @@ describe('Recording', () => {
       expect(words).toContain(word);
   });
 
-  test('keeps the details of rare records only', () => {
+  test('a recording keeps details only for rare kinds of record', () => {
     const kept = [...recording.detailed()];
     expect(kept.length).toBeLessThan(recording.count / 5);
     expect(kept.some(([row]) => recording.kindName(row) === 'fault')).toBe(true);
     expect(kept.some(([row]) => recording.kindName(row) === 'segment')).toBe(false);
   });
 
-  test('finds the first row of a time', () => {
+  test('firstAt finds the first row at or after a given time', () => {
     const row = recording.firstAt(20_000_000);
     expect(recording.rows.at[row]).toBeGreaterThanOrEqual(20_000_000);
     expect(recording.rows.at[row - 1]).toBeLessThan(20_000_000);
     expect(recording.firstAt(Infinity)).toBe(recording.count);
   });
 
-  test('grows, and refuses a gap', () => {
+  test('a recording grows as needed, and rejects a gap in IDs or too many events', () => {
     const own = new Recording();
     const add = (id: number): void =>
       own.record({ id, at: id, parent: 0, kind: 'timer', node: 'n', a: id, b: 0, detail: null });
@@ -50,7 +50,7 @@ describe('Recording', () => {
     expect(own.rows.a[69_999]).toBe(70_000);
     expect(own.rows.message[69_999]).toBe(NONE);
     expect(() => add(70_002)).toThrow('follows 70000');
-    // A link may ask for more than a page has room for.
+    // A shared link may request a run with more events than the web UI can hold.
     own.count = RECORDS_MAX;
     expect(() => add(RECORDS_MAX + 1)).toThrow(`more than ${RECORDS_MAX} events`);
   });

@@ -7,10 +7,10 @@ import { played } from './played.ts';
 
 const find = (recording: Recording, query: string): readonly number[] => [...search(recording, parseQuery(query)).rows];
 
-describe('search', () => {
+describe('event search', () => {
   const { recording } = played('sentinel/primary-killed');
 
-  test('by node, kind and word', () => {
+  test('the event search supports the filters node:, kind: and word:', () => {
     const votes = find(recording, 'word:VOTE node:redis-sentinel-2');
     expect(votes.length).toBeGreaterThan(0);
     for (const row of votes)
@@ -20,13 +20,13 @@ describe('search', () => {
     expect(find(recording, 'node:nobody')).toEqual([]);
   });
 
-  test('by words, which must all be there', () => {
+  test('the event search requires all free-text terms to match', () => {
     const rows = find(recording, 'kind:complete failed C1');
     expect(rows.length).toBeGreaterThan(0);
     for (const row of rows) expect(describeRow(recording, row)).toMatch(/C1.*failed/);
   });
 
-  test('what did not follow: the failover took its time, but not that long', () => {
+  test('a "not followed by" query respects its time limit and node, and is undecided past the run\'s end', () => {
     expect(find(recording, 'kind:kill not followed by word:leader within 3000 ms')).toHaveLength(1);
     expect(find(recording, 'kind:kill not followed by word:leader within 30 s')).toEqual([]);
     expect(find(recording, 'kind:kill not followed by word:leader within 30 s on the same node')).toHaveLength(1);
@@ -37,7 +37,7 @@ describe('search', () => {
     expect([last.rows.length, last.undecided]).toEqual([0, 1]);
   });
 
-  test('more matches than can be shown are cut, and it says so', () => {
+  test('the event search truncates its results at MATCHES_MAX and flags the truncation', () => {
     const all = search(recording, parseQuery('kind:timer'));
     expect(all.rows.length).toBe(MATCHES_MAX);
     expect(all.isCut).toBe(true);
@@ -47,9 +47,9 @@ describe('search', () => {
     ['', 'enter a search query'],
     ['a not followed by b', 'specify a time limit'],
     ['x'.repeat(301), 'at most 300 characters'],
-  ])('%j is no query', (query, message) => expect(() => parseQuery(query)).toThrow(message));
+  ])('parseQuery rejects %j', (query, message) => expect(() => parseQuery(query)).toThrow(message));
 
-  test('"not followed by" is what a plain reading of it finds', () => {
+  test('a "not followed by" query matches a brute-force search on random events', () => {
     fc.assert(
       fc.property(
         fc.array(

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { firstAtLeast, firstNot, nextAtLeast } from '../../../../viz/model/sorted.ts';
 
-test('all three searches find what going through from the beginning finds', () => {
+test('firstAtLeast, nextAtLeast and firstNot agree with a linear search', () => {
   fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 0, max: 60 }), { maxLength: 80 }),

@@ -14,7 +14,7 @@ const read = (text: string, name = 'file.json'): ReturnType<typeof readSource> =
 describe('readSource', () => {
   const scenario = { ...resolvedScenario(NAME), durationMs: 2000, settlingMs: 0, expects: { verdicts: {} }, plan: [] };
 
-  test('a saved run brings its seed and its hash', () => {
+  test('opening a saved run restores its seed and trace hash', () => {
     const source = read(JSON.stringify(saveRun(scenario, 9, 'abc')));
     expect(source).toMatchObject({ seed: 9, traceHash: 'abc', trace: null });
     const view = finished(new RunStore().openSource(source));
@@ -22,19 +22,19 @@ describe('readSource', () => {
     expect(view.report.traceHash).toBe(runScenario(scenario, 9).traceHash);
   });
 
-  test('one with injected bugs keeps them', () => {
+  test('opening a saved run keeps its injected bugs', () => {
     const { extras } = read(JSON.stringify(saveRun(scenario, 9, 'abc', { planted: ['votesTwice'] })));
     expect(extras?.planted).toEqual(['votesTwice']);
   });
 
-  test('a report runs again with its plan', () => {
+  test('opening a JSON report reuses its plan and seed', () => {
     const plan = [{ when: { atMs: 500 }, do: 'kill', target: 'the primary' }];
     const source = read(JSON.stringify({ ...runScenario({ ...scenario, plan }, 3), scenario: NAME }));
     expect(source.scenario?.plan).toEqual(plan);
     expect(source.seed).toBe(3);
   });
 
-  test('a scenario and a deployment file get the seed of the page', () => {
+  test("an opened scenario or deployment file uses the web UI's current seed", () => {
     expect(read(JSON.stringify(scenario))).toMatchObject({ seed: 4, traceHash: null });
     const compose = read(seeds('sentinel.compose.yaml'), 'mine.yaml');
     expect(compose.scenario?.topology.processes.map(({ name }) => name)).toContain('redis-sentinel-1');
@@ -50,7 +50,7 @@ describe('readSource', () => {
       "the report's scenario 'x/y' is not bundled with the web UI",
     ],
     ['{"ledger":{},"traceHash":"a","scenario":"x/y","seed":-1}', 'is missing its scenario, seed or hash'],
-  ])('%s is one clear line', (text, message) => {
+  ])('opening a file that contains %s gives a specific error', (text, message) => {
     expect(() => read(text)).toThrow(message);
     expect(() => namedScenario('no/such', seeds)).toThrow("unknown scenario 'no/such'");
   });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { buildTimers } from '../../../../viz/model/timers.ts';
 import { played } from './played.ts';
 
-test('SDOWN came down-after-milliseconds behind the last word, and the failover has its time', () => {
+test("the timeline's timers last for down-after-milliseconds and failover-timeout", () => {
   const { recording, scenario } = played('sentinel/primary-killed');
   const timers = buildTimers(recording, scenario);
   const down = timers.filter(({ kind }) => kind === 'down-after');

@@ -1,6 +1,6 @@
 /**
- * Every language says everything: the same keys and the same places for values in each table, the parts of every
- * lesson, and no words that the page shows in one language only because they stand in a source as they are.
+ * Tests that the web UI is fully translated: all languages have the same keys and placeholders, every lesson has all
+ * its texts, and no source file hard-codes visible text.
  */
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../../scenarios/index.ts';
@@ -27,34 +27,34 @@ import { storyEnglish } from '../../../../viz/texts/storyEnglish.ts';
 import { useEnglish } from '../../../../viz/texts/useEnglish.ts';
 import { TABLES, textOf } from '../../../../viz/texts/text.ts';
 
-/** Inline messages, whose code is their English. */
+/** The English table for inline messages, each of which uses its English text as its code. */
 const OPERATED = Object.fromEntries(Object.keys(operatedKorean).map((code) => [code, code]));
 
 const placesOf = (template: string): readonly string[] =>
   [...template.matchAll(/\{(\w+),?(?::[가-힣]+)?\}/g)].map(([, name = '']) => name).sort();
 
-describe('the tables', () => {
+describe("the web UI's translation tables", () => {
   test('each language has the same keys, in the same order, and no empty text', () => {
     expect(Object.keys(TABLES.ko)).toEqual(Object.keys(TABLES.en));
     for (const table of Object.values(TABLES))
       expect(Object.entries(table).filter(([, said]) => said.trim() === '')).toEqual([]);
   });
 
-  test('each language has the same places for values', () => {
+  test('each text has the same placeholders in every language', () => {
     const differing = Object.entries(TABLES.en).filter(
       ([key, template]) => placesOf(template).join() !== placesOf(TABLES.ko[key as keyof typeof TABLES.ko]).join(),
     );
     expect(differing.map(([key]) => key)).toEqual([]);
   });
 
-  test('no key is in two tables, where one would hide the other', () => {
+  test('no key appears in two text tables, where one would hide the other', () => {
     const keys = [english, courseEnglish, lessonsEnglish, useEnglish, storyEnglish, boardEnglish].flatMap((table) =>
       Object.keys(table),
     );
     expect(keys.filter((key, index) => keys.indexOf(key) !== index)).toEqual([]);
   });
 
-  test('Korean has one word for each term, as CONTRIBUTING.md lists them', () => {
+  test('Korean texts use one word for each term, as listed in CONTRIBUTING.md', () => {
     const all = [
       TABLES.ko,
       lessonsKorean,
@@ -67,13 +67,13 @@ describe('the tables', () => {
     ];
     const avoided = /분할|파티션|이야기|죽|머신|장애 조치|(?:승인|확인)된 쓰기/;
     expect(all.flatMap((table) => Object.values(table)).filter((said) => avoided.test(String(said)))).toEqual([]);
-    // A text may name a synonym only to explain our term.
+    // A text may use a synonym only alongside the preferred term, to explain it.
     const texts = [...all, korean].flatMap((table) => Object.values(table).map(String));
     expect(texts.filter((said) => /레플리카|슬레이브/.test(said) && !said.includes('복제본'))).toEqual([]);
     expect(texts.filter((said) => said.includes('마스터') && !said.includes('프라이머리'))).toEqual([]);
   });
 
-  test('Korean sentences are Korean', () => {
+  test('the Korean translation of every longer text contains Hangul', () => {
     const sentences = Object.entries(TABLES.en)
       .filter(([, said]) => (said.replace(/\{\w+(?::[가-힣]+)?\}/g, '').match(/[A-Za-z]{2,}/g) ?? []).length > 4)
       .map(([key]) => key);
@@ -82,7 +82,7 @@ describe('the tables', () => {
   });
 });
 
-/** The tables that stand apart: sentences of the model, causes, phrases of reports; by name, English and Korean. */
+/** The translation tables outside `TABLES`, each as its name, its English table and its Korean table. */
 const APART: readonly (readonly [string, Readonly<Record<string, string>>, Readonly<Record<string, string>>])[] = [
   ['sentences', sentencesEnglish, sentencesKorean],
   ['lessons', lessonsEnglish, lessonsKorean],
@@ -90,11 +90,11 @@ const APART: readonly (readonly [string, Readonly<Record<string, string>>, Reado
   ['causes', CAUSE_WORDS, causesKorean],
   ['phrases', { ...ENGLISH, ...OPERATED }, { ...phrasesKorean, ...gateKorean }],
 ];
-/** Templates that are all places and signs. */
+/** Prefixes of templates that need no translation, because they contain only placeholders and symbols. */
 const NO_WORDS: readonly string[] = ['{sentence}', '+odown {name}'];
 
-describe.each(APART)('the table of %s', (_name, english, korean) => {
-  test('has the same keys in each language, with the same places for values', () => {
+describe.each(APART)('the translation table of %s', (_name, english, korean) => {
+  test('the English and Korean tables have the same keys and placeholders', () => {
     expect(Object.keys(korean).sort()).toEqual(Object.keys(english).sort());
     const differing = Object.entries(english).filter(
       ([key, template]) => placesOf(template).join() !== placesOf(korean[key] ?? '').join(),
@@ -102,7 +102,7 @@ describe.each(APART)('the table of %s', (_name, english, korean) => {
     expect(differing.map(([key]) => key)).toEqual([]);
   });
 
-  test('leaves no English sentence in Korean', () => {
+  test('the Korean table has no untranslated English text', () => {
     const left = Object.entries(korean).filter(
       ([, said]) =>
         /[A-Za-z]{2,}/.test(said.replace(/\{\w+(?::[가-힣]+)?\}/g, '')) &&
@@ -114,14 +114,14 @@ describe.each(APART)('the table of %s', (_name, english, korean) => {
   });
 });
 
-test('what each scenario teaches is said in Korean, and of no other', () => {
+test('there is a Korean description for every built-in scenario, and for no other', () => {
   expect(Object.keys(teachesKorean).sort()).toEqual(scenarios.map(({ name }) => name).sort());
   expect(Object.entries(teachesKorean).filter(([, said]) => !/[가-힣]/.test(said))).toEqual([]);
 });
 
 describe('the lessons', () => {
   test.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
-    '%s has all its texts, and no text without a place in it',
+    'the lesson %s has all its texts, and no unused text',
     (name, lesson) => {
       const wanted = [
         'title',
@@ -143,8 +143,8 @@ describe('the lessons', () => {
     },
   );
 
-  test('every figure has a name', () => {
-    // Downtime has a row for each of its parts instead.
+  test('every lesson metric has a label', () => {
+    // `unavailable` needs no label, because downtime is shown as one row for each of its parts.
     for (const figure of LESSON_FIGURES.filter((name) => name !== 'unavailable'))
       expect(textOf(`figure.${figure}`)).not.toBe('');
   });
@@ -155,7 +155,7 @@ const sources: Readonly<Record<string, string>> = import.meta.glob(
   { query: '?raw', import: 'default', eager: true },
 );
 
-/** The arguments of the call whose parenthesis opens right before `from`. */
+/** Returns the arguments of the call whose opening parenthesis is just before the index `from`. */
 const argumentsAt = (source: string, from: number): readonly string[] => {
   const parts: string[] = [];
   let depth = 0;
@@ -172,10 +172,13 @@ const argumentsAt = (source: string, from: number): readonly string[] => {
   return parts;
 };
 
-/** Names of keys are the same in every language. */
+/** Sizes and names of keyboard keys, which are the same in every language. */
 const SAME_EVERYWHERE: readonly string[] = ['20GB', '30MB/s', 'Esc', 'Tab'];
 const WORDS = /[A-Za-z]{2,}/;
-/** Several words, or one with a capital: what a person reads. Names of classes, types and kinds are none of these. */
+/**
+ * Matches user-facing prose: several words, or a capitalised word. It does not match names of CSS classes, types or
+ * kinds.
+ */
 const PROSE = /^[A-Z][a-z]+(?: |$|[.…!?])|[a-z]{2,} [a-z]+ [a-z]{2,}|[a-z][.!?…]$/;
 const ATTRIBUTES_SAID = /(?:'aria-label'|\btitle|\bplaceholder): (?:'([^'\n]*)'|`([^`]*)`)/g;
 const CONTENTS_SAID = /textContent = (?:'([^'\n]*)'|`([^`]*)`)/g;
@@ -206,8 +209,8 @@ const complaintsIn = (path: string, source: string): readonly string[] => {
   return [...complaints];
 };
 
-describe('the sources of the page', () => {
-  test('there are some, and a bare word in one is found', () => {
+describe("the web UI's source files", () => {
+  test('the scan for hard-coded text finds the source files and detects untranslated strings', () => {
     expect(Object.keys(sources).length).toBeGreaterThan(25);
     expect(complaintsIn('x', "element('p', {}, 'Hello there')")).toHaveLength(1);
     expect(complaintsIn('x', "element('p', {}, isDone ? 'It is done.' : text('page.run'))")).toHaveLength(1);
@@ -217,7 +220,7 @@ describe('the sources of the page', () => {
     expect(complaintsIn('x', "element('p', { class: 'quiet' }, text('page.run'), '–')")).toEqual([]);
   });
 
-  test('show nothing that is in no table', () => {
+  test('no source file of the web UI shows text that is not in a translation table', () => {
     expect(Object.entries(sources).flatMap(([path, source]) => complaintsIn(path, source))).toEqual([]);
   });
 });

@@ -13,7 +13,7 @@ const wordsOf = (scene: ReturnType<typeof sceneOf>) =>
     .labels.map(({ text }) => text)
     .join('\n');
 
-test('zooming in adds elections to roles and outages, and then messages', () => {
+test('zooming into the timeline reveals elections first, and then individual messages', () => {
   const [whole, election, messages] = [sceneOf(run, 0, 65), around(1.5), around(0.002)].map(wordsOf);
   expect(whole).toMatch(/OK, but lost, 25\.\d s/);
   expect(whole).toContain('4.9 s');
@@ -23,7 +23,7 @@ test('zooming in adds elections to roles and outages, and then messages', () => 
   expect(messages).toMatch(/vote-request candidate=s\d epoch=1/);
 });
 
-test('no labels overlap or leave the picture, at any zoom', () => {
+test('timeline labels never overlap or leave the picture, at any zoom level', () => {
   for (let seconds = 0.0005; seconds < 40; seconds *= 2) {
     const { labels, ticks } = pictureOf(around(seconds));
     expect(Math.min(labels.length, new Set(ticks.map(({ text }) => text)).size)).toBeGreaterThan(3);
@@ -36,7 +36,7 @@ test('no labels overlap or leave the picture, at any zoom', () => {
   }
 });
 
-test('a click on the red bar finds the lost write of that time', () => {
+test('a click on the red bar of lost writes selects the write acknowledged at that time', () => {
   const scene = sceneOf(run, 0, 65);
   const { targets } = pictureOf(scene);
   for (const { write, row } of run.operations.losses.slice(20, 40)) {
@@ -45,7 +45,7 @@ test('a click on the red bar finds the lost write of that time', () => {
   }
 });
 
-test('each reply in view has a notch that leads to its record', () => {
+test('each visible reply has a click target that leads to its trace record', () => {
   const scene = sceneOf(run, 9, 12);
   const rows = pictureOf(scene).targets.map(({ hit }) => hit(0).row);
   const { row, at } = scene.slice?.operations ?? { row: [], at: [] };
@@ -54,12 +54,12 @@ test('each reply in view has a notch that leads to its record', () => {
   expect(rows).toEqual(expect.arrayContaining(seen));
 });
 
-test('a cover hides the failover, the loss, and that opinions will change', () => {
+test("the covered part of a timeline hides the failover, the loss and nodes' outdated views", () => {
   expect(wordsOf(sceneOf(run, 0, 65))).toContain('sees n1');
   expect(wordsOf(sceneOf(run, 0, 65, votedAt * 1e6 - 1e6))).not.toMatch(/lost|sees|\d s/);
 });
 
-test('the servers of a cluster come first, by shard, and probes have no lanes', () => {
+test("the timeline lists a cluster's servers first, by shard, and gives probes no lanes", () => {
   const cluster = runOf('cluster/primary-killed', { durationMs: 12_000, settlingMs: 0 });
   const { nodes, addresses = {} } = cluster.report;
   const expected = nodes

@@ -1,4 +1,4 @@
-/** Scenes of the timeline without a browser. */
+/** Builds timeline scenes for tests, without a browser. */
 import { RunStore, type RunView } from '../../../../viz/model/runStore.ts';
 import { layOut, rowsOf } from '../../../../viz/timeline/layout.ts';
 import type { Scene } from '../../../../viz/timeline/scene.ts';
@@ -8,7 +8,7 @@ import type { Palette } from '../../../../viz/ui/palette.ts';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { finished } from '../../../support/finished.ts';
 
-/** Every colour is its own name. */
+/** A fake palette in which the value of each colour is its name. */
 const palette = new Proxy(
   {},
   {
@@ -26,7 +26,7 @@ const store = new RunStore();
 export const runOf = (name: string, changes: object = {}): RunView =>
   finished(store.open({ ...scenarioWithFile(name), ...changes }, 1));
 
-/** From one second to another, 1,000 pixels wide. */
+/** Returns a scene of `run` between the times `from` and `to` in seconds, 1,000 pixels wide. */
 export const sceneOf = (run: RunView, from: number, to: number, coveredFrom: number | null = null): Scene => {
   const [layout, map] = [layOut(rowsOf(run, null, coveredFrom ?? Infinity)), realTime(run.endAt)];
   const scene: Scene = {

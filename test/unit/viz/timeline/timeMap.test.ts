@@ -10,8 +10,8 @@ const maps: readonly TimeMap[] = [
   stepOrder(Float64Array.from([0, 0, 5, 1000, 1000, 50_000_000, END])),
 ];
 
-describe.each(maps)('$mode', (map) => {
-  test('runs from 0 to 1 and never back', () => {
+describe.each(maps)('the time map in the mode $mode', (map) => {
+  test('a time map never decreases, and maps the end of the run to 1', () => {
     expect(map.place(END)).toBeCloseTo(1, 9);
     fc.assert(
       fc.property(fc.integer({ min: 0, max: END }), fc.integer({ min: 0, max: END }), (left, right) => {
@@ -22,7 +22,7 @@ describe.each(maps)('$mode', (map) => {
     );
   });
 
-  test('finds its way back', () => {
+  test('mapping a time to a position and back gives the same time', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1001, max: END }), (at) => {
         expect(Math.abs(map.at(map.place(at)) - at)).toBeLessThan(1);
@@ -32,7 +32,7 @@ describe.each(maps)('$mode', (map) => {
   });
 });
 
-test('a gap takes less room in warped time, and a burst more', () => {
+test('warped time compresses idle gaps and expands bursts of events', () => {
   const [real, warped] = maps as [TimeMap, TimeMap];
   const share = (map: TimeMap, from: number, to: number): number => map.place(to) - map.place(from);
   expect(share(warped, 20_000_000, 21_000_000)).toBeGreaterThan(5 * share(real, 20_000_000, 21_000_000));

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { WHOLE, panned, revealing, zoomed } from '../../../../viz/timeline/viewport.ts';
 
-test('zooming keeps the place under the pointer, and zooming out ends at the whole', () => {
+test('zooming keeps the position under the pointer fixed, and zooming out shows the whole run', () => {
   const near = zoomed(WHOLE, 0.1, 0.5);
   expect(near.to - near.from).toBeCloseTo(0.1, 9);
   expect((0.5 - near.from) / (near.to - near.from)).toBeCloseTo(0.5, 9);
@@ -11,7 +11,7 @@ test('zooming keeps the place under the pointer, and zooming out ends at the who
   expect(far.to).toBeGreaterThan(1);
 });
 
-test('no way leads out of the run', () => {
+test('no sequence of zooming and panning moves the viewport outside the run', () => {
   fc.assert(
     fc.property(
       fc.array(
@@ -34,7 +34,7 @@ test('no way leads out of the run', () => {
   );
 });
 
-test('what is to be seen is brought into sight, and otherwise nothing moves', () => {
+test('revealing a position moves the viewport only if the position is out of view', () => {
   const window = { from: 0.2, to: 0.3 };
   expect(revealing(window, 0.25)).toBe(window);
   const moved = revealing(window, 0.9);

@@ -1,5 +1,5 @@
 /**
- * A walk through the table of signs: each is drawn in its own way, has a name in both languages, and is found where it
+ * Tests the table of legend symbols: each has a distinct look and a name in both languages, and can be clicked where it
  * is drawn.
  */
 import { describe, expect, test } from 'vitest';
@@ -28,7 +28,7 @@ const momentOf = (kind: MomentKind, at: number, row = 7): Moment => ({
 const lane = layout.nodeRows.get('redis-main');
 const middle = (lane?.top ?? 0) + (lane?.height ?? 0) / 2;
 
-test('no two signs of a group have the same name, and no two marks or parts of the whiteboard the same look', () => {
+test('legend symbols have unique names within a group, and markers and board parts have unique looks', () => {
   for (const group of new Set(SIGNS.map((sign) => sign.group))) {
     const signs = SIGNS.filter((sign) => sign.group === group);
     for (const table of Object.values(TABLES))
@@ -39,9 +39,9 @@ test('no two signs of a group have the same name, and no two marks or parts of t
 });
 
 describe.each(SIGNS.filter(({ group }) => group === 'marks').map((sign) => [sign.name as MomentKind, sign] as const))(
-  '%s',
+  'the timeline marker %s',
   (kind, sign) => {
-    test('is drawn by its sign, named under the pointer, and leads to its record', () => {
+    test('a timeline marker is drawn with its glyph, has a tooltip, and links to its trace record', () => {
       const scene = sceneWith([momentOf(kind, 30_000_000)]);
       expect(glyphsOf(scene)).toEqual([[sign.drawn, 300]]);
       expect(hit(scene, 303, middle)).toMatchObject({
@@ -54,7 +54,7 @@ describe.each(SIGNS.filter(({ group }) => group === 'marks').map((sign) => [sign
   },
 );
 
-test('what nobody sees cannot be clicked: marks without a sign, and those that gave way', () => {
+test('a marker cannot be clicked if it has no glyph or is hidden by a neighbour', () => {
   expect(markOf('mark')).toBeNull();
   expect(hit(sceneWith([momentOf('mark', 30_000_000)]), 300, middle).row).toBeNull();
   const crowded = sceneWith([momentOf('promotion', 30_000_000, 1), momentOf('epoch', 30_002_000, 2)]);
@@ -62,7 +62,7 @@ test('what nobody sees cannot be clicked: marks without a sign, and those that g
   expect(hit(crowded, 302, middle).row).toBe(1);
 });
 
-test('a sentinel that takes its word back has another sign than when it gave it', () => {
+test('-sdown and -odown events get different markers from +sdown', () => {
   const kindsOf = (event: string): ReadonlySet<string> =>
     new Set(run.moments.filter(({ label }) => label.startsWith(`${event} `)).map(({ kind }) => kind));
   expect(kindsOf(SENTINEL_EVENT.sdown)).toEqual(new Set(['sdown']));

@@ -1,10 +1,12 @@
-/** Plays a sandbox session from short lines. */
+/** Test helpers that run a sandbox session from a compact script. */
 import type { Step } from '../../../../../sim/index.ts';
 import { Sandbox } from '../../../../../viz/model/sandbox/sandbox.ts';
 import { newScript } from '../../../../../viz/model/sandbox/script.ts';
 import type { Setup } from '../../../../../viz/model/sandbox/setup.ts';
 
-/** Seconds to wait, a step, or `NODE COMMAND…` at the first console, which may be preceded by `cli2`. */
+/**
+ * A number of seconds to wait, a plan step, or `NODE COMMAND…` for the first console (prefix `cli2` for the second).
+ */
 export type Line = number | Step | string;
 
 export const playOn = (sandbox: Sandbox, ...lines: readonly Line[]): Sandbox => {

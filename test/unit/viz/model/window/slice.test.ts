@@ -26,11 +26,11 @@ const window = (from: number, to: number, shown: (word: string) => boolean = () 
   words: Uint8Array.from(recording.words, (word) => (shown(word) ? 1 : 0)),
 });
 
-describe('messages in a window', () => {
+describe('messages in a time window', () => {
   const slice = (request: SliceRequest) =>
     sliceMessages(recording, new MessageIndex(recording, request.words, request.laneOf), request);
 
-  test('a short one holds each arrow that is seen in it, and no other', () => {
+  test('a short time window contains exactly the message arrows that overlap it', () => {
     const [from, to] = [10_000_000, 10_100_000];
     const arrows = slice(window(from, to));
     if (arrows === null) throw new Error('too many');
@@ -50,19 +50,19 @@ describe('messages in a window', () => {
       expect(arrow).toMatchObject({ at: rows.at[arrow.row], to: recording.nodeName(arrow.row) });
   });
 
-  test('a long one holds none', () => {
+  test('a time window with too many messages returns no arrows', () => {
     expect(recording.messageCount).toBeGreaterThan(ARROWS_MAX);
     expect(slice(window(0, recording.endAt + 1))).toBeNull();
   });
 
-  test('what is filtered out is not there', () => {
+  test('messages that are filtered out get no arrows', () => {
     const request = window(0, 20_000_000, (word) => word === 'PUBLISH __sentinel__:hello');
     const arrows = slice(request);
     if (arrows === null) throw new Error('too many');
     expect(new Set(arrows.map(({ row }) => recording.word(row)))).toEqual(new Set(['PUBLISH __sentinel__:hello']));
   });
 
-  test('an index is for its own filter only', () => {
+  test('a message index is valid only for the filter and lanes that it was built for', () => {
     const { words, laneOf } = window(0, 1);
     const index = new MessageIndex(recording, words, laneOf);
     expect(index.isFor(words.slice(), laneOf.slice())).toBe(true);
@@ -81,14 +81,14 @@ describe('messages in a window', () => {
   });
 });
 
-describe('operations in a window', () => {
+describe('operations in a time window', () => {
   const { columns } = buildOperations(recording, report);
 
   test.each([
     [0, 61_000_000],
     [19_000_000, 26_000_000],
     [20_000_000, 20_400_000],
-  ])('from %i to %i: the gravest of each lane and column', (from, to) => {
+  ])('the window from %i to %i has the worst operation outcome of each lane and column', (from, to) => {
     const request = window(from, to);
     const { starts, column, at, fate, row } = sliceOperations(recording, columns, request);
     const wanted = new Map<string, number>();
@@ -115,14 +115,14 @@ describe('operations in a window', () => {
     expect(FATES[Math.max(...fate)]).not.toBe('lost');
   });
 
-  test('few of them come with what they were, many without', () => {
+  test('a time window with few operations includes their descriptions', () => {
     const few = sliceOperations(recording, columns, window(10_000_000, 11_000_000));
     expect(few.texts.length).toBe(few.row.length);
     expect(few.texts[0]).toBe(String(recording.detail(few.row[0] as number)?.['operation']));
     expect(few.texts[0]).not.toBe('');
   });
 
-  test('a slice hands over every buffer that it has', () => {
+  test('buffersOf lists all five transferable buffers of a slice', () => {
     const request = window(0, recording.endAt);
     const messages = sliceMessages(recording, new MessageIndex(recording, request.words, request.laneOf), request);
     const operations = sliceOperations(recording, columns, request);
