@@ -1,4 +1,4 @@
-/** Each change between versions: what a server does before it, and from then on. */
+/** Tests the behaviour changes between server versions, before and after each change. */
 import { beforeEach, expect, test } from 'vitest';
 import { bytes } from '../../../engine/index.ts';
 import { VERSION_NAMES, type VersionName, versionOf } from '../../../engine/versions.ts';
@@ -9,7 +9,7 @@ beforeEach(() => {
   deployment = new Deployment();
 });
 
-test('a change belongs to its version and to all later ones, and Valkey has those of Redis 7.2', () => {
+test('a behaviour change in Redis 7.2 applies to all later Redis versions and to Valkey', () => {
   expect(VERSION_NAMES.filter((name) => versionOf(name).behaviour.waitsForOwnWrites)).toEqual([
     'redis-7.2',
     'redis-7.4',
@@ -21,7 +21,7 @@ test('a change belongs to its version and to all later ones, and Valkey has thos
   ]);
 });
 
-/** Who can follow whom: 7.0 to 8.8.0 and 9.1.2 as real servers of these versions do (`repl-diskless-sync yes`). */
+/** Replication between versions, as on real Redis 7.0 to 8.8.0 and Valkey 9.1.2 with `repl-diskless-sync yes`. */
 test.each<[follower: VersionName, primary: VersionName, isUp: boolean]>([
   ['redis-7.0', 'redis-7.2', false],
   ['redis-7.0', 'redis-8.2', false],
@@ -36,7 +36,7 @@ test.each<[follower: VersionName, primary: VersionName, isUp: boolean]>([
   ['redis-8.8', 'redis-8.2', true],
   ['redis-8.2', 'redis-8.8', false],
   ['valkey-9', 'redis-8.8', false],
-])('%s follows %s: %s', (follower, version, isUp) => {
+])('a %s replica can sync from a %s primary: %s', (follower, version, isUp) => {
   const primary = deployment.server('primary', '', undefined, version);
   const replica = deployment.server('replica', `replicaof ${primary.machine.address} ${PORT}`, undefined, follower);
   deployment.world.run(5);
@@ -50,7 +50,7 @@ test.each<[VersionName, string, string, string]>([
   ['redis-8.2', '8.2.3', '1048576', ''],
   ['redis-8.8', '8.8.0', '1048576', ''],
   ['valkey-9', '7.2.4', '10485760', 'valkey_version:9.1.0'],
-])('%s says what it is, and has its defaults', (version, compatible, backlog, more) => {
+])('%s reports its version in INFO, and has its default backlog size', (version, compatible, backlog, more) => {
   const session = deployment.session(deployment.server('server', '', undefined, version));
   expect(session.ask('INFO', 'server')).toContain(`redis_version:${compatible}\r\n`);
   expect(session.ask('INFO', 'server')).toContain(more);
@@ -60,7 +60,7 @@ test.each<[VersionName, string, string, string]>([
 test.each<[VersionName, number]>([
   ['redis-7.0', 0],
   ['redis-7.2', 1],
-])('%s: WAIT after a read, while a replica stands still that lacks the write of another', (version, acknowledged) => {
+])("WAIT after a read waits for another client's write only before Redis 7.2 (%s)", (version, acknowledged) => {
   const primary = deployment.server('primary', '', undefined, version);
   const replica = deployment.server('replica', `replicaof ${primary.machine.address} ${PORT}`, undefined, version);
   deployment.world.run(2);
@@ -74,7 +74,7 @@ test.each<[VersionName, number]>([
 test.each<[VersionName, boolean]>([
   ['redis-7.0', false],
   ['redis-7.2', true],
-])('%s: who is dropped while a child saves hears of it at once: %s', (version, isLost) => {
+])('in %s, a client killed during BGSAVE sees its connection close immediately: %s', (version, isLost) => {
   const server = deployment.server('server', 'rdb-key-save-delay 10000', undefined, version);
   const [operator, dropped] = [deployment.session(server), deployment.session(server)];
   operator.ask('DEBUG', 'POPULATE', '200');
@@ -89,7 +89,7 @@ test.each<[VersionName, boolean]>([
 test.each<[VersionName, RegExp]>([
   ['redis-7.0', /unknown subcommand 'SETINFO'/],
   ['redis-7.2', /^OK$/],
-])('%s: CLIENT SETINFO, and WAITAOF', (version, answer) => {
+])('CLIENT SETINFO and WAITAOF exist only from Redis 7.2 on (%s)', (version, answer) => {
   const session = deployment.session(
     deployment.server('server', 'appendonly yes\nappendfsync always', undefined, version),
   );
@@ -102,7 +102,7 @@ test.each<[VersionName, RegExp]>([
   else expect(reached).toEqual([1, 0]);
 });
 
-test('WAITAOF is answered when the first rewrite ends after the sync of its write', () => {
+test('WAITAOF replies when the first AOF rewrite ends, if its write was already synced', () => {
   const session = deployment.session(deployment.server('server', 'rdb-key-save-delay 1000000', undefined, 'redis-7.2'));
   session.ask('MSET', 'a', '1', 'b', '2');
   session.ask('CONFIG', 'SET', 'appendonly', 'yes');
@@ -111,11 +111,11 @@ test('WAITAOF is answered when the first rewrite ends after the sync of its writ
   expect(deployment.world.kernel.now / 1000 - beganMs).toSatisfy((ms: number) => ms > 2000 && ms < 3500);
 });
 
-/** Under writes that never stop. */
+/** The fsync intervals are measured under continuous writes. */
 test.each<[VersionName, boolean]>([
   ['redis-7.2', false],
   ['redis-7.4', true],
-])('%s: everysec waits a whole second after the first sync: %s', (version, isWhole) => {
+])('in %s, appendfsync everysec waits a full second after the first fsync: %s', (version, isWhole) => {
   const server = deployment.server('server', 'appendonly yes', undefined, version);
   const session = deployment.session(server);
   const syncedMs: number[] = [];
@@ -127,16 +127,16 @@ test.each<[VersionName, boolean]>([
       syncedMs.push(deployment.world.kernel.now / 1000);
   }
   const [first = 0, second = 0, third = 0] = syncedMs;
-  // The disk takes its time too.
+  // Allow 50 ms of slack for disk latency.
   expect(second - first >= 950).toBe(isWhole);
   expect(Math.round((third - second) / 100)).toBe(10);
 });
 
-/** A replica has many keys of its own when it is told to follow another node. */
+/** The node has many keys when it receives REPLICAOF, so the full sync takes a while to flush them. */
 test.each<[VersionName, boolean]>([
   ['redis-7.4', false],
   ['redis-8.2', true],
-])('%s: a replica that empties itself answers meanwhile: %s', (version, answers) => {
+])('in %s, a replica replies LOADING while it flushes its old data: %s', (version, answers) => {
   const primary = deployment.server('primary', '', undefined, version);
   const replica = deployment.server('replica', '', undefined, version);
   const session = deployment.session(replica);
@@ -156,11 +156,11 @@ test.each<[VersionName, boolean]>([
   expect(session.ask('DBSIZE')).toBe(0);
 });
 
-/** The replica loads slowly, and the primary may keep only little of the stream for it. */
+/** The replica loads slowly, and the primary has only a small output buffer and backlog for it. */
 test.each<[VersionName, boolean]>([
   ['redis-7.4', false],
   ['redis-8.2', true],
-])('%s: the stream reaches a replica that loads: %s', (version, reaches) => {
+])('in %s, a replica keeps receiving the replication stream while it loads a snapshot: %s', (version, reaches) => {
   const primary = deployment.server(
     'primary',
     'client-output-buffer-limit replica 100kb 0 0\nrepl-backlog-size 16kb',
@@ -185,7 +185,7 @@ test.each<[VersionName, boolean]>([
   if (reaches) expect(deployment.session(replica).ask('DBSIZE')).toBe(1300);
 });
 
-/** Of the files that come with each version. */
+/** The directives come from the configuration files that ship with each version. */
 test.each<[VersionName, string]>([
   ['redis-7.2', 'set-max-listpack-entries 128\nset-max-listpack-value 64\nlocale-collate ""'],
   ['redis-7.4', 'server-cpulist 0-7:2'],
@@ -193,7 +193,7 @@ test.each<[VersionName, string]>([
   ['redis-8.8', 'lookahead 8'],
   ['valkey-8', 'dual-channel-replication-enabled no\nhide-user-data-from-log yes'],
   ['valkey-9', 'primaryauth secret'],
-])('%s starts with directives that came with it, which 7.0 does not know', (version, lines) => {
+])('%s accepts its newer directives, which Redis 7.0 rejects', (version, lines) => {
   const session = deployment.session(deployment.server('server', lines, undefined, version));
   const [name = ''] = lines.split(' ');
   expect(session.ask('CONFIG', 'GET', name)).toEqual([name, /^\S+ (\S+)/.exec(lines)?.[1]]);
@@ -203,7 +203,7 @@ test.each<[VersionName, string]>([
 test.each<[VersionName, string]>([
   ['redis-7.0', '0.10000000000000001'],
   ['redis-7.2', '0.1'],
-])('%s shows a score as %s', (version, text) => {
+])('%s formats the score 0.1 as %s', (version, text) => {
   const session = deployment.session(deployment.server('server', '', undefined, version));
   session.ask('ZADD', 'z', '0.1', 'm');
   expect([session.ask('ZSCORE', 'z', 'm'), session.ask('ZRANGE', 'z', '0', '-1', 'WITHSCORES')]).toEqual([
@@ -215,7 +215,7 @@ test.each<[VersionName, string]>([
 test.each<[VersionName, string]>([
   ['redis-8.8', 'flushdb'],
   ['valkey-9', 'flush-before-load'],
-])('%s reads its snapshot as it comes with repl-diskless-load %s, though it has data', (version, mode) => {
+])('%s loads a snapshot from the socket with repl-diskless-load %s, even if it has data', (version, mode) => {
   const primary = deployment.server('primary', '', undefined, version);
   deployment.session(primary).ask('SET', 'new', '1');
   const replica = deployment.server('replica', `repl-diskless-load ${mode}\nsave ""`, undefined, version);
@@ -230,7 +230,7 @@ test.each<[VersionName, string]>([
 test.each([
   ['allkeys-lru', 0],
   ['allkeys-lrm', 20],
-])('redis-8.8 with %s: a key that was read has been idle for %i s', (policy, idleSeconds) => {
+])('in redis-8.8 with %s, a key that was just read has an idle time of %i s', (policy, idleSeconds) => {
   const session = deployment.session(deployment.server('server', `maxmemory-policy ${policy}`, undefined, 'redis-8.8'));
   session.ask('SET', 'key', 'value');
   deployment.world.run(20);
@@ -240,7 +240,7 @@ test.each([
   expect(session.ask('OBJECT', 'IDLETIME', 'key')).toBe(0);
 });
 
-test('redis-8.8 keeps as much of a slow command as it is told', () => {
+test('redis-8.8 truncates slow log entries to the configured argument count and length', () => {
   const session = deployment.session(
     deployment.server(
       'server',

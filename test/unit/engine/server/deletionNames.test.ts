@@ -1,4 +1,4 @@
-/** How the stream names what was deleted: UNLINK where the configuration says that deleting is lazy, as Redis does. */
+/** Tests that a deletion is propagated as UNLINK if its lazyfree setting is on, and as DEL otherwise, as in Redis. */
 import { expect, test } from 'vitest';
 import { Deployment, type Node, type Session, takeStream } from './deployment.ts';
 
@@ -31,18 +31,21 @@ const lastDeletion = (session: Session, node: Node, commands: readonly (readonly
   return takeStream(node).at(-1) ?? '';
 };
 
-test.each(DELETIONS)('a deletion of kind %s by %j', (kind, commands) => {
-  const lazy =
-    { expire: 'lazyfree-lazy-expire', user: 'lazyfree-lazy-user-del', never: 'lazyfree-lazy-server-del' }[kind] ?? '';
-  const { session, node } = withReplica('');
-  expect(lastDeletion(session, node, commands)).toBe('DEL k');
-  session.ask('CONFIG', 'SET', lazy, 'yes');
-  expect(lastDeletion(session, node, commands)).toBe(kind === 'never' ? 'DEL k' : 'UNLINK k');
-  session.ask('CONFIG', 'SET', lazy, 'no');
-  expect(lastDeletion(session, node, commands)).toBe('DEL k');
-});
+test.each(DELETIONS)(
+  'a deletion is propagated as UNLINK only if a lazyfree setting applies (%s): %j',
+  (kind, commands) => {
+    const lazy =
+      { expire: 'lazyfree-lazy-expire', user: 'lazyfree-lazy-user-del', never: 'lazyfree-lazy-server-del' }[kind] ?? '';
+    const { session, node } = withReplica('');
+    expect(lastDeletion(session, node, commands)).toBe('DEL k');
+    session.ask('CONFIG', 'SET', lazy, 'yes');
+    expect(lastDeletion(session, node, commands)).toBe(kind === 'never' ? 'DEL k' : 'UNLINK k');
+    session.ask('CONFIG', 'SET', lazy, 'no');
+    expect(lastDeletion(session, node, commands)).toBe('DEL k');
+  },
+);
 
-test('what time has taken, by the cycle that looks for it', () => {
+test('active expiry propagates UNLINK with lazyfree-lazy-expire yes', () => {
   const { deployment, session, node } = withReplica('lazyfree-lazy-expire yes');
   session.ask('SET', 'k', '1', 'PX', '10');
   takeStream(node);

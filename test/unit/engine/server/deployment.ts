@@ -1,6 +1,6 @@
 /**
- * Real servers in a virtual world, asked one command at a time: what tests of the server share. Nothing of the server
- * is replaced; time passes only while a test waits for something.
+ * Shared helpers for server tests: complete engine servers in the simulation, queried one command at a time. Nothing in
+ * the server is mocked, and time passes only while a test waits.
  */
 import {
   type Directive,
@@ -25,7 +25,7 @@ export const PORT = 6379;
 const STEP_MICROS = 1000;
 const STEPS_MAX = 60_000;
 
-/** One server with its machine, and all that it noted. */
+/** One server, with its machine and all its instrumentation events. */
 export interface Node {
   readonly process: SimProcess;
   readonly machine: Machine;
@@ -53,13 +53,13 @@ export class Session {
     this.until(() => this.client !== null && this.client.isOpen);
   }
 
-  /** The answer to one command; undefined when the connection went instead. */
+  /** Sends one command and returns its reply, or undefined if the connection closed first. */
   ask(...words: readonly string[]): Reply | undefined {
     const replies = this.pipeline(words);
     return replies[0];
   }
 
-  /** Sends several commands at once. */
+  /** Sends several commands as a pipeline, and returns their replies. */
   pipeline(...commands: readonly (readonly string[])[]): (Reply | undefined)[] {
     const replies: (Reply | undefined)[] = [];
     this.process.submit(() => {
@@ -73,7 +73,7 @@ export class Session {
     return replies;
   }
 
-  /** Sends a command that has no answer. */
+  /** Sends a command without waiting for a reply. */
   tell(...words: readonly string[]): void {
     this.process.submit(() =>
       must(this.client).send(
@@ -130,9 +130,7 @@ export class Deployment {
   }
 }
 
-/**
- * What a node put into its stream since the test last looked, with line ends made visible: `MULTI | SET a 1 | EXEC`.
- */
+/** Returns a node's replication stream since the last call, one string per unit, such as `MULTI | SET a 1 | EXEC`. */
 export const takeStream = (node: Node): string[] => {
   const chunks = node.notes.flatMap((note) => (note.kind === 'stream' ? [note.chunk] : []));
   node.notes.length = 0;

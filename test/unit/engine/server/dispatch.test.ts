@@ -1,4 +1,4 @@
-/** Which refusal comes first, what EXEC does with a node that changed meanwhile, and what units leave in the stream. */
+/** Tests command dispatch: the order of its checks, EXEC after a role change, and what is propagated to replicas. */
 import { describe, expect, test } from 'vitest';
 import { Deployment, type Node, type Session, takeStream, textOf, writesOf } from './deployment.ts';
 
@@ -10,8 +10,8 @@ const single = (configuration = ''): { deployment: Deployment; node: Node; sessi
 
 const READONLY = "READONLY You can't write against a read only replica.";
 
-describe('refusals', () => {
-  test('unknown before arity, arity before authentication, authentication before state', () => {
+describe('rejected commands', () => {
+  test('a command is checked for existence, then arity, then authentication, then server state', () => {
     const { session } = single('requirepass secret\nreplicaof 10.9.9.9 6379\nreplica-serve-stale-data no');
     expect(textOf(session.ask('NOTHING'))).toBe("ERR unknown command 'NOTHING', with args beginning with: ");
     expect(textOf(session.ask('GET'))).toBe("ERR wrong number of arguments for 'get' command");
@@ -23,7 +23,7 @@ describe('refusals', () => {
     expect(textOf(session.ask('SET', 'a', '1'))).toBe('OK');
   });
 
-  test('what may not stand in MULTI is refused before the state of the node is looked at', () => {
+  test("a command that is not allowed in MULTI is rejected before the server's state is checked", () => {
     const { session } = single('min-replicas-to-write 1');
     session.ask('MULTI');
     expect(textOf(session.ask('PSYNC', '?', '-1'))).toBe('ERR Command not allowed inside a transaction');
@@ -31,7 +31,7 @@ describe('refusals', () => {
     expect(textOf(session.ask('SET', 'a', '1'))).toBe('NOREPLICAS Not enough good replicas to write.');
   });
 
-  test('a refused command spoils its transaction', () => {
+  test('a rejected command inside MULTI makes EXEC abort', () => {
     const { session } = single();
     for (const spoiler of [['NOTHING'], ['GET'], ['CONFIG', 'NOTHING']]) {
       session.ask('MULTI');
@@ -41,7 +41,7 @@ describe('refusals', () => {
     }
   });
 
-  test('an error in EXEC itself ends the transaction and says why', () => {
+  test('an error in EXEC itself discards the transaction, and the reply gives the reason', () => {
     const { session } = single();
     session.ask('MULTI');
     expect(textOf(session.ask('EXEC', 'now'))).toBe(
@@ -50,7 +50,7 @@ describe('refusals', () => {
     expect(textOf(session.ask('EXEC'))).toBe('ERR EXEC without MULTI');
   });
 
-  test('EXEC with writes on a node that was demoted meanwhile', () => {
+  test('EXEC with writes is aborted if the node became a replica after MULTI', () => {
     const { session, deployment, node } = single();
     session.ask('SET', 'a', '1');
     session.ask('WATCH', 'a');
@@ -59,13 +59,13 @@ describe('refusals', () => {
     expect(textOf(deployment.session(node).ask('REPLICAOF', '10.9.9.9', '6379'))).toBe('OK');
     expect(textOf(session.ask('EXEC'))).toBe(`EXECABORT Transaction discarded because of: ${READONLY}`);
     expect(session.ask('GET', 'a')).toBe('1');
-    // Reads alone go through.
+    // A transaction with only reads still succeeds.
     session.ask('MULTI');
     session.ask('GET', 'a');
     expect(session.ask('EXEC')).toEqual(['1']);
   });
 
-  test('a client that became a replica may not read data, and is dropped when it wants an answer', () => {
+  test('a client that has sent PSYNC is disconnected if it tries to read a key', () => {
     const { session } = single();
     session.tell('PSYNC', '?', '-1');
     session.tell('GET', 'a');
@@ -73,8 +73,8 @@ describe('refusals', () => {
   });
 });
 
-describe('what goes into the stream', () => {
-  test('one command bare, even from MULTI; two wrapped, behind the SELECT', () => {
+describe('propagation to the replication stream', () => {
+  test('a transaction is propagated with MULTI and EXEC only if it has several writes', () => {
     const { session, node } = single();
     takeStream(node);
     session.ask('SET', 'a', '1');
@@ -91,7 +91,7 @@ describe('what goes into the stream', () => {
     expect(takeStream(node)).toEqual(['SELECT 3 | MULTI | SET c 1 | SET d 1 | EXEC']);
   });
 
-  test('a change of database inside a unit stands inside it', () => {
+  test('a SELECT inside a transaction is propagated between MULTI and EXEC', () => {
     const { session, node } = single();
     session.ask('SET', 'a', '1');
     takeStream(node);
@@ -103,7 +103,7 @@ describe('what goes into the stream', () => {
     expect(takeStream(node)).toEqual(['MULTI | SET b 1 | SELECT 1 | SET c 1 | EXEC']);
   });
 
-  test('what changed nothing leaves nothing; notes name each write at the end of its unit', () => {
+  test("no-op writes are not propagated, and write events carry their transaction's end offset", () => {
     const { session, node } = single();
     session.ask('SADD', 's', '1');
     takeStream(node);
@@ -122,7 +122,7 @@ describe('what goes into the stream', () => {
     ]);
   });
 
-  test('an expired key that a command finds: its DEL goes first, and with a write both are one unit', () => {
+  test("an expired key's DEL is propagated before the write that found it, in one transaction", () => {
     const { session, node, deployment } = single();
     session.ask('DEBUG', 'SET-ACTIVE-EXPIRE', '0');
     for (const key of ['a', 'b', 'c']) session.ask('SET', key, '1', 'PX', '50');
@@ -137,7 +137,7 @@ describe('what goes into the stream', () => {
     expect(scanned).toBe('DEL c');
   });
 
-  test('an expiry that a command gives as a duration goes out as a time', () => {
+  test('a relative expiry is propagated as an absolute PXAT time', () => {
     const { session, node } = single();
     takeStream(node);
     session.ask('SET', 'a', '1', 'EX', '100');

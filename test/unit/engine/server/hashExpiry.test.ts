@@ -1,4 +1,4 @@
-/** Fields of hashes that expire: what goes into the stream, and what replicas show until they hear of it. */
+/** Tests hash field expiry: what is propagated, and what replicas return before they receive the deletion. */
 import { beforeEach, expect, test } from 'vitest';
 import { Deployment, type Node, PORT, type Session, takeStream } from './deployment.ts';
 
@@ -24,7 +24,7 @@ test.each<[string, readonly string[]]>([
   ['HSETEX h KEEPTTL FIELDS 1 a 2.5', ['HINCRBYFLOAT', 'h', 'a', '1.5']],
   ['HDEL h a', ['HGETDEL', 'h', 'FIELDS', '2', 'a', 'none']],
   ['', ['HGETEX', 'h', 'FIELDS', '1', 'a']],
-])('%s', (stream, words) => {
+])('a command on a hash with field TTLs is propagated as "%s"', (stream, words) => {
   session.ask('HPEXPIREAT', 'h', '4102444700000', 'FIELDS', '1', 'a');
   takeStream(primary);
   session.ask(...words);
@@ -34,7 +34,7 @@ test.each<[string, readonly string[]]>([
   expect(told.replace(/(?: \| )?PING/g, '')).toBe(stream);
 });
 
-test('a field whose time has passed is removed by whoever comes, or by nobody but the clock', () => {
+test('an expired hash field is deleted on access or by active expiry, and propagated as HDEL', () => {
   session.ask('HPEXPIRE', 'h', '50', 'FIELDS', '1', 'a');
   session.ask('HPEXPIRE', 'h', '2000', 'FIELDS', '2', 'b', 'c');
   takeStream(primary);
@@ -46,7 +46,7 @@ test('a field whose time has passed is removed by whoever comes, or by nobody bu
   expect(session.ask('EXISTS', 'h')).toBe(0);
 });
 
-test('a replica shows no field whose time has passed, although its primary stands still', () => {
+test('a replica hides an expired hash field even while its primary is paused', () => {
   const replica = deployment.server('other', `replicaof ${primary.machine.address} ${PORT}`, undefined, 'redis-8.2');
   deployment.world.run(2);
   session.ask('HPEXPIRE', 'h', '500', 'FIELDS', '1', 'a');
@@ -61,7 +61,7 @@ test('a replica shows no field whose time has passed, although its primary stand
   expect(reader.ask('HLEN', 'h')).toBe(2);
 });
 
-test('a copy has the same times, also under another name', () => {
+test('COPY and RENAME keep the expiry times of hash fields', () => {
   session.ask('HPEXPIREAT', 'h', String(FAR), 'FIELDS', '1', 'a');
   session.ask('COPY', 'h', 'copy');
   session.ask('RENAME', 'h', 'renamed');

@@ -1,12 +1,10 @@
-/**
- * Publishing in a virtual deployment: what it leaves in the stream, in the file and in notes, and who hears it where.
- */
+/** Tests PUBLISH on simulated servers: its propagation, its instrumentation events and which subscribers receive it. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
 import { Deployment, type Node, PORT, takeStream, textOf, writesOf } from './deployment.ts';
 
-/** A connection that says one thing; what it is sent. */
+/** Opens a connection and sends `line`. Returns an array that collects the chunks that it receives. */
 const listen = (deployment: Deployment, node: Node, line: string): string[] => {
   const heard: string[] = [];
   deployment.world
@@ -22,7 +20,7 @@ const listen = (deployment: Deployment, node: Node, line: string): string[] => {
 };
 
 describe('PUBLISH', () => {
-  test('without a backlog it goes nowhere, with one into the stream; it is never a write', () => {
+  test('PUBLISH is propagated only if there is a backlog, and never counts as a write', () => {
     const deployment = new Deployment();
     const primary = deployment.server('primary');
     const session = deployment.session(primary);
@@ -34,7 +32,7 @@ describe('PUBLISH', () => {
     session.ask('PUBLISH', 'c', 'two');
     session.pipeline(['MULTI'], ['SET', 'k', '1'], ['PUBLISH', 'c', 'three'], ['EXEC']);
     expect(writesOf(primary).map(({ argv }) => argv.join(' '))).toEqual(['SET k 1']);
-    // The primary's own pings may stand between them.
+    // Ignore the primary's periodic PINGs in the stream.
     expect(
       takeStream(primary)
         .map((unit) => unit.replace(/^SELECT 0 \| /, ''))
@@ -43,7 +41,7 @@ describe('PUBLISH', () => {
     expect(replica.process.state).toBe('running');
   });
 
-  test('a subscriber of a replica hears what is published at the primary', () => {
+  test('a subscriber on a replica receives messages published on the primary', () => {
     const deployment = new Deployment();
     const primary = deployment.server('primary');
     const replica = deployment.server('replica', `replicaof ${primary.machine.address} 6379`);
@@ -64,7 +62,7 @@ describe('PUBLISH', () => {
     ).toBe('subscribe c message c there message c here ');
   });
 
-  test('a client that was killed or went leaves no subscription behind', () => {
+  test('a killed client leaves no subscription behind', () => {
     const deployment = new Deployment();
     const node = deployment.server('node');
     const [killed, gone] = [deployment.session(node), deployment.session(node)];
@@ -78,7 +76,7 @@ describe('PUBLISH', () => {
   });
 });
 
-test('SCRIPT and FUNCTION KILL without a script', () => {
+test('SCRIPT KILL and FUNCTION KILL reply NOTBUSY when no script is running', () => {
   const deployment = new Deployment();
   const session = deployment.session(deployment.server('node'));
   expect(textOf(session.ask('SCRIPT', 'KILL'))).toBe('NOTBUSY No scripts in execution right now.');
@@ -89,7 +87,7 @@ test('SCRIPT and FUNCTION KILL without a script', () => {
   expect(session.ask('SCRIPT', 'LOAD', 'return 1')).toBe('e0e1f9fabfc9d4800c877a703b823ac0578ff8db');
 });
 
-test('a renamed command answers to its new name only, and one without a name to none', () => {
+test('a renamed command works only under its new name, and renaming it to "" disables it', () => {
   const deployment = new Deployment();
   const session = deployment.session(
     deployment.server('node', 'rename-command CONFIG hidden\nrename-command FLUSHALL ""'),

@@ -1,6 +1,6 @@
 /**
- * Scripts in the virtual world: what they leave in the stream, what they cost, and how the server answers others while
- * one takes long. Answers byte for byte are compared with redis-server in test/interop/scripting.test.ts.
+ * Tests Lua scripts on simulated servers: their propagation, their duration, and the replies to other clients during a
+ * long script. test/interop/scripting.test.ts compares the exact replies with redis-server.
  */
 import { describe, expect, test } from 'vitest';
 import { ErrorReply, type Reply, Status } from '../../../../engine/protocol/reply.ts';
@@ -21,7 +21,7 @@ const started = (
   return { deployment, node, session: deployment.session(node) };
 };
 
-test('one write goes out bare, several are one unit, none leaves nothing', () => {
+test("a script's writes are propagated, with MULTI and EXEC only if there are several", () => {
   const { deployment, node, session } = started();
   const replica = deployment.server('replica', `replicaof ${node.machine.address} 6379`);
   deployment.world.run(3);
@@ -38,8 +38,8 @@ test('one write goes out bare, several are one unit, none leaves nothing', () =>
   expect(deployment.session(replica).ask('GET', 'a')).toBe('2');
 });
 
-describe('a script that takes long', () => {
-  test('is answered at its end; others hear BUSY meanwhile, and see nothing half done', () => {
+describe('a long-running script', () => {
+  test('other clients get BUSY during a long script, and never see its partial writes', () => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
     session.tell(
@@ -52,11 +52,11 @@ describe('a script that takes long', () => {
     expect(textOf(other.ask('SCRIPT', 'KILL'))).toMatch(/^UNKILLABLE /);
     deployment.world.run(1);
     expect(other.ask('GET', 'a')).toBe('2');
-    // What came behind it on the same connection is answered in its turn.
+    // The next command on the script's connection gets its own reply, in order.
     expect(session.ask('GET', 'a')).toBe('2');
   });
 
-  test('is killed as long as it has not written', () => {
+  test('SCRIPT KILL stops a script that has not written', () => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
     session.tell('EVAL', LOOP, '0');
@@ -73,7 +73,7 @@ describe('a script that takes long', () => {
       'a coroutine in pcall in a coroutine',
       `coroutine.wrap(function() pcall(coroutine.wrap(function() ${LOOP} end)) end)()`,
     ],
-  ])('is killed within %s too', (_name, script) => {
+  ])('SCRIPT KILL stops a loop inside %s', (_name, script) => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
     session.tell('EVAL', script, '0');
@@ -82,7 +82,7 @@ describe('a script that takes long', () => {
     expect(textOf(other.ask('PING'))).toBe('PONG');
   });
 
-  test('holds up the transaction around it, and nothing of that is lost', () => {
+  test('a transaction waits for its long script, and its other writes still take effect', () => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
     session.ask('MULTI');
@@ -98,7 +98,7 @@ describe('a script that takes long', () => {
     expect(textOf(session.ask('PING'))).toBe('PONG');
   });
 
-  test('lets nobody save what is half done: SHUTDOWN only with NOSAVE', () => {
+  test('during a long script, SHUTDOWN is accepted only with NOSAVE', () => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
     session.tell('EVAL', `redis.call("set", "a", 1) ${LOOP}`, '0');
@@ -108,7 +108,7 @@ describe('a script that takes long', () => {
     expect(other.isLost).toBe(true);
   });
 
-  test('may go with its client', () => {
+  test('during a long EVAL, CLIENT LIST and FUNCTION KILL get BUSY, but SCRIPT KILL works', () => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
     session.tell('EVAL', LOOP, '0');
@@ -118,7 +118,7 @@ describe('a script that takes long', () => {
     expect(textOf(other.ask('PING'))).toBe('PONG');
   });
 
-  test('on a replica: what the primary sends waits for its end', () => {
+  test("a replica applies the primary's writes only after its long script has ended", () => {
     const { deployment, node, session } = started();
     const replica = deployment.server('replica', `replicaof ${node.machine.address} 6379\n${SLOW}`);
     deployment.world.run(3);
@@ -134,7 +134,7 @@ describe('a script that takes long', () => {
   });
 });
 
-test('a blocked client is served by what a script pushes, when the script is over', () => {
+test('a client blocked on a list is served only after the script that pushed to it has ended', () => {
   const { deployment, session, node } = started();
   const waiting = deployment.session(node);
   waiting.tell('BLPOP', 'list', '0');
@@ -142,7 +142,7 @@ test('a blocked client is served by what a script pushes, when the script is ove
   expect(session.ask('LRANGE', 'list', '0', '-1')).toEqual(['b']);
 });
 
-test('time stands still within a script, and the script takes time', () => {
+test('keys do not expire during a script, although the script takes time', () => {
   const { session } = started();
   session.ask('SET', 'soon', 'gone', 'PX', '20');
   expect(

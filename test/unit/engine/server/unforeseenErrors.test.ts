@@ -1,5 +1,5 @@
 /**
- * An error that nobody foresaw ends a simulated run, whatever the request has changed: a search must not pass over it.
+ * Tests that an unexpected exception aborts a simulated run, whatever the request changed, so that no search misses it.
  */
 import { afterEach, expect, test, vi } from 'vitest';
 import { InvariantError } from '../../../../engine/core/errors.ts';
@@ -10,7 +10,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test('an unforeseen error is thrown to whoever runs the world', () => {
+test('an unexpected exception in a command is thrown to the caller of the simulation', () => {
   const deployment = new Deployment();
   const session = deployment.session(deployment.server('node'));
   vi.spyOn(Database.prototype, 'randomEntry').mockImplementation(() => {

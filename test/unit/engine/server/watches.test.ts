@@ -1,4 +1,4 @@
-/** WATCH: what counts as a change of a watched key, and what does not. */
+/** Tests which operations count as a change to a key under WATCH. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { NULL_ARRAY } from '../../../../engine/index.ts';
 import { Deployment, type Session, textOf } from './deployment.ts';
@@ -14,7 +14,7 @@ beforeEach(() => {
   other = deployment.session(node);
 });
 
-/** True when EXEC still goes through after `act`. */
+/** Watches `key` and calls `act`. Returns whether EXEC still succeeds. */
 const survives = (key: string, act: () => void): boolean => {
   watcher.ask('WATCH', key);
   act();
@@ -32,14 +32,14 @@ describe('WATCH', () => {
     ['RENAME held k'],
     ['FLUSHALL'],
     ['FLUSHDB'],
-  ])('%s touches', (command) => {
+  ])('%s aborts a transaction that watches the affected key', (command) => {
     other.ask('SET', 'held', '1');
     const key = command.includes('held') || command.startsWith('FLUSH') ? 'held' : 'k';
     expect(survives(key, () => void other.ask(...command.split(' ')))).toBe(false);
   });
 
   test.each([['GET held'], ['SET another 1'], ['DEL nothing'], ['SADD s 1'], ['TTL held']])(
-    '%s does not',
+    '%s leaves the watched key unchanged, so EXEC succeeds',
     (command) => {
       other.ask('SET', 'held', '1');
       other.ask('SADD', 's', '1');
@@ -49,7 +49,7 @@ describe('WATCH', () => {
     },
   );
 
-  test('a key of the same name in another database is another key', () => {
+  test('WATCH ignores a write to a key of the same name in another database', () => {
     expect(
       survives('k', () => {
         other.ask('SELECT', '1');
@@ -58,7 +58,7 @@ describe('WATCH', () => {
     ).toBe(true);
   });
 
-  test('SWAPDB touches what either of the two databases holds, whichever way round', () => {
+  test('SWAPDB aborts a transaction if the watched key exists in either database', () => {
     other.ask('SET', 'here', '1');
     other.ask('SELECT', '1');
     other.ask('SET', 'there', '1');
@@ -68,7 +68,7 @@ describe('WATCH', () => {
     expect(survives('nowhere', () => void other.ask('SWAPDB', '0', '1'))).toBe(true);
   });
 
-  test('a key that expires between WATCH and EXEC counts; one that had expired before does not', () => {
+  test('a key that expires after WATCH aborts EXEC, but a key that had already expired does not', () => {
     other.ask('DEBUG', 'SET-ACTIVE-EXPIRE', '0');
     other.ask('SET', 'k', '1', 'PX', '50');
     expect(survives('k', () => deployment.world.run(0.1))).toBe(false);
@@ -80,7 +80,7 @@ describe('WATCH', () => {
     expect(survives('old', () => void other.ask('SET', 'old', '2'))).toBe(false);
   });
 
-  test('EXEC, DISCARD, UNWATCH and RESET let go of every key', () => {
+  test('EXEC, DISCARD, UNWATCH and RESET unwatch all keys', () => {
     for (const release of ['DISCARD', 'UNWATCH', 'RESET']) {
       watcher.ask('WATCH', 'k');
       if (release === 'DISCARD') watcher.ask('MULTI');
@@ -91,7 +91,7 @@ describe('WATCH', () => {
     expect(survives('another', () => void other.ask('SET', 'k', '3'))).toBe(true);
   });
 
-  test('not inside MULTI, and UNWATCH there is queued', () => {
+  test('inside MULTI, WATCH is rejected and UNWATCH is only queued', () => {
     watcher.ask('WATCH', 'k');
     watcher.ask('MULTI');
     expect(textOf(watcher.ask('WATCH', 'j'))).toBe('ERR WATCH inside MULTI is not allowed');

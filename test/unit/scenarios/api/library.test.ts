@@ -1,4 +1,6 @@
-/** The library's arguments and properties, as a JavaScript caller may write them. */
+/**
+ * Tests the library's argument validation and its `property` callbacks, as an untyped JavaScript caller may use them.
+ */
 import assert from 'node:assert';
 import { relative } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
@@ -48,15 +50,15 @@ test.each<readonly [keyof typeof library, readonly unknown[], string]>([
   ['checkDeployment', [[1]], 'files[0]: must be a path or { file, text }'],
   ['sentinelTopology', [{ replicas: 2, sentinel: 3 }], 'did you mean sentinels?'],
   ['clusterTopology', [{ primaries: 3 }], 'clusterTopology: replicasEach: is required'],
-])('%s refuses wrong arguments by name (%#)', async (name, given, message) => {
+])('%s rejects an invalid argument and names it (%#)', async (name, given, message) => {
   await expect(call(name, ...given)).rejects.toThrow(message);
 });
 
-test('an option that is undefined is absent', async () => {
+test('explore treats an option set to undefined as absent', async () => {
   expectHolds(await run({ property: undefined, topology: undefined, workloads: undefined }));
 });
 
-describe('a property', () => {
+describe('a property callback', () => {
   test.each<readonly [string, () => unknown, string | null]>([
     ['async', async () => null, null],
     ['true', () => true, null],
@@ -67,12 +69,12 @@ describe('a property', () => {
     ['a failed assertion', () => expect(1).toBe(2), 'expected 1 to be 2 // Object.is equality'],
     ['an async one', async () => assert.fail('two\n\x1b[31mlines\x1b[0m'), 'two lines'],
     ['a mistake', () => Promise.reject(new TypeError('no such field')), 'TypeError: no such field'],
-  ])('%s', async (_, property, failure) => {
+  ])('explore passes or fails a run by the result of its property: %s', async (_, property, failure) => {
     const { failed } = await run({ property });
     expect(failed.flatMap(({ failures }) => failures)).toEqual(failure === null ? [] : [`property: ${failure}`]);
   });
 
-  test('that throws is reported with seed, replay command and cause', async () => {
+  test('a property that throws is reported with the seed, a replay command and the cause', async () => {
     const cause = new Error('expected 1 to be 0');
     const saveTo = `${write('saved', '')}-runs`;
     const found = await run({ seeds: [7], saveTo, property: () => Promise.reject(cause) });
@@ -82,7 +84,7 @@ describe('a property', () => {
     expect(new library.FoundFailure(found).cause).toBe(cause);
   });
 
-  test('is an error, not a failed run, if it is misused or never settles', async () => {
+  test('explore rejects, instead of failing a run, if a property is misused or never settles', async () => {
     await expect(run({ property: () => [] })).rejects.toThrow('property: must return a boolean');
     await expect(run({ property: () => runScenario('nothing') })).rejects.toThrow(ScenarioError);
     vi.useFakeTimers();
@@ -90,7 +92,7 @@ describe('a property', () => {
     await expect(run({ property: never }).finally(() => vi.useRealTimers())).rejects.toThrow('did not settle');
   });
 
-  test('shrinks to the same run whether it is async or not', async () => {
+  test('shrink gives the same result with a synchronous and an async property', async () => {
     const fails = ({ ledger }: library.RunReport): boolean => ledger.lost === 0;
     const options = { runsMax: 12 };
     const now = shrink(scenario, 1, null, (one, seed) => withProperty(fails, runScenario(one, seed)), options);
@@ -106,7 +108,7 @@ describe('a property', () => {
   });
 });
 
-test('a scenario is a name, a file or an object with defaults', () => {
+test('runScenario accepts a built-in name, a file path or an object with defaults omitted', () => {
   const { traceHash } = runScenario(scenario, 1);
   expect(runScenario(file('short.json', JSON.stringify(SHORT))).traceHash).toBe(traceHash);
   expect(runScenario(SHORT as library.Scenario).traceHash).toBe(traceHash);
@@ -114,7 +116,7 @@ test('a scenario is a name, a file or an object with defaults', () => {
   expect(expandScenario('sentinel/chaos', 1).plan.length).toBeGreaterThan(0);
 });
 
-test('files are strings relative to the working directory', async () => {
+test('the library accepts file paths relative to the working directory', async () => {
   const mocks = file('mocks.cjs', "exports.globals = { greeting: 'mocked' };");
   const workloads = [app(file('app.cjs', `console.log(greeting);${LOGGER}`), { mocks })];
   const own = file(

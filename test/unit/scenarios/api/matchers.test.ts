@@ -1,4 +1,4 @@
-/** The matchers on runs, explorations and checks, and on results that are no evidence. */
+/** Tests the matchers on runs, explorations and checks, and on results without measurements. */
 import { beforeAll, expect, test } from 'vitest';
 import {
   type Exploration,
@@ -37,7 +37,7 @@ const withOutcomes = (...changes: readonly (Partial<RunOutcome> | null)[]): Expl
   })),
 });
 
-test('judge a run', () => {
+test('the matchers assert on the data loss, downtime and failures of a single run', () => {
   expect(calm).toLoseNoWrites();
   expect(calm).toRecoverWithin('0s');
   expect(lossy).toHold();
@@ -54,7 +54,7 @@ test('judge a run', () => {
   );
 });
 
-test('name the worst seed of an exploration', () => {
+test('a matcher that fails on an exploration names the worst seed', () => {
   expect(found).toHold();
   expect(() => expect(found).toLoseNoWrites()).toThrow(
     /2 of 2 runs exceeded.*to reproduce in this test: seeds: \[\d\]/s,
@@ -73,7 +73,7 @@ test('name the worst seed of an exploration', () => {
   expect(() => expect(withOutcomes(down(3000), never)).toRecoverWithin('60m')).toThrow('seed 2');
 });
 
-test('fail without evidence, also under .not', () => {
+test('the matchers fail if nothing was measured, even with .not', () => {
   const unknown = { data: notMeasured(phrase('require.noFault')) };
   for (const result of [
     withOutcomes(),
@@ -88,19 +88,19 @@ test('fail without evidence, also under .not', () => {
   expect(() => expect(withOutcomes()).not.toHold()).toThrow('there were no runs');
 });
 
-test('refuse other values', () => {
+test('the matchers reject a promise, and a duration without a unit', () => {
   expect(() => expect(Promise.resolve(found)).not.toHold()).toThrow('is an await missing?');
   expect(() => expect(found).not.toRecoverWithin('10' as '10s')).toThrow('a time with its unit');
 });
 
-test('report a failure inside a property once', async () => {
+test("a matcher's failure inside a property does not repeat the reproduction command", async () => {
   const property = (report: RunReport): void => expect(report).toLoseNoWrites();
   const result = await explore({ scenario, seeds: 1, workers: 1, saveTo: null, property });
   expect(result.failed[0]?.failures).toEqual([expect.not.stringContaining('reproduce')]);
   expect(() => expect(result).toHold()).toThrow('property: expect(result).toLoseNoWrites() short, seed 1: lost');
 });
 
-test('judge a check, and only a complete one', async () => {
+test('the matchers accept a checkDeployment result only if the check is complete', async () => {
   const runner: CheckRunner = async (jobs, _, done) => {
     for (const [index, job] of jobs.entries()) done(index, runFaultCase(job.scenario, job.seed, {}, job.endsEarly));
   };

@@ -1,4 +1,6 @@
-/** Scenarios in programs: wrong entries do not compile, and what a file may leave out may be left out here. */
+/**
+ * Tests scenarios written in TypeScript: invalid steps do not compile, and fields are optional as in scenario files.
+ */
 import { expect, test } from 'vitest';
 import { definePlan } from '../../../../scenarios/authoring/plan.ts';
 import { defineScenario } from '../../../../scenarios/index.ts';
@@ -6,7 +8,7 @@ import { runScenario } from '../../../../sim/index.ts';
 
 const when = { atMs: 5000 };
 
-test('a plan is what it says', () => {
+test('definePlan returns its steps unchanged', () => {
   const plan = definePlan(
     { when, do: 'slow', target: 'the primary', forMs: 10, with: { times: 3 } },
     { when: { after: { kind: 'note.role' }, nth: 2 }, do: 'heal' },
@@ -17,7 +19,7 @@ test('a plan is what it says', () => {
   ]);
 });
 
-test('wrong entries do not compile', () => {
+test('invalid plan steps and scenario fields are compile errors', () => {
   const wrong = [
     // @ts-expect-error: there is no such fault
     () => definePlan({ when, do: 'explode', target: 'n1' }),
@@ -57,11 +59,11 @@ test('wrong entries do not compile', () => {
         workload: { clients: [{ name: 'C1', kind: 'writer' }] },
       }),
   ];
-  // What a program without types gets past the compiler, the check finds.
+  // Run-time validation catches the mistakes of callers without type checking.
   expect(() => wrong.at(-1)?.()).toThrow('x: workload.clients[0].kind: must be one of setAdd');
 });
 
-test('names, roles, and who follows whom', () => {
+test('defineScenario derives addresses, roles and clients from a list of processes', () => {
   const scenario = defineScenario({
     name: 'by hand',
     topology: { processes: [{ name: 'a' }, { name: 'b', follows: 'a' }, { name: 's', kind: 'sentinel' }] },

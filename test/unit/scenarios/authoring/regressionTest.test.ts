@@ -1,4 +1,7 @@
-/** The test file that a failure is written as: its data are the scenario's, whatever stands in them. */
+/**
+ * Tests the regression test file generated for a failure. It must embed the scenario exactly, whatever its strings
+ * contain.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type TestedApp, regressionTestText } from '../../../../scenarios/authoring/regressionTest.ts';
@@ -25,13 +28,13 @@ const textOf = (
     apps,
   });
 
-/** The value of the literal in the source. */
+/** Evaluates the scenario literal in a generated test's source. */
 const literalIn = (source: string): unknown => {
   const literal = /^const scenario: ResolvedScenario = ([^]*?);\n\ntest\(/m.exec(source)?.[1];
   return new Function(`return ${literal ?? ''};`)() as unknown;
 };
 
-test('holds the scenario as it is, with any names', () => {
+test('a generated regression test embeds its scenario exactly, with arbitrary names', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), fc.string(), fc.nat(), (name, target, atMs) => {
       const scenario = scenarioWith(
@@ -44,7 +47,7 @@ test('holds the scenario as it is, with any names', () => {
   );
 });
 
-test('imports the modules that it was found with, from where it lies, and hands them on', () => {
+test('a generated regression test imports and uses the custom modules of the failing run', () => {
   const source = textOf(scenarioWith([]) as ExpandedScenario, 'd', ['votesTwice'], {
     checks: ['../own.mjs', 'checks/more.ts'],
     workloads: ['../own.mjs'],
@@ -68,7 +71,7 @@ test('imports the modules that it was found with, from where it lies, and hands 
   );
 });
 
-test('reads like a test that somebody wrote', () => {
+test('a generated regression test is formatted readably, and escapes its header comment', () => {
   const source = textOf(
     scenarioWith([entry('kill', 5000, { target: 'n1' })]) as ExpandedScenario,
     'ends */ the comment\nand more',
@@ -81,7 +84,7 @@ test('reads like a test that somebody wrote', () => {
   expect(source.split('\n').every((line) => line.length <= 160)).toBe(true);
 });
 
-test('runs an application itself, not its tape', () => {
+test('a generated regression test runs the application itself, not its recording', () => {
   const text = textOf(scenarioWith([]) as ExpandedScenario, 'd', [], {}, [
     { file: '../worker.ts', instances: 3, env: { A: "it's" } },
   ]);

@@ -1,4 +1,4 @@
-/** Deployments that scripts build: names, addresses, zones, who follows and who watches whom. */
+/** Tests the topology builders: names, addresses, zones, replication and sentinel monitoring. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { type SentinelPlan, sentinelTopology, topologyOf } from '../../../../scenarios/authoring/topologies.ts';
@@ -14,7 +14,7 @@ const processOf = (topology: Topology, name: string): ProcessSpec => {
 const PLAN: SentinelPlan = { replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' };
 
 describe('sentinelTopology', () => {
-  test('apart: data nodes, then sentinels, each on a machine of its own', () => {
+  test('with placement "apart", each data node and each sentinel has its own machine', () => {
     const topology = sentinelTopology(PLAN);
     expect(topology.machines.map(({ name, address }) => `${name} ${address}`)).toEqual([
       'n1 10.0.0.1',
@@ -50,7 +50,7 @@ describe('sentinelTopology', () => {
     expect(sentinelServices(topology)).toEqual([{ name: 'mymain', sentinels: ['s1:26379', 's2:26379', 's3:26379'] }]);
   });
 
-  test('beside: five nodes, each with its sentinel on the same machine; or fewer sentinels than nodes', () => {
+  test('with placement "beside", each sentinel shares the machine of one data node', () => {
     const topology = sentinelTopology({ ...PLAN, replicas: 4, sentinels: 5, quorum: 3, placement: 'beside' });
     expect(topology.machines.map(({ name }) => name)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
     expect(
@@ -60,28 +60,31 @@ describe('sentinelTopology', () => {
     expect(few.processes.map(({ name }) => name)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5', 'n1-sentinel', 'n2-sentinel']);
   });
 
-  test.each([1, 2, 3, 4, 5, 6, 7])('every cell of the quorum table with %i sentinels', (sentinels) => {
-    for (let quorum = 1; quorum <= sentinels; quorum++) {
-      const topology = sentinelTopology({
-        replicas: 2,
-        sentinels,
-        quorum,
-        placement: 'apart',
-        downAfterMs: 3000,
-        failoverTimeoutMs: 18_000,
-      });
-      const watching = topology.processes.filter(({ kind }) => kind === 'sentinel');
-      expect(watching).toHaveLength(sentinels);
-      for (const { directives } of watching) {
-        expect(directives).toContainEqual(['sentinel', 'monitor', 'mymain', '10.0.0.1', '6379', String(quorum)]);
-        expect(directives).toContainEqual(['sentinel', 'down-after-milliseconds', 'mymain', '3000']);
-        expect(directives).toContainEqual(['sentinel', 'failover-timeout', 'mymain', '18000']);
+  test.each([1, 2, 3, 4, 5, 6, 7])(
+    'sentinelTopology builds a deployment of %i sentinels for every quorum',
+    (sentinels) => {
+      for (let quorum = 1; quorum <= sentinels; quorum++) {
+        const topology = sentinelTopology({
+          replicas: 2,
+          sentinels,
+          quorum,
+          placement: 'apart',
+          downAfterMs: 3000,
+          failoverTimeoutMs: 18_000,
+        });
+        const watching = topology.processes.filter(({ kind }) => kind === 'sentinel');
+        expect(watching).toHaveLength(sentinels);
+        for (const { directives } of watching) {
+          expect(directives).toContainEqual(['sentinel', 'monitor', 'mymain', '10.0.0.1', '6379', String(quorum)]);
+          expect(directives).toContainEqual(['sentinel', 'down-after-milliseconds', 'mymain', '3000']);
+          expect(directives).toContainEqual(['sentinel', 'failover-timeout', 'mymain', '18000']);
+        }
+        expect(new Set(topology.machines.map(({ address }) => address)).size).toBe(3 + sentinels);
       }
-      expect(new Set(topology.machines.map(({ address }) => address)).size).toBe(3 + sentinels);
-    }
-  });
+    },
+  );
 
-  test('options: for all nodes, for one process, zones, restart policy', () => {
+  test('sentinelTopology applies shared and per-process directives, zones and the restart policy', () => {
     const topology = sentinelTopology({
       ...PLAN,
       name: 'mine',
@@ -118,7 +121,7 @@ describe('sentinelTopology', () => {
     ]);
   });
 
-  test('two primaries, watched by all sentinels under names of their own', () => {
+  test('with two primaries, the sentinels monitor each under its own name', () => {
     const topology = sentinelTopology({ ...PLAN, primaries: 2, replicas: 1, sentinels: 2 });
     expect(
       topology.processes.slice(0, 4).map(({ directives }) => directives.find(([name]) => name === 'replicaof')?.[1]),
@@ -140,14 +143,14 @@ describe('sentinelTopology', () => {
     [{ replicas: -1 }, /replicas must be a non-negative integer$/],
     [{ replicas: 260 }, /more than 256 machines$/],
     [{ directivesOf: { n9: [] } }, /directivesOf refers to unknown process 'n9'$/],
-  ])('refuses %j', (change, message) => {
+  ])('sentinelTopology rejects %j', (change, message) => {
     expect(() => sentinelTopology({ ...PLAN, ...change })).toThrow(ScenarioError);
     expect(() => sentinelTopology({ ...PLAN, ...change })).toThrow(message);
   });
 });
 
 describe('topologyOf', () => {
-  test('servers alone: numbered addresses, no persistence, whom they follow', () => {
+  test('topologyOf assigns sequential addresses, disables snapshots and sets replicaof', () => {
     const topology = topologyOf('chain', [
       { name: 'a' },
       { name: 'b', follows: 'a', directives: [['repl-timeout', '5']] },

@@ -1,4 +1,4 @@
-/** The running configuration: what files add up to, what CONFIG SET takes, and that it takes all or nothing. */
+/** Tests the server's configuration: the loading of files, and that CONFIG SET applies all of its arguments or none. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../../engine/core/bytes.ts';
 import { ConfigError } from '../../../../../engine/core/errors.ts';
@@ -20,18 +20,18 @@ const set = (config: Config, ...words: readonly string[]): string | null => {
 const shown = (config: Config, name: string): string | undefined =>
   [...config.list()].find((one) => one.name === name)?.value;
 
-describe('a file', () => {
-  test('defaults, then what the file says, the last line counting', () => {
+describe('a configuration file', () => {
+  test('a configuration file overrides the defaults, and its last line for a setting wins', () => {
     expect(loaded('').number('repl-timeout')).toBe(60);
     expect(loaded('repl-timeout 5\nrepl-timeout 7').number('repl-timeout')).toBe(7);
   });
 
-  test('older names mean the same', () => {
+  test('a configuration file may use the old names slave-priority and slaveof', () => {
     expect(loaded('slave-priority 7').number('replica-priority')).toBe(7);
     expect(loaded('slaveof 10.0.0.1 6379').text('replicaof')).toBe('10.0.0.1 6379');
   });
 
-  test('save lines add up in place of the default; an empty one clears', () => {
+  test('save directives accumulate and replace the default, and save "" clears them', () => {
     expect(loaded('').text('save')).toBe('3600 1 300 100 60 10000');
     expect(loaded('save 900 1').text('save')).toBe('900 1');
     expect(loaded('save 900 1\nsave 60 5').text('save')).toBe('900 1 60 5');
@@ -49,13 +49,13 @@ describe('a file', () => {
     ['appendfsync sometimes', 'argument(s) must be one of the following: '],
     ['save 900', 'Invalid save parameters'],
     ['rdbchecksum maybe', "argument must be 'yes' or 'no'"],
-  ])('%s is refused with its place', (line, reason) => {
+  ])('the directive "%s" is rejected with its file and line', (line, reason) => {
     expect(() => loaded(`# a comment\n${line}`)).toThrow(ConfigError);
     expect(() => loaded(`# a comment\n${line}`)).toThrow(`at line 2 of redis.conf\n>>> '${line}'\n${reason}`);
   });
 });
 
-describe('memory', () => {
+describe('memory sizes', () => {
   test.each([
     ['0', 0],
     ['100', 100],
@@ -66,13 +66,13 @@ describe('memory', () => {
     ['2MB', 2_097_152],
     ['1g', 1_000_000_000],
     ['1Gb', 1_073_741_824],
-  ])('%s', (text, size) => expect(parseMemory(bytes(text))).toBe(size));
+  ])('parseMemory converts %s to bytes', (text, size) => expect(parseMemory(bytes(text))).toBe(size));
 
-  test.each(['', 'kb', '1tb', '1.5mb', '-1', '1 mb', '99999999gb'])('%s is none', (text) => {
+  test.each(['', 'kb', '1tb', '1.5mb', '-1', '1 mb', '99999999gb'])('parseMemory rejects "%s"', (text) => {
     expect(parseMemory(bytes(text))).toBeNull();
   });
 
-  test('is shown in bytes', () => {
+  test('a memory setting is listed in bytes', () => {
     const config = new Config();
     expect(set(config, 'repl-backlog-size', '1mb')).toBeNull();
     expect(shown(config, 'repl-backlog-size')).toBe('1048576');
@@ -80,7 +80,7 @@ describe('memory', () => {
 });
 
 describe('CONFIG SET', () => {
-  test('several at once, in whatever case, by old names too', () => {
+  test('CONFIG SET accepts several settings, in any case and by their old names', () => {
     const config = new Config();
     expect(set(config, 'HZ', '20', 'slave-priority', '1', 'repl-diskless-sync', 'NO')).toBeNull();
     expect([config.number('hz'), config.number('replica-priority'), config.flag('repl-diskless-sync')]).toEqual([
@@ -106,7 +106,7 @@ describe('CONFIG SET', () => {
       ['hz', '20', 'active-expire-effort', '11'],
       "CONFIG SET failed (possibly related to argument 'active-expire-effort') - argument must be between 1 and 10 inclusive",
     ],
-    // What cannot be is found before any value is looked at.
+    // Immutable and protected settings are rejected before any value is parsed.
     [
       ['hz', 'x', 'databases', '1'],
       "CONFIG SET failed (possibly related to argument 'databases') - can't set immutable config",
@@ -115,7 +115,7 @@ describe('CONFIG SET', () => {
       ['hz', 'x', 'dbfilename', 'a'],
       "CONFIG SET failed (possibly related to argument 'dbfilename') - can't set protected config",
     ],
-  ])('%j changes nothing', (words, problem) => {
+  ])('CONFIG SET with %j fails and changes nothing', (words, problem) => {
     const config = new Config();
     let told = 0;
     config.onChange('hz', () => {
@@ -125,7 +125,7 @@ describe('CONFIG SET', () => {
     expect([config.number('hz'), told]).toEqual([10, 0]);
   });
 
-  test('listeners hear of it once, after all is set', () => {
+  test('CONFIG SET notifies a listener once, after all values are set', () => {
     const config = new Config();
     const seen: number[] = [];
     config.onChange('hz', () => {
@@ -135,7 +135,7 @@ describe('CONFIG SET', () => {
     expect(seen).toEqual([5]);
   });
 
-  test('appendonly stays as it is while data are loaded', () => {
+  test('CONFIG SET appendonly is rejected while the dataset is loading', () => {
     const config = loaded('');
     expect(config.set([[bytes('appendonly'), bytes('yes')]], false, true)).toBe(
       'LOADING Redis is loading the dataset in memory',
@@ -144,7 +144,7 @@ describe('CONFIG SET', () => {
     expect(config.set([[bytes('hz'), bytes('20')]], false, true)).toBeNull();
   });
 
-  test('save as one value', () => {
+  test('CONFIG SET save takes all save points as one value', () => {
     const config = new Config();
     expect(set(config, 'save', '10 2 20 1')).toBeNull();
     expect(config.text('save')).toBe('10 2 20 1');

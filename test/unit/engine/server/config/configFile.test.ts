@@ -7,7 +7,7 @@ const parse = (text: string): readonly string[][] =>
   parseConfigText(bytes(text), 'redis.conf').map(({ name, values }) => [name, ...values]);
 
 describe('configuration text', () => {
-  it('is a list of directives in order, names in lower case', () => {
+  it('parseConfigText returns the directives in order, with lower-case names', () => {
     expect(parse('Port 7000\nSAVE 3600 1 300 100\nport 7001\n')).toEqual([
       ['port', '7000'],
       ['save', '3600', '1', '300', '100'],
@@ -15,12 +15,12 @@ describe('configuration text', () => {
     ]);
   });
 
-  it('skips comments and empty lines, and trims', () => {
+  it('parseConfigText skips comment lines and empty lines, and trims whitespace', () => {
     expect(parse('# port 1\n\n \t port 7000 \r\n  # more\n')).toEqual([['port', '7000']]);
     expect(parse('port 7000 # not a comment')).toEqual([['port', '7000', '#', 'not', 'a', 'comment']]);
   });
 
-  it('unquotes values', () => {
+  it('parseConfigText unquotes values', () => {
     expect(parse('save ""\nrequirepass "a \\"b\\" \\x41\\n"\nuser \'it\\\'s\' x')).toEqual([
       ['save', ''],
       ['requirepass', 'a "b" A\n'],
@@ -28,7 +28,7 @@ describe('configuration text', () => {
     ]);
   });
 
-  it('names the line, the file and the text of what it cannot read', () => {
+  it("a configuration syntax error names the file, the line number and the line's text", () => {
     const read = (): unknown => parseConfigText(bytes('port 1\nrequirepass "open\n'), 'redis.conf');
     expect(read).toThrow(ConfigError);
     expect(read).toThrow(
@@ -37,7 +37,7 @@ describe('configuration text', () => {
     );
   });
 
-  it('gives every directive its place, which errors about it name', () => {
+  it('each directive has its file and line, which errors about it include', () => {
     const [first] = parseConfigText(bytes('\nport abc'), 'redis.conf');
     expect(first?.place).toBe('line 2 of redis.conf');
     if (first === undefined) throw new Error('no directive');
@@ -46,7 +46,7 @@ describe('configuration text', () => {
     );
   });
 
-  it('formats what it would read back', () => {
+  it('formatDirective quotes values so that they are parsed back unchanged', () => {
     const values = ['plain', '', 'two words', 'a"b', 'line\nfeed', "it's", '\xff'].map(bytes);
     const line = formatDirective(bytes('name'), values);
     expect(line.startsWith('name plain "" "two words"')).toBe(true);

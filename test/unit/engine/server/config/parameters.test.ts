@@ -1,4 +1,4 @@
-/** The settings that are listed as harmless or as not modelled are those that no source asks for, and no others. */
+/** Tests that the settings listed as harmless or not modelled are exactly those that the engine never reads. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,7 +8,7 @@ import { PARAMETERS } from '../../../../../engine/server/config/parameters.ts';
 import { HARMLESS_SETTINGS, UNMODELLED_SETTINGS } from '../../../../../engine/server/config/settingEffects.ts';
 import { VERSION_NAMES } from '../../../../../engine/versions.ts';
 
-/** Files that name directives without asking for them. */
+/** Source files that only list settings, without reading their values. */
 const TABLES: readonly string[] = [
   'parameters.ts',
   'laterParameters.ts',

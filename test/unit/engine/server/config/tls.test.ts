@@ -1,4 +1,4 @@
-/** TLS as the configuration wants it: what the host is told and when, and a world that has none. */
+/** Tests when the TLS settings are passed to the host, and what happens on a host without TLS. */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../../engine/core/bytes.ts';
 import { ConfigError } from '../../../../../engine/core/errors.ts';
@@ -15,7 +15,7 @@ const loaded = (text: string): Config => {
   return config;
 };
 
-/** A host that remembers what it was told, and takes every certificate but one. */
+/** Creates a host that records the TLS settings it receives, and rejects only the certificate file `bad`. */
 const secureHost = (): { host: FakeHost; told: TlsSettings[] } => {
   const told: TlsSettings[] = [];
   const tls = {
@@ -31,17 +31,20 @@ const secureHost = (): { host: FakeHost; told: TlsSettings[] } => {
 const FILES = 'tls-cert-file c\ntls-key-file k\ntls-ca-cert-file a\n';
 const set = (config: Config, name: string, value: string): string | null => config.set([[bytes(name), bytes(value)]]);
 
-describe('a world without TLS', () => {
-  test.each(['tls-port 7000', 'tls-replication yes', 'tls-cluster yes'])('refuses %s, by name', (line) => {
-    expect(() => startServer(new FakeHost(), parseConfigText(bytes(`${FILES}${line}`), 'redis.conf'))).toThrow(
-      ConfigError,
-    );
-    expect(() => startTls(new FakeHost(), loaded(`${FILES}${line}`))).toThrow(
-      'TLS is not modelled in the virtual world',
-    );
-  });
+describe('a host without TLS', () => {
+  test.each(['tls-port 7000', 'tls-replication yes', 'tls-cluster yes'])(
+    'a server on a host without TLS refuses to start with %s',
+    (line) => {
+      expect(() => startServer(new FakeHost(), parseConfigText(bytes(`${FILES}${line}`), 'redis.conf'))).toThrow(
+        ConfigError,
+      );
+      expect(() => startTls(new FakeHost(), loaded(`${FILES}${line}`))).toThrow(
+        'TLS is not modelled in the virtual world',
+      );
+    },
+  );
 
-  test('takes files that nobody uses, and refuses to use them later', () => {
+  test('a host without TLS accepts unused certificate settings, but rejects enabling TLS later', () => {
     const config = loaded(FILES);
     expect(startTls(new FakeHost(), config)).toBe(true);
     expect(set(config, 'tls-replication', 'yes')).toContain('Unable to update TLS configuration.');
@@ -50,7 +53,7 @@ describe('a world without TLS', () => {
 });
 
 describe('a host with TLS', () => {
-  test('is told only where TLS is wanted', () => {
+  test('the host receives the TLS settings only once TLS is enabled', () => {
     const { host, told } = secureHost();
     const config = loaded(FILES);
     expect(startTls(host, config)).toBe(true);
@@ -61,7 +64,7 @@ describe('a host with TLS', () => {
     ]);
   });
 
-  test('is told of changes; what it cannot use is put back', () => {
+  test('changed TLS settings reach the host, and are rolled back if it rejects them', () => {
     const { host, told } = secureHost();
     const config = loaded(`${FILES}tls-port 7000`);
     startTls(host, config);
@@ -77,7 +80,7 @@ describe('a host with TLS', () => {
     ['tls-cluster yes\ntls-cert-file c', 'No tls-key-file configured!'],
     ['tls-port 1\ntls-cert-file c\ntls-key-file k', 'Either tls-ca-cert-file or tls-ca-cert-dir must be specified'],
     ['tls-port 1\ntls-cert-file bad\ntls-key-file k\ntls-auth-clients no', 'no such certificate'],
-  ])('%s ends the process: %s', (text, reason) => {
+  ])('with the TLS configuration %s, the server exits and logs: %s', (text, reason) => {
     const { host } = secureHost();
     expect(startTls(host, loaded(text))).toBe(false);
     expect(host.logged.join('\n')).toContain(reason);

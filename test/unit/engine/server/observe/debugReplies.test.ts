@@ -1,6 +1,6 @@
 /**
- * DEBUG PROTOCOL in RESP3, as redis-server 7.0.15 answers it; what it answers in RESP2 is compared by
- * test/interop/debugCommands.test.ts.
+ * Tests that DEBUG PROTOCOL replies in RESP3 as redis-server 7.0.15 does. test/interop/debugCommands.test.ts covers
+ * RESP2.
  */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../../engine/core/bytes.ts';
@@ -25,7 +25,7 @@ describe('DEBUG PROTOCOL in RESP3', () => {
     ['VERBATIM', '=29\r\ntxt:This is a verbatim\nstring\r\n'],
     ['true', '#t\r\n'],
     ['false', '#f\r\n'],
-  ])('%s', (type, wire) => {
+  ])('DEBUG PROTOCOL %s gives the same RESP3 reply as Redis', (type, wire) => {
     let sent = '';
     const reply = protocolSample(bytes(type), 3, (push) => {
       sent += encodeReply(push, 3);

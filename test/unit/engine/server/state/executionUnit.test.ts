@@ -1,6 +1,4 @@
-/**
- * What a unit gathers, it gives once; its text is what encoding its commands gives, in whatever form a request came.
- */
+/** Tests that an `ExecutionUnit` returns its commands once, in canonical RESP whatever the form of the request. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/core/bytes.ts';
@@ -11,7 +9,7 @@ import { ExecutionUnit } from '../../../../../engine/server/state/executionUnit.
 const word = fc.string({ unit: 'binary-ascii', maxLength: 120 }).map(bytes);
 const argument = fc.oneof(word, fc.constantFrom('', '\r\n', '$3\r\n', '*1\r\n').map(bytes));
 
-test('commands come out in order, with their databases, and are gone then', () => {
+test('an ExecutionUnit returns its commands in order with their databases, and is then empty', () => {
   const unit = new ExecutionUnit();
   expect(unit.isEmpty).toBe(true);
   unit.add(0, [bytes('SET'), bytes('a'), bytes('1')]);
@@ -25,7 +23,7 @@ test('commands come out in order, with their databases, and are gone then', () =
   expect(unit.take(true).commands).toEqual([]);
 });
 
-/** The unit of one request that came in these chunks. */
+/** Decodes one request from these chunks, and returns an execution unit that contains it. */
 const unitOf = (...chunks: readonly string[]): { readonly unit: ExecutionUnit; readonly argv: readonly Bytes[] } => {
   const decoder = new RequestDecoder();
   let argv: readonly Bytes[] | null = null;
@@ -41,8 +39,8 @@ const unitOf = (...chunks: readonly string[]): { readonly unit: ExecutionUnit; r
 
 const SELECT_0 = encodeCommand([bytes('SELECT'), bytes('0')]);
 
-describe('a request in the stream', () => {
-  test('as its client encoded it, however it was cut', () => {
+describe('a propagated request', () => {
+  test('a canonical request is propagated byte for byte, wherever it was split into chunks', () => {
     fc.assert(
       fc.property(fc.array(argument, { minLength: 1, maxLength: 12 }), fc.nat(), (argv, cut) => {
         const wire = encodeCommand(argv);
@@ -60,13 +58,13 @@ describe('a request in the stream', () => {
     ['another byte for the LF behind a length', '*3\r\n$3\rXset\r\n$1\r\nk\r\n$1\r\nv\r\n'],
     ['another byte for the LF behind the count', '*3\rX$3\r\nset\r\n$1\r\nk\r\n$1\r\nv\r\n'],
     ['other bytes at its end', '*3\r\n$3\r\nset\r\n$1\r\nk\r\n$1\r\nv\n\r'],
-  ])('%s is encoded anew', (_, wire) => {
+  ])('a non-canonical request is re-encoded for propagation: %s', (_, wire) => {
     const { unit, argv } = unitOf(wire);
     expect(argv).toEqual(['set', 'k', 'v']);
     expect(unit.take(true).encode(0).text).toBe(encodeCommand(argv));
   });
 
-  test('a stream with another database selected gets a SELECT before it', () => {
+  test('a request is preceded by SELECT in a stream that has another database selected', () => {
     const wire = encodeCommand(['set', 'k', 'v'].map(bytes));
     const { unit } = unitOf(wire);
     const taken = unit.take(true);
@@ -75,7 +73,7 @@ describe('a request in the stream', () => {
     expect(taken.forFile()).toBe(taken);
   });
 
-  test('beside others it is encoded with them, and the next unit begins anew', () => {
+  test('a request is encoded together with the rest of its unit, and not repeated in the next unit', () => {
     const { unit, argv } = unitOf(encodeCommand(['set', 'k', 'v'].map(bytes)));
     unit.add(0, [bytes('del'), bytes('x')]);
     expect(unit.take(false).encode(0).text).toBe(encodeCommand(argv) + encodeCommand(['del', 'x'].map(bytes)));

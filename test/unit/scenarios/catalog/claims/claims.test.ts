@@ -1,7 +1,6 @@
 /**
- * The claims: all statements of the notes, in their words; verdicts that follow from what was seen; and a page that
- * says what runs show. That every claim comes out as recorded, and that the whole page does, is checked in
- * `test/command/claims.test.ts`.
+ * Tests the claims about Redis: they match `scenarios/seeds/claims.md` verbatim, verdicts follow from observations, and
+ * the manual page matches the runs. `test/command/claims.test.ts` checks all claims and the whole page.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -21,7 +20,7 @@ const readSeed: ReadText = (file) =>
 const NOTES = readSeed('claims.md').replace(/\s+/g, ' ');
 const PAGE = readFileSync(new URL('../../../../../docs/reference/claims.md', import.meta.url), 'utf8');
 
-/** Quick ones, one of each verdict among them. */
+/** The numbers of claims that run quickly, including one for each verdict. */
 const QUICK = [2, 7, 14, 34];
 
 const ran = new Map<number, ClaimResult>();
@@ -32,13 +31,13 @@ const result = (n: number): ClaimResult => {
   return known;
 };
 
-describe('the statements', () => {
-  test('are those of the notes, by their numbers and in their words', () => {
+describe("the claims' statements", () => {
+  test('the 35 claims have the numbers and the exact text of seeds/claims.md', () => {
     expect(claims.map(({ n }) => n)).toEqual(Array.from({ length: 35 }, (_, index) => index + 1));
     for (const { n, statement } of claims) expect(NOTES).toContain(`${n}. ${statement}`);
   });
 
-  test('a condition is there just where cases are told apart by it', () => {
+  test('a claim has a condition exactly if it has cases that meet it and cases that do not', () => {
     for (const { n, condition, cases, expected } of claims) {
       expect([n, condition !== undefined]).toEqual([n, expected === 'holds if']);
       expect([n, cases.some((one) => one.condition === 'not met')]).toEqual([n, condition !== undefined]);
@@ -46,7 +45,7 @@ describe('the statements', () => {
     }
   });
 
-  test('what they run is listed, so that it can be run again', () => {
+  test('every scenario that a claim runs is in the catalogue, and every claim scenario is used', () => {
     const used = claims
       .flatMap(({ cases }) => cases)
       .flatMap(({ scenario, ...rest }) => [scenario, 'against' in rest ? rest.against : undefined])
@@ -56,7 +55,7 @@ describe('the statements', () => {
   });
 });
 
-describe('the verdict', () => {
+describe("a claim's verdict", () => {
   const seen = (holds: boolean, condition?: CaseResult['condition']): CaseResult => ({
     holds,
     evidence: '',
@@ -75,18 +74,18 @@ describe('the verdict', () => {
       [seen(true, 'met'), seen(true, 'not met'), seen(false, 'not met')],
       'holds if',
     ],
-  ])('%s', (_what, cases, verdict) => {
+  ])("judge derives a claim's verdict from its cases: %s", (_what, cases, verdict) => {
     expect(judge(cases).verdict).toBe(verdict);
   });
 
-  test('the case that decided is the one to run again', () => {
+  test('judge returns the deciding case, so that it can be replayed', () => {
     expect(judge([seen(true, 'met'), seen(false, 'not met')]).decisive?.replay).toBe('not met');
     expect(judge([seen(false), seen(true, 'met')]).decisive?.replay).toBe('undefined');
   });
 });
 
-describe('runs', () => {
-  test.each(QUICK)('claim %i comes out as recorded, and the page says what was seen', (n) => {
+describe('runs of claims', () => {
+  test.each(QUICK)('claim %i gets its expected verdict, and claims.md has its evidence', (n) => {
     const { verdict, expected, cases, condition } = result(n);
     expect(verdict).toBe(expected);
     expect(condition !== undefined).toBe(verdict === 'holds if');
@@ -101,7 +100,7 @@ describe('runs', () => {
     expect(fractions.at(-1)).toBe(1);
   });
 
-  test('a case that shows something else changes the verdict', () => {
+  test('a case whose observation contradicts a claim changes the verdict to refuted', () => {
     const claim = findClaim(7) as Claim;
     const [scenario] = claim.cases.map((one) => one.scenario);
     if (scenario === undefined) throw new Error('claim 7 runs a scenario');
@@ -114,13 +113,13 @@ describe('runs', () => {
   });
 });
 
-describe('the page', () => {
-  test('has a section for each, and no measured time of ours', () => {
+describe('the manual page of claims', () => {
+  test('claims.md has a section for each claim, and no trailing whitespace', () => {
     for (const { n, statement } of claims) expect(PAGE).toContain(`### ${n}. ${statement}\n`);
     expect(PAGE.split('\n').filter((line) => line.length > 0 && line.trimEnd() !== line)).toEqual([]);
   });
 
-  test('differs where a run does, and the first line that does is named', () => {
+  test('firstDifference reports the first line at which the claims page differs from the runs', () => {
     const page = claimsPage([result(2), result(7)]);
     expect(firstDifference(`${page}\n`, page)).toBeNull();
     const changed = { ...result(7), verdict: 'refuted' as const };
@@ -132,8 +131,8 @@ describe('the page', () => {
   });
 });
 
-describe('what is looked at', () => {
-  test('answers in the form of INFO, and lists of names and values', () => {
+describe('helpers that read replies for claims', () => {
+  test('the claim helpers parse INFO fields and name-value lists, and join lists with "and"', () => {
     expect(field('role:master\r\nmaster_repl_offset:64\r\n', 'master_repl_offset')).toBe('64');
     expect(field('role:master\r\n', 'nothing')).toBe('');
     expect(listed('name mymain num-other-sentinels 2 quorum 2', 'num-other-sentinels')).toBe('2');
@@ -142,7 +141,7 @@ describe('what is looked at', () => {
     expect(String(inTurn(['a', 'b']))).toBe('a and b');
   });
 
-  test('an answer that nobody gave is empty', () => {
+  test('the reply to a command that was never executed is an empty string', () => {
     expect(answer({ report: { strikes: [] } } as unknown as Parameters<typeof answer>[0], 'n1', 'GET k')).toBe('');
   });
 });

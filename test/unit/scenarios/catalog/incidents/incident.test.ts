@@ -1,4 +1,4 @@
-/** The incidents as data: links, names, and what is said of them; and the page that is made of it. */
+/** Tests the incident catalogue's names, links and descriptions, and the manual page generated from it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { incidentsPage } from '../../../../tools/reference/incidentsPage.ts';
@@ -9,7 +9,7 @@ const PAGE = new URL('../../../../../docs/reference/incidents.md', import.meta.u
 describe('incidents', () => {
   const named = incidents.map((incident) => [incident.scenario.name, incident] as const);
 
-  test.each(named)('%s is listed, and names where it was reported', (name, incident) => {
+  test.each(named)('%s is in the catalogue, and links to its public report', (name, incident) => {
     expect(name).toMatch(/^incidents\/[a-z0-9-]+$/);
     expect(scenarios).toContain(incident.scenario);
     expect(incident.reports.length).toBeGreaterThan(0);
@@ -20,12 +20,12 @@ describe('incidents', () => {
     }
     expect(incident.says).toMatch(/\.$/);
     expect(incident.says).not.toBe(incident.scenario.teaches);
-    // A scenario that expects nothing would show nothing.
+    // A scenario without expectations would not show that it reproduces the incident.
     const { verdicts, ...bounds } = incident.scenario.expects;
     expect(Object.keys(verdicts).length + Object.keys(bounds).length).toBeGreaterThan(1);
   });
 
-  test('the named ones are all there, and at least four more', () => {
+  test('the incidents cover the ten required reports, and at least four more', () => {
     const links = incidents.flatMap(({ reports }) => reports).join(' ');
     const asked = [
       '283-jepsen-redis',
@@ -43,7 +43,7 @@ describe('incidents', () => {
     expect(new Set(links.split(' ')).size).toBeGreaterThanOrEqual(asked.length + 4);
   });
 
-  test('docs/reference/incidents.md is made of them (FAULTLINE_GOLDEN=write writes it)', () => {
+  test('docs/reference/incidents.md is up to date (FAULTLINE_GOLDEN=write regenerates it)', () => {
     const page = incidentsPage(incidents);
     if (process.env['FAULTLINE_GOLDEN'] === 'write') writeFileSync(PAGE, page);
     expect(readFileSync(PAGE, 'utf8')).toBe(page);
