@@ -8,6 +8,7 @@
 import type { History as RunHistory } from './client/history.ts';
 
 export * from './run/own.ts';
+export type { AppWorkload } from './app/appHost.ts';
 export { type AnyProperty, PROPERTY_CHECK, type Property, type PropertyResult, withProperty } from './run/property.ts';
 export type {
   Availability,
@@ -25,9 +26,13 @@ export type {
   Span,
   Statement,
   SummaryLine,
-} from './outcome/outcome.ts';
+} from './results/outcome.ts';
 export * from './report.ts';
 export * from './scenario.ts';
+export type { CommandWord, NodeIdOf } from './schema/commandWords.ts';
+export type { PlanValue } from './schema/parameters.ts';
+export type { SentinelService } from './topology/sentinelService.ts';
+export type { ClusterService, FollowedService, Locator, ServerChoice } from './topology/serviceWay.ts';
 export type { ScenarioFile } from './validate/scenarioFile.ts';
 export type { Strike, Target } from './validate/planInput.ts';
 export * from './topology/topology.ts';
@@ -63,7 +68,7 @@ export type { LiveEvent, LiveEventType } from './live/liveEvents.ts';
 export type { LiveState, ServerState } from './live/liveState.ts';
 export { type OpenOptions, idleScenario, openScenario } from './live/openScenario.ts';
 export type { Step } from './live/steps.ts';
-export type { Arrival, OutsideSpec } from './app/outside/arrivals.ts';
+export type { Arrival, OutsideSpec } from './results/recordings.ts';
 export { validateScenario } from './validate/validateScenario.ts';
 export type { Check, CheckResult, FinalState, Observation } from './verify/check.ts';
 export type { Statements } from './verify/statements.ts';
@@ -81,7 +86,7 @@ export {
   mergeCoverage,
   neverExercised,
 } from './explore/coverage.ts';
-export { TRACE_VERSION, type TraceHeader, type TraceRecord, type TraceSink } from './trace/traceEvent.ts';
+export { TRACE_VERSION, type TraceHeader, type TraceRecord, type TraceSink } from './time/traceEvent.ts';
 export { type CauseRecord, type CauseRecords, recordsOfTrace } from './verify/causes/causeRecord.ts';
 export { explain } from './verify/causes/explain.ts';
 export { expandScenario } from './fault/expandPlan.ts';

@@ -1,17 +1,29 @@
 /**
  * The types of a run's report, which is the JSON document of `faultline run`. Other tools depend on its field names.
  */
-import type { ExcusedDefect } from './verify/excuses/defects.ts';
 import type { Managed } from './topology/managed.ts';
-import type { Causes } from './why/causes.ts';
-import type { RunExplanation } from './story/step.ts';
-import type { NodeHistory, RunOutcome, Statement } from './outcome/outcome.ts';
+import type { Causes } from './results/experiments.ts';
+import type { RunExplanation } from './results/explanation.ts';
+import type { NodeHistory, RunOutcome, Statement } from './results/outcome.ts';
 import type { LossRule } from './text/lossPhrases.ts';
 import type { Phrase, Wording } from './text/phrase.ts';
 import type { PlanEntry, Timers, Verdict } from './scenario.ts';
-import type { AppReport } from './app/appReport.ts';
+import type { AppReport } from './results/appReport.ts';
 
-export type * from './app/appReport.ts';
+/** A known defect of the server's version that occurred in the run and was tolerated. */
+export interface ExcusedDefect {
+  /** The upstream pull request that fixes the defect, such as `valkey#782`. `null` if no upstream report is known. */
+  readonly issue: string | null;
+  readonly url: string | null;
+  /** The affected servers whose version has the defect. */
+  readonly nodes: readonly string[];
+  /** What the defect does. */
+  readonly detail: string;
+  /** `detail` in localisable form. */
+  readonly phrase: Phrase;
+}
+
+export type * from './results/appReport.ts';
 
 /**
  * What became of one copy of a lost write:

@@ -5,11 +5,12 @@
  */
 import type { VersionName } from '../engine/index.ts';
 import type { DatasetSize } from './topology/size.ts';
-import type { OutsideSpec } from './app/outside/arrivals.ts';
-import type { AppTape } from './app/tape.ts';
-import type { FigureName } from './outcome/figures.ts';
+import type { AppTape, OutsideSpec } from './results/recordings.ts';
+import type { FigureName } from './results/figureName.ts';
 import type { Dns } from './topology/dns.ts';
 import type { Topology } from './topology/topology.ts';
+import type { PlanValue } from './schema/parameters.ts';
+import type { Locator } from './topology/serviceWay.ts';
 
 /** Matches instrumentation events. Every given field must be equal. `node` is a process name. */
 export interface EventPattern {
@@ -44,24 +45,6 @@ export type PlanTime =
   /** An exact time in whole microseconds, as written when a run is forked. */
   | { readonly atMicros: number }
   | { readonly after: EventPattern; readonly nth?: number; readonly delayMs?: number };
-
-/**
- * A command argument that is replaced with a process's cluster node ID when the command is sent. The process is given
- * by name or role.
- */
-export interface NodeIdOf {
-  readonly idOf: string;
-}
-
-export type CommandWord = string | NodeIdOf;
-
-export type PlanValue =
-  | string
-  | number
-  | boolean
-  | readonly string[]
-  | readonly (readonly string[])[]
-  | readonly CommandWord[];
 
 /** A plan step: one fault or action. `target` is a name or a role, resolved when the step runs. */
 export interface PlanEntry {
@@ -189,71 +172,6 @@ export interface WaitSpec {
   /** Send `WAITAOF 1 replicas timeoutMs` instead, which needs Redis 7.2 and an AOF. */
   readonly onDisk?: boolean;
 }
-
-/** The sentinels that a client asks for the address of its primary. */
-export interface SentinelService {
-  /** The name under which the sentinels monitor the primary. */
-  readonly name: string;
-  /** The `host:port` of each sentinel, in the order in which they are initially tried. */
-  readonly sentinels: readonly string[];
-  /** The password of the sentinels. */
-  readonly password?: string;
-}
-
-/** The cluster nodes that a client is configured with. It discovers the others from them. */
-export interface ClusterService {
-  /** The `host:port` of each cluster node, in the order in which they are initially tried. */
-  readonly nodes: readonly string[];
-}
-
-export interface FollowedService extends SentinelService {
-  /** Subscribe to one sentinel, and disconnect from the primary as soon as a new one is announced. */
-  readonly listens: boolean;
-}
-
-/**
- * How a client finds its server. Specify exactly one of:
- *
- * - `server`: a fixed host name and port, resolved again on each connection attempt.
- * - `sentinel`: asks the sentinels before each connection attempt, and verifies that the server is a primary.
- * - `sentinelOnce`: models a faulty client that asks the sentinels only at startup and never updates the address.
- * - `cluster`: fetches the slot map from any node and follows redirections.
- */
-export type ServerChoice =
-  | {
-      /** The host name and port of the server. */
-      readonly server: string;
-      readonly sentinel?: never;
-      readonly sentinelOnce?: never;
-      readonly cluster?: never;
-    }
-  | {
-      readonly server?: never;
-      /** Ask these sentinels for the primary on every connection. */
-      readonly sentinel: FollowedService;
-      readonly sentinelOnce?: never;
-      readonly cluster?: never;
-    }
-  | {
-      readonly server?: never;
-      readonly sentinel?: never;
-      /** Ask these sentinels for the primary only once. */
-      readonly sentinelOnce: SentinelService;
-      readonly cluster?: never;
-    }
-  | {
-      readonly server?: never;
-      readonly sentinel?: never;
-      readonly sentinelOnce?: never;
-      /** Connect as a cluster client through these nodes. */
-      readonly cluster: ClusterService;
-    };
-
-/** How a client finds its server and authenticates. */
-export type Locator = ServerChoice & {
-  /** The AUTH password of the data nodes. The sentinels' password is set in the sentinel options. */
-  readonly password?: string;
-};
 
 /** The client libraries whose default behaviour can be emulated. */
 export const CLIENT_LIBRARIES = ['ioredis', 'node-redis'] as const;

@@ -30,12 +30,13 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/random',
   'sim/time',
   'sim/disk',
-  'sim/net',
   'sim/proxy',
   'sim/topology',
-  'sim/secrets',
+  'sim/net',
+  'sim/results',
   'sim/scenario.ts',
   'sim/report.ts',
+  'sim/secrets',
   'sim/events',
   'sim/wireWords.ts',
   'sim/client',
@@ -43,8 +44,8 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/shell',
   'sim/startup',
   'sim/machine',
-  'sim/operators',
   'sim/verify',
+  'sim/operators',
   'sim/fault',
   'sim/importers',
   'sim/app',
@@ -71,6 +72,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'scenarios/node/live',
   'scenarios/node/script',
   'scenarios/api',
+  'scenarios/cli/documents',
   'scenarios/cli/output',
   'scenarios/cli/options',
   'scenarios/cli/run',
@@ -154,7 +156,6 @@ const isIn = (path: string, folder: string): boolean => path === folder || path.
 const RANKS = new Map(LAYERS.flatMap((entry, rank) => [entry].flat().map((layer) => [layer, rank] as const)));
 const layerOf = (path: string): string => (path === '.' ? '' : RANKS.has(path) ? path : layerOf(dirname(path)));
 const rankOf = (path: string): number => RANKS.get(layerOf(path)) ?? -1;
-const topOf = (path: string): number => ['engine', 'sim', 'scenarios', 'viz'].findIndex((folder) => isIn(path, folder));
 const named = (found: readonly Import[]): readonly string[] => found.map(({ from, to }) => `${from} imports ${to}`);
 
 /** Returns the imports that involve a cycle between the layer's folders, by repeatedly removing leaf folders. */
@@ -178,12 +179,8 @@ describe('the source layout', () => {
   });
 
   test('files import only from their own layer and from earlier layers', () => {
-    // Within the engine, and between the top-level folders, the order holds for types too.
-    const ordered = internal.filter(
-      ({ from, to, isType }) => !isType || isIn(from, 'engine') || topOf(from) !== topOf(to),
-    );
     expect(
-      named(ordered.filter(({ from, to }) => layerOf(from) !== layerOf(to) && rankOf(to) >= rankOf(from))),
+      named(internal.filter(({ from, to }) => layerOf(from) !== layerOf(to) && rankOf(to) >= rankOf(from))),
     ).toEqual([]);
   });
 

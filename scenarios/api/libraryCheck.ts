@@ -5,7 +5,7 @@ import type { DeploymentFile, Measurement } from '../../sim/index.ts';
 import { type Described, orNull } from '../../sim/schema/field.ts';
 import { listOf } from '../../sim/schema/stored.ts';
 import { fitting, integer } from '../authoring/checkOptions.ts';
-import { DEPLOYMENT_OPTIONS, checkDeploymentArguments, isDeploymentText } from '../authoring/deploymentOptions.ts';
+import { DEPLOYMENT_OPTIONS, checkDeploymentArguments, isDeploymentText } from '../check/deploymentOptions.ts';
 import {
   type CheckDeploymentOptions,
   type DeploymentCheck,

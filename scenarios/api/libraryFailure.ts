@@ -1,8 +1,8 @@
 /** Formats the failures of an exploration: what happened in each failed run, and how to reproduce it. */
 import type { NeverExercised } from '../../sim/explore/coverage.ts';
-import type { RunOutcome } from '../../sim/outcome/outcome.ts';
+import type { RunOutcome } from '../../sim/results/outcome.ts';
 import type { PlanEntry, PlanTime } from '../../sim/scenario.ts';
-import type { RunAccount } from '../../sim/story/account.ts';
+import type { RunAccount } from '../../sim/results/explanation.ts';
 import { describeTarget } from '../authoring/describeEntry.ts';
 import { guarded } from '../../sim/text/command.ts';
 import { quotedAccount } from '../node/io/accountText.ts';

@@ -1,10 +1,10 @@
 /** Judges a run report, an exploration or a deployment check for a matcher. It reads their outcomes and measures nothing. */
 import { said } from '../../engine/core/said.ts';
-import type { DataLoss, Downtime, Measurement, RunOutcome } from '../../sim/outcome/outcome.ts';
+import type { DataLoss, Downtime, Measurement, RunOutcome } from '../../sim/results/outcome.ts';
 import { type Severity, worstOf } from '../../sim/outcome/severity.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { hasField } from '../../sim/schema/field.ts';
-import type { RunAccount } from '../../sim/story/account.ts';
+import type { RunAccount } from '../../sim/results/explanation.ts';
 import { checkArgument, fitting } from '../authoring/checkOptions.ts';
 import type { DeploymentCheck } from '../check/checkDeployment.ts';
 import { testedDowntime } from '../check/runRequirements.ts';

@@ -4,17 +4,17 @@
  */
 import type {
   ClientSpec,
-  CommandWord,
   LockSpec,
-  Locator,
   PlanEntry,
   PlanTime,
-  PlanValue,
   QueueSpec,
   WaitSpec,
   WorkloadKind,
   WorkloadSpec,
 } from '../../sim/scenario.ts';
+import type { Locator } from '../../sim/topology/serviceWay.ts';
+import type { PlanValue } from '../../sim/schema/parameters.ts';
+import type { CommandWord } from '../../sim/schema/commandWords.ts';
 import type { Strike } from '../../sim/validate/planInput.ts';
 import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
 

@@ -17,15 +17,15 @@ import {
   type RunOutcome,
   notMeasured,
   statement,
-} from '../../sim/outcome/outcome.ts';
+} from '../../sim/results/outcome.ts';
 import { type DowntimeCategory, rowFiguresOf } from '../../sim/outcome/releasedFigures.ts';
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import { statusOf } from '../../sim/text/planPhrases.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { listed } from '../../sim/text/wording.ts';
-import { APPS_CHECK, ASSERTIONS_CHECK } from '../../sim/verify/evidence/appsServed.ts';
+import { APPS_CHECK, ASSERTIONS_CHECK } from '../../sim/app/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
-import type { Statement } from '../../sim/outcome/outcome.ts';
+import type { Statement } from '../../sim/results/outcome.ts';
 import { lengthWithin } from '../../sim/outcome/spans.ts';
 import { usualError } from '../../sim/story/downtimeAccount.ts';
 import { FAULT_MS, WAITING_CLIENT } from './caseScenario.ts';

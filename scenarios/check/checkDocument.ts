@@ -11,7 +11,7 @@ import { isCheckDocument } from './isCheckDocument.ts';
 import { withOutcomes } from './olderReport.ts';
 import type { OpeningLine } from './summary/opening.ts';
 import type { CheckReport } from './table.ts';
-import { emptyTopology } from '../authoring/unstartedReport.ts';
+import { emptyTopology } from './unstartedReport.ts';
 
 /** The version of the document format. It is raised when older documents can no longer be read. */
 const CHECK_DOCUMENT_VERSION = 1;

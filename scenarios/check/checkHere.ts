@@ -5,7 +5,7 @@
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 import type { Described } from '../../sim/schema/field.ts';
 import { ANYTHING, FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
-import { DEPLOYMENT_OPTIONS, DEPLOYMENT_TEXT, checkDeploymentArguments } from '../authoring/deploymentOptions.ts';
+import { DEPLOYMENT_OPTIONS, DEPLOYMENT_TEXT, checkDeploymentArguments } from './deploymentOptions.ts';
 import { runFaultCase } from './caseRun.ts';
 import { type CheckDeploymentOptions, type DeploymentCheck, checkDeployment as check } from './checkDeployment.ts';
 import type { CheckRunner } from './runs.ts';

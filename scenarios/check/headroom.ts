@@ -5,7 +5,7 @@
  * Invariant: each limit lies between a size that a run passed and one that failed, which are 5 % apart at most.
  */
 import { BYTES_PER_MIB } from '../../engine/core/units.ts';
-import { type Measurement, type SizeCause, measured, notMeasured } from '../../sim/outcome/outcome.ts';
+import { type Measurement, type SizeCause, measured, notMeasured } from '../../sim/results/outcome.ts';
 import { type Phrase, phrase } from '../../sim/text/phrase.ts';
 import { amountText, rateText } from '../../sim/text/wording.ts';
 import { type DatasetSize, resized, shardsOf } from '../../sim/topology/size.ts';

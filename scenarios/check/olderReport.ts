@@ -1,5 +1,5 @@
 /** Adds outcomes to a report from an earlier version, derived from its rows. Values that it lacks become unmeasured. */
-import { type DataLoss, type Downtime, type Measurement, measured, notMeasured } from '../../sim/outcome/outcome.ts';
+import { type DataLoss, type Downtime, type Measurement, measured, notMeasured } from '../../sim/results/outcome.ts';
 import { phrase } from '../../sim/text/phrase.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { FAULT_MS } from './caseScenario.ts';

@@ -16,9 +16,10 @@ import {
   type Measurement,
   type Statement,
   statement,
-} from '../../sim/outcome/outcome.ts';
+} from '../../sim/results/outcome.ts';
 import { type Severity, compareSeverity, downtimeSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
-import { downtimePhrase, extentPhrase, listed } from '../../sim/text/wording.ts';
+import { listed } from '../../sim/text/wording.ts';
+import { downtimePhrase, extentPhrase } from '../../sim/results/outcomeText.ts';
 import { type Phrase, inWords, phrase } from '../../sim/text/phrase.ts';
 import type { Omission, OmissionName } from '../../sim/topology/topology.ts';
 import { COMPONENT_KINDS, type ComponentKind } from './components.ts';

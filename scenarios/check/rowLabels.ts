@@ -1,5 +1,5 @@
 /** Short labels for a row's verdict, data loss, downtime and redundancy, for tables in the terminal and the web UI. */
-import type { DataLoss, Downtime, Measurement, Redundancy } from '../../sim/outcome/outcome.ts';
+import type { DataLoss, Downtime, Measurement, Redundancy } from '../../sim/results/outcome.ts';
 import { duration } from '../../sim/text/wording.ts';
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import type { CheckRow, CheckVerdict } from './table.ts';

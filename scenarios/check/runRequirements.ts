@@ -6,7 +6,7 @@
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { HARM_NAMES, type Harms, harmsOf, worstHarms } from '../../sim/outcome/appFigures.ts';
-import { type Downtime, type Measurement, type RunOutcome, notMeasured, statement } from '../../sim/outcome/outcome.ts';
+import { type Downtime, type Measurement, type RunOutcome, notMeasured, statement } from '../../sim/results/outcome.ts';
 import { downtimeSeverity, worstOf } from '../../sim/outcome/severity.ts';
 import type { AppReport, RunReport } from '../../sim/report.ts';
 import { type Phrase, inWords, phrase } from '../../sim/text/phrase.ts';

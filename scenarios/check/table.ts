@@ -9,7 +9,7 @@ import {
   type RunOmission,
   type Statement,
   measured,
-} from '../../sim/outcome/outcome.ts';
+} from '../../sim/results/outcome.ts';
 import {
   type Severity,
   compareSeverity,

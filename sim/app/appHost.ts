@@ -3,6 +3,29 @@
  * everything it does can be observed, recorded and replayed without it.
  */
 import type { Bytes, Connection, ConnectionHandlers, Host, Ms, NetError } from '../../engine/index.ts';
+import type { EventGuard } from '../time/kernel.ts';
+import type { RestartPolicy } from '../topology/topology.ts';
+
+/**
+ * A program that is unaware of the simulation, such as an application with its own packages. Its activity is observed
+ * on its connections, and the write ledger tracks everything that it writes.
+ */
+export interface AppWorkload {
+  /** A name that is unique within the simulation. */
+  readonly name: string;
+  readonly zone: string;
+  readonly restart?: RestartPolicy;
+  /** Secrets other than the deployment's passwords. They are redacted from what the application prints and sends. */
+  readonly secrets?: readonly string[];
+  /** Patterns such as `SET order:*` for the commands whose success determines the application's downtime. */
+  readonly progress?: readonly string[];
+  /** Starts the application on its own machine. Called again after each restart. */
+  readonly start: (host: AppHost) => void;
+  /**
+   * Returns the watchdog that supervises the run's events. `other` is the watchdog of an earlier application, if any.
+   */
+  readonly guard?: (other: EventGuard | null) => EventGuard;
+}
 
 /** A library call's role. A `part` is a command in a transaction, whose result arrives with that of the `whole`. */
 export type CallRole = 'whole' | 'part';

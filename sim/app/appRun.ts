@@ -1,10 +1,9 @@
 /** One application instance in a run: its starts, its observed traffic, its output and the outcome of its writes. */
 import { type Host, type Bytes } from '../../engine/index.ts';
 import type { Recorder } from '../client/work/work.ts';
-import type { AppWorkload } from '../run/own.ts';
+import type { AppHost, AppWorkload } from './appHost.ts';
 import type { AppLine, AppReport, LedgerReport } from '../report.ts';
 import { AppCalls } from './appCalls.ts';
-import type { AppHost } from './appHost.ts';
 import { AppOutput } from './appOutput.ts';
 import { withoutAnsi } from '../text/withoutAnsi.ts';
 import { type AppActivity, waitingSince } from './appHealth.ts';
@@ -13,7 +12,7 @@ import type { ClientSecrets } from './clientSecrets.ts';
 import { Crashes, lastErrorOf } from './crashes.ts';
 import type { DeclaredWork, Works } from './works.ts';
 import { redactingHost } from './redactingHost.ts';
-import type { AppTape } from './tape.ts';
+import type { AppTape, Skip } from '../results/recordings.ts';
 import { TapePlayer } from './tapePlayer.ts';
 import type { TapeRecorder, Tapes } from './tapeRecorder.ts';
 import { watchedHost } from './watchedHost.ts';
@@ -21,7 +20,6 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Uses } from './uses/uses.ts';
 import type { Fates } from './command.ts';
 import type { Wait } from './waits.ts';
-import type { Skip } from './outside/arrivals.ts';
 import { OutsideClient } from './outside/outsideClient.ts';
 import { ShardGaps, type Shards } from './outside/shardGaps.ts';
 

@@ -6,7 +6,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { RESTART_POLICIES } from '../topology/topology.ts';
 import { PROGRESS } from './progress.ts';
-import type { TapedCall, TapedTurn } from './tape.ts';
+import type { TapedCall, TapedTurn } from '../results/recordings.ts';
 import { ANYTHING, listOf, record } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';
 import { type Field, made } from '../schema/field.ts';

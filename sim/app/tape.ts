@@ -5,40 +5,9 @@
  *
  * Clock reads and random bytes do not affect the simulation, so they are not recorded.
  */
-import type { Bytes, NetError } from '../../engine/index.ts';
+import type { NetError } from '../../engine/index.ts';
 import { hashText, mix32 } from '../../engine/core/hash.ts';
-import type { RestartPolicy } from '../topology/topology.ts';
 import type { AppHost } from './appHost.ts';
-
-/** A recorded call. Timers, DNS lookups, connections and calls are numbered from 0 on each start. */
-export type TapedCall =
-  | readonly ['timer', delayMs: number]
-  | readonly ['clear', timer: number]
-  | readonly ['resolve', name: Bytes]
-  | readonly ['connect', address: Bytes, port: number, keepAliveMs: number]
-  | readonly ['keepAlive', connection: number, idleMs: number]
-  | readonly ['write', connection: number, chunk: Bytes]
-  | readonly ['cancel' | 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number]
-  | readonly ['say', line: string]
-  /** A client library call. `whole` and `part` are calls with that `CallRole`. */
-  | readonly ['call' | 'whole' | 'part', command: string]
-  | readonly ['retried', call: number, command: string]
-  | readonly ['written' | 'dropped', call: number]
-  | readonly ['subscribes' | 'unsubscribes', channel: Bytes]
-  /** The result of a library call. `error` is '' if it succeeded. */
-  | readonly ['settled', call: number, error: string]
-  | readonly ['exit', status: number];
-
-export type TapedTurn = readonly [heard: number, ...calls: readonly TapedCall[]];
-
-export interface AppTape {
-  readonly name: string;
-  readonly zone: string;
-  readonly restart: RestartPolicy;
-  /** The patterns of `--progress`. */
-  readonly progress?: readonly string[];
-  readonly starts: readonly (readonly TapedTurn[])[];
-}
 
 /** The kinds of callback through which the simulation invokes an application. */
 export type Occasion = 'start' | 'timer' | 'resolved' | 'opened' | 'data' | 'writable' | 'closed' | 'terminate';

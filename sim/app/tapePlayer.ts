@@ -5,7 +5,8 @@
  */
 import { type Connection, type Timer, ms } from '../../engine/index.ts';
 import { type AppHost, type WatchedCall } from './appHost.ts';
-import { type Occasion, type TapedCall, type TapedTurn, heard, problemText } from './tape.ts';
+import { type Occasion, heard, problemText } from './tape.ts';
+import type { TapedCall, TapedTurn } from '../results/recordings.ts';
 
 export class TapePlayer {
   private readonly host: AppHost;

@@ -3,9 +3,9 @@
  * shows where the application depends on something outside the simulation.
  */
 import type { Connection, Timer } from '../../engine/index.ts';
-import type { AppWorkload } from '../run/own.ts';
-import { type AppHost, endsOf } from './appHost.ts';
-import { type AppTape, type Occasion, type TapedCall, type TapedTurn, heard, problemText } from './tape.ts';
+import { type AppHost, type AppWorkload, endsOf } from './appHost.ts';
+import { type Occasion, heard, problemText } from './tape.ts';
+import type { AppTape, TapedCall, TapedTurn } from '../results/recordings.ts';
 
 /** The first call in a run that the other run did not make. */
 export interface TapeDifference {

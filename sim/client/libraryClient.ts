@@ -7,7 +7,8 @@
  * nothing between the primary's `+sdown` and the following `+switch-master`.
  */
 import { type Bytes, type Host, type Timer, ms } from '../../engine/index.ts';
-import type { ClientLibrary, Locator } from '../scenario.ts';
+import type { ClientLibrary } from '../scenario.ts';
+import type { Locator } from '../topology/serviceWay.ts';
 import { freshLocator, locatedClient } from './locate.ts';
 import type { Answer } from './redisClient.ts';
 import type { ServerClient, ServerClientEvents } from './serverClient.ts';

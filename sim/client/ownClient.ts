@@ -19,7 +19,8 @@ import {
   ms,
   utf8,
 } from '../../engine/index.ts';
-import type { Locator, WriteKind } from '../scenario.ts';
+import type { WriteKind } from '../scenario.ts';
+import type { Locator } from '../topology/serviceWay.ts';
 import { locatedClient } from './locate.ts';
 import type { ServerClient } from './serverClient.ts';
 import { type Recorder, endOfReply } from './work/work.ts';

@@ -7,7 +7,8 @@
  * The reader stays connected to a server that rejects a read, because it is meant to read from that particular server.
  */
 import { type Bytes, ErrorReply, type Host, type Reply, bytes, micros, ms } from '../../engine/index.ts';
-import type { ClientSpec, Locator } from '../scenario.ts';
+import type { ClientSpec } from '../scenario.ts';
+import type { Locator } from '../topology/serviceWay.ts';
 import { DISCONNECTED } from './clientRecord.ts';
 import { HeardClient } from './heardClient.ts';
 import { type Read, recordOf } from './history.ts';

@@ -4,7 +4,7 @@
  * writes will be lost.
  */
 import type { Bytes, Host } from '../../engine/index.ts';
-import type { SentinelService } from '../scenario.ts';
+import type { SentinelService } from '../topology/sentinelService.ts';
 import { authGreetings } from './greetings.ts';
 import { type Answer, RedisClient, type ServerName } from './redisClient.ts';
 import { Sentinels } from './sentinels.ts';

@@ -15,7 +15,7 @@ import {
   detach,
   utf8,
 } from '../../engine/index.ts';
-import type { SentinelService } from '../scenario.ts';
+import type { SentinelService } from '../topology/sentinelService.ts';
 import { authGreetings } from './greetings.ts';
 import { type Greeting, RedisClient, type ServerName, parseServerName } from './redisClient.ts';
 

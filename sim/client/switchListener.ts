@@ -10,7 +10,7 @@
  * Redis Sentinel"; the message in the documentation of Sentinel, "Pub/Sub messages".
  */
 import { type Bytes, type Host, INSTANCE_WORD, SENTINEL_EVENT, type Timer, bytes, ms } from '../../engine/index.ts';
-import type { SentinelService } from '../scenario.ts';
+import type { SentinelService } from '../topology/sentinelService.ts';
 import { authGreetings, subscribeGreeting } from './greetings.ts';
 import { RedisClient, type ServerName, parseServerName } from './redisClient.ts';
 import { SENTINEL_RETRY_MS, SENTINEL_TIMEOUT_MS, readServer } from './sentinels.ts';

@@ -3,9 +3,9 @@
  * are three or four writers, spread over the zones, and in each zone one availability probe per slot range.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
-import type { ClientSpec, Locator, ProbeSpec, WorkloadKind, WorkloadSpec } from '../scenario.ts';
+import type { ClientSpec, ProbeSpec, WorkloadKind, WorkloadSpec } from '../scenario.ts';
+import { type Locator, serviceWay } from '../topology/serviceWay.ts';
 import { clusterPlaces, rangeKeys } from '../topology/clusterSetup.ts';
-import { serviceWay } from '../topology/serviceWay.ts';
 import { type Topology, passwordOf } from '../topology/topology.ts';
 
 /** The default settings of a client. */

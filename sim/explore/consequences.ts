@@ -6,7 +6,7 @@
 import { passApplicationError } from '../app/applicationError.ts';
 import type { ExpandedScenario, PlanEntry } from '../scenario.ts';
 import { withoutAnsi } from '../text/withoutAnsi.ts';
-import type { TraceRecord, TraceSink } from '../trace/traceEvent.ts';
+import type { TraceRecord, TraceSink } from '../time/traceEvent.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** The effect of one step: how the logs differ from those of the same run without it. */

@@ -5,7 +5,8 @@
  * Invariant: rewording a message affects neither the comparison of failures nor file names derived from `check`.
  */
 import { type Failure, failuresOf, plainFailure } from '../run/failures.ts';
-import { FIGURES, type FigureName } from '../outcome/figures.ts';
+import { FIGURES } from '../outcome/figures.ts';
+import { type FigureName, RELEASED_FIGURES } from '../results/figureName.ts';
 import { PROPERTY_CHECK } from '../run/property.ts';
 import { type Wording, inWords } from '../text/phrase.ts';
 import { LEDGER_CHECK, followsFromViolation } from '../verify/evidence/failedVerdicts.ts';
@@ -21,7 +22,6 @@ import {
   lossKeyOf,
   sameCause,
 } from './cause.ts';
-import { RELEASED_FIGURES } from '../text/releasedWords.ts';
 
 /** A way in which a run fails, without the details that differ between runs. */
 export interface FailureClass extends Cause {

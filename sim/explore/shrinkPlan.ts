@@ -3,7 +3,8 @@
  *
  * Each pass asks `attempt` whether a changed scenario still fails in the same way, and continues with it if so.
  */
-import type { ExpandedScenario, PlanEntry, PlanTime, PlanValue } from '../scenario.ts';
+import type { ExpandedScenario, PlanEntry, PlanTime } from '../scenario.ts';
+import type { PlanValue } from '../schema/parameters.ts';
 import { minimise } from './minimise.ts';
 import { rounderBelow, rounderMs, rounderMsBelow } from './roundNumbers.ts';
 import type { Attempts, Shrinking } from './shrink.ts';

@@ -4,7 +4,9 @@
  * The remaining nodes and clients keep their names. Random values for links, clocks and clients are derived from names,
  * so those values stay the same.
  */
-import type { ClientSpec, ExpandedScenario, Locator, PlanEntry, PlanValue } from '../scenario.ts';
+import type { ClientSpec, ExpandedScenario, PlanEntry } from '../scenario.ts';
+import type { Locator } from '../topology/serviceWay.ts';
+import type { PlanValue } from '../schema/parameters.ts';
 import { type Entrypoint, type Topology, isClusterNode, type ClusterSetup } from '../topology/topology.ts';
 import { minimise } from './minimise.ts';
 import { rounderBelow, rounderMsBelow } from './roundNumbers.ts';

@@ -24,7 +24,7 @@ import { PlanError } from './planError.ts';
 import { type KindRow, type KindTraits, action } from './injection.ts';
 import { resolveProcess } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
-import type { ActionName } from './kindName.ts';
+import type { ActionName } from '../text/kindName.ts';
 
 /** Upper limits of parameters. */
 const PAUSE_MS_MAX = 600_000;

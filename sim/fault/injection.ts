@@ -10,12 +10,12 @@ import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { type Wording, allOf } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
-import type { Reach } from './hindrances.ts';
+import type { Reach } from '../verify/causes/hindrances.ts';
 import type { Parameters } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
-import type { ActionName, FaultName, KindName } from './kindName.ts';
+import type { ActionName, FaultName, KindName } from '../text/kindName.ts';
 
 /**
  * The result of injecting a fault or performing an action. `null` instead means that the target matched nothing, so

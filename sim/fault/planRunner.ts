@@ -13,7 +13,7 @@ import { checkEntry } from './checkEntry.ts';
 import { causePhrase } from '../text/causeWords.ts';
 import { Problems } from '../schema/problems.ts';
 import { isMeant } from './eventPatterns.ts';
-import type { Hindrance } from './hindrances.ts';
+import type { Hindrance } from '../verify/causes/hindrances.ts';
 import type { Strike } from './injection.ts';
 import { HEAL, type KindRow, REPAIR } from './kinds.ts';
 import { nodesInState } from './nodeStates.ts';

@@ -9,7 +9,7 @@ import type { Machine } from '../machine/machine.ts';
 import type { Pods } from '../machine/pods.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { Kernel } from '../time/kernel.ts';
-import type { Hindrances } from './hindrances.ts';
+import type { Hindrances } from '../verify/causes/hindrances.ts';
 
 export interface WorldParts {
   readonly kernel: Kernel;

@@ -2,7 +2,7 @@
  * Mirrors an interactive run elsewhere. Runs are deterministic, so a mirror needs only the scenario and the external
  * inputs: injected steps and the socket operations of external clients.
  */
-import type { Arrival } from '../app/outside/arrivals.ts';
+import type { Arrival } from '../results/recordings.ts';
 import type { ExpandedScenario, PlanEntry } from '../scenario.ts';
 import type { InteractiveRun } from './interactiveRun.ts';
 

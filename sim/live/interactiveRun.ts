@@ -14,7 +14,8 @@
 import { type Connection, type ConnectionHandlers, ScenarioError, assert, bytes, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { BYTES_PER_MIB, MICROS_PER_MS } from '../../engine/core/units.ts';
-import { ARRIVALS_MAX, type WorkResult } from '../app/outside/arrivals.ts';
+import { ARRIVALS_MAX } from '../app/outside/arrivals.ts';
+import type { WorkResult } from '../results/recordings.ts';
 import type { OutsideClient } from '../app/outside/outsideClient.ts';
 import { isAddress } from '../net/netStack.ts';
 import { SAMPLE_MS } from '../outcome/nodeLog.ts';
@@ -23,7 +24,7 @@ import { type RunOptions, finishInSteps, plantedBugs } from '../run/run.ts';
 import { World } from '../run/world.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
 import { unknownName } from '../text/nearest.ts';
-import type { TraceSink } from '../trace/traceEvent.ts';
+import type { TraceSink } from '../time/traceEvent.ts';
 import { DURATION_MS_MAX, PLAN_ENTRIES_MAX } from '../validate/planFields.ts';
 import { LiveEvents } from './liveEvents.ts';
 import { type LiveState, SETTLED_MICROS, isHealthy, liveState } from './liveState.ts';

@@ -2,7 +2,7 @@
 import type { Phrase } from '../../engine/core/message.ts';
 import { allOf, said } from '../../engine/core/said.ts';
 import { groupBy } from '../groupBy.ts';
-import { statement } from '../outcome/outcome.ts';
+import { statement } from '../results/outcome.ts';
 import {
   type Assumption,
   type CitedStatement,

@@ -3,7 +3,7 @@ import type { Phrase } from '../../engine/core/message.ts';
 import { ConfigError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import { groupBy } from '../groupBy.ts';
-import { type Statement, statement } from '../outcome/outcome.ts';
+import { type Statement, statement } from '../results/outcome.ts';
 import { duration, listed } from '../text/wording.ts';
 import { LATE_MS, episodesOf } from './incidents/episodes.ts';
 import { summaryOf } from './incidents/summary.ts';

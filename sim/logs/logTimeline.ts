@@ -1,7 +1,7 @@
 /** Builds the timeline of a log report: a short label for each event of each server, with repeats merged. */
 import type { Phrase } from '../../engine/core/message.ts';
 import { said } from '../../engine/core/said.ts';
-import { type Statement, statement } from '../outcome/outcome.ts';
+import { type Statement, statement } from '../results/outcome.ts';
 import { amountText } from '../text/wording.ts';
 import type { Place } from './read/givenSettings.ts';
 import { type LogEvent, type Logged, isRefusal } from './history/logEvent.ts';

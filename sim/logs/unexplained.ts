@@ -6,7 +6,7 @@ import type { Phrase } from '../../engine/core/message.ts';
 import { said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { groupBy } from '../groupBy.ts';
-import { type Statement, statement } from '../outcome/outcome.ts';
+import { type Statement, statement } from '../results/outcome.ts';
 import { type LogEvent, isNotable } from './history/logEvent.ts';
 import type { LogHistory } from './history/logHistory.ts';
 import { OF_START } from './history/loggedNodes.ts';

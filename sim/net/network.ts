@@ -9,7 +9,7 @@ import { ScenarioError, assert } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
-import type { TraceDetail } from '../trace/traceEvent.ts';
+import type { TraceDetail } from '../time/traceEvent.ts';
 import {
   LAN_LATENCY_MICROS,
   LOOPBACK_LATENCY_MICROS,

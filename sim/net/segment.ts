@@ -1,6 +1,6 @@
 /** A TCP segment in flight, which is also the event of its arrival. */
 import type { Bytes } from '../../engine/core/bytes.ts';
-import type { TraceDetail } from '../trace/traceEvent.ts';
+import type { TraceDetail } from '../time/traceEvent.ts';
 import { KIND } from '../time/kinds.ts';
 import { SimEvent } from '../time/simEvent.ts';
 import type { Flow } from './flow.ts';

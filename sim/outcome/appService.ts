@@ -13,7 +13,7 @@ import { type AppService, type Service, downtimeOf } from './availability.ts';
 import { declaredOf, whyUnmatched } from './declaredWork.ts';
 import { type Ended, witnessOf } from './evidence.ts';
 import { ObservedWork } from './observedWork.ts';
-import { type Span, measured, notMeasured } from './outcome.ts';
+import { type Span, measured, notMeasured } from '../results/outcome.ts';
 import { attemptsOf, firstSyncsOf, serviceOf, spansOf } from './services.ts';
 import {
   type Attempt,

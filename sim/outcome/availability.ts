@@ -17,7 +17,7 @@ import {
   type Span,
   measured,
   notMeasured,
-} from './outcome.ts';
+} from '../results/outcome.ts';
 import { type Partition, sideOf } from './partitions.ts';
 import type { AppReport, OutageSource } from '../report.ts';
 import { compareSeverity, downtimeSeverity, worstOf } from './severity.ts';

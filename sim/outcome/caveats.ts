@@ -1,5 +1,5 @@
 /** Caveats that qualify a run's metrics, for reports that summarise many runs. */
-import type { RunOutcome } from './outcome.ts';
+import type { RunOutcome } from '../results/outcome.ts';
 
 /** A caveat to a run's metrics: unmeasured data loss, unmeasured downtime, or clients that never recovered. */
 export type Caveat = 'lossUnmeasured' | 'downtimeUnmeasured' | 'neverRecovered';

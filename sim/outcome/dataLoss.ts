@@ -8,7 +8,7 @@ import { phrase } from '../text/phrase.ts';
 import type { LedgerReport, LostWrite } from '../report.ts';
 import { sizeModelIn, sizeTimesOf } from '../topology/size.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
-import { type DataLoss, type Measurement, measured, notMeasured } from './outcome.ts';
+import { type DataLoss, type Measurement, measured, notMeasured } from '../results/outcome.ts';
 import { type Partition, separates, sideOf } from './partitions.ts';
 import { lossSeverity, worstOf } from './severity.ts';
 import { LATE_MS } from './spans.ts';

@@ -13,7 +13,7 @@ import { groupBy } from '../groupBy.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { instant, listed } from '../text/wording.ts';
 import type { Ended } from './evidence.ts';
-import type { Span } from './outcome.ts';
+import type { Span } from '../results/outcome.ts';
 import { LATE_MS, endOf } from './spans.ts';
 import { type Surroundings, faultsOn } from './stalls.ts';
 import { type Circumstances, type Series, failingOf, gapsOf } from './workOutages.ts';

@@ -1,5 +1,5 @@
 /** The two parts of downtime: "writes fail" and "OK, but lost". Together they cover a group's outages exactly. */
-import type { ClientGroup, Span } from './outcome.ts';
+import type { ClientGroup, Span } from '../results/outcome.ts';
 import { lengthWithin, without } from './spans.ts';
 
 export const DOWNTIME_PARTS = ['down', 'lost'] as const;

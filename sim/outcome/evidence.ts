@@ -3,7 +3,7 @@ import { type Bytes, keySlot } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { describeOperation } from '../client/history.ts';
 import type { LedgerReport, StrikeReport } from '../report.ts';
-import type { World } from '../run/world.ts';
+import type { FinishedWorld } from './finishedWorld.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { Serving } from '../verify/views/serving.ts';
 import type { AcknowledgedWrite, ProbedWrite } from './dataLoss.ts';
@@ -14,7 +14,7 @@ import { covers } from './spans.ts';
 
 /** The state of a simulation at the end of its run. */
 export interface Ended {
-  readonly world: World;
+  readonly world: FinishedWorld;
   readonly serving: Serving;
   readonly partitions: readonly Partition[];
   /** When the first step of the plan took effect; Infinity if none did. */
@@ -25,7 +25,12 @@ export interface Ended {
   readonly endMs: number;
 }
 
-export const endedOf = (world: World, serving: Serving, strikes: readonly StrikeReport[], endMs: number): Ended => ({
+export const endedOf = (
+  world: FinishedWorld,
+  serving: Serving,
+  strikes: readonly StrikeReport[],
+  endMs: number,
+): Ended => ({
   world,
   serving,
   partitions: partitionsOf(strikes),
@@ -54,7 +59,7 @@ export const acknowledgedWrites = (
     .sort((left, right) => left.sentMs - right.sentMs);
 };
 
-const livingOwner = (world: World, key: Bytes): NodeView | null => {
+const livingOwner = (world: FinishedWorld, key: Bytes): NodeView | null => {
   const owner = world.observers.clusterWatch.owner(keySlot(key))?.node;
   return owner?.isAlive === true ? owner : null;
 };

@@ -3,29 +3,15 @@
  * set bounds for each metric by name.
  */
 import { downtimeLengths } from './availability.ts';
-import type { RunOutcome } from './outcome.ts';
+import type { RunOutcome } from '../results/outcome.ts';
 import { type RunReport, clusterFailovers, sentinelFailovers } from '../report.ts';
+import type { FigureName } from '../results/figureName.ts';
 
 /** The parts of a run's report from which metrics are computed. They do not depend on the scenario's expectations. */
 export type Measured = Pick<
   RunReport,
   'ledger' | 'unavailableMs' | 'syncs' | 'staleness' | 'strikes' | 'verdicts' | 'failovers'
 > & { readonly outcome?: Pick<RunOutcome, 'availability'> };
-
-export type FigureName =
-  | 'acknowledged'
-  | 'lost'
-  | 'bugs'
-  | 'unknown'
-  | 'unavailableMs'
-  | 'waitedLost'
-  | 'fullSyncs'
-  | 'staleMs'
-  | 'failovers'
-  | 'failoverMs'
-  | 'refused'
-  | 'violated'
-  | 'downtimeMs';
 
 export interface Figure {
   readonly name: FigureName;

@@ -14,7 +14,7 @@ import {
   type Redundancy,
   measured,
   notMeasured,
-} from './outcome.ts';
+} from '../results/outcome.ts';
 
 /** The interval at which the nodes' states are sampled. */
 export const SAMPLE_MS = 100;

@@ -7,11 +7,11 @@
  */
 import { keySlot } from '../../engine/index.ts';
 import { describeOperation } from '../client/history.ts';
-import type { KindName } from '../fault/kindName.ts';
+import type { KindName } from '../text/kindName.ts';
 import type { LedgerReport, StrikeReport } from '../report.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { availabilityOf } from './availability.ts';
-import type { Availability } from './outcome.ts';
+import type { Availability } from '../results/outcome.ts';
 import { firstStepMsOf, partitionsOf } from './partitions.ts';
 import { type Witness, servicesOf } from './services.ts';
 import { covers } from './spans.ts';

@@ -17,7 +17,7 @@ import { type Phrase, phrase } from '../text/phrase.ts';
 import { instant } from '../text/wording.ts';
 import { indexesByShard, whyUnsettled } from './declaredWork.ts';
 import type { Ended } from './evidence.ts';
-import type { Span } from './outcome.ts';
+import type { Span } from '../results/outcome.ts';
 import { type Overdue, overdueOf } from './overdueWork.ts';
 import { spansOf } from './services.ts';
 import { LATE_MS, endOf, inMs, lengthWithin, unionOf, without } from './spans.ts';

@@ -3,7 +3,7 @@
  * from finished work, so a match only marks the downtime as not measured.
  */
 import { GAP_MS } from '../app/work.ts';
-import type { Span } from './outcome.ts';
+import type { Span } from '../results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin, without } from './spans.ts';
 
 /** Work is regular if it was done this often, over at least this time. */

@@ -1,6 +1,6 @@
 /** Extracts from a run's executed steps the time of the first fault, and the period and sides of each partition. */
 import type { StrikeReport } from '../report.ts';
-import type { Span } from './outcome.ts';
+import type { Span } from '../results/outcome.ts';
 
 export interface Partition extends Span {
   readonly toMs: number;

@@ -7,7 +7,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { PositionChange } from '../verify/ledger/positionLog.ts';
 import { isClusterNode } from '../topology/topology.ts';
 import type { Ended } from './evidence.ts';
-import type { Race } from './outcome.ts';
+import type { Race } from '../results/outcome.ts';
 
 /** The order of two events can change if they are this close: a full sync waits 5 s, and sentinels poll every 10 s. */
 const CLOSE_MS = 10_000;

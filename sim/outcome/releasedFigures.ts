@@ -6,7 +6,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { ProbeRecord } from '../client/probe.ts';
 import type { RunReport, ZoneOutage } from '../report.ts';
 import { worstDowntime, worstGroup } from './availability.ts';
-import type { Availability, ClientGroup, Downtime } from './outcome.ts';
+import type { Availability, ClientGroup, Downtime } from '../results/outcome.ts';
 import { LATE_MS, lengthWithin } from './spans.ts';
 
 const ceilMs = (micros: number): number => Math.ceil(micros / MICROS_PER_MS);

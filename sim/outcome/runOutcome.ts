@@ -4,7 +4,7 @@ import { type AppService, availabilityOf } from './availability.ts';
 import { dataLossOf } from './dataLoss.ts';
 import { type Ended, acknowledgedWrites, probedWrites, witnessOf } from './evidence.ts';
 import { servicesOf } from './services.ts';
-import { type RunOutcome, notMeasured } from './outcome.ts';
+import { type RunOutcome, notMeasured } from '../results/outcome.ts';
 import { raceIn } from './race.ts';
 import { type Events, summarise } from './runSummary.ts';
 import { scopeOf, withRunOmissions } from './scope.ts';

@@ -13,23 +13,21 @@ import {
   type SizeOutcome,
   type SummaryLine,
   statement,
-} from './outcome.ts';
+} from '../results/outcome.ts';
 import { compareSeverity, downtimeSeverity } from './severity.ts';
 import { probesLostMs } from './availability.ts';
 import { LATE_MS } from './spans.ts';
+import { duration, instant, listed } from '../text/wording.ts';
 import {
   described,
   downtimePhrase,
-  duration,
   extentPhrase,
-  instant,
-  listed,
   loopPhrase,
   redundancyPhrase,
   scopePhrase,
   speedPhrases,
   unmodelledPhrases,
-} from '../text/wording.ts';
+} from '../results/outcomeText.ts';
 import { describeHarms, harmsOf, sum } from './appFigures.ts';
 import { quoteArgument } from '../text/command.ts';
 import { runOmissionsOf } from './scope.ts';

@@ -7,7 +7,7 @@ import type { ResolvedScenario } from '../scenario.ts';
 import { sizeModelOf } from '../topology/size.ts';
 import { operatorSoftware } from '../topology/kubeOperator.ts';
 import { VERSION_DEFAULT } from '../topology/topology.ts';
-import type { RunOmission, Scope } from './outcome.ts';
+import type { RunOmission, Scope } from '../results/outcome.ts';
 
 /** Returns the assumptions behind a scenario's results. `upgrades` are the versions that plan steps have introduced. */
 export const scopeOf = (

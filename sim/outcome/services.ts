@@ -9,7 +9,7 @@ import { type Outage, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.
 import { groupBy } from '../groupBy.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import type { AvailabilityEvidence, ClientService, Service, ZonedService } from './availability.ts';
-import type { Span } from './outcome.ts';
+import type { Span } from '../results/outcome.ts';
 import { type Attempt, LATE_MS, after, discardedSpans, outagesOf, unionOf, without } from './spans.ts';
 import type { Pace } from '../client/pace.ts';
 

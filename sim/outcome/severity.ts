@@ -1,5 +1,5 @@
 /** Orders measurements by severity. An unmeasured value is worse than any bounded value, since it could be anything. */
-import type { DataLoss, Downtime, LossExtent, Measurement, Redundancy } from './outcome.ts';
+import type { DataLoss, Downtime, LossExtent, Measurement, Redundancy } from '../results/outcome.ts';
 
 /** A sort key for how bad a measurement is. Keys are compared element by element. */
 export type Severity = readonly [kind: number, amount: number];

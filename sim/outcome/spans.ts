@@ -1,6 +1,6 @@
 /** Derives periods without service from a client's writes, and provides arithmetic on time spans. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { Span } from './outcome.ts';
+import type { Span } from '../results/outcome.ts';
 
 /**
  * A client that waited longer than this for a reply had no service meanwhile. Availability probes give up after the

@@ -1,6 +1,6 @@
 /** Finds the periods in which an application's blocking command or subscription could not receive anything. */
 import type { Route, Wait } from '../app/waits.ts';
-import type { NodeHistory, Span } from './outcome.ts';
+import type { NodeHistory, Span } from '../results/outcome.ts';
 import { type Partition, separates } from './partitions.ts';
 import { LATE_MS, endOf } from './spans.ts';
 

@@ -7,7 +7,7 @@
 import type { Bytes, Note } from '../../engine/index.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { ProcessEnd } from '../machine/simProcess.ts';
-import type { Interruption, SizeCause, SyncLoop, SyncsAtSize } from './outcome.ts';
+import type { Interruption, SizeCause, SyncLoop, SyncsAtSize } from '../results/outcome.ts';
 
 /** After this many consecutive interruptions, a server is assumed to be in an endless sync or load loop. */
 const LOOP_FAILURES = 2;

@@ -3,7 +3,7 @@
  * (`engine/changes/unmodelled.ts`), and settings (`engine/server/config/settingEffects.ts`).
  */
 import { type Circumstance, UNMODELLED, type VersionName, unmodelledSettings } from '../../engine/index.ts';
-import type { World } from '../run/world.ts';
+import type { FinishedWorld } from './finishedWorld.ts';
 import { commandText } from '../schema/commandWords.ts';
 import { VERSION_DEFAULT, isClusterNode } from '../topology/topology.ts';
 import type { Events } from './runSummary.ts';
@@ -37,7 +37,7 @@ const pairsOf = (words: Words): readonly Words[] =>
   words.flatMap((_, index) => (index % 2 === 0 ? [words.slice(index, index + 2)] : []));
 
 /** Returns the names of the unmodelled behaviours that affect a run. `firstStepMs` is Infinity if no plan step ran. */
-export const unmodelledIn = (world: World, { strikes, failovers = [] }: Events, firstStepMs: number): Words => {
+export const unmodelledIn = (world: FinishedWorld, { strikes, failovers = [] }: Events, firstStepMs: number): Words => {
   const { scenario, views, sentinels, observers, applications } = world;
   const { apps } = applications;
   const { processes } = scenario.topology;

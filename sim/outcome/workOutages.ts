@@ -1,6 +1,6 @@
 /** The outages of one piece of an application's work: from its failed attempts, and from the gaps between its successes. */
 import { GAP_MS, type Setback, type Work, joined } from '../app/work.ts';
-import type { Span } from './outcome.ts';
+import type { Span } from '../results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin } from './spans.ts';
 
 /** The events of a run that may have affected an application, regardless of the commands that it sent. */

@@ -6,7 +6,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { surroundingsOf } from '../outcome/appService.ts';
 import type { Ended } from '../outcome/evidence.ts';
 import { endOf, lengthWithin, unionOf, without } from '../outcome/spans.ts';
-import { statement } from '../outcome/outcome.ts';
+import { statement } from '../results/outcome.ts';
 import { isStalled } from '../outcome/stalls.ts';
 import type { AppReport, LedgerReport } from '../report.ts';
 

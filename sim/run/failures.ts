@@ -2,8 +2,8 @@
  * Classifies a report's failures by subject: an invariant, a metric out of bounds, a plan step or a user's property.
  * The message code identifies the subject. Version 1 reports have only English text, which is parsed instead.
  */
-import { RELEASED_FIGURES } from '../text/releasedWords.ts';
-import { FIGURES, type FigureName } from '../outcome/figures.ts';
+import { type FigureName, RELEASED_FIGURES } from '../results/figureName.ts';
+import { FIGURES } from '../outcome/figures.ts';
 import { PROPERTY_CHECK } from './property.ts';
 import { type Phrase, type Wording, phrase } from '../text/phrase.ts';
 import { CHECKS } from '../verify/checkRows.ts';

@@ -14,9 +14,8 @@ import { NOBODY_SERVES, type Serving, servedByOne, servedByRanges } from '../ver
 import { adminProgram, type AdminTask } from '../client/cluster/clusterAdmin.ts';
 import { keptKeys } from '../client/work/keys.ts';
 import { isWriter } from '../client/workload.ts';
-import type { Locator } from '../scenario.ts';
+import { type Locator, serviceWay } from '../topology/serviceWay.ts';
 import { clusterPassword } from '../topology/clusterSetup.ts';
-import { serviceWay } from '../topology/serviceWay.ts';
 import { directiveOf } from '../topology/topology.ts';
 import { type Inspection, inspectionScripts, isInspected, newInspection, passwordsOf } from './inspection.ts';
 import type { World } from './world.ts';

@@ -37,7 +37,7 @@ import type { Origin } from '../events/domainEvent.ts';
 import { NoteDecoder } from '../events/noteDecoder.ts';
 import { Copies } from '../story/copies.ts';
 import { MilestoneLog } from '../story/milestones.ts';
-import type { Hindrances } from '../fault/hindrances.ts';
+import type { Hindrances } from '../verify/causes/hindrances.ts';
 import type { Names } from '../net/names.ts';
 import { type ProcessEnd, type SimProcess, endedByPlatform } from '../machine/simProcess.ts';
 import type { OwnParts } from './own.ts';

@@ -25,7 +25,7 @@
  * seed no longer reproduces the run. `Check` documents when each of its methods is called.
  */
 import type { Bytes, Host } from '../../engine/index.ts';
-import type { AppHost } from '../app/appHost.ts';
+import type { AppWorkload } from '../app/appHost.ts';
 import type { Check } from '../verify/check.ts';
 import type { Statements } from '../verify/statements.ts';
 import type { HistoryTree } from '../verify/views/historyTree.ts';
@@ -35,8 +35,7 @@ import type { OwnClient, OwnClientOptions } from '../client/ownClient.ts';
 import type { Recorder } from '../client/workload.ts';
 import type { AppReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
-import type { BinaryRun } from '../startup/binaryRun.ts';
-import type { EventGuard } from '../time/kernel.ts';
+import type { BinaryRun } from '../machine/serverProgram.ts';
 import type { RestartPolicy } from '../topology/topology.ts';
 
 /** What a custom invariant can access, in addition to the instrumentation events that it receives. */
@@ -95,27 +94,6 @@ export interface OwnWorkload {
   readonly restart?: RestartPolicy;
   /** Returns the workload's section of the run report. */
   readonly report?: () => AppReport;
-}
-
-/**
- * A program that is unaware of the simulation, such as an application with its own packages. Its activity is observed
- * on its connections, and the write ledger tracks everything that it writes.
- */
-export interface AppWorkload {
-  /** A name that is unique within the simulation. */
-  readonly name: string;
-  readonly zone: string;
-  readonly restart?: RestartPolicy;
-  /** Secrets other than the deployment's passwords. They are redacted from what the application prints and sends. */
-  readonly secrets?: readonly string[];
-  /** Patterns such as `SET order:*` for the commands whose success determines the application's downtime. */
-  readonly progress?: readonly string[];
-  /** Starts the application on its own machine. Called again after each restart. */
-  readonly start: (host: AppHost) => void;
-  /**
-   * Returns the watchdog that supervises the run's events. `other` is the watchdog of an earlier application, if any.
-   */
-  readonly guard?: (other: EventGuard | null) => EventGuard;
 }
 
 export type WorkloadFactory = (context: WorkloadContext) => OwnWorkload | AppWorkload;

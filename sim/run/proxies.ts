@@ -5,7 +5,7 @@
 import { type Bytes, type Connection, type Note, bytes } from '../../engine/index.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { Program, SimProcess } from '../machine/simProcess.ts';
-import type { NodeHistory, NodeState } from '../outcome/outcome.ts';
+import type { NodeHistory, NodeState } from '../results/outcome.ts';
 import { TcpProxy } from '../proxy/proxy.ts';
 import { readProxyConfig } from '../proxy/readConfig.ts';
 import { serversBehind } from '../topology/proxies.ts';

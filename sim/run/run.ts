@@ -23,7 +23,7 @@ import { reportOf } from './runReport.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
 import { timersOf } from '../machine/timers.ts';
 import { TraceWriter } from '../trace/traceWriter.ts';
-import type { TraceSink } from '../trace/traceEvent.ts';
+import type { TraceSink } from '../time/traceEvent.ts';
 import { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { FAULTLINE, quoteArgument } from '../text/command.ts';

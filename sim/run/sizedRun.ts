@@ -13,7 +13,7 @@ import { type Filling, ballastClient } from '../client/ballastClient.ts';
 import { type User, probesEndMicros } from '../client/users.ts';
 import type { ProcessEnd } from '../machine/simProcess.ts';
 import type { RunSize } from '../net/network.ts';
-import { type SizeOutcome, statement } from '../outcome/outcome.ts';
+import { type SizeOutcome, statement } from '../results/outcome.ts';
 import { SyncLog } from '../outcome/syncLog.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { phrase } from '../text/phrase.ts';

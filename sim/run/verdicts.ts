@@ -2,7 +2,7 @@
 import { type Bytes, bytes } from '../../engine/index.ts';
 import type { Operation } from '../client/history.ts';
 import { type CheckResult, type FinalState, resultOf } from '../verify/check.ts';
-import { APPS_CHECK, ASSERTIONS_CHECK, appsServed, failedAssertions } from '../verify/evidence/appsServed.ts';
+import { APPS_CHECK, ASSERTIONS_CHECK, appsServed, failedAssertions } from '../app/appsServed.ts';
 import { clientsServed } from '../verify/evidence/clientsServed.ts';
 import { deadForGood } from '../verify/excuses/deadForGood.ts';
 import { type NamedResult, withExcuses } from '../verify/excuses/excuses.ts';

@@ -11,7 +11,7 @@ import { CONSOLE_TIMEOUT_MS, type ConsoleAnswers, consoleProgram, newConsoleAnsw
 import { unknownName } from '../text/nearest.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { passwordOf } from '../topology/topology.ts';
-import type { TraceSink } from '../trace/traceEvent.ts';
+import type { TraceSink } from '../time/traceEvent.ts';
 import { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { plantedBugs } from './run.ts';

@@ -2,7 +2,16 @@
  * The arguments of a command in a plan. Each is text, or `{idOf}` for a process's cluster node ID at the time of
  * sending.
  */
-import type { CommandWord, NodeIdOf } from '../scenario.ts';
+
+/**
+ * A command argument that is replaced with a process's cluster node ID when the command is sent. The process is given
+ * by name or role.
+ */
+export interface NodeIdOf {
+  readonly idOf: string;
+}
+
+export type CommandWord = string | NodeIdOf;
 
 export const isNodeIdOf = (word: unknown): word is NodeIdOf =>
   typeof word === 'object' && word !== null && !Array.isArray(word) && typeof (word as NodeIdOf).idOf === 'string';

@@ -4,9 +4,16 @@
  */
 import { isBytes } from '../../engine/core/bytes.ts';
 import { Said, type Sentence, said } from '../../engine/core/said.ts';
-import type { PlanValue } from '../scenario.ts';
-import { isNodeIdOf } from './commandWords.ts';
+import { type CommandWord, isNodeIdOf } from './commandWords.ts';
 import { MS_PER_DAY } from '../../engine/core/units.ts';
+
+export type PlanValue =
+  | string
+  | number
+  | boolean
+  | readonly string[]
+  | readonly (readonly string[])[]
+  | readonly CommandWord[];
 
 /**
  * The type of a parameter:

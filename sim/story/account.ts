@@ -5,42 +5,19 @@
  */
 import { assert } from '../../engine/core/errors.ts';
 import { groupBy } from '../groupBy.ts';
-import { type RunOutcome, type Statement, statement } from '../outcome/outcome.ts';
+import { type RunOutcome, statement } from '../results/outcome.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import { ownViolations } from '../outcome/violations.ts';
 import { type Phrase, allOf, phrase } from '../text/phrase.ts';
 import { type Course, isOneOf } from './course.ts';
-import type { HarmName, Harms } from './harms.ts';
-import { type HeadLine, headlineOf } from './headline.ts';
+import type { Harms } from './harms.ts';
+import type { AccountEvent, HarmName, RunAccount } from '../results/explanation.ts';
+import { headlineOf } from './headline.ts';
 import { lossReasonsOf } from './lossAccount.ts';
 import { failedMs } from './outageSteps.ts';
 import { type Draft, justBefore } from './step.ts';
 import { namesPhrase, sentenceOf, stepPhrases } from './stepWords.ts';
 import { disturbedMs, endsOf } from './symptoms.ts';
-
-/** One event in the narrative of a run. */
-export interface AccountEvent extends Statement {
-  readonly atMs: number;
-  /** The index of the explanation step that the event restates. */
-  readonly step: number;
-  /** Marks an injected fault, or the loss of acknowledged writes. */
-  readonly mark?: 'fault' | 'lost';
-  /** The event's importance. A report with limited space keeps the highest ranks. Ranks below 0 are details. */
-  readonly rank: number;
-}
-
-/** A human-readable narrative of a run. */
-export interface RunAccount {
-  /** The run's outcome, with the most severe problem first. Empty if only a trace of the run is available. */
-  readonly headline: readonly HeadLine[];
-  /** For each kind of harm, the step indexes of the faults that can explain it. Only `--why` shows which matter. */
-  readonly faults: Readonly<Record<HarmName, readonly number[]>>;
-  readonly setup: Statement;
-  /** The run's events, sorted by time. */
-  readonly events: readonly AccountEvent[];
-  /** The Redis behaviour that explains the data loss, and a breakdown of the downtime. */
-  readonly reasons: readonly Statement[];
-}
 
 /** Weight thresholds: steps below `major` are details, and steps at or below `repeated` are omitted. */
 const WEIGHT = { major: 50, repeated: 22 } as const;

@@ -2,22 +2,14 @@
  * The machine-readable causes of a run's data loss, downtime and lost redundancy. `check` shows them, and the summary
  * has a line for each.
  */
-import { type Statement, type SummaryLine, statement } from '../outcome/outcome.ts';
+import { type SummaryLine, statement } from '../results/outcome.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import type { Course } from './course.ts';
-import type { DowntimeAccount } from './downtimeAccount.ts';
 import type { Harms } from './harms.ts';
-import { type LossAccount, lossAccountOf, lossReasonsOf } from './lossAccount.ts';
+import { lossAccountOf, lossReasonsOf } from './lossAccount.ts';
 import { sentences, stepPhrases } from './stepWords.ts';
 import type { Fault } from './symptoms.ts';
-
-/** The causes of a run's data loss, downtime and lost redundancy. Each is absent if that problem did not occur. */
-export interface Accounts {
-  readonly loss?: LossAccount;
-  readonly downtime?: DowntimeAccount;
-  /** Why a replica that is running is not in sync at the end. `cause` is `null` if that was not determined. */
-  readonly redundancy?: { readonly cause: Statement | null };
-}
+import type { Accounts } from '../results/explanation.ts';
 
 export const accountsOf = ({ report }: Course, { downtime, unsynced }: Harms): Accounts => {
   const loss = lossAccountOf(report);

@@ -8,7 +8,8 @@ import type { StepCode } from '../text/stepPhrases.ts';
 import { type Course, isOneOf } from './course.ts';
 import { addUnsynced } from './obstacleSteps.ts';
 import { operationText } from '../client/operationText.ts';
-import { type Draft, type StepFact, draft, justBefore } from './step.ts';
+import { type Draft, draft, justBefore } from './step.ts';
+import type { StepFact } from '../results/explanation.ts';
 import { type Symptom, behindEnd, stepsBehind, faultsBehind } from './symptoms.ts';
 import { failedVerdicts } from '../verify/evidence/failedVerdicts.ts';
 

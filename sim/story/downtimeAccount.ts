@@ -1,6 +1,6 @@
 /** Explains the deployment's downtime: what blocked recovery, and how the time divides into phases. */
 import { groupBy } from '../groupBy.ts';
-import { type ClientGroup, type Span, type Statement, statement } from '../outcome/outcome.ts';
+import { type ClientGroup, type Span, statement } from '../results/outcome.ts';
 import { LATE_MS, covers, endOf, lengthWithin } from '../outcome/spans.ts';
 import type { ClientReport } from '../report.ts';
 import { type Phrase, type Wording, phrase } from '../text/phrase.ts';
@@ -9,26 +9,11 @@ import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { downAfterMsOf } from '../topology/topology.ts';
 import type { Course } from './course.ts';
 import { type Outage, RECOVERY_MS, holdsOf, isAfterFault, sourceOf } from './outageSteps.ts';
-import { type Phase, phasesOf, rounded } from './phases.ts';
+import { phasesOf, rounded } from './phases.ts';
+import type { Blocker, DowntimeAccount, Phase } from '../results/explanation.ts';
 import { justBefore } from './step.ts';
 import { namesPhrase, sentenceOf, sentences } from './stepWords.ts';
 import { faultsOf, isFailing } from './symptoms.ts';
-
-/** Something that kept the deployment from recovering, and when it did. */
-export interface Blocker extends Statement {
-  readonly fromMs: number;
-  readonly toMs: number;
-}
-
-/** Why clients could not write. */
-export interface DowntimeAccount {
-  /** Sentences on what blocked recovery, or else on the phases of the downtime. `null` if that was not determined. */
-  readonly cause: Statement | null;
-  /** The phases of the downtime, whose lengths add up to it. Empty if the downtime never ended. */
-  readonly phases: readonly Phase[];
-  /** The recovery blockers of the longest outage, the longest first. Absent in reports of earlier versions. */
-  readonly blockers?: readonly Blocker[];
-}
 
 export interface Downtime {
   readonly account: DowntimeAccount;

@@ -12,11 +12,12 @@ import { addMigrationSteps, addPlatformSteps, addRoleSteps, addSyncSteps } from 
 import { addPlanSteps } from './planSteps.ts';
 import { addObstacleSteps, addUnsyncedSteps } from './obstacleSteps.ts';
 import { accountOf } from './account.ts';
-import { type Accounts, accountsOf, causeLinesOf } from './accounts.ts';
+import { accountsOf, causeLinesOf } from './accounts.ts';
+import type { Accounts, ExplanationStep, RunExplanation } from '../results/explanation.ts';
 import { harmsOf } from './harms.ts';
 import { addOutageSteps } from './outageSteps.ts';
 import { type Results, addRefusalSteps, beginning, ending } from './serviceSteps.ts';
-import type { Draft, ExplanationStep, RunExplanation } from './step.ts';
+import type { Draft } from './step.ts';
 import { stepPhrases } from './stepWords.ts';
 import { whyOf } from './why.ts';
 

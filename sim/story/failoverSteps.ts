@@ -12,7 +12,8 @@ import { duration, listed } from '../text/wording.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { type Course, isOneOf } from './course.ts';
 import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
-import { type Draft, type StepFact, type StepValue, draft, justBefore } from './step.ts';
+import { type Draft, draft, justBefore } from './step.ts';
+import type { StepFact, StepValue } from '../results/explanation.ts';
 import { behindEnd, stepsBehind } from './symptoms.ts';
 
 const WEIGHT = {

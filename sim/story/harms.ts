@@ -11,8 +11,7 @@ import { type Results, unsyncedStep } from './serviceSteps.ts';
 import type { Draft } from './step.ts';
 import { sentenceOf, sentences } from './stepWords.ts';
 import { type Fault, behindEnd, faultsOf, withCauses } from './symptoms.ts';
-
-export type HarmName = 'loss' | 'downtime' | 'violation' | 'redundancy';
+import type { HarmName } from '../results/explanation.ts';
 
 export interface Harms extends Results {
   readonly faults: Readonly<Record<HarmName, readonly Fault[]>>;

@@ -3,18 +3,18 @@ import { probesLostMs } from '../outcome/availability.ts';
 import { CHECKS } from '../verify/checkRows.ts';
 import { leadingViolation } from '../verify/evidence/failedVerdicts.ts';
 import { findingsIn, plainFinding } from '../verify/evidence/findings.ts';
-import { type RunOutcome, type SummaryLine, statement } from '../outcome/outcome.ts';
+import { type RunOutcome, statement } from '../results/outcome.ts';
 import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
-import { duration, extentPhrase, instant } from '../text/wording.ts';
-import { APPS_CHECK, ASSERTIONS_CHECK } from '../verify/evidence/appsServed.ts';
+import { duration, instant } from '../text/wording.ts';
+import { extentPhrase } from '../results/outcomeText.ts';
+import { APPS_CHECK, ASSERTIONS_CHECK } from '../app/appsServed.ts';
 import type { Course } from './course.ts';
-import type { HarmName, Harms } from './harms.ts';
+import type { Harms } from './harms.ts';
 import { type Outage, failedMs, isEveryone, isPartlyStuck, partValues, workOf } from './outageSteps.ts';
 import type { Draft } from './step.ts';
 import { namesPhrase, stepPhrases } from './stepWords.ts';
-
-export type HeadLine = SummaryLine<HarmName>;
+import type { HeadLine } from '../results/explanation.ts';
 
 /** A headline sentence without its full stop. If `isHarm` is set, the faults that caused it are appended. */
 interface Claim extends Pick<HeadLine, 'topic' | 'tone'> {

@@ -1,19 +1,12 @@
 /** Attributes every lost write to a cause, using the write ledger's loss classes and rules. */
 import { groupBy } from '../groupBy.ts';
-import { type Statement, statement } from '../outcome/outcome.ts';
+import { statement } from '../results/outcome.ts';
 import { worstOf } from '../outcome/severity.ts';
 import type { CauseStep, LostWrite, RunReport } from '../report.ts';
 import type { LossRule } from '../text/lossPhrases.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { isPromotion } from './dataSteps.ts';
-
-/** Why writes were lost. */
-export interface LossAccount {
-  /** The cause of the worst loss in a few words, or `null` if it was not determined. */
-  readonly cause: Statement | null;
-  /** The lost writes by their cause, the most frequent first. They add up to all lost writes. */
-  readonly shares: readonly { readonly writes: number; readonly cause: Statement }[];
-}
+import type { LossAccount } from '../results/explanation.ts';
 
 /** For each loss rule, the reason why the acknowledging server's disk did not keep the write. */
 const ON_DISK: Readonly<Partial<Record<LossRule, Phrase>>> = {

@@ -3,7 +3,8 @@ import { phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { type Course, isOneOf } from './course.ts';
 import type { EventOf } from '../events/domainEvent.ts';
-import { type Draft, type StepFact, draft, justBefore } from './step.ts';
+import { type Draft, draft, justBefore } from './step.ts';
+import type { StepFact } from '../results/explanation.ts';
 import { behindEnd, disturbedMs, endsOf, faultsOf, stepsBehind } from './symptoms.ts';
 
 const WEIGHT = {

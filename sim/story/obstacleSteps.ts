@@ -12,7 +12,8 @@ import { amountText, duration } from '../text/wording.ts';
 import { sizeModelIn, sizeTimesOf } from '../topology/size.ts';
 import { type Course } from './course.ts';
 import { behindSync } from './nodeSteps.ts';
-import { type Draft, type StepFact, draft, justBefore } from './step.ts';
+import { type Draft, draft, justBefore } from './step.ts';
+import type { StepFact } from '../results/explanation.ts';
 import { behindEnd, stepsBehind } from './symptoms.ts';
 
 /** The steps' weights. Root causes rank above the blockers of a failover, which are often their effects. */

@@ -1,14 +1,16 @@
 /** Builds the explanation steps for each client group's outages, with their faults, blockers and repairs. */
 import { worstGroup } from '../outcome/availability.ts';
 import { type DowntimePart, downtimeParts } from '../outcome/downtimeParts.ts';
-import type { ClientGroup, Span } from '../outcome/outcome.ts';
+import type { ClientGroup, Span } from '../results/outcome.ts';
 import { downtimeSeverity, worstOf } from '../outcome/severity.ts';
 import { LATE_MS, covers, endOf } from '../outcome/spans.ts';
 import type { OutageSource, RunReport } from '../report.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
-import { duration, loopPhrase } from '../text/wording.ts';
+import { duration } from '../text/wording.ts';
+import { loopPhrase } from '../results/outcomeText.ts';
 import { type Course, isOneOf } from './course.ts';
-import { type Draft, type StepFact, draft, justBefore, rejectionOf } from './step.ts';
+import { type Draft, draft, justBefore, rejectionOf } from './step.ts';
+import type { StepFact } from '../results/explanation.ts';
 import { areNumbered, namesPhrase } from './stepWords.ts';
 import { type Fault, endsOf, faultsBehind, faultsOf, isFailing } from './symptoms.ts';
 

@@ -6,7 +6,7 @@
 import type { DomainEvent } from '../events/domainEvent.ts';
 import { groupBy } from '../groupBy.ts';
 import { worstGroup } from '../outcome/availability.ts';
-import type { ClientGroup, Span } from '../outcome/outcome.ts';
+import type { ClientGroup, Span } from '../results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin, without } from '../outcome/spans.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { sentinelTimeoutOf } from '../topology/topology.ts';
@@ -14,35 +14,7 @@ import { type Course, isOneOf } from './course.ts';
 import { holdsOf } from './outageSteps.ts';
 import { type Draft, justBefore, rejectionOf } from './step.ts';
 import { HOLDING, behindEnd } from './symptoms.ts';
-
-/** The phases of downtime, in order of precedence. If several apply at the same time, the first wins. */
-const PHASE_NAMES = [
-  'discarded',
-  'endpoint',
-  'promotion',
-  'election',
-  'detection',
-  'operator',
-  'loading',
-  'rejected',
-  'proxy',
-  'restart',
-  'shutdown',
-  'readiness',
-  'fault',
-  'client',
-  'undetermined',
-] as const;
-
-export type PhaseName = (typeof PHASE_NAMES)[number];
-
-/** A part of the downtime. `docs/guides/why.md` defines the phases. */
-export interface Phase {
-  readonly name: PhaseName;
-  readonly ms: number;
-  /** The setting that determines the phase's length, or the error that servers replied with. */
-  readonly detail?: string;
-}
+import { PHASE_NAMES, type Phase, type PhaseName } from '../results/explanation.ts';
 
 interface Period {
   readonly name: PhaseName;

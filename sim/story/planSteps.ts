@@ -8,7 +8,8 @@ import { type Phrase, phrase } from '../text/phrase.ts';
 import { type StepCode, isStepCode } from '../text/stepPhrases.ts';
 import { allProcesses } from '../topology/proxies.ts';
 import type { Course } from './course.ts';
-import { type Draft, type StepFact, draft, justBefore } from './step.ts';
+import { type Draft, draft, justBefore } from './step.ts';
+import type { StepFact } from '../results/explanation.ts';
 import { clientsPhrase, namesPhrase, stepPhrases } from './stepWords.ts';
 
 interface Injected extends StrikeReport, Effect {

@@ -5,7 +5,7 @@
 import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
 import { duration } from '../text/wording.ts';
 import { plainReason } from './plainReason.ts';
-import type { ExplanationStep, StepValue } from './step.ts';
+import type { ExplanationStep, StepValue } from '../results/explanation.ts';
 
 export interface StepPhrases {
   readonly title: Phrase;

@@ -1,6 +1,6 @@
 /** Builds the short causal chain from a trigger to an explanation step. The terminal and the web UI both show it. */
 import { groupBy } from '../groupBy.ts';
-import type { ExplanationStep } from './step.ts';
+import type { ExplanationStep } from '../results/explanation.ts';
 
 export const CHAIN_MAX = 7;
 

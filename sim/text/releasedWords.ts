@@ -4,23 +4,6 @@
  *
  * Invariant: no text here changes. Reword a message in `sim/text`; a new message needs no entry.
  */
-import type { FigureName } from '../outcome/figures.ts';
-
-/** The `check` field of a failure for each metric that can be out of bounds. Unlisted metrics use their name. */
-export const RELEASED_FIGURES: Readonly<Partial<Record<FigureName, string>>> = {
-  acknowledged: 'writes acknowledged',
-  lost: 'lost writes',
-  bugs: 'writes lost without a permitted cause',
-  unknown: 'writes of unknown fate',
-  unavailableMs: 'unavailable ms',
-  waitedLost: 'lost writes that WAIT had acknowledged',
-  fullSyncs: 'full synchronisations',
-  staleMs: 'stale ms',
-  failovers: 'failovers',
-  failoverMs: 'longest failover ms',
-  refused: 'refused plan entries',
-  violated: 'checks violated',
-};
 
 /** The released template of every message that can be part of a failure's cause, by code. */
 export const RELEASED_WORDS: Readonly<Record<string, string>> = {

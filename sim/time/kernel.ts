@@ -22,7 +22,7 @@ import { assert } from '../../engine/core/errors.ts';
 import { type Lanes, lanesHex, mix32, rollText } from '../../engine/core/hash.ts';
 import { type CauseId, type Micros, NO_CAUSE, causeId, micros, MICROS_PER_SECOND } from '../../engine/core/units.ts';
 import { Streams } from '../random/streams.ts';
-import type { DataGauge, Gauge, TraceDetail, TraceRecord, TraceSink } from '../trace/traceEvent.ts';
+import type { DataGauge, Gauge, TraceDetail, TraceRecord, TraceSink } from './traceEvent.ts';
 import { EventQueue } from './eventQueue.ts';
 import { KIND_COUNT, KIND_NAMES, type KindName } from './kinds.ts';
 import type { SimEvent } from './simEvent.ts';

@@ -7,7 +7,7 @@
  * can remain in the heap until it is due.
  */
 import type { CauseId, Micros } from '../../engine/core/units.ts';
-import type { TraceDetail } from '../trace/traceEvent.ts';
+import type { TraceDetail } from './traceEvent.ts';
 import { NO_CAUSE, micros } from '../../engine/core/units.ts';
 
 /** The state of an event that is not in the queue: never scheduled, or already fired. */

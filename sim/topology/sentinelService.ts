@@ -2,9 +2,17 @@
  * Finds the addresses of a deployment's sentinels and the primary names that they monitor, for use by clients. Both are
  * read from the directives, so imported and built deployments work alike.
  */
-import type { SentinelService } from '../scenario.ts';
-import type { ProcessSpec, Topology } from './topology.ts';
-import { passwordOf } from './topology.ts';
+import { type ProcessSpec, type Topology, passwordOf } from './topology.ts';
+
+/** The sentinels that a client asks for the address of its primary. */
+export interface SentinelService {
+  /** The name under which the sentinels monitor the primary. */
+  readonly name: string;
+  /** The `host:port` of each sentinel, in the order in which they are initially tried. */
+  readonly sentinels: readonly string[];
+  /** The password of the sentinels. */
+  readonly password?: string;
+}
 
 /** Returns one service per monitored primary name, in topology order. Empty if there are no sentinels. */
 export const sentinelServices = ({ processes }: Pick<Topology, 'processes'>): readonly SentinelService[] => {

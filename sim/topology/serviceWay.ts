@@ -5,12 +5,66 @@
 import { ScenarioError, protectsWhenBound } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { type Wording, phrase } from '../text/phrase.ts';
-import type { ClientSpec, Locator } from '../scenario.ts';
 import { clusterPlaces } from './clusterSetup.ts';
 import { endpointPlace } from './managed.ts';
-import { sentinelServices } from './sentinelService.ts';
+import { type SentinelService, sentinelServices } from './sentinelService.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from './topology.ts';
 import { portsOf, proxyPlace, serversBehind } from './proxies.ts';
+
+/** The cluster nodes that a client is configured with. It discovers the others from them. */
+export interface ClusterService {
+  /** The `host:port` of each cluster node, in the order in which they are initially tried. */
+  readonly nodes: readonly string[];
+}
+
+export interface FollowedService extends SentinelService {
+  /** Subscribe to one sentinel, and disconnect from the primary as soon as a new one is announced. */
+  readonly listens: boolean;
+}
+
+/**
+ * How a client finds its server. Specify exactly one of:
+ *
+ * - `server`: a fixed host name and port, resolved again on each connection attempt.
+ * - `sentinel`: asks the sentinels before each connection attempt, and verifies that the server is a primary.
+ * - `sentinelOnce`: models a faulty client that asks the sentinels only at startup and never updates the address.
+ * - `cluster`: fetches the slot map from any node and follows redirections.
+ */
+export type ServerChoice =
+  | {
+      /** The host name and port of the server. */
+      readonly server: string;
+      readonly sentinel?: never;
+      readonly sentinelOnce?: never;
+      readonly cluster?: never;
+    }
+  | {
+      readonly server?: never;
+      /** Ask these sentinels for the primary on every connection. */
+      readonly sentinel: FollowedService;
+      readonly sentinelOnce?: never;
+      readonly cluster?: never;
+    }
+  | {
+      readonly server?: never;
+      readonly sentinel?: never;
+      /** Ask these sentinels for the primary only once. */
+      readonly sentinelOnce: SentinelService;
+      readonly cluster?: never;
+    }
+  | {
+      readonly server?: never;
+      readonly sentinel?: never;
+      readonly sentinelOnce?: never;
+      /** Connect as a cluster client through these nodes. */
+      readonly cluster: ClusterService;
+    };
+
+/** How a client finds its server and authenticates. */
+export type Locator = ServerChoice & {
+  /** The AUTH password of the data nodes. The sentinels' password is set in the sentinel options. */
+  readonly password?: string;
+};
 
 /** The maximum number of names listed in a message. Further names are only counted. */
 const NAMES_SHOWN_MAX = 12;
@@ -46,7 +100,7 @@ export const serviceWay = (topology: Topology): Locator | ScenarioError => {
 const placeOf = ({ name, aliases, port }: ProcessSpec): string => `${aliases[0] ?? name}:${port}`;
 
 /** Returns why a client cannot connect to this deployment, or null if the configuration shows no problem. */
-export const wrongWay = (topology: Topology, client: Pick<ClientSpec, 'name'> & Locator): Wording | null => {
+export const wrongWay = (topology: Topology, client: { readonly name: string } & Locator): Wording | null => {
   const { name, sentinel, sentinelOnce, cluster, server } = client;
   const service = sentinel ?? sentinelOnce;
   if (service !== undefined) {
@@ -128,7 +182,7 @@ const processAt = (topology: Topology, places: readonly string[]): ProcessSpec |
 
 const wrongPassword = (
   topology: Topology,
-  { name, password }: Pick<ClientSpec, 'name'> & Locator,
+  { name, password }: { readonly name: string } & Locator,
   places: readonly string[],
 ): Wording | null => {
   const process = processAt(topology, places);

@@ -12,7 +12,7 @@ import { isPasswordParameter, mapCommand } from '../secrets/passwordPlaces.ts';
 import { Redactor } from '../secrets/redactor.ts';
 import { commandText, decoded } from './commandText.ts';
 import { type Frame, FrameReader, NIL } from './frameReader.ts';
-import type { TraceDetail } from './traceEvent.ts';
+import type { TraceDetail } from '../time/traceEvent.ts';
 
 export const SNAPSHOT_TEXT = 'RDB';
 

@@ -3,7 +3,13 @@
  * give equal bytes. The caller decides where the lines go.
  */
 import { InvariantError } from '../../engine/core/errors.ts';
-import { TRACE_VERSION, type TraceDetail, type TraceHeader, type TraceRecord, type TraceSink } from './traceEvent.ts';
+import {
+  TRACE_VERSION,
+  type TraceDetail,
+  type TraceHeader,
+  type TraceRecord,
+  type TraceSink,
+} from '../time/traceEvent.ts';
 
 const FIXED_FIELDS: ReadonlySet<string> = new Set(['id', 'at', 'parent', 'kind', 'node', 'a', 'b']);
 

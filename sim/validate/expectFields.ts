@@ -1,7 +1,8 @@
 /** The schema of a scenario's expectations: verdicts of invariants, and bounds on the run's metrics. */
 import { CHECKS } from '../verify/checkRows.ts';
 import { name, text, whole } from '../schema/parameters.ts';
-import { FIGURES, type FigureName } from '../outcome/figures.ts';
+import { FIGURES } from '../outcome/figures.ts';
+import type { FigureName } from '../results/figureName.ts';
 import type {
   Bounds,
   ClientExpectation,

@@ -7,9 +7,9 @@ import { EVENT_NAMES } from '../fault/eventPatterns.ts';
 import { CHAOS_BOUNDS } from '../fault/generate/bounds.ts';
 import { CHAOS_KINDS } from '../fault/generate/chaosKinds.ts';
 import { KINDS, type KindRow } from '../fault/kinds.ts';
-import { WORDS_MAX, flag, name, target, text, whole } from '../schema/parameters.ts';
+import { type PlanValue, WORDS_MAX, flag, name, target, text, whole } from '../schema/parameters.ts';
 import { unknownName } from '../text/nearest.ts';
-import type { EventPattern, PlanEntry, PlanGenerator, PlanTime, PlanValue, ServerCommand } from '../scenario.ts';
+import type { EventPattern, PlanEntry, PlanGenerator, PlanTime, ServerCommand } from '../scenario.ts';
 import {
   type EitherField,
   type Field,

@@ -5,23 +5,20 @@ import { TAPE } from '../app/readTape.ts';
 import { readableKeys } from '../client/work/keys.ts';
 import { CLIENT_DEFAULTS } from '../client/usualClients.ts';
 import { flag, name, oneByteText, place, text, whole } from '../schema/parameters.ts';
-import { CLIENT_LIBRARIES } from '../scenario.ts';
-import type {
-  ClientSpec,
-  ClientWork,
-  ClusterService,
-  FollowedService,
-  LockSpec,
-  Locator,
-  ProbeSpec,
-  QueueSpec,
-  RateChange,
-  SentinelService,
-  ServerChoice,
-  WaitSpec,
-  WorkloadKind,
-  WorkloadSpec,
+import {
+  CLIENT_LIBRARIES,
+  type ClientSpec,
+  type ClientWork,
+  type LockSpec,
+  type ProbeSpec,
+  type QueueSpec,
+  type RateChange,
+  type WaitSpec,
+  type WorkloadKind,
+  type WorkloadSpec,
 } from '../scenario.ts';
+import type { ClusterService, FollowedService, Locator, ServerChoice } from '../topology/serviceWay.ts';
+import type { SentinelService } from '../topology/sentinelService.ts';
 import {
   type Described,
   type ObjectField,

@@ -1,10 +1,11 @@
 /** Describes the experiments of `--why` in sentences. Every number comes from a run with the original seed. */
 import { said } from '../../engine/core/said.ts';
-import { type Statement, statement } from '../outcome/outcome.ts';
+import { type Statement, statement } from '../results/outcome.ts';
 import { type Phrase, type Wording, allOf } from '../text/phrase.ts';
 import { duration, listed } from '../text/wording.ts';
 import type { Change } from './change.ts';
-import { type Harm, type Observation, amountOf } from './observation.ts';
+import { amountOf } from './observation.ts';
+import type { Harm, Observation } from '../results/experiments.ts';
 import type { Finding } from './search.ts';
 
 const PLACES_MAX = 2;

@@ -5,84 +5,19 @@
 import { said } from '../../engine/core/said.ts';
 import type { DeploymentFile } from '../importers/deployment/importDeployment.ts';
 import { groupBy } from '../groupBy.ts';
-import { type Statement, statement } from '../outcome/outcome.ts';
+import { statement } from '../results/outcome.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { quoteArgument } from '../text/command.ts';
-import { type Wording, inWords } from '../text/phrase.ts';
+import { inWords } from '../text/phrase.ts';
 import { describeExperiment, describeNothing, describePrice } from './causeWords.ts';
-import type { Change, ChangeKind, Evidence } from './change.ts';
+import type { Change, Evidence } from './change.ts';
 import { changesOf } from './changes.ts';
 import { Lab, type Trials } from './lab.ts';
-import { type Harm, type Observation, amountOf, harmsIn, isClearlyLess, observe, worsened } from './observation.ts';
+import { amountOf, harmsIn, isClearlyLess, observe, worsened } from './observation.ts';
+import type { Causes, ChangeReport, Experiment, Observation } from '../results/experiments.ts';
 import { type Finding, Search } from './search.ts';
 import { placesOf } from './settingPlaces.ts';
-
-/** One change that an experiment makes to the scenario. */
-export interface ChangeReport {
-  /** The ID that selects this change with `--change`. */
-  readonly id: string;
-  readonly kind: ChangeKind;
-  /** A description of the change, in English. */
-  readonly text: string;
-  /** The locations of the setting in the deployment's files, as `file:line`. Empty if unknown. */
-  readonly places: readonly string[];
-  /** A short label for tables. Absent in reports of earlier versions. */
-  readonly label?: Wording;
-  /** The indexes of the plan steps that the change removes. */
-  readonly planIndexes?: readonly number[];
-  /** The result of this change alone, with the original seed. Absent if that was not run. */
-  readonly result?: Observation;
-}
-
-/** A rerun with a minimal set of changes that clearly reduces a harm, such as data loss or downtime. */
-export interface Experiment extends Statement {
-  readonly changes: readonly ChangeReport[];
-  /** The harms, such as data loss or downtime, that the experiment reduces. */
-  readonly reduces: readonly Harm[];
-  /** The seeds with which the experiment was confirmed for at least one item of `reduces`. */
-  readonly seeds: readonly number[];
-  /** The experiment's result with the original seed. */
-  readonly result: Observation;
-  /** The downsides of the changes: results that get worse, and the trade-offs of a fix. `null` if none is known. */
-  readonly cost: Statement | null;
-  /** Like `cost`, but without lost writes and downtime, which are in `result`. Absent if there is no other downside. */
-  readonly price?: Statement;
-  /** The command that repeats the experiment, or `null` if there is none. */
-  readonly replay: string | null;
-}
-
-/** The results of the experiments for one harm, such as data loss or downtime. */
-export interface HarmReport {
-  readonly harm: Harm;
-  /** The seeds that were run without changes. `harmedSeeds` lists the seeds in which this harm occurred. */
-  readonly seeds: readonly number[];
-  readonly harmedSeeds: readonly number[];
-  /** The indexes in `Causes.experiments` of the experiments that reduce this harm. */
-  readonly experiments: readonly number[];
-  /** The reason why no experiment reduces this harm. Absent if `experiments` is not empty. */
-  readonly note?: Statement;
-}
-
-/** The causes of a run's data loss, downtime and other harms, as found by experiment. */
-export interface Causes {
-  /** The result of the run being explained. */
-  readonly original: Observation;
-  /** One report for each harm in the original run, such as data loss. Empty if nothing went wrong. */
-  readonly harms: readonly HarmReport[];
-  /** The confirmed experiments: settings first, the most effective at the top, and then steps of the plan. */
-  readonly experiments: readonly Experiment[];
-  /** The other changes that were run, and did not clearly help in all seeds. */
-  readonly tried: readonly ChangeReport[];
-  /**
-   * The changes without a conclusion: they could not be run, the budget ran out, or they helped with a harm that occurs
-   * in few seeds.
-   */
-  readonly undecided: readonly ChangeReport[];
-  /** The number of runs, without the original. `runsMax` is the budget. */
-  readonly runs: number;
-  readonly runsMax: number;
-}
 
 export interface CauseOptions {
   /** The deployment files behind the scenario, used to locate settings. */

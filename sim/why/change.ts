@@ -5,15 +5,8 @@ import type { ExpandedScenario } from '../scenario.ts';
 import type { Wording } from '../text/phrase.ts';
 import { listed } from '../text/wording.ts';
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
-import type { Harm } from './observation.ts';
+import type { ChangeKind, Harm } from '../results/experiments.ts';
 import type { Words } from '../topology/editProcess.ts';
-
-/**
- * - `step`: a step of the plan is removed.
- * - `setting`: something that the deployment specifies is removed.
- * - `fix`: a setting is added or gets another value.
- */
-export type ChangeKind = 'step' | 'setting' | 'fix';
 
 /** A directive that is set on all data nodes or all sentinels. `directive` is its line without the value. */
 export interface Setting {

@@ -6,7 +6,7 @@
 import type { ExpandedScenario } from '../scenario.ts';
 import type { Change } from './change.ts';
 import { withChanges } from './changes.ts';
-import type { Observation } from './observation.ts';
+import type { Observation } from '../results/experiments.ts';
 
 export interface Trial {
   readonly scenario: ExpandedScenario;

@@ -10,45 +10,7 @@ import type { RunReport } from '../report.ts';
 import { ownViolations } from '../outcome/violations.ts';
 import { SERVED_CHECK } from '../run/judge.ts';
 import { isOneOf } from '../story/course.ts';
-
-/** The results of one run that experiments compare. */
-export interface Observation {
-  readonly traceHash: string;
-  readonly acknowledged: number;
-  readonly lost: number;
-  /** Whether all data of a primary is lost. */
-  readonly isTotalLoss: boolean;
-  /** The time in which writes of the availability probes were lost, which the ledger does not count. */
-  readonly probesLostMs: number;
-  /** Acknowledged writes that could not be read back. */
-  readonly unverified: number;
-  /** The time from the first lost write to the last. */
-  readonly lossSpanMs: number;
-  /**
-   * The deployment's downtime, or `null` if it was not measured. An outage that never ends counts to the end of the
-   * run.
-   */
-  readonly downtimeMs: number | null;
-  /** Whether the downtime never ended. */
-  readonly isEndless: boolean;
-  /** Whether the downtime is a single outage in which writes failed, rather than several, or writes that were lost later. */
-  readonly isOneOutage: boolean;
-  /** Whether a replica was promoted. Absent in reports of earlier versions. */
-  readonly hasFailover?: boolean;
-  /** Replicas that are down or out of sync at the end. */
-  readonly missingReplicas: number;
-  /** The violated invariants, except those that only restate the downtime or the missing replicas. */
-  readonly violated: readonly string[];
-  /** Whether clients were served before the first fault. */
-  readonly wasServed: boolean;
-  /** Steps of the plan that had no target, were refused or did not finish, and recorded applications that could not continue. */
-  readonly misses: number;
-}
-
-/** Something that went wrong in a run. */
-export type Harm =
-  | { readonly kind: 'loss' | 'downtime' | 'redundancy' }
-  | { readonly kind: 'invariant'; readonly name: string };
+import type { Harm, Observation } from '../results/experiments.ts';
 
 /** The largest fraction of the data loss or downtime that may remain for a change to count as an improvement. */
 const LEFT_MAX = 2 / 3;

@@ -9,7 +9,8 @@ import { LATE_MS } from '../outcome/spans.ts';
 import { minimise } from '../explore/minimise.ts';
 import type { Change } from './change.ts';
 import type { Lab, Trials } from './lab.ts';
-import { type Harm, type Observation, amountOf, isAffordable, isClearlyLess, isComparable } from './observation.ts';
+import { amountOf, isAffordable, isClearlyLess, isComparable } from './observation.ts';
+import type { Harm, Observation } from '../results/experiments.ts';
 
 /** The maximum number of consecutive seeds to run unchanged, starting with the original seed. */
 const SEEDS_MAX = 7;

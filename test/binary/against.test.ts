@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { ExploreReport } from '../../scenarios/cli/explore/exploreReport.ts';
+import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocument.ts';
 import { faultline } from '../support/inProcess.ts';
 import { reportMissing, requireTool } from '../support/requireTool.ts';
 import { fewerInCi } from '../support/tiers.ts';

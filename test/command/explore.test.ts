@@ -8,7 +8,7 @@ import { ConfigError } from '../../engine/core/errors.ts';
 import { githubLines, junitText } from '../../scenarios/cli/output/ciReports.ts';
 import { exploreCommand } from '../../scenarios/cli/explore/exploreCommand.ts';
 import { parseBudget, parseExploreFlags } from '../../scenarios/cli/options/exploreOptions.ts';
-import type { ExploreReport } from '../../scenarios/cli/explore/exploreReport.ts';
+import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocument.ts';
 import { shrinkCommand } from '../../scenarios/cli/explore/shrinkCommand.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { faultlineAt } from '../support/inProcess.ts';

@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ExploreReport } from '../../scenarios/cli/explore/exploreReport.ts';
+import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocument.ts';
 import type { RunReport } from '../../sim/index.ts';
 import { type OutsideProject, type Said, outsideProject } from '../support/outsideProject.ts';
 import { LOGGER, SHORT } from '../support/shortScenario.ts';

@@ -7,7 +7,7 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { ExploreReport } from '../../scenarios/cli/explore/exploreReport.ts';
+import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocument.ts';
 import { mergeCommand } from '../../scenarios/cli/explore/mergeCommand.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { faultlineAt } from '../support/inProcess.ts';

@@ -5,7 +5,7 @@
 import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { ExploreReport } from '../../scenarios/cli/explore/exploreReport.ts';
+import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocument.ts';
 import type { SavedRun } from '../../scenarios/index.ts';
 import { type OutsideProject, type Said, outsideProject } from '../support/outsideProject.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';

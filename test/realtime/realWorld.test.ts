@@ -20,7 +20,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { PRIMARY_NAME, topologyOf } from '../../scenarios/authoring/topologies.ts';
-import type { Comparison } from '../../scenarios/cli/compare/comparison.ts';
+import type { Comparison } from '../../scenarios/cli/documents/compareDocument.ts';
 import type { RealReport } from '../../scenarios/node/real/realReport.ts';
 import type { NetworkKind } from '../../scenarios/node/real/net/worldNetwork.ts';
 import { ownerOf, runNames } from '../../scenarios/node/real/names.ts';

@@ -8,7 +8,7 @@ import { at, command, kill, lossy, partition, threeClients } from '../../scenari
 import { runScenario } from '../../sim/run/run.ts';
 import { Streams } from '../../sim/random/streams.ts';
 import type { PlanEntry, ResolvedScenario, RunReport } from '../../sim/index.ts';
-import type { TraceRecord } from '../../sim/trace/traceEvent.ts';
+import type { TraceRecord } from '../../sim/time/traceEvent.ts';
 import { safetyProblems } from './resolved.ts';
 import { fewerInCi } from '../support/tiers.ts';
 

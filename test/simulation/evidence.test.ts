@@ -4,7 +4,7 @@ import type { Note } from '../../engine/index.ts';
 import { operationText } from '../../sim/client/operationText.ts';
 import { type ResolvedScenario, type RunOptions, runScenario } from '../../sim/index.ts';
 import { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
-import type { TraceRecord } from '../../sim/trace/traceEvent.ts';
+import type { TraceRecord } from '../../sim/time/traceEvent.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { MUTANTS } from '../tools/mutants/table.ts';
 import { resolvedScenario } from './resolved.ts';

@@ -5,7 +5,7 @@
 import type { ClusterNode } from '../../engine/cluster/clusterNode.ts';
 import { SetValue } from '../../engine/keyspace/setValue.ts';
 import { type Operation, describeOperation } from '../../sim/client/history.ts';
-import type { ExplanationStep, StepFact } from '../../sim/story/step.ts';
+import type { ExplanationStep, StepFact } from '../../sim/results/explanation.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';

@@ -16,7 +16,8 @@ import {
 } from './link.ts';
 import type { Forking } from './forking.ts';
 import type { ForkChange } from '../model/runStore.ts';
-import type { Branch, Opened, Session } from './session.ts';
+import type { Opened, Session } from './session.ts';
+import type { Branch } from '../panels/forkTree.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';
 import type { Filter } from '../panels/filters.ts';

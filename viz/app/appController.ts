@@ -17,11 +17,9 @@ import { NONE } from '../model/recording.ts';
 import type { Origin, RunView } from '../model/runStore.ts';
 import type { Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
-import { storyWords } from '../texts/storyWords.ts';
+import { storyWords } from '../ui/storyWords.ts';
 import { LANGUAGES, language, speak, text } from '../texts/text.ts';
 import type { ClaimsLoader } from '../claims/claimsLoader.ts';
-import type { LogsSheet } from '../logs/logsSheet.ts';
-import type { Testing } from '../check/testing.ts';
 import { StoppedError, type RunStoreClient } from '../worker/runStoreClient.ts';
 import { isOneFile } from '../ui/pages.ts';
 import { toggleTheme } from './theme.ts';
@@ -40,6 +38,11 @@ import { SearchPanel } from '../panels/searchPanel.ts';
 import { clearAlert, showAlert } from '../ui/alert.ts';
 import { openSheet } from '../ui/sheet.ts';
 import type { Timeline } from '../timeline/timeline.ts';
+
+/** A view that accepts dropped files. */
+interface DropTarget {
+  drop(transfer: DataTransfer): Promise<void>;
+}
 
 export interface UseParts {
   readonly stage: Stage;
@@ -69,8 +72,8 @@ export class AppController {
   private filter: Filter = NO_FILTER;
   private hit: Hit | null = null;
   /** The deployment check page, which receives files dropped on the web UI. */
-  testing: Testing | null = null;
-  logs: LogsSheet | null = null;
+  testing: DropTarget | null = null;
+  logs: (DropTarget & { wants(transfer: DataTransfer): boolean }) | null = null;
   claims: ClaimsLoader | null = null;
 
   constructor({ stage, session, choice }: UseParts) {

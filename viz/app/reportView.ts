@@ -6,7 +6,7 @@ import { UNKNOWN, shownFigures } from '../../sim/outcome/appFigures.ts';
 import { phrase } from '../../sim/text/phrase.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { FAULTLINE, quoteArgument } from '../../sim/text/command.ts';
-import { targetText } from '../texts/actionTexts.ts';
+import { targetText } from '../ui/actionTexts.ts';
 import { figureText } from '../texts/figureTexts.ts';
 import { number, phrased, text } from '../texts/text.ts';
 import { summaryView } from '../panels/summary.ts';

@@ -10,6 +10,7 @@ import type { Questions } from '../worker/messages.ts';
 import type { Difference } from '../model/difference.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
+import type { Branch } from '../panels/forkTree.ts';
 
 /** The source of a root run: a built-in scenario or the text of a file. */
 export type Opened =
@@ -21,13 +22,6 @@ export type Opened =
       readonly generator?: number;
     }
   | { readonly kind: 'text'; readonly name: string; readonly text: string; readonly seed: number };
-
-export interface Branch {
-  readonly parent: Branch | null;
-  readonly change: ForkChange | null;
-  /** The worker's latest view of this run. Only its IDs change when the run is recomputed. */
-  view: RunView;
-}
 
 /** The maximum number of runs in the tree. A link with more is not opened. */
 const BRANCHES_MAX = 64;

@@ -2,7 +2,7 @@
 import { button, element } from '../ui/dom.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import { momentAt } from './boardPlayer.ts';
-import { storyWords } from '../texts/storyWords.ts';
+import { storyWords } from '../ui/storyWords.ts';
 import { number, text } from '../texts/text.ts';
 import { type Player, SPEEDS } from '../timeline/player.ts';
 

@@ -1,6 +1,6 @@
 /** The caption above the diagram: the time, description and reason of one step of the run's explanation. */
 import type { Sentence } from '../model/story/storyMoment.ts';
-import { storyWords } from '../texts/storyWords.ts';
+import { storyWords } from '../ui/storyWords.ts';
 import { number, text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { say } from '../ui/svg.ts';

@@ -14,7 +14,7 @@ import {
 import { failCell, lostCell } from '../../scenarios/check/summary/faultLines.ts';
 import { outageWords } from '../../scenarios/check/summary/rowWords.ts';
 import type { CheckReport, CheckRow } from '../../scenarios/check/table.ts';
-import { described, extentPhrase } from '../../sim/text/wording.ts';
+import { described, extentPhrase } from '../../sim/results/outcomeText.ts';
 import type { Speak } from '../texts/spoken.ts';
 import { text } from '../texts/text.ts';
 import { type Child, element } from '../ui/dom.ts';

@@ -13,7 +13,7 @@ import { describing, readerAmong } from './deploymentFiles.ts';
 import { RunPool } from '../worker/runPool.ts';
 import type { CheckRunner } from '../../scenarios/check/runs.ts';
 import { changedFiles } from '../../sim/importers/fix/withFix.ts';
-import { type Unstarted, unstartedReport } from '../../scenarios/authoring/unstartedReport.ts';
+import { type Unstarted, unstartedReport } from '../../scenarios/check/unstartedReport.ts';
 import { CannotStartError } from '../../sim/importers/cannotStart.ts';
 
 export interface CheckState {

@@ -3,7 +3,7 @@
  * renderer. It runs in the browser, without a network.
  */
 import type { BoardSource } from '../model/story/boardState.ts';
-import { storyWords } from '../texts/storyWords.ts';
+import { storyWords } from '../ui/storyWords.ts';
 import { number, text } from '../texts/text.ts';
 import { BoardView } from '../board/board.ts';
 import { COLOURS_MAX, type GifFrame, gifOf } from './gif.ts';

@@ -12,7 +12,7 @@ import type { Difference } from '../model/difference.ts';
 import { figureOf } from '../model/figures.ts';
 import type { TaskGrade } from '../model/lessonTask.ts';
 import type { RunView } from '../model/runStore.ts';
-import { downtimeCells } from '../texts/downtimeWords.ts';
+import { downtimeCells } from '../ui/downtimeWords.ts';
 import { lessonsEnglish } from '../texts/lessonsEnglish.ts';
 import { lessonsKorean } from '../texts/lessonsKorean.ts';
 import { language, number, text, textOf } from '../texts/text.ts';

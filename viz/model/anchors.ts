@@ -5,7 +5,7 @@
 import type { LessonAnchor } from '../../scenarios/catalog/lessons/lesson.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { EventPattern } from '../../sim/scenario.ts';
-import type { TraceDetail } from '../../sim/trace/traceEvent.ts';
+import type { TraceDetail } from '../../sim/time/traceEvent.ts';
 import { KIND } from '../../sim/time/kinds.ts';
 import type { Flight } from './story/flights.ts';
 import type { Recording } from './recording.ts';

@@ -3,7 +3,7 @@
  * its first group.
  */
 import { DOWNTIME_PARTS, downtimeParts } from '../../sim/outcome/downtimeParts.ts';
-import type { ClientGroup, Downtime } from '../../sim/outcome/outcome.ts';
+import type { ClientGroup, Downtime } from '../../sim/results/outcome.ts';
 import { compareSeverity, downtimeSeverity } from '../../sim/outcome/severity.ts';
 import { LATE_MS } from '../../sim/outcome/spans.ts';
 import type { RunReport } from '../../sim/report.ts';

@@ -2,7 +2,7 @@
 import { FIGURES } from '../../sim/outcome/figures.ts';
 import { groupBy } from '../../sim/groupBy.ts';
 import { DOWNTIME_PARTS, type DowntimePart, downtimeParts } from '../../sim/outcome/downtimeParts.ts';
-import type { Downtime } from '../../sim/outcome/outcome.ts';
+import type { Downtime } from '../../sim/results/outcome.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { Wording } from '../../sim/text/phrase.ts';
 import { type Cohort, type Grouped, cohortsOf, membersPhrase, recoveryOf } from './cohorts.ts';

@@ -7,7 +7,7 @@
  * Invariant: a parked simulation has only executed the run, so an instant is the same whichever simulation reaches it.
  */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
-import type { TraceDetail, TraceSink } from '../../sim/trace/traceEvent.ts';
+import type { TraceDetail, TraceSink } from '../../sim/time/traceEvent.ts';
 import { Visit } from '../../sim/run/visit.ts';
 import type { Recording } from './recording.ts';
 

@@ -22,7 +22,7 @@ import {
   type TraceDetail,
   type TraceRecord,
   type TraceSink,
-} from '../../sim/trace/traceEvent.ts';
+} from '../../sim/time/traceEvent.ts';
 
 const ROWS_FIRST = 1 << 16;
 const MESSAGES_FIRST = 1 << 14;

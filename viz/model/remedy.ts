@@ -9,11 +9,12 @@ import { anomaliesOf } from '../../sim/story/dataSteps.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { runInSteps } from '../../sim/run/run.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
-import { type ChangeReport, searchCauses } from '../../sim/why/causes.ts';
+import { searchCauses } from '../../sim/why/causes.ts';
+import type { ChangeReport, Observation } from '../../sim/results/experiments.ts';
 import type { Change } from '../../sim/why/change.ts';
 import { changesOf } from '../../sim/why/changes.ts';
 import type { Trial } from '../../sim/why/lab.ts';
-import { type Observation, observe } from '../../sim/why/observation.ts';
+import { observe } from '../../sim/why/observation.ts';
 import { type DowntimePair, compareDowntime } from './comparison.ts';
 import type { ForkChange } from './runStore.ts';
 

@@ -12,7 +12,7 @@ import type { RunReport, StrikeReport } from '../../sim/report.ts';
 import type { ClientSpec, ExpandedScenario } from '../../sim/scenario.ts';
 import { KIND, type KindName } from '../../sim/time/kinds.ts';
 import type { ProcessSpec } from '../../sim/topology/topology.ts';
-import { TRACE_VERSION, type TraceRecord } from '../../sim/trace/traceEvent.ts';
+import { TRACE_VERSION, type TraceRecord } from '../../sim/time/traceEvent.ts';
 import type { Played } from './play.ts';
 import { Recording } from './recording.ts';
 import { explainedTrace } from './story/traced.ts';

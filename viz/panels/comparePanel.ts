@@ -7,7 +7,7 @@ import type { Difference } from '../model/difference.ts';
 import { type DowntimePair, type FigurePair, compareReports } from '../model/comparison.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
 import { figureText } from '../texts/figureTexts.ts';
-import { downtimeCells } from '../texts/downtimeWords.ts';
+import { downtimeCells } from '../ui/downtimeWords.ts';
 import { number, text, textOf } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 

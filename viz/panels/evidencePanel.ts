@@ -3,7 +3,7 @@
  */
 import type { Evidence, EvidenceItem } from '../model/story/evidence.ts';
 import type { RunView } from '../model/runStore.ts';
-import { evidenceTitle, secondsText } from '../texts/evidenceWords.ts';
+import { evidenceTitle, secondsText } from '../ui/evidenceWords.ts';
 import { language, phrased, text } from '../texts/text.ts';
 import { element, linkButton } from '../ui/dom.ts';
 import { operationText } from '../../sim/client/operationText.ts';

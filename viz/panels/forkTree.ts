@@ -5,12 +5,18 @@
 import type { PlanEntry } from '../../sim/scenario.ts';
 import { element } from '../ui/dom.ts';
 import { verdictOf } from '../model/story/verdict.ts';
-import type { ForkChange } from '../model/runStore.ts';
-import type { Branch } from '../app/session.ts';
-import { targetText } from '../texts/actionTexts.ts';
+import type { ForkChange, RunView } from '../model/runStore.ts';
+import { targetText } from '../ui/actionTexts.ts';
 import { commandText } from '../../sim/trace/commandText.ts';
 import { phrased, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
+
+export interface Branch {
+  readonly parent: Branch | null;
+  readonly change: ForkChange | null;
+  /** The worker's latest view of this run. Only its IDs change when the run is recomputed. */
+  view: RunView;
+}
 
 export interface ForkTreeEvents {
   show(branch: Branch): void;

@@ -9,7 +9,7 @@ import type { RecordView } from '../model/runStore.ts';
 import { element, linkButton } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
-import { secondsText } from '../texts/evidenceWords.ts';
+import { secondsText } from '../ui/evidenceWords.ts';
 
 /** The status commands sent to each kind of node when it is inspected. */
 const COMMANDS: Readonly<Record<'data' | 'cluster' | 'sentinel', readonly (readonly string[])[]>> = {

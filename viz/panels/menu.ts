@@ -17,7 +17,7 @@ import {
   groupOf,
   quickActionsAt,
 } from '../model/actions.ts';
-import { actionText, fieldText } from '../texts/actionTexts.ts';
+import { actionText, fieldText } from '../ui/actionTexts.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';

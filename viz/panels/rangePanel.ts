@@ -3,7 +3,7 @@
  * range.
  */
 import type { RangeList, RangeRequest, RangeView } from '../model/window/range.ts';
-import { secondsText } from '../texts/evidenceWords.ts';
+import { secondsText } from '../ui/evidenceWords.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 

@@ -4,7 +4,7 @@
  */
 import { incidents } from '../../scenarios/catalog/incidents/index.ts';
 import type { Advice, Candidate, Remedy } from '../model/remedy.ts';
-import { downtimeChange } from '../texts/downtimeWords.ts';
+import { downtimeChange } from '../ui/downtimeWords.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 

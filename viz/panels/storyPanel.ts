@@ -4,7 +4,7 @@
  */
 import { element } from '../ui/dom.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
-import { storyWords } from '../texts/storyWords.ts';
+import { storyWords } from '../ui/storyWords.ts';
 import { number, text } from '../texts/text.ts';
 
 export interface StoryEvents {

@@ -1,5 +1,5 @@
 /** Renders the summary of a run or a check, with the same text as on the terminal. */
-import type { SummaryLine } from '../../sim/outcome/outcome.ts';
+import type { SummaryLine } from '../../sim/results/outcome.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
 import { element } from '../ui/dom.ts';
 import { phrased } from '../texts/text.ts';

@@ -4,7 +4,7 @@
  */
 import { Caption } from '../board/caption.ts';
 import { type Told, latestOf, pendingOf } from '../model/sandbox/forecast.ts';
-import { storyWords } from '../texts/storyWords.ts';
+import { storyWords } from '../ui/storyWords.ts';
 import { element } from '../ui/dom.ts';
 import { say } from '../ui/svg.ts';
 import { clockText, words } from './words.ts';

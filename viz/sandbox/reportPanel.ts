@@ -2,7 +2,7 @@
  * Shows the report that an interactive run would have if it ended now, and lets the user save the run or open it as a
  * story.
  */
-import type { RunTopic, SummaryLine } from '../../sim/outcome/outcome.ts';
+import type { RunTopic, SummaryLine } from '../../sim/results/outcome.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
 import { addressOf } from '../app/link.ts';

@@ -1,6 +1,6 @@
 /** The evidence in red: a line at the time of the failure, its messages, and a numbered badge for each item. */
 import { phrased } from '../texts/text.ts';
-import { evidenceTitle } from '../texts/evidenceWords.ts';
+import { evidenceTitle } from '../ui/evidenceWords.ts';
 import { drawArrow } from './arrowsLayer.ts';
 import type { Drawing, Spot } from './drawing.ts';
 import { middleOf } from './layout.ts';

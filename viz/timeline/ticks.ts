@@ -1,6 +1,6 @@
 /** The ticks of the time axis: round times, or the times of the evidence while the scale is fitted to it. */
 import { ticks } from 'd3';
-import { secondsText } from '../texts/evidenceWords.ts';
+import { secondsText } from '../ui/evidenceWords.ts';
 import { type Scene, timeAt, xOf } from './scene.ts';
 
 export interface Tick {

@@ -1,7 +1,7 @@
 /** The timeline's state: the run, the rows and the time in view, the selection, and the evidence that it is fitted to. */
 import type { Evidence } from '../model/story/evidence.ts';
 import type { RunView } from '../model/runStore.ts';
-import { secondsText } from '../texts/evidenceWords.ts';
+import { secondsText } from '../ui/evidenceWords.ts';
 import { type Palette, readPalette } from '../ui/palette.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import type { Target } from './drawing.ts';

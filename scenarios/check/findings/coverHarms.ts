@@ -7,7 +7,7 @@
 import { groupBy } from '../../../sim/groupBy.ts';
 import { applyFix } from '../../../sim/importers/fix/applyFix.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import { statement } from '../../../sim/outcome/outcome.ts';
+import { statement } from '../../../sim/results/outcome.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { rankedRows } from '../summary/harms.ts';

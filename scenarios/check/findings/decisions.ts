@@ -6,7 +6,7 @@
  * lists each fault that it makes worse.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { statement } from '../../../sim/outcome/outcome.ts';
+import { statement } from '../../../sim/results/outcome.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { listed } from '../../../sim/text/wording.ts';
 import type { FaultTable } from '../faultTable.ts';

@@ -3,7 +3,7 @@
  * confirm the finding and verify the fix.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
-import type { Statement } from '../../../sim/outcome/outcome.ts';
+import type { Statement } from '../../../sim/results/outcome.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { ProcessKind, Topology } from '../../../sim/topology/topology.ts';

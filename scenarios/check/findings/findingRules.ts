@@ -3,7 +3,7 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
-import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
+import { type Statement, statement } from '../../../sim/results/outcome.ts';
 import { type VariedOutcome, isEmptying } from '../races.ts';
 import { assuming } from '../variants.ts';
 import { rowChanges } from '../rowChanges.ts';

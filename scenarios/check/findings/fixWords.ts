@@ -1,6 +1,6 @@
 /** The text that describes a fix and its rollout in the terminal, Markdown, the web UI and the patch file. */
 import { type Said, said } from '../../../engine/core/said.ts';
-import type { Statement } from '../../../sim/outcome/outcome.ts';
+import type { Statement } from '../../../sim/results/outcome.ts';
 import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
 import type { Finding, Rollout, FindingSeverity, FixDecision } from './finding.ts';
 

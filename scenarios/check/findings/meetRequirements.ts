@@ -7,7 +7,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
-import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
+import { type Statement, statement } from '../../../sim/results/outcome.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 import { listed } from '../../../sim/text/wording.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';

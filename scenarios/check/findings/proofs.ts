@@ -4,7 +4,7 @@ import type { PlanEntry } from '../../../sim/scenario.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
 import { type ProcessSpec, type Topology, hostOf } from '../../../sim/topology/topology.ts';
-import { described, extentPhrase } from '../../../sim/text/wording.ts';
+import { described, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { at } from '../../authoring/plan.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { FAULT_MS, caseScenario, withinOf } from '../caseScenario.ts';

@@ -5,7 +5,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import type { Interruption, SizeCause } from '../../../sim/outcome/outcome.ts';
+import type { Interruption, SizeCause } from '../../../sim/results/outcome.ts';
 import { sizeFacts } from '../../../sim/outcome/runSummary.ts';
 import { amountText, duration, rateText } from '../../../sim/text/wording.ts';
 import { directiveBytes } from '../../../sim/topology/memorySizes.ts';

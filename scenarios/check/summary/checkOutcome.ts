@@ -15,7 +15,7 @@ import {
   type SummaryLine,
   notMeasured,
   statement,
-} from '../../../sim/outcome/outcome.ts';
+} from '../../../sim/results/outcome.ts';
 import { runOmissionsOf, scopeOf, withRunOmissions } from '../../../sim/outcome/scope.ts';
 import {
   type Severity,
@@ -25,16 +25,15 @@ import {
   redundancySeverity,
   worstOf,
 } from '../../../sim/outcome/severity.ts';
+import { duration, listed } from '../../../sim/text/wording.ts';
 import {
   described,
   downtimePhrase,
-  duration,
   extentPhrase,
-  listed,
   scopePhrase,
   speedPhrases,
   unmodelledPhrases,
-} from '../../../sim/text/wording.ts';
+} from '../../../sim/results/outcomeText.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../../sim/text/phrase.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { wholeScenario } from '../caseScenario.ts';

@@ -5,10 +5,11 @@
  * Invariant: there are at most six opening lines, and each restates a row, a finding or the scope.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { type DataLoss, type Statement, type SummaryLine, statement } from '../../../sim/outcome/outcome.ts';
+import { type DataLoss, type Statement, type SummaryLine, statement } from '../../../sim/results/outcome.ts';
 import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
 import { type Phrase, type Wording, allOf } from '../../../sim/text/phrase.ts';
-import { amountText, chartPhrases, duration, extentPhrase, listed } from '../../../sim/text/wording.ts';
+import { amountText, duration, listed } from '../../../sim/text/wording.ts';
+import { chartPhrases, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
 import { instructionWords, isUsable } from '../findings/fixWords.ts';

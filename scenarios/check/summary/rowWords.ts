@@ -1,9 +1,10 @@
 /** Describes a row's fault, data loss and downtime for an operator, in sentences and in the short table. */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { DataLoss } from '../../../sim/outcome/outcome.ts';
+import type { DataLoss } from '../../../sim/results/outcome.ts';
 import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
-import { duration, extentPhrase } from '../../../sim/text/wording.ts';
+import { duration } from '../../../sim/text/wording.ts';
+import { extentPhrase } from '../../../sim/results/outcomeText.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type FailureFault, RESTART_MS } from '../failures.ts';
 import type { CheckRow } from '../table.ts';

@@ -1,6 +1,6 @@
 /** The lines of a check's summary about the declared dataset size. */
 import { groupBy } from '../../../sim/groupBy.ts';
-import type { Measurement, SizeCause, SizeOutcome } from '../../../sim/outcome/outcome.ts';
+import type { Measurement, SizeCause, SizeOutcome } from '../../../sim/results/outcome.ts';
 import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
 import { listed } from '../../../sim/text/wording.ts';
 import { type Headroom, headroomPhrases } from '../headroom.ts';

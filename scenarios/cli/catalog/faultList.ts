@@ -3,7 +3,7 @@ import { KINDS, type KindRow } from '../../../sim/fault/kinds.ts';
 import { type Parameter, describeParameter } from '../../../sim/schema/parameters.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, styleFor, wrap } from '../../node/io/tables.ts';
-import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 
 const documentOf = ({
   name,

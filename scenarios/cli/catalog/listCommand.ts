@@ -6,7 +6,7 @@ import { faultList } from './faultList.ts';
 import { teachesText } from '../../node/io/language.ts';
 import { checkList, targetList } from './languageLists.ts';
 import { styleFor, table } from '../../node/io/tables.ts';
-import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 
 /** Returns the URLs of the public reports, if the scenario reproduces an incident. */
 const reportsOf = (name: string): { readonly reports?: readonly string[] } => {

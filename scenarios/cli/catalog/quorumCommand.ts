@@ -21,7 +21,7 @@ import type { QuorumJob, QuorumRun } from './quorumWorker.ts';
 import { styleFor } from '../../node/io/tables.ts';
 import { WorkerPool, runAll } from '../../node/io/workerPool.ts';
 import { storedPool } from '../../node/store/storedPool.ts';
-import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 
 type Cell = QuorumJob['cell'];
 

@@ -22,7 +22,8 @@ import { type CheckFlags, type CheckOptions, parseCheckFlags } from '../options/
 import { dnsOf, dnsWords } from '../options/dnsFlags.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';
 import { showRun } from './checkShow.ts';
-import { type Detail, type Printed, checkJson, checkText } from './checkText.ts';
+import { type Detail, checkJson, checkText } from './checkText.ts';
+import type { Printed } from '../ci/printed.ts';
 import { readBaseline } from '../ci/baselineFile.ts';
 import { checkReportPaths, writeReports } from '../ci/checkReports.ts';
 import {
@@ -54,7 +55,7 @@ import { checkBinaryNames } from '../../node/binary/binaries.ts';
 import { NOTHING_OWN, type OwnModules } from '../../node/runner/ownModules.ts';
 import type { Deployment } from '../../../sim/importers/fix/withFix.ts';
 import { CannotStartError } from '../../../sim/importers/cannotStart.ts';
-import { type Unstarted, unstartedReport } from '../../authoring/unstartedReport.ts';
+import { type Unstarted, unstartedReport } from '../../check/unstartedReport.ts';
 import { judgeRequirements, parseRequirements } from '../../check/requirements.ts';
 import { CheckDisplay } from './checkDisplay.ts';
 

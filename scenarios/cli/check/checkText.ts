@@ -3,34 +3,19 @@
  * fixes changed.
  */
 import { binaryNote } from '../output/runTables.ts';
-import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type CheckTopic, summaryTexts } from '../../check/summary/checkOutcome.ts';
-import type { OpeningLine } from '../../check/summary/opening.ts';
 import { shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Style, fitted, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import { countsText, faultsText } from './faultsText.ts';
-import { findingText, findingsText, type Locate } from './findingsText.ts';
-import type { Written } from './fixedFiles.ts';
+import { findingText, findingsText } from './findingsText.ts';
 import { fixedText } from './fixedText.ts';
-import type { CheckResults } from '../output/jsonDocuments.ts';
+import type { CheckResults } from '../documents/jsonDocuments.ts';
 import { shortReport } from './shortReport.ts';
 import { listed } from '../../../sim/text/wording.ts';
 import { byHarm } from '../../check/summary/harms.ts';
-
-export interface Printed extends DeploymentCheck {
-  readonly opening: readonly OpeningLine[];
-  /** The files that `--fix` wrote. */
-  readonly written: Written;
-  /** Returns the command that shows a run of a fault case. The caller appends `--seed`. */
-  readonly show: (cell: string) => string;
-  /** The command that checks the same deployment. */
-  readonly again: string;
-  /** Whether an option that decides the exit status was given, or the check has failed. */
-  readonly isGated: boolean;
-  readonly locate: Locate;
-}
+import type { Printed } from '../ci/printed.ts';
 
 /** The level of detail of the output. `{ finding }` prints only the finding with that ID. */
 export type Detail = 'quiet' | 'brief' | 'verbose' | { readonly finding: string };

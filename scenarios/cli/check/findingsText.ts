@@ -5,11 +5,9 @@ import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
 import type { Location } from '../ci/locations.ts';
 import { listed } from '../../../sim/text/wording.ts';
+import type { Locate } from '../ci/printed.ts';
 
 const FAULTS_MAX = 8;
-
-/** Returns the locations in the user's files that a finding refers to. */
-export type Locate = (finding: Finding) => readonly Location[];
 
 export const findingsText = (style: Style, findings: readonly Finding[], locate: Locate): string =>
   `${style.colours.bold(say`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding, locate)).join('\n\n')}`;

@@ -13,19 +13,13 @@ import { quoteArgument } from '../../../sim/text/command.ts';
 import { styleFor } from '../../node/io/tables.ts';
 import { fixText, unwrittenLines } from './findingsText.ts';
 import { type Deployment, changedFiles, newPlaceFile } from '../../../sim/importers/fix/withFix.ts';
+import type { Written } from '../ci/printed.ts';
 
 /** The paths that `--fix` needs in order to write its results. */
 export interface FixTargets {
   /** The placement file; null if there is none. */
   readonly place: string | null;
   readonly patch: string;
-}
-
-/** The files that `--fix` wrote. */
-export interface Written {
-  readonly copies: readonly string[];
-  /** The patch file and the command that applies it; null if there is none. */
-  readonly patch: { readonly file: string; readonly command: string } | null;
 }
 
 export const NOTHING_WRITTEN: Written = { copies: [], patch: null };

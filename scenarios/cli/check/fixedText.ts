@@ -4,7 +4,7 @@ import { NOTHING, SHOWN_VERDICTS, shownVerdict } from '../../check/rowLabels.ts'
 import type { CheckRow } from '../../check/table.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, table, toned, wrap } from '../../node/io/tables.ts';
-import type { Printed } from './checkText.ts';
+import type { Printed } from '../ci/printed.ts';
 import { countsText, downtimeText, lossText, verdictText } from './faultsText.ts';
 import { fixText, unwrittenLines } from './findingsText.ts';
 

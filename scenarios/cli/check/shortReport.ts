@@ -5,14 +5,14 @@
 import { isRoutine } from '../../../sim/importers/warnings.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
-import { unmodelledPhrases } from '../../../sim/text/wording.ts';
+import { unmodelledPhrases } from '../../../sim/results/outcomeText.ts';
 import { type Finding, inReadingOrder } from '../../check/findings/finding.ts';
 import { cautionWords, decisionWords, instructionWords, isUsable } from '../../check/findings/fixWords.ts';
 import { rankedRows } from '../../check/summary/harms.ts';
 import { type CheckReport, shownNameOf } from '../../check/table.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
-import type { Printed } from './checkText.ts';
+import type { Printed } from '../ci/printed.ts';
 import { faultsText } from './faultsText.ts';
 import { severityText, placesText } from './findingsText.ts';
 import { shortTable } from './shortTable.ts';

@@ -20,7 +20,7 @@ import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, styleFor, table, wrap } from '../../node/io/tables.ts';
 import { versionNamed } from '../options/versionFlag.ts';
 import { Runs } from '../../check/runs.ts';
-import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 import type { OwnModules } from '../../node/runner/ownModules.ts';
 import { CheckDisplay } from './checkDisplay.ts';
 

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { type Measurement, notMeasured } from '../../../sim/outcome/outcome.ts';
+import { type Measurement, notMeasured } from '../../../sim/results/outcome.ts';
 import { type Field, either, hasField, orNull } from '../../../sim/schema/field.ts';
 import { flag, number, text } from '../../../sim/schema/parameters.ts';
 import { readingFile } from '../../../sim/schema/problems.ts';
@@ -25,17 +25,7 @@ import { quoteArgument } from '../../../sim/text/command.ts';
 import { proxiesWithoutOrigins } from '../../../sim/topology/proxies.ts';
 import { KNOWN_BEFORE, KNOWN_NOW, isOfEarlierRules } from './knownChecks.ts';
 import { without } from '../../../sim/topology/editProcess.ts';
-
-/** The inputs of a check, for later comparisons. */
-export interface CheckInputs {
-  /** A hash of the simulated deployment that ignores its file names, or `null` if applications ran. */
-  readonly fingerprint: string | null;
-  readonly firstSeed: number;
-  /** The IDs of the findings whose search was completed. */
-  readonly rules: readonly string[];
-  /** The findings and invariants that this release has, whether or not they were evaluated. */
-  readonly known: readonly string[];
-}
+import type { CheckInputs } from '../documents/baselineDocument.ts';
 
 /** The saved result of an earlier check, with which the current check is compared. */
 export interface Baseline {

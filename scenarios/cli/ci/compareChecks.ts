@@ -6,59 +6,18 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
-import { type Scope, type Statement, statement } from '../../../sim/outcome/outcome.ts';
+import { type Scope, statement } from '../../../sim/results/outcome.ts';
 import { amountText, duration, listed, rateText } from '../../../sim/text/wording.ts';
 import { SPEED_NAMES } from '../../../sim/topology/size.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import type { Finding } from '../../check/findings/finding.ts';
 import { type Requirements, judgeRequirements, parseRequirements } from '../../check/requirements.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
-import type { Baseline, CheckInputs } from './baselineFile.ts';
-import {
-  type EarlierRows,
-  type RowChange,
-  TOLERANCE,
-  faultKindOf,
-  rowChanges,
-  worstRows,
-} from '../../check/rowChanges.ts';
+import type { Baseline } from './baselineFile.ts';
+import type { Change, CheckInputs, Comparison, Gap } from '../documents/baselineDocument.ts';
+import { type EarlierRows, TOLERANCE, faultKindOf, rowChanges, worstRows } from '../../check/rowChanges.ts';
 import { isOfEarlierRules, violatesOnlyUnknown } from './knownChecks.ts';
 import { byHarm } from '../../check/summary/harms.ts';
-
-/** A regression or an improvement. Its text continues "This change …". */
-export interface Change extends Statement {
-  readonly kind: RowChange['kind'] | 'finding' | 'requirement' | 'unserved';
-  /** The name of the fault, the id of the finding, or the requirement. */
-  readonly subject: string;
-}
-
-/** Faults or findings that could not be compared with their own earlier result. */
-export interface Gap extends Statement {
-  readonly kind:
-    | 'added'
-    | 'removed'
-    | 'notInBaseline'
-    | 'notSelected'
-    | 'notRun'
-    | 'unknown'
-    | 'findings'
-    | 'invariants'
-    | 'sampling'
-    | 'size'
-    | 'rollout';
-  readonly names: readonly string[];
-}
-
-/** The result of a comparison with a baseline. */
-export interface Comparison {
-  readonly file: string;
-  readonly tolerance: typeof TOLERANCE;
-  /** The number of faults that were compared. */
-  readonly compared: number;
-  readonly regressions: readonly Change[];
-  readonly improvements: readonly Change[];
-  readonly gaps: readonly Gap[];
-}
 
 /** The current check, which is compared with the baseline. */
 export interface Present extends Pick<DeploymentCheck, 'report' | 'required'> {

@@ -5,7 +5,7 @@
 import { inWords } from '../../../sim/text/phrase.ts';
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
 import { pathFrom } from '../../node/io/files.ts';
-import type { Printed } from '../check/checkText.ts';
+import type { Printed } from './printed.ts';
 import type { ConfigFile } from './configFile.ts';
 import type { Gate, JudgedFinding } from './gate.ts';
 import type { Location, Locator } from './locations.ts';

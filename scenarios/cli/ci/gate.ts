@@ -6,15 +6,16 @@
  * baseline already had do not fail the check.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
+import { type Statement, statement } from '../../../sim/results/outcome.ts';
 import { listed } from '../../../sim/text/wording.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type Finding, type FindingSeverity, urgencyOf } from '../../check/findings/finding.ts';
 import { FINDING_RULES, isAdvisory } from '../../check/findings/findingRules.ts';
-import { type Baseline, type CheckInputs, inputsOf } from './baselineFile.ts';
-import { type Comparison, compareChecks } from './compareChecks.ts';
+import { type Baseline, inputsOf } from './baselineFile.ts';
+import type { CheckInputs, Comparison } from '../documents/baselineDocument.ts';
+import { compareChecks } from './compareChecks.ts';
 import type { Acceptance } from './configFields.ts';
-import type { GateResults } from '../output/jsonDocuments.ts';
+import type { GateResults } from '../documents/jsonDocuments.ts';
 
 /** The rules that decide whether a check passes, in addition to the options of the check itself. */
 export interface GateRules {

@@ -1,12 +1,12 @@
 /** The last lines of `check`: accepted findings, the comparison with the baseline, and why the check passes or fails. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
-import type { Statement } from '../../../sim/outcome/outcome.ts';
+import type { Statement } from '../../../sim/results/outcome.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
-import type { Comparison } from './compareChecks.ts';
+import type { Comparison } from '../documents/baselineDocument.ts';
 import type { Gate } from './gate.ts';
 
 const CHANGES_MAX = 12;

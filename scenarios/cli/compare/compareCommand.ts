@@ -10,7 +10,8 @@ import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import { type Input, loadInputs } from '../options/inputs.ts';
 import { WORKERS_MAX, parseCount, parseSeed } from '../options/options.ts';
 import { progressBar } from '../output/progress.ts';
-import { type Column, type Comparison, type MeasuredRun, compareWorlds } from './comparison.ts';
+import { type Column, type MeasuredRun, compareWorlds } from './comparison.ts';
+import type { Comparison } from '../documents/compareDocument.ts';
 import { comparisonText } from './comparisonText.ts';
 import { type Programs, findPrograms } from '../../node/real/programs.ts';
 import type { VirtualJob } from './compareWorker.ts';
@@ -22,7 +23,7 @@ import { styleFor } from '../../node/io/tables.ts';
 import { WorkerPool } from '../../node/io/workerPool.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
-import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 
 export interface CompareFlags {
   readonly runs?: string;

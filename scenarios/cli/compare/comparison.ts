@@ -10,7 +10,8 @@
 import type { Tolerance, Verdict } from '../../../sim/scenario.ts';
 import type { Figures } from '../../node/real/figures.ts';
 import { type PartOrders, partsOf, orderDifferences } from './orders.ts';
-import { type SlowRuns, slowRunsLine, slowRunsOf } from './slowRuns.ts';
+import { slowRunsLine, slowRunsOf } from './slowRuns.ts';
+import type { Comparison, FigureRow, Margins, Spread, VerdictRow } from '../documents/compareDocument.ts';
 
 /** The results of one run that are compared between environments. */
 export interface MeasuredRun {
@@ -26,61 +27,6 @@ export interface Column {
   /** The name of the environment, such as `virtual` or `real`. */
   readonly world: string;
   readonly runs: readonly MeasuredRun[];
-}
-
-export interface Spread {
-  readonly runs: number;
-  readonly min: number;
-  readonly median: number;
-  readonly max: number;
-}
-
-export interface FigureRow {
-  readonly name: string;
-  readonly unit: 'ms' | '%';
-  /** The distribution in each environment, or `null` if no run measured the metric. */
-  readonly spreads: Readonly<Record<string, Spread | null>>;
-  /** The difference between each environment's median and that of the first. */
-  readonly differences: Readonly<Record<string, number>>;
-  /** The percentage of the first environment's runs that do not exceed each other environment's median. */
-  readonly ranks: Readonly<Record<string, number>>;
-  /** The smallest difference between medians that this number of runs can detect. */
-  readonly smallestShown: Readonly<Record<string, number>>;
-  readonly differs: boolean;
-}
-
-export interface VerdictRow {
-  readonly name: string;
-  /** The number of runs with each verdict, by environment. */
-  readonly counts: Readonly<Record<string, Readonly<Record<string, number>>>>;
-  readonly differs: boolean;
-}
-
-type Margins = Required<Omit<Tolerance, 'slowMs'>>;
-
-export interface Comparison {
-  /** The name of the scenario. */
-  readonly scenario: string;
-  /** The environments, such as `virtual` and `real`. The others are compared with the first. */
-  readonly worlds: readonly string[];
-  /** How far medians may differ. */
-  readonly tolerance: Margins;
-  /** One row for each invariant. */
-  readonly verdicts: readonly VerdictRow[];
-  /** One row for each metric. */
-  readonly figures: readonly FigureRow[];
-  /** Counts of slow runs, if the scenario sets `slowMs`. The durations in `figures` then exclude those runs. */
-  readonly slowRuns?: SlowRuns;
-  /** The order of events for each role, by environment. */
-  readonly orders: readonly { readonly part: string; readonly orders: Readonly<Record<string, readonly string[]>> }[];
-  /** The steps that an environment could not perform. */
-  readonly notDone: readonly string[];
-  /** Why there was nothing to compare, or `null`. */
-  readonly untested: string | null;
-  /** One line for each difference. Empty if the environments agree. */
-  readonly differences: readonly string[];
-  /** Whether the environments agree. */
-  readonly ok: boolean;
 }
 
 /** The default tolerance, which a scenario can override. */

@@ -1,7 +1,8 @@
 /** Formats a comparison of environments: metrics side by side, verdicts, event orders and the differences. */
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
-import { type Comparison, type FigureRow, type Spread, rounded } from './comparison.ts';
+import { rounded } from './comparison.ts';
+import type { Comparison, FigureRow, Spread } from '../documents/compareDocument.ts';
 
 export const comparisonText = (style: Style, comparison: Comparison, isQuiet: boolean): string => {
   const { colours } = style;

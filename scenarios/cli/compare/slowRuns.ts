@@ -2,23 +2,11 @@
  * Compares how often runs are slow, for scenarios whose median is uninformative because a run either loses an election
  * or does not. Two proportions differ if Fisher's exact test (two-sided) is significant at the 5 % level.
  */
+import type { SlowCount, SlowRuns } from '../documents/compareDocument.ts';
 
 const SIGNIFICANCE = 0.05;
 /** The relative tolerance within which Fisher's test treats two contingency tables as equally likely. */
 const ROUNDING = 1e-9;
-
-export interface SlowCount {
-  readonly slow: number;
-  readonly runs: number;
-}
-
-export interface SlowRuns {
-  readonly aboveMs: number;
-  /** The slow runs in each environment. */
-  readonly counts: Readonly<Record<string, SlowCount>>;
-  /** Whether the percentage of slow runs in some environment differs from that in the first. */
-  readonly differs: boolean;
-}
 
 interface Outages {
   readonly world: string;

@@ -10,7 +10,7 @@ import { parseGivenTime } from '../../../sim/logs/logTime.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { say } from '../../node/io/language.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
-import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 import { readSinglePage, withLogReport } from '../output/singlePage.ts';
 import { styleFor } from '../../node/io/tables.ts';
 import { limitsText, reportText } from './explainText.ts';

@@ -1,7 +1,8 @@
 /** Prints the results of a search and writes its output files. Used by `explore` and `merge`. */
 import { githubLines, junitText } from '../output/ciReports.ts';
 import type { Search } from '../options/exploreOptions.ts';
-import { type ExploreReport, exploreReport } from './exploreReport.ts';
+import { exploreReport } from './exploreReport.ts';
+import type { ExploreReport } from '../documents/exploreDocument.ts';
 import type { Explored } from './exploreRun.ts';
 import { comparisonText, exploreText } from './exploreText.ts';
 import { say, worded } from '../../node/io/language.ts';

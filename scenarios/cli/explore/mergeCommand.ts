@@ -17,7 +17,8 @@ import { type OwnCode, differentBinaries, ownCode, settingsOf } from '../../node
 import { ownModules } from '../../node/runner/ownModules.ts';
 import { ExploreProgress } from '../output/progress.ts';
 import { hasRuns } from '../run/runsPart.ts';
-import { type ShardPart, readShardPart } from './shardPart.ts';
+import { readShardPart } from './shardPart.ts';
+import type { ShardPart } from '../documents/exploreDocument.ts';
 import { type Told, shardDocuments, shardsOf } from '../run/shardReports.ts';
 import { shrinkGroups } from './shrinkGroups.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';

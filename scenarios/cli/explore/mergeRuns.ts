@@ -2,7 +2,8 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { printCampaign } from '../run/campaignOutput.ts';
-import { type CampaignReport, campaignReport } from '../run/campaignReport.ts';
+import { campaignReport } from '../run/campaignReport.ts';
+import type { CampaignReport } from '../documents/campaignDocument.ts';
 import type { ExploreOptions } from '../options/exploreOptions.ts';
 import { readRunsPart } from '../run/runsPart.ts';
 import { type ShardDocument, shardsOf } from '../run/shardReports.ts';

@@ -4,7 +4,7 @@
  *
  * Invariant: reading a shard report loads no code. Reports are untrusted, and are validated like saved runs.
  */
-import { type CampaignState, setupDigest } from '../../../sim/explore/campaignState.ts';
+import { setupDigest } from '../../../sim/explore/campaignState.ts';
 import type { CampaignSetup } from '../../../sim/explore/campaign.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { withRecordedTimers } from '../../../sim/machine/timers.ts';
@@ -12,8 +12,8 @@ import { type SavedRun, readSavedRun, saveRun } from '../../index.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import type { Explored } from './exploreRun.ts';
-import { type OwnCode, ownCode, settingsOf } from '../../node/runner/ownCode.ts';
-import { type ShardHead, readShard } from '../run/shardReports.ts';
+import { ownCode, settingsOf } from '../../node/runner/ownCode.ts';
+import { readShard } from '../run/shardReports.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
 import { ANYTHING, TEXT, like, listOf } from '../../../sim/schema/stored.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
@@ -21,21 +21,7 @@ import { readingFile } from '../../../sim/schema/problems.ts';
 import { made, orNull } from '../../../sim/schema/field.ts';
 import { flag } from '../../../sim/schema/parameters.ts';
 import { STATE, classLike } from '../../../sim/explore/campaignFile.ts';
-
-export interface ShardPart extends ShardHead {
-  /** The target of the search, as given on the command line. */
-  readonly target: string;
-  readonly own: readonly OwnCode[];
-  readonly shrinks: boolean;
-  /** The scenario, as a saved run. */
-  readonly run: SavedRun;
-  /** Whether the scenario came from the `--resume` file, and differs from the one that `target` loads now. */
-  readonly isStored?: boolean;
-  /** The state of the search, as far as `merge` needs it. */
-  readonly state: CampaignState;
-  /** The shrunk run for each group of failures. */
-  readonly shrunk: readonly (ShrunkFailure | null)[];
-}
+import type { ShardPart } from '../documents/exploreDocument.ts';
 
 const OWN_MAX = 1000;
 

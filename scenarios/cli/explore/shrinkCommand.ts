@@ -30,7 +30,7 @@ import { Outputs, checkOutputDirectory } from '../../node/io/outputs.ts';
 import { ownModules } from '../../node/runner/ownModules.ts';
 import { type Runner, runnerFor } from '../../node/runner/runWith.ts';
 import { seconds, styleFor, table } from '../../node/io/tables.ts';
-import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 import { type BinaryFlags, binariesOf } from '../options/binaryFlags.ts';
 
 export interface ShrinkFlags extends AppFlags, BinaryFlags {

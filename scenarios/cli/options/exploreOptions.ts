@@ -10,7 +10,8 @@ import type { AgainstFlags } from './againstFlags.ts';
 import type { AppFlags } from './appFlags.ts';
 import type { BinaryFlags } from './binaryFlags.ts';
 import type { RunWith } from '../../node/runner/runWith.ts';
-import { durationMsOf, type Shard, WORKERS_MAX, parseCount, parseSeed, parseShard } from './options.ts';
+import { WORKERS_MAX, durationMsOf, parseCount, parseSeed, parseShard } from './options.ts';
+import type { Shard } from '../documents/campaignDocument.ts';
 
 /** The raw flags of `explore`, as parsed by commander. */
 export interface ExploreFlags extends AppFlags, BinaryFlags, AgainstFlags {

@@ -7,6 +7,7 @@ import { OMISSION_NAMES, type OmissionName } from '../../../sim/topology/topolog
 import { type RunGate, parseRunRequirements } from '../../check/runRequirements.ts';
 import type { AppFlags } from './appFlags.ts';
 import type { BinaryFlags } from './binaryFlags.ts';
+import type { Shard } from '../documents/campaignDocument.ts';
 
 /** The maximum number of runs in a campaign. */
 const RUNS_MAX = 10_000_000;
@@ -41,12 +42,6 @@ export interface RunFlags extends AppFlags, BinaryFlags {
   readonly json?: boolean;
   readonly quiet?: boolean;
   readonly verbose?: boolean;
-}
-
-export interface Shard {
-  /** The number of this shard, starting at 1. */
-  readonly index: number;
-  readonly count: number;
 }
 
 export interface RunOptions {

@@ -1,7 +1,7 @@
 /** The application section of a run report: a column of metrics for each instance, its errors and its output. */
-import { downtimePhrase } from '../../../sim/text/wording.ts';
+import { downtimePhrase } from '../../../sim/results/outcomeText.ts';
 import type { AppReport, RunReport } from '../../../sim/report.ts';
-import type { Downtime, Measurement } from '../../../sim/outcome/outcome.ts';
+import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
 import type { Column } from '../../../sim/outcome/appFigures.ts';
 import { figureRows, sideBySide } from './appFigures.ts';
 import { appOutputText } from './appOutputText.ts';

@@ -2,7 +2,7 @@
  * Formats the chain of events that led a failover attempt to a promotion or stopped it. The web UI shows the same
  * chain.
  */
-import type { RunExplanation } from '../../../sim/story/step.ts';
+import type { RunExplanation } from '../../../sim/results/explanation.ts';
 import { stepPhrases } from '../../../sim/story/stepWords.ts';
 import { whyOf } from '../../../sim/story/why.ts';
 import type { ClusterFailoverReport, FailoverReport, RunReport } from '../../../sim/report.ts';

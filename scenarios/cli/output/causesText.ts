@@ -5,8 +5,8 @@
 import type { RunReport } from '../../../sim/report.ts';
 import { duration, listed } from '../../../sim/text/wording.ts';
 import { capitalised } from '../../../sim/why/causeWords.ts';
-import type { Causes, ChangeReport, Experiment } from '../../../sim/why/causes.ts';
-import { type Observation, worsened } from '../../../sim/why/observation.ts';
+import type { Causes, ChangeReport, Experiment, Observation } from '../../../sim/results/experiments.ts';
+import { worsened } from '../../../sim/why/observation.ts';
 import { lineCount } from '../../node/io/accountText.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
 import { type Style, grouped, indent, plural, table, wrap } from '../../node/io/tables.ts';

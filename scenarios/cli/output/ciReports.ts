@@ -5,7 +5,7 @@
  * Source: "Workflow commands for GitHub Actions" (escaping of messages and properties).
  */
 import builderOf, { type Builder, type TestCase } from 'junit-report-builder';
-import type { ExploreReport, FailedRow } from '../explore/exploreReport.ts';
+import type { ExploreReport, FailedRow } from '../documents/exploreDocument.ts';
 
 /** The JUnit package exports the builder directly, although its types declare it as a `default` property. */
 const module = builderOf as unknown as Builder;

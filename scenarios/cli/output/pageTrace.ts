@@ -8,7 +8,7 @@ import { passwordsOf } from '../../../sim/secrets/passwordPlaces.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { MessageDecoder } from '../../../sim/trace/messageDecoder.ts';
-import type { TraceRecord, TraceSink } from '../../../sim/trace/traceEvent.ts';
+import type { TraceRecord, TraceSink } from '../../../sim/time/traceEvent.ts';
 import { TraceWriter } from '../../../sim/trace/traceWriter.ts';
 import type { SavedRun } from '../../index.ts';
 

@@ -2,12 +2,13 @@
 import stringWidth from 'string-width';
 import { plainFailures } from '../../../sim/run/failures.ts';
 import { LATE_MS, covers } from '../../../sim/outcome/spans.ts';
-import type { RunOutcome } from '../../../sim/outcome/outcome.ts';
+import type { RunOutcome } from '../../../sim/results/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 import { allOf, phrase } from '../../../sim/text/phrase.ts';
-import { amountText, chartPhrases } from '../../../sim/text/wording.ts';
+import { amountText } from '../../../sim/text/wording.ts';
+import { chartPhrases } from '../../../sim/results/outcomeText.ts';
 import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
 import { harmsIn, observe } from '../../../sim/why/observation.ts';
 import { incidents } from '../../catalog/incidents/index.ts';

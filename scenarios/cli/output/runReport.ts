@@ -5,7 +5,7 @@
  * Invariant: only events and the chart are cut to fit the line limit, never failures, unmodelled parts or assumptions.
  */
 import { untestedPhrases } from '../../../sim/run/judge.ts';
-import type { RunTopic } from '../../../sim/outcome/outcome.ts';
+import type { RunTopic } from '../../../sim/results/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';

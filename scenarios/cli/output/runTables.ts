@@ -7,15 +7,15 @@ import { isWithin } from '../../../sim/run/judge.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
 import type { LostWrite, RunReport } from '../../../sim/report.ts';
-import type { ClientSpec, Locator, ResolvedScenario, Verdict } from '../../../sim/scenario.ts';
+import type { ClientSpec, ResolvedScenario, Verdict } from '../../../sim/scenario.ts';
+import type { Locator } from '../../../sim/topology/serviceWay.ts';
 import { partsOf } from '../../../sim/topology/clusterSetup.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { appsText } from './appText.ts';
 import { clientsText } from './clientText.ts';
 import { inTheirWords, say, targetText, worded } from '../../node/io/language.ts';
-import type { Style } from '../../node/io/tables.ts';
+import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import { failoversText, sentinelsText, watchText } from './sentinelReport.ts';
-import { grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import { allProcesses, serversBehind } from '../../../sim/topology/proxies.ts';
 import { evidenceText } from '../../node/io/evidenceText.ts';
 

@@ -1,6 +1,6 @@
 /** A run drawn in the terminal: a lane for each data node that changes, and one for each group of clients. */
 import stringWidth from 'string-width';
-import type { ClientGroup, NodeHistory, NodeState, Span } from '../../../sim/outcome/outcome.ts';
+import type { ClientGroup, NodeHistory, NodeState, Span } from '../../../sim/results/outcome.ts';
 import { endOf } from '../../../sim/outcome/spans.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { ClientSpec } from '../../../sim/scenario.ts';

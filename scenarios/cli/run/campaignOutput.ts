@@ -1,5 +1,6 @@
 /** Prints the result of `run --seeds`, whether it ran locally or was merged from shards. */
-import { type CampaignReport, campaignHarm, campaignText } from './campaignReport.ts';
+import { campaignHarm, campaignText } from './campaignReport.ts';
+import type { CampaignReport } from '../documents/campaignDocument.ts';
 import { say } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { plural, styleFor } from '../../node/io/tables.ts';

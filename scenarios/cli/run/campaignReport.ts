@@ -2,14 +2,13 @@
 import { addExcuse } from '../../../sim/explore/campaign.ts';
 import { plainFailure } from '../../../sim/run/failures.ts';
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
-import { type Distribution, distribution, histogram, tallyOf } from '../../../sim/explore/histogram.ts';
-import { FIGURES, type FigureName } from '../../../sim/outcome/figures.ts';
+import { distribution, histogram, tallyOf } from '../../../sim/explore/histogram.ts';
+import { FIGURES } from '../../../sim/outcome/figures.ts';
+import type { FigureName } from '../../../sim/results/figureName.ts';
 import { excuseText } from '../output/excuseText.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
-import type { RunsPart } from './runsPart.ts';
-import type { Style } from '../../node/io/tables.ts';
-import { grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
+import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import { caveatLines } from '../output/caveatText.ts';
@@ -17,70 +16,10 @@ import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
 import { APP_FIGURES, sum } from '../../../sim/outcome/appFigures.ts';
 import { figureText } from '../output/appFigures.ts';
 import { capitalised } from '../../../sim/why/causeWords.ts';
+import type { CampaignReport, FigureSpread, SometimesRow, ViolatedCheck } from '../documents/campaignDocument.ts';
 
 /** The maximum number of failed seeds in the text report. The JSON document lists them all. */
 const FAILED_SHOWN_MAX = 10;
-
-/** The distribution of a metric over the runs that measured it. */
-export interface FigureSpread extends Distribution {
-  readonly runs: number;
-  /** The first seed with the greatest value. */
-  readonly seed: number;
-}
-
-export interface ViolatedCheck {
-  readonly check: string;
-  readonly runs: number;
-  /** The first seed that violates the invariant. */
-  readonly seed: number;
-}
-
-export interface SometimesRow {
-  readonly name: string;
-  /** The number of runs in which the assertion was true. */
-  readonly runs: number;
-  /** The first seed for which the assertion was true, or `null`. */
-  readonly seed: number | null;
-}
-
-export interface CampaignReport {
-  /** The name of the scenario. */
-  readonly scenario: string;
-  /** The number of runs. */
-  readonly runs: number;
-  /** Whether every run met its expectations, and each `sometimes` assertion was true in some run. */
-  readonly ok: boolean;
-  /** The number of lost writes per run. */
-  readonly lost: Distribution;
-  /** The distribution of the runs' `unavailableMs`. For downtime, see `downtimeMs` in `figures`. */
-  readonly unavailableMs: Distribution;
-  /**
-   * The number of runs that lost acknowledged writes, and of runs whose `lost` or `downtimeMs` is only a lower bound.
-   */
-  readonly outcomes: Readonly<Record<'lostData' | Caveat, number>>;
-  /** The seeds of the failed runs. */
-  readonly failed: readonly number[];
-  /** The distribution of each metric, by its name. */
-  readonly figures: Readonly<Partial<Record<FigureName, FigureSpread>>>;
-  /** The metrics of all applications together; null if some run did not measure one. Absent without applications. */
-  readonly apps?: Readonly<Record<string, FigureSpread | null>>;
-  /** The violated invariants, most frequent first, including expected violations. */
-  readonly violated: readonly ViolatedCheck[];
-  /** The `sometimes` assertions. Absent if there are none. */
-  readonly sometimes?: readonly SometimesRow[];
-  /** The `sometimes` assertions that were true in no run. */
-  readonly neverTrue?: readonly string[];
-  /** The number of lost writes that no rule explains, in all runs. */
-  readonly bugs: number;
-  /** Violations that are expected unavailability, grouped by reason. */
-  readonly excuses: readonly ExcuseGroup[];
-  /** The simulated time of all runs. */
-  readonly virtualMs: number;
-  /** The real time that the campaign took. */
-  readonly wallMs: number;
-  /** With `--shard`: the input for `faultline merge`. */
-  readonly shard?: RunsPart;
-}
 
 /**
  * Builds the report of a campaign. `isWhole` is false for a shard, which must not fail on a `sometimes` assertion that

@@ -21,7 +21,7 @@ import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
 import { placedMessage } from '../../node/app/js/ownErrors.ts';
 import { type Outcome, runInputs, runOnce } from './runCommand.ts';
 import { runnerFor } from '../../node/runner/runWith.ts';
-import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 
 export const replayCommand = async (path: string, flags: RunFlags): Promise<number> => {
   const { saved, input, otherServers: binaries } = await loadReplay(path, flags);

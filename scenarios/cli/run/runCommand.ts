@@ -12,7 +12,7 @@ import { expandScenario, verifyScenario } from '../../../sim/index.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { causeLines } from '../output/causesText.ts';
 import type { RunReport } from '../../../sim/report.ts';
-import { SHOWN_EVENTS_MAX } from '../../../sim/trace/traceEvent.ts';
+import { SHOWN_EVENTS_MAX } from '../../../sim/time/traceEvent.ts';
 import { failureClasses } from '../../../sim/explore/failureClass.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.ts';

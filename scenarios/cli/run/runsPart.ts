@@ -4,21 +4,12 @@ import { buildName } from '../../node/io/buildName.ts';
 import type { CampaignSetup } from './campaign.ts';
 import type { RunOptions } from '../options/options.ts';
 import { ownCode, settingsOf } from '../../node/runner/ownCode.ts';
-import { type ShardHead, readShard } from './shardReports.ts';
+import { readShard } from './shardReports.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import { count, like, listOf } from '../../../sim/schema/stored.ts';
 import { readingFile } from '../../../sim/schema/problems.ts';
 import { flag, number } from '../../../sim/schema/parameters.ts';
-
-export interface ShardRun extends CampaignRun {
-  /** For a failed run: the command that reproduces it. */
-  readonly replay?: string;
-}
-
-export interface RunsPart extends ShardHead {
-  readonly wallMs: number;
-  readonly runs: readonly ShardRun[];
-}
+import type { RunsPart } from '../documents/campaignDocument.ts';
 
 const RUNS_MAX = 10_000_000;
 const DIGITS = 16;

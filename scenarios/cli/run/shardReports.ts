@@ -4,27 +4,15 @@ import { said } from '../../../engine/core/said.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
-import { type OwnCode, differentBinaries } from '../../node/runner/ownCode.ts';
-import type { Shard } from '../options/options.ts';
+import { differentBinaries } from '../../node/runner/ownCode.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { ANYTHING, TEXT, count, record } from '../../../sim/schema/stored.ts';
 import type { Fields } from '../../../sim/schema/field.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
+import type { ShardHead } from '../documents/campaignDocument.ts';
 
 /** The maximum size of a shard report. It is large because the shard of a campaign lists every run. */
 const REPORT_BYTES_MAX = 500 * 1024 * 1024;
-
-/** The fields that identify a shard and the search that it belongs to. */
-export interface ShardHead extends Shard {
-  readonly build: string;
-  /** The first seed of the search. `seeds` is the total number of runs across all shards. */
-  readonly seed: number;
-  readonly seeds: number;
-  /** A hash of the other settings that all shards must share. */
-  readonly search: string;
-  /** The custom code and the binaries, if the report lists them. */
-  readonly own?: readonly OwnCode[];
-}
 
 /** The unvalidated `shard` field of a report, with its file and scenario names. */
 export interface ShardDocument {

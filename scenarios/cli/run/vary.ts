@@ -8,7 +8,7 @@ import { said } from '../../../engine/core/said.ts';
 import { runScenario } from '../../../sim/index.ts';
 import { FIGURES } from '../../../sim/outcome/figures.ts';
 import { worstDowntime } from '../../../sim/outcome/availability.ts';
-import type { Downtime, Measurement, RunOutcome } from '../../../sim/outcome/outcome.ts';
+import type { Downtime, Measurement, RunOutcome } from '../../../sim/results/outcome.ts';
 import { compareSeverity, downtimeSeverity } from '../../../sim/outcome/severity.ts';
 import { type RunGate, gated } from '../../check/runRequirements.ts';
 import type { RunReport } from '../../../sim/report.ts';
@@ -30,50 +30,14 @@ import { holdsSecret } from '../../node/app/js/appSecrets.ts';
 import { appWorkloads } from '../../node/app/js/appWorkload.ts';
 import { figureRows, sideBySide } from '../output/appFigures.ts';
 import { APP_FIGURES, type AppFigure, type Column, UNKNOWN, sum, together } from '../../../sim/outcome/appFigures.ts';
-import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import type { JsonDocuments } from '../documents/jsonDocuments.ts';
+import type { VariedRow } from '../documents/campaignDocument.ts';
 
 export interface Variation {
   readonly name: string;
   /** Returns the input's scenario for a value. Absent if `name` is an environment variable. */
   readonly apply?: (input: Input, value: string) => ResolvedScenario;
   readonly values: readonly string[];
-}
-
-/**
- * The results for one value, over all instances and seeds. Times are medians over the seeds, for the most affected
- * instance.
- */
-export interface VariedRow {
-  readonly value: string;
-  /** The applications' metrics, by name. */
-  readonly figures: Readonly<Record<string, number>>;
-  readonly commands: number;
-  readonly answered: number;
-  readonly errors: number;
-  readonly unanswered: number;
-  readonly sentAgain: number;
-  /**
-   * The application's outage time. An outage that never ended counts until the end of the run; prefer `appDowntime`.
-   */
-  readonly outageMs: number;
-  /**
-   * The downtime of the most affected instance: the median over the seeds, or the worst result if that has no measured
-   * duration. Absent without applications.
-   */
-  readonly appDowntime?: Measurement<Downtime>;
-  /** The downtime of the runs as a whole, aggregated over the seeds like `appDowntime`. */
-  readonly downtime: Measurement<Downtime>;
-  /** With `--require`: the number of runs that did not meet the requirements. */
-  readonly unmetRuns?: number;
-  /** When versions or delays are compared: the metrics of the runs, by name. */
-  readonly run?: Readonly<Record<string, number>>;
-  /** When versions are compared: the settings that this version ignores. */
-  readonly warnings?: readonly string[];
-  readonly unmodelled?: readonly string[];
-  /** The number of runs that did not meet the scenario's expectations. */
-  readonly failedRuns: number;
-  /** The last line that each instance printed in the first run. */
-  readonly said: readonly string[];
 }
 
 const VALUES_MAX = 50;

@@ -1,6 +1,7 @@
 /** `--why`: runs the experiments and shows their progress. */
 import type { RunReport } from '../../../sim/report.ts';
-import { type Causes, searchCauses } from '../../../sim/why/causes.ts';
+import { searchCauses } from '../../../sim/why/causes.ts';
+import type { Causes } from '../../../sim/results/experiments.ts';
 import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
 import { runTrials } from '../../node/runner/trials.ts';
 import type { Input } from '../options/inputs.ts';

@@ -13,7 +13,7 @@ import { AWAITED } from '../../node/live/waits.ts';
 import { durationMsOf } from '../options/options.ts';
 import { seconds } from '../../node/io/tables.ts';
 import { registered } from './registry.ts';
-import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 
 export interface InjectFlags {
   readonly url?: string;

@@ -4,7 +4,7 @@
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { SHOWN_EVENTS_MAX } from '../../../sim/trace/traceEvent.ts';
+import { SHOWN_EVENTS_MAX } from '../../../sim/time/traceEvent.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
 import { savedRunText } from '../../index.ts';

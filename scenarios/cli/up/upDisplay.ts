@@ -9,7 +9,7 @@ import type { LiveResult } from '../../node/live/liveResults.ts';
 import { runReportText, reportStyle } from '../output/runReport.ts';
 import { type Style, grouped, indent, seconds, styleFor, table, wrap } from '../../node/io/tables.ts';
 import type { UpFlags } from './upFlags.ts';
-import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 import { LiveText } from '../output/liveText.ts';
 
 export interface Display {

@@ -5,7 +5,7 @@
 import { basename, dirname } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { TRACE_VERSION } from '../../../sim/trace/traceEvent.ts';
+import { TRACE_VERSION } from '../../../sim/time/traceEvent.ts';
 import { importDeployment } from '../../../sim/importers/deployment/importDeployment.ts';
 import { redactSecrets, redactTopology } from '../../../sim/secrets/placeholders.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';

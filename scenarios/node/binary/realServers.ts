@@ -2,7 +2,7 @@
 import { type Bytes, ConfigError, ScenarioError, bytes, ms, said } from '../../../engine/index.ts';
 import { productName } from '../../../engine/versions.ts';
 import { type Software } from '../../../sim/machine/simProcess.ts';
-import type { BinaryRun, ServerStart } from '../../../sim/startup/binaryRun.ts';
+import type { BinaryRun, ServerStart } from '../../../sim/machine/serverProgram.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
 import { ApplicationError } from '../../../sim/app/applicationError.ts';

@@ -5,7 +5,7 @@ import Table from 'cli-table3';
 import pico from 'picocolors';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import type { SummaryLine } from '../../../sim/outcome/outcome.ts';
+import type { SummaryLine } from '../../../sim/results/outcome.ts';
 import { say, worded } from './language.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 

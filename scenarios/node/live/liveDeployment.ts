@@ -26,7 +26,7 @@ import { fullHeapMb } from '../io/heap.ts';
 import { ControlServer } from './controlServer.ts';
 import { endpointsOf } from './endpoints.ts';
 import { Judgements } from './judgements.ts';
-import type { WorkResult } from '../../../sim/app/outside/arrivals.ts';
+import type { WorkResult } from '../../../sim/results/recordings.ts';
 import { Gateway } from './gateway.ts';
 import { type LiveResult, LiveResults, completed } from './liveResults.ts';
 import type { UpOptions } from './upOptions.ts';

@@ -1,6 +1,7 @@
 /** The requests of the control API. The server and the OpenAPI description are both made from this table. */
 import { MS_PER_MINUTE } from '../../../engine/core/units.ts';
-import { WORK_NAME, WORK_RESULTS, type WorkResult } from '../../../sim/app/outside/arrivals.ts';
+import { WORK_NAME } from '../../../sim/app/outside/arrivals.ts';
+import { WORK_RESULTS, type WorkResult } from '../../../sim/results/recordings.ts';
 import type { Step } from '../../../sim/index.ts';
 import { type Fields, needed } from '../../../sim/schema/field.ts';
 import { name, target, text, whole } from '../../../sim/schema/parameters.ts';

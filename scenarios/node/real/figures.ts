@@ -2,7 +2,7 @@
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { LedgerReport, StrikeReport } from '../../../sim/report.ts';
 import { type DowntimeLengths, downtimeLengths } from '../../../sim/outcome/availability.ts';
-import type { Availability } from '../../../sim/outcome/outcome.ts';
+import type { Availability } from '../../../sim/results/outcome.ts';
 import { firstStepMsOf } from '../../../sim/outcome/partitions.ts';
 import { type LoggedLine, eventOf, ordersOf } from './eventLog.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';

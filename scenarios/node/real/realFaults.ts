@@ -8,18 +8,18 @@ import { bytes } from '../../../engine/core/bytes.ts';
 import type { AdminTask } from '../../../sim/client/cluster/clusterAdmin.ts';
 import { adminScript } from '../../../sim/fault/clusterKinds.ts';
 import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
-import { isNodeIdOf, wordsToSend } from '../../../sim/schema/commandWords.ts';
+import { type CommandWord, isNodeIdOf, wordsToSend } from '../../../sim/schema/commandWords.ts';
 import { findKind } from '../../../sim/fault/kinds.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
 import { type Report, isStranger, numberOf } from '../../../sim/fault/injection.ts';
-import type { CommandWord, PlanEntry } from '../../../sim/scenario.ts';
+import type { PlanEntry } from '../../../sim/scenario.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import type { LinkEffect } from './net/linkRules.ts';
 import type { RealMachineState } from './realMachines.ts';
 import type { LivingProcess } from './livingProcess.ts';
 import type { RealProcess } from './realProcess.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
-import type { KindName } from '../../../sim/fault/kindName.ts';
+import type { KindName } from '../../../sim/text/kindName.ts';
 
 /** The result of an executed plan step. */
 export interface RealInjection {

@@ -1,11 +1,12 @@
 /** The report of a run on real processes. It has the format of `faultline run`, with unobservable fields left empty. */
 import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
 import { judgeReads, staleness } from '../../../sim/verify/consistency/staleReads.ts';
-import type { FigureName, Measured } from '../../../sim/outcome/figures.ts';
+import type { Measured } from '../../../sim/outcome/figures.ts';
+import type { FigureName } from '../../../sim/results/figureName.ts';
 import type { History } from '../../../sim/client/history.ts';
 import type { ProbeRecord } from '../../../sim/client/probe.ts';
 import { observedAvailability } from '../../../sim/outcome/observedAvailability.ts';
-import type { Availability } from '../../../sim/outcome/outcome.ts';
+import type { Availability } from '../../../sim/results/outcome.ts';
 import { unavailableMsOf } from '../../../sim/outcome/releasedFigures.ts';
 import { inWords, phrase } from '../../../sim/text/phrase.ts';
 import type {
@@ -35,8 +36,7 @@ import { type Figures, figuresOf } from './figures.ts';
 import type { Programs } from './programs.ts';
 import type { RealAppReport } from './realApp.ts';
 import { type EndNode, type EndOfRun, judgeReal, needsOf, servingNodes } from './realChecks.ts';
-import type { UndoneEntry } from './realPlan.ts';
-import type { RealPlan } from './realPlan.ts';
+import type { RealPlan, UndoneEntry } from './realPlan.ts';
 import type { NetworkKind, WorldNetwork } from './net/worldNetwork.ts';
 
 export interface RealReport extends RunReport {

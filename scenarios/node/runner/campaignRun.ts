@@ -2,7 +2,8 @@
 import { passApplicationError } from '../../../sim/app/applicationError.ts';
 import { sometimesOf } from '../../../sim/explore/coverage.ts';
 import { type Excuse, excusesOf } from '../../../sim/explore/runSummary.ts';
-import { FIGURES, type FigureName } from '../../../sim/outcome/figures.ts';
+import { FIGURES } from '../../../sim/outcome/figures.ts';
+import type { FigureName } from '../../../sim/results/figureName.ts';
 import { type Caveat, caveatsOf } from '../../../sim/outcome/caveats.ts';
 import { type RunReport, type AppReport } from '../../../sim/report.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';

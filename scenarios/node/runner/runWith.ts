@@ -5,7 +5,7 @@
 import type { RunReport } from '../../../sim/report.ts';
 import { runScenario, runUntilConverged } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import type { TraceSink } from '../../../sim/trace/traceEvent.ts';
+import type { TraceSink } from '../../../sim/time/traceEvent.ts';
 import { judged } from './judged.ts';
 import { type OwnModules, loadOwn, type LoadedOwn } from './ownModules.ts';
 

@@ -3,7 +3,7 @@ import type { RunGate } from '../../check/runRequirements.ts';
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { Trial } from '../../../sim/why/lab.ts';
-import type { Observation } from '../../../sim/why/observation.ts';
+import type { Observation } from '../../../sim/results/experiments.ts';
 import type { CaseOutcome } from '../../check/caseRun.ts';
 import type { CheckJob } from '../../check/runs.ts';
 import { WorkerPool } from '../io/workerPool.ts';

@@ -1,7 +1,7 @@
 /** Describes how two runs with the same seed differed. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Verification } from '../../../sim/index.ts';
-import type { TapedCall } from '../../../sim/app/tape.ts';
+import type { TapedCall } from '../../../sim/results/recordings.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { Sources, modulesOf } from '../app/js/sources.ts';
 import { ownFrames } from '../app/js/ownErrors.ts';

@@ -2,7 +2,7 @@
  * Finds where two runs of one seed diverge. The simulation is deterministic, so the cause is an action of the script.
  */
 import { MICROS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { Arrival } from '../../../sim/app/outside/arrivals.ts';
+import type { Arrival } from '../../../sim/results/recordings.ts';
 import type { ExpandedScenario } from '../../../sim/index.ts';
 import { describeTarget } from '../../authoring/describeEntry.ts';
 

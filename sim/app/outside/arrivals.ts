@@ -2,7 +2,7 @@
  * Records the socket operations of a client outside the simulation as a list of arrivals. They are its only input to
  * the run, so the list reproduces the run without the client.
  */
-import { type Bytes, isBytes } from '../../../engine/core/bytes.ts';
+import { isBytes } from '../../../engine/core/bytes.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type Field, made } from '../../schema/field.ts';
@@ -10,41 +10,7 @@ import { type Parameter, name, text } from '../../schema/parameters.ts';
 import { readAs } from '../../schema/readField.ts';
 import { ANYTHING, count, listOf, record } from '../../schema/stored.ts';
 import { PROGRESS } from '../progress.ts';
-
-/** A socket operation of an external client on one of its connections, which are numbered from 0. */
-export type Arrival =
-  | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number]
-  | readonly [atMicros: number, what: 'write', connection: number, chunk: Bytes]
-  | readonly [atMicros: number, what: 'keepAlive', connection: number, idleMs: number]
-  | readonly [atMicros: number, what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number];
-
-/** A period of simulated time that was fast-forwarded, while the external client's own clock hardly moved. */
-export type Skip = readonly [fromMicros: number, toMicros: number];
-
-/** The results that a client can report for an attempt at its work. `finished` means that no attempt follows. */
-export const WORK_RESULTS = ['ok', 'failed', 'finished'] as const;
-
-/** The result of one attempt at a piece of work, as reported by the client itself. */
-export type WorkResult = readonly [atMicros: number, work: string, result: (typeof WORK_RESULTS)[number]];
-
-/** A client outside the simulation, such as a test in another language or a console. It has a machine of its own. */
-export interface OutsideSpec {
-  readonly name: string;
-  readonly zone: string;
-  /** The client's socket operations, in chronological order. */
-  readonly arrivals: readonly Arrival[];
-  /**
-   * For each arrival, a hash of everything that the client had received by then. A replay in which it receives something
-   * else stops there. Without this list, all arrivals happen whatever the replies are.
-   */
-  readonly heard?: readonly number[];
-  /** The fast-forwarded periods, which do not count as the client's downtime. */
-  readonly skipped?: readonly Skip[];
-  /** The patterns of `--progress`. */
-  readonly progress?: readonly string[];
-  /** The work results that the client reported, in chronological order. */
-  readonly results?: readonly WorkResult[];
-}
+import { type Arrival, type Skip, WORK_RESULTS, type WorkResult } from '../../results/recordings.ts';
 
 export const OUTSIDE_CLIENTS_MAX = 16;
 /** The maximum number of recorded socket operations of one external client. */

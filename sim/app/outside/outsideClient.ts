@@ -24,7 +24,8 @@ import { Later } from '../../time/simEvent.ts';
 import type { AppHost } from '../appHost.ts';
 import { PATTERNS_MAX } from '../progress.ts';
 import { DeclaredWork } from '../works.ts';
-import { ARRIVALS_MAX, type Arrival, type OutsideSpec, type Skip, type WorkResult } from './arrivals.ts';
+import { ARRIVALS_MAX } from './arrivals.ts';
+import type { Arrival, OutsideSpec, Skip, WorkResult } from '../../results/recordings.ts';
 
 /** Receives the events of a simulated connection on behalf of the external client. */
 export interface OutsideListener extends ConnectionHandlers {

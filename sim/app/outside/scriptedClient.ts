@@ -1,7 +1,7 @@
 /** A client that sends given commands at given times, as a person at a console would. */
 import { bytes, encodeCommand } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { Arrival, OutsideSpec } from './arrivals.ts';
+import type { Arrival, OutsideSpec } from '../../results/recordings.ts';
 import type { Topology } from '../../topology/topology.ts';
 
 /**

@@ -19,7 +19,7 @@ import {
   lengthFrom,
   timeIn,
 } from './ground.ts';
-import type { FaultName } from '../kindName.ts';
+import type { FaultName } from '../../text/kindName.ts';
 
 const always = (): boolean => true;
 

@@ -5,7 +5,8 @@
  * Invariant: times are multiples of `CHAOS_BOUNDS.gapMsMin`, and durations are round numbers.
  */
 import type { RandomStream } from '../../random/streams.ts';
-import type { PlanEntry, PlanTime, PlanValue, ResolvedScenario } from '../../scenario.ts';
+import type { PlanEntry, PlanTime, ResolvedScenario } from '../../scenario.ts';
+import type { PlanValue } from '../../schema/parameters.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
 import { sentinelServices } from '../../topology/sentinelService.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';

@@ -5,7 +5,8 @@
 import type { VersionName } from '../../../engine/index.ts';
 import { CLIENT_DEFAULTS, clusterClients, locatorOf } from '../../client/usualClients.ts';
 import type { RandomStream } from '../../random/streams.ts';
-import type { ClientSpec, Locator, WorkloadSpec } from '../../scenario.ts';
+import type { ClientSpec, WorkloadSpec } from '../../scenario.ts';
+import type { Locator } from '../../topology/serviceWay.ts';
 import { type Topology, directiveOf } from '../../topology/topology.ts';
 import { shapeOf, timeIn } from '../generate/ground.ts';
 import { type Burst } from './bursts.ts';

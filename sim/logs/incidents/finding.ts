@@ -6,7 +6,7 @@
  */
 import type { Phrase, Wording } from '../../../engine/core/message.ts';
 import { allOf, said } from '../../../engine/core/said.ts';
-import { type Statement, statement } from '../../outcome/outcome.ts';
+import { type Statement, statement } from '../../results/outcome.ts';
 import { listed } from '../../text/wording.ts';
 import type { Place, Setting } from '../read/givenSettings.ts';
 import type { LogEvent } from '../history/logEvent.ts';

@@ -2,7 +2,7 @@
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { statement } from '../../outcome/outcome.ts';
+import { statement } from '../../results/outcome.ts';
 import { clockText } from '../logTime.ts';
 import { UNNAMED } from './eventStatements.ts';
 import type { FaultKind } from './failureCause.ts';

@@ -1,6 +1,6 @@
 /** Matches a user's log lines against the table of known messages, and fills their values into the explanations. */
 import { groupBy } from '../../groupBy.ts';
-import { type Statement, statement } from '../../outcome/outcome.ts';
+import { type Statement, statement } from '../../results/outcome.ts';
 import { type LogEvent, isKind, isSync } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import type { Citation } from '../incidents/finding.ts';

@@ -8,7 +8,7 @@ import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
-import { type Statement, statement } from '../../outcome/outcome.ts';
+import { type Statement, statement } from '../../results/outcome.ts';
 import type { RunReport } from '../../report.ts';
 import { runScenario } from '../../run/run.ts';
 import type { ResolvedScenario } from '../../scenario.ts';

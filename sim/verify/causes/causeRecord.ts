@@ -4,7 +4,7 @@
  */
 import { type Bytes, type ClusterNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { type Phrase, type Wording, inWords } from '../../text/phrase.ts';
-import type { TraceRecord } from '../../trace/traceEvent.ts';
+import type { TraceRecord } from '../../time/traceEvent.ts';
 import { CAUSE_WORDS, type CauseWord, type CauseWords, causePhrase, causeTable } from '../../text/causeWords.ts';
 import { noteDetail } from './noteDetails.ts';
 

@@ -8,19 +8,7 @@
 import type { SimProcess, Software } from '../../machine/simProcess.ts';
 import { type Phrase, inWords, phrase, type PhraseCode, type Wording, allOf } from '../../text/phrase.ts';
 import { compareReleases } from '../views/releases.ts';
-
-/** A known defect of the server's version that occurred in the run and was tolerated. */
-export interface ExcusedDefect {
-  /** The upstream pull request that fixes the defect, such as `valkey#782`. `null` if no upstream report is known. */
-  readonly issue: string | null;
-  readonly url: string | null;
-  /** The affected servers whose version has the defect. */
-  readonly nodes: readonly string[];
-  /** What the defect does. */
-  readonly detail: string;
-  /** `detail` in localisable form. */
-  readonly phrase: Phrase;
-}
+import type { ExcusedDefect } from '../../report.ts';
 
 interface Defect {
   /** The pull request that fixes the defect, or null if it is unreported (see docs/reference/found-bugs.md). */

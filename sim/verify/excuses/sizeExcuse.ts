@@ -1,6 +1,6 @@
 /** Explains a failure to recover at a declared dataset size, where every sync or load is interrupted. */
 import { type Wording, allOf } from '../../text/phrase.ts';
-import { loopPhrase } from '../../text/wording.ts';
+import { loopPhrase } from '../../results/outcomeText.ts';
 import type { FinalState } from '../check.ts';
 import { whyNotInStep } from '../invariants/convergence.ts';
 import { neededReplicas } from './missingReplicas.ts';

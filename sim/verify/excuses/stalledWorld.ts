@@ -3,8 +3,7 @@
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
-import type { SyncLoop } from '../../outcome/outcome.ts';
-import type { Reconciler } from '../../operators/reconciler.ts';
+import type { SyncLoop } from '../../results/outcome.ts';
 import type { StrikeReport } from '../../report.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
@@ -26,7 +25,7 @@ export interface StalledWorld {
   /** The proxies through which clients connect. */
   readonly proxies?: readonly SimProcess[];
   /** The Kubernetes operator, if there is one. */
-  readonly reconciler?: Pick<Reconciler, 'whyStuck' | 'actedAfter'> | null;
+  readonly reconciler?: { whyStuck(): Phrase | null; actedAfter(at: number): Phrase | null } | null;
   /** The cluster nodes that have made the newest claim to some slot. */
   claimants(): readonly ClusterView[];
   readonly find: FindNode;

@@ -10,7 +10,7 @@
  * clusterCron, clusterLoadConfig and clusterUpdateState in cluster.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, lower } from '../../../engine/index.ts';
-import type { Hindrances } from '../../fault/hindrances.ts';
+import type { Hindrances } from '../causes/hindrances.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';

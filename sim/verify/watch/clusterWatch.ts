@@ -3,7 +3,7 @@
  * Deployments without a cluster have none of these invariants.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
-import type { Hindrances } from '../../fault/hindrances.ts';
+import type { Hindrances } from '../causes/hindrances.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import type { Check } from '../check.ts';
 import { ClusterFailoverLog } from './clusterFailoverLog.ts';

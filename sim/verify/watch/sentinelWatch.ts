@@ -3,7 +3,7 @@
  * and creates the Sentinel invariants. Deployments without sentinels have none of these invariants.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
-import type { Hindrances } from '../../fault/hindrances.ts';
+import type { Hindrances } from '../causes/hindrances.ts';
 import type { Check } from '../check.ts';
 import { EpochsNeverGoBack } from '../invariants/epochsNeverGoBack.ts';
 import { FailoverLog } from './failoverLog.ts';

@@ -5,7 +5,7 @@ import { topologyOf } from '../../../scenarios/authoring/topologies.ts';
 import { appWorkloads } from '../../../scenarios/node/app/js/appWorkload.ts';
 import { loadApp } from '../../../scenarios/node/app/js/loadApp.ts';
 import { type PlanEntry, runScenario } from '../../../sim/index.ts';
-import type { Span } from '../../../sim/outcome/outcome.ts';
+import type { Span } from '../../../sim/results/outcome.ts';
 import { programs, scenario } from '../../support/appRun.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 import { step } from '../../unit/sim/operators/operatedRun.ts';

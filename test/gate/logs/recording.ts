@@ -5,7 +5,7 @@ import type { VersionName } from '../../../engine/versions.ts';
 import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
 import { type ResolvedScenario, type RunReport, expandScenario } from '../../../sim/index.ts';
 import { NO_ENGINE_BUGS } from '../../../sim/machine/serverProgram.ts';
-import type { NodeHistory } from '../../../sim/outcome/outcome.ts';
+import type { NodeHistory } from '../../../sim/results/outcome.ts';
 import { finishInSteps } from '../../../sim/run/run.ts';
 import { World } from '../../../sim/run/world.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';

@@ -8,7 +8,7 @@ import { runFaultCase } from '../../../scenarios/check/caseRun.ts';
 import { planProof } from '../../../scenarios/check/findings/proofs.ts';
 import { disconnected } from '../../../scenarios/check/sizeScenarios.ts';
 import { styleFor, table } from '../../../scenarios/node/io/tables.ts';
-import type { SizeOutcome } from '../../../sim/outcome/outcome.ts';
+import type { SizeOutcome } from '../../../sim/results/outcome.ts';
 import { SPEED_NAMES, type Speeds } from '../../../sim/topology/size.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type RealTimes, type Shape, loopsOnReal, withRealPair } from './realSizes.ts';

@@ -16,7 +16,8 @@ import { type Input, loadInput } from '../../../scenarios/cli/options/inputs.ts'
 import { WORKERS_MAX, parseCount } from '../../../scenarios/cli/options/options.ts';
 import { progressBar } from '../../../scenarios/cli/output/progress.ts';
 import { runAs, versionNamed } from '../../../scenarios/cli/options/versionFlag.ts';
-import { type Column, type Comparison, compareWorlds } from '../../../scenarios/cli/compare/comparison.ts';
+import { type Column, compareWorlds } from '../../../scenarios/cli/compare/comparison.ts';
+import type { Comparison } from '../../../scenarios/cli/documents/compareDocument.ts';
 import { type FidelityWorld, campaignSeconds, runCampaign } from './fidelity.ts';
 import { FIDELITY_SCENARIOS, VERSION_SCENARIOS } from './fidelityList.ts';
 import { fidelityPage } from './fidelityPage.ts';

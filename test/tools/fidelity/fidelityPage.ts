@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import { VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
-import type { Comparison } from '../../../scenarios/cli/compare/comparison.ts';
+import type { Comparison } from '../../../scenarios/cli/documents/compareDocument.ts';
 import { LEFT_OUT } from './fidelityList.ts';
 import { LIMITS } from './fidelityRemarks.ts';
 import { type FinishedRun, STALL_MS_MAX, kindOf } from './fidelityState.ts';

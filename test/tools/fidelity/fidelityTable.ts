@@ -1,5 +1,6 @@
 /** Renders the Markdown tables of `docs/reference/fidelity-real-time.md`, with a row per scenario and environment. */
-import { type Comparison, type FigureRow, rounded } from '../../../scenarios/cli/compare/comparison.ts';
+import { rounded } from '../../../scenarios/cli/compare/comparison.ts';
+import type { Comparison, FigureRow } from '../../../scenarios/cli/documents/compareDocument.ts';
 
 const medians = ({ spreads, unit }: FigureRow, world: string): string => {
   const spread = spreads[world] ?? null;

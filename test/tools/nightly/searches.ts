@@ -6,7 +6,7 @@ import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { VERSION_NAMES } from '../../../engine/versions.ts';
-import type { ExploreReport } from '../../../scenarios/cli/explore/exploreReport.ts';
+import type { ExploreReport } from '../../../scenarios/cli/documents/exploreDocument.ts';
 import { findScenario, resolve } from '../../../scenarios/index.ts';
 import { readerIn } from '../../../scenarios/node/io/files.ts';
 import { type Scenario, runScenario } from '../../../sim/index.ts';

@@ -5,7 +5,7 @@ import { type Field, type Shape, definitionOf, fieldsOf } from './shapes.ts';
 
 /** Returns the fields of `JsonDocuments`: one per document, named after the command that prints it. */
 export const jsonDocuments = (): readonly Field[] => {
-  const declaration = new Module('scenarios/cli/output/jsonDocuments.ts').find('JsonDocuments');
+  const declaration = new Module('scenarios/cli/documents/jsonDocuments.ts').find('JsonDocuments');
   return declaration === undefined ? [] : fieldsOf(definitionOf(declaration));
 };
 

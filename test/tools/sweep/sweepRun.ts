@@ -4,7 +4,7 @@ import { PER_CENT } from '../../../engine/core/units.ts';
 import { ApplicationError } from '../../../sim/app/applicationError.ts';
 import { runScenario } from '../../../sim/index.ts';
 import { downtimeLengths } from '../../../sim/outcome/availability.ts';
-import type { NodeHistory } from '../../../sim/outcome/outcome.ts';
+import type { NodeHistory } from '../../../sim/results/outcome.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { rounded } from '../../../scenarios/cli/compare/comparison.ts';
 import type { Binaries } from '../../../scenarios/node/binary/binaries.ts';

@@ -5,7 +5,7 @@
 import { type Reply, ReplyDecoder, ScenarioError, bytes, encodeCommand } from '../../../engine/index.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { Arrival } from '../../../sim/app/outside/arrivals.ts';
+import type { Arrival } from '../../../sim/results/recordings.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
 import type { Visit } from '../../../sim/run/visit.ts';
 import type { StrikeReport } from '../../../sim/report.ts';

@@ -3,7 +3,7 @@
  * Once a node has had many changes, only its number of keys and its expiring keys, such as locks, are kept.
  */
 import type { DataPreview, KeyPreview } from '../../../engine/keyspace/preview.ts';
-import type { DataGauge } from '../../../sim/trace/traceEvent.ts';
+import type { DataGauge } from '../../../sim/time/traceEvent.ts';
 import { StatusReader, type Statuses } from './statuses.ts';
 
 export interface Content extends DataPreview {

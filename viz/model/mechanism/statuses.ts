@@ -1,6 +1,6 @@
 /** The replication position, the cluster view and the file sizes of a data node over time, read from the node itself. */
 import type { ClusterStatus, ReplicationStatus, ServerStatus } from '../../../engine/server/observe/status.ts';
-import type { DataGauge } from '../../../sim/trace/traceEvent.ts';
+import type { DataGauge } from '../../../sim/time/traceEvent.ts';
 import { firstNot } from '../sorted.ts';
 
 export type FileKind = 'rdb' | 'aof';

@@ -3,7 +3,7 @@
  * so the result also predicts exactly what will happen unless the user acts.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import type { ExplanationStep } from '../../../sim/story/step.ts';
+import type { ExplanationStep } from '../../../sim/results/explanation.ts';
 import { isOneOf } from '../../../sim/story/course.ts';
 import type { Sentence } from '../story/storyMoment.ts';
 import { Sandbox } from './sandbox.ts';

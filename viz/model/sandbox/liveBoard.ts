@@ -3,7 +3,7 @@ import type { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { KIND } from '../../../sim/time/kinds.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import type { TraceRecord } from '../../../sim/trace/traceEvent.ts';
+import type { TraceRecord } from '../../../sim/time/traceEvent.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';
 import type { Belief } from '../beliefs.ts';
 import { buildFaults } from '../faults.ts';

@@ -5,7 +5,7 @@
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { DOWNTIME_PARTS, partSpans } from '../../../sim/outcome/downtimeParts.ts';
-import type { ClientGroup, Span } from '../../../sim/outcome/outcome.ts';
+import type { ClientGroup, Span } from '../../../sim/results/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { BoardSource } from './boardState.ts';
 import { FATES } from '../operations.ts';

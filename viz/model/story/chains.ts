@@ -1,6 +1,6 @@
 /** Finds the chain of causes that answers "Why?" for a story moment, a trace record, or the whole run. */
 import { lastCopyOf } from '../../../sim/story/dataSteps.ts';
-import type { ExplanationStep } from '../../../sim/story/step.ts';
+import type { ExplanationStep } from '../../../sim/results/explanation.ts';
 import { whyOf } from '../../../sim/story/why.ts';
 import type { LostWrite } from '../../../sim/report.ts';
 import type { MomentKind } from '../moments.ts';

@@ -1,5 +1,5 @@
 /** The types of a run's story: steps of its explanation (`sim/story`), positioned on the web UI's timeline. */
-import type { ExplanationStep } from '../../../sim/story/step.ts';
+import type { ExplanationStep } from '../../../sim/results/explanation.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { FaultSpan } from '../faults.ts';

@@ -7,7 +7,7 @@ import { CONSOLES } from '../sandbox/setup.ts';
 import { type Cohort, cohortsOf, membersPhrase, recoveryOf } from '../cohorts.ts';
 import { DOWNTIME_PARTS, downtimeParts } from '../../../sim/outcome/downtimeParts.ts';
 import { LATE_MS } from '../../../sim/outcome/spans.ts';
-import type { RunOutcome } from '../../../sim/outcome/outcome.ts';
+import type { RunOutcome } from '../../../sim/results/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';

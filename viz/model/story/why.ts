@@ -9,7 +9,7 @@ import { noteDetail } from '../../../sim/verify/causes/noteDetails.ts';
 import { operationText } from '../../../sim/client/operationText.ts';
 import { CHAIN_MAX } from '../../../sim/story/why.ts';
 import { type Phrase, type PhraseTable, inWords } from '../../../sim/text/phrase.ts';
-import type { TraceDetail, TraceRecord } from '../../../sim/trace/traceEvent.ts';
+import type { TraceDetail, TraceRecord } from '../../../sim/time/traceEvent.ts';
 import { SENTENCES, type SentenceKey } from '../../texts/sentences.ts';
 import { NONE, type Recording } from '../recording.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';

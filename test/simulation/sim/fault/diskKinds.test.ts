@@ -4,7 +4,7 @@ import { at, slowDisk, threeClients } from '../../../../scenarios/authoring/plan
 import { appendOnly, loneNode } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
 import type { PlanEntry, ResolvedScenario } from '../../../../sim/scenario.ts';
-import type { TraceRecord } from '../../../../sim/trace/traceEvent.ts';
+import type { TraceRecord } from '../../../../sim/time/traceEvent.ts';
 
 const run = (
   entry: Omit<PlanEntry, 'when' | 'target'>,

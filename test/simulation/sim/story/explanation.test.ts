@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { at, kill, partition } from '../../../../scenarios/authoring/plan.ts';
 import { operationText } from '../../../../sim/client/operationText.ts';
-import type { ExplanationStep } from '../../../../sim/story/step.ts';
+import type { ExplanationStep } from '../../../../sim/results/explanation.ts';
 import { type RunReport, runScenario } from '../../../../sim/index.ts';
 import { resolvedScenario, withPlan } from '../../resolved.ts';
 import { rememberedRuns } from '../../everyScenario.ts';

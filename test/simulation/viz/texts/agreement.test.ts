@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../../scenarios/index.ts';
 import { compareDowntime } from '../../../../viz/model/comparison.ts';
-import { downtimeCells, downtimeChange } from '../../../../viz/texts/downtimeWords.ts';
+import { downtimeCells, downtimeChange } from '../../../../viz/ui/downtimeWords.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
 import { type Band, buildBands } from '../../../../viz/model/story/bands.ts';
 import { verdictOf } from '../../../../viz/model/story/verdict.ts';
-import { storyWords } from '../../../../viz/texts/storyWords.ts';
+import { storyWords } from '../../../../viz/ui/storyWords.ts';
 import { phrased, text } from '../../../../viz/texts/text.ts';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { finished } from '../../../support/finished.ts';

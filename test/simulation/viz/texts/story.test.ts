@@ -7,7 +7,7 @@ import { MOMENTS_MAX } from '../../../../viz/model/story/story.ts';
 import type { StoryMoment } from '../../../../viz/model/story/storyMoment.ts';
 import { verdictOf } from '../../../../viz/model/story/verdict.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
-import { forkTitle, storyWords } from '../../../../viz/texts/storyWords.ts';
+import { forkTitle, storyWords } from '../../../../viz/ui/storyWords.ts';
 import { phrased } from '../../../../viz/texts/text.ts';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { finished } from '../../../support/finished.ts';

@@ -7,7 +7,7 @@ import { type Bytes, type Note, bytes, parseConfigText, startServer } from '../.
 import { encodeCommand } from '../../../../engine/protocol/encode.ts';
 import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import { SimProcess } from '../../../../sim/machine/simProcess.ts';
-import type { TraceRecord } from '../../../../sim/trace/traceEvent.ts';
+import type { TraceRecord } from '../../../../sim/time/traceEvent.ts';
 import { makeWorld } from '../../sim/echo.ts';
 
 interface Outcome {

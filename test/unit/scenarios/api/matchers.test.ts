@@ -12,7 +12,7 @@ import {
 import { matchers } from '../../../../scenarios/api/matchers.ts';
 import { runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import type { CheckRunner } from '../../../../scenarios/check/runs.ts';
-import { measured, notMeasured } from '../../../../sim/outcome/outcome.ts';
+import { measured, notMeasured } from '../../../../sim/results/outcome.ts';
 import { phrase } from '../../../../sim/text/phrase.ts';
 import { SHORT } from '../../../support/shortScenario.ts';
 

@@ -6,7 +6,7 @@ import type { FaultCase } from '../../../../scenarios/check/failures.ts';
 import type { Finding } from '../../../../scenarios/check/findings/finding.ts';
 import { type CheckReport, type CheckRow, rowOf } from '../../../../scenarios/check/table.ts';
 import { sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
-import { type LossExtent, measured, notMeasured } from '../../../../sim/outcome/outcome.ts';
+import { type LossExtent, measured, notMeasured } from '../../../../sim/results/outcome.ts';
 import { phrase } from '../../../../sim/text/phrase.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
 

@@ -5,7 +5,7 @@ import type { FaultCase } from '../../../../scenarios/check/failures.ts';
 import { judgeRequirements, needsPairs, parseRequirements } from '../../../../scenarios/check/requirements.ts';
 import { rowOf } from '../../../../scenarios/check/table.ts';
 import { HARM_NAMES, type Harms } from '../../../../sim/outcome/appFigures.ts';
-import { measured, notMeasured } from '../../../../sim/outcome/outcome.ts';
+import { measured, notMeasured } from '../../../../sim/results/outcome.ts';
 import { phrase } from '../../../../sim/text/phrase.ts';
 import { TOPOLOGY, cell, down, losing, recovering, report, run, unverified } from './made.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type Said, consequencesOf } from '../../../../sim/explore/consequences.ts';
 import { expandScenario } from '../../../../sim/fault/expandPlan.ts';
 import type { ExpandedScenario } from '../../../../sim/scenario.ts';
-import type { TraceRecord, TraceSink } from '../../../../sim/trace/traceEvent.ts';
+import type { TraceRecord, TraceSink } from '../../../../sim/time/traceEvent.ts';
 import { scenarioWith } from './reports.ts';
 
 const [kill, clog, pause] = ['kill', 'clog', 'pause'].map((kind) => ({

@@ -1,7 +1,7 @@
 /** Tests which faults can explain why one process receives nothing from another, by their time, reach and duration. */
 import { describe, expect, test } from 'vitest';
 import { causeId } from '../../../../engine/index.ts';
-import { Hindrances, type Reach } from '../../../../sim/fault/hindrances.ts';
+import { Hindrances, type Reach } from '../../../../sim/verify/causes/hindrances.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 
 const process = (name: string): SimProcess => ({ name, machine: { name, stack: { name } } }) as unknown as SimProcess;

@@ -9,7 +9,7 @@ import { Machine } from '../../../../sim/machine/machine.ts';
 import { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import { SCRIPT_MS } from '../../../../sim/machine/simScripts.ts';
 import { Kernel } from '../../../../sim/time/kernel.ts';
-import type { TraceRecord } from '../../../../sim/trace/traceEvent.ts';
+import type { TraceRecord } from '../../../../sim/time/traceEvent.ts';
 
 /** Runs one script from a new process, and calls `act` one millisecond later. */
 const scripted = (

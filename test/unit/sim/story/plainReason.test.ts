@@ -3,7 +3,7 @@
  * others.
  */
 import { expect, test } from 'vitest';
-import type { ExplanationStep } from '../../../../sim/story/step.ts';
+import type { ExplanationStep } from '../../../../sim/results/explanation.ts';
 import { stepPhrases } from '../../../../sim/story/stepWords.ts';
 import { ENGLISH, type PhraseTable, inWords, phrase } from '../../../../sim/text/phrase.ts';
 import { PLAIN } from '../../../../sim/text/plainPhrases.ts';

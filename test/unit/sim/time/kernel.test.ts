@@ -5,7 +5,7 @@ import { type CauseId, micros } from '../../../../engine/core/units.ts';
 import { Kernel } from '../../../../sim/time/kernel.ts';
 import { KIND, KIND_NAMES } from '../../../../sim/time/kinds.ts';
 import { SimEvent } from '../../../../sim/time/simEvent.ts';
-import type { TraceRecord } from '../../../../sim/trace/traceEvent.ts';
+import type { TraceRecord } from '../../../../sim/time/traceEvent.ts';
 
 class Call extends SimEvent {
   private readonly call: () => void;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { inWords } from '../../../../sim/text/phrase.ts';
 import { describePrice } from '../../../../sim/why/causeWords.ts';
-import type { Observation } from '../../../../sim/why/observation.ts';
+import type { Observation } from '../../../../sim/results/experiments.ts';
 
 const run = (lost: number, unverified: number) =>
   ({ lost, unverified, violated: [], missingReplicas: 0 }) as unknown as Observation;

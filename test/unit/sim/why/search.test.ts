@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { ExpandedScenario } from '../../../../sim/scenario.ts';
 import type { Change } from '../../../../sim/why/change.ts';
 import { Lab } from '../../../../sim/why/lab.ts';
-import { type Observation, harmsIn } from '../../../../sim/why/observation.ts';
+import { harmsIn } from '../../../../sim/why/observation.ts';
+import type { Observation } from '../../../../sim/results/experiments.ts';
 import { Search } from '../../../../sim/why/search.ts';
 
 const WELL: Observation = {

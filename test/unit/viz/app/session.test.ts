@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import replicationCompose from '../../../../scenarios/seeds/replication.compose.yaml?raw';
-import type { ForkChange } from '../../../../viz/model/runStore.ts';
-import { RUNS_MAX, RunStore } from '../../../../viz/model/runStore.ts';
+import { type ForkChange, RUNS_MAX, RunStore } from '../../../../viz/model/runStore.ts';
 import { namedScenario, readSource } from '../../../../viz/model/source.ts';
-import { type Branch, Session } from '../../../../viz/app/session.ts';
+import { Session } from '../../../../viz/app/session.ts';
+import type { Branch } from '../../../../viz/panels/forkTree.ts';
 import type { RunStoreClient } from '../../../../viz/worker/runStoreClient.ts';
 import { finished } from '../../../support/finished.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { TraceDetail } from '../../../../sim/trace/traceEvent.ts';
+import type { TraceDetail } from '../../../../sim/time/traceEvent.ts';
 import { Visit, ask } from '../../../../sim/run/visit.ts';
 import { LADDER_MAX, Parking } from '../../../../viz/model/parking.ts';
 import { play } from '../../../../viz/model/play.ts';

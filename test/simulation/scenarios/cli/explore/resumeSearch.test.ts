@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { exploreCommand } from '../../../../../scenarios/cli/explore/exploreCommand.ts';
-import type { ExploreReport } from '../../../../../scenarios/cli/explore/exploreReport.ts';
+import type { ExploreReport } from '../../../../../scenarios/cli/documents/exploreDocument.ts';
 import { mergeCommand } from '../../../../../scenarios/cli/explore/mergeCommand.ts';
 import { searchStarts } from '../../../../../scenarios/cli/explore/resumeSearch.ts';
 import { sourcesOf } from '../../../../../scenarios/cli/explore/searchSources.ts';

@@ -14,9 +14,9 @@ import {
 import { recordsOfTrace } from '../../../../../sim/verify/causes/causeRecord.ts';
 import { Chronicle } from '../../../../../sim/verify/causes/chronicle.ts';
 import { explain } from '../../../../../sim/verify/causes/explain.ts';
-import { Hindrances } from '../../../../../sim/fault/hindrances.ts';
+import { Hindrances } from '../../../../../sim/verify/causes/hindrances.ts';
 import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
-import type { TraceRecord } from '../../../../../sim/trace/traceEvent.ts';
+import type { TraceRecord } from '../../../../../sim/time/traceEvent.ts';
 import { A, B, C, say } from '../fixtures.ts';
 
 const R0 = '10.0.0.1:6379';

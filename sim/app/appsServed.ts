@@ -1,9 +1,9 @@
 /** Checks that each application completed commands and kept working after errors. Otherwise the run did not test it. */
-import type { AppRun } from '../../app/appRun.ts';
-import { instant } from '../../text/wording.ts';
-import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
-import { type CheckResult, resultOf } from '../check.ts';
-import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import type { AppRun } from './appRun.ts';
+import { instant } from '../text/wording.ts';
+import { type Phrase, allOf, phrase } from '../text/phrase.ts';
+import { type CheckResult, resultOf } from '../verify/check.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export const APPS_CHECK = 'applications-served';
 export const ASSERTIONS_CHECK = 'application-assertions';

@@ -2,7 +2,7 @@
 import { stepPhrases } from '../../sim/story/stepWords.ts';
 import { instant } from '../../sim/text/wording.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
-import { phrased, text } from './text.ts';
+import { phrased, text } from '../texts/text.ts';
 
 export interface StoryWords {
   readonly title: string;

@@ -5,7 +5,7 @@ import type { FailureClass } from '../../../sim/explore/failureClass.ts';
 import type { Shrunk } from '../../../sim/explore/shrink.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
 import type { Reproduction } from '../../../sim/logs/scenario/reproduction.ts';
-import type { Causes } from '../../../sim/why/causes.ts';
+import type { Causes } from '../../../sim/results/experiments.ts';
 import type { Parameter } from '../../../sim/schema/parameters.ts';
 import type { TargetRow } from '../../../sim/fault/targetRows.ts';
 import type { LiveEvent, RunReport, Scenario, Statement, StrikeReport } from '../../../sim/index.ts';
@@ -24,12 +24,10 @@ import type { DeploymentState } from '../../node/live/liveDeployment.ts';
 import type { LiveResult } from '../../node/live/liveResults.ts';
 import type { NetworkKind } from '../../node/real/net/worldNetwork.ts';
 import type { RealReport } from '../../node/real/realReport.ts';
-import type { CheckInputs } from '../ci/baselineFile.ts';
-import type { Comparison as BaselineComparison } from '../ci/compareChecks.ts';
-import type { Comparison } from '../compare/comparison.ts';
-import type { ExploreReport } from '../explore/exploreReport.ts';
-import type { CampaignReport } from '../run/campaignReport.ts';
-import type { VariedRow } from '../run/vary.ts';
+import type { CheckInputs, Comparison as BaselineComparison } from './baselineDocument.ts';
+import type { Comparison } from './compareDocument.ts';
+import type { ExploreReport } from './exploreDocument.ts';
+import type { CampaignReport, VariedRow } from './campaignDocument.ts';
 
 interface Replayable {
   /** The command that shows this run in full. */

@@ -1,7 +1,7 @@
 /** Text formatters shared by the timeline and its panels. */
 import { microsAsSeconds } from '../../engine/core/units.ts';
 import type { Evidence } from '../model/story/evidence.ts';
-import { text } from './text.ts';
+import { text } from '../texts/text.ts';
 
 export const secondsText = (micros: number, digits: number): string =>
   text('report.seconds', { seconds: microsAsSeconds(Math.max(0, Math.round(micros)), digits) });

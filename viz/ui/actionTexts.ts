@@ -8,7 +8,7 @@ import { targetPhrase } from '../../sim/fault/targetWords.ts';
 import { inWords } from '../../sim/text/phrase.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
 import type { Action, ActionField } from '../model/actions.ts';
-import { language, text } from './text.ts';
+import { language, text } from '../texts/text.ts';
 
 const KOREAN_ACTIONS: Readonly<Record<string, string>> = {
   kill: '프로세스 강제 종료하기',

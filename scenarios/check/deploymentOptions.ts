@@ -5,8 +5,17 @@ import { type Described, type Field, type Fields } from '../../sim/schema/field.
 import { FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
 import { DNS } from '../../sim/topology/dns.ts';
 import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
-import type { CheckDeploymentOptions } from '../check/checkDeployment.ts';
-import { FLAG, FUNCTION, VARIABLES, checkArgument, checkOptions, fitting, integer, isObject } from './checkOptions.ts';
+import type { CheckDeploymentOptions } from './checkDeployment.ts';
+import {
+  FLAG,
+  FUNCTION,
+  VARIABLES,
+  checkArgument,
+  checkOptions,
+  fitting,
+  integer,
+  isObject,
+} from '../authoring/checkOptions.ts';
 
 export const isDeploymentText = (value: unknown): boolean =>
   isObject(value) && typeof value['file'] === 'string' && typeof value['text'] === 'string';

@@ -1,7 +1,7 @@
 /** Formats a comparison of downtime as text, for tables and for remedies. */
 import { duration } from '../../sim/text/wording.ts';
 import type { DowntimePair, PartFigure } from '../model/comparison.ts';
-import { phrased, text } from './text.ts';
+import { phrased, text } from '../texts/text.ts';
 
 const figureWords = (figure: PartFigure | null): string => {
   if (figure === null) return text('pair.nothing');

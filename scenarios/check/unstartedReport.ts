@@ -5,12 +5,12 @@
 import { said } from '../../engine/core/said.ts';
 import type { CannotStartError } from '../../sim/importers/cannotStart.ts';
 import { told } from '../../sim/importers/warnings.ts';
-import { notMeasured, statement } from '../../sim/outcome/outcome.ts';
+import { notMeasured, statement } from '../../sim/results/outcome.ts';
 import { scopeOf } from '../../sim/outcome/scope.ts';
 import { phrasesOf } from '../../sim/text/phrase.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import type { OpeningLine } from '../check/summary/opening.ts';
-import type { CheckReport } from '../check/table.ts';
+import type { OpeningLine } from './summary/opening.ts';
+import type { CheckReport } from './table.ts';
 
 export interface Unstarted {
   readonly topology: Topology;

@@ -1,5 +1,5 @@
 /** The types of the per-application section of a run's report. */
-import type { Downtime, Measurement, Statement } from '../outcome/outcome.ts';
+import type { Downtime, Measurement, Statement } from './outcome.ts';
 
 /** An application's Redis traffic, as observed on its connections. */
 export interface AppTrafficReport {

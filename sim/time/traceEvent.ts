@@ -5,7 +5,7 @@
  * or changing its meaning needs a new version; new fields and new kinds do not.
  */
 import type { DataPreview, ServerStatus } from '../../engine/index.ts';
-import type { KindName } from '../time/kinds.ts';
+import type { KindName } from './kinds.ts';
 
 /** The maximum number of events that the web UI shows. A larger run would exhaust the browser's memory. */
 export const SHOWN_EVENTS_MAX = 4_000_000;

@@ -5,7 +5,7 @@ import { type History, type Outcome, describeOperation } from '../client/history
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
-import type { TraceDetail } from './traceEvent.ts';
+import type { TraceDetail } from '../time/traceEvent.ts';
 
 const OUTCOMES: readonly Outcome[] = ['pending', 'ok', 'failed', 'unknown'];
 

@@ -1,0 +1,49 @@
+/** The parts of the JSON document of `check` that concern baselines. */
+import type { Statement } from '../../../sim/results/outcome.ts';
+import { type RowChange, TOLERANCE } from '../../check/rowChanges.ts';
+
+/** The inputs of a check, for later comparisons. */
+export interface CheckInputs {
+  /** A hash of the simulated deployment that ignores its file names, or `null` if applications ran. */
+  readonly fingerprint: string | null;
+  readonly firstSeed: number;
+  /** The IDs of the findings whose search was completed. */
+  readonly rules: readonly string[];
+  /** The findings and invariants that this release has, whether or not they were evaluated. */
+  readonly known: readonly string[];
+}
+
+/** A regression or an improvement. Its text continues "This change …". */
+export interface Change extends Statement {
+  readonly kind: RowChange['kind'] | 'finding' | 'requirement' | 'unserved';
+  /** The name of the fault, the id of the finding, or the requirement. */
+  readonly subject: string;
+}
+
+/** Faults or findings that could not be compared with their own earlier result. */
+export interface Gap extends Statement {
+  readonly kind:
+    | 'added'
+    | 'removed'
+    | 'notInBaseline'
+    | 'notSelected'
+    | 'notRun'
+    | 'unknown'
+    | 'findings'
+    | 'invariants'
+    | 'sampling'
+    | 'size'
+    | 'rollout';
+  readonly names: readonly string[];
+}
+
+/** The result of a comparison with a baseline. */
+export interface Comparison {
+  readonly file: string;
+  readonly tolerance: typeof TOLERANCE;
+  /** The number of faults that were compared. */
+  readonly compared: number;
+  readonly regressions: readonly Change[];
+  readonly improvements: readonly Change[];
+  readonly gaps: readonly Gap[];
+}

@@ -1,0 +1,134 @@
+/** The JSON documents of `run --seeds` and `run --vary`. */
+import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
+import type { Distribution } from '../../../sim/explore/histogram.ts';
+import type { FigureName } from '../../../sim/results/figureName.ts';
+import type { Caveat } from '../../../sim/outcome/caveats.ts';
+import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
+import type { CampaignRun } from '../../node/runner/campaignRun.ts';
+import type { OwnCode } from '../../node/runner/ownCode.ts';
+
+/** The distribution of a metric over the runs that measured it. */
+export interface FigureSpread extends Distribution {
+  readonly runs: number;
+  /** The first seed with the greatest value. */
+  readonly seed: number;
+}
+
+export interface ViolatedCheck {
+  readonly check: string;
+  readonly runs: number;
+  /** The first seed that violates the invariant. */
+  readonly seed: number;
+}
+
+export interface SometimesRow {
+  readonly name: string;
+  /** The number of runs in which the assertion was true. */
+  readonly runs: number;
+  /** The first seed for which the assertion was true, or `null`. */
+  readonly seed: number | null;
+}
+
+export interface CampaignReport {
+  /** The name of the scenario. */
+  readonly scenario: string;
+  /** The number of runs. */
+  readonly runs: number;
+  /** Whether every run met its expectations, and each `sometimes` assertion was true in some run. */
+  readonly ok: boolean;
+  /** The number of lost writes per run. */
+  readonly lost: Distribution;
+  /** The distribution of the runs' `unavailableMs`. For downtime, see `downtimeMs` in `figures`. */
+  readonly unavailableMs: Distribution;
+  /**
+   * The number of runs that lost acknowledged writes, and of runs whose `lost` or `downtimeMs` is only a lower bound.
+   */
+  readonly outcomes: Readonly<Record<'lostData' | Caveat, number>>;
+  /** The seeds of the failed runs. */
+  readonly failed: readonly number[];
+  /** The distribution of each metric, by its name. */
+  readonly figures: Readonly<Partial<Record<FigureName, FigureSpread>>>;
+  /** The metrics of all applications together; null if some run did not measure one. Absent without applications. */
+  readonly apps?: Readonly<Record<string, FigureSpread | null>>;
+  /** The violated invariants, most frequent first, including expected violations. */
+  readonly violated: readonly ViolatedCheck[];
+  /** The `sometimes` assertions. Absent if there are none. */
+  readonly sometimes?: readonly SometimesRow[];
+  /** The `sometimes` assertions that were true in no run. */
+  readonly neverTrue?: readonly string[];
+  /** The number of lost writes that no rule explains, in all runs. */
+  readonly bugs: number;
+  /** Violations that are expected unavailability, grouped by reason. */
+  readonly excuses: readonly ExcuseGroup[];
+  /** The simulated time of all runs. */
+  readonly virtualMs: number;
+  /** The real time that the campaign took. */
+  readonly wallMs: number;
+  /** With `--shard`: the input for `faultline merge`. */
+  readonly shard?: RunsPart;
+}
+
+/**
+ * The results for one value, over all instances and seeds. Times are medians over the seeds, for the most affected
+ * instance.
+ */
+export interface VariedRow {
+  readonly value: string;
+  /** The applications' metrics, by name. */
+  readonly figures: Readonly<Record<string, number>>;
+  readonly commands: number;
+  readonly answered: number;
+  readonly errors: number;
+  readonly unanswered: number;
+  readonly sentAgain: number;
+  /**
+   * The application's outage time. An outage that never ended counts until the end of the run; prefer `appDowntime`.
+   */
+  readonly outageMs: number;
+  /**
+   * The downtime of the most affected instance: the median over the seeds, or the worst result if that has no measured
+   * duration. Absent without applications.
+   */
+  readonly appDowntime?: Measurement<Downtime>;
+  /** The downtime of the runs as a whole, aggregated over the seeds like `appDowntime`. */
+  readonly downtime: Measurement<Downtime>;
+  /** With `--require`: the number of runs that did not meet the requirements. */
+  readonly unmetRuns?: number;
+  /** When versions or delays are compared: the metrics of the runs, by name. */
+  readonly run?: Readonly<Record<string, number>>;
+  /** When versions are compared: the settings that this version ignores. */
+  readonly warnings?: readonly string[];
+  readonly unmodelled?: readonly string[];
+  /** The number of runs that did not meet the scenario's expectations. */
+  readonly failedRuns: number;
+  /** The last line that each instance printed in the first run. */
+  readonly said: readonly string[];
+}
+
+export interface ShardRun extends CampaignRun {
+  /** For a failed run: the command that reproduces it. */
+  readonly replay?: string;
+}
+
+export interface RunsPart extends ShardHead {
+  readonly wallMs: number;
+  readonly runs: readonly ShardRun[];
+}
+
+/** The fields that identify a shard and the search that it belongs to. */
+export interface ShardHead extends Shard {
+  readonly build: string;
+  /** The first seed of the search. `seeds` is the total number of runs across all shards. */
+  readonly seed: number;
+  readonly seeds: number;
+  /** A hash of the other settings that all shards must share. */
+  readonly search: string;
+  /** The custom code and the binaries, if the report lists them. */
+  readonly own?: readonly OwnCode[];
+}
+
+export interface Shard {
+  /** The number of this shard, starting at 1. */
+  readonly index: number;
+  readonly count: number;
+}

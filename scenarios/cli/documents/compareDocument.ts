@@ -1,0 +1,70 @@
+/** The JSON document of `compare`. */
+import type { Tolerance } from '../../../sim/scenario.ts';
+
+export interface Spread {
+  readonly runs: number;
+  readonly min: number;
+  readonly median: number;
+  readonly max: number;
+}
+
+export interface FigureRow {
+  readonly name: string;
+  readonly unit: 'ms' | '%';
+  /** The distribution in each environment, or `null` if no run measured the metric. */
+  readonly spreads: Readonly<Record<string, Spread | null>>;
+  /** The difference between each environment's median and that of the first. */
+  readonly differences: Readonly<Record<string, number>>;
+  /** The percentage of the first environment's runs that do not exceed each other environment's median. */
+  readonly ranks: Readonly<Record<string, number>>;
+  /** The smallest difference between medians that this number of runs can detect. */
+  readonly smallestShown: Readonly<Record<string, number>>;
+  readonly differs: boolean;
+}
+
+export interface VerdictRow {
+  readonly name: string;
+  /** The number of runs with each verdict, by environment. */
+  readonly counts: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  readonly differs: boolean;
+}
+
+export type Margins = Required<Omit<Tolerance, 'slowMs'>>;
+
+export interface Comparison {
+  /** The name of the scenario. */
+  readonly scenario: string;
+  /** The environments, such as `virtual` and `real`. The others are compared with the first. */
+  readonly worlds: readonly string[];
+  /** How far medians may differ. */
+  readonly tolerance: Margins;
+  /** One row for each invariant. */
+  readonly verdicts: readonly VerdictRow[];
+  /** One row for each metric. */
+  readonly figures: readonly FigureRow[];
+  /** Counts of slow runs, if the scenario sets `slowMs`. The durations in `figures` then exclude those runs. */
+  readonly slowRuns?: SlowRuns;
+  /** The order of events for each role, by environment. */
+  readonly orders: readonly { readonly part: string; readonly orders: Readonly<Record<string, readonly string[]>> }[];
+  /** The steps that an environment could not perform. */
+  readonly notDone: readonly string[];
+  /** Why there was nothing to compare, or `null`. */
+  readonly untested: string | null;
+  /** One line for each difference. Empty if the environments agree. */
+  readonly differences: readonly string[];
+  /** Whether the environments agree. */
+  readonly ok: boolean;
+}
+
+export interface SlowCount {
+  readonly slow: number;
+  readonly runs: number;
+}
+
+export interface SlowRuns {
+  readonly aboveMs: number;
+  /** The slow runs in each environment. */
+  readonly counts: Readonly<Record<string, SlowCount>>;
+  /** Whether the percentage of slow runs in some environment differs from that in the first. */
+  readonly differs: boolean;
+}

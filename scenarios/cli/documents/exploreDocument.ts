@@ -1,0 +1,127 @@
+/** The JSON document of `explore`. */
+import type { BaseComparison } from '../../../sim/explore/baseComparison.ts';
+import type { SearchReach } from '../../../sim/explore/reach.ts';
+import type { Detail, FailureClass } from '../../../sim/explore/failureClass.ts';
+import type { Distribution } from '../../../sim/explore/histogram.ts';
+import type { Harm, Objective } from '../../../sim/explore/objectives.ts';
+import type { ShrinkStep } from '../../../sim/explore/shrink.ts';
+import type { Consequence } from '../../../sim/explore/consequences.ts';
+import type { CampaignState, ExcuseGroup } from '../../../sim/explore/campaignState.ts';
+import type { ShardHead, SometimesRow } from './campaignDocument.ts';
+import type { Caveat } from '../../../sim/outcome/caveats.ts';
+import type { SavedRun } from '../../index.ts';
+import type { OwnCode } from '../../node/runner/ownCode.ts';
+import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
+
+export interface FailedRow extends FailureClass, Detail {
+  readonly seed: number;
+  /** The number of runs that failed in this way. `seeds` lists the seeds of the first few. */
+  readonly runs: number;
+  readonly seeds: readonly number[];
+  /**
+   * The path of the shrunk run. `null` with `--no-shrink`, or if the failure depends on the expectations of its own
+   * plan.
+   */
+  readonly shrunk: string | null;
+  /** The path of the shrunk run, or else of the run as it was found. */
+  readonly file: string;
+  /** The path of the generated test. */
+  readonly test: string;
+  /** The number of steps in the plan of `file`. */
+  readonly entries: number;
+  /** The number of steps in the failing plan before shrinking. */
+  readonly entriesFound: number;
+  readonly processes: number;
+  readonly clients: number;
+  readonly shrinkRuns: number;
+  readonly steps: readonly ShrinkStep[];
+  /** What the steps of the shrunk plan caused. */
+  readonly consequences: readonly Consequence[];
+  /** The command that replays the failure. */
+  readonly replay: string;
+  /** With `--against`: why this failure fails the search. */
+  readonly comparison?: BaseComparison;
+}
+
+export interface WorstRow extends Harm {
+  readonly seed: number;
+  readonly lost: number;
+  /** How long the least affected zone had no write acknowledged. */
+  readonly unavailableMs: number;
+  readonly entries: number;
+  readonly signature: string;
+  /** The number of runs that share this run's rarest feature. */
+  readonly rarity: number;
+  readonly replay: string;
+}
+
+export type NotExercised =
+  | { readonly kind: 'mark'; readonly name: string; readonly means: string }
+  | { readonly kind: 'fault' | 'check' | 'sometimes'; readonly name: string };
+
+export interface ExploreReport extends SearchReach {
+  /** The name of the scenario. */
+  readonly scenario: string;
+  /** The number of runs. */
+  readonly runs: number;
+  /** The number of rounds of the search. */
+  readonly rounds: number;
+  /** Whether no run failed, and each `sometimes` assertion was true in some run. */
+  readonly ok: boolean;
+  /** The number of failed runs. With `--against`, a run whose failures are all in the base does not count. */
+  readonly failedRuns: number;
+  /** One row for each distinct kind of failure, in the order in which they were found. */
+  readonly failed: readonly FailedRow[];
+  /** The crashes, rejected files and differences in data that were seen only after another failure of the same run. */
+  readonly laterFailures?: readonly ExcuseGroup[];
+  /** With `--against`: the failures that also occur on the base binary. They do not fail the search. */
+  readonly alreadyInBase?: readonly ExcuseGroup[];
+  /** The worst run for each objective. */
+  readonly worst: Readonly<Record<Objective, WorstRow | null>>;
+  /** The coverage points, faults, invariants and `sometimes` assertions that no run reached. */
+  readonly notExercised: readonly NotExercised[];
+  /** Unmodelled server behaviour that any run depends on. Absent if there is none. */
+  readonly unmodelled?: readonly string[];
+  /** The `sometimes` assertions. Absent if there are none. */
+  readonly sometimes?: readonly Pick<SometimesRow, 'name' | 'runs'>[];
+  /** The `sometimes` assertions that were true in no run. */
+  readonly neverTrue?: readonly string[];
+  /** Violations that are expected unavailability, grouped by reason. */
+  readonly excuses: readonly ExcuseGroup[];
+  /** The number of lost writes per run. */
+  readonly lost: Distribution;
+  /** How long the least affected zone had no write acknowledged. */
+  readonly unavailableMs: Distribution;
+  /**
+   * The downtime per run, excluding runs resumed from an earlier release's state file. Absent if no run measured it.
+   */
+  readonly downtimeMs?: Distribution;
+  readonly failoverMs: Distribution;
+  /** The number of runs whose loss or downtime was not measured, or whose clients never recovered. */
+  readonly caveats: Readonly<Record<Caveat, number>>;
+  /** The number of distinct run signatures. */
+  readonly signatures: number;
+  /** The number of lost writes that no rule explains, in all runs. */
+  readonly bugs: number;
+  /** The simulated time of all runs. */
+  readonly virtualMs: number;
+  /** The number of simulated events in all runs. */
+  readonly events: number;
+  /** With `--shard`: the input for `faultline merge`. */
+  readonly shard?: ShardPart;
+}
+
+export interface ShardPart extends ShardHead {
+  /** The target of the search, as given on the command line. */
+  readonly target: string;
+  readonly own: readonly OwnCode[];
+  readonly shrinks: boolean;
+  /** The scenario, as a saved run. */
+  readonly run: SavedRun;
+  /** Whether the scenario came from the `--resume` file, and differs from the one that `target` loads now. */
+  readonly isStored?: boolean;
+  /** The state of the search, as far as `merge` needs it. */
+  readonly state: CampaignState;
+  /** The shrunk run for each group of failures. */
+  readonly shrunk: readonly (ShrunkFailure | null)[];
+}

@@ -1,0 +1,54 @@
+/** The parts of a simulated world that are read, after its run, to compute the outcome. `sim/run/world.ts` has them. */
+import type { ExpandedScenario } from '../scenario.ts';
+import type { Kernel } from '../time/kernel.ts';
+import type { History } from '../client/history.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
+import type { SentinelView } from '../verify/views/sentinelView.ts';
+import type { ProbeRecord } from '../client/probe.ts';
+import type { ProbeWrites } from './probeWrites.ts';
+import type { NodeLog } from './nodeLog.ts';
+import type { PlanRunner } from '../fault/planRunner.ts';
+import type { RestartPolicies } from '../machine/restartPolicy.ts';
+import type { ManagedService } from '../operators/managedService.ts';
+import type { BinaryRun } from '../machine/serverProgram.ts';
+import type { Ledger } from '../verify/ledger/ledger.ts';
+import type { ClusterWatch } from '../verify/watch/clusterWatch.ts';
+import type { SyncCounts } from '../verify/watch/syncCounts.ts';
+import type { RunReport } from '../report.ts';
+import type { AppRun } from '../app/appRun.ts';
+import type { AppReport } from '../results/appReport.ts';
+import type { NodeHistory, SizeOutcome } from '../results/outcome.ts';
+import type { Witness } from './services.ts';
+
+export interface FinishedWorld {
+  readonly scenario: ExpandedScenario;
+  readonly kernel: Kernel;
+  readonly history: History;
+  readonly servers: readonly SimProcess[];
+  readonly views: readonly NodeView[];
+  readonly sentinels: readonly SentinelView[];
+  readonly probes: readonly ProbeRecord[];
+  readonly probeWrites: ProbeWrites;
+  readonly nodeLog: NodeLog;
+  readonly plan: PlanRunner;
+  readonly restarts: RestartPolicies;
+  readonly managed: ManagedService | null;
+  readonly binaries: BinaryRun | null;
+  /** Whether the simulation itself ended the remaining faults before the recovery phase. */
+  readonly repairs: boolean;
+  readonly observers: {
+    readonly ledger: Ledger;
+    readonly clusterWatch: ClusterWatch;
+    readonly syncs: SyncCounts;
+    marks(): RunReport['marks'];
+  };
+  readonly applications: {
+    readonly apps: readonly AppRun[];
+    readonly told: readonly (() => AppReport)[];
+    readonly untrackedFromMs: number | null;
+  };
+  readonly proxies: { histories(): readonly NodeHistory[] };
+  readonly sized: { outcome(): SizeOutcome } | null;
+  readonly thinning: { readonly paces: Witness['paces'] } | null;
+}

@@ -1,0 +1,32 @@
+/** The names of the metrics that a scenario can bound. */
+
+export type FigureName =
+  | 'acknowledged'
+  | 'lost'
+  | 'bugs'
+  | 'unknown'
+  | 'unavailableMs'
+  | 'waitedLost'
+  | 'fullSyncs'
+  | 'staleMs'
+  | 'failovers'
+  | 'failoverMs'
+  | 'refused'
+  | 'violated'
+  | 'downtimeMs';
+
+/** The `check` field of a failure for each metric that can be out of bounds. Unlisted metrics use their name. */
+export const RELEASED_FIGURES: Readonly<Partial<Record<FigureName, string>>> = {
+  acknowledged: 'writes acknowledged',
+  lost: 'lost writes',
+  bugs: 'writes lost without a permitted cause',
+  unknown: 'writes of unknown fate',
+  unavailableMs: 'unavailable ms',
+  waitedLost: 'lost writes that WAIT had acknowledged',
+  fullSyncs: 'full synchronisations',
+  staleMs: 'stale ms',
+  failovers: 'failovers',
+  failoverMs: 'longest failover ms',
+  refused: 'refused plan entries',
+  violated: 'checks violated',
+};

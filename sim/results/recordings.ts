@@ -1,0 +1,68 @@
+/** The recordings of applications and outside clients. A saved scenario contains them, and `sim/app` replays them. */
+import type { RestartPolicy } from '../topology/topology.ts';
+import type { Bytes } from '../../engine/core/bytes.ts';
+
+/** A recorded call. Timers, DNS lookups, connections and calls are numbered from 0 on each start. */
+export type TapedCall =
+  | readonly ['timer', delayMs: number]
+  | readonly ['clear', timer: number]
+  | readonly ['resolve', name: Bytes]
+  | readonly ['connect', address: Bytes, port: number, keepAliveMs: number]
+  | readonly ['keepAlive', connection: number, idleMs: number]
+  | readonly ['write', connection: number, chunk: Bytes]
+  | readonly ['cancel' | 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number]
+  | readonly ['say', line: string]
+  /** A client library call. `whole` and `part` are calls with that `CallRole`. */
+  | readonly ['call' | 'whole' | 'part', command: string]
+  | readonly ['retried', call: number, command: string]
+  | readonly ['written' | 'dropped', call: number]
+  | readonly ['subscribes' | 'unsubscribes', channel: Bytes]
+  /** The result of a library call. `error` is '' if it succeeded. */
+  | readonly ['settled', call: number, error: string]
+  | readonly ['exit', status: number];
+
+export type TapedTurn = readonly [heard: number, ...calls: readonly TapedCall[]];
+
+export interface AppTape {
+  readonly name: string;
+  readonly zone: string;
+  readonly restart: RestartPolicy;
+  /** The patterns of `--progress`. */
+  readonly progress?: readonly string[];
+  readonly starts: readonly (readonly TapedTurn[])[];
+}
+
+/** A socket operation of an external client on one of its connections, which are numbered from 0. */
+export type Arrival =
+  | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number]
+  | readonly [atMicros: number, what: 'write', connection: number, chunk: Bytes]
+  | readonly [atMicros: number, what: 'keepAlive', connection: number, idleMs: number]
+  | readonly [atMicros: number, what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number];
+
+/** A period of simulated time that was fast-forwarded, while the external client's own clock hardly moved. */
+export type Skip = readonly [fromMicros: number, toMicros: number];
+
+/** The results that a client can report for an attempt at its work. `finished` means that no attempt follows. */
+export const WORK_RESULTS = ['ok', 'failed', 'finished'] as const;
+
+/** The result of one attempt at a piece of work, as reported by the client itself. */
+export type WorkResult = readonly [atMicros: number, work: string, result: (typeof WORK_RESULTS)[number]];
+
+/** A client outside the simulation, such as a test in another language or a console. It has a machine of its own. */
+export interface OutsideSpec {
+  readonly name: string;
+  readonly zone: string;
+  /** The client's socket operations, in chronological order. */
+  readonly arrivals: readonly Arrival[];
+  /**
+   * For each arrival, a hash of everything that the client had received by then. A replay in which it receives something
+   * else stops there. Without this list, all arrivals happen whatever the replies are.
+   */
+  readonly heard?: readonly number[];
+  /** The fast-forwarded periods, which do not count as the client's downtime. */
+  readonly skipped?: readonly Skip[];
+  /** The patterns of `--progress`. */
+  readonly progress?: readonly string[];
+  /** The work results that the client reported, in chronological order. */
+  readonly results?: readonly WorkResult[];
+}
