@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { say } from '../node/io/language.ts';
+import { translate } from '../node/io/language.ts';
 import { INJECT_EXAMPLES, UP_EXAMPLES } from './helpExamples.ts';
 import { ACCEPT, AS, CHART, FAILOVER_DELAY, FILE, PROFILE, PROGRESS, REQUIRE, collect } from './sharedFlags.ts';
 import type { InjectFlags } from './up/injectCommand.ts';
@@ -12,37 +12,46 @@ import type { UpFlags } from './up/upFlags.ts';
 export const addUp = (program: Command, finish: (status: number) => void, argv: readonly string[]): void => {
   program
     .command('up')
-    .description(say`Serve a simulated deployment on real ports, for tests in any language`)
+    .description(translate`Serve a simulated deployment on real ports, for tests in any language`)
     .usage('[options] [target] [-- command...]')
-    .argument('[target]', say`standalone, replication, sentinel, cluster, managed, a scenario or a deployment file`)
-    .argument('[command...]', say`Run this command with REDIS_* variables and FAULTLINE_URL, and stop when it exits`)
+    .argument(
+      '[target]',
+      translate`standalone, replication, sentinel, cluster, managed, a scenario or a deployment file`,
+    )
+    .argument(
+      '[command...]',
+      translate`Run this command with REDIS_* variables and FAULTLINE_URL, and stop when it exits`,
+    )
     .option(...PROGRESS())
     .option(...REQUIRE())
     .option(...ACCEPT())
     .option(
       '--client <name[@zone]>',
-      say`Add an outside client with its own ports, which partitions can name (repeatable; default: outside)`,
+      translate`Add an outside client with its own ports, which partitions can name (repeatable; default: outside)`,
       collect,
     )
-    .option('--port <port>', say`Use consecutive ports from this one (default: free ports)`)
-    .option('--tls-cert <file>', say`Serve TLS with this certificate; required if the deployment uses TLS`)
-    .option('--tls-key <file>', say`Read the certificate's private key from this file`)
-    .option('--tls-ca <file>', say`Require client certificates from this authority (default: none are requested)`)
-    .option('--max-recording <size>', say`Stop recording and tracking writes beyond this much memory (default: 256MiB)`)
-    .option('--seed <seed>', say`Use this seed for the simulation (default: 1)`)
+    .option('--port <port>', translate`Use consecutive ports from this one (default: free ports)`)
+    .option('--tls-cert <file>', translate`Serve TLS with this certificate; required if the deployment uses TLS`)
+    .option('--tls-key <file>', translate`Read the certificate's private key from this file`)
+    .option('--tls-ca <file>', translate`Require client certificates from this authority (default: none are requested)`)
+    .option(
+      '--max-recording <size>',
+      translate`Stop recording and tracking writes beyond this much memory (default: 256MiB)`,
+    )
+    .option('--seed <seed>', translate`Use this seed for the simulation (default: 1)`)
     .option(...FILE())
     .option(...PROFILE())
     .option(...CHART())
     .option(...AS())
     .option(...FAILOVER_DELAY())
-    .option('--env <name=value>', say`Set a variable for deployment files (repeatable)`, collect)
-    .option('--save <file>', say`Save the run for \`faultline replay\``)
-    .option('--html <file>', say`Write a self-contained HTML report of the run`)
-    .option('--view', say`Serve a web UI that shows the deployment and injects faults, and print its address`)
-    .option('--stop-on-eof', say`Stop when standard input ends, as it does when the parent process exits`)
-    .option('--json', say`Print JSON lines: the addresses, each event, and the result`)
-    .option('--verbose', say`Print all report tables`)
-    .option('--quiet', say`Print no events and no report, only the verdict`)
+    .option('--env <name=value>', translate`Set a variable for deployment files (repeatable)`, collect)
+    .option('--save <file>', translate`Save the run for \`faultline replay\``)
+    .option('--html <file>', translate`Write a self-contained HTML report of the run`)
+    .option('--view', translate`Serve a web UI that shows the deployment and injects faults, and print its address`)
+    .option('--stop-on-eof', translate`Stop when standard input ends, as it does when the parent process exits`)
+    .option('--json', translate`Print JSON lines: the addresses, each event, and the result`)
+    .option('--verbose', translate`Print all report tables`)
+    .option('--quiet', translate`Print no events and no report, only the verdict`)
     .addHelpText('after', UP_EXAMPLES())
     .action(async (_target: unknown, _command: unknown, flags: UpFlags, { args }: Command) => {
       const command = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
@@ -59,14 +68,14 @@ export const addUp = (program: Command, finish: (status: number) => void, argv: 
 export const addInject = (program: Command, finish: (status: number) => void): void => {
   program
     .command('inject')
-    .description(say`Inject a fault into a running \`faultline up\``)
-    .argument('<fault>', say`Any fault or action of \`faultline list --faults\``)
-    .argument('[words...]', say`The target, as a name or a role such as primary; parameters as NAME=value`)
-    .option('--for <time>', say`End the fault after this time: 500ms, 5s`)
-    .option('--wait <event>', say`Then wait for an event, such as failover, or for healthy`)
-    .option('--timeout <time>', say`Fail if --wait takes longer (default: 60s)`)
-    .option('--url <url>', say`Use this control address (default: FAULTLINE_URL, or the only running deployment)`)
-    .option('--json', say`Print one JSON document to standard output`)
+    .description(translate`Inject a fault into a running \`faultline up\``)
+    .argument('<fault>', translate`Any fault or action of \`faultline list --faults\``)
+    .argument('[words...]', translate`The target, as a name or a role such as primary; parameters as NAME=value`)
+    .option('--for <time>', translate`End the fault after this time: 500ms, 5s`)
+    .option('--wait <event>', translate`Then wait for an event, such as failover, or for healthy`)
+    .option('--timeout <time>', translate`Fail if --wait takes longer (default: 60s)`)
+    .option('--url <url>', translate`Use this control address (default: FAULTLINE_URL, or the only running deployment)`)
+    .option('--json', translate`Print one JSON document to standard output`)
     .addHelpText('after', INJECT_EXAMPLES())
     .action(async (fault: string, words: string[], flags: InjectFlags) =>
       finish(await (await import('./up/injectCommand.ts')).injectCommand(fault, words, flags)),

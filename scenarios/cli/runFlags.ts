@@ -1,7 +1,7 @@
 /** The flags of `run`. */
 import type { Command } from 'commander';
 import { compileLightly } from './compiling.ts';
-import { say } from '../node/io/language.ts';
+import { translate } from '../node/io/language.ts';
 import { RUN_EXAMPLES } from './helpExamples.ts';
 import type { RunFlags } from './options/options.ts';
 import {
@@ -29,42 +29,45 @@ import {
 export const addRun = (program: Command, finish: (status: number) => void): void => {
   program
     .command('run')
-    .description(say`Run a scenario and report the results`)
+    .description(translate`Run a scenario and report the results`)
     .argument(
       '[targets...]',
-      say`Scenario name, JSON scenario, saved run, or deployment (Compose file, Helm values, Kubernetes manifests, redis.conf)`,
+      translate`Scenario name, JSON scenario, saved run, or deployment (Compose file, Helm values, Kubernetes manifests, redis.conf)`,
     )
-    .option('--seed <seed>', say`Use this decimal seed, or start from it with --seeds (default: 1)`)
+    .option('--seed <seed>', translate`Use this decimal seed, or start from it with --seeds (default: 1)`)
     .option(...WHY())
     .option(...CHANGE())
-    .option('--seeds <count>', say`Run this many seeds and show distributions`)
-    .option('--shard <i/n>', say`Run only shard i of n (with --seeds)`)
-    .option('--workers <count>', say`Use this many worker threads with --seeds or --why (default: number of cores)`)
+    .option('--seeds <count>', translate`Run this many seeds and show distributions`)
+    .option('--shard <i/n>', translate`Run only shard i of n (with --seeds)`)
+    .option(
+      '--workers <count>',
+      translate`Use this many worker threads with --seeds or --why (default: number of cores)`,
+    )
     .option(...FRESH())
-    .option('--csv <file>', say`Write all metrics as CSV, one row per run (with --seeds)`)
+    .option('--csv <file>', translate`Write all metrics as CSV, one row per run (with --seeds)`)
     .option(
       '--world <world>',
-      say`Choose virtual (simulation) or real (real Redis processes, Linux only) (default: virtual)`,
+      translate`Choose virtual (simulation) or real (real Redis processes, Linux only) (default: virtual)`,
     )
     .option(
       '--network <kind>',
-      say`Choose the network for --world real: namespaces (requires root) or loopback proxies (default: depends on your privileges)`,
+      translate`Choose the network for --world real: namespaces (requires root) or loopback proxies (default: depends on your privileges)`,
     )
-    .option('--server <path>', say`Start this server binary with --world real (default: redis-server)`)
+    .option('--server <path>', translate`Start this server binary with --world real (default: redis-server)`)
     .option(
       '--sentinel-server <path>',
-      say`Start this sentinel binary with --world real (default: the server, in sentinel mode)`,
+      translate`Start this sentinel binary with --world real (default: the server, in sentinel mode)`,
     )
     .option(...REQUIRE())
     .option(...ACCEPT())
-    .option('--verify', say`Rerun twice and report the first event that differs`)
-    .option('--trace <file>', say`Write every event as a JSON line (with --world real, write the server logs)`)
-    .option('--save <file>', say`Save the run for \`faultline replay\``)
-    .option('--html <file>', say`Write a self-contained HTML report of the run`)
-    .option('--module <files...>', say`Load custom invariants and workloads from these modules`)
+    .option('--verify', translate`Rerun twice and report the first event that differs`)
+    .option('--trace <file>', translate`Write every event as a JSON line (with --world real, write the server logs)`)
+    .option('--save <file>', translate`Save the run for \`faultline replay\``)
+    .option('--html <file>', translate`Write a self-contained HTML report of the run`)
+    .option('--module <files...>', translate`Load custom invariants and workloads from these modules`)
     .option(
       '--property <file>',
-      say`Load a module that exports \`property\`, a function that takes a report and fails the run by throwing, or by returning false or a message`,
+      translate`Load a module that exports \`property\`, a function that takes a report and fails the run by throwing, or by returning false or a message`,
     )
     .option(...FILE())
     .option(...PROFILE())
@@ -82,12 +85,12 @@ export const addRun = (program: Command, finish: (status: number) => void): void
     .option(...FAILOVER_DELAY())
     .option(
       '--vary <what=a,b>',
-      say`Run once per value and compare the results: as=VERSION,VERSION, failover-delay=TIME,TIME, or env.NAME=a,b with --app`,
+      translate`Run once per value and compare the results: as=VERSION,VERSION, failover-delay=TIME,TIME, or env.NAME=a,b with --app`,
     )
-    .option('--inspect', say`Wait for a debugger and break on the first line of --app`)
-    .option('--json', say`Print one JSON document to standard output`)
-    .option('--verbose', say`Print all report tables`)
-    .option('--quiet', say`Print one line per run`)
+    .option('--inspect', translate`Wait for a debugger and break on the first line of --app`)
+    .option('--json', translate`Print one JSON document to standard output`)
+    .option('--verbose', translate`Print all report tables`)
+    .option('--quiet', translate`Print one line per run`)
     .addHelpText('after', RUN_EXAMPLES())
     .action(async (targets: string[], flags: RunFlags) => {
       const { runCommand } = await import('./run/runCommand.ts');

@@ -1,6 +1,6 @@
 /** Flags that several commands have. They are functions, because their texts depend on the language. */
 import { OMISSION_NAMES } from '../../sim/topology/topology.ts';
-import { say } from '../node/io/language.ts';
+import { translate } from '../node/io/language.ts';
 
 type Flag = readonly [flags: string, description: string];
 type RepeatedFlag = readonly [...Flag, collect: typeof collect];
@@ -11,102 +11,105 @@ export const collect = (value: string, before: readonly string[] = []): readonly
 /** `--app`, shared by all commands that can run applications. */
 export const APP = (): RepeatedFlag => [
   '--app <file>',
-  say`Run your application, with its own packages, in the simulation; SERVICE=FILE runs it as that service of the deployment file`,
+  translate`Run your application, with its own packages, in the simulation; SERVICE=FILE runs it as that service of the deployment file`,
   collect,
 ];
 export const PROGRESS = (): RepeatedFlag => [
   '--progress <pattern>',
-  say`Measure the application's downtime by the successes of this command and key pattern, such as 'SET order:*' (repeatable)`,
+  translate`Measure the application's downtime by the successes of this command and key pattern, such as 'SET order:*' (repeatable)`,
   collect,
 ];
 export const REQUIRE = (): Flag => [
   '--require <what>',
-  say`Set the exit status from requirements: 'lost<=0%,rto<=10s'`,
+  translate`Set the exit status from requirements: 'lost<=0%,rto<=10s'`,
 ];
 export const ACCEPT = (): RepeatedFlag => [
   '--accept <name>',
-  say`Evaluate --require even though this is not modelled: ${OMISSION_NAMES.join(', ')}`,
+  translate`Evaluate --require even though this is not modelled: ${OMISSION_NAMES.join(', ')}`,
   collect,
 ];
-export const INSTANCES = (): Flag => ['--instances <count>', say`Run this many instances of --app (default: 1)`];
+export const INSTANCES = (): Flag => ['--instances <count>', translate`Run this many instances of --app (default: 1)`];
 export const ENV = (): RepeatedFlag => [
   '--env <name=value>',
-  say`Set a variable for --app and deployment files; NAME alone takes its value from the shell (repeatable)`,
+  translate`Set a variable for --app and deployment files; NAME alone takes its value from the shell (repeatable)`,
   collect,
 ];
 /** `-f`, which combines deployment files as `docker compose` and `helm` do. */
 export const FILE = (): RepeatedFlag => [
   '-f, --file <file>',
-  say`Merge these files into one deployment, as docker compose and helm do: later files override earlier ones`,
+  translate`Merge these files into one deployment, as docker compose and helm do: later files override earlier ones`,
   collect,
 ];
 export const PROFILE = (): RepeatedFlag => [
   '--profile <name>',
-  say`Also start the services in this Compose profile`,
+  translate`Also start the services in this Compose profile`,
   collect,
 ];
 export const CHART = (): Flag => [
   '--chart <name>',
-  say`Read Helm values as those of this chart, optionally with @VERSION: bitnami/redis, bitnami/valkey, bitnami/redis-cluster, bitnami/valkey-cluster, dandydev/redis-ha, valkey/valkey, cloudpirates/redis or cloudpirates/valkey (default: from the files)`,
+  translate`Read Helm values as those of this chart, optionally with @VERSION: bitnami/redis, bitnami/valkey, bitnami/redis-cluster, bitnami/valkey-cluster, dandydev/redis-ha, valkey/valkey, cloudpirates/redis or cloudpirates/valkey (default: from the files)`,
 ];
 export const AS = (): Flag => [
   '--as <version>',
-  say`Run all servers as this version: redis-6.2, redis-7.0, redis-7.2, redis-7.4, redis-8.2, redis-8.8, valkey-8, valkey-8.1 or valkey-9 (default: from the images)`,
+  translate`Run all servers as this version: redis-6.2, redis-7.0, redis-7.2, redis-7.4, redis-8.2, redis-8.8, valkey-8, valkey-8.1 or valkey-9 (default: from the images)`,
 ];
 export const FAILOVER_DELAY = (): Flag => [
   '--failover-delay <time>',
-  say`Assume that the endpoint of a managed service moves after this long, such as 30s (default: 5s)`,
+  translate`Assume that the endpoint of a managed service moves after this long, such as 30s (default: 5s)`,
 ];
 export const MOCKS = (): Flag => [
   '--mocks <file>',
-  say`Load mocks for what --app needs and the simulation lacks; see docs/reference/app-runtime.md`,
+  translate`Load mocks for what --app needs and the simulation lacks; see docs/reference/app-runtime.md`,
 ];
 export const APP_LOG = (): Flag => [
   '--app-log <file>',
-  say`Write all output of the application in a single run, with simulated times and instance names`,
+  translate`Write all output of the application in a single run, with simulated times and instance names`,
 ];
 export const WATCHDOG = (): Flag => [
   '--watchdog <duration>',
-  say`Stop if --app uses this much CPU time without yielding, or off (default: 10s)`,
+  translate`Stop if --app uses this much CPU time without yielding, or off (default: 10s)`,
 ];
 export const WATCHDOG_MEMORY = (): Flag => [
   '--watchdog-memory <MB>',
-  say`Stop if memory grows by this much in a run with --app (default: half the heap limit)`,
+  translate`Stop if memory grows by this much in a run with --app (default: half the heap limit)`,
 ];
 export const WHY = (): Flag => [
   '--why',
-  say`Find the steps and settings that the loss or downtime depends on, by running again with each one changed`,
+  translate`Find the steps and settings that the loss or downtime depends on, by running again with each one changed`,
 ];
-export const FRESH = (): Flag => ['--fresh', say`Simulate every run again, and neither read nor write stored results`];
+export const FRESH = (): Flag => [
+  '--fresh',
+  translate`Simulate every run again, and neither read nor write stored results`,
+];
 export const CHANGE = (): Flag => [
   '--change <names>',
-  say`Repeat an experiment of --why: make these changes first (comma-separated names)`,
+  translate`Repeat an experiment of --why: make these changes first (comma-separated names)`,
 ];
 export const BINARY = (): RepeatedFlag => [
   '--binary <path>',
-  say`Run this real Redis or Valkey server in the simulation, in place of the engine (Linux only); NAME=PATH or VERSION=PATH selects it for some servers (repeatable)`,
+  translate`Run this real Redis or Valkey server in the simulation, in place of the engine (Linux only); NAME=PATH or VERSION=PATH selects it for some servers (repeatable)`,
   collect,
 ];
 export const BINARY_MODULE = (): RepeatedFlag => [
   '--binary-module <path>',
-  say`Load this module into the data nodes that --binary runs (repeatable)`,
+  translate`Load this module into the data nodes that --binary runs (repeatable)`,
   collect,
 ];
 export const AGAINST = (): RepeatedFlag => [
   '--against <base>',
-  say`Rerun each failed run on this server binary, and accept the failures that it has too; give one for each --binary, with the same NAME= or VERSION=`,
+  translate`Rerun each failed run on this server binary, and accept the failures that it has too; give one for each --binary, with the same NAME= or VERSION=`,
   collect,
 ];
 export const AGAINST_MODULE = (): RepeatedFlag => [
   '--against-module <path>',
-  say`Load this module into the base, which does not load those of --binary-module (repeatable)`,
+  translate`Load this module into the base, which does not load those of --binary-module (repeatable)`,
   collect,
 ];
 export const SERVER_LOGS = (): Flag => [
   '--server-logs <directory>',
-  say`Write the log of each server in a single run to this directory`,
+  translate`Write the log of each server in a single run to this directory`,
 ];
 export const NO_EXCUSES = (): Flag => [
   '--no-excuses',
-  say`Fail a run that meets a known defect of its version of Redis or Valkey`,
+  translate`Fail a run that meets a known defect of its version of Redis or Valkey`,
 ];

@@ -9,7 +9,7 @@ import { type Voters, votersOf } from '../model/mechanism/voters.ts';
 import type { Flight } from '../model/story/flights.ts';
 import { text } from '../texts/text.ts';
 import { shortNames } from '../ui/shortNames.ts';
-import { Keyed, say, set, svg } from '../ui/svg.ts';
+import { Keyed, set, setText, svg } from '../ui/svg.ts';
 import { newClient, updateClient } from './boardClients.ts';
 import { type BoardLayout, type CardBox, layOutBoard } from './boardLayout.ts';
 import { askedBy, linksOf, newLink, updateLink, votesOf } from './boardLinks.ts';
@@ -211,7 +211,7 @@ export class BoardView {
       ({ members }) => members.join(),
       (rect, { owner, members, left, top, right, bottom }) => {
         set(rect, { class: ownerClass(source, owner), x: left, y: top, width: right - left, height: bottom - top });
-        say(rect.firstElementChild as Element, text('slots.shard', { owner, members: members.join(', ') }));
+        setText(rect.firstElementChild as Element, text('slots.shard', { owner, members: members.join(', ') }));
       },
     );
   }

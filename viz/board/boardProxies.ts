@@ -1,7 +1,7 @@
 /** Proxies on the whiteboard: a bar between the clients and the data nodes, with a line to each server that it uses. */
 import type { BoardServer } from '../model/story/boardState.ts';
 import { text } from '../texts/text.ts';
-import { say, set, svg } from '../ui/svg.ts';
+import { set, setText, svg } from '../ui/svg.ts';
 import type { CardBox } from './boardLayout.ts';
 import { callIt, fitted, nameWordings, part } from './card.ts';
 
@@ -34,5 +34,5 @@ export const updateProxy = (group: SVGGElement, proxy: BoardServer, box: CardBox
   const said = routes.length === 0 ? status : `${status}, ${text('board.routes', { servers: routes.join(', ') })}`;
   callIt(group, text('board.server', { name, said }));
   set(part(group, 'body'), { x: -width / 2, y: -height / 2, width, height, rx: height / 2 });
-  say(part(group, 'name'), fitted(wordings, width - PADDING, true));
+  setText(part(group, 'name'), fitted(wordings, width - PADDING, true));
 };

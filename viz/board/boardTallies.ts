@@ -2,7 +2,7 @@
 import { type Tally, tallyOf } from '../model/mechanism/tallies.ts';
 import type { BoardServer } from '../model/story/boardState.ts';
 import { text } from '../texts/text.ts';
-import { say, set, svg } from '../ui/svg.ts';
+import { set, setText, svg } from '../ui/svg.ts';
 import type { Side } from './boardLayout.ts';
 import { type Labels, widthOf } from './labels.ts';
 
@@ -80,11 +80,11 @@ export const updateTally = (
     Element,
   ];
   set(group, { class: `tally ${stage}`, transform: `translate(${left.toFixed(1)},${top})` });
-  say(title, full);
+  setText(title, full);
   set(rect, { width });
   set(empty, { d: circles(shown) });
   set(filled, { d: circles(Math.min(shown, count)) });
   set(label, { x: (width + shown * PIP) / 2 });
-  say(label, words);
+  setText(label, words);
   labels.reserve({ left, right: left + width, top, bottom: top + HEIGHT + 1 });
 };

@@ -3,7 +3,7 @@ import type { Sentence } from '../model/story/storyMoment.ts';
 import { storyWords } from '../ui/storyWords.ts';
 import { number, text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
-import { say } from '../ui/svg.ts';
+import { setText } from '../ui/svg.ts';
 
 export class Caption {
   private readonly time = element('span', { class: 'when' });
@@ -23,8 +23,8 @@ export class Caption {
     this.shown = moment ?? null;
     const { title, why } = moment === undefined ? { title: otherwise, why: '' } : storyWords(moment);
     this.root.className = `caption ${moment?.tone ?? 'idle'}`;
-    say(this.time, moment === undefined ? '' : text('report.seconds', { seconds: number(moment.at / 1e6, 1) }));
-    say(this.title, title);
-    say(this.why, why);
+    setText(this.time, moment === undefined ? '' : text('report.seconds', { seconds: number(moment.at / 1e6, 1) }));
+    setText(this.title, title);
+    setText(this.why, why);
   }
 }

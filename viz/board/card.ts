@@ -1,7 +1,7 @@
 /**
  * The parts common to all cards on the whiteboard: a frame, a name row, and rows of text fitted to the card's width.
  */
-import { say, set, svg } from '../ui/svg.ts';
+import { set, setText, svg } from '../ui/svg.ts';
 import type { CardBox } from './boardLayout.ts';
 import { HEAD, ROW } from './cardSizes.ts';
 import { widthOf } from './labels.ts';
@@ -26,7 +26,7 @@ export const newCard = (...parts: readonly (SVGElement | string)[]): SVGGElement
 export const part = (group: SVGGElement, name: string): SVGElement => group.querySelector(`.${name}`) as SVGElement;
 
 /** Sets a group's `title` element, which is both its tooltip and its accessible name. */
-export const callIt = (group: SVGGElement, said: string): void => say(group.firstElementChild as Element, said);
+export const callIt = (group: SVGGElement, said: string): void => setText(group.firstElementChild as Element, said);
 
 export const joined = (...parts: readonly string[]): string => parts.filter((one) => one !== '').join(', ');
 
@@ -77,7 +77,7 @@ export const writeRow = (
   { isBold = false, indent = 0 }: { readonly isBold?: boolean; readonly indent?: number } = {},
 ): void => {
   set(element, { x: inside.left + indent, y: baselineOf(inside, row) });
-  say(element, fitted(wordings, inside.width - indent, isBold));
+  setText(element, fitted(wordings, inside.width - indent, isBold));
 };
 
 /** Draws a countdown ring with the fraction `timeLeft` remaining, or hides it if that is null. */

@@ -6,7 +6,7 @@ import type { KeyPreview } from '../../engine/keyspace/preview.ts';
 import { decoded } from '../../sim/trace/commandText.ts';
 import { type Card, type Datum, isKey } from '../model/mechanism/cards.ts';
 import { number, text } from '../texts/text.ts';
-import { say, set, svg } from '../ui/svg.ts';
+import { set, setText, svg } from '../ui/svg.ts';
 import { type Inside, baselineOf, fitted } from './card.ts';
 import { widthOf } from './labels.ts';
 
@@ -106,6 +106,6 @@ export const drawDataLines = (group: SVGElement, said: DataSaid, inside: Inside,
     const transform = `translate(${inside.left.toFixed(1)},${baselineOf(inside, 2 + index).toFixed(1)})`;
     set(line, { class: look, 'data-disk': String(isOnDisk), transform });
     set(line.lastElementChild as Element, { transform: `translate(${(inside.width - 9).toFixed(1)},0)` });
-    say(line.firstElementChild as Element, fitted(wordings, inside.width - (isOnDisk ? DISK_WIDTH : 0)));
+    setText(line.firstElementChild as Element, fitted(wordings, inside.width - (isOnDisk ? DISK_WIDTH : 0)));
   }
 };

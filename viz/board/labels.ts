@@ -3,7 +3,7 @@
  * label has several candidate texts and positions, and takes the first that fits. If none fits, the label is hidden and
  * its text remains in a tooltip.
  */
-import { say, set } from '../ui/svg.ts';
+import { set, setText } from '../ui/svg.ts';
 
 export interface Box {
   readonly left: number;
@@ -94,10 +94,10 @@ export class Labels {
           continue;
         this.taken.push(box);
         set(element, { x: left - origin.x + wide / 2, y });
-        return say(element, words);
+        return setText(element, words);
       }
     }
-    say(element, '');
+    setText(element, '');
   }
 }
 

@@ -6,7 +6,7 @@ import { isSummarised } from '../model/mechanism/contents.ts';
 import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import { rangesText } from '../model/story/ownedSlots.ts';
 import { text } from '../texts/text.ts';
-import { Keyed, say, set, svg } from '../ui/svg.ts';
+import { Keyed, set, setText, svg } from '../ui/svg.ts';
 import { callIt } from './card.ts';
 import { printable } from './dataLines.ts';
 import { Labels, widthOf } from './labels.ts';
@@ -79,7 +79,7 @@ export class SlotBar {
           callIt(group, said);
           set(group.children[1] as Element, { x: Math.min(xOf(first), width - wide), width: wide });
           set(group.children[2] as Element, { x: xOf(first) + wide / 2 });
-          say(group.children[2] as Element, wordings.find((one) => widthOf(one, true) < wide - 8) ?? '');
+          setText(group.children[2] as Element, wordings.find((one) => widthOf(one, true) < wide - 8) ?? '');
         },
       );
     const labels = new Labels();

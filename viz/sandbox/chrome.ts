@@ -7,7 +7,7 @@ import { showAlert } from '../ui/alert.ts';
 import { find } from '../ui/dom.ts';
 import { destinations } from '../ui/destinations.ts';
 
-export const say = (message: string): void => {
+export const showStatus = (message: string): void => {
   const status = find('status', HTMLElement);
   if (status.textContent !== message) status.textContent = message;
 };

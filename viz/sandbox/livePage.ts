@@ -8,7 +8,7 @@ import { legend } from '../panels/legend.ts';
 import type { Speak } from '../texts/spoken.ts';
 import { showAlert } from '../ui/alert.ts';
 import { element, find } from '../ui/dom.ts';
-import { attempt, fillTop, say } from './chrome.ts';
+import { attempt, fillTop, showStatus } from './chrome.ts';
 import { SandboxClient } from './client.ts';
 import { ReportPanel } from './reportPanel.ts';
 import { SceneView } from './sceneView.ts';
@@ -49,7 +49,7 @@ export const showLive = async (speak: Promise<Speak>): Promise<void> => {
     talk: null,
     // A live deployment cannot be paused.
     pause: () => undefined,
-    say,
+    say: showStatus,
   });
   const report = new ReportPanel({ client, speak, now: () => now, attempt });
   const tabs = new Tabs(
@@ -69,7 +69,7 @@ export const showLive = async (speak: Promise<Speak>): Promise<void> => {
     if (followed === null) return showAlert(words('live.gone'));
     const { frame, state } = followed;
     if (state === 'diverged') return showAlert(words('live.diverged'));
-    if (state !== before) say(state === 'current' ? '' : words(`live.${state}`));
+    if (state !== before) showStatus(state === 'current' ? '' : words(`live.${state}`));
     if (state !== before && state === 'limit') showAlert(words('live.limit'));
     before = state;
     ({ now } = frame);

@@ -6,7 +6,7 @@ import { Caption } from '../board/caption.ts';
 import { type Told, latestOf, pendingOf } from '../model/sandbox/forecast.ts';
 import { storyWords } from '../ui/storyWords.ts';
 import { element } from '../ui/dom.ts';
-import { say } from '../ui/svg.ts';
+import { setText } from '../ui/svg.ts';
 import { clockText, words } from './words.ts';
 
 const LINES_MAX = 100;
@@ -53,7 +53,7 @@ export class Narrator {
     const next = pendingOf(steps, now);
     const values = next && { seconds: Math.ceil((next.at - now) / 1e6), said: storyWords(next).title };
     const unknown = this.isComplete ? '' : words('eventsPending');
-    say(this.pending, values === undefined ? unknown : words('pending', values));
+    setText(this.pending, values === undefined ? unknown : words('pending', values));
     const past = steps.filter(({ at }) => at <= now);
     if (past.length === this.listed) return;
     this.listed = past.length;

@@ -13,7 +13,7 @@ import type { Shown } from '../worker/sandboxMessages.ts';
 import { sandboxAddress, sandboxLinkIn } from './address.ts';
 import { Builder } from './builder.ts';
 import { ChallengeView } from './challengeView.ts';
-import { attempt, fillTop, say, showError } from './chrome.ts';
+import { attempt, fillTop, showError, showStatus } from './chrome.ts';
 import { SandboxClient } from './client.ts';
 import { ClockBar } from './clockBar.ts';
 import { ConsoleView, isLostWrite } from './consoleView.ts';
@@ -39,7 +39,7 @@ export class SandboxPage {
       this.tabs.show('console');
       this.console.talkTo(node);
     },
-    say,
+    say: showStatus,
     pause: () => this.clock.play(false),
     actions: (flight) =>
       (['delay', 'reset'] as const).map((how) => ({
@@ -99,7 +99,7 @@ export class SandboxPage {
     find('scene', HTMLElement).prepend(this.builder.bar);
     find('side', HTMLElement).prepend(this.challenges.card);
     const share = button(text('tool.share'), text('tool.share'), () =>
-      attempt(copyLink({ link: () => this.writeAddress(), say })),
+      attempt(copyLink({ link: () => this.writeAddress(), say: showStatus })),
     );
     share.id = 'share';
     find('tools', HTMLElement).append(share);
@@ -130,7 +130,7 @@ export class SandboxPage {
       await this.open(script ?? newScript(challenge?.setup ?? STARTS.sentinel), script === null);
       this.console.remember(this.script.moves.flatMap((move) => ('argv' in move ? [move.argv] : [])));
       if (traceHash === null) return;
-      if (traceHash === this.traceHash) say(text('link.same'));
+      if (traceHash === this.traceHash) showStatus(text('link.same'));
       else showAlert(text('link.mismatch', { wanted: traceHash, got: this.traceHash ?? '' }));
     } catch (error) {
       this.showChallenge(null);
@@ -142,8 +142,8 @@ export class SandboxPage {
   /** Opens a session. `script` may come from an untrusted link, so the worker validates it. */
   private async open(script: unknown, isPlaying: boolean): Promise<void> {
     const ordinal = ++this.opened;
-    say(words('loading'));
-    const shown = await this.client.ask('open', script).finally(() => say(''));
+    showStatus(words('loading'));
+    const shown = await this.client.ask('open', script).finally(() => showStatus(''));
     if (ordinal !== this.opened) return;
     clearAlert();
     this.furthest = null;
@@ -178,7 +178,7 @@ export class SandboxPage {
         this.furthest = null;
         this.challenges.forgetGrade();
         this.forecaster.change(shown.script);
-        say('');
+        showStatus('');
         this.show(shown);
       }),
     );
@@ -225,10 +225,10 @@ export class SandboxPage {
     this.clock.show(now, [START_MICROS, this.furthest?.at ?? now]);
     this.scene.show(frame, this.clock.speed);
     const count = script.moves.filter(({ at }) => at >= now).length;
-    if (count > 0 || hadLater) say(count === 0 ? '' : words('ahead', { count }));
+    if (count > 0 || hadLater) showStatus(count === 0 ? '' : words('ahead', { count }));
     if (now >= END_MICROS) {
       this.clock.play(false);
-      say(words('ended'));
+      showStatus(words('ended'));
     }
     if (scene === null) return;
     this.console.show(scene);

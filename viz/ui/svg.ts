@@ -23,7 +23,7 @@ export const set = (element: Element, attributes: Attributes): void => {
   }
 };
 
-export const say = (element: Element, text: string): void => {
+export const setText = (element: Element, text: string): void => {
   if (element.textContent !== text) element.textContent = text;
 };
 

@@ -15,7 +15,7 @@ import { claims } from '../../catalog/claims/index.ts';
 import { claimsPage, firstDifference } from './claimsPage.ts';
 import { claimsText } from './claimsText.ts';
 import { readTextFile } from '../../node/io/files.ts';
-import { say } from '../../node/io/language.ts';
+import { translate } from '../../node/io/language.ts';
 import { WORKERS_MAX, parseCount } from '../options/options.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { progressBar } from '../output/progress.ts';
@@ -67,10 +67,10 @@ export const claimsCommand = async (flags: ClaimsFlags): Promise<number> => {
   if (flags.check !== undefined && differs !== null) {
     process.stderr.write(
       [
-        say`${flags.check}: line ${differs.line} differs from the current results`,
-        `  ${say`file: ${differs.page}`}`,
-        `  ${say`run:  ${differs.run}`}`,
-        say`reproduce: ${`${FAULTLINE} claims --page ${quoteArgument(flags.check)}`}`,
+        translate`${flags.check}: line ${differs.line} differs from the current results`,
+        `  ${translate`file: ${differs.page}`}`,
+        `  ${translate`run:  ${differs.run}`}`,
+        translate`reproduce: ${`${FAULTLINE} claims --page ${quoteArgument(flags.check)}`}`,
         '',
       ].join('\n'),
     );

@@ -1,7 +1,7 @@
 /** Formats claim results for a terminal: the statement, verdict, evidence and the command that reproduces it. */
 import stringWidth from 'string-width';
 import type { ClaimResult, ClaimVerdict } from '../../catalog/claims/claim.ts';
-import { inTheirWords, say, worded } from '../../node/io/language.ts';
+import { inTheirWords, translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, wrap } from '../../node/io/tables.ts';
 
 /** The hanging indent of wrapped text. */
@@ -27,23 +27,25 @@ const line = (style: Style, result: ClaimResult): string => {
 };
 
 const unexpected = ({ verdict, expected }: ClaimResult): string =>
-  verdict === expected ? '' : ` ${say`(expected: ${worded(undefined, expected)})`}`;
+  verdict === expected ? '' : ` ${translate`(expected: ${worded(undefined, expected)})`}`;
 
 const block = (style: Style, result: ClaimResult): string => {
   const { verdict, condition, phrases } = result;
   const judged =
-    condition === undefined ? worded(undefined, verdict) : say`holds if ${inTheirWords(condition, phrases)}`;
+    condition === undefined ? worded(undefined, verdict) : translate`holds if ${inTheirWords(condition, phrases)}`;
   return [
     style.colours.bold(wrap(style, `${result.n}. ${inTheirWords(result.statement, phrases)}`, HANGING)),
     indent(wrap(style, `${coloured(style, verdict, judged)}${unexpected(result)}`, HANGING)),
     ...result.cases.map(({ evidence }) => indent(wrap(style, `- ${inTheirWords(evidence, phrases)}`, HANGING))),
-    indent(style.colours.dim(say`reproduce: ${result.replay}`)),
+    indent(style.colours.dim(translate`reproduce: ${result.replay}`)),
   ].join('\n');
 };
 
 const summary = (results: readonly ClaimResult[]): string => {
   const count = (verdict: ClaimVerdict): number => results.filter((result) => result.verdict === verdict).length;
   const wrong = results.filter(({ verdict, expected }) => verdict !== expected).map(({ n }) => n);
-  const told = say`${plural(results.length, 'claim')}: ${count('holds')} {1|holds|hold}, ${count('holds if')} {2|holds|hold} conditionally, ${count('refuted')} refuted`;
-  return wrong.length === 0 ? say`OK: ${told}` : say`FAILED: ${told}; unexpected verdicts: ${wrong.join(', ')}`;
+  const told = translate`${plural(results.length, 'claim')}: ${count('holds')} {1|holds|hold}, ${count('holds if')} {2|holds|hold} conditionally, ${count('refuted')} refuted`;
+  return wrong.length === 0
+    ? translate`OK: ${told}`
+    : translate`FAILED: ${told}; unexpected verdicts: ${wrong.join(', ')}`;
 };

@@ -2,7 +2,7 @@
  * The cluster's availability table as text: a line for each deployment and order, a column for each number of failures.
  */
 import type { ClusterRow } from '../../catalog/quorum/clusterTable.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, table } from '../../node/io/tables.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { seedsText } from './quorumText.ts';
@@ -15,26 +15,26 @@ export const clusterText = (style: Style, rows: readonly ClusterRow[], quiet: bo
   const verdict =
     differing.length === 0
       ? green(
-          `${say`ok`}  ${say`all ${rows.length} cluster cases match the prediction (${seedsText(rows.map(({ seeds }) => seeds))})`}`,
+          `${translate`ok`}  ${translate`all ${rows.length} cluster cases match the prediction (${seedsText(rows.map(({ seeds }) => seeds))})`}`,
         )
       : red(
-          `${say`FAILED`}  ${say`${plural(differing.length, 'case')} of ${rows.length} did not match the prediction for the cluster`}`,
+          `${translate`FAILED`}  ${translate`${plural(differing.length, 'case')} of ${rows.length} did not match the prediction for the cluster`}`,
         );
   if (quiet) return verdict;
   return [
-    bold(say`Cluster availability after primaries fail`),
+    bold(translate`Cluster availability after primaries fail`),
     '',
     grid(style, rows),
     '',
-    indent(dim(say`time: median from the last fault until all slots are served again; node timeout 5000 ms`)),
-    indent(dim(say`no slots: the cluster serves no key; some slots: only the surviving primaries serve theirs`)),
+    indent(dim(translate`time: median from the last fault until all slots are served again; node timeout 5000 ms`)),
+    indent(dim(translate`no slots: the cluster serves no key; some slots: only the surviving primaries serve theirs`)),
     '',
     ...differing.flatMap((row) =>
       row.differs
         .slice(0, DIFFERENCES_SHOWN)
         .map(({ seed, what }) =>
           red(
-            say`${row.primaries} primaries, ${row.replicas} replicas each, ${row.failed} failed ${worded(undefined, row.order)}, full coverage ${yesOrNo(row.fullCoverage)}, seed ${seed}: ${what}`,
+            translate`${row.primaries} primaries, ${row.replicas} replicas each, ${row.failed} failed ${worded(undefined, row.order)}, full coverage ${yesOrNo(row.fullCoverage)}, seed ${seed}: ${what}`,
           ),
         ),
     ),
@@ -44,7 +44,7 @@ export const clusterText = (style: Style, rows: readonly ClusterRow[], quiet: bo
 
 const grid = (style: Style, rows: readonly ClusterRow[]): string => {
   const failedMax = Math.max(...rows.map(({ failed }) => failed));
-  const numbers = Array.from({ length: failedMax }, (_, index) => say`${index + 1} failed`);
+  const numbers = Array.from({ length: failedMax }, (_, index) => translate`${index + 1} failed`);
   const lines = new Map<string, ClusterRow[]>();
   for (const row of rows) {
     const key = `${row.primaries}/${row.replicas}/${row.fullCoverage}/${row.order}`;
@@ -70,18 +70,18 @@ const grid = (style: Style, rows: readonly ClusterRow[]): string => {
   );
 };
 
-const yesOrNo = (isSo: boolean): string => (isSo ? say`yes` : say`no`);
+const yesOrNo = (isSo: boolean): string => (isSo ? translate`yes` : translate`no`);
 
 const cellText = (style: Style, row: ClusterRow): string => {
   const { green, red, yellow } = style.colours;
   switch (row.state) {
     case 'all':
-      return green(row.recoveredMs === null ? say`all` : say`${msAsSeconds(row.recoveredMs.median, 1)} s`);
+      return green(row.recoveredMs === null ? translate`all` : translate`${msAsSeconds(row.recoveredMs.median, 1)} s`);
     case 'part':
-      return yellow(say`some slots`);
+      return yellow(translate`some slots`);
     case 'nothing':
-      return red(say`no slots`);
+      return red(translate`no slots`);
     case 'mixed':
-      return red(say`mixed`);
+      return red(translate`mixed`);
   }
 };

@@ -1,7 +1,7 @@
 /** `faultline list --faults`: lists every fault and action that a plan can use, with its parameters. */
 import { KINDS, type KindRow } from '../../../sim/fault/kinds.ts';
 import { type Parameter, describeParameter } from '../../../sim/schema/parameters.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, styleFor, wrap } from '../../node/io/tables.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 
@@ -30,14 +30,14 @@ const documentOf = ({
 
 const textOf = (style: Style, { name, says, isOver, needsTarget, parameters, takes }: KindRow): string => {
   const asks = [
-    ...(needsTarget ? [say`requires a target`] : []),
-    ...(isOver === null ? [say`lasts for forMs, or until the recovery phase`] : []),
+    ...(needsTarget ? [translate`requires a target`] : []),
+    ...(isOver === null ? [translate`lasts for forMs, or until the recovery phase`] : []),
   ];
   const meaning = ([parameter, row]: readonly [string, Parameter]): string => {
     const [what, means] = [describeParameter(row), worded(undefined, row.says)];
     return parameters.includes(parameter)
-      ? say`with.${parameter} (${what}): ${means}`
-      : say`with.${parameter} (optional, ${what}): ${means}`;
+      ? translate`with.${parameter} (${what}): ${means}`
+      : translate`with.${parameter} (optional, ${what}): ${means}`;
   };
   return [
     `${style.colours.bold(name)}${asks.length === 0 ? '' : style.colours.dim(`  ${asks.join('; ')}`)}`,
@@ -55,7 +55,7 @@ export const faultList = (json: boolean): string => {
       ...KINDS.filter((row) => row.isFault === isFault).map((row) => textOf(style, row)),
     ].join('\n\n');
   return [
-    part(say`Faults: caused by the environment, cleared in the recovery phase`, true),
-    part(say`Actions: performed by an operator, not undone`, false),
+    part(translate`Faults: caused by the environment, cleared in the recovery phase`, true),
+    part(translate`Actions: performed by an operator, not undone`, false),
   ].join('\n\n');
 };

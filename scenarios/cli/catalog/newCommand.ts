@@ -10,7 +10,7 @@ import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { readScenario, scenarioFor } from '../../index.ts';
 import { codeOf, pathFrom, readerIn, reasonOf, shownPath } from '../../node/io/files.ts';
-import { say } from '../../node/io/language.ts';
+import { translate } from '../../node/io/language.ts';
 import { SENTINEL_EXAMPLE } from './scenarioExamples.ts';
 import { scenarioText } from './scenarioText.ts';
 import { deployment as topologyIn } from '../../api/deployment.ts';
@@ -33,10 +33,10 @@ export const newCommand = (name: string, deployment?: string): number => {
   create(path, scenarioText(scenario));
   process.stdout.write(
     [
-      say`Created ${path}. To run it:`,
+      translate`Created ${path}. To run it:`,
       `  ${FAULTLINE} run ${quoteArgument(path)}`,
       '',
-      say`Your editor can describe its fields and autocomplete names. To list the names in the terminal:`,
+      translate`Your editor can describe its fields and autocomplete names. To list the names in the terminal:`,
       `  ${FAULTLINE} list --faults`,
       `  ${FAULTLINE} list --targets`,
       `  ${FAULTLINE} list --checks`,
@@ -52,7 +52,7 @@ const newTest = (path: string, file?: string): number => {
       ? starterTest(path, 'sentinel', shapeTopology('sentinel'))
       : starterTest(path, shownPath(file), largestService(topologyIn(file)));
   create(path, text);
-  process.stdout.write([say`Created ${path}. To run it:`, ...commands.map((line) => `  ${line}`), ''].join('\n'));
+  process.stdout.write([translate`Created ${path}. To run it:`, ...commands.map((line) => `  ${line}`), ''].join('\n'));
   return 0;
 };
 

@@ -3,7 +3,7 @@
  */
 import { PREMISES } from '../../catalog/quorum/cells.ts';
 import type { QuorumReport, QuorumRow } from '../../catalog/quorum/table.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
@@ -12,8 +12,8 @@ import { FAULTLINE } from '../../../sim/text/command.ts';
 export const seedsText = (counts: readonly number[]): string => {
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   return least === most
-    ? say`${plural(most, 'seed')} each`
-    : say`${plural(least, 'seed')} each, and ${most} where one failure more or less changes the result`;
+    ? translate`${plural(most, 'seed')} each`
+    : translate`${plural(least, 'seed')} each, and ${most} where one failure more or less changes the result`;
 };
 
 export const quorumText = (style: Style, report: QuorumReport, quiet: boolean): string => {
@@ -22,29 +22,29 @@ export const quorumText = (style: Style, report: QuorumReport, quiet: boolean): 
   const verdict =
     differing.length === 0
       ? green(
-          `${say`ok`}  ${say`all ${report.sentinel.length} cases match the prediction (${seedsText(report.sentinel.map(({ runs }) => runs.seeds))})`}`,
+          `${translate`ok`}  ${translate`all ${report.sentinel.length} cases match the prediction (${seedsText(report.sentinel.map(({ runs }) => runs.seeds))})`}`,
         )
       : red(
-          `${say`FAILED`}  ${say`${plural(differing.length, 'case')} of ${report.sentinel.length} did not match the prediction`}`,
+          `${translate`FAILED`}  ${translate`${plural(differing.length, 'case')} of ${report.sentinel.length} did not match the prediction`}`,
         );
   if (quiet) return verdict;
   return [
-    bold(say`Failover by quorum when the primary and some sentinels fail together`),
+    bold(translate`Failover by quorum when the primary and some sentinels fail together`),
     '',
     grid(style, report.sentinel),
     '',
-    indent(dim(say`time: median failover time across seeds; no ODOWN: too few sentinels to detect the failure;`)),
-    indent(dim(say`no majority: detected, but too few to elect a leader; none left: all sentinels are down`)),
+    indent(dim(translate`time: median failover time across seeds; no ODOWN: too few sentinels to detect the failure;`)),
+    indent(dim(translate`no majority: detected, but too few to elect a leader; none left: all sentinels are down`)),
     '',
-    bold(say`Commonly claimed fault tolerance`),
+    bold(translate`Commonly claimed fault tolerance`),
     documentTable(style, report),
     '',
-    bold(say`Facts about the quorum that are often misunderstood`),
+    bold(translate`Facts about the quorum that are often misunderstood`),
     ...report.misreadings.map(({ text, verdict: shown }) =>
       indent(wrap(style, `${mark(style, shown)}  ${worded(undefined, text)}`, 2)),
     ),
     '',
-    bold(say`Assumptions`),
+    bold(translate`Assumptions`),
     ...PREMISES.map((premise) => indent(wrap(style, `- ${worded(undefined, premise)}`, 2))),
     '',
     ...differing.flatMap((row) =>
@@ -52,7 +52,7 @@ export const quorumText = (style: Style, report: QuorumReport, quiet: boolean): 
         .slice(0, DIFFERENCES_SHOWN)
         .map(({ seed, what }) =>
           red(
-            say`${row.sentinels} {0|sentinel|sentinels}, quorum ${row.quorum}, ${row.failed} failed, seed ${seed}: ${what}; reproduce: ${`${FAULTLINE} quorum --only sentinel --sentinels ${row.sentinels} --seed ${seed} --seeds 1`}`,
+            translate`${row.sentinels} {0|sentinel|sentinels}, quorum ${row.quorum}, ${row.failed} failed, seed ${seed}: ${what}; reproduce: ${`${FAULTLINE} quorum --only sentinel --sentinels ${row.sentinels} --seed ${seed} --seeds 1`}`,
           ),
         ),
     ),
@@ -64,14 +64,14 @@ const DIFFERENCES_SHOWN = 3;
 
 const mark = (style: Style, verdict: string): string =>
   verdict === 'shown'
-    ? style.colours.green(say`shown`)
+    ? style.colours.green(translate`shown`)
     : verdict === 'not run'
-      ? style.colours.dim(say`not run`)
-      : style.colours.red(say`not shown`);
+      ? style.colours.dim(translate`not run`)
+      : style.colours.red(translate`not shown`);
 
 const grid = (style: Style, rows: readonly QuorumRow[]): string => {
   const failedMax = Math.max(...rows.map(({ failed }) => failed));
-  const numbers = Array.from({ length: failedMax + 1 }, (_, failed) => say`${failed} failed`);
+  const numbers = Array.from({ length: failedMax + 1 }, (_, failed) => translate`${failed} failed`);
   const lines = new Map<string, QuorumRow[]>();
   for (const row of rows) {
     const key = `${row.sentinels}/${row.quorum}`;
@@ -86,7 +86,7 @@ const grid = (style: Style, rows: readonly QuorumRow[]): string => {
       return [
         String(first.sentinels),
         String(first.quorum),
-        say`${needs} up`,
+        translate`${needs} up`,
         ...cells.map((cell) => cellText(style, cell)),
       ];
     }),
@@ -97,9 +97,9 @@ const cellText = (style: Style, row: QuorumRow): string => {
   const { green, red, yellow, dim } = style.colours;
   const { runs } = row;
   if (runs.failover > 0 && runs.failover < runs.seeds) return red(`${runs.failover}/${runs.seeds}`);
-  if (row.failover && row.failoverMs !== null) return green(say`${msAsSeconds(row.failoverMs.median, 1)} s`);
-  if (row.failed === row.sentinels) return dim(say`none left`);
-  return row.odown ? yellow(say`no majority`) : red(say`no ODOWN`);
+  if (row.failover && row.failoverMs !== null) return green(translate`${msAsSeconds(row.failoverMs.median, 1)} s`);
+  if (row.failed === row.sentinels) return dim(translate`none left`);
+  return row.odown ? yellow(translate`no majority`) : red(translate`no ODOWN`);
 };
 
 const documentTable = (style: Style, report: QuorumReport): string =>
@@ -112,9 +112,9 @@ const documentTable = (style: Style, report: QuorumReport): string =>
       String(row.survives),
       row.measured === null ? '-' : String(row.measured),
       row.verdict === 'right'
-        ? style.colours.green(say`right`)
+        ? style.colours.green(translate`right`)
         : row.verdict === 'wrong'
-          ? style.colours.red(say`wrong`)
+          ? style.colours.red(translate`wrong`)
           : worded(undefined, row.verdict),
     ]),
   );

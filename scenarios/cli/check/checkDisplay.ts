@@ -4,7 +4,7 @@
  */
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CheckProgress } from '../../check/faultTable.ts';
-import { say, shown } from '../../node/io/language.ts';
+import { shown, translate } from '../../node/io/language.ts';
 import { plural, styleFor } from '../../node/io/tables.ts';
 import type { RunsProgress } from '../../node/runner/checkRuns.ts';
 import type { CheckOptions } from '../options/checkOptions.ts';
@@ -71,8 +71,10 @@ export class CheckDisplay implements RunsProgress {
     this.latest = null;
     const bar = '█'.repeat(Math.floor(this.share * BAR_WIDTH)).padEnd(BAR_WIDTH, '░');
     const runs = plural(done, 'run');
-    const status = this.isOnFindings ? say`${runs}; trying fixes` : say`${runs}; injecting faults`;
-    live.show([...(this.table === '' ? [] : [say`Measured so far:`, this.table, '']), `${bar} ${status}`].join('\n'));
+    const status = this.isOnFindings ? translate`${runs}; trying fixes` : translate`${runs}; injecting faults`;
+    live.show(
+      [...(this.table === '' ? [] : [translate`Measured so far:`, this.table, '']), `${bar} ${status}`].join('\n'),
+    );
     this.drawsAt = startedAt + Math.max(REDRAW_MS_MIN, (performance.now() - startedAt) / DRAWING_SHARE_MAX);
   }
 

@@ -6,7 +6,7 @@ import { binaryNote } from '../output/runTables.ts';
 import { type CheckTopic, summaryTexts } from '../../check/summary/checkOutcome.ts';
 import { shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
-import { inTheirWords, say, worded } from '../../node/io/language.ts';
+import { inTheirWords, translate, worded } from '../../node/io/language.ts';
 import { type Style, fitted, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import { countsText, faultsText } from './faultsText.ts';
 import { findingText, findingsText } from './findingsText.ts';
@@ -106,7 +106,7 @@ const partsOf = (style: Style, result: Printed, detail: Detail): readonly string
 const inherentText = (style: Style, { inherent = [] }: CheckReport): string =>
   inherent
     .map(({ phrase, faults }) => `${worded(phrase)} (${worded(listed(faults))})`)
-    .map((harm) => wrap(style, say`Inherent here: ${harm}.`, 2))
+    .map((harm) => wrap(style, translate`Inherent here: ${harm}.`, 2))
     .join('\n');
 
 const QUALIFYING: readonly CheckTopic[] = ['coverage', 'omissions'];
@@ -123,8 +123,8 @@ const oneFinding = (style: Style, { findings, report, locate }: Printed, id: str
   const finding = findings.find((one) => one.id === id);
   if (finding !== undefined) return findingText(style, finding, locate);
   const others = findings.map((one) => one.id).join(', ');
-  const none = say`The check of ${report.topology} has no finding ${id}.`;
-  return others === '' ? none : `${none} ${say`Its findings: ${others}`}`;
+  const none = translate`The check of ${report.topology} has no finding ${id}.`;
+  return others === '' ? none : `${none} ${translate`Its findings: ${others}`}`;
 };
 
 const assumptions = (style: Style, { warnings, notes, phrases = {}, outcome }: CheckReport): string =>
@@ -142,7 +142,7 @@ const notRunText = (style: Style, { leftOut = [] }: CheckReport): string =>
     : style.colours.yellow(
         wrap(
           style,
-          say`NOT RUN (out of time): ${plural(leftOut.length, 'fault')}, starting with ${leftOut.slice(0, NAMED_MAX).join(', ')}; increase --budget, or select faults with --only`,
+          translate`NOT RUN (out of time): ${plural(leftOut.length, 'fault')}, starting with ${leftOut.slice(0, NAMED_MAX).join(', ')}; increase --budget, or select faults with --only`,
         ),
       );
 
@@ -162,7 +162,9 @@ const reasonLines = (style: Style, { report: { faults }, required }: Printed): r
         ...required.reasons.map(({ phrase }) => indent(wrap(style, worded(phrase), 2))),
       ]),
   ...faults.flatMap((row) =>
-    row.problems.map((problem, index) => say`PROBLEM  ${row.cell}: ${worded(row.problemPhrases?.[index], problem)}`),
+    row.problems.map(
+      (problem, index) => translate`PROBLEM  ${row.cell}: ${worded(row.problemPhrases?.[index], problem)}`,
+    ),
   ),
 ];
 
@@ -176,7 +178,7 @@ const worst = (style: Style, rows: readonly CheckRow[], show: (cell: string) => 
   );
   if (shown.length === 0) return '';
   return [
-    style.colours.bold(say`Details of the worst run`),
+    style.colours.bold(translate`Details of the worst run`),
     ...shown.map(({ cell, seed }) => `  ${show(cell)} --seed ${seed}`),
   ].join('\n');
 };

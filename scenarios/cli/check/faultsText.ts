@@ -12,7 +12,7 @@ import {
 } from '../../check/rowLabels.ts';
 import { variedName } from '../../check/variants.ts';
 import { type CheckReport, type CheckRow, runsIn } from '../../check/table.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { type Colours, type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { harmPhrases } from '../../../sim/outcome/appFigures.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
@@ -52,17 +52,17 @@ export const faultsText = (style: Style, report: CheckReport, hasLegend: boolean
   const order: typeof byHarm = (left, right) => byHarm(left, right, report);
   const each = (count: number, rows: readonly CheckRow[]): string => {
     const most = Math.max(count, ...rows.map(({ runs }) => runs));
-    return seeds.asNeeded === true || most > count ? say`up to ${plural(most, 'seed')}` : plural(count, 'seed');
+    return seeds.asNeeded === true || most > count ? translate`up to ${plural(most, 'seed')}` : plural(count, 'seed');
   };
   const singles = faults.filter(({ kinds }) => kinds.length === 1);
   const pairs = faults.filter(({ kinds }) => kinds.length > 1);
   const tables = [
     singles.length === 0
       ? ''
-      : section(style, say`Single faults, ${each(seeds.singles, singles)} each`, singles, order),
+      : section(style, translate`Single faults, ${each(seeds.singles, singles)} each`, singles, order),
     pairs.length === 0
       ? ''
-      : section(style, say`Pairs of faults, ${each(seeds.pairs || seeds.singles, pairs)} each`, pairs, order),
+      : section(style, translate`Pairs of faults, ${each(seeds.pairs || seeds.singles, pairs)} each`, pairs, order),
   ].filter((text) => text !== '');
   if (hasLegend) return [...tables, faults.length === 0 ? '' : legend(style, report)];
   return [
@@ -72,7 +72,7 @@ export const faultsText = (style: Style, report: CheckReport, hasLegend: boolean
 
 /** Formats a one-line result for a fault case whose runs have just finished. */
 export const rowLine = (colours: Colours, row: CheckRow): string =>
-  say`${row.cell}: ${verdictText(colours, row)}; data loss ${lossText(row)}; downtime ${downtimeText(row)} (${plural(row.runs, 'run')})`;
+  translate`${row.cell}: ${verdictText(colours, row)}; data loss ${lossText(row)}; downtime ${downtimeText(row)} (${plural(row.runs, 'run')})`;
 
 /** The minimum number of harmless faults that are collapsed into one summary line. */
 const FOLDED_MIN = 4;
@@ -112,7 +112,7 @@ const section = (style: Style, title: string, rows: readonly CheckRow[], order: 
     body,
   );
   const runs = runsIn(harmless);
-  const others = say`${folded.size} harmless faults: no data loss, no downtime, no replica left out of sync (${plural(runs, 'run')})`;
+  const others = translate`${folded.size} harmless faults: no data loss, no downtime, no replica left out of sync (${plural(runs, 'run')})`;
   return [
     colours.bold(title),
     ...(body.length === 0 ? [] : [drawn]),
@@ -133,8 +133,8 @@ const appTexts = ({ app }: Pick<CheckRow, 'app'>): readonly string[] => {
   const { duplicates = 0 } = harms;
   return [
     worded(downtimeLabel(downtime)),
-    lostShare.max === 0 ? NOTHING : say`${(lostShare.max * PER_CENT).toFixed(2)} %`,
-    duplicates === null ? say`not measured` : duplicates === 0 ? NOTHING : String(duplicates),
+    lostShare.max === 0 ? NOTHING : translate`${(lostShare.max * PER_CENT).toFixed(2)} %`,
+    duplicates === null ? translate`not measured` : duplicates === 0 ? NOTHING : String(duplicates),
   ];
 };
 
@@ -161,13 +161,13 @@ const faultText = (fault: string): string =>
 
 const signs = (rows: readonly CheckRow[]): readonly string[] => [
   ...(rows.some(({ isMarginal }) => isMarginal === true)
-    ? [say`~: marginal; the result changes at half or twice the assumed speeds.`]
+    ? [translate`~: marginal; the result changes at half or twice the assumed speeds.`]
     : []),
   ...(rows.some(({ race }) => race?.variant !== undefined)
-    ? [say`@: a race; the worst run had that start time, or a deleted pod's address refused connections.`]
+    ? [translate`@: a race; the worst run had that start time, or a deleted pod's address refused connections.`]
     : []),
   ...(rows.some((row) => row.sameAs !== undefined && !isHarmless(row))
-    ? [say`(+N): the row also stands for N interchangeable faults, which --json lists.`]
+    ? [translate`(+N): the row also stands for N interchangeable faults, which --json lists.`]
     : []),
 ];
 
@@ -176,16 +176,16 @@ const legend = (style: Style, { faults }: CheckReport): string =>
     wrap(
       style,
       [
-        say`Each column shows its worst run. recovered: runs in which writes continued or recovered during the fault. downtime: time during which writes failed or were later discarded. in sync: time until all replicas are in sync again. seed: the seed of the worst run.`,
-        say`available: no write got an error reply, and writes never failed for more than a second.`,
+        translate`Each column shows its worst run. recovered: runs in which writes continued or recovered during the fault. downtime: time during which writes failed or were later discarded. in sync: time until all replicas are in sync again. seed: the seed of the worst run.`,
+        translate`available: no write got an error reply, and writes never failed for more than a second.`,
         ...signs(faults),
         ...(faults.some(({ outcome: { downtime } }) => downtime.measured && downtime.value.recovery === 'afterRepair')
-          ? [say`while that lasts: writes recovered by themselves, but only after the fault had ended.`]
+          ? [translate`while that lasts: writes recovered by themselves, but only after the fault had ended.`]
           : []),
         ...(faults.every(({ app }) => app === undefined)
           ? []
           : [
-              say`app: the downtime of the most affected instance, the percentage of its acknowledged writes that were lost in this run, and the commands that were executed twice because its client library retried them.`,
+              translate`app: the downtime of the most affected instance, the percentage of its acknowledged writes that were lost in this run, and the commands that were executed twice because its client library retried them.`,
             ]),
       ].join(' '),
     ),

@@ -1,7 +1,7 @@
 /** Formats findings for the terminal, each with its severity, its evidence, and its fix as a diff. */
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
 import { type FixWords, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
-import { inTheirWords, say, worded } from '../../node/io/language.ts';
+import { inTheirWords, translate, worded } from '../../node/io/language.ts';
 import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
 import type { Location } from '../ci/locations.ts';
 import { listed } from '../../../sim/text/wording.ts';
@@ -10,15 +10,15 @@ import type { Locate } from '../ci/printed.ts';
 const FAULTS_MAX = 8;
 
 export const findingsText = (style: Style, findings: readonly Finding[], locate: Locate): string =>
-  `${style.colours.bold(say`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding, locate)).join('\n\n')}`;
+  `${style.colours.bold(translate`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding, locate)).join('\n\n')}`;
 
 /** Returns a line for each fix that `--fix` does not write because it is rejected or must be made manually. */
 export const unwrittenLines = (findings: readonly Finding[]): readonly string[] =>
   findings.flatMap(({ id, mend, phrases = {} }) =>
     mend?.decision?.kind === 'rejected'
-      ? [say`The fix for ${id} is rejected, because ${worded(mend.decision.phrase)}`]
+      ? [translate`The fix for ${id} is rejected, because ${worded(mend.decision.phrase)}`]
       : mend?.isManual === true
-        ? [say`The fix for ${id} must be made by hand: ${inTheirWords(mend.instruction ?? mend.change, phrases)}`]
+        ? [translate`The fix for ${id} must be made by hand: ${inTheirWords(mend.instruction ?? mend.change, phrases)}`]
         : [],
   );
 
@@ -34,7 +34,7 @@ export const placesText = (places: readonly Location[], max: number = Infinity):
 };
 
 const titleText = ({ colours }: Style, { id, severity, isAdvisory }: Finding): string =>
-  `  ${colours.bold(id)}${severity === undefined ? '' : `  ${severityText(colours, severity)}`}${isAdvisory === true ? `  ${say`(advisory: fails no check)`}` : ''}`;
+  `  ${colours.bold(id)}${severity === undefined ? '' : `  ${severityText(colours, severity)}`}${isAdvisory === true ? `  ${translate`(advisory: fails no check)`}` : ''}`;
 
 export const findingText = (style: Style, finding: Finding, locate: Locate): string => {
   const { says, proof, mend, phrases = {} } = finding;
@@ -45,9 +45,9 @@ export const findingText = (style: Style, finding: Finding, locate: Locate): str
     titleText(style, finding),
     ...[
       words(says),
-      say`Location: ${placesText(locate(finding))}`,
-      say`Evidence: ${words(proof.failure)}, seed ${proof.seed}: ${words(proof.evidence)} (${proof.bad} of ${proof.runs} {4|run|runs})`,
-      ...(finding.covers === undefined ? [] : [say`Faults: ${worded(listed(finding.covers, FAULTS_MAX))}`]),
+      translate`Location: ${placesText(locate(finding))}`,
+      translate`Evidence: ${words(proof.failure)}, seed ${proof.seed}: ${words(proof.evidence)} (${proof.bad} of ${proof.runs} {4|run|runs})`,
+      ...(finding.covers === undefined ? [] : [translate`Faults: ${worded(listed(finding.covers, FAULTS_MAX))}`]),
     ].map((line) => indented(style, line, 4)),
     fixText(style, fixWords(finding), 4),
     ...diff.map((line) => `      ${diffLine(colours, line)}`.trimEnd()),

@@ -7,7 +7,7 @@ import { type ChangedFile, unifiedDiff } from '../../../sim/importers/fix/unifie
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { rolloutWords, isUsable } from '../../check/findings/fixWords.ts';
 import { pathFrom } from '../../node/io/files.ts';
-import { say } from '../../node/io/language.ts';
+import { translate } from '../../node/io/language.ts';
 import { checkOutput, writeTextFiles } from '../../node/io/outputs.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { styleFor } from '../../node/io/tables.ts';
@@ -52,26 +52,28 @@ export const writeFixed = (before: Deployment, result: DeploymentCheck, targets:
     const isOutOfTime =
       [...(report.leftOut ?? []), ...report.outcome.coverage.unfinishedFindings].length > 0 ||
       findings.some(({ mend }) => mend?.rollout === undefined);
-    if (isOutOfTime) warn(say`--fix: --budget ran out before a fix was ready; nothing was written`);
+    if (isOutOfTime) warn(translate`--fix: --budget ran out before a fix was ready; nothing was written`);
     else if (findings.some(({ mend }) => mend?.rollout?.isSimulated === false))
       warn(
-        say`--fix: rollouts are not simulated on this platform; nothing was written. Add --migrate to write the fixes anyway`,
+        translate`--fix: rollouts are not simulated on this platform; nothing was written. Add --migrate to write the fixes anyway`,
       );
     else if (findings.some(({ mend }) => mend?.rollout?.safety === 'migration'))
       warn(
-        say`--fix: no fix can be applied without a migration; nothing was written. Add --migrate to write them anyway`,
+        translate`--fix: no fix can be applied without a migration; nothing was written. Add --migrate to write them anyway`,
       );
-    else if (unwritten.length > 0) warn(say`--fix: every fix is rejected or must be made by hand; nothing was written`);
-    else if (report.unserved === undefined) warn(say`--fix: no fix was found for these files; nothing was written`);
+    else if (unwritten.length > 0)
+      warn(translate`--fix: every fix is rejected or must be made by hand; nothing was written`);
+    else if (report.unserved === undefined)
+      warn(translate`--fix: no fix was found for these files; nothing was written`);
     for (const line of unwritten) warn(line);
     return NOTHING_WRITTEN;
   }
   const changed = changedFiles(before, fixed.deployment, targets.place);
   const copies = changed.map(({ file, after }) => ({ path: copyOf(file), text: after.replace(/\n$/, '') }));
   const foreign = changed.filter((one) => !isOnDisk(one));
-  for (const { file } of foreign) warn(say`--fix: a patch cannot change ${file}; use ${copyOf(file)} instead`);
+  for (const { file } of foreign) warn(translate`--fix: a patch cannot change ${file}; use ${copyOf(file)} instead`);
   for (const { file } of changed.filter((one) => one.before === null))
-    warn(say`--fix: check reads the new ${file} only with --place, or with placement in faultline.yaml`);
+    warn(translate`--fix: check reads the new ${file} only with --place, or with placement in faultline.yaml`);
   const patched = changed.filter(isOnDisk).map((one) => ({ ...one, file: realPath(one.file) }));
   const base = baseOf(patched.map(({ file }) => file));
   const diff = unifiedDiff(

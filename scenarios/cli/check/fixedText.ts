@@ -2,7 +2,7 @@
 import { rolloutWords, worseWords, isUsable } from '../../check/findings/fixWords.ts';
 import { NOTHING, SHOWN_VERDICTS, shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckRow } from '../../check/table.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, table, toned, wrap } from '../../node/io/tables.ts';
 import type { Printed } from '../ci/printed.ts';
 import { countsText, downtimeText, lossText, verdictText } from './faultsText.ts';
@@ -18,10 +18,10 @@ export const fixedText = (style: Style, result: Printed): string => {
   if (fixed === null)
     return remaining.length === 0
       ? ''
-      : [style.colours.bold(say`The requirements stay unmet`), ...remaining].join('\n');
+      : [style.colours.bold(translate`The requirements stay unmet`), ...remaining].join('\n');
   const { required, report, worse } = fixed;
   return [
-    style.colours.bold(say`Fixed: ${written.copies.join(', ')}`),
+    style.colours.bold(translate`Fixed: ${written.copies.join(', ')}`),
     ...appliedText(style, result, fixed),
     ...report.outcome.summary
       .filter(({ topic }) => topic === 'coverage')
@@ -33,7 +33,7 @@ export const fixedText = (style: Style, result: Printed): string => {
     ...(required === null
       ? []
       : [
-          toned(style, required.ok ? 'good' : 'bad', line(say`With the fixes: ${worded(required.phrase)}`)),
+          toned(style, required.ok ? 'good' : 'bad', line(translate`With the fixes: ${worded(required.phrase)}`)),
           ...required.reasons.map(({ phrase }) => indent(line(worded(phrase)))),
           ...remaining.map((text) => indent(text)),
         ]),
@@ -64,16 +64,20 @@ const changesText = (style: Style, { report: before }: Printed, { report }: Fixe
       after.kinds.length === 1 && isDegraded(oldOf(after)) && after.outcome.redundancy.measured && !isDegraded(after),
   );
   return [
-    ...(rows.length + resynced.length === 0 ? [indent(say`no results changed`)] : []),
+    ...(rows.length + resynced.length === 0 ? [indent(translate`no results changed`)] : []),
     ...(rows.length === 0
       ? []
       : [table(style, ['fault', 'before', 'data loss', 'downtime', '', 'after', 'data loss', 'downtime'], rows)]),
     ...(resynced.length === 0
       ? []
-      : [indent(wrap(style, say`redundancy is now restored after ${resynced.map(({ cell }) => cell).join(', ')}`))]),
-    ...(report.seeds.pairs === 0 ? [] : [indent(say`fault pairs: ${moved(-1)} improved, ${moved(1)} got worse`)]),
-    indent(say`before  ${countsText(before.faults)}`),
-    indent(say`after   ${countsText(report.faults)}`),
+      : [
+          indent(
+            wrap(style, translate`redundancy is now restored after ${resynced.map(({ cell }) => cell).join(', ')}`),
+          ),
+        ]),
+    ...(report.seeds.pairs === 0 ? [] : [indent(translate`fault pairs: ${moved(-1)} improved, ${moved(1)} got worse`)]),
+    indent(translate`before  ${countsText(before.faults)}`),
+    indent(translate`after   ${countsText(report.faults)}`),
   ];
 };
 
@@ -85,18 +89,18 @@ const appliedText = (
 ): readonly string[] => {
   const others = findings.filter(({ id, mend }) => isUsable(mend) && !mend.isManual && !included.includes(id));
   const lines = [
-    ...(included.length === 0 ? [] : [say`Included: ${included.join(', ')}`]),
-    ...(requirementSearch?.added ?? []).map(({ phrase }) => say`Added for the requirements: ${worded(phrase)}`),
+    ...(included.length === 0 ? [] : [translate`Included: ${included.join(', ')}`]),
+    ...(requirementSearch?.added ?? []).map(({ phrase }) => translate`Added for the requirements: ${worded(phrase)}`),
     ...(others.length === 0
       ? []
       : [
-          say`Not included, because no safe rollout was found (--migrate includes them): ${others.map(({ id }) => id).join(', ')}`,
+          translate`Not included, because no safe rollout was found (--migrate includes them): ${others.map(({ id }) => id).join(', ')}`,
         ]),
     ...unwrittenLines(findings),
   ];
   return [
     ...lines.map((line) => indent(wrap(style, line, 2))),
-    ...(patch === null ? [] : [indent(say`Apply to your files: ${patch.command}`)]),
+    ...(patch === null ? [] : [indent(translate`Apply to your files: ${patch.command}`)]),
     fixText(style, rolloutWords(rollout), 2),
   ];
 };

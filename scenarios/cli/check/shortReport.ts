@@ -10,7 +10,7 @@ import { type Finding, inReadingOrder } from '../../check/findings/finding.ts';
 import { cautionWords, decisionWords, instructionWords, isUsable } from '../../check/findings/fixWords.ts';
 import { rankedRows } from '../../check/summary/harms.ts';
 import { type CheckReport, shownNameOf } from '../../check/table.ts';
-import { inTheirWords, say, worded } from '../../node/io/language.ts';
+import { inTheirWords, translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
 import type { Printed } from '../ci/printed.ts';
 import { faultsText } from './faultsText.ts';
@@ -49,7 +49,7 @@ export const shortReport = (given: Style, result: Printed, more: readonly string
   const status =
     result.isGated || opening[0]?.tone !== 'bad'
       ? []
-      : [style.colours.dim(say`The exit status is 0, since neither --require nor --fail-on was given.`)];
+      : [style.colours.dim(translate`The exit status is 0, since neither --require nor --fail-on was given.`)];
   // Candidate layouts, from longest to shortest. The first that fits is used.
   const forms = [
     ...ordered.map((_, index) => [partsWith(ordered.length - index), [...status, ...commands]] as const),
@@ -65,13 +65,17 @@ export const shortReport = (given: Style, result: Printed, more: readonly string
 
 const findingText = (style: Style, finding: Finding, { locate, findings }: Printed, isWhole: boolean): string => {
   const { id, says, severity = 'medium', isAdvisory, mend, phrases = {} } = finding;
-  const label = `${severityText(style.colours, severity)}${isAdvisory === true ? ` ${say`(advisory)`}` : ''}`;
+  const label = `${severityText(style.colours, severity)}${isAdvisory === true ? ` ${translate`(advisory)`}` : ''}`;
   const places = placesText(locate(finding), PLACES_MAX);
   const reason = finding.first === undefined ? decisionWords(finding) : null;
   const same = inReadingOrder(findings).find((other) => mend !== null && other.mend?.change === mend.change) ?? finding;
   const own = [worded(instructionWords(finding)), ...(reason === null ? [] : [worded(reason)])].join(' ');
-  const fix = same === finding ? own : say`the same as for ${same.id}`;
-  const title = isUsable(mend) ? say`fix: ${fix}` : mend !== null ? say`tried: ${fix}` : say`suggestion: ${fix}`;
+  const fix = same === finding ? own : translate`the same as for ${same.id}`;
+  const title = isUsable(mend)
+    ? translate`fix: ${fix}`
+    : mend !== null
+      ? translate`tried: ${fix}`
+      : translate`suggestion: ${fix}`;
   const problem = `${label}: ${inTheirWords(says, phrases)} ${style.colours.bold(`[${id}]`)}`;
   if (!isWhole) return wrap(style, `${problem} --> ${places}; ${title}`, 2);
   return [
@@ -92,11 +96,11 @@ const cautionLines = (style: Style, findings: readonly Finding[]): readonly stri
     const others = usable.map(({ id }) => id).filter((id) => !ids.includes(id));
     const which =
       ids.length > 1 && others.length === 0
-        ? say`all of these fixes`
+        ? translate`all of these fixes`
         : ids.length > 2 && others.length === 1
-          ? say`all fixes but ${others.join()}`
+          ? translate`all fixes but ${others.join()}`
           : ids.join(', ');
-    return style.colours.yellow(wrap(style, say`CAUTION for ${which}: ${same[0].text}`, 2));
+    return style.colours.yellow(wrap(style, translate`CAUTION for ${which}: ${same[0].text}`, 2));
   });
 };
 
@@ -112,7 +116,7 @@ const warningLines = (style: Style, { warnings, outcome: { scope }, phrases = {}
     ...groupBy([...omissions, ...shown], (text) => text.replace(/: pod \S+:/, '')).map(([text]) =>
       inTheirWords(text, phrases),
     ),
-    ...(left > 0 ? [say`--verbose has ${left} more {0|note|notes} on what is assumed or not modelled`] : []),
+    ...(left > 0 ? [translate`--verbose has ${left} more {0|note|notes} on what is assumed or not modelled`] : []),
   ].map((line) => wrap(style, `! ${line}`, 2));
 };
 
@@ -131,9 +135,14 @@ const nextLines = (style: Style, { report, findings, again }: Printed): readonly
   return [
     ...(first === undefined
       ? []
-      : [command(first.mend?.isManual ? say`Cost and rollout:` : say`Diff and rollout:`, `--finding ${first.id}`)]),
+      : [
+          command(
+            first.mend?.isManual ? translate`Cost and rollout:` : translate`Diff and rollout:`,
+            `--finding ${first.id}`,
+          ),
+        ]),
     ...(row === undefined
       ? []
-      : [command(say`Worst run:`, `--show ${quoteArgument(shownNameOf(row))} --seed ${row.seed}`)]),
+      : [command(translate`Worst run:`, `--show ${quoteArgument(shownNameOf(row))} --seed ${row.seed}`)]),
   ];
 };

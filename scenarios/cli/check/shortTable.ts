@@ -3,7 +3,7 @@ import stringWidth from 'string-width';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type HarmWords, bySubject, faultLines, closingWords, withoutLine } from '../../check/summary/faultLines.ts';
 import { type CheckReport, runsIn } from '../../check/table.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, table, wrap } from '../../node/io/tables.ts';
 
 /** The maximum number of rows in the table. Further faults are only counted. */
@@ -19,8 +19,8 @@ export const shortTable = (style: Style, report: CheckReport, topology: Topology
   const unshown = faults.length - withoutLine(faults, lines.slice(ROWS_MAX)).length;
   const closing = closingWords(withoutLine(faults, lines), report, topology);
   const rest = [
-    say`${faults.length} {0|fault|faults} in ${runsIn(faults)} {1|run|runs}.`,
-    ...(unshown === 0 ? [] : [say`--verbose shows ${unshown} more that do harm.`]),
+    translate`${faults.length} {0|fault|faults} in ${runsIn(faults)} {1|run|runs}.`,
+    ...(unshown === 0 ? [] : [translate`--verbose shows ${unshown} more that do harm.`]),
     ...closing.map((sentence) => worded(sentence)),
   ].join(' ');
   return [harmTable(style, report, topology), indent(wrap(style, rest, 0))].filter((part) => part !== '').join('\n');

@@ -16,7 +16,7 @@ import type { CheckFlags, CheckOptions } from '../options/checkOptions.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';
 import { showRun } from './checkShow.ts';
 import { downtimeText, lossText, verdictText } from './faultsText.ts';
-import { inTheirWords, say, worded } from '../../node/io/language.ts';
+import { inTheirWords, translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, styleFor, table, wrap } from '../../node/io/tables.ts';
 import { versionNamed } from '../options/versionFlag.ts';
 import { Runs } from '../../check/runs.ts';
@@ -119,13 +119,13 @@ const upgradeText = (
     .filter(({ leftBehind, verdict }) => leftBehind.length > 0 || verdict === 'loses data')
     .sort((left, right) => right.lostShare.max - left.lostShare.max);
   return [
-    colours.bold(say`${name}, upgraded to ${to}`),
+    colours.bold(translate`${name}, upgraded to ${to}`),
     ...upgradeGist(rows, to, topology).map((sentence) =>
       wrap(style, worded(typeof sentence === 'string' ? undefined : sentence, String(sentence))),
     ),
     ...warnings.map((warning) => indent(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2))),
     '',
-    colours.bold(say`Rolling upgrade, ${plural(seeds, 'seed')} per case`),
+    colours.bold(translate`Rolling upgrade, ${plural(seeds, 'seed')} per case`),
     table(
       style,
       ['verdict', 'data loss', 'downtime', 'stranded nodes', 'seed', 'case'],
@@ -138,9 +138,11 @@ const upgradeText = (
         worded(row.phrase),
       ]),
     ),
-    ...(worst === undefined ? [] : ['', colours.bold(say`Details of the worst run`), `  ${replay(worst)}`]),
+    ...(worst === undefined ? [] : ['', colours.bold(translate`Details of the worst run`), `  ${replay(worst)}`]),
     ...rows.flatMap((row) =>
-      row.problems.map((problem, index) => say`PROBLEM  ${row.name}: ${worded(row.problemPhrases?.[index], problem)}`),
+      row.problems.map(
+        (problem, index) => translate`PROBLEM  ${row.name}: ${worded(row.problemPhrases?.[index], problem)}`,
+      ),
     ),
   ].join('\n');
 };

@@ -8,7 +8,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
 import { readTextFile } from '../../node/io/files.ts';
-import { say, shown } from '../../node/io/language.ts';
+import { shown, translate } from '../../node/io/language.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import type { CheckFlags } from '../options/checkOptions.ts';
 import { deploymentFiles } from '../options/deploymentFlags.ts';
@@ -42,15 +42,15 @@ export const checkSettings = (named: readonly string[], given: CheckFlags): Chec
   const words = pathWords(paths);
   const chosen =
     file !== null
-      ? say`checking ${words} with the settings in ${file}`
+      ? translate`checking ${words} with the settings in ${file}`
       : words === pathWords(typed)
         ? null
-        : say`checking ${words}`;
+        : translate`checking ${words}`;
   const unread = unreadOverride(paths);
   const notice =
     unread === undefined
       ? chosen
-      : say`${chosen ?? say`checking ${words}`}, without ${unread}; to include it as docker compose does, add -f ${quoteArgument(unread)}`;
+      : translate`${chosen ?? translate`checking ${words}`}, without ${unread}; to include it as docker compose does, add -f ${quoteArgument(unread)}`;
   return { config, paths, flags: { ...flags, env }, chosen: notice === null ? null : shown(notice) };
 };
 

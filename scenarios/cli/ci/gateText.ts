@@ -4,7 +4,7 @@ import { PER_CENT } from '../../../engine/core/units.ts';
 import type { Statement } from '../../../sim/results/outcome.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';
-import { say, shown, worded } from '../../node/io/language.ts';
+import { shown, translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
 import type { Comparison } from '../documents/baselineDocument.ts';
 import type { Gate } from './gate.ts';
@@ -42,11 +42,13 @@ export const gateText = (style: Style, gate: Gate): string => {
       : [
           toned(style, tone, title),
           ...all.slice(0, CHANGES_MAX).map(({ phrase }) => indent(line(worded(phrase)))),
-          ...(all.length > CHANGES_MAX ? [indent(say`and ${all.length - CHANGES_MAX} more, which --json lists`)] : []),
+          ...(all.length > CHANGES_MAX
+            ? [indent(translate`and ${all.length - CHANGES_MAX} more, which --json lists`)]
+            : []),
         ];
   return [
     ...findings.flatMap(({ finding: { id }, accepted }) =>
-      accepted === null ? [] : [line(say`Accepted: ${id}: ${accepted}`)],
+      accepted === null ? [] : [line(translate`Accepted: ${id}: ${accepted}`)],
     ),
     ...unused.map(({ phrase }) => toned(style, 'warning', line(`! ${worded(phrase)}`))),
     ...(comparison === null
@@ -55,14 +57,14 @@ export const gateText = (style: Style, gate: Gate): string => {
           line(worded(comparedSentence(comparison))),
           ...comparison.gaps.map(({ phrase }) => toned(style, 'warning', indent(line(worded(phrase))))),
           ...(gate.isUnmetAsBefore ? [indent(line(worded(UNMET_AS_BEFORE)))] : []),
-          ...changes(say`Improvements. This change:`, 'good', comparison.improvements),
-          ...changes(say`Regressions. This change:`, 'bad', comparison.regressions),
+          ...changes(translate`Improvements. This change:`, 'good', comparison.improvements),
+          ...changes(translate`Regressions. This change:`, 'bad', comparison.regressions),
         ]),
     ...(comparison === null && failOn === null
       ? []
       : [toned(style, gate.ok ? 'good' : 'bad', line(worded(verdictSentence(gate))))]),
     ...(findings.some(({ fails }) => fails)
-      ? [indent(line(say`Fix each finding, or list it with a reason under accept.findings in faultline.yaml.`))]
+      ? [indent(line(translate`Fix each finding, or list it with a reason under accept.findings in faultline.yaml.`))]
       : []),
   ].join('\n');
 };

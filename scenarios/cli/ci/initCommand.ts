@@ -9,7 +9,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 import { pathFrom, readTextFile, shownPath } from '../../node/io/files.ts';
-import { say, shown } from '../../node/io/language.ts';
+import { shown, translate } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory, writeTextFiles } from '../../node/io/outputs.ts';
 import { withFoldersSearched } from './checkSettings.ts';
 import { CONFIG_NAMES, configHere } from './configFile.ts';
@@ -48,9 +48,9 @@ export const initCommand = (named: readonly string[], { file = [], workflow, for
   ];
   writeAll(written, force === true);
   const lines = [
-    ...written.map(({ path }) => say`Created ${path}`),
+    ...written.map(({ path }) => translate`Created ${path}`),
     '',
-    say`To check ${pathWords(paths)}:`,
+    translate`To check ${pathWords(paths)}:`,
     `  ${FAULTLINE} check`,
     ...(workflow === false ? [] : ['', ...sourceLines(source, workflowPath)]),
   ];
@@ -63,28 +63,31 @@ const sourceLines = (source: InstallSource | null, workflow: string): readonly s
   const remedy =
     (source?.npmFolder ?? null) === null
       ? [
-          say`Set FAULTLINE_SOURCE in ${workflow} to a git URL with a commit, or to a tarball that you commit:`,
+          translate`Set FAULTLINE_SOURCE in ${workflow} to a git URL with a commit, or to a tarball that you commit:`,
           '  git+https://HOST/PATH/faultline.git#COMMIT',
           '  ./vendor/faultline.tgz',
         ]
       : [
-          say`Install it from a tarball, and commit that file and package-lock.json:`,
+          translate`Install it from a tarball, and commit that file and package-lock.json:`,
           '  npm pack --allow-git=all git+https://HOST/PATH/faultline.git',
           '  npm install --save-dev ./faultline-*.tgz',
         ];
-  if (source === null) return [say`The workflow will fail: no package.json here depends on Faultline.`, ...remedy];
+  if (source === null)
+    return [translate`The workflow will fail: no package.json here depends on Faultline.`, ...remedy];
   const { spec } = source;
   switch (source.kind) {
     case 'local':
-      return [say`The workflow will fail: a runner cannot install Faultline from ${spec}.`, ...remedy];
+      return [translate`The workflow will fail: a runner cannot install Faultline from ${spec}.`, ...remedy];
     case 'registry':
-      return [say`Faultline is not on the npm registry, so ${spec} may be someone else's package.`, ...remedy];
+      return [translate`Faultline is not on the npm registry, so ${spec} may be someone else's package.`, ...remedy];
     case 'ssh':
-      return [say`The workflow will fail: it has no SSH key for ${spec}. Add one before it installs Faultline.`];
+      return [translate`The workflow will fail: it has no SSH key for ${spec}. Add one before it installs Faultline.`];
     case 'https':
-      return [say`The workflow installs Faultline from ${spec}. If that is private, give the workflow access to it.`];
+      return [
+        translate`The workflow installs Faultline from ${spec}. If that is private, give the workflow access to it.`,
+      ];
     case 'tarball':
-      return [say`The workflow installs Faultline from ${spec}. Commit that file too.`];
+      return [translate`The workflow installs Faultline from ${spec}. Commit that file too.`];
   }
 };
 

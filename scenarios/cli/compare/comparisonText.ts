@@ -1,5 +1,5 @@
 /** Formats a comparison of environments: metrics side by side, verdicts, event orders and the differences. */
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { rounded } from './comparison.ts';
 import type { Comparison, FigureRow, Spread } from '../documents/compareDocument.ts';
@@ -8,8 +8,8 @@ export const comparisonText = (style: Style, comparison: Comparison, isQuiet: bo
   const { colours } = style;
   const { scenario, ok, differences, notDone, untested, worlds } = comparison;
   const outcome = ok
-    ? colours.green(say`the same`)
-    : colours.red(untested === null ? say`DIFFERENT` : say`NOT COMPARED`);
+    ? colours.green(translate`the same`)
+    : colours.red(untested === null ? translate`DIFFERENT` : translate`NOT COMPARED`);
   const head = [
     `${outcome}  ${colours.bold(scenario)}  ${worlds.join(', ')}`,
     ...(untested === null ? [] : [indent(colours.red(wrap(style, untested, 2)))]),
@@ -18,7 +18,7 @@ export const comparisonText = (style: Style, comparison: Comparison, isQuiet: bo
   if (isQuiet) return [head, ...end].join('\n');
   return [
     head,
-    ...notDone.map((line) => indent(colours.yellow(wrap(style, `! ${say`skipped: ${line}`}`, 2)))),
+    ...notDone.map((line) => indent(colours.yellow(wrap(style, `! ${translate`skipped: ${line}`}`, 2)))),
     figuresText(style, comparison),
     slowRunsText(style, comparison),
     verdictsText(style, comparison),
@@ -31,8 +31,8 @@ export const comparisonText = (style: Style, comparison: Comparison, isQuiet: bo
 
 const spreadText = (spread: Spread | null): string =>
   spread === null
-    ? say`none`
-    : say`${rounded(spread.median)} (${rounded(spread.min)} to ${rounded(spread.max)}; ${spread.runs})`;
+    ? translate`none`
+    : translate`${rounded(spread.median)} (${rounded(spread.min)} to ${rounded(spread.max)}; ${spread.runs})`;
 
 const figuresText = (style: Style, { figures, worlds, tolerance }: Comparison): string => {
   const others = worlds.slice(1);
@@ -49,7 +49,7 @@ const figuresText = (style: Style, { figures, worlds, tolerance }: Comparison): 
         list(row, (world) => String(row.smallestShown[world] ?? '-')),
       ]),
     ) +
-    `\n${indent(wrap(style, say`median (min to max; runs); medians may differ by ${tolerance.percent} %, or by ${tolerance.ms} ms or ${plural(tolerance.points, 'percentage point')}; 'rank': percentage of simulated runs at or below the median; 'resolution': the smallest difference that this many runs can detect`))}`
+    `\n${indent(wrap(style, translate`median (min to max; runs); medians may differ by ${tolerance.percent} %, or by ${tolerance.ms} ms or ${plural(tolerance.points, 'percentage point')}; 'rank': percentage of simulated runs at or below the median; 'resolution': the smallest difference that this many runs can detect`))}`
   );
 };
 
@@ -59,7 +59,7 @@ const slowRunsText = (style: Style, { slowRuns }: Comparison): string => {
   return indent(
     wrap(
       style,
-      say`runs with a write outage above ${slowRuns.aboveMs} ms, which the durations leave out: ${counts.join(', ')}`,
+      translate`runs with a write outage above ${slowRuns.aboveMs} ms, which the durations leave out: ${counts.join(', ')}`,
     ),
   );
 };
@@ -83,7 +83,7 @@ const ordersText = (style: Style, { orders, worlds }: Comparison): string =>
   orders.length === 0
     ? ''
     : [
-        indent(say`most common order of events`),
+        indent(translate`most common order of events`),
         ...orders.flatMap(({ part, orders: byWorld }) => [
           indent(`  ${worded(undefined, part)}`),
           ...worlds.map((world) => indent(indent(wrap(style, `  ${world}: ${byWorld[world]?.join(', ') ?? ''}`, 6)))),

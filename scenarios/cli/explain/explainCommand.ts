@@ -8,7 +8,7 @@ import { type LogAnalysis, analyseLogs } from '../../../sim/logs/logReport.ts';
 import { parseGivenTime } from '../../../sim/logs/logTime.ts';
 
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { say } from '../../node/io/language.ts';
+import { translate } from '../../node/io/language.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 import { readSinglePage, withLogReport } from '../output/singlePage.ts';
@@ -69,7 +69,7 @@ const nextStep = (
   );
   const given = [...paths, ...window].map(quoteArgument).join(' ');
   const command = `${FAULTLINE} explain ${given.length > WORDS_LENGTH_MAX ? 'FILES' : given} --scenario outage.json --why`;
-  return [say`Test what would have helped:`, `  ${command}`];
+  return [translate`Test what would have helped:`, `  ${command}`];
 };
 
 export const explainCommand = async (paths: readonly string[], flags: ExplainFlags): Promise<number> => {
@@ -106,7 +106,7 @@ export const explainCommand = async (paths: readonly string[], flags: ExplainFla
               report,
               isVerbose || flags.quiet === true || report.timeline.length === 0
                 ? []
-                : [say`Add --verbose for every event and assumption.`],
+                : [translate`Add --verbose for every event and assumption.`],
             ),
             ...(flags.quiet === true ? [] : nextStep(analysis, paths, flags)),
           ].join('\n'),

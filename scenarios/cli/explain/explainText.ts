@@ -24,7 +24,7 @@ import { opensWithMessages, shownMessages } from '../../../sim/logs/messages/sho
 import type { LogReport } from '../../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../../sim/logs/logTime.ts';
 import type { Place } from '../../../sim/logs/read/givenSettings.ts';
-import { say, shown, worded } from '../../node/io/language.ts';
+import { shown, translate, worded } from '../../node/io/language.ts';
 import { type Style, wrap } from '../../node/io/tables.ts';
 import { padded } from './timelineText.ts';
 
@@ -152,22 +152,22 @@ const incidentText = (layout: Layout, incident: Incident): readonly string[] => 
 const section = ({ style, size }: Layout, title: string, text: string, count: number): string => {
   const rest =
     count > size.rows
-      ? `\n${GAP}${say`${count - size.rows} more: use --since and --until, or --verbose for all.`}`
+      ? `\n${GAP}${translate`${count - size.rows} more: use --since and --until, or --verbose for all.`}`
       : '';
   return count === 0 ? '' : `${style.colours.bold(title)}\n${text}${rest}`;
 };
 
 const messageText = (layout: Layout, message: LoggedMessage, previous: LoggedMessage | undefined): string => {
   const { style, folder } = layout;
-  const place = `${shown(citationsText([message], folder))}${message.count === 1 ? '' : ` ${say`(${message.count} times)`}`}`;
+  const place = `${shown(citationsText([message], folder))}${message.count === 1 ? '' : ` ${translate`(${message.count} times)`}`}`;
   const room = Math.max(style.width / 2, style.width - stringWidth(place) - GAP.length);
   const whole = shown(message.text).replaceAll(/\b([\da-f]{8})[\da-f]{32}\b/g, '$1');
   // Shorten a long message in the middle, since its start and end identify it.
   const words = whole.length <= room ? whole : `${whole.slice(0, room / 2 - 1)}…${whole.slice(-room / 2)}`;
-  const labels = { meaning: say`Meaning`, causes: say`Usual causes`, next: say`Next step` };
+  const labels = { meaning: translate`Meaning`, causes: translate`Usual causes`, next: translate`Next step` };
   const rows = (['meaning', 'causes', 'next'] as const).map((part): Row => {
     const isRepeated = previous?.[part].text === message[part].text;
-    return [labels[part], isRepeated ? say`As above.` : worded(message[part].phrase), []];
+    return [labels[part], isRepeated ? translate`As above.` : worded(message[part].phrase), []];
   });
   const title = wrapAnsi(`${style.colours.dim(place)}${GAP}${style.colours.bold(words)}`, style.width, { hard: true });
   return `${title}\n${tableText(layout, rows, Math.max(...rows.map(([label]) => stringWidth(label))), GAP)}`;
@@ -176,7 +176,7 @@ const messageText = (layout: Layout, message: LoggedMessage, previous: LoggedMes
 const messagesText = (layout: Layout): string => {
   const { messages, size } = layout;
   const rest = messages.length - size.messages;
-  const more = rest > 0 ? [say`${rest} more {0|message is|messages are} explained by --verbose.`] : [];
+  const more = rest > 0 ? [translate`${rest} more {0|message is|messages are} explained by --verbose.`] : [];
   return [
     ...messages.slice(0, size.messages).map((one, index) => messageText(layout, one, messages[index - 1])),
     ...more,
@@ -209,10 +209,15 @@ const textIn = (layout: Layout, report: LogReport, [gravest, ...others]: readonl
         ])
       : [
           ...(gravest === undefined ? [] : incidentText(layout, gravest)),
-          section(layout, say`Other incidents`, byDay(layout, briefs, dayText(gravest?.toMs ?? 0)), others.length),
+          section(
+            layout,
+            translate`Other incidents`,
+            byDay(layout, briefs, dayText(gravest?.toMs ?? 0)),
+            others.length,
+          ),
         ]),
     isFirst ? '' : messages,
-    section(layout, say`Not explained`, tableText(layout, lines, 0, ''), unexplained.length),
+    section(layout, translate`Not explained`, tableText(layout, lines, 0, ''), unexplained.length),
   ]
     .filter((text) => text !== '')
     .join('\n\n');

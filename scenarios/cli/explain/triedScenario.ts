@@ -15,7 +15,7 @@ import { statement } from '../../../sim/results/outcome.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 import { readScenario } from '../../index.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { writeTextFile } from '../../node/io/outputs.ts';
 import { parseRunFlags } from '../options/options.ts';
 import { causeDetails, causesTable } from '../output/causesText.ts';
@@ -81,17 +81,19 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
     .map(incidentTitle);
   const style = styleFor(process.stdout);
   const lines = [
-    ...(leftOut.length === 0 ? [] : [say`It leaves out ${leftOut.length} {0|incident|incidents}: ${listed(leftOut)}.`]),
-    ...(faults.length === 0 ? [] : [say`It cannot simulate ${allOf(faults, 'list')}.`]),
-    ...(assumptions.length === 0 ? [] : [say`The scenario assumes: ${allOf(assumptions, 'list')}.`]),
-    say`Settings that the scenario does not list have their defaults.`,
+    ...(leftOut.length === 0
+      ? []
+      : [translate`It leaves out ${leftOut.length} {0|incident|incidents}: ${listed(leftOut)}.`]),
+    ...(faults.length === 0 ? [] : [translate`It cannot simulate ${allOf(faults, 'list')}.`]),
+    ...(assumptions.length === 0 ? [] : [translate`The scenario assumes: ${allOf(assumptions, 'list')}.`]),
+    translate`Settings that the scenario does not list have their defaults.`,
     worded(result.phrase),
     ...(isReproduced
-      ? [say`That does not prove the fault: others can leave the same logs.`]
-      : [say`Correct the file, and run it. No experiments are made on a run that differs.`]),
+      ? [translate`That does not prove the fault: others can leave the same logs.`]
+      : [translate`Correct the file, and run it. No experiments are made on a run that differs.`]),
   ].map((line) => wrap(style, line));
   const results = [
-    say`reproduce: ${replay}`,
+    translate`reproduce: ${replay}`,
     ...(causes === null
       ? []
       : [
@@ -109,6 +111,6 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
       replay,
       ...(causes === null ? {} : { causes }),
     },
-    text: `${say`Scenario ${path}, for ${incidentTitle(inferred.incident)}`}\n${indent([...lines, ...results].join('\n').trimEnd())}`,
+    text: `${translate`Scenario ${path}, for ${incidentTitle(inferred.incident)}`}\n${indent([...lines, ...results].join('\n').trimEnd())}`,
   };
 };

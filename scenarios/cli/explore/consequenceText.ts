@@ -1,6 +1,6 @@
 /** Describes the effect of each step of a shrunk plan. */
 import type { Consequence, Said } from '../../../sim/explore/consequences.ts';
-import { say, targetText } from '../../node/io/language.ts';
+import { targetText, translate } from '../../node/io/language.ts';
 import { seconds } from '../../node/io/tables.ts';
 
 /** Returns a line for each plan step, with the first difference in the logs between runs with and without it. */
@@ -8,15 +8,15 @@ export const consequenceLines = (consequences: readonly Consequence[]): readonly
   consequences.map(({ entry, first, instead }) => {
     const target = targetText(entry);
     const what = `${entry.do}${target === '' ? '' : ` ${target}`}`;
-    if (first === null && instead === null) return say`without '${what}', every node logs the same`;
-    return say`first log difference from '${what}': ${told(first)}; without it, ${told(instead)}`;
+    if (first === null && instead === null) return translate`without '${what}', every node logs the same`;
+    return translate`first log difference from '${what}': ${told(first)}; without it, ${told(instead)}`;
   });
 
 /** The number of characters at which log messages are truncated. `--json` prints them in full. */
 const MESSAGE_SHOWN_MAX = 120;
 
 const told = (one: Said | null): string => {
-  if (one === null) return say`nothing more is logged`;
+  if (one === null) return translate`nothing more is logged`;
   const { atMs, node, message } = one;
-  return say`at ${seconds(atMs)} ${node} logs "${message.length > MESSAGE_SHOWN_MAX ? `${message.slice(0, MESSAGE_SHOWN_MAX)}…` : message}"`;
+  return translate`at ${seconds(atMs)} ${node} logs "${message.length > MESSAGE_SHOWN_MAX ? `${message.slice(0, MESSAGE_SHOWN_MAX)}…` : message}"`;
 };

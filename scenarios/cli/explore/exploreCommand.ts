@@ -14,7 +14,7 @@ import { Exploration, type Explored, exploreSetup } from './exploreRun.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
 import { searchStarts } from './resumeSearch.ts';
 import { loadInputs } from '../options/inputs.ts';
-import { say } from '../../node/io/language.ts';
+import { translate } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
 import { ownModules } from '../../node/runner/ownModules.ts';
 import { ExploreProgress } from '../output/progress.ts';
@@ -73,8 +73,8 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
     process.stderr.write(
       `faultline: ${
         options.resume === null
-          ? say`interrupted; nothing was saved; use --resume FILE to save completed rounds`
-          : say`interrupted; ${exploration.runs} {0|run is|runs are} saved in ${options.resume}; use --resume to continue`
+          ? translate`interrupted; nothing was saved; use --resume FILE to save completed rounds`
+          : translate`interrupted; ${exploration.runs} {0|run is|runs are} saved in ${options.resume}; use --resume to continue`
       }\n`,
     );
     return INTERRUPTED_STATUS;

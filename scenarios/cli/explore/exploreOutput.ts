@@ -5,7 +5,7 @@ import { exploreReport } from './exploreReport.ts';
 import type { ExploreReport } from '../documents/exploreDocument.ts';
 import type { Explored } from './exploreRun.ts';
 import { comparisonText, exploreText } from './exploreText.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import type { Outputs } from '../../node/io/outputs.ts';
 import { styleFor } from '../../node/io/tables.ts';
@@ -31,16 +31,16 @@ export const printExplored = async (
     for (const { scenario, ok, runs, failedRuns, failed, neverTrue, alreadyInBase = [] } of reports) {
       print(
         ok
-          ? `${say`ok`}  ${scenario}  ${say`${runs} {0|run|runs}`}`
-          : `${say`FAILED`}  ${scenario}  ${say`${runs} {0|run|runs}, ${failedRuns} failed`}`,
+          ? `${translate`ok`}  ${scenario}  ${translate`${runs} {0|run|runs}`}`
+          : `${translate`FAILED`}  ${scenario}  ${translate`${runs} {0|run|runs}, ${failedRuns} failed`}`,
       );
       neverTrueText(runs, neverTrue).forEach(print);
       for (const { detail, detailPhrase, comparison, seed, replay } of failed) {
         const what = [worded(detailPhrase, detail), ...(comparison === undefined ? [] : [comparisonText(comparison)])];
-        print(say`${what.join('; ')}, seed ${seed}, reproduce: ${replay}`);
+        print(translate`${what.join('; ')}, seed ${seed}, reproduce: ${replay}`);
       }
       for (const { detail, detailPhrase } of alreadyInBase)
-        print(say`already in the base: ${worded(detailPhrase, detail)}`);
+        print(translate`already in the base: ${worded(detailPhrase, detail)}`);
     }
   } else {
     const style = styleFor(process.stdout);

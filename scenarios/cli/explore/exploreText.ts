@@ -11,7 +11,7 @@ import { excuseText } from '../output/excuseText.ts';
 import type { ExploreReport, FailedRow, NotExercised, WorstRow } from '../documents/exploreDocument.ts';
 import type { Pace } from './exploreOutput.ts';
 import type { Explored } from './exploreRun.ts';
-import { isEnglish, markText, say, shown, worded } from '../../node/io/language.ts';
+import { isEnglish, markText, shown, translate, worded } from '../../node/io/language.ts';
 import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { shrinkLine } from '../../node/io/replayLine.ts';
@@ -41,20 +41,24 @@ export const exploreText = (
   const { lost, downtimeMs, failoverMs } = state.tallies;
   const timed = Object.values(downtimeMs).reduce((sum, runs) => sum + runs, 0);
   const charts: readonly (readonly [string, Readonly<Record<string, number>>])[] = [
-    [say`Lost writes per run`, lost],
+    [translate`Lost writes per run`, lost],
     [
       timed === state.runs
-        ? say`Downtime per run (ms)`
-        : say`Downtime per run (ms), measured in ${plural(timed, 'run')}`,
+        ? translate`Downtime per run (ms)`
+        : translate`Downtime per run (ms), measured in ${plural(timed, 'run')}`,
       downtimeMs,
     ],
-    [say`Failover duration, from start to switch (ms)`, failoverMs],
+    [translate`Failover duration, from start to switch (ms)`, failoverMs],
   ];
   return [
     verdictText(style, report),
     ...report.failed.map((row) => failureText(style, report, row, appFlags(own?.apps ?? []), verbose)),
-    listText(style, say`Later in the same runs (other bugs, or consequences of those above)`, report.laterFailures),
-    listText(style, say`Already in the base (these do not fail the search)`, report.alreadyInBase),
+    listText(
+      style,
+      translate`Later in the same runs (other bugs, or consequences of those above)`,
+      report.laterFailures,
+    ),
+    listText(style, translate`Already in the base (these do not fail the search)`, report.alreadyInBase),
     ...charts
       .filter(
         ([, counts]) => Object.keys(counts).length > Number(!verbose) && (verbose || report.runs >= HISTOGRAM_RUNS_MIN),
@@ -68,8 +72,8 @@ export const exploreText = (
     notExercisedText(style, report.notExercised, verbose),
     ...unmodelledPhrases(report).map((message) => wrap(style, worded(message), 2)),
     pace === null
-      ? say`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}`
-      : say`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}; ${plural(pace.runs, 'run')} in ${seconds(pace.wallMs)} (${((pace.runs * 1000) / Math.max(1, pace.wallMs)).toFixed(1)}/s)`,
+      ? translate`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}`
+      : translate`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}; ${plural(pace.runs, 'run')} in ${seconds(pace.wallMs)} (${((pace.runs * 1000) / Math.max(1, pace.wallMs)).toFixed(1)}/s)`,
   ]
     .filter((section) => section !== '')
     .join('\n\n');
@@ -78,15 +82,17 @@ export const exploreText = (
 const verdictText = (style: Style, report: ExploreReport): string => {
   const { colours } = style;
   const [name, all] = [shown(report.scenario), plural(report.runs, 'run')];
-  const few = fewRunsText(report.runs, say`--seeds or --budget`);
+  const few = fewRunsText(report.runs, translate`--seeds or --budget`);
   const hasKnown = (report.alreadyInBase ?? []).length > 0;
   const verdict = !report.ok
-    ? colours.red(say`NOT OK: ${grouped(report.failedRuns)} of ${all} of ${name} failed.`)
+    ? colours.red(translate`NOT OK: ${grouped(report.failedRuns)} of ${all} of ${name} failed.`)
     : few === null
       ? colours.green(
-          hasKnown ? say`OK: no new failure in ${all} of ${name}.` : say`OK: no failure in ${all} of ${name}.`,
+          hasKnown
+            ? translate`OK: no new failure in ${all} of ${name}.`
+            : translate`OK: no failure in ${all} of ${name}.`,
         )
-      : `${colours.yellow(hasKnown ? say`No new failure in ${all} of ${name}.` : say`No failure in ${all} of ${name}.`)} ${few}`;
+      : `${colours.yellow(hasKnown ? translate`No new failure in ${all} of ${name}.` : translate`No failure in ${all} of ${name}.`)} ${few}`;
   const lost = report.ok && !hasKnown ? report.lost.max : 0;
   return [
     wrap(style, verdict),
@@ -95,21 +101,23 @@ const verdictText = (style: Style, report: ExploreReport): string => {
       ? []
       : [
           colours.yellow(
-            wrap(style, say`A run lost up to ${plural(lost, 'acknowledged write')}, which no check forbids.`),
+            wrap(style, translate`A run lost up to ${plural(lost, 'acknowledged write')}, which no check forbids.`),
           ),
         ]),
   ].join('\n');
 };
 
 export const comparisonText = ({ result, reason, reasonPhrase }: BaseComparison): string =>
-  result === 'new' ? say`new: ${worded(reasonPhrase, reason)}` : say`not compared: ${worded(reasonPhrase, reason)}`;
+  result === 'new'
+    ? translate`new: ${worded(reasonPhrase, reason)}`
+    : translate`not compared: ${worded(reasonPhrase, reason)}`;
 
 const runsText = (runs: number, seeds: readonly number[]): string => {
   const first = seeds.slice(0, SEEDS_SHOWN_MAX);
   const list = [...first, ...(runs > first.length ? ['…'] : [])].join(', ');
   return first.length === 0
     ? plural(runs, 'run')
-    : `${plural(runs, 'run')}, ${runs === 1 ? say`seed ${list}` : say`seeds ${list}`}`;
+    : `${plural(runs, 'run')}, ${runs === 1 ? translate`seed ${list}` : translate`seeds ${list}`}`;
 };
 
 const listText = (style: Style, title: string, groups: ExploreReport['laterFailures'] = []): string =>
@@ -142,24 +150,26 @@ const failureText = (
     colours.red(wrap(style, worded(row.detailPhrase, row.detail))),
     ...(comparison === undefined ? [] : [indent(wrap(style, comparisonText(comparison), 2))]),
     ...(comparison?.reason === NOT_IN_BASE.reason && alreadyInBase.some((known) => sameFailure(known, row))
-      ? [indent(wrap(style, say`The base fails in this way in other runs, so this may be the same bug.`, 2))]
+      ? [indent(wrap(style, translate`The base fails in this way in other runs, so this may be the same bug.`, 2))]
       : []),
     // Failure patterns are not translated, so omit them when the detail is shown in another language.
     ...(verbose && (isEnglish() || row.detailPhrase === undefined)
-      ? [indent(wrap(style, say`pattern: ${`${check}: ${cause}`}`))]
+      ? [indent(wrap(style, translate`pattern: ${`${check}: ${cause}`}`))]
       : []),
     indent(runsText(row.runs, row.seeds)),
     indent(
       row.shrunk === null
-        ? say`not shrunk: ${size}`
-        : say`shrunk from ${grouped(row.entriesFound)} to ${size} in ${plural(row.shrinkRuns, 'run')}`,
+        ? translate`not shrunk: ${size}`
+        : translate`shrunk from ${grouped(row.entriesFound)} to ${size} in ${plural(row.shrinkRuns, 'run')}`,
     ),
     ...consequenceLines(row.consequences).map((line) => indent(wrap(style, line, 2))),
-    indent(say`test: ${row.test}`),
-    indent(say`reproduce: ${row.replay}`),
+    indent(translate`test: ${row.test}`),
+    indent(translate`reproduce: ${row.replay}`),
     // Do not suggest `shrink` with `--against`: it ignores the base binary, and could turn a new failure into a known
     // one.
-    ...(row.shrunk === null && comparison === undefined ? [indent(say`shrink: ${shrinkLine(row.replay, apps)}`)] : []),
+    ...(row.shrunk === null && comparison === undefined
+      ? [indent(translate`shrink: ${shrinkLine(row.replay, apps)}`)]
+      : []),
   ].join('\n');
 };
 
@@ -176,13 +186,15 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
   return found.length === 0
     ? ''
     : [
-        style.colours.bold(say`Notable runs`),
+        style.colours.bold(translate`Notable runs`),
         table(
           style,
           ['', 'lost', 'downtime', ...(hasCutOff ? ['of partitioned clients'] : []), 'plan steps', 'similar runs'],
           found.map(({ title, row }) => [
             title,
-            row.lost === 0 && row.caveats?.includes('lossUnmeasured') === true ? say`not measured` : grouped(row.lost),
+            row.lost === 0 && row.caveats?.includes('lossUnmeasured') === true
+              ? translate`not measured`
+              : grouped(row.lost),
             downtimeText(row),
             ...(hasCutOff ? [row.cutOffMs === undefined ? '' : worded(duration(row.cutOffMs))] : []),
             String(row.entries),
@@ -190,14 +202,14 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
           ]),
         ),
         // Print the commands below the table, where they are not wrapped and can be pasted.
-        ...found.map(({ title, row }) => indent(say`${title}, reproduce: ${row.replay}`)),
+        ...found.map(({ title, row }) => indent(translate`${title}, reproduce: ${row.replay}`)),
       ].join('\n');
 };
 
 const downtimeText = ({ downtimeMs, caveats = [] }: WorstRow): string => {
-  if (typeof downtimeMs !== 'number') return say`not measured`;
+  if (typeof downtimeMs !== 'number') return translate`not measured`;
   const time = worded(duration(downtimeMs));
-  return caveats.includes('neverRecovered') ? say`${time}; some clients never recovered` : time;
+  return caveats.includes('neverRecovered') ? translate`${time}; some clients never recovered` : time;
 };
 
 const sometimesText = (style: Style, { sometimes = [] }: ExploreReport): string =>
@@ -206,30 +218,33 @@ const sometimesText = (style: Style, { sometimes = [] }: ExploreReport): string 
     : table(
         style,
         ['sometimes', 'runs where true'],
-        sometimes.map(({ name, runs }) => [shown(name), runs === 0 ? style.colours.red(say`never`) : grouped(runs)]),
+        sometimes.map(({ name, runs }) => [
+          shown(name),
+          runs === 0 ? style.colours.red(translate`never`) : grouped(runs),
+        ]),
       );
 
 const notExercisedText = (style: Style, all: readonly NotExercised[], verbose: boolean): string => {
   const list = all.filter(({ kind }) => kind !== 'sometimes');
   if (list.length === 0) return '';
-  if (!verbose) return say`${list.length} {0|situation was|situations were} never reached; --verbose lists them.`;
+  if (!verbose) return translate`${list.length} {0|situation was|situations were} never reached; --verbose lists them.`;
   const names = (kind: NotExercised['kind']): readonly string[] =>
     list.flatMap((one) => (one.kind === kind ? [one.name] : []));
   const marks = list.flatMap((one) => (one.kind === 'mark' ? [[one.name, markText(one.name, one.means)]] : []));
   const line = (title: string, given: readonly string[]): readonly string[] =>
     given.length === 0 ? [] : [indent(wrap(style, `${title}: ${given.join(', ')}`, 2))];
   return [
-    style.colours.bold(say`Never exercised`),
-    ...line(say`faults and actions`, names('fault')),
-    ...line(say`invariants`, names('check')),
+    style.colours.bold(translate`Never exercised`),
+    ...line(translate`faults and actions`, names('fault')),
+    ...line(translate`invariants`, names('check')),
     ...(marks.length === 0
       ? []
       : [
-          indent(say`coverage points that this deployment could reach:`),
+          indent(translate`coverage points that this deployment could reach:`),
           table(style, ['coverage point', 'description'], marks.slice(0, MARKS_SHOWN_MAX)),
         ]),
     ...(marks.length > MARKS_SHOWN_MAX
-      ? [indent(say`and ${marks.length - MARKS_SHOWN_MAX} more (use --json for all)`)]
+      ? [indent(translate`and ${marks.length - MARKS_SHOWN_MAX} more (use --json for all)`)]
       : []),
   ].join('\n');
 };

@@ -1,7 +1,7 @@
 /** Reports how many commands and node states a search reached. With `--verbose`, it lists those that were missed. */
 import type { Reached, SearchReach } from '../../../sim/explore/reach.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
-import { say } from '../../node/io/language.ts';
+import { translate } from '../../node/io/language.ts';
 import { type Style, indent, wrap } from '../../node/io/tables.ts';
 
 const totalOf = ({ reached, missed }: Reached): number => reached.length + missed.length;
@@ -17,19 +17,19 @@ export const reachText = (
   };
   if (commands !== undefined) {
     lines.push(
-      say`${commands.reached.length} of the ${totalOf(commands)} searched write commands were seen to change data.`,
+      translate`${commands.reached.length} of the ${totalOf(commands)} searched write commands were seen to change data.`,
     );
-    list(say`not seen to change data`, commands.missed);
-    list(say`left out on purpose`, commandsLeftOut);
+    list(translate`not seen to change data`, commands.missed);
+    list(translate`left out on purpose`, commandsLeftOut);
   }
   if (statePairs !== undefined) {
     lines.push(
-      say`${statePairs.reached.length} of ${totalOf(statePairs)} pairs of a node's state and a step were reached.`,
+      translate`${statePairs.reached.length} of ${totalOf(statePairs)} pairs of a node's state and a step were reached.`,
     );
     const missed = statePairs.missed.map((pair) => pair.split(': '));
     for (const same of groupBy(missed, ([state]) => state))
       list(
-        say`not reached in state ${same[0][0] ?? ''}`,
+        translate`not reached in state ${same[0][0] ?? ''}`,
         same.map(([, step = '']) => step),
       );
   }

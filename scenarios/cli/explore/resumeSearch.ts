@@ -26,7 +26,7 @@ import { readingFile } from '../../../sim/schema/problems.ts';
 import { timersOf, withRecordedTimers } from '../../../sim/machine/timers.ts';
 import { type SavedRun, saveRun } from '../../index.ts';
 import { readTextFile } from '../../node/io/files.ts';
-import { say, shown } from '../../node/io/language.ts';
+import { shown, translate } from '../../node/io/language.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
 import { baseCode } from '../../node/runner/ownCode.ts';
 import { appFlags } from '../../node/runner/savedOwn.ts';
@@ -155,14 +155,14 @@ const resumed = async (
       const stored = readingFile(file, () => readRunInOrder(run, `campaigns[${place}].run`));
       start = startOf(await withStored(input, stored.scenario, file), search, sources, progress);
       tell(
-        say`--resume: this build reads ${input.argument} differently; continuing with the scenario stored in ${file}`,
+        translate`--resume: this build reads ${input.argument} differently; continuing with the scenario stored in ${file}`,
       );
     }
   }
   const { unverifiedRuns = 0 } = start.saved;
   if (unverifiedRuns > 0)
     tell(
-      say`--resume: an earlier release made ${unverifiedRuns} {0|run|runs} in ${file}, with a deployment and flags that could not be verified; the results are kept, but may not replay`,
+      translate`--resume: an earlier release made ${unverifiedRuns} {0|run|runs} in ${file}, with a deployment and flags that could not be verified; the results are kept, but may not replay`,
     );
   return start;
 };

@@ -24,7 +24,7 @@ import { excusesIn } from '../options/deploymentFlags.ts';
 import { OUT_DEFAULT, parsePlanted } from '../options/exploreOptions.ts';
 import { type FailureFiles, writeFailure } from '../../node/runner/failureFiles.ts';
 import { loadInputs } from '../options/inputs.ts';
-import { isEnglish, say, targetText, worded } from '../../node/io/language.ts';
+import { isEnglish, targetText, translate, worded } from '../../node/io/language.ts';
 import { parseCount, parseSeed } from '../options/options.ts';
 import { Outputs, checkOutputDirectory } from '../../node/io/outputs.ts';
 import { ownModules } from '../../node/runner/ownModules.ts';
@@ -122,7 +122,7 @@ const parseKept = (text: string): ShrinkPart => {
 };
 
 const stepText = ({ pass, runs, entries, processes, clients }: ShrinkStep): string =>
-  say`run ${runs}: ${worded(undefined, pass)}: ${entries} {2|step|steps}, ${processes} {3|process|processes}, ${clients} {4|client|clients}`;
+  translate`run ${runs}: ${worded(undefined, pass)}: ${entries} {2|step|steps}, ${processes} {3|process|processes}, ${clients} {4|client|clients}`;
 
 const document = (
   { steps, ...result }: Shrunk,
@@ -159,27 +159,27 @@ const text = (
         ? seconds(entry.when.atMs)
         : 'atMicros' in entry.when
           ? seconds(entry.when.atMicros / 1000)
-          : say`after ${entry.when.after.kind}`,
+          : translate`after ${entry.when.after.kind}`,
     entry.do,
     targetText(entry),
   ]);
   return [
-    style.colours.bold(`${scenario.name}  ${say`seed ${seed}`}: ${check}`),
-    ...(isEnglish() || detailPhrase === undefined ? [`  ${say`pattern: ${cause}`}`] : []),
+    style.colours.bold(`${scenario.name}  ${translate`seed ${seed}`}: ${check}`),
+    ...(isEnglish() || detailPhrase === undefined ? [`  ${translate`pattern: ${cause}`}`] : []),
     `  ${worded(detailPhrase, detail)}`,
     '',
     entriesFound === scenario.plan.length
-      ? say`No smaller plan was found in ${runs} {0|run|runs}`
-      : say`Shrunk from ${entriesFound} to ${scenario.plan.length} {1|step|steps} in ${runs} {2|run|runs}`,
+      ? translate`No smaller plan was found in ${runs} {0|run|runs}`
+      : translate`Shrunk from ${entriesFound} to ${scenario.plan.length} {1|step|steps} in ${runs} {2|run|runs}`,
     ...(rows.length === 0
-      ? [`  ${say`fails with an empty plan`}`]
+      ? [`  ${translate`fails with an empty plan`}`]
       : [table(style, ['time', 'action', 'target'], rows)]),
     ...consequenceLines(consequences).map((line) => `  ${line}`),
-    say`Deployed: ${scenario.topology.processes.map(({ name }) => name).join(', ')}`,
-    say`Clients: ${scenario.workload.clients.map(({ name }) => name).join(', ') || say`none`}`,
-    say`fault phase ${seconds(scenario.durationMs)}, recovery phase ${seconds(scenario.settlingMs)}`,
+    translate`Deployed: ${scenario.topology.processes.map(({ name }) => name).join(', ')}`,
+    translate`Clients: ${scenario.workload.clients.map(({ name }) => name).join(', ') || translate`none`}`,
+    translate`fault phase ${seconds(scenario.durationMs)}, recovery phase ${seconds(scenario.settlingMs)}`,
     '',
-    say`test: ${files.test}`,
-    say`reproduce: ${files.replay}`,
+    translate`test: ${files.test}`,
+    translate`reproduce: ${files.replay}`,
   ].join('\n');
 };

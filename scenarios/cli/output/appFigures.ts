@@ -1,5 +1,5 @@
 /** Formats application metrics as table rows. The columns are instances in a run report, or the values of `--vary`. */
-import { worded, say } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { grouped, seconds } from '../../node/io/tables.ts';
 import { type AppFigure, type AppValue, type Column, UNKNOWN, shownFigures } from '../../../sim/outcome/appFigures.ts';
 
@@ -12,7 +12,7 @@ export const figureRows = (columns: readonly Column[]): readonly (readonly strin
 
 export const figureText = ({ isMs }: AppFigure, value: AppValue): string => {
   if (value === null) return '-';
-  return value === UNKNOWN ? say`not measured` : isMs ? seconds(value) : grouped(value);
+  return value === UNKNOWN ? translate`not measured` : isMs ? seconds(value) : grouped(value);
 };
 
 /** The maximum number of value columns that fit in a terminal. */

@@ -1,6 +1,6 @@
 /** An application's output in a report: its first lines, those around each step of the plan, and its last lines. */
 import type { AppLine, AppReport, StrikeReport } from '../../../sim/report.ts';
-import { say, shown } from '../../node/io/language.ts';
+import { shown, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, wrap } from '../../node/io/tables.ts';
 
 /** Output of up to this many lines is shown in full. */
@@ -50,12 +50,16 @@ export const appOutputText = (
     isWhole &&= skipped === 0;
     skipped = 0;
   }
-  return [...lines, ...markers(output.length), ...(isWhole ? [] : [note(style, say`--app-log FILE writes all lines`)])];
+  return [
+    ...lines,
+    ...markers(output.length),
+    ...(isWhole ? [] : [note(style, translate`--app-log FILE writes all lines`)]),
+  ];
 };
 
 /** Formats a line of application output, preceded by a notice if lines before it were skipped. */
 export const appLineText = (style: Style, name: string, { atMs, text, skipped = 0 }: AppLine): readonly string[] => [
-  ...(skipped === 0 ? [] : [note(style, say`… ${plural(skipped, 'line')} from ${name} skipped`)]),
+  ...(skipped === 0 ? [] : [note(style, translate`… ${plural(skipped, 'line')} from ${name} skipped`)]),
   indent(wrap(style, `${seconds(atMs)}  ${name}: ${shown(text)}`, 4)),
 ];
 
@@ -68,7 +72,7 @@ const momentsOf = (strikes: readonly StrikeReport[]): readonly Moment[] =>
       const label = shown(`${entry.do} ${resolved}`.trim());
       return [
         { atMs, label },
-        ...(entry.forMs === undefined ? [] : [{ atMs: atMs + entry.forMs, label: say`end of ${label}` }]),
+        ...(entry.forMs === undefined ? [] : [{ atMs: atMs + entry.forMs, label: translate`end of ${label}` }]),
       ];
     })
     .sort((left, right) => left.atMs - right.atMs)

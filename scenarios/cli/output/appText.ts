@@ -5,11 +5,11 @@ import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
 import type { Column } from '../../../sim/outcome/appFigures.ts';
 import { figureRows, sideBySide } from './appFigures.ts';
 import { appOutputText } from './appOutputText.ts';
-import { say, shown, worded } from '../../node/io/language.ts';
+import { shown, translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 
 const downtimeText = (downtime: Measurement<Downtime>): string =>
-  downtime.measured ? worded(downtimePhrase(downtime.value)) : say`not measured`;
+  downtime.measured ? worded(downtimePhrase(downtime.value)) : translate`not measured`;
 
 /** Returns a downtime row for each kind of work that the user declared, as with `--progress`. */
 const workRows = (apps: readonly AppReport[]): readonly (readonly string[])[] =>
@@ -41,10 +41,10 @@ export const appsText = (style: Style, { apps = [], outcome, strikes }: RunRepor
     const undiscarded = groups.some((group) => (group?.discarded.length ?? 0) > 0)
       ? [
           [
-            say`  without discarded writes`,
+            translate`  without discarded writes`,
             ...some.map((app) =>
               app.isOutageUnmeasured === true
-                ? say`not measured`
+                ? translate`not measured`
                 : app.isOutageEndless === true
                   ? '-'
                   : seconds(app.outageMs),
@@ -55,11 +55,11 @@ export const appsText = (style: Style, { apps = [], outcome, strikes }: RunRepor
     return table(
       style,
       ['', ...some.map(({ name }) => name)],
-      hasOutcome ? [[say`downtime`, ...downtimes], ...workRows(some), ...undiscarded, ...rows] : rows,
+      hasOutcome ? [[translate`downtime`, ...downtimes], ...workRows(some), ...undiscarded, ...rows] : rows,
     );
   });
   return [
-    style.colours.bold(say`Application`),
+    style.colours.bold(translate`Application`),
     ...tables,
     ...apps.flatMap((app) => [...notesOf(style, app), ...errorsOf(style, app), ...appOutputText(style, app, strikes)]),
   ].join('\n');
@@ -74,20 +74,20 @@ const notesOf = (
     source === undefined
       ? null
       : source.command === null
-        ? say`The longest outage of ${name} began when it lost ${source.server}.`
-        : say`The longest outage of ${name} began with ${source.command} on its connection to ${source.server}.`;
+        ? translate`The longest outage of ${name} began when it lost ${source.server}.`
+        : translate`The longest outage of ${name} began with ${source.command} on its connection to ${source.server}.`;
   const jobs =
     queues === undefined
       ? null
-      : say`Jobs on ${queues.slice(0, QUEUES_MAX).join(', ')} are not measured: a script hands them out in another form, the list is changed by more than pushes and pops, or a worker put them back.`;
+      : translate`Jobs on ${queues.slice(0, QUEUES_MAX).join(', ')} are not measured: a script hands them out in another form, the list is changed by more than pushes and pops, or a worker put them back.`;
   return [outage, jobs].flatMap((text) => (text === null ? [] : [indent(wrap(style, shown(text), 2))]));
 };
 
 const QUEUES_MAX = 3;
 
 const errorsOf = (style: Style, { name, errors, calls }: AppReport): readonly string[] => [
-  ...listed(style, say`${name} received`, calls?.errors ?? {}),
-  ...listed(style, say`server reply to ${name}`, errors),
+  ...listed(style, translate`${name} received`, calls?.errors ?? {}),
+  ...listed(style, translate`server reply to ${name}`, errors),
 ];
 
 const listed = (style: Style, what: string, errors: Readonly<Record<string, number>>): readonly string[] =>

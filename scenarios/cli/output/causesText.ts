@@ -8,7 +8,7 @@ import { capitalised } from '../../../sim/why/causeWords.ts';
 import type { Causes, ChangeReport, Experiment, Observation } from '../../../sim/results/experiments.ts';
 import { worsened } from '../../../sim/why/observation.ts';
 import { lineCount } from '../../node/io/accountText.ts';
-import { say, shown, worded } from '../../node/io/language.ts';
+import { shown, translate, worded } from '../../node/io/language.ts';
 import { type Style, grouped, indent, plural, table, wrap } from '../../node/io/tables.ts';
 
 /** The maximum number of ineffective fixes that the short report lists. */
@@ -23,14 +23,18 @@ const rowOf = (changes: readonly ChangeReport[], run: Observation, price: string
       ({ label, text, places }) =>
         `${worded(label, text).replaceAll('`', '')}${places.length === 0 ? '' : ` (${worded(listed(places, 1))})`}`,
     )
-    .join(', ') || say`as it ran`,
-  run.acknowledged === 0 ? say`unknown` : run.unverified > 0 ? say`${grouped(run.lost)} or more` : grouped(run.lost),
+    .join(', ') || translate`as it ran`,
+  run.acknowledged === 0
+    ? translate`unknown`
+    : run.unverified > 0
+      ? translate`${grouped(run.lost)} or more`
+      : grouped(run.lost),
   run.isEndless
-    ? say`endless`
+    ? translate`endless`
     : run.downtimeMs === null
-      ? say`unknown`
+      ? translate`unknown`
       : run.downtimeMs === 0
-        ? say`none`
+        ? translate`none`
         : worded(duration(run.downtimeMs)),
   price,
 ];
@@ -41,7 +45,7 @@ const rowOf = (changes: readonly ChangeReport[], run: Observation, price: string
  */
 export const causesTable = (style: Style, { explanation }: RunReport, causes: Causes, linesMax: number): string => {
   const { original, harms, experiments, tried, undecided, runs } = causes;
-  if (harms.length === 0) return say`No experiments were run: no loss, downtime or violation was found.`;
+  if (harms.length === 0) return translate`No experiments were run: no loss, downtime or violation was found.`;
   const { steps = [], account } = explanation ?? {};
   const planIndexesOf = (faults: readonly number[]): readonly (readonly number[])[] =>
     faults.map((index) => steps[index]?.planIndexes ?? []);
@@ -65,7 +69,8 @@ export const causesTable = (style: Style, { explanation }: RunReport, causes: Ca
       .map(({ changes, result, price }) => rowOf(changes, result, worded(price?.phrase))),
     ...[...unneeded, ...fixes].flatMap(({ result, ...change }) => {
       if (result === undefined) return [];
-      const verdict = worsened(original, result).length > 0 ? say`It does other harm.` : say`No clear gain.`;
+      const verdict =
+        worsened(original, result).length > 0 ? translate`It does other harm.` : translate`No clear gain.`;
       return [rowOf([change], result, change.kind === 'step' ? '' : verdict)];
     }),
   ];
@@ -73,19 +78,19 @@ export const causesTable = (style: Style, { explanation }: RunReport, causes: Ca
   const notes = [
     ...harms.flatMap(({ note }) => (note === undefined ? [] : [worded(note.phrase)])),
     ...(experiments.length > 0 && !experiments.some(isSetting)
-      ? [say`No setting that was tried clearly helps without doing other harm.`]
+      ? [translate`No setting that was tried clearly helps without doing other harm.`]
       : []),
     ...(undecided.length === 0
       ? []
-      : [say`${undecided.length} {0|change|changes} could not be run, or not be confirmed.`]),
+      : [translate`${undecided.length} {0|change|changes} could not be run, or not be confirmed.`]),
   ];
   const textOf = (count: number): string =>
     [
-      style.colours.bold(say`What would have changed it (${plural(runs, 'rerun')}, ${plural(seeds, 'seed')})`),
+      style.colours.bold(translate`What would have changed it (${plural(runs, 'rerun')}, ${plural(seeds, 'seed')})`),
       table(style, ['change', 'lost', 'downtime', 'price'], rows.slice(0, count), CHANGE_COLUMNS_MAX),
       ...[
         ...notes,
-        ...(count < rows.length ? [say`--verbose shows ${rows.length - count} more {0|row|rows}.`] : []),
+        ...(count < rows.length ? [translate`--verbose shows ${rows.length - count} more {0|row|rows}.`] : []),
       ].map((note) => indent(wrap(style, note))),
     ].join('\n');
   let count = rows.length;
@@ -96,9 +101,9 @@ export const causesTable = (style: Style, { explanation }: RunReport, causes: Ca
 /** Returns the `--quiet` output of `--why`: one line for each experiment. */
 export const causeLines = ({ harms, experiments, undecided, runs }: Causes): readonly string[] =>
   harms.length === 0
-    ? [say`Experiments: none, since nothing was lost, unavailable or violated`]
+    ? [translate`Experiments: none, since nothing was lost, unavailable or violated`]
     : [
-        say`Experiments (${plural(runs + 1, 'run')}):`,
+        translate`Experiments (${plural(runs + 1, 'run')}):`,
         ...experiments.map(({ phrase, cost }, index) =>
           indent(
             [`${index + 1}.`, capitalised(worded(phrase)), ...(cost === null ? [] : [worded(cost.phrase)])].join(' '),
@@ -106,7 +111,7 @@ export const causeLines = ({ harms, experiments, undecided, runs }: Causes): rea
         ),
         ...harms.flatMap(({ note }) => (note === undefined ? [] : [indent(worded(note.phrase))])),
         ...(experiments.length > 0 && !experiments.some(isSetting) && undecided.every(({ kind }) => kind === 'step')
-          ? [indent(say`No setting that was tried clearly helps without doing other harm.`)]
+          ? [indent(translate`No setting that was tried clearly helps without doing other harm.`)]
           : []),
       ];
 
@@ -117,15 +122,17 @@ export const causeDetails = (style: Style, { experiments, tried, undecided }: Ca
   return [
     ...(experiments.length === 0
       ? []
-      : [say`Each experiment was confirmed on at least three of the seeds ${seeds.join(', ')}. To repeat one:`]),
+      : [translate`Each experiment was confirmed on at least three of the seeds ${seeds.join(', ')}. To repeat one:`]),
     ...experiments.flatMap(({ replay }) => (replay === null ? [] : [indent(replay)])),
     ...[
       ...(tried.length === 0
         ? []
-        : [say`Also tried, without a clear gain or with other harm (names for --change): ${names(tried)}`]),
+        : [translate`Also tried, without a clear gain or with other harm (names for --change): ${names(tried)}`]),
       ...(undecided.length === 0
         ? []
-        : [say`Undecided, because they could not be run, or not be confirmed on other seeds: ${names(undecided)}`]),
+        : [
+            translate`Undecided, because they could not be run, or not be confirmed on other seeds: ${names(undecided)}`,
+          ]),
     ].map((line) => wrap(style, line, 2)),
   ].join('\n');
 };

@@ -1,6 +1,6 @@
 /** Reports how many runs have incomplete metrics, because something was not measured or clients never recovered. */
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
-import { say } from '../../node/io/language.ts';
+import { translate } from '../../node/io/language.ts';
 import { plural } from '../../node/io/tables.ts';
 
 export const caveatLines = ({
@@ -8,7 +8,9 @@ export const caveatLines = ({
   downtimeUnmeasured = 0,
   neverRecovered = 0,
 }: Partial<Record<Caveat, number>>): readonly string[] => [
-  ...(lossUnmeasured === 0 ? [] : [say`data loss was not fully measured in ${plural(lossUnmeasured, 'run')}`]),
-  ...(neverRecovered === 0 ? [] : [say`some clients never recovered in ${plural(neverRecovered, 'run')}`]),
-  ...(downtimeUnmeasured === 0 ? [] : [say`downtime was not fully measured in ${plural(downtimeUnmeasured, 'run')}`]),
+  ...(lossUnmeasured === 0 ? [] : [translate`data loss was not fully measured in ${plural(lossUnmeasured, 'run')}`]),
+  ...(neverRecovered === 0 ? [] : [translate`some clients never recovered in ${plural(neverRecovered, 'run')}`]),
+  ...(downtimeUnmeasured === 0
+    ? []
+    : [translate`downtime was not fully measured in ${plural(downtimeUnmeasured, 'run')}`]),
 ];

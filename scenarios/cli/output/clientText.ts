@@ -1,6 +1,6 @@
 /** Reports the impact on the scenario's built-in clients: each client's time without a success, and its errors. */
 import type { RunReport } from '../../../sim/report.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { type Style, grouped, seconds, table } from '../../node/io/tables.ts';
 
 /** Formats the table of clients that had an outage or errors. Returns '' if there are none. */
@@ -9,7 +9,7 @@ export const clientsText = (style: Style, { clients = [] }: RunReport): string =
   return rows.length === 0
     ? ''
     : [
-        style.colours.bold(say`Client impact`),
+        style.colours.bold(translate`Client impact`),
         table(
           style,
           ['client', 'time without any success', 'errors'],

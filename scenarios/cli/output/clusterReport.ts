@@ -3,7 +3,7 @@
  */
 import { phrase } from '../../../sim/text/phrase.ts';
 import type { ClusterFailoverReport } from '../../../sim/report.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, wrap } from '../../node/io/tables.ts';
 
 /** The maximum number of slot ranges listed for a failover. */
@@ -12,13 +12,13 @@ const RANGES_SHOWN = 3;
 export const clusterFailoverText = (style: Style, failover: ClusterFailoverReport): string => {
   const { name, replica, atMs, epoch, isByHand, votes, switchedMs, outcome } = failover;
   const attempt = [
-    say`${replica} for ${name}`,
-    say`epoch ${epoch}`,
-    ...(isByHand ? [say`manual`] : []),
+    translate`${replica} for ${name}`,
+    translate`epoch ${epoch}`,
+    ...(isByHand ? [translate`manual`] : []),
     ...(votes !== null
-      ? [say`${votes.given} of ${plural(votes.primaries, 'vote')}`]
+      ? [translate`${votes.given} of ${plural(votes.primaries, 'vote')}`]
       : isByHand && switchedMs !== null
-        ? [say`no votes requested`]
+        ? [translate`no votes requested`]
         : []),
   ].join(', ');
   const done =
@@ -47,8 +47,8 @@ const reuseLines = (
 
 const servesText = (failover: ClusterFailoverReport, switchedMs: number): string => {
   const { name, gapMs } = failover;
-  const serves = say`took over ${slotsText(failover)} at ${seconds(switchedMs)}`;
-  return gapMs === null ? serves : say`${serves}, ${seconds(gapMs)} after ${name} was first seen as unresponsive`;
+  const serves = translate`took over ${slotsText(failover)} at ${seconds(switchedMs)}`;
+  return gapMs === null ? serves : translate`${serves}, ${seconds(gapMs)} after ${name} was first seen as unresponsive`;
 };
 
 const slotsText = ({ slots }: ClusterFailoverReport): string => {

@@ -1,6 +1,6 @@
 /** Summarises the problems that a campaign tolerated: expected unavailability and known server defects. */
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
-import { isEnglish, say, worded } from '../../node/io/language.ts';
+import { isEnglish, translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, wrap } from '../../node/io/tables.ts';
 import { KNOWN_DEFECT } from '../../../sim/explore/runSummary.ts';
 
@@ -26,7 +26,7 @@ const defectsText = (style: Style, defects: readonly ExcuseGroup[]): string =>
   defects.length === 0
     ? ''
     : [
-        wrap(style, say`These known defects were excused. With --no-excuses, the runs that meet them fail.`),
+        wrap(style, translate`These known defects were excused. With --no-excuses, the runs that meet them fail.`),
         ...defects.map(({ cause, detail, detailPhrase, count }) =>
           indent(
             wrap(
@@ -44,10 +44,10 @@ const stallsText = (style: Style, excuses: readonly ExcuseGroup[], verbose: bool
     : !verbose
       ? wrap(
           style,
-          say`Some runs stayed unavailable for ${plural(excuses.length, 'known reason')}; --verbose lists them.`,
+          translate`Some runs stayed unavailable for ${plural(excuses.length, 'known reason')}; --verbose lists them.`,
         )
       : [
-          style.colours.bold(say`Expected unavailability`),
+          style.colours.bold(translate`Expected unavailability`),
           ...excuses.flatMap(({ check, cause, label = cause, detail, detailPhrase, count, seeds }) => [
             indent(
               wrap(
@@ -56,7 +56,7 @@ const stallsText = (style: Style, excuses: readonly ExcuseGroup[], verbose: bool
                 2,
               ),
             ),
-            indent(indent(wrap(style, say`first case: ${worded(detailPhrase, detail)}`, 2))),
+            indent(indent(wrap(style, translate`first case: ${worded(detailPhrase, detail)}`, 2))),
             indent(indent(seedsText(count, seeds))),
           ]),
         ].join('\n');
@@ -67,8 +67,12 @@ const seedsText = (count: number, seeds: readonly number[]): string => {
   const parts = [
     ...(seeds.length === 0
       ? []
-      : [seeds.length > SEEDS_SHOWN_MAX ? say`seeds ${shown}, … (use --json for all)` : say`seeds ${shown}`]),
+      : [
+          seeds.length > SEEDS_SHOWN_MAX
+            ? translate`seeds ${shown}, … (use --json for all)`
+            : translate`seeds ${shown}`,
+        ]),
     ...(changed === 0 ? [] : [plural(changed, 'mutated plan')]),
   ];
-  return parts.length < 2 ? parts.join('') : say`${parts[0] ?? ''}, and ${parts[1] ?? ''}`;
+  return parts.length < 2 ? parts.join('') : translate`${parts[0] ?? ''}, and ${parts[1] ?? ''}`;
 };

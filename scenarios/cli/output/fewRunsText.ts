@@ -1,5 +1,5 @@
 /** Warns when a campaign or search found no failure, but had too few runs for that to be meaningful. */
-import { say } from '../../node/io/language.ts';
+import { translate } from '../../node/io/language.ts';
 
 /** The number of runs below which a warning is shown. Fewer can easily miss a failure that occurs in one run in ten. */
 const ENOUGH_RUNS = 30;
@@ -8,4 +8,4 @@ export const HISTOGRAM_RUNS_MIN = 10;
 
 /** Returns a warning that advises raising `flag` to get more runs, or null if there were enough runs. */
 export const fewRunsText = (runs: number, flag: string): string | null =>
-  runs >= ENOUGH_RUNS ? null : say`That is too few runs to rule out failures: raise ${flag}.`;
+  runs >= ENOUGH_RUNS ? null : translate`That is too few runs to rule out failures: raise ${flag}.`;

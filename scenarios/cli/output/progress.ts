@@ -1,6 +1,6 @@
 /** Shows progress on stderr: as a bar in a terminal, and otherwise as an occasional line. */
 import { type Options, Presets, SingleBar } from 'cli-progress';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { plural } from '../../node/io/tables.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
@@ -42,7 +42,9 @@ export const progressBar = (total: number | null, quiet: boolean, noun = 'seeds'
     return {
       update: (done) =>
         lines.say(() =>
-          total === null ? `${done} ${worded(undefined, noun)}` : say`${done} of ${total} ${worded(undefined, noun)}`,
+          total === null
+            ? `${done} ${worded(undefined, noun)}`
+            : translate`${done} of ${total} ${worded(undefined, noun)}`,
         ),
       stop: () => undefined,
     };
@@ -50,7 +52,7 @@ export const progressBar = (total: number | null, quiet: boolean, noun = 'seeds'
   const bar = newBar(
     total === null
       ? `{value} ${worded(undefined, noun)}`
-      : say`{bar} {value}/{total} ${worded(undefined, noun)}, {eta_formatted} left`,
+      : translate`{bar} {value}/{total} ${worded(undefined, noun)}, {eta_formatted} left`,
   );
   bar.start(total ?? Number.MAX_SAFE_INTEGER, 0);
   return { update: (done) => bar.update(done), stop: () => bar.stop() };
@@ -84,8 +86,8 @@ export class ExploreProgress {
     this.budgetMs = budgetMs;
     this.show(
       budgetMs === null
-        ? say`${scenario} {bar} {value}/{total} runs, {rate}/s{where}, {found} failed, {eta_formatted} left`
-        : say`${scenario} {bar} {value}/{total} s, {runs} runs, {rate}/s{where}, {found} failed`,
+        ? translate`${scenario} {bar} {value}/{total} runs, {rate}/s{where}, {found} failed, {eta_formatted} left`
+        : translate`${scenario} {bar} {value}/{total} s, {runs} runs, {rate}/s{where}, {found} failed`,
     );
   }
 
@@ -98,7 +100,7 @@ export class ExploreProgress {
     this.what = null;
     this.total = failures;
     this.budgetMs = null;
-    this.show(say`shrinking {bar} {value}/{total} failures`);
+    this.show(translate`shrinking {bar} {value}/{total} failures`);
   }
 
   update(runs: number, failed: number): void {
@@ -109,10 +111,10 @@ export class ExploreProgress {
     const { where } = this;
     this.bar?.update(value, { runs, rate, found: failed, where });
     this.lines?.say(() => {
-      if (this.what === null) return say`shrinking: ${value} of ${this.total} failures`;
+      if (this.what === null) return translate`shrinking: ${value} of ${this.total} failures`;
       return this.budgetMs === null
-        ? say`${this.what}: ${value} of ${this.total} runs, ${rate}/s${where}, ${failed} failed`
-        : say`${this.what}: ${value} of ${this.total} s, ${runs} {3|run|runs}, ${rate}/s${where}, ${failed} failed`;
+        ? translate`${this.what}: ${value} of ${this.total} runs, ${rate}/s${where}, ${failed} failed`
+        : translate`${this.what}: ${value} of ${this.total} s, ${runs} {3|run|runs}, ${rate}/s${where}, ${failed} failed`;
     });
   }
 

@@ -13,7 +13,7 @@ import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topolog
 import { harmsIn, observe } from '../../../sim/why/observation.ts';
 import { incidents } from '../../catalog/incidents/index.ts';
 import { findScenario } from '../../catalog/builtIn.ts';
-import { inTheirWords, say, shown, worded } from '../../node/io/language.ts';
+import { inTheirWords, shown, translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import type { RunReportOptions } from './runReport.ts';
 
@@ -24,17 +24,17 @@ const WARNINGS_MAX = 3;
 export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly string[] => {
   const stranded = groups
     .filter(({ downtime }) => downtime.measured && downtime.value.recovery === 'never')
-    .map(({ kind, name }) => (kind === 'zone' ? say`clients in ${name}` : shown(name)));
+    .map(({ kind, name }) => (kind === 'zone' ? translate`clients in ${name}` : shown(name)));
   const unknown = groups.filter(({ downtime }) => !downtime.measured).map(({ name }) => shown(name));
   return [
     ...(!data.measured
-      ? [say`data loss not measured`]
+      ? [translate`data loss not measured`]
       : data.value.writes === 0
         ? []
-        : [say`${plural(data.value.writes, 'acknowledged write')} lost`]),
-    ...(stranded.length === 0 ? [] : [say`${stranded.join(', ')} never recovered`]),
-    ...(groups.length === 0 ? [say`downtime not measured`] : []),
-    ...(unknown.length === 0 ? [] : [say`downtime of ${unknown.join(', ')} not measured`]),
+        : [translate`${plural(data.value.writes, 'acknowledged write')} lost`]),
+    ...(stranded.length === 0 ? [] : [translate`${stranded.join(', ')} never recovered`]),
+    ...(groups.length === 0 ? [translate`downtime not measured`] : []),
+    ...(unknown.length === 0 ? [] : [translate`downtime of ${unknown.join(', ')} not measured`]),
   ];
 };
 
@@ -55,7 +55,7 @@ const otherVersionNote = ({ name, topology }: ResolvedScenario): readonly string
   const written = 'processes' in own ? versionsOf(own.processes) : VERSION_DEFAULT;
   return versionsOf(topology.processes) === written
     ? []
-    : [say`This scenario's description and expectations were written for ${written}.`];
+    : [translate`This scenario's description and expectations were written for ${written}.`];
 };
 
 const verdictText = ({ expects, workload }: ResolvedScenario, report: RunReport): string => {
@@ -65,11 +65,11 @@ const verdictText = ({ expects, workload }: ResolvedScenario, report: RunReport)
   const ofApps = apps.reduce((sum, { writes }) => sum + (writes?.lost ?? 0), 0);
   if (isExpecting(expects))
     return ofApps === 0
-      ? say`This is what the scenario expects.`
-      : say`The scenario's expectations are met, but do not cover the ${ofApps} {0|write|writes} that applications lost.`;
+      ? translate`This is what the scenario expects.`
+      : translate`The scenario's expectations are met, but do not cover the ${ofApps} {0|write|writes} that applications lost.`;
   return ledger.lost > 0 || verdicts.some(({ verdict }) => verdict === 'violated')
-    ? say`The run passes: it sets no expectations.`
-    : say`No invariant is violated.`;
+    ? translate`The run passes: it sets no expectations.`
+    : translate`No invariant is violated.`;
 };
 
 /** Formats a version name for display: `redis-7.0` becomes `Redis 7.0`. */
@@ -80,13 +80,13 @@ const simulatedText = ({ outcome, seed }: RunReport): string => {
   const { versions, size, isOutsideOnly, omissions } = outcome.scope;
   const data =
     size !== undefined
-      ? say`${amountText(size.data)} of data`
+      ? translate`${amountText(size.data)} of data`
       : isOutsideOnly === true
-        ? say`the clients' data`
-        : say`a tiny dataset`;
+        ? translate`the clients' data`
+        : translate`a tiny dataset`;
   const software = worded(allOf([...versions.map(productOf), ...chartPhrases(outcome.scope)], 'list'));
   const omitted = [...new Set(omissions.map(({ name }) => name))].join(', ');
-  return `${say`Simulated: ${software}, ${data}, seed ${seed}.`} ${omitted === '' ? '' : say`Not modelled: ${omitted}.`}`;
+  return `${translate`Simulated: ${software}, ${data}, seed ${seed}.`} ${omitted === '' ? '' : translate`Not modelled: ${omitted}.`}`;
 };
 
 /** Returns a note for each client that already had an outage when the first plan step began. */
@@ -97,7 +97,7 @@ const unservedNotes = ({ outcome, strikes }: RunReport): readonly string[] => {
       ({ kind, outages }) =>
         kind === 'client' && outages.some((span) => covers(span, firstMs - LATE_MS) && span.toMs !== null),
     )
-    .map(({ name }) => say`${shown(name)} already had an outage when the first step began`);
+    .map(({ name }) => translate`${shown(name)} already had an outage when the first step began`);
 };
 
 /**
@@ -125,14 +125,14 @@ export const limitsText = (style: Style, scenario: ResolvedScenario, report: Run
   const warnings = [...report.warnings.filter((warning) => !all.includes(warning)), ...imported.slice(0, WARNINGS_MAX)];
   const item = (text: string): string => indent(wrap(style, text, 2));
   return [
-    ...(report.ok ? [] : [colours.red(say`NOT OK`)]),
+    ...(report.ok ? [] : [colours.red(translate`NOT OK`)]),
     ...plainFailures(report).map((failure) => colours.red(item(worded(failure)))),
     ...[
       ...summaryNotes(style, report, isBuiltIn),
       ...unservedNotes(report),
       ...(report.defects ?? []).map(
         ({ issue, phrase: what }) =>
-          say`Excused as a known defect (${issue ?? worded(phrase('defectUnreported'))}): ${worded(what)}. With --no-excuses, the run fails.`,
+          translate`Excused as a known defect (${issue ?? worded(phrase('defectUnreported'))}): ${worded(what)}. With --no-excuses, the run fails.`,
       ),
       ...otherVersionNote(scenario),
       ...(report.requirement?.ok === true ? [colours.green(worded(report.requirement.phrase))] : []),
@@ -140,11 +140,11 @@ export const limitsText = (style: Style, scenario: ResolvedScenario, report: Run
     ].flatMap((line) => (line === '' ? [] : [wrap(style, line, 2)])),
     ...warnings.map((warning) => colours.yellow(item(`! ${inTheirWords(warning, phrases)}`))),
     ...(imported.length > WARNINGS_MAX
-      ? [colours.dim(item(say`and ${plural(imported.length - WARNINGS_MAX, 'warning')} more`))]
+      ? [colours.dim(item(translate`and ${plural(imported.length - WARNINGS_MAX, 'warning')} more`))]
       : []),
     ...incidents
       .filter((incident) => incident.scenario.name === report.scenario)
-      .map(({ reports }) => wrap(style, say`Reported: ${reports.join(' ')}`, 2)),
+      .map(({ reports }) => wrap(style, translate`Reported: ${reports.join(' ')}`, 2)),
   ].join('\n');
 };
 
@@ -158,7 +158,7 @@ export const nextText = (
   const { replay, ok, causes, outcome, explanation } = report;
   if (replay === '') return '';
   const isOpen = Object.values(explanation?.account?.faults ?? {}).some(({ length }) => length > 1);
-  const experiments = isOpen ? say`Test which of the faults matter:` : say`Test what would change this:`;
+  const experiments = isOpen ? translate`Test which of the faults matter:` : translate`Test what would change this:`;
   const mayAsk =
     outcome !== undefined && causes === undefined && changes.length === 0 && harmsIn(observe(report)).length > 0;
   const commands = [
@@ -167,12 +167,12 @@ export const nextText = (
       ? []
       : [
           verbose === true || causes !== undefined
-            ? [say`Watch it in a browser:`, `${replay} --html run.html`]
-            : [say`See all details:`, `${replay} --verbose`],
+            ? [translate`Watch it in a browser:`, `${replay} --html run.html`]
+            : [translate`See all details:`, `${replay} --verbose`],
         ]),
     ...(findScenario(scenario.name) === null
       ? []
-      : [[say`Test your own deployment:`, `${FAULTLINE} check compose.yaml`]]),
+      : [[translate`Test your own deployment:`, `${FAULTLINE} check compose.yaml`]]),
   ].slice(0, ok && verbose !== true ? 2 : 1);
   const width = Math.max(...commands.map(([purpose = '']) => stringWidth(purpose)));
   return [
@@ -180,6 +180,6 @@ export const nextText = (
       ([purpose = '', command]) =>
         `${style.colours.dim(purpose)}${' '.repeat(width - stringWidth(purpose))}  ${command}`,
     ),
-    ...(ok && verbose !== true ? [] : [say`reproduce: ${replay}`]),
+    ...(ok && verbose !== true ? [] : [translate`reproduce: ${replay}`]),
   ].join('\n');
 };

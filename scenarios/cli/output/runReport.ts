@@ -10,7 +10,7 @@ import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { accountText, lineCount, paragraphs } from '../../node/io/accountText.ts';
-import { say, shown, teachesText, worded } from '../../node/io/language.ts';
+import { shown, teachesText, translate, worded } from '../../node/io/language.ts';
 import { type Style, grouped, plural, seconds, styleFor, toned, wrap } from '../../node/io/tables.ts';
 import { appsText } from './appText.ts';
 import { causeDetails, causesTable } from './causesText.ts';
@@ -64,7 +64,7 @@ export const openingText = (
     ...untestedPhrases(report)
       .slice(0, 1)
       .map((untested) => style.colours.red(wrap(style, worded(untested)))),
-    ...changes.map((change) => wrap(style, say`Changed: ${worded(change)}`, 2)),
+    ...changes.map((change) => wrap(style, translate`Changed: ${worded(change)}`, 2)),
   ];
   if (account === undefined) return [...lead, titleText(style, report)].join('\n');
   const { causes: _causes, ...own } = report;
@@ -108,7 +108,7 @@ export const closingText = (
 };
 
 const titleText = ({ colours }: Style, { scenario, seed }: RunReport): string =>
-  `${colours.bold(shown(scenario))}  ${say`seed ${seed}`}`;
+  `${colours.bold(shown(scenario))}  ${translate`seed ${seed}`}`;
 
 /** The summary topics of the verbose report. Causes are omitted, because the report's opening covers them. */
 const TOPICS: readonly RunTopic[] = ['faults', 'data', 'downtime', 'redundancy', 'scope'];
@@ -121,13 +121,16 @@ const summaryText = (style: Style, scenario: ResolvedScenario, report: RunReport
       ({ tone, phrase }) => toned(style, tone, worded(phrase)),
     ),
     ...(report.explanation?.accounts?.downtime?.blockers ?? []).map(({ fromMs, toMs, phrase }) =>
-      wrap(style, say`From ${seconds(fromMs)} to ${seconds(toMs)}: ${worded(phrase)}`, 2),
+      wrap(style, translate`From ${seconds(fromMs)} to ${seconds(toMs)}: ${worded(phrase)}`, 2),
     ),
-    ...(scenario.teaches === '' ? [] : [wrap(style, say`The scenario's author says: ${teachesText(scenario)}`, 2)]),
+    ...(scenario.teaches === ''
+      ? []
+      : [wrap(style, translate`The scenario's author says: ${teachesText(scenario)}`, 2)]),
   ].join('\n');
 
 const runText = ({ workload }: ResolvedScenario, { traceHash, events, virtualMs, wallMs }: RunReport): string => {
-  if (wallMs === 0 && workload.outside !== undefined) return say`trace hash ${traceHash}, ${plural(events, 'event')}`;
-  const run = say`trace hash ${traceHash}, ${plural(events, 'event')}, ${seconds(virtualMs)} simulated in ${seconds(wallMs)}`;
-  return wallMs === 0 ? run : say`${run} (${grouped(Math.round(virtualMs / wallMs))} times real time)`;
+  if (wallMs === 0 && workload.outside !== undefined)
+    return translate`trace hash ${traceHash}, ${plural(events, 'event')}`;
+  const run = translate`trace hash ${traceHash}, ${plural(events, 'event')}, ${seconds(virtualMs)} simulated in ${seconds(wallMs)}`;
+  return wallMs === 0 ? run : translate`${run} (${grouped(Math.round(virtualMs / wallMs))} times real time)`;
 };

@@ -13,7 +13,7 @@ import { partsOf } from '../../../sim/topology/clusterSetup.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { appsText } from './appText.ts';
 import { clientsText } from './clientText.ts';
-import { inTheirWords, say, targetText, worded } from '../../node/io/language.ts';
+import { inTheirWords, targetText, translate, worded } from '../../node/io/language.ts';
 import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import { failoversText, sentinelsText, watchText } from './sentinelReport.ts';
 import { allProcesses, serversBehind } from '../../../sim/topology/proxies.ts';
@@ -42,7 +42,7 @@ const title = (style: Style, text: string): string => style.colours.bold(text);
 
 /** Returns a caveat for runs with real binaries, to which the importer's notes on versions do not apply. */
 export const binaryNote = (style: Style): string =>
-  indent(style.colours.dim(`- ${say`Notes on versions apply only to the servers that the engine runs.`}`));
+  indent(style.colours.dim(`- ${translate`Notes on versions apply only to the servers that the engine runs.`}`));
 
 const topology = (style: Style, scenario: ResolvedScenario, { outcome }: RunReport): string => {
   const { name: file, machines, warnings, notes = [], phrases = {} } = scenario.topology;
@@ -54,13 +54,13 @@ const topology = (style: Style, scenario: ResolvedScenario, { outcome }: RunRepo
       machine?.zone ?? '?',
       `${machine?.address ?? '?'}:${process.port}`,
       process.kind === 'proxy'
-        ? say`HAProxy for ${serversBehind(scenario.topology, process)
+        ? translate`HAProxy for ${serversBehind(scenario.topology, process)
             .map(({ name }) => name)
             .join(', ')}`
         : process.kind === 'sentinel'
           ? watchText(process)
           : (clusterText(scenario.topology, process.name) ??
-            (primary === undefined ? say`primary` : say`replica of ${primary.slice(1).join(':')}`)),
+            (primary === undefined ? translate`primary` : translate`replica of ${primary.slice(1).join(':')}`)),
     ];
   });
   const clients = scenario.workload.clients.map((client) => [client.name, client.zone, '', describeClient(client)]);
@@ -68,10 +68,12 @@ const topology = (style: Style, scenario: ResolvedScenario, { outcome }: RunRepo
     name,
     zone,
     '',
-    others.length === 0 ? say`availability probe` : say`availability probe (plus ${others.length} for other slots)`,
+    others.length === 0
+      ? translate`availability probe`
+      : translate`availability probe (plus ${others.length} for other slots)`,
   ]);
   return [
-    title(style, say`Deployment: ${inTheirWords(file, phrases)}`),
+    title(style, translate`Deployment: ${inTheirWords(file, phrases)}`),
     table(style, ['node', 'zone', 'address', 'initial role'], [...rows, ...clients, ...probes]),
     ...warnings.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
     ...notes.map((note) => indent(style.colours.dim(wrap(style, `- ${inTheirWords(note, phrases)}`, 2)))),
@@ -85,10 +87,10 @@ const clusterText = (topology: Topology, name: string): string | null => {
   const place = cluster?.create.indexOf(name) ?? -1;
   if (cluster === undefined || place < 0) return null;
   const part = partsOf(topology)[place];
-  if (part?.kind !== 'primary') return say`replica of ${cluster.create[part?.primary ?? 0] ?? '?'}`;
+  if (part?.kind !== 'primary') return translate`replica of ${cluster.create[part?.primary ?? 0] ?? '?'}`;
   return part.slots.length === 0
-    ? say`primary without slots`
-    : say`primary for slots ${part.slots.map(({ first, last }) => `${first}-${last}`).join(', ')}`;
+    ? translate`primary without slots`
+    : translate`primary for slots ${part.slots.map(({ first, last }) => `${first}-${last}`).join(', ')}`;
 };
 
 const describeClient = ({
@@ -105,50 +107,51 @@ const describeClient = ({
   ...locator
 }: ClientSpec): string =>
   [
-    say`client: ${kind}`,
+    translate`client: ${kind}`,
     loop === 'closed'
-      ? say`one request at a time`
+      ? translate`one request at a time`
       : rateText(rateRange({ operationsPerSecond, ...(rates === undefined ? {} : { rates }) })),
     ...(queue === undefined
       ? []
-      : [queue.takesBy === undefined ? queue.side : say`${queue.side} using ${queue.takesBy}`]),
+      : [queue.takesBy === undefined ? queue.side : translate`${queue.side} using ${queue.takesBy}`]),
     ...(lock === undefined
       ? []
-      : [say`holds the lock for ${seconds(lock.holdMs)} of a ${seconds(lock.leaseMs)} lease`]),
+      : [translate`holds the lock for ${seconds(lock.holdMs)} of a ${seconds(lock.leaseMs)} lease`]),
     ...(kind === 'reader' || locator.server === undefined
       ? [wayText(kind === 'reader', readsFrom === 'replicas', servers?.join(', ') ?? locatorText(locator))]
       : []),
-    ...(valueBytes === undefined ? [] : [say`${grouped(valueBytes)}-byte values`]),
+    ...(valueBytes === undefined ? [] : [translate`${grouped(valueBytes)}-byte values`]),
     ...(wait === undefined ? [] : [`WAIT ${wait.replicas} ${wait.timeoutMs}`]),
   ].join(', ');
 
 const rateText = ([least, most]: readonly [number, number]): string =>
-  least === most ? say`${least} ops/s` : say`${least} to ${most} ops/s`;
+  least === most ? translate`${least} ops/s` : translate`${least} to ${most} ops/s`;
 
 const wayText = (isReader: boolean, isOfReplicas: boolean, place: string): string => {
-  const whole = isOfReplicas ? say`the replicas of ${place}` : place;
-  return isReader ? say`reads from ${whole}` : say`connects to ${whole}`;
+  const whole = isOfReplicas ? translate`the replicas of ${place}` : place;
+  return isReader ? translate`reads from ${whole}` : translate`connects to ${whole}`;
 };
 
 const locatorText = ({ server, sentinel, sentinelOnce, cluster }: Locator): string => {
   if (server !== undefined) return server;
-  if (cluster !== undefined) return say`the cluster at ${cluster.nodes.join(', ')}`;
-  if (sentinel === undefined) return say`${sentinelOnce.name} via Sentinel, resolved once`;
+  if (cluster !== undefined) return translate`the cluster at ${cluster.nodes.join(', ')}`;
+  if (sentinel === undefined) return translate`${sentinelOnce.name} via Sentinel, resolved once`;
   return sentinel.listens
-    ? say`${sentinel.name} via Sentinel, subscribed to events`
-    : say`${sentinel.name} via Sentinel`;
+    ? translate`${sentinel.name} via Sentinel, subscribed to events`
+    : translate`${sentinel.name} via Sentinel`;
 };
 
 const injected = (style: Style, report: RunReport): string => {
-  if (report.strikes.length === 0) return [title(style, say`Injected faults`), indent(say`none`)].join('\n');
+  if (report.strikes.length === 0)
+    return [title(style, translate`Injected faults`), indent(translate`none`)].join('\n');
   const inOrder = [...report.strikes].sort((left, right) => (left.atMs ?? Infinity) - (right.atMs ?? Infinity));
   return [
-    title(style, say`Injected faults`),
+    title(style, translate`Injected faults`),
     table(
       style,
       ['time', 'action', 'target', 'resolved to', 'outcome'],
       inOrder.map((step) => [
-        step.atMs === null ? style.colours.yellow(say`never`) : seconds(step.atMs),
+        step.atMs === null ? style.colours.yellow(translate`never`) : seconds(step.atMs),
         step.entry.do,
         targetText(step.entry),
         step.resolved ?? '-',
@@ -162,16 +165,16 @@ const ledger = (style: Style, report: RunReport): string => {
   const { ledger: sums } = report;
   const bugs = plural(sums.bugs, 'bug');
   return [
-    title(style, say`Write ledger`),
+    title(style, translate`Write ledger`),
     indent(
       [
-        say`${grouped(sums.acknowledged)} acknowledged = ${grouped(sums.survived)} survived + ${grouped(sums.superseded)} superseded + ${grouped(sums.lost)} lost + ${grouped(sums.unknown)} unknown`,
-        say`${grouped(sums.lost)} lost = ${grouped(sums.permitted)} expected under this configuration + ${sums.bugs === 0 ? bugs : style.colours.red(bugs)}`,
-        say`${grouped(sums.unacknowledged)} not acknowledged, ${grouped(sums.unacknowledgedEffective)} of which took effect`,
+        translate`${grouped(sums.acknowledged)} acknowledged = ${grouped(sums.survived)} survived + ${grouped(sums.superseded)} superseded + ${grouped(sums.lost)} lost + ${grouped(sums.unknown)} unknown`,
+        translate`${grouped(sums.lost)} lost = ${grouped(sums.permitted)} expected under this configuration + ${sums.bugs === 0 ? bugs : style.colours.red(bugs)}`,
+        translate`${grouped(sums.unacknowledged)} not acknowledged, ${grouped(sums.unacknowledgedEffective)} of which took effect`,
         ...(sums.waited.acknowledged === 0
           ? []
           : [
-              say`${grouped(sums.waited.acknowledged)} also confirmed by WAIT, ${grouped(sums.waited.lost)} of which were lost`,
+              translate`${grouped(sums.waited.acknowledged)} also confirmed by WAIT, ${grouped(sums.waited.lost)} of which were lost`,
             ]),
       ].join('\n'),
     ),
@@ -181,13 +184,13 @@ const ledger = (style: Style, report: RunReport): string => {
 /** Formats the stale read statistics. Returns '' if the run had no reads. */
 const staleReads = (style: Style, { staleness }: RunReport): string => {
   if (staleness.reads === 0) return '';
-  const stale = say`${grouped(staleness.stale)} of ${plural(staleness.reads, 'read')} returned stale data`;
+  const stale = translate`${grouped(staleness.stale)} of ${plural(staleness.reads, 'read')} returned stale data`;
   return [
-    title(style, say`Stale reads`),
+    title(style, translate`Stale reads`),
     indent(
       staleness.stale === 0
         ? stale
-        : say`${stale}: max ${seconds(staleness.maxMs)}, median ${seconds(staleness.medianMs)}`,
+        : translate`${stale}: max ${seconds(staleness.maxMs)}, median ${seconds(staleness.medianMs)}`,
     ),
   ].join('\n');
 };
@@ -196,9 +199,9 @@ const staleReads = (style: Style, { staleness }: RunReport): string => {
 const syncs = (style: Style, { syncs: counts }: RunReport): string => {
   if (counts.full + counts.partialOk + counts.partialRefused === 0) return '';
   return [
-    title(style, say`Replica syncs started`),
+    title(style, translate`Replica syncs started`),
     indent(
-      say`${grouped(counts.full)} full, ${grouped(counts.partialOk)} partial, ${plural(counts.partialRefused, 'request')} for a partial resync refused`,
+      translate`${grouped(counts.full)} full, ${grouped(counts.partialOk)} partial, ${plural(counts.partialRefused, 'request')} for a partial resync refused`,
     ),
   ].join('\n');
 };
@@ -217,29 +220,29 @@ const lostWrites = (style: Style, report: RunReport): string => {
       Number(left[0]?.permitted ?? true) - Number(right[0]?.permitted ?? true) || right.length - left.length,
   );
   if (sorted.length === 0) return '';
-  return [title(style, say`Lost writes by cause`), ...sorted.map((group) => lostGroup(style, group))].join('\n');
+  return [title(style, translate`Lost writes by cause`), ...sorted.map((group) => lostGroup(style, group))].join('\n');
 };
 
 const lostGroup = (style: Style, group: readonly LostWrite[]): string => {
   const [first] = group;
   if (first === undefined) return '';
   const word = first.permitted
-    ? style.colours.green(say`expected under this configuration`)
-    : style.colours.red(say`BUG`);
+    ? style.colours.green(translate`expected under this configuration`)
+    : style.colours.red(translate`BUG`);
   const chain = first.chain.map((step) => [
     step.node,
     seconds(step.atMs),
     `#${step.event}`,
-    `${worded(step.phrase, step.what)} [${step.rule === null ? style.colours.red(say`no rule explains this loss`) : worded(step.rulePhrase, step.rule)}]`,
+    `${worded(step.phrase, step.what)} [${step.rule === null ? style.colours.red(translate`no rule explains this loss`) : worded(step.rulePhrase, step.rule)}]`,
   ]);
-  const write = say`${first.client} ${first.operation}, acknowledged at ${seconds(first.acknowledgedMs)}`;
+  const write = translate`${first.client} ${first.operation}, acknowledged at ${seconds(first.acknowledgedMs)}`;
   const waited =
     first.acknowledgedBy === null || first.acknowledgedBy === 0
       ? write
-      : say`${write}, confirmed by WAIT on ${plural(first.acknowledgedBy, 'replica')}`;
+      : translate`${write}, confirmed by WAIT on ${plural(first.acknowledgedBy, 'replica')}`;
   return [
     indent(`${plural(group.length, 'write')}: ${worded(first.phrase, first.cause)}, ${word}`),
-    indent(indent(wrap(style, say`first write: ${waited} (${first.position ?? say`not replicated`})`, 2))),
+    indent(indent(wrap(style, translate`first write: ${waited} (${first.position ?? translate`not replicated`})`, 2))),
     ...(chain.length === 0
       ? []
       : [indent(table({ ...style, width: style.width - 2 }, ['node', 'time', 'event', 'what happened'], chain))]),
@@ -252,7 +255,7 @@ const availability = (style: Style, { zones }: RunReport): string => {
   return zones.length === 0
     ? ''
     : [
-        title(style, say`Availability probes (whole run; waits under 1 s are not counted)`),
+        title(style, translate`Availability probes (whole run; waits under 1 s are not counted)`),
         table(
           style,
           ['zone', 'write downtime', ...(hasDiscarded ? ['writes discarded for'] : []), 'read downtime'],
@@ -272,7 +275,7 @@ const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): str
   // Datasets can be compared only if every running node has a digest, which real servers lack.
   const isCompared = report.nodes.every(({ role, digest }) => role === null || digest !== null);
   return [
-    title(style, say`Final node state`),
+    title(style, translate`Final node state`),
     table(
       style,
       ['node', 'state', 'role', 'replica of', 'replication ID', 'offset', 'data'],
@@ -291,7 +294,7 @@ const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): str
       ? [
           indent(
             style.colours.dim(
-              say`For a server that has never replicated, this offset counts writes, and its own stays at 0.`,
+              translate`For a server that has never replicated, this offset counts writes, and its own stays at 0.`,
             ),
           ),
         ]
@@ -300,7 +303,7 @@ const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): str
       ? [
           indent(
             dataText(digests.size, primaries, scenario) ??
-              style.colours.yellow(say`${digests.size} different datasets`),
+              style.colours.yellow(translate`${digests.size} different datasets`),
           ),
         ]
       : []),
@@ -309,13 +312,13 @@ const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): str
 
 /** Describes the nodes' datasets if they are consistent. Returns null if they differ unexpectedly. */
 const dataText = (dataSets: number, primaries: number, { topology: { cluster } }: ResolvedScenario): string | null => {
-  if (dataSets <= 1) return say`all nodes with data have the same dataset`;
-  return cluster !== undefined && dataSets === primaries ? say`${dataSets} datasets, one per primary` : null;
+  if (dataSets <= 1) return translate`all nodes with data have the same dataset`;
+  return cluster !== undefined && dataSets === primaries ? translate`${dataSets} datasets, one per primary` : null;
 };
 
 const verdicts = (style: Style, report: RunReport): string =>
   [
-    title(style, say`Invariants`),
+    title(style, translate`Invariants`),
     table(
       style,
       ['', 'invariant', 'verdict', 'expected', 'detail'],
@@ -343,7 +346,7 @@ const bounds = (style: Style, { bounds: bounded = [], apps = [] }: RunReport): s
   bounded.length === 0
     ? ''
     : [
-        title(style, say`Expected metrics`),
+        title(style, translate`Expected metrics`),
         table(
           style,
           ['', 'metric', 'value', 'at least', 'at most'],
@@ -357,7 +360,7 @@ const bounds = (style: Style, { bounds: bounded = [], apps = [] }: RunReport): s
         ),
         ...(apps.length === 0
           ? []
-          : [indent(say`Counts of writes are those of the built-in clients, without applications.`)]),
+          : [indent(translate`Counts of writes are those of the built-in clients, without applications.`)]),
       ].join('\n');
 
 const markOf = (style: Style, isMet: boolean): string => (isMet ? style.colours.green('✓') : style.colours.red('✗'));

@@ -4,7 +4,7 @@ import type { ClientGroup, NodeHistory, NodeState, Span } from '../../../sim/res
 import { endOf } from '../../../sim/outcome/spans.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { ClientSpec } from '../../../sim/scenario.ts';
-import { say, shown, worded } from '../../node/io/language.ts';
+import { shown, translate, worded } from '../../node/io/language.ts';
 import { type Colours, type Style, indent } from '../../node/io/tables.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { clientsPhrase } from '../../../sim/story/stepWords.ts';
@@ -72,9 +72,9 @@ export const timelineText = (
     ...groups.map(({ kind, name, members, isCutOff }) => {
       const own = members.filter((member) => reported.some((client) => client.name === member));
       if (kind === 'application') return name;
-      if (all.length === 1) return say`clients`;
-      const label = own.length === 0 ? say`clients in ${name}` : worded(clientsPhrase(own));
-      return isCutOff ? say`${label}, cut off` : label;
+      if (all.length === 1) return translate`clients`;
+      const label = own.length === 0 ? translate`clients in ${name}` : worded(clientsPhrase(own));
+      return isCutOff ? translate`${label}, cut off` : label;
     }),
   ].map((label) => shown(label.length > LABEL_MAX ? `…${label.slice(1 - LABEL_MAX)}` : label));
   const labelWidth = Math.max(...labels.map((text) => stringWidth(text))) + 2;
@@ -110,7 +110,7 @@ export const timelineText = (
       ...lanes.map(
         (drawn, index) => `${labels[index]}${' '.repeat(labelWidth - stringWidth(labels[index] ?? ''))}${drawn}`,
       ),
-      style.colours.dim([...legend(used), ...(hidden === 0 ? [] : [say`(${hidden} more not shown)`])].join('  ')),
+      style.colours.dim([...legend(used), ...(hidden === 0 ? [] : [translate`(${hidden} more not shown)`])].join('  ')),
     ].join('\n'),
   );
 };
@@ -138,20 +138,20 @@ const axis = (columns: number, columnMs: number): string => {
   for (let round = 0; stepMs < columnMs * TICK_COLUMNS_MIN; round++) stepMs *= round % 3 === 1 ? 2.5 : 2;
   let text = '';
   for (let ms = 0; ms / columnMs < columns - TICK_COLUMNS_MIN / 2; ms += stepMs) {
-    text += `${' '.repeat(Math.max(0, Math.floor(ms / columnMs) - stringWidth(text)))}${say`${ms / MS_PER_SECOND} s`}`;
+    text += `${' '.repeat(Math.max(0, Math.floor(ms / columnMs) - stringWidth(text)))}${translate`${ms / MS_PER_SECOND} s`}`;
   }
   return text;
 };
 
 const legend = (used: ReadonlySet<Sign>): readonly string[] =>
   Object.entries({
-    primary: say`primary`,
-    replica: say`replica`,
-    stale: say`out of sync`,
-    paused: say`paused`,
-    down: say`down`,
-    served: say`working`,
-    discarded: say`OK, but lost`,
+    primary: translate`primary`,
+    replica: translate`replica`,
+    stale: translate`out of sync`,
+    paused: translate`paused`,
+    down: translate`down`,
+    served: translate`working`,
+    discarded: translate`OK, but lost`,
   })
     .filter(([sign]) => used.has(sign as Sign))
     .map(([sign, meaning]) => `${SIGNS[sign as Sign]} ${meaning}`);

@@ -5,21 +5,21 @@ import type { FailoverReport, RunReport } from '../../../sim/report.ts';
 import type { ProcessSpec } from '../../../sim/topology/topology.ts';
 import { becauseLines } from './becauseText.ts';
 import { clusterFailoverText } from './clusterReport.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import { type Style, indent, seconds, table } from '../../node/io/tables.ts';
 
 /** Describes what a sentinel monitors, as in `sentinel for mymain, quorum 2`. */
 export const watchText = ({ directives }: ProcessSpec): string => {
   const watched = directives.filter(([first, second]) => first === 'sentinel' && second === 'monitor');
-  return say`sentinel for ${watched.map(([, , name, , , quorum]) => say`${name ?? '?'}, quorum ${quorum ?? '?'}`).join('; ')}`;
+  return translate`sentinel for ${watched.map(([, , name, , , quorum]) => translate`${name ?? '?'}, quorum ${quorum ?? '?'}`).join('; ')}`;
 };
 
 /** Formats the run's Sentinel and Cluster failovers. Returns '' if the deployment uses neither. */
 export const failoversText = (style: Style, report: RunReport): string => {
   const { failovers } = report;
   if (failovers === undefined) return '';
-  const title = style.colours.bold(say`Failovers`);
-  if (failovers.length === 0) return [title, indent(say`none started`)].join('\n');
+  const title = style.colours.bold(translate`Failovers`);
+  if (failovers.length === 0) return [title, indent(translate`none started`)].join('\n');
   return [
     title,
     ...failovers.flatMap((failover) => [
@@ -34,11 +34,11 @@ const failoverText = (style: Style, failover: FailoverReport): string => {
   const done =
     switchedMs === null
       ? style.colours.yellow(worded(undefined, outcome))
-      : style.colours.green(say`promotion confirmed at ${seconds(switchedMs)}`);
+      : style.colours.green(translate`promotion confirmed at ${seconds(switchedMs)}`);
   const attempt = [
-    say`${sentinel} for ${name}`,
-    ...(epoch === null ? [] : [say`epoch ${epoch}`]),
-    ...(chosen === null ? [] : [say`selected ${chosen}`]),
+    translate`${sentinel} for ${name}`,
+    ...(epoch === null ? [] : [translate`epoch ${epoch}`]),
+    ...(chosen === null ? [] : [translate`selected ${chosen}`]),
   ];
   return indent(`${seconds(atMs)}  ${attempt.join(', ')}: ${done}`);
 };
@@ -47,7 +47,7 @@ const failoverText = (style: Style, failover: FailoverReport): string => {
 export const sentinelsText = (style: Style, { sentinels }: RunReport): string => {
   if (sentinels === undefined) return '';
   return [
-    style.colours.bold(say`Final sentinel state`),
+    style.colours.bold(translate`Final sentinel state`),
     table(
       style,
       ['sentinel', 'state', 'monitors', 'primary', 'current epoch', 'config epoch'],

@@ -1,7 +1,7 @@
 /** Prints the result of `run --seeds`, whether it ran locally or was merged from shards. */
 import { campaignHarm, campaignText } from './campaignReport.ts';
 import type { CampaignReport } from '../documents/campaignDocument.ts';
-import { say } from '../../node/io/language.ts';
+import { translate } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { plural, styleFor } from '../../node/io/tables.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
@@ -16,10 +16,13 @@ export const printCampaign = (
   const lines = !quiet
     ? [campaignText(styleFor(process.stdout), report, runs, replay, verbose)]
     : [
-        [report.ok ? say`ok` : say`FAILED`, report.scenario, plural(report.runs, 'seed'), ...campaignHarm(report)].join(
-          '  ',
-        ),
-        ...report.failed.map((seed) => say`reproduce: ${replay(seed)}`),
+        [
+          report.ok ? translate`ok` : translate`FAILED`,
+          report.scenario,
+          plural(report.runs, 'seed'),
+          ...campaignHarm(report),
+        ].join('  '),
+        ...report.failed.map((seed) => translate`reproduce: ${replay(seed)}`),
         ...neverTrueText(report.runs, report.neverTrue),
       ];
   process.stdout.write(`${lines.join('\n')}\n`);

@@ -6,7 +6,7 @@ import { distribution, histogram, tallyOf } from '../../../sim/explore/histogram
 import { FIGURES } from '../../../sim/outcome/figures.ts';
 import type { FigureName } from '../../../sim/results/figureName.ts';
 import { excuseText } from '../output/excuseText.ts';
-import { say, shown, worded } from '../../node/io/language.ts';
+import { shown, translate, worded } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
@@ -106,12 +106,12 @@ const violatedChecks = (runs: readonly CampaignRun[]): readonly ViolatedCheck[] 
 
 /** The metrics in the campaign's summary table, each with its title and formatter. */
 const ROWS: readonly (readonly [name: FigureName, title: () => string, format: (value: number) => string])[] = [
-  ['lost', () => say`lost writes`, grouped],
-  ['downtimeMs', () => say`downtime`, seconds],
-  ['failovers', () => say`failovers`, grouped],
-  ['failoverMs', () => say`longest failover`, seconds],
-  ['fullSyncs', () => say`full syncs`, grouped],
-  ['staleMs', () => say`stalest read`, seconds],
+  ['lost', () => translate`lost writes`, grouped],
+  ['downtimeMs', () => translate`downtime`, seconds],
+  ['failovers', () => translate`failovers`, grouped],
+  ['failoverMs', () => translate`longest failover`, seconds],
+  ['fullSyncs', () => translate`full syncs`, grouped],
+  ['staleMs', () => translate`stalest read`, seconds],
 ];
 
 /** The metrics that are shown even if they are 0 in all runs. */
@@ -130,7 +130,7 @@ const appRows = ({ apps = {} }: CampaignReport): readonly (readonly string[])[] 
   APP_FIGURES.flatMap((figure) => {
     const spread = apps[figure.key];
     const title = worded(figure.title);
-    if (spread === null) return [[title, say`not measured`, '', '', '']];
+    if (spread === null) return [[title, translate`not measured`, '', '', '']];
     if (spread === undefined || spread.max <= figure.usual) return [];
     const { median, p90, max, seed } = spread;
     return [
@@ -140,7 +140,9 @@ const appRows = ({ apps = {} }: CampaignReport): readonly (readonly string[])[] 
 
 /** Summarises data loss, failed recovery and missing measurements across the runs, whether expected or not. */
 export const campaignHarm = ({ runs, outcomes: { lostData, ...caveats } }: CampaignReport): readonly string[] => [
-  ...(lostData === 0 ? [] : [say`acknowledged writes were lost in ${grouped(lostData)} of ${plural(runs, 'run')}`]),
+  ...(lostData === 0
+    ? []
+    : [translate`acknowledged writes were lost in ${grouped(lostData)} of ${plural(runs, 'run')}`]),
   ...caveatLines(caveats),
 ];
 
@@ -150,10 +152,10 @@ const verdictText = (style: Style, report: CampaignReport, runs: readonly Campai
   const few = report.ok ? fewRunsText(report.runs, '--seeds') : null;
   const ofApps = sum(runs.map(({ apps }) => apps?.['writesLost'] ?? 0));
   const verdict = !report.ok
-    ? colours.red(say`NOT OK: ${report.failed.length} of ${all} of ${name} failed.`)
+    ? colours.red(translate`NOT OK: ${report.failed.length} of ${all} of ${name} failed.`)
     : few === null && harm.length === 0
-      ? colours.green(say`OK: no failure in ${all} of ${name}.`)
-      : colours.yellow(say`No failure in ${all} of ${name}.`);
+      ? colours.green(translate`OK: no failure in ${all} of ${name}.`)
+      : colours.yellow(translate`No failure in ${all} of ${name}.`);
   return [
     few === null ? verdict : `${verdict} ${few}`,
     ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
@@ -161,17 +163,17 @@ const verdictText = (style: Style, report: CampaignReport, runs: readonly Campai
       ? []
       : [
           colours.yellow(
-            report.ok ? say`The scenario allows that ${harm.join('; ')}.` : `${capitalised(harm.join('; '))}.`,
+            report.ok ? translate`The scenario allows that ${harm.join('; ')}.` : `${capitalised(harm.join('; '))}.`,
           ),
         ]),
     ...(report.ok && ofApps > 0
       ? [
-          say`The scenario's expectations are met, but do not cover the ${ofApps} {0|write|writes} that applications lost.`,
+          translate`The scenario's expectations are met, but do not cover the ${ofApps} {0|write|writes} that applications lost.`,
         ]
       : []),
     ...(report.bugs === 0
       ? []
-      : [colours.red(say`${grouped(report.bugs)} lost {0|write has|writes have} no explanation.`)]),
+      : [colours.red(translate`${grouped(report.bugs)} lost {0|write has|writes have} no explanation.`)]),
   ]
     .map((line) => wrap(style, line))
     .join('\n');
@@ -196,12 +198,15 @@ export const campaignText = (
     table(style, ['', 'median', 'p90', 'max', 'seed of max'], figureRows(report)),
     ...(report.apps === undefined
       ? []
-      : [colours.bold(say`Application`), table(style, ['', 'median', 'p90', 'max', 'seed of max'], appRows(report))]),
+      : [
+          colours.bold(translate`Application`),
+          table(style, ['', 'median', 'p90', 'max', 'seed of max'], appRows(report)),
+        ]),
     ...(report.violated.length === 0
       ? []
       : report.ok && !verbose
         ? [
-            say`The scenario allows the violation of ${plural(report.violated.length, 'invariant')}; --verbose lists them.`,
+            translate`The scenario allows the violation of ${plural(report.violated.length, 'invariant')}; --verbose lists them.`,
           ]
         : [
             table(
@@ -219,34 +224,34 @@ export const campaignText = (
             report.sometimes.map(({ name, runs: times, seed }) => [
               shown(name),
               grouped(times),
-              seed === null ? colours.red(say`never`) : String(seed),
+              seed === null ? colours.red(translate`never`) : String(seed),
             ]),
           ),
         ]),
     histogramText(
       style,
-      say`Lost writes per run`,
+      translate`Lost writes per run`,
       runs.map((run) => run.figures.lost ?? 0),
     ),
     histogramText(
       style,
-      say`Downtime (ms)`,
+      translate`Downtime (ms)`,
       runs.flatMap((run) => run.figures.downtimeMs ?? []),
     ),
     ...failed
       .slice(0, FAILED_SHOWN_MAX)
       .map((run) =>
         [
-          colours.red(say`seed ${run.seed} failed`),
+          colours.red(translate`seed ${run.seed} failed`),
           ...(run.failurePhrases ?? run.failures).flatMap(plainFailure).map((failure) => indent(worded(failure))),
-          indent(say`reproduce: ${replay(run.seed)}`),
+          indent(translate`reproduce: ${replay(run.seed)}`),
         ].join('\n'),
       ),
     ...(failed.length > FAILED_SHOWN_MAX
-      ? [say`and ${failed.length - FAILED_SHOWN_MAX} more failed {0|seed|seeds}`]
+      ? [translate`and ${failed.length - FAILED_SHOWN_MAX} more failed {0|seed|seeds}`]
       : []),
     excuseText(style, report.excuses, verbose),
-    say`${seconds(report.virtualMs)} simulated in ${seconds(report.wallMs)}`,
+    translate`${seconds(report.virtualMs)} simulated in ${seconds(report.wallMs)}`,
   ]
     .filter((line) => line !== '')
     .join('\n');

@@ -14,7 +14,7 @@ import {
 import type { SavedRun } from '../../index.ts';
 import type { Input } from '../options/inputs.ts';
 import { loadReplay } from '../options/replayInput.ts';
-import { isEnglish, say, worded } from '../../node/io/language.ts';
+import { isEnglish, translate, worded } from '../../node/io/language.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { type RunFlags, parseRunFlags } from '../options/options.ts';
 import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
@@ -102,10 +102,10 @@ const failureLine = (saved: FailureClass, failures: readonly FailureClass[]): st
   const { check, cause } = labelsOf(same ?? saved);
   // The cause is an untranslated English pattern, so show it only in English output.
   const then = isEnglish() ? `${check} (${cause})` : check;
-  if (same !== undefined) return say`reproduces the saved failure: ${then}`;
+  if (same !== undefined) return translate`reproduces the saved failure: ${then}`;
   const other = failures.find((one) => one.check === saved.check);
-  const gone = say`no longer reproduces the saved failure: ${then}`;
-  return other === undefined ? gone : say`${gone}; it now fails ${check} (${labelsOf(other).cause})`;
+  const gone = translate`no longer reproduces the saved failure: ${then}`;
+  return other === undefined ? gone : translate`${gone}; it now fails ${check} (${labelsOf(other).cause})`;
 };
 
 /**

@@ -27,7 +27,7 @@ import { replayFile } from '../../node/runner/failureFiles.ts';
 import type { Input } from '../options/inputs.ts';
 import { loadInputs } from '../options/inputs.ts';
 import { isDeploymentFile } from '../../node/io/files.ts';
-import { say, worded } from '../../node/io/language.ts';
+import { translate, worded } from '../../node/io/language.ts';
 import type { RunFlags, RunOptions } from '../options/options.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { stopping, waitForDebugger } from './inspect.ts';
@@ -108,7 +108,7 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
   const inputs = await loadInputs(targets, apps.length === 0 ? own : { ...own, apps }, flags);
   for (const { argument } of inputs.filter(({ lacksBinary }) => lacksBinary === true))
     process.stderr.write(
-      `${say`${argument} was saved with a real server, but runs on the built-in engine now; add --binary PATH to test a server`}\n`,
+      `${translate`${argument} was saved with a real server, but runs on the built-in engine now; add --binary PATH to test a server`}\n`,
     );
   const isOneRun =
     inputs.length === 1 && options.seeds === null && variation === null && !options.why && !options.verify;
@@ -209,9 +209,9 @@ export const runOnce = async (
   }
   if (!options.json) {
     const summary = [
-      ok ? say`ok` : say`FAILED`,
+      ok ? translate`ok` : translate`FAILED`,
       final.scenario,
-      say`seed ${seed}`,
+      translate`seed ${seed}`,
       final.traceHash,
       ...(final.outcome === undefined ? [] : harmOf(final.outcome)),
     ].join('  ');
@@ -221,11 +221,11 @@ export const runOnce = async (
             summary,
             ...plainFailures(final).map((failure) => worded(failure)),
             ...(causes === null ? [] : causeLines(causes)),
-            ...(ok ? [] : [say`reproduce: ${final.replay}`]),
+            ...(ok ? [] : [translate`reproduce: ${final.replay}`]),
           ].join('\n')
         : closingText(style, input.scenario, final, shown, lineCount(opening)),
     );
-    if (options.verify && differs.length === 0) print(say`verified: two more runs produced the same trace`);
+    if (options.verify && differs.length === 0) print(translate`verified: two more runs produced the same trace`);
   }
   return { ok, json: final };
 };

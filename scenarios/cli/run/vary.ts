@@ -18,7 +18,7 @@ import { withDelay } from '../options/delayFlag.ts';
 import { parseDnsTime } from '../options/dnsFlags.ts';
 import type { Input } from '../options/inputs.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
-import { inTheirWords, say, worded } from '../../node/io/language.ts';
+import { inTheirWords, translate, worded } from '../../node/io/language.ts';
 import { NOTHING_OWN, loadOwn } from '../../node/runner/ownModules.ts';
 import type { RunOptions } from '../options/options.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
@@ -123,10 +123,10 @@ const downtimesOf = (reports: readonly RunReport[]): Pick<VariedRow, 'downtime' 
 };
 
 const downtimeText = (downtime: Measurement<Downtime>): string => {
-  if (!downtime.measured) return say`not measured`;
+  if (!downtime.measured) return translate`not measured`;
   const { value } = downtime;
   if ('totalMs' in value) return seconds(value.totalMs);
-  return value.recovery === 'never' ? say`never recovered` : say`until repaired`;
+  return value.recovery === 'never' ? translate`never recovered` : translate`until repaired`;
 };
 
 const rowOf = (value: string, reports: readonly RunReport[]): VariedRow => {
@@ -219,12 +219,12 @@ const variedText = (
   runs: number,
 ): string =>
   [
-    `${style.colours.bold(scenario)}  ${say`${plural(runs, 'run')} per value`}`,
+    `${style.colours.bold(scenario)}  ${translate`${plural(runs, 'run')} per value`}`,
     ...sideBySide(rows.length).map(([from, to]) => {
       const some = rows.slice(from, to);
       return table(
         style,
-        [name, ...some.map(({ value }) => (value === '' ? say`(empty)` : value))],
+        [name, ...some.map(({ value }) => (value === '' ? translate`(empty)` : value))],
         [
           ...runRows(some),
           ...(some[0]?.appDowntime === undefined
@@ -242,10 +242,10 @@ const variedText = (
                   key === 'outageMs' && appDowntime !== undefined ? null : (figures[key] ?? null),
             ),
           ),
-          [say`failed runs`, ...some.map(({ failedRuns }) => String(failedRuns))],
+          [translate`failed runs`, ...some.map(({ failedRuns }) => String(failedRuns))],
           ...(some[0]?.unmetRuns === undefined
             ? []
-            : [[say`  requirement not met`, ...some.map(({ unmetRuns }) => String(unmetRuns))]]),
+            : [[translate`  requirement not met`, ...some.map(({ unmetRuns }) => String(unmetRuns))]]),
         ],
       );
     }),

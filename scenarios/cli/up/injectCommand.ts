@@ -8,7 +8,7 @@ import type { LiveEvent, PlanValue, Step, StrikeReport } from '../../../sim/inde
 import { unknownName } from '../../../sim/text/nearest.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
-import { say, shown, worded } from '../../node/io/language.ts';
+import { shown, translate, worded } from '../../node/io/language.ts';
 import { AWAITED } from '../../node/live/waits.ts';
 import { durationMsOf } from '../options/options.ts';
 import { seconds } from '../../node/io/tables.ts';
@@ -120,7 +120,7 @@ export const injectCommand = async (kind: string, words: readonly string[], flag
     if (waited !== null)
       print(
         waited.event === null
-          ? say`the deployment is healthy`
+          ? translate`the deployment is healthy`
           : `${seconds(waited.event.atMs)}  ${worded(waited.event.phrase)}`,
       );
     if (json)

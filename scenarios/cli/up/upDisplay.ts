@@ -3,7 +3,7 @@ import type { LiveEvent, ServerState } from '../../../sim/index.ts';
 import { wrongWay } from '../../../sim/topology/serviceWay.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { inTheirWords, say, shown, worded } from '../../node/io/language.ts';
+import { inTheirWords, shown, translate, worded } from '../../node/io/language.ts';
 import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
 import type { LiveResult } from '../../node/live/liveResults.ts';
 import { runReportText, reportStyle } from '../output/runReport.ts';
@@ -54,7 +54,7 @@ const textDisplay = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean):
     begin: () => {
       for (const warning of warningsOf(live)) tell(warning);
       if (!hasCommand) print(bannerText(live, flags, style));
-      if (flags.view === true) (hasCommand ? tell : print)(say`Web UI: ${shown(live.view())}`);
+      if (flags.view === true) (hasCommand ? tell : print)(translate`Web UI: ${shown(live.view())}`);
       if (flags.quiet === true) return;
       if (hasCommand) live.onEvent = (event) => void (MAIN_EVENTS.includes(event.type) && tell(eventText(event)));
       else board.start();
@@ -73,8 +73,8 @@ const warningsOf = (live: LiveDeployment): readonly string[] => {
   const { isHealthy, nowMs } = live.state();
   const unready =
     wrong === undefined
-      ? say`the deployment is not healthy after ${seconds(nowMs)}; run '${FAULTLINE} check' on it to see why`
-      : say`the deployment is not healthy: ${wrong}`;
+      ? translate`the deployment is not healthy after ${seconds(nowMs)}; run '${FAULTLINE} check' on it to see why`
+      : translate`the deployment is not healthy: ${wrong}`;
   return [
     ...omissions.map(({ text }) => inTheirWords(text, phrases)),
     ...(isHealthy || plan.length > 0 ? [] : [unready]),
@@ -110,22 +110,24 @@ const bannerText = (live: LiveDeployment, flags: UpFlags, { colours }: Style): s
     );
   return [
     colours.bold(
-      say`${shown(live.run.world.scenario.name)} is up on 127.0.0.1. Press Ctrl-C to stop it and get the report.`,
+      translate`${shown(live.run.world.scenario.name)} is up on 127.0.0.1. Press Ctrl-C to stop it and get the report.`,
     ),
     variables(live.env),
-    ...live.clients.slice(1).map(({ name, env }) => `${say`For the client ${name}:`}\n${variables(env)}`),
+    ...live.clients.slice(1).map(({ name, env }) => `${translate`For the client ${name}:`}\n${variables(env)}`),
     indent(`${shown(cliLine(live, flags))}\n${FAULTLINE} inject kill primary`),
     '',
   ].join('\n\n');
 };
 
 const roleText = ({ kind, state, role, primary, isInSync }: ServerState): string => {
-  if (state === 'down') return say`down`;
-  if (state === 'off') return say`no power`;
-  const replica = isInSync === true ? say`replica of ${primary ?? ''}` : say`replica of ${primary ?? ''}, out of sync`;
-  const ofNode = role === null ? say`starting` : role === 'primary' ? say`primary` : replica;
-  const text = kind === 'redis' ? ofNode : kind === 'proxy' ? say`proxy` : say`sentinel, reports ${primary ?? '?'}`;
-  return shown(state === 'paused' ? say`${text} (paused)` : text);
+  if (state === 'down') return translate`down`;
+  if (state === 'off') return translate`no power`;
+  const replica =
+    isInSync === true ? translate`replica of ${primary ?? ''}` : translate`replica of ${primary ?? ''}, out of sync`;
+  const ofNode = role === null ? translate`starting` : role === 'primary' ? translate`primary` : replica;
+  const text =
+    kind === 'redis' ? ofNode : kind === 'proxy' ? translate`proxy` : translate`sentinel, reports ${primary ?? '?'}`;
+  return shown(state === 'paused' ? translate`${text} (paused)` : text);
 };
 
 /** The table of servers below the events. A terminal redraws it; elsewhere it is printed again when a role changes. */
@@ -186,13 +188,13 @@ const resultText = (
   const { colours } = style;
   const unused = hasCommand
     ? colours.red(
-        say`FAILED: the command never connected to the deployment; it must use REDIS_URL, REDIS_SENTINELS or REDIS_NODES`,
+        translate`FAILED: the command never connected to the deployment; it must use REDIS_URL, REDIS_SENTINELS or REDIS_NODES`,
       )
-    : colours.yellow(say`No client connected.`);
+    : colours.yellow(translate`No client connected.`);
   const which =
     reportedRun === usedRuns
-      ? say`This report is about the last of ${usedRuns} runs between resets.`
-      : say`This report is about run ${reportedRun} of ${usedRuns}, the first that fails the requirement.`;
+      ? translate`This report is about the last of ${usedRuns} runs between resets.`
+      : translate`This report is about run ${reportedRun} of ${usedRuns}, the first that fails the requirement.`;
   const verdict = requirement?.ok === true ? colours.green : colours.red;
   return [
     ...(quiet === true || (usedRuns === 0 && hasCommand)
@@ -202,6 +204,6 @@ const resultText = (
     ...(usedRuns === 0 ? [unused] : []),
     ...(requirement === null ? [] : [verdict(worded(requirement.phrase))]),
     ...(requirement?.reasons ?? []).map(({ phrase }) => indent(wrap(style, worded(phrase), 2))),
-    ...(status === 0 ? [] : [colours.red(say`FAILED: the command exited with status ${status}`)]),
+    ...(status === 0 ? [] : [colours.red(translate`FAILED: the command exited with status ${status}`)]),
   ].join('\n');
 };

@@ -4,7 +4,7 @@
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { say } from '../../node/io/language.ts';
+import { translate } from '../../node/io/language.ts';
 import { type OpenedFile, readOpened } from './openedFile.ts';
 import { servePage } from './pageServer.ts';
 import type { ReplayFlags } from '../options/replayInput.ts';
@@ -29,7 +29,7 @@ export const viewCommand = async (path: string | undefined, flags: ViewFlags): P
   const server = await servePage(port, path === undefined ? null : await open(path, flags));
   const ended = interrupted();
   process.stdout.write(`${server.address}\n`);
-  if (process.stdout.isTTY) process.stderr.write(`${say`Press Ctrl-C to stop`}\n`);
+  if (process.stdout.isTTY) process.stderr.write(`${translate`Press Ctrl-C to stop`}\n`);
   await ended;
   await server.close();
   return 0;

@@ -2,7 +2,7 @@
 import stringWidth from 'string-width';
 import type { AccountEvent, RunAccount } from '../../../sim/results/explanation.ts';
 import { instant } from '../../../sim/text/wording.ts';
-import { say, worded } from './language.ts';
+import { translate, worded } from './language.ts';
 import { type Style, styleFor, toned, wrap } from './tables.ts';
 
 /** The minimum number of events shown, even if the report then exceeds its line limit. */
@@ -38,13 +38,15 @@ export const accountText = (
     const folded = told.length - kept.size;
     return paragraphs([
       `${style.colours.bold(wrap(style, first))}\n${wrap(style, others.join(' '))}`.trim(),
-      wrap(style, `  ${style.colours.dim(say`Setup`)}  ${worded(setup.phrase)}`, 4).replace(/^ */, '  '),
+      wrap(style, `  ${style.colours.dim(translate`Setup`)}  ${worded(setup.phrase)}`, 4).replace(/^ */, '  '),
       [
         ...eventLines(
           style,
           told.filter((event) => kept.has(event)),
         ),
-        ...(folded === 0 ? [] : [style.colours.dim(`  ${say`--verbose shows ${folded} more {0|event|events}.`}`)]),
+        ...(folded === 0
+          ? []
+          : [style.colours.dim(`  ${translate`--verbose shows ${folded} more {0|event|events}.`}`)]),
       ].join('\n'),
       picture,
       reasons.map(({ phrase }) => wrap(style, worded(phrase))).join('\n'),
@@ -63,7 +65,7 @@ export const quotedAccount = (account: RunAccount | undefined): string =>
 
 const eventLines = (style: Style, events: readonly AccountEvent[]): readonly string[] => {
   const { red, yellow } = style.colours;
-  const marks = { fault: yellow(say`FAULT`), lost: red(say`LOST`) };
+  const marks = { fault: yellow(translate`FAULT`), lost: red(translate`LOST`) };
   const rows = events.map(({ atMs, mark, phrase }) => ({
     time: worded(instant(atMs)),
     mark: mark === undefined ? '' : marks[mark],

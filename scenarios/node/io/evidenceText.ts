@@ -5,7 +5,7 @@ import { phrase } from '../../../sim/text/phrase.ts';
 import { leadingViolation } from '../../../sim/verify/evidence/failedVerdicts.ts';
 import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';
 import { paragraphs } from './accountText.ts';
-import { say, worded } from './language.ts';
+import { translate, worded } from './language.ts';
 import { type Style, styleFor, wrap } from './tables.ts';
 
 const TIME_WIDTH = 11;
@@ -29,9 +29,9 @@ export const evidenceText = (style: Style, report: RunReport, verbose: boolean):
   const [lost] = verbose && report.outcome !== undefined ? report.ledger.lostWrites : [];
   return paragraphs([
     ...[...new Set([leadingViolation(report) ?? [], further].flat())].map(({ name, violation }) =>
-      violation === undefined ? '' : section(style, say`What ${name} compared`, violation),
+      violation === undefined ? '' : section(style, translate`What ${name} compared`, violation),
     ),
-    lost === undefined ? '' : section(style, say`The first lost write`, lossEvidence(lost)),
+    lost === undefined ? '' : section(style, translate`The first lost write`, lossEvidence(lost)),
   ]);
 };
 

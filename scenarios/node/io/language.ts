@@ -58,7 +58,7 @@ const parseLanguage = (text: string, place: string): Language => {
 export const isEnglish = (): boolean => table === LABELS;
 
 /** A template tag that translates an inline English message into the output language. */
-export const say = (parts: TemplateStringsArray, ...values: readonly SaidValue[]): string =>
+export const translate = (parts: TemplateStringsArray, ...values: readonly SaidValue[]): string =>
   inWords(said(parts, ...values), table);
 
 /**
@@ -86,9 +86,9 @@ export const inTheirWords = (line: string, phrases: Readonly<Record<string, Phra
 export const targetText = (entry: PlanEntry): string =>
   describeTarget(
     entry,
-    (seconds) => say`for ${seconds} s`,
+    (seconds) => translate`for ${seconds} s`,
     (target) => worded(targetPhrase(target) ?? target),
-    (groups) => say`${groups} groups`,
+    (groups) => translate`${groups} groups`,
   );
 
 /** Returns a scenario's `teaches` description in the output language. */

@@ -6,7 +6,7 @@ import pico from 'picocolors';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import type { SummaryLine } from '../../../sim/results/outcome.ts';
-import { say, worded } from './language.ts';
+import { translate, worded } from './language.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 
 export type Colours = ReturnType<typeof pico.createColors>;
@@ -134,7 +134,7 @@ export const fitted = (style: Style, text: string, hanging: number): string =>
 export const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** Formats milliseconds as seconds: `20.000 s`. */
-export const seconds = (ms: number): string => say`${msAsSeconds(ms, 3)} s`;
+export const seconds = (ms: number): string => translate`${msAsSeconds(ms, 3)} s`;
 
 /** Formats a count with its singular or plural noun in the output language, as in `3 writes`. */
 export const plural = (count: number, noun: string, nouns: string = `${noun}s`): string =>

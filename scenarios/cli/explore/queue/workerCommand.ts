@@ -10,7 +10,7 @@ import { type Sentence, said } from '../../../../engine/core/said.ts';
 import { appsOf } from '../../options/appFlags.ts';
 import { binariesOf } from '../../options/binaryFlags.ts';
 import { type ExploreFlags, parseExploreFlags } from '../../options/exploreOptions.ts';
-import { say, worded } from '../../../node/io/language.ts';
+import { translate, worded } from '../../../node/io/language.ts';
 import { differentBinaries } from '../../../node/runner/ownCode.ts';
 import { ownModules } from '../../../node/runner/ownModules.ts';
 import { plural } from '../../../node/io/tables.ts';
@@ -57,12 +57,12 @@ export const workerCommand = async (target: string, flags: WorkerFlags): Promise
   );
   // Ignore errors: clients reconnect automatically, and a run that was reassigned meanwhile is just executed twice.
   worker.on('error', () => undefined);
-  tell(say`accepting runs from ${address.shown} with ${plural(workers, 'thread')}`);
+  tell(translate`accepting runs from ${address.shown} with ${plural(workers, 'thread')}`);
   try {
     // Wait for the connection, because closing it while it is still opening raises an error too late to handle.
     await worker.waitUntilReady();
     await untilEnded(client, able, () => threads.every(({ isFree }) => isFree), address);
-    tell(say`finishing current runs before exiting; interrupt again to exit immediately`);
+    tell(translate`finishing current runs before exiting; interrupt again to exit immediately`);
     // No handler remains for a second signal, so it terminates the process immediately.
     await worker.close();
     return 0;

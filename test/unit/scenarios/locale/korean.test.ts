@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findClaim } from '../../../../scenarios/catalog/claims/index.ts';
 import { runClaim } from '../../../../scenarios/catalog/claims/runClaim.ts';
 import { claimsText } from '../../../../scenarios/cli/catalog/claimsText.ts';
-import { say, speak, worded } from '../../../../scenarios/node/io/language.ts';
+import { speak, translate, worded } from '../../../../scenarios/node/io/language.ts';
 import { runReportText } from '../../../../scenarios/cli/output/runReport.ts';
 import { styleFor } from '../../../../scenarios/node/io/tables.ts';
 import { scenarios } from '../../../../scenarios/index.ts';
@@ -124,7 +124,7 @@ describe('CLI output in Korean', () => {
   afterAll(() => speak('en'));
 
   test('messages and fault names are translated into Korean, and plain text is unchanged', () => {
-    expect(say`reproduce: ${'npx faultline list'}`).toBe('다시 실행: npx faultline list');
+    expect(translate`reproduce: ${'npx faultline list'}`).toBe('다시 실행: npx faultline list');
     expect(worded(undefined, 'kill')).toBe('강제 종료');
     expect(worded('OK')).toBe('OK');
   });
