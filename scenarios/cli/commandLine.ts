@@ -16,9 +16,9 @@ const SERVER_HELP: readonly string[] = ['-h', '--help'];
 const oneLine = (text: string): string => text.replace(/^error: /, '').replace(/\s*\n\s*/g, ' ');
 
 const statusOf = async (error: unknown, argv: readonly string[]): Promise<number> => {
-  const { worded } = await import('../node/io/language.ts');
+  const { localize } = await import('../node/io/language.ts');
   const fail = (message: Sentence, status: number): number => {
-    process.stderr.write(`faultline: ${oneLine(withoutCredentials(worded(message), argv))}\n`);
+    process.stderr.write(`faultline: ${oneLine(withoutCredentials(localize(message), argv))}\n`);
     return status;
   };
   if (error instanceof CommanderError) {
@@ -59,9 +59,9 @@ const command = async (given: readonly string[]): Promise<number> => {
     given[0] === 'server' ? given : await (await import('../node/io/language.ts')).settleLanguage(given, process.env);
   if (argv[0] !== 'server') return (await import('./program.ts')).runProgram(argv);
   if (SERVER_HELP.includes(argv[1] ?? '')) {
-    const { settleLanguage, worded } = await import('../node/io/language.ts');
+    const { settleLanguage, localize } = await import('../node/io/language.ts');
     if (argv === given) await settleLanguage(argv, process.env);
-    process.stdout.write((await import('../../engine/node/commandLine.ts')).helpText(worded));
+    process.stdout.write((await import('../../engine/node/commandLine.ts')).helpText(localize));
     return 0;
   }
   (await import('../../engine/node/serverMain.ts')).runServer(argv.slice(1), 'faultline server');

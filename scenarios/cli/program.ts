@@ -18,7 +18,7 @@ import { addSizeOptions } from './sizeOptions.ts';
 import { FAULTLINE } from '../../sim/text/command.ts';
 import { nearest } from '../../sim/text/nearest.ts';
 import { OMISSION_NAMES } from '../../sim/topology/topology.ts';
-import { LANGUAGE_FLAG, translate, worded } from '../node/io/language.ts';
+import { LANGUAGE_FLAG, localize, translate } from '../node/io/language.ts';
 import type { ListFlags } from './catalog/listCommand.ts';
 import type { MergeFlags } from './explore/mergeCommand.ts';
 import type { RunFlags } from './options/options.ts';
@@ -122,7 +122,7 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
     .description(
       translate`A deterministic simulator for Redis high availability. It injects faults and reports data loss, downtime and their causes.`,
     )
-    .configureHelp({ styleTitle: (title) => worded(undefined, title), displayWidth: (text) => stringWidth(text) })
+    .configureHelp({ styleTitle: (title) => localize(undefined, title), displayWidth: (text) => stringWidth(text) })
     .helpOption('-h, --help', translate`Show help for a command`)
     .version(packageVersion(), '-V, --version', translate`Print the version number`)
     .option(

@@ -15,7 +15,7 @@ import { failCell, lostCell } from '../../scenarios/check/summary/faultLines.ts'
 import { outageWords } from '../../scenarios/check/summary/rowWords.ts';
 import type { CheckReport, CheckRow } from '../../scenarios/check/table.ts';
 import { described, extentPhrase } from '../../sim/results/outcomeText.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { text } from '../texts/text.ts';
 import { type Child, element } from '../ui/dom.ts';
 import { harmView } from './faultList.ts';
@@ -41,15 +41,15 @@ const CLASS: Readonly<Record<ShownVerdict, string>> = {
 /** Renders the data loss and downtime of a fault case, or nothing if it has neither. */
 type Harms = (row: CheckRow) => readonly HTMLElement[];
 
-const describe = (row: CheckRow, speak: Speak): string =>
+const describe = (row: CheckRow, localize: Localize): string =>
   text('check.cell', {
     failure: row.sameAs === undefined ? row.cell : text('check.sameAs', { failure: row.cell, other: row.sameAs }),
-    verdict: speak(verdictLabel(shownVerdict(row))),
+    verdict: localize(verdictLabel(shownVerdict(row))),
     recovered: row.recovered,
     runs: row.runs,
     loss: described(row.outcome.data, extentPhrase),
-    downtime: speak(downtimeLabel(row.outcome.downtime)),
-    inSync: speak(redundancyLabel(row.outcome.redundancy)),
+    downtime: localize(downtimeLabel(row.outcome.downtime)),
+    inSync: localize(redundancyLabel(row.outcome.redundancy)),
     seed: row.seed,
   });
 
@@ -57,7 +57,7 @@ const describe = (row: CheckRow, speak: Speak): string =>
 export const checkMaps = (
   { report, mended, topology }: CheckDocument,
   watch: (row: CheckRow) => void,
-  speak: Speak,
+  localize: Localize,
 ): HTMLElement => {
   const harms: Harms = (row) => {
     const { data, downtime } = row.outcome;
@@ -65,18 +65,18 @@ export const checkMaps = (
     return [
       ...(data.measured && data.value.extent === 'none'
         ? []
-        : [harmView(text('check.lost'), lostCell(row, report), speak)]),
-      ...(isServed ? [] : [harmView(text('check.fail'), failCell(row, topology), speak)]),
+        : [harmView(text('check.lost'), lostCell(row, report), localize)]),
+      ...(isServed ? [] : [harmView(text('check.fail'), failCell(row, topology), localize)]),
     ];
   };
   const cell = (row: CheckRow, isShort = false): HTMLElement => {
     // The button's accessible name starts with its visible text.
     const made = element(
       'button',
-      { type: 'button', class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, speak) },
+      { type: 'button', class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, localize) },
       element('span', { 'aria-hidden': 'true' }, SIGN[shownVerdict(row)]),
       ...(isShort ? [] : [' ', ...harms(row)]),
-      element('span', { class: 'unseen' }, ` ${describe(row, speak)}`),
+      element('span', { class: 'unseen' }, ` ${describe(row, localize)}`),
     );
     made.addEventListener('click', () => watch(row));
     return made;
@@ -86,8 +86,8 @@ export const checkMaps = (
     'details',
     { id: 'check-maps', ...(mended !== null && { open: '' }) },
     element('summary', {}, text('check.all', { count: report.faults.length })),
-    legend(speak),
-    ...singlesMap(report, mended, cell, harms, speak),
+    legend(localize),
+    ...singlesMap(report, mended, cell, harms, localize),
     ...(pairs.length === 0
       ? []
       : [
@@ -97,7 +97,7 @@ export const checkMaps = (
   );
 };
 
-const legend = (speak: Speak): HTMLElement =>
+const legend = (localize: Localize): HTMLElement =>
   element(
     'ul',
     { class: 'check-legend' },
@@ -106,7 +106,7 @@ const legend = (speak: Speak): HTMLElement =>
         'li',
         {},
         element('span', { class: `cell ${CLASS[verdict]}`, 'aria-hidden': 'true' }, SIGN[verdict]),
-        ` ${speak(verdictLabel(verdict))}`,
+        ` ${localize(verdictLabel(verdict))}`,
       ),
     ),
   );
@@ -117,7 +117,7 @@ const afterFix = (
   fixed: CheckReport | null,
   name: string,
   harms: Harms,
-  speak: Speak,
+  localize: Localize,
 ): readonly Child[] => {
   const row = fixed?.faults.find((one) => one.cell === name);
   const before = report.faults.find((one) => one.cell === name);
@@ -136,7 +136,7 @@ const afterFix = (
           '→ ',
           element(
             'span',
-            { class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, speak) },
+            { class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, localize) },
             `${SIGN[shownVerdict(row)]} `,
             ...harms(row),
           ),
@@ -153,7 +153,7 @@ const singlesMap = (
   fixed: CheckReport | null,
   cell: (row: CheckRow) => HTMLElement,
   harms: Harms,
-  speak: Speak,
+  localize: Localize,
 ): readonly Node[] => {
   const rows = report.faults.filter(({ kinds }) => kinds.length === 1);
   const faults = [...new Set(rows.map(({ fault }) => fault))].sort(
@@ -172,7 +172,7 @@ const singlesMap = (
             'tr',
             {},
             element('th', { scope: 'col' }, text('check.component')),
-            ...faults.map((fault) => element('th', { scope: 'col' }, speak(fault))),
+            ...faults.map((fault) => element('th', { scope: 'col' }, localize(fault))),
           ),
         ),
         element(
@@ -182,7 +182,7 @@ const singlesMap = (
             element(
               'tr',
               {},
-              element('th', { scope: 'row' }, component, element('small', {}, ` ${speak(kinds[0] ?? '')}`)),
+              element('th', { scope: 'row' }, component, element('small', {}, ` ${localize(kinds[0] ?? '')}`)),
               ...faults.map((fault) => {
                 const row = rows.find(
                   (one) => one.component === component && one.kinds[0] === kinds[0] && one.fault === fault,
@@ -191,7 +191,7 @@ const singlesMap = (
                   return element(
                     'td',
                     {},
-                    element('div', {}, cell(row), ...afterFix(report, fixed, row.cell, harms, speak)),
+                    element('div', {}, cell(row), ...afterFix(report, fixed, row.cell, harms, localize)),
                   );
                 return element('td');
               }),

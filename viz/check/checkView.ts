@@ -14,7 +14,7 @@ import type { Topology } from '../../sim/topology/topology.ts';
 import { type Finding, type Rollout, inReadingOrder } from '../../scenarios/check/findings/finding.ts';
 import { type CheckRow, shownNameOf } from '../../scenarios/check/table.ts';
 import { element } from '../ui/dom.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { text } from '../texts/text.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { checkMaps } from './checkMaps.ts';
@@ -29,18 +29,18 @@ import { caseProof } from '../../scenarios/check/findings/proofs.ts';
 export type OpenRun = (name: string, scenario: string, seed: number) => void;
 
 /**
- * Renders a check report. `speak` localises the messages of importers and findings. `cells` lists the planned fault
+ * Renders a check report. `localize` localises the messages of importers and findings. `cells` lists the planned fault
  * cases while the check runs, and is empty for a complete report. `rollout` describes how to apply the fixed files.
  */
 export const checkView = (
   document: CheckDocument,
   open: OpenRun,
-  speak: Speak,
+  localize: Localize,
   cells: readonly FaultCase[] = [],
   rollout: Rollout | null = null,
 ): readonly Node[] => {
   const { report, findings, topology } = document;
-  const said = (english: string): string => speak((report.phrases?.[english] ?? english) as Sentence);
+  const said = (english: string): string => localize((report.phrases?.[english] ?? english) as Sentence);
   const watch = (row: CheckRow): void =>
     open(
       `${shownNameOf(row)}.json`,
@@ -53,13 +53,13 @@ export const checkView = (
       ? []
       : [
           element('h3', {}, heading),
-          ...some.map((one) => findingView(one, one === ordered[0], speak, evidenceLink(one, topology, open))),
+          ...some.map((one) => findingView(one, one === ordered[0], localize, evidenceLink(one, topology, open))),
         ];
   const opening = document.opening ?? openingOf(document);
   const about = (...topics: readonly string[]): HTMLElement =>
     summaryView(
       opening.filter(({ topic }) => topics.includes(topic)),
-      speak,
+      localize,
     );
   const isRunning = cells.some(({ name }) => report.faults.every((row) => row.cell !== name));
   const isPartial = isRunning || (cells.length > 0 && report.outcome.coverage.partlyRun.length > 0);
@@ -74,8 +74,8 @@ export const checkView = (
     title,
     // Hide the verdict while results are partial, since it could change while the user reads it.
     ...(isPartial ? [] : [answers]),
-    ...(rollout === null ? [] : [element('h3', {}, text('test.rollout')), ...fixView(rolloutWords(rollout), speak)]),
-    ...(isRunning ? [] : [...faultList(document, watch, speak), checkMaps(document, watch, speak)]),
+    ...(rollout === null ? [] : [element('h3', {}, text('test.rollout')), ...fixView(rolloutWords(rollout), localize)]),
+    ...(isRunning ? [] : [...faultList(document, watch, localize), checkMaps(document, watch, localize)]),
     ...(report.headroom?.measured === true
       ? [element('h3', {}, text('headroom.title')), headroomView(report.headroom.value)]
       : []),
@@ -87,7 +87,7 @@ export const checkView = (
       text('test.afterFixes'),
       ordered.filter(({ afterMends }) => afterMends === true),
     ),
-    folded(text('check.summary'), about('loss', 'downtime'), summaryView(report.outcome.summary, speak)),
+    folded(text('check.summary'), about('loss', 'downtime'), summaryView(report.outcome.summary, localize)),
     folded(
       text('check.assumptions', { count: warnings.length }),
       element(
@@ -122,16 +122,16 @@ const evidenceLink = (
   return made;
 };
 
-const fixView = ({ paragraphs, steps }: FixWords, speak: Speak): readonly HTMLElement[] => [
-  ...paragraphs.map((paragraph) => element('p', {}, speak(paragraph))),
-  ...(steps.length === 0 ? [] : [element('ol', {}, ...steps.map((step) => element('li', {}, speak(step))))]),
+const fixView = ({ paragraphs, steps }: FixWords, localize: Localize): readonly HTMLElement[] => [
+  ...paragraphs.map((paragraph) => element('p', {}, localize(paragraph))),
+  ...(steps.length === 0 ? [] : [element('ol', {}, ...steps.map((step) => element('li', {}, localize(step))))]),
 ];
 
-const findingView = (finding: Finding, isOpen: boolean, speak: Speak, link: HTMLElement | null): HTMLElement => {
+const findingView = (finding: Finding, isOpen: boolean, localize: Localize, link: HTMLElement | null): HTMLElement => {
   const { id, severity, says, where, proof, mend, phrases } = finding;
-  const said = (english: string): string => speak((phrases?.[english] ?? english) as Sentence);
+  const said = (english: string): string => localize((phrases?.[english] ?? english) as Sentence);
   const failure = text('story.runCalled', { name: said(proof.failure) });
-  const title = severity === undefined ? id : `${id} (${speak(severityLabel(severity))})`;
+  const title = severity === undefined ? id : `${id} (${localize(severityLabel(severity))})`;
   return element(
     'details',
     { class: 'finding', ...(isOpen && { open: '' }) },
@@ -143,7 +143,7 @@ const findingView = (finding: Finding, isOpen: boolean, speak: Speak, link: HTML
       text('check.shown', { failure, seed: proof.seed, evidence: said(proof.evidence) }),
       ...(link === null ? [] : [' ', link]),
     ),
-    ...fixView(fixWords(finding), speak),
+    ...fixView(fixWords(finding), localize),
     ...(mend?.verified === true && !mend.isManual
       ? [element('pre', { tabindex: '0' }, mend.diff ?? editsText(mend.edits))]
       : []),

@@ -9,37 +9,41 @@ import {
 } from '../../scenarios/check/summary/faultLines.ts';
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
 import type { CheckRow } from '../../scenarios/check/table.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 
 const CLASS = { neutral: '', warning: 'warn', bad: 'bad' } as const;
 
 /** Renders a labelled impact of a fault, such as `Data lost: the last 0.2 s`. */
-export const harmView = (label: string, { words, tone }: HarmWords, speak: Speak): HTMLElement =>
+export const harmView = (label: string, { words, tone }: HarmWords, localize: Localize): HTMLElement =>
   element(
     'span',
     { class: 'harm' },
     element('small', {}, `${label}:`),
     ' ',
-    element('span', { class: CLASS[tone] }, speak(words)),
+    element('span', { class: CLASS[tone] }, localize(words)),
     ' ',
   );
 
 export const faultList = (
   { report, topology }: CheckDocument,
   watch: (row: CheckRow) => void,
-  speak: Speak,
+  localize: Localize,
 ): readonly HTMLElement[] => {
   const lines = faultLines(report, topology);
   const lineView = ({ events, marks, lost, fail, rows: [worst] }: FaultLine): HTMLElement => {
     const made = element(
       'button',
       { type: 'button', class: 'fault-line' },
-      element('span', { class: 'fault-events' }, [speak(events), ...marks.map((mark) => `(${speak(mark)})`)].join(' ')),
+      element(
+        'span',
+        { class: 'fault-events' },
+        [localize(events), ...marks.map((mark) => `(${localize(mark)})`)].join(' '),
+      ),
       ' ',
-      harmView(text('check.lost'), lost, speak),
-      harmView(text('check.fail'), fail, speak),
+      harmView(text('check.lost'), lost, localize),
+      harmView(text('check.fail'), fail, localize),
     );
     made.addEventListener('click', () => watch(worst));
     return element('li', {}, made);
@@ -47,9 +51,9 @@ export const faultList = (
   const closing = closingWords(withoutLine(report.faults, lines), report, topology);
   return [
     ...bySubject(lines).flatMap((own) => [
-      element('h3', {}, speak(own[0].subject)),
+      element('h3', {}, localize(own[0].subject)),
       element('ul', { class: 'fault-list' }, ...own.map(lineView)),
     ]),
-    ...closing.map((sentence) => element('p', { class: 'survived' }, speak(sentence))),
+    ...closing.map((sentence) => element('p', { class: 'survived' }, localize(sentence))),
   ];
 };

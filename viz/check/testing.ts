@@ -14,7 +14,7 @@ import { earlierResults, keepResults } from './keptResults.ts';
 import { resultsBar } from './resultsBar.ts';
 import { element, find } from '../ui/dom.ts';
 import { filesOfChoice, filesOfDrop } from './handedFiles.ts';
-import { type Speak, errorText, inEnglish, speaker } from '../texts/spoken.ts';
+import { type Localize, errorText, inEnglish, speaker } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
 import { currentPage, openPage, pageAddress, visit, watchPage, withPage } from '../ui/pages.ts';
@@ -45,7 +45,7 @@ export class Testing {
   private checking: Checking | null = null;
   private state: CheckState | null = null;
   private rest = 0;
-  private speak: Speak = inEnglish;
+  private localize: Localize = inEnglish;
   /** The report renderer, loaded on demand with the first check. */
   private view: typeof checkView | null = null;
 
@@ -71,7 +71,7 @@ export class Testing {
     this.checking?.stop();
     this.checking = null;
     this.view = view;
-    this.speak = await speaker(language);
+    this.localize = await speaker(language);
     this.state = null;
     this.changed({ document, cells: [], phase: 'done', runs: 0, wanted: 0, assumed: [] });
     if (isInView) visit(withPage(PAGE), 'replace');
@@ -110,12 +110,12 @@ export class Testing {
     try {
       const { Checking: Made } = await import('./checking.ts');
       this.view = (await import('./checkView.ts')).checkView;
-      this.speak = await speaker(language);
+      this.localize = await speaker(language);
       this.checking = new Made(files, (state) => this.changed(state), this.size.sizing);
       visit(pageAddress(`?page=${PAGE}`));
       await this.checking.run();
     } catch (error) {
-      const said = errorText(error, this.speak);
+      const said = errorText(error, this.localize);
       if (sheet('test').open) this.problem.textContent = said;
       else showAlert(said);
     }
@@ -147,11 +147,12 @@ export class Testing {
       again: () => openSheet('test'),
       stop: () => checking?.stop(),
       fix:
-        checking && (() => void checking.run(true).catch((error: unknown) => showAlert(errorText(error, this.speak)))),
+        checking &&
+        (() => void checking.run(true).catch((error: unknown) => showAlert(errorText(error, this.localize)))),
     });
     section.replaceChildren(
       bar,
-      ...view(state.document, this.events.open, this.speak, state.cells, state.fixed?.rollout ?? null),
+      ...view(state.document, this.events.open, this.localize, state.cells, state.fixed?.rollout ?? null),
     );
     section.scrollTop = top;
   }
@@ -163,7 +164,7 @@ export class Testing {
         const chosen = [...(made.files ?? [])];
         const files = filesOfChoice(chosen);
         made.value = '';
-        if (chosen.length > 0) this.take(files).catch((error: unknown) => showAlert(errorText(error, this.speak)));
+        if (chosen.length > 0) this.take(files).catch((error: unknown) => showAlert(errorText(error, this.localize)));
       });
       return element('label', { class: 'choose' }, said, made);
     };

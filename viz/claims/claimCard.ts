@@ -1,6 +1,6 @@
 /** One claim of "True or false?". Its measurement stays hidden until the reader has guessed. */
 import type { Claim, ClaimVerdict } from '../../scenarios/catalog/claims/claim.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { element } from '../ui/dom.ts';
 import { ClaimView } from './claimView.ts';
 import { claimAddress } from './links.ts';
@@ -14,9 +14,9 @@ export class ClaimCard {
   private readonly view: ClaimView;
   private readonly buttons: readonly HTMLElement[];
 
-  constructor(claim: Claim, speak: Speak, onGuess: (guess: ClaimVerdict) => void) {
+  constructor(claim: Claim, localize: Localize, onGuess: (guess: ClaimVerdict) => void) {
     const id = `claim-${claim.n}`;
-    this.view = new ClaimView(claim, speak);
+    this.view = new ClaimView(claim, localize);
     this.buttons = VERDICTS.map((verdict) => {
       const made = element('button', { type: 'button', 'data-guess': verdict }, words(`verdict.${verdict}`));
       made.addEventListener('click', () => onGuess(verdict));

@@ -4,7 +4,7 @@
  * Invariant: the verdict that is shown was measured. A claim's `expected` is never read.
  */
 import type { Claim, ClaimCase, ClaimResult, ClaimVerdict } from '../../scenarios/catalog/claims/claim.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { type Child, element } from '../ui/dom.ts';
 import { asSentences } from './asSentences.ts';
 import { caseLinks, lessonLinks } from './links.ts';
@@ -18,18 +18,18 @@ export class ClaimView {
   readonly result: HTMLElement = element('div', { class: 'claim-result', 'aria-live': 'polite' });
   private readonly progress = element('progress');
   private readonly claim: Claim;
-  private readonly speak: Speak;
+  private readonly localize: Localize;
   private readonly onStage: readonly ClaimCase[] | null;
   private state: Measurement['state'] | undefined;
 
   /**
    * `onStage` lists the claim's cases that belong to the open run. If it is given, only those are shown, without links.
    */
-  constructor(claim: Claim, speak: Speak, onStage: readonly ClaimCase[] | null = null) {
+  constructor(claim: Claim, localize: Localize, onStage: readonly ClaimCase[] | null = null) {
     this.claim = claim;
-    this.speak = speak;
+    this.localize = localize;
     this.onStage = onStage;
-    this.statement = speak(claim.statement)
+    this.statement = localize(claim.statement)
       .split('`')
       .map((part, index) => (index % 2 === 0 ? part : element('code', {}, part)));
   }
@@ -50,7 +50,7 @@ export class ClaimView {
     { n, verdict, condition, cases, phrases }: ClaimResult,
     guess?: ClaimVerdict,
   ): readonly HTMLElement[] {
-    const translated = (english: string): string => this.speak(phrases[english] ?? english);
+    const translated = (english: string): string => this.localize(phrases[english] ?? english);
     const headline = element(
       'p',
       { class: 'row' },

@@ -28,16 +28,16 @@ export class ClaimsLoader {
     this.shown = report;
     this.tested?.clear();
     if (!isClaimScenario(report.scenario)) return;
-    Promise.all([import('./testedClaims.ts'), speaker(language)]).then(([{ TestedClaims: Tested }, speak]) => {
-      this.tested ??= new Tested(this.aboveStory, speak);
+    Promise.all([import('./testedClaims.ts'), speaker(language)]).then(([{ TestedClaims: Tested }, localize]) => {
+      this.tested ??= new Tested(this.aboveStory, localize);
       const isMeasuredRun = isBuiltIn && report.seed === CLAIM_SEED && report.timers !== 'aligned';
       if (this.shown === report) this.tested.show(report.scenario, isMeasuredRun);
     }, fail);
   }
 
   private async openPage(): Promise<void> {
-    const [{ ClaimsPage: Page }, speak] = await Promise.all([import('./claimsPage.ts'), speaker(language)]);
-    this.page ??= new Page(sheet('claims'), speak);
+    const [{ ClaimsPage: Page }, localize] = await Promise.all([import('./claimsPage.ts'), speaker(language)]);
+    this.page ??= new Page(sheet('claims'), localize);
     if (currentPage() === 'claims') this.page.open(Number(new URLSearchParams(location.search).get('claim')));
   }
 }

@@ -4,7 +4,7 @@
  */
 import { CLAIM_GROUPS, type Claim, type ClaimVerdict } from '../../scenarios/catalog/claims/claim.ts';
 import { claims } from '../../scenarios/catalog/claims/index.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { element, linkButton } from '../ui/dom.ts';
 import { ClaimCard } from './claimCard.ts';
 import { claimAddress } from './links.ts';
@@ -25,7 +25,7 @@ export class ClaimsPage {
     this.goTo(1);
   });
 
-  constructor(sheet: HTMLDialogElement, speak: Speak) {
+  constructor(sheet: HTMLDialogElement, localize: Localize) {
     const topics = element('nav', { class: 'row', 'aria-label': words('topics') });
     sheet.querySelector('h2')?.after(element('p', { class: 'row' }, this.score, this.reset));
     // Otherwise the dialog would open with the focus on the button that clears the guesses.
@@ -35,7 +35,7 @@ export class ClaimsPage {
       const [title, members] = [words(`group.${group}`), claims.filter((claim) => claim.group === group)];
       topics.append(linkButton(title, () => this.goTo(members[0]?.n ?? 1)));
       sheet.append(
-        element('section', {}, element('h3', {}, title), ...members.map((claim) => this.addCard(claim, speak))),
+        element('section', {}, element('h3', {}, title), ...members.map((claim) => this.addCard(claim, localize))),
       );
     }
   }
@@ -58,9 +58,9 @@ export class ClaimsPage {
     this.open(n);
   }
 
-  private addCard(claim: Claim, speak: Speak): HTMLElement {
+  private addCard(claim: Claim, localize: Localize): HTMLElement {
     const { n } = claim;
-    const card = new ClaimCard(claim, speak, (guess) => {
+    const card = new ClaimCard(claim, localize, (guess) => {
       if (this.guesses.get(n) !== undefined) return;
       this.guesses.set(n, guess);
       this.measureFrom(n);

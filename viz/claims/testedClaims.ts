@@ -1,7 +1,7 @@
 /** Above the story of a `claims/` run: the claims that it tests, their verdicts, and what it measured. */
 import { CLAIM_SEED } from '../../scenarios/catalog/claims/claim.ts';
 import { claims } from '../../scenarios/catalog/claims/index.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { element } from '../ui/dom.ts';
 import { ClaimView } from './claimView.ts';
 import { claimAddress } from './links.ts';
@@ -10,15 +10,15 @@ import { words } from './words.ts';
 
 export class TestedClaims {
   private readonly root: HTMLElement;
-  private readonly speak: Speak;
+  private readonly localize: Localize;
   private readonly views: Map<number, ClaimView> = new Map();
   private readonly measurements: Measurements = new Measurements((n) =>
     this.views.get(n)?.show(this.measurements.of(n)),
   );
 
-  constructor(root: HTMLElement, speak: Speak) {
+  constructor(root: HTMLElement, localize: Localize) {
     this.root = root;
-    this.speak = speak;
+    this.localize = localize;
   }
 
   clear(): void {
@@ -38,7 +38,7 @@ export class TestedClaims {
         (one) => one.scenario !== undefined && [one.scenario.name, one.against?.name].includes(scenario),
       );
       if (cases.length === 0) continue;
-      const view = new ClaimView(claim, this.speak, cases);
+      const view = new ClaimView(claim, this.localize, cases);
       view.show(this.measurements.of(n));
       this.views.set(n, view);
       this.root.append(

@@ -54,8 +54,8 @@ export class LogsSheet {
   }
 
   private async show(report: LogReport): Promise<void> {
-    const [{ logsView }, speak] = await Promise.all([import('./logsView.ts'), speaker(language)]);
-    this.result.replaceChildren(...logsView(report, speak));
+    const [{ logsView }, localize] = await Promise.all([import('./logsView.ts'), speaker(language)]);
+    this.result.replaceChildren(...logsView(report, localize));
     openSheet('logs');
   }
 

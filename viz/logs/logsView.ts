@@ -22,7 +22,7 @@ import { opensWithMessages, shownMessages } from '../../sim/logs/messages/shownM
 import type { LogReport } from '../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../sim/logs/logTime.ts';
 import { logBars } from '../model/logBars.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { logLanes } from './logLanes.ts';
@@ -37,52 +37,52 @@ const MESSAGES_MAX = 3;
 /**
  * Renders a statement that expands to its log lines. An inferred statement is labelled, and also shows its assumption.
  */
-const statementView = (statement: LogStatement, speak: Speak): HTMLElement => {
+const statementView = (statement: LogStatement, localize: Localize): HTMLElement => {
   const { basis, assumption, lines } = statement;
   const badge = assumption === undefined ? [] : [' ', element('small', {}, text('logs.inferred'))];
   return element(
     'details',
     { 'data-basis': basis },
-    element('summary', {}, speak(eventPhrase(statement)), ...badge),
+    element('summary', {}, localize(eventPhrase(statement)), ...badge),
     ...(assumption === undefined
       ? []
-      : [element('p', { class: 'quiet' }, speak(said`inferred if ${assumption.phrase}`))]),
+      : [element('p', { class: 'quiet' }, localize(said`inferred if ${assumption.phrase}`))]),
     element('pre', {}, lines.map(({ file, line, text: message }) => `${file}:${line}  ${message || '…'}`).join('\n')),
   );
 };
 
-const eventsView = (events: readonly LogStatement[], speak: Speak): HTMLElement =>
+const eventsView = (events: readonly LogStatement[], localize: Localize): HTMLElement =>
   element(
     'dl',
     {},
     ...events.flatMap((one) => [
       element('dt', {}, clockText(one.event?.atMs ?? 0)),
-      element('dd', {}, statementView(one, speak)),
+      element('dd', {}, statementView(one, localize)),
     ]),
   );
 
-const incidentView = (incident: Incident, { nodes }: LogReport, speak: Speak): HTMLElement => {
+const incidentView = (incident: Incident, { nodes }: LogReport, localize: Localize): HTMLElement => {
   const [main, all] = [eventsOf(incident, EVENTS_MAX), eventsOf(incident)];
   const folded = element('summary', {}, text('logs.allEvents', { count: all.length }));
   return element(
     'article',
     { class: 'incident' },
-    element('h3', {}, speak(incidentTitle(incident))),
+    element('h3', {}, localize(incidentTitle(incident))),
     element(
       'dl',
       {},
       ...incidentLines(incident).flatMap(({ title, statements }) => [
-        element('dt', {}, speak(title)),
-        element('dd', {}, ...statements.map((one) => statementView(one, speak))),
+        element('dt', {}, localize(title)),
+        element('dd', {}, ...statements.map((one) => statementView(one, localize))),
       ]),
     ),
     ...logLanes(logBars(incident, nodes)),
-    eventsView(main, speak),
-    ...(main.length === all.length ? [] : [element('details', {}, folded, eventsView(all, speak))]),
+    eventsView(main, localize),
+    ...(main.length === all.length ? [] : [element('details', {}, folded, eventsView(all, localize))]),
   );
 };
 
-const messagesView = (messages: readonly LoggedMessage[], speak: Speak): readonly HTMLElement[] =>
+const messagesView = (messages: readonly LoggedMessage[], localize: Localize): readonly HTMLElement[] =>
   messages.map(({ file, line, text: words, meaning, causes, next }, index) => {
     const rows = [
       [said`Meaning`, meaning],
@@ -96,12 +96,15 @@ const messagesView = (messages: readonly LoggedMessage[], speak: Speak): readonl
       element(
         'dl',
         {},
-        ...rows.flatMap(([title, { phrase }]) => [element('dt', {}, speak(title)), element('dd', {}, speak(phrase))]),
+        ...rows.flatMap(([title, { phrase }]) => [
+          element('dt', {}, localize(title)),
+          element('dd', {}, localize(phrase)),
+        ]),
       ),
     );
   });
 
-const timelineView = (rows: LogReport['timeline'], { nodes }: LogReport, speak: Speak): HTMLElement => {
+const timelineView = (rows: LogReport['timeline'], { nodes }: LogReport, localize: Localize): HTMLElement => {
   const names = nodes.map(({ name }) => name).filter((name) => rows.some(({ node }) => node === name));
   const lines = timelineLines(rows);
   const body = lines.map((line, index) => {
@@ -111,7 +114,7 @@ const timelineView = (rows: LogReport['timeline'], { nodes }: LogReport, speak: 
       const row = line.find(({ node }) => node === name);
       return row === undefined
         ? element('td')
-        : element('td', { 'data-tone': row.tone, title: `${row.file}:${row.line}` }, speak(rowPhrase(row)));
+        : element('td', { 'data-tone': row.tone, title: `${row.file}:${row.line}` }, localize(rowPhrase(row)));
     });
     return element('tr', {}, element('th', { scope: 'row' }, `${day}${clockText(atMs)}`), ...cells);
   });
@@ -123,10 +126,10 @@ const timelineView = (rows: LogReport['timeline'], { nodes }: LogReport, speak: 
   );
 };
 
-export const logsView = (report: LogReport, speak: Speak): readonly HTMLElement[] => {
+export const logsView = (report: LogReport, localize: Localize): readonly HTMLElement[] => {
   const [{ incidents, timeline }, unexplained] = [report, unknownLines(report)];
-  const [messages, isFirst] = [messagesView(shownMessages(report, false), speak), opensWithMessages(report)];
-  const headline = headlineOf(report).map(({ phrase }) => speak(phrase));
+  const [messages, isFirst] = [messagesView(shownMessages(report, false), localize), opensWithMessages(report)];
+  const headline = headlineOf(report).map(({ phrase }) => localize(phrase));
   const isCut = incidents.length > INCIDENTS_MAX || timeline.length > ROWS_MAX;
   const remarks = [
     ...(isCut ? [said`Only the last ${INCIDENTS_MAX} incidents and ${ROWS_MAX} events are shown.`] : []),
@@ -138,22 +141,26 @@ export const logsView = (report: LogReport, speak: Speak): readonly HTMLElement[
   const [earlier, later] = [rows.filter(({ atMs }) => atMs < fromMs), rows.filter(({ atMs }) => atMs >= fromMs)];
   const folded = element('summary', {}, text('logs.earlier', { count: earlier.length }));
   return [
-    element('h3', { class: 'log-answer', tabindex: '-1' }, headline.join(' ') || speak(said`What these messages mean`)),
+    element(
+      'h3',
+      { class: 'log-answer', tabindex: '-1' },
+      headline.join(' ') || localize(said`What these messages mean`),
+    ),
     ...(isFirst ? messages : []),
     // The headline is about the most severe incident, so list that incident first.
     ...[...new Set([...byHarm(incidents).slice(0, 1), ...incidents.slice(-INCIDENTS_MAX)])].map((one) =>
-      incidentView(one, report, speak),
+      incidentView(one, report, localize),
     ),
     ...(isFirst ? [] : messages),
-    ...(unexplained.length === 0 ? [] : [element('h3', {}, speak(said`Not explained`))]),
+    ...(unexplained.length === 0 ? [] : [element('h3', {}, localize(said`Not explained`))]),
     ...unexplained
       .slice(0, ROWS_MAX)
       .map((one) =>
-        element('p', { class: 'unexplained' }, `${one.file}:${one.line}  ${speak(unexplainedPhrase(one))}`),
+        element('p', { class: 'unexplained' }, `${one.file}:${one.line}  ${localize(unexplainedPhrase(one))}`),
       ),
-    ...remarks.map((remark) => element('p', { class: 'quiet' }, speak(remark))),
+    ...remarks.map((remark) => element('p', { class: 'quiet' }, localize(remark))),
     ...(timeline.length === 0 ? [] : [element('h3', {}, text('logs.timeline'))]),
-    ...(earlier.length === 0 ? [] : [element('details', {}, folded, timelineView(earlier, report, speak))]),
-    ...(later.length === 0 ? [] : [timelineView(later, report, speak)]),
+    ...(earlier.length === 0 ? [] : [element('details', {}, folded, timelineView(earlier, report, localize))]),
+    ...(later.length === 0 ? [] : [timelineView(later, report, localize)]),
   ];
 };

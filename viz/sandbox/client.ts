@@ -1,15 +1,15 @@
 /** The web UI's client for the sandbox worker. Each request returns a promise. */
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import type { SandboxAnswer, SandboxQuestion, SandboxQuestions } from '../worker/sandboxMessages.ts';
 import { startWorker } from '../worker/startWorker.ts';
 
 export class SandboxClient {
   private readonly worker = startWorker('sandbox');
   private readonly waiting: Map<number, (answer: SandboxAnswer) => void> = new Map();
-  private readonly speak: Promise<Speak>;
+  private readonly speak: Promise<Localize>;
   private questions = 0;
 
-  constructor(speak: Promise<Speak>) {
+  constructor(speak: Promise<Localize>) {
     this.speak = speak;
     this.worker.addEventListener('message', ({ data }: MessageEvent<SandboxAnswer>) =>
       this.waiting.get(data.id)?.(data),

@@ -4,7 +4,7 @@
  */
 import type { Forecast } from '../model/sandbox/forecast.ts';
 import { END_MICROS, type Script } from '../model/sandbox/script.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { attempt } from './chrome.ts';
 import { SandboxClient } from './client.ts';
 import type { Narrator } from './narrator.ts';
@@ -14,7 +14,7 @@ import { words } from './words.ts';
 const RENEW_MICROS = 25_000_000;
 
 export class Forecaster {
-  private readonly speak: Promise<Speak>;
+  private readonly speak: Promise<Localize>;
   private readonly narrator: Narrator;
   private client: SandboxClient | null = null;
   private script: Script | null = null;
@@ -26,7 +26,7 @@ export class Forecaster {
   /** Whether a fault's consequences are still being computed. Playback waits meanwhile, or the captions would lag. */
   isBehind = false;
 
-  constructor(speak: Promise<Speak>, narrator: Narrator) {
+  constructor(speak: Promise<Localize>, narrator: Narrator) {
     this.speak = speak;
     this.narrator = narrator;
   }

@@ -5,7 +5,7 @@ import type { Told } from '../model/sandbox/forecast.ts';
 import type { Step } from '../../sim/live/steps.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
 import { legend } from '../panels/legend.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { showAlert } from '../ui/alert.ts';
 import { element, find } from '../ui/dom.ts';
 import { attempt, fillTop, showStatus } from './chrome.ts';
@@ -22,24 +22,24 @@ const STOPPED_POLL_MS = 1000;
 /** The base URL of the control API, which serves this page under `view/`. */
 const API = new URL('..', location.href).href;
 
-const inject = async (step: Step, speak: Speak): Promise<void> => {
+const inject = async (step: Step, localize: Localize): Promise<void> => {
   const response = await fetch(`${API}inject`, { method: 'POST', body: JSON.stringify(step) });
   if (response.ok) return;
   const { error, phrase } = (await response.json()) as { readonly error: string; readonly phrase?: Phrase };
-  showAlert(speak(phrase ?? error));
+  showAlert(localize(phrase ?? error));
 };
 
 /** Converts an event that `up` prints into a caption. A live deployment has real clients, so it has no forecast. */
-const toldOf = ({ atMs, phrase, type }: LiveEvent, speak: Speak): Told => ({
+const toldOf = ({ atMs, phrase, type }: LiveEvent, localize: Localize): Told => ({
   at: Math.floor(atMs * MICROS_PER_MS),
   code: 'live',
-  values: { said: speak(phrase), detail: '' },
+  values: { said: localize(phrase), detail: '' },
   tone: 'plain',
   weight: 0,
   isInjected: type === 'fault',
 });
 
-export const showLive = async (speak: Promise<Speak>): Promise<void> => {
+export const showLive = async (speak: Promise<Localize>): Promise<void> => {
   const client = new SandboxClient(speak);
   let now = 0;
   let injected: Promise<unknown> = Promise.resolve();

@@ -8,7 +8,7 @@ import type { Phrase } from '../../sim/text/phrase.ts';
 import { addressOf } from '../app/link.ts';
 import { pageAddress } from '../ui/pages.ts';
 import { saveFile } from '../panels/filesPanel.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { number } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import type { SandboxClient } from './client.ts';
@@ -34,7 +34,11 @@ const withoutZones = ({ code, values }: Phrase): Phrase =>
 /** Returns whether to show a summary line. The diagram already shows the faults and the deployment. */
 const isShown = ({ topic }: SummaryLine<RunTopic>): boolean => topic !== 'faults' && topic !== 'scope';
 
-const linesOf = ({ outcome, ledger, traceHash }: RunReport, about: string, speak: Speak): readonly HTMLElement[] => {
+const linesOf = (
+  { outcome, ledger, traceHash }: RunReport,
+  about: string,
+  localize: Localize,
+): readonly HTMLElement[] => {
   const lost = ledger.lostWrites
     .slice(0, LOST_SHOWN_MAX)
     .map(({ operation, client, acknowledgedMs, cause, phrase }) =>
@@ -42,7 +46,7 @@ const linesOf = ({ outcome, ledger, traceHash }: RunReport, about: string, speak
         operation: operation.replace(/^\d+: /, ''),
         client,
         seconds: number(acknowledgedMs / 1000, 1),
-        cause: speak(phrase ?? cause),
+        cause: localize(phrase ?? cause),
       }),
     );
   const more = ledger.lost > lost.length ? [words('reportMore', { count: number(ledger.lost - lost.length) })] : [];
@@ -55,7 +59,7 @@ const linesOf = ({ outcome, ledger, traceHash }: RunReport, about: string, speak
       : [element('ul', { class: 'bad' }, ...[...lost, ...more].map((line) => element('li', {}, line)))]),
     ...(outcome?.summary ?? [])
       .filter((line) => isShown(line) && !isListed(line))
-      .map(({ tone, phrase }) => element('p', { class: TONES[tone] }, speak(withoutZones(phrase)))),
+      .map(({ tone, phrase }) => element('p', { class: TONES[tone] }, localize(withoutZones(phrase)))),
     element('p', { class: 'quiet' }, about),
     element('p', { class: 'quiet' }, words('reportHash', { hash: traceHash })),
   ];
@@ -63,7 +67,7 @@ const linesOf = ({ outcome, ledger, traceHash }: RunReport, about: string, speak
 
 export interface ReportParts {
   readonly client: SandboxClient;
-  readonly speak: Promise<Speak>;
+  readonly speak: Promise<Localize>;
   /** The simulated time that is shown. */
   now(): number;
   /** Returns whether the hidden client that measures availability connects to a fixed address. */

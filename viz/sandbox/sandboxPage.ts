@@ -5,7 +5,7 @@ import { STARTS } from '../model/sandbox/setup.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import { copyLink } from '../panels/filesPanel.ts';
 import { legend } from '../panels/legend.ts';
-import type { Speak } from '../texts/spoken.ts';
+import type { Localize } from '../texts/spoken.ts';
 import { text } from '../texts/text.ts';
 import { clearAlert, showAlert } from '../ui/alert.ts';
 import { button, element, find } from '../ui/dom.ts';
@@ -76,7 +76,7 @@ export class SandboxPage {
   private wanted: number | null = null;
   private isAddressStale = false;
 
-  constructor(speak: Promise<Speak>) {
+  constructor(speak: Promise<Localize>) {
     this.forecaster = new Forecaster(speak, this.scene.narrator);
     this.client = new SandboxClient(speak);
     this.report = new ReportPanel({

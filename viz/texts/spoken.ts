@@ -6,12 +6,12 @@ import type { Sentence } from '../../engine/core/said.ts';
 import { type PhraseTable, type Wording, inWords } from '../../sim/text/phrase.ts';
 import type { Language } from './language.ts';
 
-export type Speak = (said: Wording) => string;
+export type Localize = (said: Wording) => string;
 
 /** Renders a message in English, including a message that arrived as plain data from a file or a worker. */
-export const inEnglish: Speak = (said) => inWords(said);
+export const inEnglish: Localize = (said) => inWords(said);
 
-export const speaker = async (language: Language): Promise<Speak> => {
+export const speaker = async (language: Language): Promise<Localize> => {
   if (language !== 'ko') return inEnglish;
   const table: PhraseTable = (await import('../../scenarios/locale/ko/index.ts')).korean;
   // A plain string from a fixed set, such as a fault's name, is its own translation key.
@@ -19,5 +19,5 @@ export const speaker = async (language: Language): Promise<Speak> => {
 };
 
 /** Returns an error's text, localised if the error carries a structured message. */
-export const errorText = (error: unknown, speak: Speak): string =>
-  speak(error instanceof Error ? ('said' in error ? (error.said as Sentence) : error.message) : String(error));
+export const errorText = (error: unknown, localize: Localize): string =>
+  localize(error instanceof Error ? ('said' in error ? (error.said as Sentence) : error.message) : String(error));

@@ -119,7 +119,7 @@ const turns = new MessageChannel();
 const say = (answer: Answer, given: Transferable[] = []): void => postMessage(answer, { transfer: given });
 
 const fail = (id: number, error: unknown): void =>
-  void speaker(language).then((speak) => say({ id, kind: 'failure', message: errorText(error, speak) }));
+  void speaker(language).then((localize) => say({ id, kind: 'failure', message: errorText(error, localize) }));
 
 const wake = (): void => {
   if (isAwake) return;

@@ -2,7 +2,7 @@
  * The cluster's availability table as text: a line for each deployment and order, a column for each number of failures.
  */
 import type { ClusterRow } from '../../catalog/quorum/clusterTable.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, table } from '../../node/io/tables.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { seedsText } from './quorumText.ts';
@@ -34,7 +34,7 @@ export const clusterText = (style: Style, rows: readonly ClusterRow[], quiet: bo
         .slice(0, DIFFERENCES_SHOWN)
         .map(({ seed, what }) =>
           red(
-            translate`${row.primaries} primaries, ${row.replicas} replicas each, ${row.failed} failed ${worded(undefined, row.order)}, full coverage ${yesOrNo(row.fullCoverage)}, seed ${seed}: ${what}`,
+            translate`${row.primaries} primaries, ${row.replicas} replicas each, ${row.failed} failed ${localize(undefined, row.order)}, full coverage ${yesOrNo(row.fullCoverage)}, seed ${seed}: ${what}`,
           ),
         ),
     ),
@@ -63,7 +63,7 @@ const grid = (style: Style, rows: readonly ClusterRow[]): string => {
         String(first.primaries),
         String(first.replicas),
         yesOrNo(first.fullCoverage),
-        worded(undefined, first.order),
+        localize(undefined, first.order),
         ...texts,
       ];
     }),

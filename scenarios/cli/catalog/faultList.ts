@@ -1,7 +1,7 @@
 /** `faultline list --faults`: lists every fault and action that a plan can use, with its parameters. */
 import { KINDS, type KindRow } from '../../../sim/fault/kinds.ts';
 import { type Parameter, describeParameter } from '../../../sim/schema/parameters.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, styleFor, wrap } from '../../node/io/tables.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 
@@ -34,14 +34,14 @@ const textOf = (style: Style, { name, says, isOver, needsTarget, parameters, tak
     ...(isOver === null ? [translate`lasts for forMs, or until the recovery phase`] : []),
   ];
   const meaning = ([parameter, row]: readonly [string, Parameter]): string => {
-    const [what, means] = [describeParameter(row), worded(undefined, row.says)];
+    const [what, means] = [describeParameter(row), localize(undefined, row.says)];
     return parameters.includes(parameter)
       ? translate`with.${parameter} (${what}): ${means}`
       : translate`with.${parameter} (optional, ${what}): ${means}`;
   };
   return [
     `${style.colours.bold(name)}${asks.length === 0 ? '' : style.colours.dim(`  ${asks.join('; ')}`)}`,
-    indent(wrap(style, worded(undefined, says), 2)),
+    indent(wrap(style, localize(undefined, says), 2)),
     ...Object.entries(takes).map((taken) => indent(indent(wrap(style, meaning(taken), 4)))),
   ].join('\n');
 };

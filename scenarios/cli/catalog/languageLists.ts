@@ -1,7 +1,7 @@
 /** `faultline list --targets` and `--checks`: the names that a scenario can use, each with what it means. */
 import { CHECKS } from '../../../sim/verify/checkRows.ts';
 import { TARGETS } from '../../../sim/fault/targetRows.ts';
-import { worded } from '../../node/io/language.ts';
+import { localize } from '../../node/io/language.ts';
 import { styleFor, table } from '../../node/io/tables.ts';
 
 interface Row {
@@ -10,7 +10,11 @@ interface Row {
   readonly of: string;
 }
 
-const cellsOf = ({ name, says, of }: Row): readonly string[] => [name, worded(undefined, of), worded(undefined, says)];
+const cellsOf = ({ name, says, of }: Row): readonly string[] => [
+  name,
+  localize(undefined, of),
+  localize(undefined, says),
+];
 
 export const targetList = (json: boolean): string =>
   json

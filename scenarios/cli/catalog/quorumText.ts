@@ -3,7 +3,7 @@
  */
 import { PREMISES } from '../../catalog/quorum/cells.ts';
 import type { QuorumReport, QuorumRow } from '../../catalog/quorum/table.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
@@ -41,11 +41,11 @@ export const quorumText = (style: Style, report: QuorumReport, quiet: boolean): 
     '',
     bold(translate`Facts about the quorum that are often misunderstood`),
     ...report.misreadings.map(({ text, verdict: shown }) =>
-      indent(wrap(style, `${mark(style, shown)}  ${worded(undefined, text)}`, 2)),
+      indent(wrap(style, `${mark(style, shown)}  ${localize(undefined, text)}`, 2)),
     ),
     '',
     bold(translate`Assumptions`),
-    ...PREMISES.map((premise) => indent(wrap(style, `- ${worded(undefined, premise)}`, 2))),
+    ...PREMISES.map((premise) => indent(wrap(style, `- ${localize(undefined, premise)}`, 2))),
     '',
     ...differing.flatMap((row) =>
       row.differs
@@ -115,6 +115,6 @@ const documentTable = (style: Style, report: QuorumReport): string =>
         ? style.colours.green(translate`right`)
         : row.verdict === 'wrong'
           ? style.colours.red(translate`wrong`)
-          : worded(undefined, row.verdict),
+          : localize(undefined, row.verdict),
     ]),
   );

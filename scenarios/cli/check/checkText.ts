@@ -6,7 +6,7 @@ import { binaryNote } from '../output/runTables.ts';
 import { type CheckTopic, summaryTexts } from '../../check/summary/checkOutcome.ts';
 import { shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
-import { inTheirWords, translate, worded } from '../../node/io/language.ts';
+import { inTheirWords, localize, translate } from '../../node/io/language.ts';
 import { type Style, fitted, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import { countsText, faultsText } from './faultsText.ts';
 import { findingText, findingsText } from './findingsText.ts';
@@ -66,7 +66,7 @@ const partsOf = (style: Style, result: Printed, detail: Detail): readonly string
   const { report, findings, show } = result;
   const { faults, unserved } = report;
   const opening = result.opening
-    .map(({ tone, phrase }) => toned(style, tone, fitted(style, worded(phrase), 2)))
+    .map(({ tone, phrase }) => toned(style, tone, fitted(style, localize(phrase), 2)))
     .join('\n');
   const reasons = reasonLines(style, result);
   const lastLines = [...totalLines(result), ...reasons].join('\n');
@@ -105,7 +105,7 @@ const partsOf = (style: Style, result: Printed, detail: Detail): readonly string
 
 const inherentText = (style: Style, { inherent = [] }: CheckReport): string =>
   inherent
-    .map(({ phrase, faults }) => `${worded(phrase)} (${worded(listed(faults))})`)
+    .map(({ phrase, faults }) => `${localize(phrase)} (${localize(listed(faults))})`)
     .map((harm) => wrap(style, translate`Inherent here: ${harm}.`, 2))
     .join('\n');
 
@@ -116,7 +116,7 @@ const BEYOND_TABLE: readonly CheckTopic[] = ['applications', 'size'];
 const summaryText = (style: Style, { outcome }: CheckReport, isWanted: (topic: CheckTopic) => boolean): string =>
   outcome.summary
     .filter(({ topic }) => isWanted(topic))
-    .map(({ tone, phrase }) => toned(style, tone, wrap(style, worded(phrase), 2)))
+    .map(({ tone, phrase }) => toned(style, tone, wrap(style, localize(phrase), 2)))
     .join('\n');
 
 const oneFinding = (style: Style, { findings, report, locate }: Printed, id: string): string => {
@@ -158,12 +158,12 @@ const reasonLines = (style: Style, { report: { faults }, required }: Printed): r
   ...(required === null
     ? []
     : [
-        toned(style, required.ok ? 'good' : 'bad', worded(required.phrase)),
-        ...required.reasons.map(({ phrase }) => indent(wrap(style, worded(phrase), 2))),
+        toned(style, required.ok ? 'good' : 'bad', localize(required.phrase)),
+        ...required.reasons.map(({ phrase }) => indent(wrap(style, localize(phrase), 2))),
       ]),
   ...faults.flatMap((row) =>
     row.problems.map(
-      (problem, index) => translate`PROBLEM  ${row.cell}: ${worded(row.problemPhrases?.[index], problem)}`,
+      (problem, index) => translate`PROBLEM  ${row.cell}: ${localize(row.problemPhrases?.[index], problem)}`,
     ),
   ),
 ];

@@ -12,7 +12,7 @@ import {
 } from '../../check/rowLabels.ts';
 import { variedName } from '../../check/variants.ts';
 import { type CheckReport, type CheckRow, runsIn } from '../../check/table.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { harmPhrases } from '../../../sim/outcome/appFigures.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
@@ -28,11 +28,12 @@ export const verdictText = (colours: Colours, row: Pick<CheckRow, 'verdict' | 'o
     'needs a hand': colours.yellow,
     'loses data': colours.red,
   };
-  return paint[verdict](worded(verdictLabel(verdict)));
+  return paint[verdict](localize(verdictLabel(verdict)));
 };
 
-export const lossText = ({ outcome }: Pick<CheckRow, 'outcome'>): string => worded(lossLabel(outcome.data));
-export const downtimeText = ({ outcome }: Pick<CheckRow, 'outcome'>): string => worded(downtimeLabel(outcome.downtime));
+export const lossText = ({ outcome }: Pick<CheckRow, 'outcome'>): string => localize(lossLabel(outcome.data));
+export const downtimeText = ({ outcome }: Pick<CheckRow, 'outcome'>): string =>
+  localize(downtimeLabel(outcome.downtime));
 
 /** Formats the number of faults for each verdict, such as `48 faults: available 40, recovers 4, …`. */
 export const countsText = (rows: readonly CheckRow[]): string =>
@@ -40,7 +41,7 @@ export const countsText = (rows: readonly CheckRow[]): string =>
     const count = rows.filter((row) => shownVerdict(row) === verdict).length;
     return count === 0 && (verdict === 'not measured' || verdict === 'down meanwhile')
       ? []
-      : [`${worded(verdictLabel(verdict))} ${count}`];
+      : [`${localize(verdictLabel(verdict))} ${count}`];
   }).join(', ')}`;
 
 /**
@@ -92,7 +93,7 @@ const section = (style: Style, title: string, rows: readonly CheckRow[], order: 
       `${row.recovered}/${row.runs}`,
       lossText(row),
       downtimeText(row),
-      worded(redundancyLabel(row.outcome.redundancy)),
+      localize(redundancyLabel(row.outcome.redundancy)),
       ...(hasApps ? appTexts(row) : []),
       String(row.seed),
     ]);
@@ -124,7 +125,7 @@ const section = (style: Style, title: string, rows: readonly CheckRow[], order: 
 /** Returns a line with the effects on the application that the table has no column for, if there are any. */
 const harmLines = (style: Style, { cell, app }: CheckRow): readonly string[] => {
   const harms = harmPhrases({ ...app?.harms, duplicates: 0 });
-  return harms.length === 0 ? [] : [indent(wrap(style, `${cell}: ${worded(allOf(harms, 'list'))}`, 2))];
+  return harms.length === 0 ? [] : [indent(wrap(style, `${cell}: ${localize(allOf(harms, 'list'))}`, 2))];
 };
 
 const appTexts = ({ app }: Pick<CheckRow, 'app'>): readonly string[] => {
@@ -132,7 +133,7 @@ const appTexts = ({ app }: Pick<CheckRow, 'app'>): readonly string[] => {
   const { downtime, lostShare, harms = {} } = app;
   const { duplicates = 0 } = harms;
   return [
-    worded(downtimeLabel(downtime)),
+    localize(downtimeLabel(downtime)),
     lostShare.max === 0 ? NOTHING : translate`${(lostShare.max * PER_CENT).toFixed(2)} %`,
     duplicates === null ? translate`not measured` : duplicates === 0 ? NOTHING : String(duplicates),
   ];
@@ -156,7 +157,7 @@ const isHarmless = (row: CheckRow): boolean => {
 const faultText = (fault: string): string =>
   fault
     .split(' + ')
-    .map((one) => worded(undefined, one))
+    .map((one) => localize(undefined, one))
     .join(' + ');
 
 const signs = (rows: readonly CheckRow[]): readonly string[] => [

@@ -1,7 +1,7 @@
 /** Formats findings for the terminal, each with its severity, its evidence, and its fix as a diff. */
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
 import { type FixWords, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
-import { inTheirWords, translate, worded } from '../../node/io/language.ts';
+import { inTheirWords, localize, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
 import type { Location } from '../ci/locations.ts';
 import { listed } from '../../../sim/text/wording.ts';
@@ -16,7 +16,7 @@ export const findingsText = (style: Style, findings: readonly Finding[], locate:
 export const unwrittenLines = (findings: readonly Finding[]): readonly string[] =>
   findings.flatMap(({ id, mend, phrases = {} }) =>
     mend?.decision?.kind === 'rejected'
-      ? [translate`The fix for ${id} is rejected, because ${worded(mend.decision.phrase)}`]
+      ? [translate`The fix for ${id} is rejected, because ${localize(mend.decision.phrase)}`]
       : mend?.isManual === true
         ? [translate`The fix for ${id} must be made by hand: ${inTheirWords(mend.instruction ?? mend.change, phrases)}`]
         : [],
@@ -47,7 +47,7 @@ export const findingText = (style: Style, finding: Finding, locate: Locate): str
       words(says),
       translate`Location: ${placesText(locate(finding))}`,
       translate`Evidence: ${words(proof.failure)}, seed ${proof.seed}: ${words(proof.evidence)} (${proof.bad} of ${proof.runs} {4|run|runs})`,
-      ...(finding.covers === undefined ? [] : [translate`Faults: ${worded(listed(finding.covers, FAULTS_MAX))}`]),
+      ...(finding.covers === undefined ? [] : [translate`Faults: ${localize(listed(finding.covers, FAULTS_MAX))}`]),
     ].map((line) => indented(style, line, 4)),
     fixText(style, fixWords(finding), 4),
     ...diff.map((line) => `      ${diffLine(colours, line)}`.trimEnd()),
@@ -57,15 +57,15 @@ export const findingText = (style: Style, finding: Finding, locate: Locate): str
 /** Formats the paragraphs and numbered steps of a fix, indented by `columns` spaces. */
 export const fixText = (style: Style, { paragraphs, steps }: FixWords, columns: number): string =>
   [
-    ...paragraphs.map((paragraph) => indented(style, worded(paragraph), columns)),
-    ...steps.map((step, index) => indented(style, `${index + 1}. ${worded(step)}`, columns + 2, 3)),
+    ...paragraphs.map((paragraph) => indented(style, localize(paragraph), columns)),
+    ...steps.map((step, index) => indented(style, `${index + 1}. ${localize(step)}`, columns + 2, 3)),
   ].join('\n');
 
 const indented = (style: Style, text: string, columns: number, hanging = 2): string =>
   wrap({ ...style, width: style.width - columns + 2 }, text, hanging).replace(/^/gm, ' '.repeat(columns));
 
 export const severityText = ({ red, yellow, dim }: Colours, severity: FindingSeverity): string =>
-  ({ critical: red, high: red, medium: yellow, low: dim })[severity](worded(severityLabel(severity)));
+  ({ critical: red, high: red, medium: yellow, low: dim })[severity](localize(severityLabel(severity)));
 
 const diffLine = ({ red, green, dim }: Colours, line: string): string => {
   // Replace control characters: the user's file may contain escape sequences that a terminal would interpret.

@@ -2,7 +2,7 @@
 import { rolloutWords, worseWords, isUsable } from '../../check/findings/fixWords.ts';
 import { NOTHING, SHOWN_VERDICTS, shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckRow } from '../../check/table.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, table, toned, wrap } from '../../node/io/tables.ts';
 import type { Printed } from '../ci/printed.ts';
 import { countsText, downtimeText, lossText, verdictText } from './faultsText.ts';
@@ -14,7 +14,7 @@ type Fixed = NonNullable<Printed['fixed']>;
 export const fixedText = (style: Style, result: Printed): string => {
   const { fixed, written, requirementSearch } = result;
   const line = (text: string): string => indent(wrap(style, text, 2));
-  const remaining = (requirementSearch?.remaining ?? []).map(({ phrase }) => line(worded(phrase)));
+  const remaining = (requirementSearch?.remaining ?? []).map(({ phrase }) => line(localize(phrase)));
   if (fixed === null)
     return remaining.length === 0
       ? ''
@@ -25,16 +25,16 @@ export const fixedText = (style: Style, result: Printed): string => {
     ...appliedText(style, result, fixed),
     ...report.outcome.summary
       .filter(({ topic }) => topic === 'coverage')
-      .map(({ phrase }) => toned(style, 'warning', line(worded(phrase)))),
+      .map(({ phrase }) => toned(style, 'warning', line(localize(phrase)))),
     ...changesText(style, result, fixed),
     ...worseWords(worse, report.faults.length).map((words) =>
-      toned(style, worse.length === 0 ? 'neutral' : 'warning', line(worded(words))),
+      toned(style, worse.length === 0 ? 'neutral' : 'warning', line(localize(words))),
     ),
     ...(required === null
       ? []
       : [
-          toned(style, required.ok ? 'good' : 'bad', line(translate`With the fixes: ${worded(required.phrase)}`)),
-          ...required.reasons.map(({ phrase }) => indent(line(worded(phrase)))),
+          toned(style, required.ok ? 'good' : 'bad', line(translate`With the fixes: ${localize(required.phrase)}`)),
+          ...required.reasons.map(({ phrase }) => indent(line(localize(phrase)))),
           ...remaining.map((text) => indent(text)),
         ]),
   ].join('\n');
@@ -90,7 +90,7 @@ const appliedText = (
   const others = findings.filter(({ id, mend }) => isUsable(mend) && !mend.isManual && !included.includes(id));
   const lines = [
     ...(included.length === 0 ? [] : [translate`Included: ${included.join(', ')}`]),
-    ...(requirementSearch?.added ?? []).map(({ phrase }) => translate`Added for the requirements: ${worded(phrase)}`),
+    ...(requirementSearch?.added ?? []).map(({ phrase }) => translate`Added for the requirements: ${localize(phrase)}`),
     ...(others.length === 0
       ? []
       : [

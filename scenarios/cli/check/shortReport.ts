@@ -10,7 +10,7 @@ import { type Finding, inReadingOrder } from '../../check/findings/finding.ts';
 import { cautionWords, decisionWords, instructionWords, isUsable } from '../../check/findings/fixWords.ts';
 import { rankedRows } from '../../check/summary/harms.ts';
 import { type CheckReport, shownNameOf } from '../../check/table.ts';
-import { inTheirWords, translate, worded } from '../../node/io/language.ts';
+import { inTheirWords, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
 import type { Printed } from '../ci/printed.ts';
 import { faultsText } from './faultsText.ts';
@@ -35,7 +35,7 @@ export const shortReport = (given: Style, result: Printed, more: readonly string
   const before = [
     opening
       .filter(({ topic }) => topic !== 'loss' && topic !== 'downtime')
-      .map(({ tone, phrase }) => toned(style, tone, wrap(style, worded(phrase), 2)))
+      .map(({ tone, phrase }) => toned(style, tone, wrap(style, localize(phrase), 2)))
       .join('\n'),
     ...(hasApps ? faultsText(given, report, false) : [shortTable(style, report, topology)]),
   ];
@@ -69,7 +69,7 @@ const findingText = (style: Style, finding: Finding, { locate, findings }: Print
   const places = placesText(locate(finding), PLACES_MAX);
   const reason = finding.first === undefined ? decisionWords(finding) : null;
   const same = inReadingOrder(findings).find((other) => mend !== null && other.mend?.change === mend.change) ?? finding;
-  const own = [worded(instructionWords(finding)), ...(reason === null ? [] : [worded(reason)])].join(' ');
+  const own = [localize(instructionWords(finding)), ...(reason === null ? [] : [localize(reason)])].join(' ');
   const fix = same === finding ? own : translate`the same as for ${same.id}`;
   const title = isUsable(mend)
     ? translate`fix: ${fix}`
@@ -89,7 +89,7 @@ const cautionLines = (style: Style, findings: readonly Finding[]): readonly stri
   const usable = findings.filter(({ mend }) => isUsable(mend));
   const cautions = usable.flatMap(({ id, mend }) => {
     const caution = cautionWords(mend?.rollout);
-    return caution === null ? [] : [{ id, text: worded(caution) }];
+    return caution === null ? [] : [{ id, text: localize(caution) }];
   });
   return groupBy(cautions, ({ text }) => text).map((same) => {
     const ids = same.map(({ id }) => id);

@@ -3,7 +3,7 @@ import stringWidth from 'string-width';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type HarmWords, bySubject, faultLines, closingWords, withoutLine } from '../../check/summary/faultLines.ts';
 import { type CheckReport, runsIn } from '../../check/table.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, table, wrap } from '../../node/io/tables.ts';
 
 /** The maximum number of rows in the table. Further faults are only counted. */
@@ -21,7 +21,7 @@ export const shortTable = (style: Style, report: CheckReport, topology: Topology
   const rest = [
     translate`${faults.length} {0|fault|faults} in ${runsIn(faults)} {1|run|runs}.`,
     ...(unshown === 0 ? [] : [translate`--verbose shows ${unshown} more that do harm.`]),
-    ...closing.map((sentence) => worded(sentence)),
+    ...closing.map((sentence) => localize(sentence)),
   ].join(' ');
   return [harmTable(style, report, topology), indent(wrap(style, rest, 0))].filter((part) => part !== '').join('\n');
 };
@@ -29,9 +29,9 @@ export const shortTable = (style: Style, report: CheckReport, topology: Topology
 /** Formats the table of harmful faults, the likely ones first. Returns '' if no fault is harmful. */
 export const harmTable = (style: Style, report: CheckReport, topology: Topology): string => {
   const [head, ...body] = bySubject(faultLines(report, topology).slice(0, ROWS_MAX)).flatMap((own) => [
-    [worded(own[0].subject), '', ''],
+    [localize(own[0].subject), '', ''],
     ...own.map(({ events, marks, lost, fail }) => [
-      [`- ${worded(events)}`, ...marks.map((mark) => `(${worded(mark)})`)].join(' '),
+      [`- ${localize(events)}`, ...marks.map((mark) => `(${localize(mark)})`)].join(' '),
       harmText(style, lost),
       harmText(style, fail),
     ]),
@@ -42,4 +42,4 @@ export const harmTable = (style: Style, report: CheckReport, topology: Topology)
 };
 
 const harmText = ({ colours }: Style, { words, tone }: HarmWords): string =>
-  tone === 'neutral' ? worded(words) : colours[tone === 'bad' ? 'red' : 'yellow'](worded(words));
+  tone === 'neutral' ? localize(words) : colours[tone === 'bad' ? 'red' : 'yellow'](localize(words));

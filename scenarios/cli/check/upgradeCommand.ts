@@ -16,7 +16,7 @@ import type { CheckFlags, CheckOptions } from '../options/checkOptions.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';
 import { showRun } from './checkShow.ts';
 import { downtimeText, lossText, verdictText } from './faultsText.ts';
-import { inTheirWords, translate, worded } from '../../node/io/language.ts';
+import { inTheirWords, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, styleFor, table, wrap } from '../../node/io/tables.ts';
 import { versionNamed } from '../options/versionFlag.ts';
 import { Runs } from '../../check/runs.ts';
@@ -121,7 +121,7 @@ const upgradeText = (
   return [
     colours.bold(translate`${name}, upgraded to ${to}`),
     ...upgradeGist(rows, to, topology).map((sentence) =>
-      wrap(style, worded(typeof sentence === 'string' ? undefined : sentence, String(sentence))),
+      wrap(style, localize(typeof sentence === 'string' ? undefined : sentence, String(sentence))),
     ),
     ...warnings.map((warning) => indent(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2))),
     '',
@@ -135,13 +135,13 @@ const upgradeText = (
         downtimeText(row),
         row.leftBehind.length === 0 ? '-' : colours.red(row.leftBehind.join(', ')),
         String(row.seed),
-        worded(row.phrase),
+        localize(row.phrase),
       ]),
     ),
     ...(worst === undefined ? [] : ['', colours.bold(translate`Details of the worst run`), `  ${replay(worst)}`]),
     ...rows.flatMap((row) =>
       row.problems.map(
-        (problem, index) => translate`PROBLEM  ${row.name}: ${worded(row.problemPhrases?.[index], problem)}`,
+        (problem, index) => translate`PROBLEM  ${row.name}: ${localize(row.problemPhrases?.[index], problem)}`,
       ),
     ),
   ].join('\n');

@@ -4,7 +4,7 @@ import { PER_CENT } from '../../../engine/core/units.ts';
 import type { Statement } from '../../../sim/results/outcome.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';
-import { shown, translate, worded } from '../../node/io/language.ts';
+import { localize, shown, translate } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
 import type { Comparison } from '../documents/baselineDocument.ts';
 import type { Gate } from './gate.ts';
@@ -41,7 +41,7 @@ export const gateText = (style: Style, gate: Gate): string => {
       ? []
       : [
           toned(style, tone, title),
-          ...all.slice(0, CHANGES_MAX).map(({ phrase }) => indent(line(worded(phrase)))),
+          ...all.slice(0, CHANGES_MAX).map(({ phrase }) => indent(line(localize(phrase)))),
           ...(all.length > CHANGES_MAX
             ? [indent(translate`and ${all.length - CHANGES_MAX} more, which --json lists`)]
             : []),
@@ -50,19 +50,19 @@ export const gateText = (style: Style, gate: Gate): string => {
     ...findings.flatMap(({ finding: { id }, accepted }) =>
       accepted === null ? [] : [line(translate`Accepted: ${id}: ${accepted}`)],
     ),
-    ...unused.map(({ phrase }) => toned(style, 'warning', line(`! ${worded(phrase)}`))),
+    ...unused.map(({ phrase }) => toned(style, 'warning', line(`! ${localize(phrase)}`))),
     ...(comparison === null
       ? []
       : [
-          line(worded(comparedSentence(comparison))),
-          ...comparison.gaps.map(({ phrase }) => toned(style, 'warning', indent(line(worded(phrase))))),
-          ...(gate.isUnmetAsBefore ? [indent(line(worded(UNMET_AS_BEFORE)))] : []),
+          line(localize(comparedSentence(comparison))),
+          ...comparison.gaps.map(({ phrase }) => toned(style, 'warning', indent(line(localize(phrase))))),
+          ...(gate.isUnmetAsBefore ? [indent(line(localize(UNMET_AS_BEFORE)))] : []),
           ...changes(translate`Improvements. This change:`, 'good', comparison.improvements),
           ...changes(translate`Regressions. This change:`, 'bad', comparison.regressions),
         ]),
     ...(comparison === null && failOn === null
       ? []
-      : [toned(style, gate.ok ? 'good' : 'bad', line(worded(verdictSentence(gate))))]),
+      : [toned(style, gate.ok ? 'good' : 'bad', line(localize(verdictSentence(gate))))]),
     ...(findings.some(({ fails }) => fails)
       ? [indent(line(translate`Fix each finding, or list it with a reason under accept.findings in faultline.yaml.`))]
       : []),

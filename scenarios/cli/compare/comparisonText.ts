@@ -1,5 +1,5 @@
 /** Formats a comparison of environments: metrics side by side, verdicts, event orders and the differences. */
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { rounded } from './comparison.ts';
 import type { Comparison, FigureRow, Spread } from '../documents/compareDocument.ts';
@@ -42,7 +42,7 @@ const figuresText = (style: Style, { figures, worlds, tolerance }: Comparison): 
       style,
       ['metric', ...worlds, 'difference', 'rank', 'resolution'],
       figures.map((row) => [
-        `${worded(undefined, row.name)}, ${worded(undefined, row.unit)}`,
+        `${localize(undefined, row.name)}, ${localize(undefined, row.unit)}`,
         ...worlds.map((world) => spreadText(row.spreads[world] ?? null)),
         list(row, (world) => String(row.differences[world] ?? '-') + (row.differs ? ' !' : '')),
         list(row, (world) => (row.ranks[world] === undefined ? '-' : `${row.ranks[world]} %`)),
@@ -73,7 +73,7 @@ const verdictsText = (style: Style, { verdicts, worlds }: Comparison): string =>
       ...worlds.map(
         (world) =>
           Object.entries(counts[world] ?? {})
-            .map(([verdict, count]) => `${worded({ code: `verdict.${verdict}`, values: {} })} ${count}`)
+            .map(([verdict, count]) => `${localize({ code: `verdict.${verdict}`, values: {} })} ${count}`)
             .join(', ') || '-',
       ),
     ]),
@@ -85,7 +85,7 @@ const ordersText = (style: Style, { orders, worlds }: Comparison): string =>
     : [
         indent(translate`most common order of events`),
         ...orders.flatMap(({ part, orders: byWorld }) => [
-          indent(`  ${worded(undefined, part)}`),
+          indent(`  ${localize(undefined, part)}`),
           ...worlds.map((world) => indent(indent(wrap(style, `  ${world}: ${byWorld[world]?.join(', ') ?? ''}`, 6)))),
         ]),
       ].join('\n');

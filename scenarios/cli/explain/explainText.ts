@@ -24,7 +24,7 @@ import { opensWithMessages, shownMessages } from '../../../sim/logs/messages/sho
 import type { LogReport } from '../../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../../sim/logs/logTime.ts';
 import type { Place } from '../../../sim/logs/read/givenSettings.ts';
-import { shown, translate, worded } from '../../node/io/language.ts';
+import { localize, shown, translate } from '../../node/io/language.ts';
 import { type Style, wrap } from '../../node/io/tables.ts';
 import { padded } from './timelineText.ts';
 
@@ -127,20 +127,20 @@ const incidentText = (layout: Layout, incident: Incident): readonly string[] => 
   const { style, size, headline, messages } = layout;
   const elsewhere = [...headline, ...messages.slice(0, size.messages).map(({ next }) => next)];
   const rows = incidentLines(incident).flatMap(({ title, statements }): readonly Row[] => {
-    const label = style.colours.bold(worded(title));
+    const label = style.colours.bold(localize(title));
     if (size === WHOLE)
       return statements.map((one, index) => [
         index === 0 ? label : '',
-        worded(assumingPhrase(one, false)),
+        localize(assumingPhrase(one, false)),
         one.basis === 'advice' ? [] : one.lines,
       ]);
     const texts = statements
       .filter((one) => !elsewhere.some(({ text }) => text.includes(one.text)))
-      .map((one) => worded(assumingPhrase(one, true)));
+      .map((one) => localize(assumingPhrase(one, true)));
     return texts.length === 0 ? [] : [[label, [...new Set(texts)].slice(0, SENTENCES_MAX).join(' '), []]];
   });
   const events = eventsOf(incident, size.events).map(
-    (one) => [one.event?.atMs ?? 0, worded(eventPhrase(one)), one.lines] as const,
+    (one) => [one.event?.atMs ?? 0, localize(eventPhrase(one)), one.lines] as const,
   );
   return [
     byDay(layout, events),
@@ -167,7 +167,7 @@ const messageText = (layout: Layout, message: LoggedMessage, previous: LoggedMes
   const labels = { meaning: translate`Meaning`, causes: translate`Usual causes`, next: translate`Next step` };
   const rows = (['meaning', 'causes', 'next'] as const).map((part): Row => {
     const isRepeated = previous?.[part].text === message[part].text;
-    return [labels[part], isRepeated ? translate`As above.` : worded(message[part].phrase), []];
+    return [labels[part], isRepeated ? translate`As above.` : localize(message[part].phrase), []];
   });
   const title = wrapAnsi(`${style.colours.dim(place)}${GAP}${style.colours.bold(words)}`, style.width, { hard: true });
   return `${title}\n${tableText(layout, rows, Math.max(...rows.map(([label]) => stringWidth(label))), GAP)}`;
@@ -187,7 +187,7 @@ const messagesText = (layout: Layout): string => {
 const headingText = ({ style, folder }: Layout, { phrase, lines }: CitedStatement): string => {
   const evidence =
     lines.length === 0 ? '' : ` ${style.colours.dim(`[${shown(citationsText(lines.slice(0, 1), folder))}]`)}`;
-  return linesOf(style, style.colours.bold(worded(phrase)) + evidence, style.width).join('\n');
+  return linesOf(style, style.colours.bold(localize(phrase)) + evidence, style.width).join('\n');
 };
 
 const textIn = (layout: Layout, report: LogReport, [gravest, ...others]: readonly Incident[]): string => {
@@ -197,8 +197,8 @@ const textIn = (layout: Layout, report: LogReport, [gravest, ...others]: readonl
   const briefs = others
     .slice(0, size.rows)
     .sort((left, right) => left.fromMs - right.fromMs)
-    .map((one) => [one.fromMs, worded(one.summary.phrase), one.summary.lines] as const);
-  const lines = unexplained.slice(0, size.rows).map((one): Row => ['', worded(unexplainedPhrase(one)), [one]]);
+    .map((one) => [one.fromMs, localize(one.summary.phrase), one.summary.lines] as const);
+  const lines = unexplained.slice(0, size.rows).map((one): Row => ['', localize(unexplainedPhrase(one)), [one]]);
   return [
     isFirst ? messages : '',
     layout.headline.map((one) => headingText(layout, one)).join('\n'),
@@ -234,6 +234,6 @@ export const reportText = (given: Style, report: LogReport, isVerbose: boolean):
 
 /** Formats the paragraph on the limits of the analysis, with the sentences in `more` appended. */
 export const limitsText = (style: Style, report: LogReport, more: readonly string[]): string =>
-  linesOf(style, [...limitPhrases(report).map((one) => worded(one)), ...more].join(' '), narrowed(style).width).join(
+  linesOf(style, [...limitPhrases(report).map((one) => localize(one)), ...more].join(' '), narrowed(style).width).join(
     '\n',
   );

@@ -6,7 +6,7 @@ import { rowPhrase, timelineLines } from '../../../sim/logs/incidentLines.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../../sim/logs/logTime.ts';
 import type { TimelineRow } from '../../../sim/logs/logTimeline.ts';
-import { shown, worded } from '../../node/io/language.ts';
+import { localize, shown } from '../../node/io/language.ts';
 import { type Style, toned } from '../../node/io/tables.ts';
 
 const TIME_WIDTH = 10;
@@ -41,7 +41,7 @@ const columnsText = (
       draw(
         clockText(line[0].atMs),
         names.map((name) =>
-          line.flatMap((row) => (row.node === name ? [toned(style, row.tone, worded(rowPhrase(row)))] : [])).join(),
+          line.flatMap((row) => (row.node === name ? [toned(style, row.tone, localize(rowPhrase(row)))] : [])).join(),
         ),
       ),
     ),
@@ -54,7 +54,7 @@ const listText = (style: Style, rows: readonly TimelineRow[]): readonly string[]
   return groupBy(rows, ({ atMs }) => dayText(atMs)).flatMap((ofDay) => [
     dayText(ofDay[0].atMs),
     ...ofDay.map((row) =>
-      [clockText(row.atMs), padded(shown(row.node), width), toned(style, row.tone, worded(rowPhrase(row)))].join(GAP),
+      [clockText(row.atMs), padded(shown(row.node), width), toned(style, row.tone, localize(rowPhrase(row)))].join(GAP),
     ),
   ]);
 };

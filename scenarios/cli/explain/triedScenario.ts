@@ -15,7 +15,7 @@ import { statement } from '../../../sim/results/outcome.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 import { readScenario } from '../../index.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { writeTextFile } from '../../node/io/outputs.ts';
 import { parseRunFlags } from '../options/options.ts';
 import { causeDetails, causesTable } from '../output/causesText.ts';
@@ -87,7 +87,7 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
     ...(faults.length === 0 ? [] : [translate`It cannot simulate ${allOf(faults, 'list')}.`]),
     ...(assumptions.length === 0 ? [] : [translate`The scenario assumes: ${allOf(assumptions, 'list')}.`]),
     translate`Settings that the scenario does not list have their defaults.`,
-    worded(result.phrase),
+    localize(result.phrase),
     ...(isReproduced
       ? [translate`That does not prove the fault: others can leave the same logs.`]
       : [translate`Correct the file, and run it. No experiments are made on a run that differs.`]),

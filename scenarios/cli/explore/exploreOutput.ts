@@ -5,7 +5,7 @@ import { exploreReport } from './exploreReport.ts';
 import type { ExploreReport } from '../documents/exploreDocument.ts';
 import type { Explored } from './exploreRun.ts';
 import { comparisonText, exploreText } from './exploreText.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import type { Outputs } from '../../node/io/outputs.ts';
 import { styleFor } from '../../node/io/tables.ts';
@@ -36,11 +36,14 @@ export const printExplored = async (
       );
       neverTrueText(runs, neverTrue).forEach(print);
       for (const { detail, detailPhrase, comparison, seed, replay } of failed) {
-        const what = [worded(detailPhrase, detail), ...(comparison === undefined ? [] : [comparisonText(comparison)])];
+        const what = [
+          localize(detailPhrase, detail),
+          ...(comparison === undefined ? [] : [comparisonText(comparison)]),
+        ];
         print(translate`${what.join('; ')}, seed ${seed}, reproduce: ${replay}`);
       }
       for (const { detail, detailPhrase } of alreadyInBase)
-        print(translate`already in the base: ${worded(detailPhrase, detail)}`);
+        print(translate`already in the base: ${localize(detailPhrase, detail)}`);
     }
   } else {
     const style = styleFor(process.stdout);

@@ -11,7 +11,7 @@ import { excuseText } from '../output/excuseText.ts';
 import type { ExploreReport, FailedRow, NotExercised, WorstRow } from '../documents/exploreDocument.ts';
 import type { Pace } from './exploreOutput.ts';
 import type { Explored } from './exploreRun.ts';
-import { isEnglish, markText, shown, translate, worded } from '../../node/io/language.ts';
+import { isEnglish, localize, markText, shown, translate } from '../../node/io/language.ts';
 import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { shrinkLine } from '../../node/io/replayLine.ts';
@@ -70,7 +70,7 @@ export const exploreText = (
     sometimesText(style, report),
     reachText(style, report, verbose),
     notExercisedText(style, report.notExercised, verbose),
-    ...unmodelledPhrases(report).map((message) => wrap(style, worded(message), 2)),
+    ...unmodelledPhrases(report).map((message) => wrap(style, localize(message), 2)),
     pace === null
       ? translate`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}`
       : translate`${seconds(report.virtualMs)} simulated, ${plural(report.events, 'event')}; ${plural(pace.runs, 'run')} in ${seconds(pace.wallMs)} (${((pace.runs * 1000) / Math.max(1, pace.wallMs)).toFixed(1)}/s)`,
@@ -109,8 +109,8 @@ const verdictText = (style: Style, report: ExploreReport): string => {
 
 export const comparisonText = ({ result, reason, reasonPhrase }: BaseComparison): string =>
   result === 'new'
-    ? translate`new: ${worded(reasonPhrase, reason)}`
-    : translate`not compared: ${worded(reasonPhrase, reason)}`;
+    ? translate`new: ${localize(reasonPhrase, reason)}`
+    : translate`not compared: ${localize(reasonPhrase, reason)}`;
 
 const runsText = (runs: number, seeds: readonly number[]): string => {
   const first = seeds.slice(0, SEEDS_SHOWN_MAX);
@@ -126,7 +126,7 @@ const listText = (style: Style, title: string, groups: ExploreReport['laterFailu
     : [
         style.colours.bold(title),
         ...groups.flatMap(({ detail, detailPhrase, count, seeds }) => [
-          indent(wrap(style, worded(detailPhrase, detail), 2)),
+          indent(wrap(style, localize(detailPhrase, detail), 2)),
           indent(indent(runsText(count, seeds))),
         ]),
       ].join('\n');
@@ -147,7 +147,7 @@ const failureText = (
     plural(row.clients, 'client'),
   ].join(', ');
   return [
-    colours.red(wrap(style, worded(row.detailPhrase, row.detail))),
+    colours.red(wrap(style, localize(row.detailPhrase, row.detail))),
     ...(comparison === undefined ? [] : [indent(wrap(style, comparisonText(comparison), 2))]),
     ...(comparison?.reason === NOT_IN_BASE.reason && alreadyInBase.some((known) => sameFailure(known, row))
       ? [indent(wrap(style, translate`The base fails in this way in other runs, so this may be the same bug.`, 2))]
@@ -176,7 +176,7 @@ const failureText = (
 const interestingText = (style: Style, { worst }: ExploreReport): string => {
   const titled = OBJECTIVES.flatMap((objective) => {
     const row = worst[objective];
-    return row === null ? [] : [{ title: worded(undefined, TITLES[objective]), row }];
+    return row === null ? [] : [{ title: localize(undefined, TITLES[objective]), row }];
   });
   const found = groupBy(titled, ({ row }) => `${row.seed} ${row.signature}`).map((same) => ({
     title: same.map(({ title }) => title).join(', '),
@@ -196,7 +196,7 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
               ? translate`not measured`
               : grouped(row.lost),
             downtimeText(row),
-            ...(hasCutOff ? [row.cutOffMs === undefined ? '' : worded(duration(row.cutOffMs))] : []),
+            ...(hasCutOff ? [row.cutOffMs === undefined ? '' : localize(duration(row.cutOffMs))] : []),
             String(row.entries),
             grouped(row.rarity),
           ]),
@@ -208,7 +208,7 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
 
 const downtimeText = ({ downtimeMs, caveats = [] }: WorstRow): string => {
   if (typeof downtimeMs !== 'number') return translate`not measured`;
-  const time = worded(duration(downtimeMs));
+  const time = localize(duration(downtimeMs));
   return caveats.includes('neverRecovered') ? translate`${time}; some clients never recovered` : time;
 };
 

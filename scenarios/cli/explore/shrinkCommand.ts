@@ -24,7 +24,7 @@ import { excusesIn } from '../options/deploymentFlags.ts';
 import { OUT_DEFAULT, parsePlanted } from '../options/exploreOptions.ts';
 import { type FailureFiles, writeFailure } from '../../node/runner/failureFiles.ts';
 import { loadInputs } from '../options/inputs.ts';
-import { isEnglish, targetText, translate, worded } from '../../node/io/language.ts';
+import { isEnglish, localize, targetText, translate } from '../../node/io/language.ts';
 import { parseCount, parseSeed } from '../options/options.ts';
 import { Outputs, checkOutputDirectory } from '../../node/io/outputs.ts';
 import { ownModules } from '../../node/runner/ownModules.ts';
@@ -122,7 +122,7 @@ const parseKept = (text: string): ShrinkPart => {
 };
 
 const stepText = ({ pass, runs, entries, processes, clients }: ShrinkStep): string =>
-  translate`run ${runs}: ${worded(undefined, pass)}: ${entries} {2|step|steps}, ${processes} {3|process|processes}, ${clients} {4|client|clients}`;
+  translate`run ${runs}: ${localize(undefined, pass)}: ${entries} {2|step|steps}, ${processes} {3|process|processes}, ${clients} {4|client|clients}`;
 
 const document = (
   { steps, ...result }: Shrunk,
@@ -166,7 +166,7 @@ const text = (
   return [
     style.colours.bold(`${scenario.name}  ${translate`seed ${seed}`}: ${check}`),
     ...(isEnglish() || detailPhrase === undefined ? [`  ${translate`pattern: ${cause}`}`] : []),
-    `  ${worded(detailPhrase, detail)}`,
+    `  ${localize(detailPhrase, detail)}`,
     '',
     entriesFound === scenario.plan.length
       ? translate`No smaller plan was found in ${runs} {0|run|runs}`

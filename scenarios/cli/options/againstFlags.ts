@@ -3,7 +3,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type Binaries, readBinaries } from '../../node/binary/binaries.ts';
 import { testedBinaries } from '../../node/binary/selfTest.ts';
-import { worded } from '../../node/io/language.ts';
+import { localize } from '../../node/io/language.ts';
 import type { OwnModules } from '../../node/runner/ownModules.ts';
 import type { BinaryFlags } from './binaryFlags.ts';
 
@@ -17,7 +17,9 @@ const asBase = (read: () => Binaries): Binaries => {
   try {
     return read();
   } catch (error) {
-    throw error instanceof ConfigError ? new ConfigError(worded(error.said).replace(/^--binary/, '--against')) : error;
+    throw error instanceof ConfigError
+      ? new ConfigError(localize(error.said).replace(/^--binary/, '--against'))
+      : error;
   }
 };
 

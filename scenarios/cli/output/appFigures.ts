@@ -1,12 +1,12 @@
 /** Formats application metrics as table rows. The columns are instances in a run report, or the values of `--vary`. */
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { grouped, seconds } from '../../node/io/tables.ts';
 import { type AppFigure, type AppValue, type Column, UNKNOWN, shownFigures } from '../../../sim/outcome/appFigures.ts';
 
 /** Returns a row for each metric worth showing: its title, then its value in each column. */
 export const figureRows = (columns: readonly Column[]): readonly (readonly string[])[] =>
   shownFigures(columns).map(({ figure, values }) => [
-    worded(figure.title),
+    localize(figure.title),
     ...values.map((value) => figureText(figure, value)),
   ]);
 

@@ -5,11 +5,11 @@ import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
 import type { Column } from '../../../sim/outcome/appFigures.ts';
 import { figureRows, sideBySide } from './appFigures.ts';
 import { appOutputText } from './appOutputText.ts';
-import { shown, translate, worded } from '../../node/io/language.ts';
+import { localize, shown, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 
 const downtimeText = (downtime: Measurement<Downtime>): string =>
-  downtime.measured ? worded(downtimePhrase(downtime.value)) : translate`not measured`;
+  downtime.measured ? localize(downtimePhrase(downtime.value)) : translate`not measured`;
 
 /** Returns a downtime row for each kind of work that the user declared, as with `--progress`. */
 const workRows = (apps: readonly AppReport[]): readonly (readonly string[])[] =>

@@ -6,7 +6,7 @@ import type { RunExplanation } from '../../../sim/results/explanation.ts';
 import { stepPhrases } from '../../../sim/story/stepWords.ts';
 import { whyOf } from '../../../sim/story/why.ts';
 import type { ClusterFailoverReport, FailoverReport, RunReport } from '../../../sim/report.ts';
-import { worded } from '../../node/io/language.ts';
+import { localize } from '../../node/io/language.ts';
 import { type Style, indent, seconds, wrap } from '../../node/io/tables.ts';
 
 const chainLines = (style: Style, { steps }: RunExplanation, chain: readonly number[]): readonly string[] =>
@@ -15,7 +15,7 @@ const chainLines = (style: Style, { steps }: RunExplanation, chain: readonly num
     .map((step) => {
       const { title, reason } = stepPhrases(step);
       return indent(
-        wrap({ ...style, width: style.width - 2 }, `${seconds(step.atMs)}  ${worded(title)} ${worded(reason)}`, 2),
+        wrap({ ...style, width: style.width - 2 }, `${seconds(step.atMs)}  ${localize(title)} ${localize(reason)}`, 2),
       );
     });
 

@@ -8,7 +8,7 @@ import { capitalised } from '../../../sim/why/causeWords.ts';
 import type { Causes, ChangeReport, Experiment, Observation } from '../../../sim/results/experiments.ts';
 import { worsened } from '../../../sim/why/observation.ts';
 import { lineCount } from '../../node/io/accountText.ts';
-import { shown, translate, worded } from '../../node/io/language.ts';
+import { localize, shown, translate } from '../../node/io/language.ts';
 import { type Style, grouped, indent, plural, table, wrap } from '../../node/io/tables.ts';
 
 /** The maximum number of ineffective fixes that the short report lists. */
@@ -21,7 +21,7 @@ const rowOf = (changes: readonly ChangeReport[], run: Observation, price: string
   changes
     .map(
       ({ label, text, places }) =>
-        `${worded(label, text).replaceAll('`', '')}${places.length === 0 ? '' : ` (${worded(listed(places, 1))})`}`,
+        `${localize(label, text).replaceAll('`', '')}${places.length === 0 ? '' : ` (${localize(listed(places, 1))})`}`,
     )
     .join(', ') || translate`as it ran`,
   run.acknowledged === 0
@@ -35,7 +35,7 @@ const rowOf = (changes: readonly ChangeReport[], run: Observation, price: string
       ? translate`unknown`
       : run.downtimeMs === 0
         ? translate`none`
-        : worded(duration(run.downtimeMs)),
+        : localize(duration(run.downtimeMs)),
   price,
 ];
 
@@ -66,7 +66,7 @@ export const causesTable = (style: Style, { explanation }: RunReport, causes: Ca
     rowOf([], original, ''),
     ...experiments
       .filter((one) => !isObvious(one))
-      .map(({ changes, result, price }) => rowOf(changes, result, worded(price?.phrase))),
+      .map(({ changes, result, price }) => rowOf(changes, result, localize(price?.phrase))),
     ...[...unneeded, ...fixes].flatMap(({ result, ...change }) => {
       if (result === undefined) return [];
       const verdict =
@@ -76,7 +76,7 @@ export const causesTable = (style: Style, { explanation }: RunReport, causes: Ca
   ];
   const seeds = new Set(harms.flatMap((harm) => harm.seeds)).size;
   const notes = [
-    ...harms.flatMap(({ note }) => (note === undefined ? [] : [worded(note.phrase)])),
+    ...harms.flatMap(({ note }) => (note === undefined ? [] : [localize(note.phrase)])),
     ...(experiments.length > 0 && !experiments.some(isSetting)
       ? [translate`No setting that was tried clearly helps without doing other harm.`]
       : []),
@@ -106,10 +106,12 @@ export const causeLines = ({ harms, experiments, undecided, runs }: Causes): rea
         translate`Experiments (${plural(runs + 1, 'run')}):`,
         ...experiments.map(({ phrase, cost }, index) =>
           indent(
-            [`${index + 1}.`, capitalised(worded(phrase)), ...(cost === null ? [] : [worded(cost.phrase)])].join(' '),
+            [`${index + 1}.`, capitalised(localize(phrase)), ...(cost === null ? [] : [localize(cost.phrase)])].join(
+              ' ',
+            ),
           ),
         ),
-        ...harms.flatMap(({ note }) => (note === undefined ? [] : [indent(worded(note.phrase))])),
+        ...harms.flatMap(({ note }) => (note === undefined ? [] : [indent(localize(note.phrase))])),
         ...(experiments.length > 0 && !experiments.some(isSetting) && undecided.every(({ kind }) => kind === 'step')
           ? [indent(translate`No setting that was tried clearly helps without doing other harm.`)]
           : []),

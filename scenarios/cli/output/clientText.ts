@@ -1,6 +1,6 @@
 /** Reports the impact on the scenario's built-in clients: each client's time without a success, and its errors. */
 import type { RunReport } from '../../../sim/report.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { type Style, grouped, seconds, table } from '../../node/io/tables.ts';
 
 /** Formats the table of clients that had an outage or errors. Returns '' if there are none. */
@@ -17,7 +17,7 @@ export const clientsText = (style: Style, { clients = [] }: RunReport): string =
             name,
             seconds(outageMs),
             Object.entries(errors)
-              .map(([error, count]) => `${worded(undefined, error)}: ${grouped(count)}`)
+              .map(([error, count]) => `${localize(undefined, error)}: ${grouped(count)}`)
               .join(', '),
           ]),
         ),

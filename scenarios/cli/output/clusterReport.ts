@@ -3,7 +3,7 @@
  */
 import { phrase } from '../../../sim/text/phrase.ts';
 import type { ClusterFailoverReport } from '../../../sim/report.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, wrap } from '../../node/io/tables.ts';
 
 /** The maximum number of slot ranges listed for a failover. */
@@ -23,7 +23,7 @@ export const clusterFailoverText = (style: Style, failover: ClusterFailoverRepor
   ].join(', ');
   const done =
     switchedMs === null
-      ? style.colours.yellow(worded(undefined, outcome))
+      ? style.colours.yellow(localize(undefined, outcome))
       : style.colours.green(servesText(failover, switchedMs));
   return [indent(wrap(style, `${seconds(atMs)}  ${attempt}: ${done}`, 2)), ...reuseLines(style, failover)].join('\n');
 };
@@ -42,7 +42,7 @@ const reuseLines = (
           first: reused,
           second: phrase('failover.steppedDown', { replica, at: seconds(steppedDownMs), primary: name }),
         });
-  return [indent(indent(style.colours.yellow(wrap(style, worded(all), 2))))];
+  return [indent(indent(style.colours.yellow(wrap(style, localize(all), 2))))];
 };
 
 const servesText = (failover: ClusterFailoverReport, switchedMs: number): string => {

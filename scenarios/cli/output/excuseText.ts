@@ -1,6 +1,6 @@
 /** Summarises the problems that a campaign tolerated: expected unavailability and known server defects. */
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
-import { isEnglish, translate, worded } from '../../node/io/language.ts';
+import { isEnglish, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, wrap } from '../../node/io/tables.ts';
 import { KNOWN_DEFECT } from '../../../sim/explore/runSummary.ts';
 
@@ -31,7 +31,7 @@ const defectsText = (style: Style, defects: readonly ExcuseGroup[]): string =>
           indent(
             wrap(
               style,
-              `${cause.includes('#') ? `${cause}, ` : ''}${plural(count, 'run')}: ${worded(detailPhrase, detail)}`,
+              `${cause.includes('#') ? `${cause}, ` : ''}${plural(count, 'run')}: ${localize(detailPhrase, detail)}`,
               2,
             ),
           ),
@@ -56,7 +56,7 @@ const stallsText = (style: Style, excuses: readonly ExcuseGroup[], verbose: bool
                 2,
               ),
             ),
-            indent(indent(wrap(style, translate`first case: ${worded(detailPhrase, detail)}`, 2))),
+            indent(indent(wrap(style, translate`first case: ${localize(detailPhrase, detail)}`, 2))),
             indent(indent(seedsText(count, seeds))),
           ]),
         ].join('\n');

@@ -1,6 +1,6 @@
 /** Formats the actions of a Kubernetes operator during a run. */
 import type { RunReport } from '../../../sim/report.ts';
-import { shown, translate, worded } from '../../node/io/language.ts';
+import { localize, shown, translate } from '../../node/io/language.ts';
 import { type Style, indent, seconds, wrap } from '../../node/io/tables.ts';
 
 /** Lists the operator's actions with their times. Returns '' if the deployment has no operator. */
@@ -9,7 +9,7 @@ export const operatorText = (style: Style, { operator }: RunReport): string => {
   const { name, resource, actions, omitted } = operator;
   if (actions.length === 0) return translate`${shown(name)} (${resource}) changed nothing.`;
   const lines = [
-    ...actions.map(({ atMs, phrase, text }) => wrap(style, `${seconds(atMs)}  ${worded(phrase, text)}`, 2)),
+    ...actions.map(({ atMs, phrase, text }) => wrap(style, `${seconds(atMs)}  ${localize(phrase, text)}`, 2)),
     ...(omitted === 0 ? [] : [style.colours.dim(translate`and ${omitted} more {0|action|actions}`)]),
   ];
   return `${style.colours.bold(`${shown(name)} (${resource})`)}\n${indent(lines.join('\n'))}`;

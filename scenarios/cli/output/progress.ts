@@ -1,6 +1,6 @@
 /** Shows progress on stderr: as a bar in a terminal, and otherwise as an occasional line. */
 import { type Options, Presets, SingleBar } from 'cli-progress';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { plural } from '../../node/io/tables.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
@@ -43,16 +43,16 @@ export const progressBar = (total: number | null, quiet: boolean, noun = 'seeds'
       update: (done) =>
         lines.say(() =>
           total === null
-            ? `${done} ${worded(undefined, noun)}`
-            : translate`${done} of ${total} ${worded(undefined, noun)}`,
+            ? `${done} ${localize(undefined, noun)}`
+            : translate`${done} of ${total} ${localize(undefined, noun)}`,
         ),
       stop: () => undefined,
     };
   }
   const bar = newBar(
     total === null
-      ? `{value} ${worded(undefined, noun)}`
-      : translate`{bar} {value}/{total} ${worded(undefined, noun)}, {eta_formatted} left`,
+      ? `{value} ${localize(undefined, noun)}`
+      : translate`{bar} {value}/{total} ${localize(undefined, noun)}, {eta_formatted} left`,
   );
   bar.start(total ?? Number.MAX_SAFE_INTEGER, 0);
   return { update: (done) => bar.update(done), stop: () => bar.stop() };

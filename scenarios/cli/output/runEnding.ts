@@ -13,7 +13,7 @@ import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topolog
 import { harmsIn, observe } from '../../../sim/why/observation.ts';
 import { incidents } from '../../catalog/incidents/index.ts';
 import { findScenario } from '../../catalog/builtIn.ts';
-import { inTheirWords, shown, translate, worded } from '../../node/io/language.ts';
+import { inTheirWords, localize, shown, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import type { RunReportOptions } from './runReport.ts';
 
@@ -84,7 +84,7 @@ const simulatedText = ({ outcome, seed }: RunReport): string => {
       : isOutsideOnly === true
         ? translate`the clients' data`
         : translate`a tiny dataset`;
-  const software = worded(allOf([...versions.map(productOf), ...chartPhrases(outcome.scope)], 'list'));
+  const software = localize(allOf([...versions.map(productOf), ...chartPhrases(outcome.scope)], 'list'));
   const omitted = [...new Set(omissions.map(({ name }) => name))].join(', ');
   return `${translate`Simulated: ${software}, ${data}, seed ${seed}.`} ${omitted === '' ? '' : translate`Not modelled: ${omitted}.`}`;
 };
@@ -114,7 +114,7 @@ const summaryNotes = (style: Style, { outcome }: RunReport, isBuiltIn: boolean):
         (isFurther && (topic === 'scope' || (topic === 'redundancy' && !isBuiltIn)))
       );
     })
-    .map(({ tone, phrase }) => toned(style, tone, worded(phrase)));
+    .map(({ tone, phrase }) => toned(style, tone, localize(phrase)));
 
 export const limitsText = (style: Style, scenario: ResolvedScenario, report: RunReport, verbose: boolean): string => {
   const { colours } = style;
@@ -126,16 +126,16 @@ export const limitsText = (style: Style, scenario: ResolvedScenario, report: Run
   const item = (text: string): string => indent(wrap(style, text, 2));
   return [
     ...(report.ok ? [] : [colours.red(translate`NOT OK`)]),
-    ...plainFailures(report).map((failure) => colours.red(item(worded(failure)))),
+    ...plainFailures(report).map((failure) => colours.red(item(localize(failure)))),
     ...[
       ...summaryNotes(style, report, isBuiltIn),
       ...unservedNotes(report),
       ...(report.defects ?? []).map(
         ({ issue, phrase: what }) =>
-          translate`Excused as a known defect (${issue ?? worded(phrase('defectUnreported'))}): ${worded(what)}. With --no-excuses, the run fails.`,
+          translate`Excused as a known defect (${issue ?? localize(phrase('defectUnreported'))}): ${localize(what)}. With --no-excuses, the run fails.`,
       ),
       ...otherVersionNote(scenario),
-      ...(report.requirement?.ok === true ? [colours.green(worded(report.requirement.phrase))] : []),
+      ...(report.requirement?.ok === true ? [colours.green(localize(report.requirement.phrase))] : []),
       `${verdictText(scenario, report)} ${simulatedText(report)}`.trim(),
     ].flatMap((line) => (line === '' ? [] : [wrap(style, line, 2)])),
     ...warnings.map((warning) => colours.yellow(item(`! ${inTheirWords(warning, phrases)}`))),

@@ -10,7 +10,7 @@ import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { accountText, lineCount, paragraphs } from '../../node/io/accountText.ts';
-import { shown, teachesText, translate, worded } from '../../node/io/language.ts';
+import { localize, shown, teachesText, translate } from '../../node/io/language.ts';
 import { type Style, grouped, plural, seconds, styleFor, toned, wrap } from '../../node/io/tables.ts';
 import { appsText } from './appText.ts';
 import { causeDetails, causesTable } from './causesText.ts';
@@ -63,8 +63,8 @@ export const openingText = (
   const lead = [
     ...untestedPhrases(report)
       .slice(0, 1)
-      .map((untested) => style.colours.red(wrap(style, worded(untested)))),
-    ...changes.map((change) => wrap(style, translate`Changed: ${worded(change)}`, 2)),
+      .map((untested) => style.colours.red(wrap(style, localize(untested)))),
+    ...changes.map((change) => wrap(style, translate`Changed: ${localize(change)}`, 2)),
   ];
   if (account === undefined) return [...lead, titleText(style, report)].join('\n');
   const { causes: _causes, ...own } = report;
@@ -118,10 +118,10 @@ const summaryText = (style: Style, scenario: ResolvedScenario, report: RunReport
   [
     ...(report.outcome === undefined ? [] : [titleText(style, report)]),
     ...TOPICS.flatMap((topic) => report.outcome?.summary.find((line) => line.topic === topic) ?? []).map(
-      ({ tone, phrase }) => toned(style, tone, worded(phrase)),
+      ({ tone, phrase }) => toned(style, tone, localize(phrase)),
     ),
     ...(report.explanation?.accounts?.downtime?.blockers ?? []).map(({ fromMs, toMs, phrase }) =>
-      wrap(style, translate`From ${seconds(fromMs)} to ${seconds(toMs)}: ${worded(phrase)}`, 2),
+      wrap(style, translate`From ${seconds(fromMs)} to ${seconds(toMs)}: ${localize(phrase)}`, 2),
     ),
     ...(scenario.teaches === ''
       ? []

@@ -13,7 +13,7 @@ import { partsOf } from '../../../sim/topology/clusterSetup.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { appsText } from './appText.ts';
 import { clientsText } from './clientText.ts';
-import { inTheirWords, targetText, translate, worded } from '../../node/io/language.ts';
+import { inTheirWords, localize, targetText, translate } from '../../node/io/language.ts';
 import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import { failoversText, sentinelsText, watchText } from './sentinelReport.ts';
 import { allProcesses, serversBehind } from '../../../sim/topology/proxies.ts';
@@ -155,7 +155,7 @@ const injected = (style: Style, report: RunReport): string => {
         step.entry.do,
         targetText(step.entry),
         step.resolved ?? '-',
-        worded(step.phrase, step.outcome),
+        localize(step.phrase, step.outcome),
       ]),
     ),
   ].join('\n');
@@ -233,7 +233,7 @@ const lostGroup = (style: Style, group: readonly LostWrite[]): string => {
     step.node,
     seconds(step.atMs),
     `#${step.event}`,
-    `${worded(step.phrase, step.what)} [${step.rule === null ? style.colours.red(translate`no rule explains this loss`) : worded(step.rulePhrase, step.rule)}]`,
+    `${localize(step.phrase, step.what)} [${step.rule === null ? style.colours.red(translate`no rule explains this loss`) : localize(step.rulePhrase, step.rule)}]`,
   ]);
   const write = translate`${first.client} ${first.operation}, acknowledged at ${seconds(first.acknowledgedMs)}`;
   const waited =
@@ -241,7 +241,7 @@ const lostGroup = (style: Style, group: readonly LostWrite[]): string => {
       ? write
       : translate`${write}, confirmed by WAIT on ${plural(first.acknowledgedBy, 'replica')}`;
   return [
-    indent(`${plural(group.length, 'write')}: ${worded(first.phrase, first.cause)}, ${word}`),
+    indent(`${plural(group.length, 'write')}: ${localize(first.phrase, first.cause)}, ${word}`),
     indent(indent(wrap(style, translate`first write: ${waited} (${first.position ?? translate`not replicated`})`, 2))),
     ...(chain.length === 0
       ? []
@@ -281,8 +281,8 @@ const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): str
       ['node', 'state', 'role', 'replica of', 'replication ID', 'offset', 'data'],
       report.nodes.map((node) => [
         node.name,
-        worded(undefined, node.state),
-        node.role === null ? '-' : worded(undefined, node.role),
+        localize(undefined, node.state),
+        node.role === null ? '-' : localize(undefined, node.role),
         node.primary ?? '-',
         // A real server's replication ID is recorded as all zeros until it is known.
         node.replicationId?.slice(0, 12).replace(/^0+$/, '-') ?? '-',
@@ -333,13 +333,13 @@ const verdicts = (style: Style, report: RunReport): string =>
           each.name,
           verdictText(each.verdict),
           each.expected === null ? '-' : verdictText(each.expected),
-          worded(each.phrase, each.detail),
+          localize(each.phrase, each.detail),
         ];
       }),
     ),
   ].join('\n');
 
-const verdictText = (verdict: Verdict): string => worded(phrase(`verdict.${verdict}`));
+const verdictText = (verdict: Verdict): string => localize(phrase(`verdict.${verdict}`));
 
 /** Formats the table of metrics for which the scenario sets expected bounds. */
 const bounds = (style: Style, { bounds: bounded = [], apps = [] }: RunReport): string =>
@@ -352,7 +352,7 @@ const bounds = (style: Style, { bounds: bounded = [], apps = [] }: RunReport): s
           ['', 'metric', 'value', 'at least', 'at most'],
           bounded.map((bound) => [
             markOf(style, isWithin(bound)),
-            worded(undefined, bound.what),
+            localize(undefined, bound.what),
             grouped(bound.value),
             bound.min === null ? '-' : grouped(bound.min),
             bound.max === null ? '-' : grouped(bound.max),

@@ -5,7 +5,7 @@ import type { FailoverReport, RunReport } from '../../../sim/report.ts';
 import type { ProcessSpec } from '../../../sim/topology/topology.ts';
 import { becauseLines } from './becauseText.ts';
 import { clusterFailoverText } from './clusterReport.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, seconds, table } from '../../node/io/tables.ts';
 
 /** Describes what a sentinel monitors, as in `sentinel for mymain, quorum 2`. */
@@ -33,7 +33,7 @@ const failoverText = (style: Style, failover: FailoverReport): string => {
   const { name, sentinel, atMs, epoch, chosen, switchedMs, outcome } = failover;
   const done =
     switchedMs === null
-      ? style.colours.yellow(worded(undefined, outcome))
+      ? style.colours.yellow(localize(undefined, outcome))
       : style.colours.green(translate`promotion confirmed at ${seconds(switchedMs)}`);
   const attempt = [
     translate`${sentinel} for ${name}`,
@@ -52,7 +52,7 @@ export const sentinelsText = (style: Style, { sentinels }: RunReport): string =>
       style,
       ['sentinel', 'state', 'monitors', 'primary', 'current epoch', 'config epoch'],
       sentinels.flatMap((one) => {
-        const state = `${worded(undefined, one.state)}${one.isTilted ? ', TILT' : ''}`;
+        const state = `${localize(undefined, one.state)}${one.isTilted ? ', TILT' : ''}`;
         if (one.watched.length === 0) return [[one.name, state, '-', '-', '-', '-']];
         return one.watched.map((watched) => [
           one.name,

@@ -6,7 +6,7 @@ import { distribution, histogram, tallyOf } from '../../../sim/explore/histogram
 import { FIGURES } from '../../../sim/outcome/figures.ts';
 import type { FigureName } from '../../../sim/results/figureName.ts';
 import { excuseText } from '../output/excuseText.ts';
-import { shown, translate, worded } from '../../node/io/language.ts';
+import { localize, shown, translate } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
@@ -129,7 +129,7 @@ const figureRows = ({ figures }: CampaignReport): readonly (readonly string[])[]
 const appRows = ({ apps = {} }: CampaignReport): readonly (readonly string[])[] =>
   APP_FIGURES.flatMap((figure) => {
     const spread = apps[figure.key];
-    const title = worded(figure.title);
+    const title = localize(figure.title);
     if (spread === null) return [[title, translate`not measured`, '', '', '']];
     if (spread === undefined || spread.max <= figure.usual) return [];
     const { median, p90, max, seed } = spread;
@@ -243,7 +243,7 @@ export const campaignText = (
       .map((run) =>
         [
           colours.red(translate`seed ${run.seed} failed`),
-          ...(run.failurePhrases ?? run.failures).flatMap(plainFailure).map((failure) => indent(worded(failure))),
+          ...(run.failurePhrases ?? run.failures).flatMap(plainFailure).map((failure) => indent(localize(failure))),
           indent(translate`reproduce: ${replay(run.seed)}`),
         ].join('\n'),
       ),

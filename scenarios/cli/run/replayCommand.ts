@@ -14,7 +14,7 @@ import {
 import type { SavedRun } from '../../index.ts';
 import type { Input } from '../options/inputs.ts';
 import { loadReplay } from '../options/replayInput.ts';
-import { isEnglish, translate, worded } from '../../node/io/language.ts';
+import { isEnglish, localize, translate } from '../../node/io/language.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { type RunFlags, parseRunFlags } from '../options/options.ts';
 import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
@@ -60,7 +60,7 @@ export const replayCommand = async (path: string, flags: RunFlags): Promise<numb
       ),
     );
   else {
-    if (other !== null) print(worded(other.text));
+    if (other !== null) print(localize(other.text));
     if (failure !== undefined && failsAsSaved !== null) print(failureLine(failure, failures));
   }
   return outputs.finish(ok && other?.isFailure !== true ? 0 : 1);

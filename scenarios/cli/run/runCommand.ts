@@ -27,7 +27,7 @@ import { replayFile } from '../../node/runner/failureFiles.ts';
 import type { Input } from '../options/inputs.ts';
 import { loadInputs } from '../options/inputs.ts';
 import { isDeploymentFile } from '../../node/io/files.ts';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import type { RunFlags, RunOptions } from '../options/options.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { stopping, waitForDebugger } from './inspect.ts';
@@ -219,7 +219,7 @@ export const runOnce = async (
       options.quiet
         ? [
             summary,
-            ...plainFailures(final).map((failure) => worded(failure)),
+            ...plainFailures(final).map((failure) => localize(failure)),
             ...(causes === null ? [] : causeLines(causes)),
             ...(ok ? [] : [translate`reproduce: ${final.replay}`]),
           ].join('\n')

@@ -3,7 +3,7 @@
  * that could not be performed.
  */
 import { downtimeLine } from '../../../sim/outcome/runSummary.ts';
-import { worded } from '../../node/io/language.ts';
+import { localize } from '../../node/io/language.ts';
 import { sizeFlagsIn } from '../options/sizeFlags.ts';
 import { join } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -161,7 +161,7 @@ const realReportText = (style: Style, scenario: Parameters<typeof runReportText>
     ...(report.applications ?? []).flatMap(({ name, output }) =>
       output.flatMap((line) => appLineText(style, name, line)),
     ),
-    indent(wrap(style, worded(downtimeLine(report.availability).phrase), 2)),
+    indent(wrap(style, localize(downtimeLine(report.availability).phrase), 2)),
     '',
     runReportText(style, scenario, report),
   ].join('\n');

@@ -18,7 +18,7 @@ import { withDelay } from '../options/delayFlag.ts';
 import { parseDnsTime } from '../options/dnsFlags.ts';
 import type { Input } from '../options/inputs.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
-import { inTheirWords, translate, worded } from '../../node/io/language.ts';
+import { inTheirWords, localize, translate } from '../../node/io/language.ts';
 import { NOTHING_OWN, loadOwn } from '../../node/runner/ownModules.ts';
 import type { RunOptions } from '../options/options.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
@@ -170,10 +170,10 @@ const caveatLines = (rows: readonly VariedRow[]): readonly string[] => {
   for (const { value, warnings = [], unmodelled = [], appDowntime } of rows) {
     const unknown =
       appDowntime?.measured === false
-        ? [worded(phrase('account.downtimeUnknown', { reason: appDowntime.reason.phrase }))]
+        ? [localize(phrase('account.downtimeUnknown', { reason: appDowntime.reason.phrase }))]
         : [];
     const scope =
-      unmodelled.length === 0 ? [] : [worded(phrase('summary.unmodelled', { names: unmodelled.join(', ') }))];
+      unmodelled.length === 0 ? [] : [localize(phrase('summary.unmodelled', { names: unmodelled.join(', ') }))];
     for (const line of [...warnings, ...scope, ...unknown]) values.set(line, [...(values.get(line) ?? []), value]);
   }
   return [...values].map(([line, some]) => `! ${some.length === rows.length ? '' : `${some.join(', ')}: `}${line}`);
@@ -191,7 +191,7 @@ const runFigures = (reports: readonly RunReport[]): Readonly<Record<string, numb
 const runRows = (rows: readonly VariedRow[]): readonly (readonly string[])[] =>
   FIGURES.flatMap(({ name, what, isMs }) => {
     const values = rows.map(({ run }) => run?.[name] ?? null);
-    const title = worded(undefined, what).replace(/ ms$/, '');
+    const title = localize(undefined, what).replace(/ ms$/, '');
     const hasDowntime = rows.some(({ run, downtime }) => run !== undefined && downtimeText(downtime) !== seconds(0));
     if (name === 'downtimeMs')
       return hasDowntime ? [[title, ...rows.map(({ downtime }) => downtimeText(downtime))]] : [];
@@ -231,7 +231,7 @@ const variedText = (
             ? []
             : [
                 [
-                  worded(phrase('app.outageMs')),
+                  localize(phrase('app.outageMs')),
                   ...some.map(({ appDowntime }) => (appDowntime === undefined ? '-' : downtimeText(appDowntime))),
                 ],
               ]),

@@ -8,7 +8,7 @@ import type { LiveEvent, PlanValue, Step, StrikeReport } from '../../../sim/inde
 import { unknownName } from '../../../sim/text/nearest.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
-import { shown, translate, worded } from '../../node/io/language.ts';
+import { localize, shown, translate } from '../../node/io/language.ts';
 import { AWAITED } from '../../node/live/waits.ts';
 import { durationMsOf } from '../options/options.ts';
 import { seconds } from '../../node/io/tables.ts';
@@ -112,7 +112,7 @@ export const injectCommand = async (kind: string, words: readonly string[], flag
   try {
     const injected = await post<StrikeReport>(url, '/inject', step);
     const { atMs, resolved, phrase, outcome, refused } = injected;
-    print(`${seconds(atMs ?? 0)}  ${kind} ${shown(resolved ?? '')}: ${worded(phrase, outcome)}`);
+    print(`${seconds(atMs ?? 0)}  ${kind} ${shown(resolved ?? '')}: ${localize(phrase, outcome)}`);
     const waited =
       wait === undefined || refused === true
         ? null
@@ -121,7 +121,7 @@ export const injectCommand = async (kind: string, words: readonly string[], flag
       print(
         waited.event === null
           ? translate`the deployment is healthy`
-          : `${seconds(waited.event.atMs)}  ${worded(waited.event.phrase)}`,
+          : `${seconds(waited.event.atMs)}  ${localize(waited.event.phrase)}`,
       );
     if (json)
       process.stdout.write(
@@ -130,7 +130,7 @@ export const injectCommand = async (kind: string, words: readonly string[], flag
     return refused === true ? 1 : 0;
   } catch (error) {
     if (!(error instanceof Unfulfilled)) throw error;
-    process.stderr.write(`faultline: ${worded(error.said)}\n`);
+    process.stderr.write(`faultline: ${localize(error.said)}\n`);
     return 1;
   }
 };

@@ -3,7 +3,7 @@ import type { LiveEvent, ServerState } from '../../../sim/index.ts';
 import { wrongWay } from '../../../sim/topology/serviceWay.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { inTheirWords, shown, translate, worded } from '../../node/io/language.ts';
+import { inTheirWords, localize, shown, translate } from '../../node/io/language.ts';
 import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
 import type { LiveResult } from '../../node/live/liveResults.ts';
 import { runReportText, reportStyle } from '../output/runReport.ts';
@@ -64,7 +64,7 @@ const textDisplay = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean):
   };
 };
 
-const eventText = ({ atMs, phrase }: LiveEvent): string => `${seconds(atMs)}  ${worded(phrase)}`;
+const eventText = ({ atMs, phrase }: LiveEvent): string => `${seconds(atMs)}  ${localize(phrase)}`;
 
 const warningsOf = (live: LiveDeployment): readonly string[] => {
   const { scenario, plan } = live.run.world;
@@ -202,8 +202,8 @@ const resultText = (
       : ['', runReportText(reportStyle(process.stdout), scenario, report, { verbose })]),
     ...(usedRuns > 1 && quiet !== true ? [which] : []),
     ...(usedRuns === 0 ? [unused] : []),
-    ...(requirement === null ? [] : [verdict(worded(requirement.phrase))]),
-    ...(requirement?.reasons ?? []).map(({ phrase }) => indent(wrap(style, worded(phrase), 2))),
+    ...(requirement === null ? [] : [verdict(localize(requirement.phrase))]),
+    ...(requirement?.reasons ?? []).map(({ phrase }) => indent(wrap(style, localize(phrase), 2))),
     ...(status === 0 ? [] : [colours.red(translate`FAILED: the command exited with status ${status}`)]),
   ].join('\n');
 };

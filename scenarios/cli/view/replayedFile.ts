@@ -3,7 +3,7 @@
  * command line names them.
  */
 import { basename } from 'node:path';
-import { translate, worded } from '../../node/io/language.ts';
+import { localize, translate } from '../../node/io/language.ts';
 import { loadOwn } from '../../node/runner/ownModules.ts';
 import { type ReplayFlags, loadReplay } from '../options/replayInput.ts';
 import { PageTrace } from '../output/pageTrace.ts';
@@ -19,7 +19,7 @@ export const replayOpened = async (path: string, flags: ReplayFlags): Promise<Op
   const report = await judged(property, runWatched(input.scenario, saved.seed, options, false));
   if (report.traceHash !== saved.traceHash)
     process.stderr.write(
-      `${otherServers === null ? translate`The replay has other events than the saved run.` : worded(otherServers)}\n`,
+      `${otherServers === null ? translate`The replay has other events than the saved run.` : localize(otherServers)}\n`,
     );
   return { name: basename(path), text: trace.text(path, saved, report) };
 };

@@ -2,7 +2,7 @@
 import stringWidth from 'string-width';
 import type { AccountEvent, RunAccount } from '../../../sim/results/explanation.ts';
 import { instant } from '../../../sim/text/wording.ts';
-import { translate, worded } from './language.ts';
+import { localize, translate } from './language.ts';
 import { type Style, styleFor, toned, wrap } from './tables.ts';
 
 /** The minimum number of events shown, even if the report then exceeds its line limit. */
@@ -29,7 +29,7 @@ export const accountText = (
   { linesMax = Infinity, chart = '' }: AccountLayout,
 ): string => {
   const { headline, setup, events, reasons } = account;
-  const sentences = headline.map(({ tone, phrase }) => toned(style, tone, worded(phrase)));
+  const sentences = headline.map(({ tone, phrase }) => toned(style, tone, localize(phrase)));
   const [first = '', ...others] = headline[0]?.tone === 'good' ? [sentences.join(' ')] : sentences;
   const told = events.filter(({ rank }) => rank >= 0 || linesMax === Infinity);
   const ranked = told.toSorted((left, right) => right.rank - left.rank);
@@ -38,7 +38,7 @@ export const accountText = (
     const folded = told.length - kept.size;
     return paragraphs([
       `${style.colours.bold(wrap(style, first))}\n${wrap(style, others.join(' '))}`.trim(),
-      wrap(style, `  ${style.colours.dim(translate`Setup`)}  ${worded(setup.phrase)}`, 4).replace(/^ */, '  '),
+      wrap(style, `  ${style.colours.dim(translate`Setup`)}  ${localize(setup.phrase)}`, 4).replace(/^ */, '  '),
       [
         ...eventLines(
           style,
@@ -49,7 +49,7 @@ export const accountText = (
           : [style.colours.dim(`  ${translate`--verbose shows ${folded} more {0|event|events}.`}`)]),
       ].join('\n'),
       picture,
-      reasons.map(({ phrase }) => wrap(style, worded(phrase))).join('\n'),
+      reasons.map(({ phrase }) => wrap(style, localize(phrase))).join('\n'),
     ]);
   };
   if (lineCount(textOf(told.length, chart)) <= linesMax) return textOf(told.length, chart);
@@ -67,9 +67,9 @@ const eventLines = (style: Style, events: readonly AccountEvent[]): readonly str
   const { red, yellow } = style.colours;
   const marks = { fault: yellow(translate`FAULT`), lost: red(translate`LOST`) };
   const rows = events.map(({ atMs, mark, phrase }) => ({
-    time: worded(instant(atMs)),
+    time: localize(instant(atMs)),
     mark: mark === undefined ? '' : marks[mark],
-    text: worded(phrase),
+    text: localize(phrase),
   }));
   const [timeWidth = 0, markWidth = 0] = (['time', 'mark'] as const).map((name) =>
     Math.max(...rows.map((row) => stringWidth(row[name]))),

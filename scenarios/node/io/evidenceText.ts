@@ -5,7 +5,7 @@ import { phrase } from '../../../sim/text/phrase.ts';
 import { leadingViolation } from '../../../sim/verify/evidence/failedVerdicts.ts';
 import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';
 import { paragraphs } from './accountText.ts';
-import { translate, worded } from './language.ts';
+import { localize, translate } from './language.ts';
 import { type Style, styleFor, wrap } from './tables.ts';
 
 const TIME_WIDTH = 11;
@@ -14,8 +14,8 @@ const TEXT_INDENT = TIME_WIDTH + 2;
 const section = (style: Style, title: string, { events }: ViolationReport): string => {
   const narrow = { ...style, width: style.width - TEXT_INDENT };
   const lines = events.map(({ atMs, text, phrase: wording }) => {
-    const time = worded(phrase('unit.seconds', { value: msAsSeconds(atMs, 3) })).padStart(TIME_WIDTH);
-    return `${time}  ${wrap(narrow, worded(wording, text)).replaceAll('\n', `\n${' '.repeat(TEXT_INDENT)}`)}`;
+    const time = localize(phrase('unit.seconds', { value: msAsSeconds(atMs, 3) })).padStart(TIME_WIDTH);
+    return `${time}  ${wrap(narrow, localize(wording, text)).replaceAll('\n', `\n${' '.repeat(TEXT_INDENT)}`)}`;
   });
   return [style.colours.bold(title), ...lines].join('\n');
 };

@@ -64,7 +64,7 @@ export const translate = (parts: TemplateStringsArray, ...values: readonly SaidV
 /**
  * Renders a message in the output language. Without a `phrase`, translates the fixed text `english`, such as a state.
  */
-export const worded = (phrase: Wording | undefined, english: string = ''): string =>
+export const localize = (phrase: Wording | undefined, english: string = ''): string =>
   shown(phrase === undefined ? (table[english] ?? english) : inWords(phrase, table));
 
 /** Matches control characters and Unicode bidirectional formatting characters. */
@@ -80,20 +80,20 @@ export const shown = (text: string): string =>
 
 /** Translates an English line of a report, using its structured message in `phrases` if there is one. */
 export const inTheirWords = (line: string, phrases: Readonly<Record<string, Phrase>>): string =>
-  worded(phrases[line], line);
+  localize(phrases[line], line);
 
 /** Describes the target and parameters of a plan step. */
 export const targetText = (entry: PlanEntry): string =>
   describeTarget(
     entry,
     (seconds) => translate`for ${seconds} s`,
-    (target) => worded(targetPhrase(target) ?? target),
+    (target) => localize(targetPhrase(target) ?? target),
     (groups) => translate`${groups} groups`,
   );
 
 /** Returns a scenario's `teaches` description in the output language. */
 export const teachesText = ({ name, teaches }: Pick<ResolvedScenario, 'name' | 'teaches'>): string =>
-  table[`teaches.${name}`] ?? worded(undefined, teaches);
+  table[`teaches.${name}`] ?? localize(undefined, teaches);
 
 /** Returns a coverage point's description in the output language. `means` is the English description. */
 export const markText = (name: string, means: string): string => table[`mark.${name}`] ?? means;

@@ -21,7 +21,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { codeOf, reasonOf } from './files.ts';
-import { worded } from './language.ts';
+import { localize } from './language.ts';
 
 const CHUNK = 256 * 1024;
 const LINKS_MAX = 40;
@@ -239,7 +239,7 @@ export class Outputs {
    */
   finish(status: number): number {
     for (const problem of this.problems.values())
-      process.stderr.write(`faultline: ${worded(said`could not write output: ${problem}`)}\n`);
+      process.stderr.write(`faultline: ${localize(said`could not write output: ${problem}`)}\n`);
     return this.problems.size > 0 ? 2 : status;
   }
 }

@@ -6,7 +6,7 @@ import pico from 'picocolors';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import type { SummaryLine } from '../../../sim/results/outcome.ts';
-import { translate, worded } from './language.ts';
+import { localize, translate } from './language.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 
 export type Colours = ReturnType<typeof pico.createColors>;
@@ -49,7 +49,7 @@ export const table = (
   rows: readonly (readonly string[])[],
   firstMax: number = Infinity,
 ): string => {
-  const titles = head.map((title) => worded(undefined, title));
+  const titles = head.map((title) => localize(undefined, title));
   const widths = columnWidths(style, titles, rows, firstMax);
   const none = Object.fromEntries(
     [
@@ -138,4 +138,4 @@ export const seconds = (ms: number): string => translate`${msAsSeconds(ms, 3)} s
 
 /** Formats a count with its singular or plural noun in the output language, as in `3 writes`. */
 export const plural = (count: number, noun: string, nouns: string = `${noun}s`): string =>
-  worded({ code: `{0,} {0|${noun}|${nouns}}`, values: { 0: count } });
+  localize({ code: `{0,} {0|${noun}|${nouns}}`, values: { 0: count } });

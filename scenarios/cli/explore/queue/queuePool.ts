@@ -15,7 +15,7 @@ import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { ApplicationError } from '../../../../sim/app/applicationError.ts';
 import { FAULTLINE } from '../../../../sim/text/command.ts';
-import { shown, worded } from '../../../node/io/language.ts';
+import { localize, shown } from '../../../node/io/language.ts';
 import type { ExploreProgress } from '../../output/progress.ts';
 import type { JobPool, Stop } from '../../../node/io/workerPool.ts';
 import { GivenOut } from './givenOut.ts';
@@ -77,7 +77,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     this.able = ableWith(setup.own);
     this.setup = setupText(setup);
     this.progress = progress;
-    this.absence = new Absence(client, address.shown, (text) => this.say(worded(text)));
+    this.absence = new Absence(client, address.shown, (text) => this.say(localize(text)));
     const options = { connection: client, prefix: PREFIX };
     this.queue = new Queue(queueName(this.able), { ...options, streams: { events: { maxLen: EVENTS_KEPT } } });
     this.events = new QueueEvents(queueName(this.able), options);
@@ -213,7 +213,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     this.progress.setMachines(this.machines);
     if (this.machines === 0)
       this.say(
-        worded(said`waiting for workers: run ${FAULTLINE} worker ${this.address.shown} on one or more machines`),
+        localize(said`waiting for workers: run ${FAULTLINE} worker ${this.address.shown} on one or more machines`),
       );
     for (const worker of await refusedBy(this.client, queueName(this.able))) this.say(shown(worker));
   }

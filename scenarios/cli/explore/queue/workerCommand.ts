@@ -10,7 +10,7 @@ import { type Sentence, said } from '../../../../engine/core/said.ts';
 import { appsOf } from '../../options/appFlags.ts';
 import { binariesOf } from '../../options/binaryFlags.ts';
 import { type ExploreFlags, parseExploreFlags } from '../../options/exploreOptions.ts';
-import { translate, worded } from '../../../node/io/language.ts';
+import { localize, translate } from '../../../node/io/language.ts';
 import { differentBinaries } from '../../../node/runner/ownCode.ts';
 import { ownModules } from '../../../node/runner/ownModules.ts';
 import { plural } from '../../../node/io/tables.ts';
@@ -84,7 +84,7 @@ const signalled = (): Promise<void> =>
  * searches, or if Redis becomes unusable.
  */
 const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, address: RedisAddress): Promise<void> => {
-  const absence = new Absence(client, address.shown, (text) => process.stderr.write(`faultline: ${worded(text)}\n`));
+  const absence = new Absence(client, address.shown, (text) => process.stderr.write(`faultline: ${localize(text)}\n`));
   const look = async (): Promise<void> => {
     if (absence.overdue !== null) throw new ConfigError(absence.overdue);
     if (absence.isAway) return;

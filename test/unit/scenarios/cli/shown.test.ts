@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shown, worded } from '../../../../scenarios/node/io/language.ts';
+import { localize, shown } from '../../../../scenarios/node/io/language.ts';
 
 test.each([
   ['one\ttwo\n둘', 'one\ttwo\n둘'],
@@ -8,5 +8,5 @@ test.each([
   ['::stop-commands::x\n  ::error::y\n##[group]z\na::b', ': :stop-commands::x\n  : :error::y\n# #[group]z\na::b'],
 ])('%j is printed with any terminal escapes and CI commands neutralised', (text, safe) => {
   expect(shown(text)).toBe(safe);
-  expect(worded(undefined, text)).toBe(safe);
+  expect(localize(undefined, text)).toBe(safe);
 });

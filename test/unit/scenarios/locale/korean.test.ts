@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findClaim } from '../../../../scenarios/catalog/claims/index.ts';
 import { runClaim } from '../../../../scenarios/catalog/claims/runClaim.ts';
 import { claimsText } from '../../../../scenarios/cli/catalog/claimsText.ts';
-import { speak, translate, worded } from '../../../../scenarios/node/io/language.ts';
+import { localize, speak, translate } from '../../../../scenarios/node/io/language.ts';
 import { runReportText } from '../../../../scenarios/cli/output/runReport.ts';
 import { styleFor } from '../../../../scenarios/node/io/tables.ts';
 import { scenarios } from '../../../../scenarios/index.ts';
@@ -125,8 +125,8 @@ describe('CLI output in Korean', () => {
 
   test('messages and fault names are translated into Korean, and plain text is unchanged', () => {
     expect(translate`reproduce: ${'npx faultline list'}`).toBe('다시 실행: npx faultline list');
-    expect(worded(undefined, 'kill')).toBe('강제 종료');
-    expect(worded('OK')).toBe('OK');
+    expect(localize(undefined, 'kill')).toBe('강제 종료');
+    expect(localize('OK')).toBe('OK');
   });
 
   test.each([
