@@ -10,7 +10,7 @@ import { vi } from 'vitest';
 import { builtProgram } from '../../engine/node/packageRoot.ts';
 import { checkDeployment as checkOnWorkers } from '../../scenarios/api/libraryCheck.ts';
 import { runCommandLine } from '../../scenarios/cli/commandLine.ts';
-import { speak } from '../../scenarios/node/io/language.ts';
+import { setLanguage } from '../../scenarios/node/io/language.ts';
 import { type PoolOptions, WorkerPool } from '../../scenarios/node/io/workerPool.ts';
 import { loadOwn } from '../../scenarios/node/runner/ownModules.ts';
 import { type SeedTask, runSeedJob } from '../../scenarios/node/runner/seedJobs.ts';
@@ -121,7 +121,7 @@ const captured = async (words: readonly string[], { cwd = '.', env = {} }: Place
     for (const spy of spies) spy.mockRestore();
     process.chdir(directory);
     process.env = variables;
-    await speak('en');
+    await setLanguage('en');
   }
 };
 

@@ -18,7 +18,7 @@ import type { Origin, RunView } from '../model/runStore.ts';
 import type { Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { storyWords } from '../ui/storyWords.ts';
-import { LANGUAGES, language, speak, text } from '../texts/text.ts';
+import { LANGUAGES, language, setLanguage, text } from '../texts/text.ts';
 import type { ClaimsLoader } from '../claims/claimsLoader.ts';
 import { StoppedError, type RunStoreClient } from '../worker/runStoreClient.ts';
 import { isOneFile } from '../ui/pages.ts';
@@ -228,7 +228,7 @@ export class AppController {
       ...LANGUAGES.filter(([other]) => other !== language).map(([other, name]) => ({
         name: other,
         said: name,
-        chosen: () => speak(other),
+        chosen: () => setLanguage(other),
       })),
       {
         name: 'theme',

@@ -2,7 +2,7 @@
 import { toggleTheme } from '../app/theme.ts';
 import { type Choice, moreMenu } from '../panels/more.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
-import { LANGUAGES, language, speak, text } from '../texts/text.ts';
+import { LANGUAGES, language, setLanguage, text } from '../texts/text.ts';
 import { showAlert } from '../ui/alert.ts';
 import { find } from '../ui/dom.ts';
 import { destinations } from '../ui/destinations.ts';
@@ -24,7 +24,7 @@ export const fillTop = (title: string, choices: readonly Choice[]): void => {
   const languages = LANGUAGES.filter(([name]) => name !== language).map(([name, said]) => ({
     name,
     said,
-    chosen: () => speak(name),
+    chosen: () => setLanguage(name),
   }));
   const theme = { name: 'theme', said: text('tool.theme'), chosen: toggleTheme };
   find('tools', HTMLElement).append(moreMenu([...choices, ...languages, theme]));

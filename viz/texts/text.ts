@@ -106,7 +106,7 @@ export const translatePage = (): void => {
 };
 
 /** Saves the chosen language and reloads the page in it. */
-export const speak = (chosen: string): void => {
+export const setLanguage = (chosen: string): void => {
   try {
     localStorage.setItem(REMEMBERED, chosen);
   } catch {
@@ -126,6 +126,6 @@ export const languageSwitch = (): HTMLSelectElement => {
     option.lang = value;
     made.append(option);
   }
-  made.addEventListener('change', () => speak(made.value));
+  made.addEventListener('change', () => setLanguage(made.value));
   return made;
 };

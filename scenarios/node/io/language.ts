@@ -21,7 +21,7 @@ export const LANGUAGE_FLAG = '--lang';
 
 let table: PhraseTable = LABELS;
 
-export const speak = async (language: Language): Promise<void> => {
+export const setLanguage = async (language: Language): Promise<void> => {
   table = language === 'ko' ? (await import('../../locale/ko/index.ts')).korean : LABELS;
 };
 
@@ -38,12 +38,12 @@ export const settleLanguage = async (
   const isGiven = place >= 0 && (end < 0 || place < end);
   const variable = environment[VARIABLE] ?? '';
   if (!isGiven) {
-    if (variable !== '') await speak(parseLanguage(variable, VARIABLE));
+    if (variable !== '') await setLanguage(parseLanguage(variable, VARIABLE));
     return argv;
   }
   const [argument = '', next = ''] = argv.slice(place);
   const isOne = argument !== LANGUAGE_FLAG;
-  await speak(parseLanguage(isOne ? argument.slice(LANGUAGE_FLAG.length + 1) : next, LANGUAGE_FLAG));
+  await setLanguage(parseLanguage(isOne ? argument.slice(LANGUAGE_FLAG.length + 1) : next, LANGUAGE_FLAG));
   return argv.toSpliced(place, isOne ? 1 : 2);
 };
 

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findClaim } from '../../../../scenarios/catalog/claims/index.ts';
 import { runClaim } from '../../../../scenarios/catalog/claims/runClaim.ts';
 import { claimsText } from '../../../../scenarios/cli/catalog/claimsText.ts';
-import { localize, speak, translate } from '../../../../scenarios/node/io/language.ts';
+import { localize, setLanguage, translate } from '../../../../scenarios/node/io/language.ts';
 import { runReportText } from '../../../../scenarios/cli/output/runReport.ts';
 import { styleFor } from '../../../../scenarios/node/io/tables.ts';
 import { scenarios } from '../../../../scenarios/index.ts';
@@ -120,8 +120,8 @@ const englishIn = (text: string): readonly string[] =>
     .match(ENGLISH_SENTENCE) ?? [];
 
 describe('CLI output in Korean', () => {
-  beforeAll(() => speak('ko'));
-  afterAll(() => speak('en'));
+  beforeAll(() => setLanguage('ko'));
+  afterAll(() => setLanguage('en'));
 
   test('messages and fault names are translated into Korean, and plain text is unchanged', () => {
     expect(translate`reproduce: ${'npx faultline list'}`).toBe('다시 실행: npx faultline list');
