@@ -4,7 +4,7 @@
  */
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CheckProgress } from '../../check/faultTable.ts';
-import { shown, translate } from '../../node/io/language.ts';
+import { escapeControls, translate } from '../../node/io/language.ts';
 import { plural, styleFor } from '../../node/io/tables.ts';
 import type { RunsProgress } from '../../node/runner/checkRuns.ts';
 import type { CheckOptions } from '../options/checkOptions.ts';
@@ -56,7 +56,7 @@ export class CheckDisplay implements RunsProgress {
     if (topology === this.topology) this.latest = progress;
     this.isOnFindings ||= phase === 'findings';
     if (this.logsRows && row !== undefined)
-      this.stream.write(`${shown(rowLine(styleFor(this.stream).colours, row))}\n`);
+      this.stream.write(`${escapeControls(rowLine(styleFor(this.stream).colours, row))}\n`);
   };
 
   update(done: number, planned: number): void {

@@ -4,7 +4,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { inWords, phrase } from '../../../sim/text/phrase.ts';
 import { described, downtimePhrase, extentPhrase } from '../../../sim/results/outcomeText.ts';
-import { shown } from '../../node/io/language.ts';
+import { escapeControls } from '../../node/io/language.ts';
 import { type Outputs, checkOutput } from '../../node/io/outputs.ts';
 import type { Printed } from './printed.ts';
 import type { CheckOptions } from '../options/checkOptions.ts';
@@ -55,7 +55,7 @@ export const annotationsOf = (diagnostics: readonly Diagnostic[]): readonly stri
         ...(file === STDIN_NAME ? {} : { file, line: String(line) }),
         title: judged === undefined ? `Faultline: ${rule}` : `Faultline: ${rule} (${severity})`,
       },
-      shown(accepted === null ? message : `${message}\nAccepted: ${accepted}`),
+      escapeControls(accepted === null ? message : `${message}\nAccepted: ${accepted}`),
     );
   });
 
@@ -107,7 +107,7 @@ export const checkJunitText = (
     const one = add(`finding: ${rule}`);
     if (fails) failWith(one, 'finding', lines);
     else if (judged.accepted === null) withOutput(one, lines);
-    else withOutput(one, [...lines, `Accepted: ${shown(judged.accepted)}`]).skipped();
+    else withOutput(one, [...lines, `Accepted: ${escapeControls(judged.accepted)}`]).skipped();
   }
   return builder.build();
 };

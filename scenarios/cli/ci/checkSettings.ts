@@ -8,7 +8,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
 import { readTextFile } from '../../node/io/files.ts';
-import { shown, translate } from '../../node/io/language.ts';
+import { escapeControls, translate } from '../../node/io/language.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import type { CheckFlags } from '../options/checkOptions.ts';
 import { deploymentFiles } from '../options/deploymentFlags.ts';
@@ -51,7 +51,7 @@ export const checkSettings = (named: readonly string[], given: CheckFlags): Chec
     unread === undefined
       ? chosen
       : translate`${chosen ?? translate`checking ${words}`}, without ${unread}; to include it as docker compose does, add -f ${quoteArgument(unread)}`;
-  return { config, paths, flags: { ...flags, env }, chosen: notice === null ? null : shown(notice) };
+  return { config, paths, flags: { ...flags, env }, chosen: notice === null ? null : escapeControls(notice) };
 };
 
 /** Replaces each folder by the deployment in it. Throws `ConfigError`. */

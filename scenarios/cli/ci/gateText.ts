@@ -4,7 +4,7 @@ import { PER_CENT } from '../../../engine/core/units.ts';
 import type { Statement } from '../../../sim/results/outcome.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';
-import { localize, shown, translate } from '../../node/io/language.ts';
+import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
 import type { Comparison } from '../documents/baselineDocument.ts';
 import type { Gate } from './gate.ts';
@@ -35,7 +35,7 @@ export const gateText = (style: Style, gate: Gate): string => {
   const { comparison, failOn, findings, unused } = gate;
   // Prevent GitHub workflow commands: wrapping can move `::` to the start of a line, and `##[` works anywhere.
   const line = (text: string): string =>
-    shown(wrap(style, shown(text).replace(/\s+/g, ' ').replaceAll('##[', '## ['), 2));
+    escapeControls(wrap(style, escapeControls(text).replace(/\s+/g, ' ').replaceAll('##[', '## ['), 2));
   const changes = (title: string, tone: 'good' | 'bad', all: readonly Statement[]): readonly string[] =>
     all.length === 0
       ? []

@@ -9,7 +9,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 import { pathFrom, readTextFile, shownPath } from '../../node/io/files.ts';
-import { shown, translate } from '../../node/io/language.ts';
+import { escapeControls, translate } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory, writeTextFiles } from '../../node/io/outputs.ts';
 import { withFoldersSearched } from './checkSettings.ts';
 import { CONFIG_NAMES, configHere } from './configFile.ts';
@@ -54,7 +54,7 @@ export const initCommand = (named: readonly string[], { file = [], workflow, for
     `  ${FAULTLINE} check`,
     ...(workflow === false ? [] : ['', ...sourceLines(source, workflowPath)]),
   ];
-  process.stdout.write(`${shown(lines.join('\n'))}\n`);
+  process.stdout.write(`${escapeControls(lines.join('\n'))}\n`);
   return 0;
 };
 

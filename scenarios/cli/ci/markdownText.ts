@@ -7,7 +7,7 @@
 import { inWords } from '../../../sim/text/phrase.ts';
 import { briefFixWords } from '../../check/findings/fixWords.ts';
 import { downtimeLabel, lossLabel, shownVerdict, verdictLabel } from '../../check/rowLabels.ts';
-import { shown } from '../../node/io/language.ts';
+import { escapeControls } from '../../node/io/language.ts';
 import type { Printed } from './printed.ts';
 import type { Comparison } from '../documents/baselineDocument.ts';
 import { type Diagnostic, findingDetails, findingWords } from './diagnostics.ts';
@@ -20,14 +20,14 @@ const ROWS_MAX = 200;
 
 /** Puts text on one line, and escapes every character that would start markup, a link, a mention or an emoji. */
 const escaped = (text: string): string =>
-  shown(text.replace(/\s+/g, ' ').trim())
+  escapeControls(text.replace(/\s+/g, ' ').trim())
     .replace(/[\\`*_[\]<>|~&$#@]|:(?=\/\/|[\w+-]+:)|(?<=www)\./gi, '\\$&')
     .replace(/(?<=^\d+)[.)](?= |$)|^[-+=](?=.)/, '\\$&');
 
 /** A code block whose fence is longer than any in the text. */
 const fenced = (text: string, language: string): string => {
   const fence = '`'.repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
-  return `${fence}${language}\n${shown(text)}\n${fence}`;
+  return `${fence}${language}\n${escapeControls(text)}\n${fence}`;
 };
 
 const more = ({ length }: readonly unknown[]): string =>

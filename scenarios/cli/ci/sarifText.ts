@@ -5,7 +5,7 @@
  * scanning".
  */
 import { createHash } from 'node:crypto';
-import { shown } from '../../node/io/language.ts';
+import { escapeControls } from '../../node/io/language.ts';
 import { type Diagnostic, OTHER_RULES, findingWords } from './diagnostics.ts';
 import type { Location } from './locations.ts';
 import { STDIN_NAME } from './standardInput.ts';
@@ -33,7 +33,7 @@ const fingerprintsOf = ({ rule, subject, locations: [{ file }] }: Diagnostic): o
 
 /** Builds a SARIF message. Escapes brackets and braces, since `[text](target)` is a link and `{0}` a placeholder. */
 const message = (text: string): { readonly text: string } => ({
-  text: shown(text)
+  text: escapeControls(text)
     .replace(/[[\]]/g, '\\$&')
     .replace(/\{\d+\}/g, '{$&}'),
 });
@@ -82,7 +82,7 @@ const resultOf = (diagnostic: Diagnostic, ruleIndex: number): object => {
     partialFingerprints: fingerprintsOf(diagnostic),
     ...(accepted === null
       ? {}
-      : { suppressions: [{ kind: 'external', status: 'accepted', justification: shown(accepted) }] }),
+      : { suppressions: [{ kind: 'external', status: 'accepted', justification: escapeControls(accepted) }] }),
     properties: { severity, failsCheck: fails },
   };
 };

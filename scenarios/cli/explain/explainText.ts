@@ -24,7 +24,7 @@ import { opensWithMessages, shownMessages } from '../../../sim/logs/messages/sho
 import type { LogReport } from '../../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../../sim/logs/logTime.ts';
 import type { Place } from '../../../sim/logs/read/givenSettings.ts';
-import { localize, shown, translate } from '../../node/io/language.ts';
+import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, wrap } from '../../node/io/tables.ts';
 import { padded } from './timelineText.ts';
 
@@ -76,7 +76,7 @@ const tableText = (
 ): string => {
   const cited = rows.map(([, , places]) =>
     groupBy(size === WHOLE ? places : places.slice(0, 1), ({ file }) => file).map((same) =>
-      shown(citationsText(same, folder)),
+      escapeControls(citationsText(same, folder)),
     ),
   );
   const fitting = cited
@@ -159,9 +159,9 @@ const section = ({ style, size }: Layout, title: string, text: string, count: nu
 
 const messageText = (layout: Layout, message: LoggedMessage, previous: LoggedMessage | undefined): string => {
   const { style, folder } = layout;
-  const place = `${shown(citationsText([message], folder))}${message.count === 1 ? '' : ` ${translate`(${message.count} times)`}`}`;
+  const place = `${escapeControls(citationsText([message], folder))}${message.count === 1 ? '' : ` ${translate`(${message.count} times)`}`}`;
   const room = Math.max(style.width / 2, style.width - stringWidth(place) - GAP.length);
-  const whole = shown(message.text).replaceAll(/\b([\da-f]{8})[\da-f]{32}\b/g, '$1');
+  const whole = escapeControls(message.text).replaceAll(/\b([\da-f]{8})[\da-f]{32}\b/g, '$1');
   // Shorten a long message in the middle, since its start and end identify it.
   const words = whole.length <= room ? whole : `${whole.slice(0, room / 2 - 1)}…${whole.slice(-room / 2)}`;
   const labels = { meaning: translate`Meaning`, causes: translate`Usual causes`, next: translate`Next step` };
@@ -186,7 +186,7 @@ const messagesText = (layout: Layout): string => {
 /** Formats a statement as a bold heading, followed by a citation of its first supporting log line. */
 const headingText = ({ style, folder }: Layout, { phrase, lines }: CitedStatement): string => {
   const evidence =
-    lines.length === 0 ? '' : ` ${style.colours.dim(`[${shown(citationsText(lines.slice(0, 1), folder))}]`)}`;
+    lines.length === 0 ? '' : ` ${style.colours.dim(`[${escapeControls(citationsText(lines.slice(0, 1), folder))}]`)}`;
   return linesOf(style, style.colours.bold(localize(phrase)) + evidence, style.width).join('\n');
 };
 

@@ -6,7 +6,7 @@ import { rowPhrase, timelineLines } from '../../../sim/logs/incidentLines.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../../sim/logs/logTime.ts';
 import type { TimelineRow } from '../../../sim/logs/logTimeline.ts';
-import { localize, shown } from '../../node/io/language.ts';
+import { escapeControls, localize } from '../../node/io/language.ts';
 import { type Style, toned } from '../../node/io/tables.ts';
 
 const TIME_WIDTH = 10;
@@ -35,7 +35,7 @@ const columnsText = (
   return groupBy(timelineLines(rows), ([{ atMs }]) => dayText(atMs)).flatMap((ofDay) => [
     ...draw(
       dayText(ofDay[0][0].atMs),
-      names.map((name) => style.colours.bold(shown(name))),
+      names.map((name) => style.colours.bold(escapeControls(name))),
     ),
     ...ofDay.flatMap((line) =>
       draw(
@@ -50,11 +50,15 @@ const columnsText = (
 
 /** Formats the timeline as a plain list, for when there are too many servers to give each a column. */
 const listText = (style: Style, rows: readonly TimelineRow[]): readonly string[] => {
-  const width = Math.max(...rows.map(({ node }) => stringWidth(shown(node))));
+  const width = Math.max(...rows.map(({ node }) => stringWidth(escapeControls(node))));
   return groupBy(rows, ({ atMs }) => dayText(atMs)).flatMap((ofDay) => [
     dayText(ofDay[0].atMs),
     ...ofDay.map((row) =>
-      [clockText(row.atMs), padded(shown(row.node), width), toned(style, row.tone, localize(rowPhrase(row)))].join(GAP),
+      [
+        clockText(row.atMs),
+        padded(escapeControls(row.node), width),
+        toned(style, row.tone, localize(rowPhrase(row))),
+      ].join(GAP),
     ),
   ]);
 };

@@ -11,7 +11,7 @@ import { excuseText } from '../output/excuseText.ts';
 import type { ExploreReport, FailedRow, NotExercised, WorstRow } from '../documents/exploreDocument.ts';
 import type { Pace } from './exploreOutput.ts';
 import type { Explored } from './exploreRun.ts';
-import { isEnglish, localize, markText, shown, translate } from '../../node/io/language.ts';
+import { escapeControls, isEnglish, localize, markText, translate } from '../../node/io/language.ts';
 import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { shrinkLine } from '../../node/io/replayLine.ts';
@@ -81,7 +81,7 @@ export const exploreText = (
 
 const verdictText = (style: Style, report: ExploreReport): string => {
   const { colours } = style;
-  const [name, all] = [shown(report.scenario), plural(report.runs, 'run')];
+  const [name, all] = [escapeControls(report.scenario), plural(report.runs, 'run')];
   const few = fewRunsText(report.runs, translate`--seeds or --budget`);
   const hasKnown = (report.alreadyInBase ?? []).length > 0;
   const verdict = !report.ok
@@ -219,7 +219,7 @@ const sometimesText = (style: Style, { sometimes = [] }: ExploreReport): string 
         style,
         ['sometimes', 'runs where true'],
         sometimes.map(({ name, runs }) => [
-          shown(name),
+          escapeControls(name),
           runs === 0 ? style.colours.red(translate`never`) : grouped(runs),
         ]),
       );

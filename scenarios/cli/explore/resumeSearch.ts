@@ -26,7 +26,7 @@ import { readingFile } from '../../../sim/schema/problems.ts';
 import { timersOf, withRecordedTimers } from '../../../sim/machine/timers.ts';
 import { type SavedRun, saveRun } from '../../index.ts';
 import { readTextFile } from '../../node/io/files.ts';
-import { shown, translate } from '../../node/io/language.ts';
+import { escapeControls, translate } from '../../node/io/language.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
 import { baseCode } from '../../node/runner/ownCode.ts';
 import { appFlags } from '../../node/runner/savedOwn.ts';
@@ -100,7 +100,7 @@ const startOf = (
   return { input, setup, saved: { scenario: scenario.name, digest, sources, run, ...progress } };
 };
 
-const tell = (line: string): void => void process.stderr.write(`faultline: ${shown(line)}\n`);
+const tell = (line: string): void => void process.stderr.write(`faultline: ${escapeControls(line)}\n`);
 
 /**
  * Returns the starting point of each search. `flags` are those that the inputs were loaded with. Rejects with

@@ -1,6 +1,6 @@
 /** An application's output in a report: its first lines, those around each step of the plan, and its last lines. */
 import type { AppLine, AppReport, StrikeReport } from '../../../sim/report.ts';
-import { shown, translate } from '../../node/io/language.ts';
+import { escapeControls, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, wrap } from '../../node/io/tables.ts';
 
 /** Output of up to this many lines is shown in full. */
@@ -60,7 +60,7 @@ export const appOutputText = (
 /** Formats a line of application output, preceded by a notice if lines before it were skipped. */
 export const appLineText = (style: Style, name: string, { atMs, text, skipped = 0 }: AppLine): readonly string[] => [
   ...(skipped === 0 ? [] : [note(style, translate`… ${plural(skipped, 'line')} from ${name} skipped`)]),
-  indent(wrap(style, `${seconds(atMs)}  ${name}: ${shown(text)}`, 4)),
+  indent(wrap(style, `${seconds(atMs)}  ${name}: ${escapeControls(text)}`, 4)),
 ];
 
 const note = (style: Style, text: string): string => indent(style.colours.dim(wrap(style, text, 4)));
@@ -69,7 +69,7 @@ const momentsOf = (strikes: readonly StrikeReport[]): readonly Moment[] =>
   strikes
     .flatMap(({ entry, atMs, resolved }) => {
       if (atMs === null || resolved === null) return [];
-      const label = shown(`${entry.do} ${resolved}`.trim());
+      const label = escapeControls(`${entry.do} ${resolved}`.trim());
       return [
         { atMs, label },
         ...(entry.forMs === undefined ? [] : [{ atMs: atMs + entry.forMs, label: translate`end of ${label}` }]),

@@ -5,7 +5,7 @@ import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
 import type { Column } from '../../../sim/outcome/appFigures.ts';
 import { figureRows, sideBySide } from './appFigures.ts';
 import { appOutputText } from './appOutputText.ts';
-import { localize, shown, translate } from '../../node/io/language.ts';
+import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 
 const downtimeText = (downtime: Measurement<Downtime>): string =>
@@ -14,7 +14,7 @@ const downtimeText = (downtime: Measurement<Downtime>): string =>
 /** Returns a downtime row for each kind of work that the user declared, as with `--progress`. */
 const workRows = (apps: readonly AppReport[]): readonly (readonly string[])[] =>
   [...new Set(apps.flatMap(({ progress = [] }) => progress.map(({ work }) => work)))].map((work) => [
-    `  ${shown(work)}`,
+    `  ${escapeControls(work)}`,
     ...apps.map(({ progress }) => {
       const own = progress?.find((one) => one.work === work);
       return own === undefined ? '-' : downtimeText(own.downtime);
@@ -80,7 +80,7 @@ const notesOf = (
     queues === undefined
       ? null
       : translate`Jobs on ${queues.slice(0, QUEUES_MAX).join(', ')} are not measured: a script hands them out in another form, the list is changed by more than pushes and pops, or a worker put them back.`;
-  return [outage, jobs].flatMap((text) => (text === null ? [] : [indent(wrap(style, shown(text), 2))]));
+  return [outage, jobs].flatMap((text) => (text === null ? [] : [indent(wrap(style, escapeControls(text), 2))]));
 };
 
 const QUEUES_MAX = 3;
@@ -92,5 +92,5 @@ const errorsOf = (style: Style, { name, errors, calls }: AppReport): readonly st
 
 const listed = (style: Style, what: string, errors: Readonly<Record<string, number>>): readonly string[] =>
   Object.entries(errors).map(([text, times]) =>
-    indent(wrap(style, `${what}, ${plural(times, 'time')}: ${shown(text)}`, 4)),
+    indent(wrap(style, `${what}, ${plural(times, 'time')}: ${escapeControls(text)}`, 4)),
   );

@@ -8,7 +8,7 @@ import { capitalised } from '../../../sim/why/causeWords.ts';
 import type { Causes, ChangeReport, Experiment, Observation } from '../../../sim/results/experiments.ts';
 import { worsened } from '../../../sim/why/observation.ts';
 import { lineCount } from '../../node/io/accountText.ts';
-import { localize, shown, translate } from '../../node/io/language.ts';
+import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, grouped, indent, plural, table, wrap } from '../../node/io/tables.ts';
 
 /** The maximum number of ineffective fixes that the short report lists. */
@@ -119,7 +119,7 @@ export const causeLines = ({ harms, experiments, undecided, runs }: Causes): rea
 
 /** The commands that repeat the experiments, and the names of all other changes. */
 export const causeDetails = (style: Style, { experiments, tried, undecided }: Causes): string => {
-  const names = (changes: readonly ChangeReport[]): string => shown(changes.map(({ id }) => id).join(', '));
+  const names = (changes: readonly ChangeReport[]): string => escapeControls(changes.map(({ id }) => id).join(', '));
   const seeds = [...new Set(experiments.flatMap((one) => one.seeds))].sort((left, right) => left - right);
   return [
     ...(experiments.length === 0

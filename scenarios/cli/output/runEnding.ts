@@ -13,7 +13,7 @@ import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topolog
 import { harmsIn, observe } from '../../../sim/why/observation.ts';
 import { incidents } from '../../catalog/incidents/index.ts';
 import { findScenario } from '../../catalog/builtIn.ts';
-import { inTheirWords, localize, shown, translate } from '../../node/io/language.ts';
+import { escapeControls, inTheirWords, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import type { RunReportOptions } from './runReport.ts';
 
@@ -24,8 +24,8 @@ const WARNINGS_MAX = 3;
 export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly string[] => {
   const stranded = groups
     .filter(({ downtime }) => downtime.measured && downtime.value.recovery === 'never')
-    .map(({ kind, name }) => (kind === 'zone' ? translate`clients in ${name}` : shown(name)));
-  const unknown = groups.filter(({ downtime }) => !downtime.measured).map(({ name }) => shown(name));
+    .map(({ kind, name }) => (kind === 'zone' ? translate`clients in ${name}` : escapeControls(name)));
+  const unknown = groups.filter(({ downtime }) => !downtime.measured).map(({ name }) => escapeControls(name));
   return [
     ...(!data.measured
       ? [translate`data loss not measured`]
@@ -97,7 +97,7 @@ const unservedNotes = ({ outcome, strikes }: RunReport): readonly string[] => {
       ({ kind, outages }) =>
         kind === 'client' && outages.some((span) => covers(span, firstMs - LATE_MS) && span.toMs !== null),
     )
-    .map(({ name }) => translate`${shown(name)} already had an outage when the first step began`);
+    .map(({ name }) => translate`${escapeControls(name)} already had an outage when the first step began`);
 };
 
 /**

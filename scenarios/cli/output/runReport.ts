@@ -10,7 +10,7 @@ import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { accountText, lineCount, paragraphs } from '../../node/io/accountText.ts';
-import { localize, shown, teachesText, translate } from '../../node/io/language.ts';
+import { escapeControls, localize, teachesText, translate } from '../../node/io/language.ts';
 import { type Style, grouped, plural, seconds, styleFor, toned, wrap } from '../../node/io/tables.ts';
 import { appsText } from './appText.ts';
 import { causeDetails, causesTable } from './causesText.ts';
@@ -108,7 +108,7 @@ export const closingText = (
 };
 
 const titleText = ({ colours }: Style, { scenario, seed }: RunReport): string =>
-  `${colours.bold(shown(scenario))}  ${translate`seed ${seed}`}`;
+  `${colours.bold(escapeControls(scenario))}  ${translate`seed ${seed}`}`;
 
 /** The summary topics of the verbose report. Causes are omitted, because the report's opening covers them. */
 const TOPICS: readonly RunTopic[] = ['faults', 'data', 'downtime', 'redundancy', 'scope'];

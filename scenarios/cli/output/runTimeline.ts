@@ -4,7 +4,7 @@ import type { ClientGroup, NodeHistory, NodeState, Span } from '../../../sim/res
 import { endOf } from '../../../sim/outcome/spans.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { ClientSpec } from '../../../sim/scenario.ts';
-import { localize, shown, translate } from '../../node/io/language.ts';
+import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, indent } from '../../node/io/tables.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { clientsPhrase } from '../../../sim/story/stepWords.ts';
@@ -76,7 +76,7 @@ export const timelineText = (
       const label = own.length === 0 ? translate`clients in ${name}` : localize(clientsPhrase(own));
       return isCutOff ? translate`${label}, cut off` : label;
     }),
-  ].map((label) => shown(label.length > LABEL_MAX ? `…${label.slice(1 - LABEL_MAX)}` : label));
+  ].map((label) => escapeControls(label.length > LABEL_MAX ? `…${label.slice(1 - LABEL_MAX)}` : label));
   const labelWidth = Math.max(...labels.map((text) => stringWidth(text))) + 2;
   const columns = style.width - labelWidth - 4;
   const lastMs = Math.max(

@@ -3,7 +3,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import type { AppLine } from '../../../sim/report.ts';
-import { shown } from '../../node/io/language.ts';
+import { escapeControls } from '../../node/io/language.ts';
 import { FileWriter, checkOutput } from '../../node/io/outputs.ts';
 import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
 import type { Input } from '../options/inputs.ts';
@@ -21,7 +21,8 @@ export const openAppLog = (path: string, { scenario, own = NOTHING_OWN }: Input)
   checkOutput('--app-log', path);
   const writer = new FileWriter(path);
   return {
-    onAppLine: (instance, { atMs, text }) => writer.line(`${msAsSeconds(atMs, 3)} s  ${instance}: ${shown(text)}`),
+    onAppLine: (instance, { atMs, text }) =>
+      writer.line(`${msAsSeconds(atMs, 3)} s  ${instance}: ${escapeControls(text)}`),
     close: () => writer.commit(),
   };
 };

@@ -6,7 +6,7 @@ import { distribution, histogram, tallyOf } from '../../../sim/explore/histogram
 import { FIGURES } from '../../../sim/outcome/figures.ts';
 import type { FigureName } from '../../../sim/results/figureName.ts';
 import { excuseText } from '../output/excuseText.ts';
-import { localize, shown, translate } from '../../node/io/language.ts';
+import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
@@ -148,7 +148,7 @@ export const campaignHarm = ({ runs, outcomes: { lostData, ...caveats } }: Campa
 
 const verdictText = (style: Style, report: CampaignReport, runs: readonly CampaignRun[]): string => {
   const { colours } = style;
-  const [name, all, harm] = [shown(report.scenario), plural(report.runs, 'run'), campaignHarm(report)];
+  const [name, all, harm] = [escapeControls(report.scenario), plural(report.runs, 'run'), campaignHarm(report)];
   const few = report.ok ? fewRunsText(report.runs, '--seeds') : null;
   const ofApps = sum(runs.map(({ apps }) => apps?.['writesLost'] ?? 0));
   const verdict = !report.ok
@@ -212,7 +212,11 @@ export const campaignText = (
             table(
               style,
               ['violated invariant', 'runs', 'first seed'],
-              report.violated.map(({ check, runs: times, seed }) => [shown(check), grouped(times), String(seed)]),
+              report.violated.map(({ check, runs: times, seed }) => [
+                escapeControls(check),
+                grouped(times),
+                String(seed),
+              ]),
             ),
           ]),
     ...(report.sometimes === undefined
@@ -222,7 +226,7 @@ export const campaignText = (
             style,
             ['sometimes', 'runs where true', 'first seed'],
             report.sometimes.map(({ name, runs: times, seed }) => [
-              shown(name),
+              escapeControls(name),
               grouped(times),
               seed === null ? colours.red(translate`never`) : String(seed),
             ]),

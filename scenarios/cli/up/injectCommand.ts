@@ -8,7 +8,7 @@ import type { LiveEvent, PlanValue, Step, StrikeReport } from '../../../sim/inde
 import { unknownName } from '../../../sim/text/nearest.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
-import { localize, shown, translate } from '../../node/io/language.ts';
+import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { AWAITED } from '../../node/live/waits.ts';
 import { durationMsOf } from '../options/options.ts';
 import { seconds } from '../../node/io/tables.ts';
@@ -112,7 +112,7 @@ export const injectCommand = async (kind: string, words: readonly string[], flag
   try {
     const injected = await post<StrikeReport>(url, '/inject', step);
     const { atMs, resolved, phrase, outcome, refused } = injected;
-    print(`${seconds(atMs ?? 0)}  ${kind} ${shown(resolved ?? '')}: ${localize(phrase, outcome)}`);
+    print(`${seconds(atMs ?? 0)}  ${kind} ${escapeControls(resolved ?? '')}: ${localize(phrase, outcome)}`);
     const waited =
       wait === undefined || refused === true
         ? null

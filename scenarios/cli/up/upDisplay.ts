@@ -3,7 +3,7 @@ import type { LiveEvent, ServerState } from '../../../sim/index.ts';
 import { wrongWay } from '../../../sim/topology/serviceWay.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { inTheirWords, localize, shown, translate } from '../../node/io/language.ts';
+import { escapeControls, inTheirWords, localize, translate } from '../../node/io/language.ts';
 import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
 import type { LiveResult } from '../../node/live/liveResults.ts';
 import { runReportText, reportStyle } from '../output/runReport.ts';
@@ -54,7 +54,7 @@ const textDisplay = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean):
     begin: () => {
       for (const warning of warningsOf(live)) tell(warning);
       if (!hasCommand) print(bannerText(live, flags, style));
-      if (flags.view === true) (hasCommand ? tell : print)(translate`Web UI: ${shown(live.view())}`);
+      if (flags.view === true) (hasCommand ? tell : print)(translate`Web UI: ${escapeControls(live.view())}`);
       if (flags.quiet === true) return;
       if (hasCommand) live.onEvent = (event) => void (MAIN_EVENTS.includes(event.type) && tell(eventText(event)));
       else board.start();
@@ -105,16 +105,16 @@ const bannerText = (live: LiveDeployment, flags: UpFlags, { colours }: Style): s
   const variables = (env: Readonly<Record<string, string>>): string =>
     indent(
       Object.entries(env)
-        .map(([name, value]) => `export ${name}=${shown(quoteArgument(value))}`)
+        .map(([name, value]) => `export ${name}=${escapeControls(quoteArgument(value))}`)
         .join('\n'),
     );
   return [
     colours.bold(
-      translate`${shown(live.run.world.scenario.name)} is up on 127.0.0.1. Press Ctrl-C to stop it and get the report.`,
+      translate`${escapeControls(live.run.world.scenario.name)} is up on 127.0.0.1. Press Ctrl-C to stop it and get the report.`,
     ),
     variables(live.env),
     ...live.clients.slice(1).map(({ name, env }) => `${translate`For the client ${name}:`}\n${variables(env)}`),
-    indent(`${shown(cliLine(live, flags))}\n${FAULTLINE} inject kill primary`),
+    indent(`${escapeControls(cliLine(live, flags))}\n${FAULTLINE} inject kill primary`),
     '',
   ].join('\n\n');
 };
@@ -127,7 +127,7 @@ const roleText = ({ kind, state, role, primary, isInSync }: ServerState): string
   const ofNode = role === null ? translate`starting` : role === 'primary' ? translate`primary` : replica;
   const text =
     kind === 'redis' ? ofNode : kind === 'proxy' ? translate`proxy` : translate`sentinel, reports ${primary ?? '?'}`;
-  return shown(state === 'paused' ? translate`${text} (paused)` : text);
+  return escapeControls(state === 'paused' ? translate`${text} (paused)` : text);
 };
 
 /** The table of servers below the events. A terminal redraws it; elsewhere it is printed again when a role changes. */
@@ -168,7 +168,7 @@ class Board {
     this.roles = signature;
     const addresses = live.clients[0]?.addresses ?? {};
     const cells = servers.map(({ name, offset }, index) => [
-      shown(name),
+      escapeControls(name),
       addresses[name] ?? '',
       offset === null ? '' : grouped(offset),
       roles[index] ?? '',

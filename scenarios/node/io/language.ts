@@ -65,7 +65,7 @@ export const translate = (parts: TemplateStringsArray, ...values: readonly SaidV
  * Renders a message in the output language. Without a `phrase`, translates the fixed text `english`, such as a state.
  */
 export const localize = (phrase: Wording | undefined, english: string = ''): string =>
-  shown(phrase === undefined ? (table[english] ?? english) : inWords(phrase, table));
+  escapeControls(phrase === undefined ? (table[english] ?? english) : inWords(phrase, table));
 
 /** Matches control characters and Unicode bidirectional formatting characters. */
 const OBEYED = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
@@ -73,7 +73,7 @@ const OBEYED = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a
 /**
  * Escapes untrusted text, so that terminals ignore its control characters and CI systems its `::` or `##[` commands.
  */
-export const shown = (text: string): string =>
+export const escapeControls = (text: string): string =>
   text
     .replace(OBEYED, (character) => `\\u{${character.charCodeAt(0).toString(16)}}`)
     .replace(/^(\s*)(?:::|##(?=\[))/gm, (start) => `${start.slice(0, -1)} ${start.slice(-1)}`);

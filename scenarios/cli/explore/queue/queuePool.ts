@@ -15,7 +15,7 @@ import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { ApplicationError } from '../../../../sim/app/applicationError.ts';
 import { FAULTLINE } from '../../../../sim/text/command.ts';
-import { localize, shown } from '../../../node/io/language.ts';
+import { escapeControls, localize } from '../../../node/io/language.ts';
 import type { ExploreProgress } from '../../output/progress.ts';
 import type { JobPool, Stop } from '../../../node/io/workerPool.ts';
 import { GivenOut } from './givenOut.ts';
@@ -215,7 +215,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
       this.say(
         localize(said`waiting for workers: run ${FAULTLINE} worker ${this.address.shown} on one or more machines`),
       );
-    for (const worker of await refusedBy(this.client, queueName(this.able))) this.say(shown(worker));
+    for (const worker of await refusedBy(this.client, queueName(this.able))) this.say(escapeControls(worker));
   }
 
   private say(text: string): void {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { localize, shown } from '../../../../scenarios/node/io/language.ts';
+import { escapeControls, localize } from '../../../../scenarios/node/io/language.ts';
 
 test.each([
   ['one\ttwo\n둘', 'one\ttwo\n둘'],
@@ -7,6 +7,6 @@ test.each([
   ['a\u202eb', 'a\\u{202e}b'],
   ['::stop-commands::x\n  ::error::y\n##[group]z\na::b', ': :stop-commands::x\n  : :error::y\n# #[group]z\na::b'],
 ])('%j is printed with any terminal escapes and CI commands neutralised', (text, safe) => {
-  expect(shown(text)).toBe(safe);
+  expect(escapeControls(text)).toBe(safe);
   expect(localize(undefined, text)).toBe(safe);
 });
