@@ -11,7 +11,7 @@ import { said } from '../../engine/core/said.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../../engine/core/units.ts';
 import { downtimeSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
 import { type DataLoss, measured } from '../../sim/results/outcome.ts';
-import { inWords } from '../../sim/text/phrase.ts';
+import { renderMessage } from '../../sim/text/phrase.ts';
 import { downtimePhrase, extentPhrase } from '../../sim/results/outcomeText.ts';
 import { shownArgument } from '../authoring/checkOptions.ts';
 import { rtoBreach } from '../check/requirements.ts';
@@ -70,7 +70,7 @@ const lossBound = (allows: (loss: DataLoss) => boolean): Bound<DataLoss> => ({
   describe: (loss) =>
     loss.extent === 'none'
       ? 'lost no writes'
-      : `lost ${loss.writes} acknowledged ${loss.writes === 1 ? 'write' : 'writes'}: ${inWords(extentPhrase(loss))}`,
+      : `lost ${loss.writes} acknowledged ${loss.writes === 1 ? 'write' : 'writes'}: ${renderMessage(extentPhrase(loss))}`,
 });
 
 const matcher = (
@@ -108,7 +108,7 @@ export const matchers: { readonly [Name in keyof FaultlineMatchers]: Matcher } =
       of: ({ downtime }) => downtime,
       allows: (downtime) => rtoBreach(ms, measured(downtime)) === null,
       severity: downtimeSeverity,
-      describe: (downtime) => `downtime: ${inWords(downtimePhrase(downtime))}`,
+      describe: (downtime) => `downtime: ${renderMessage(downtimePhrase(downtime))}`,
     }),
   ),
 };

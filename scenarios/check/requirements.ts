@@ -20,7 +20,7 @@ import {
 import { type Severity, compareSeverity, downtimeSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
 import { listed } from '../../sim/text/wording.ts';
 import { downtimePhrase, extentPhrase } from '../../sim/results/outcomeText.ts';
-import { type Phrase, inWords, phrase } from '../../sim/text/phrase.ts';
+import { type Phrase, phrase, renderMessage } from '../../sim/text/phrase.ts';
 import type { Omission, OmissionName } from '../../sim/topology/topology.ts';
 import { COMPONENT_KINDS, type ComponentKind } from './components.ts';
 import type { FaultCase } from './failures.ts';
@@ -156,7 +156,14 @@ export const judgeRequirements = (
       ? phrase('require.inSome', { count: broken.length, faults: counted })
       : phrase('require.noEvidence');
   const verdict = phrase(ok ? 'require.met' : 'require.notMet', { text: requirements.text, evidence });
-  return { ok, line: inWords(verdict), phrase: verdict, runs: runsIn(rows), broken, reasons: reasons.map(statement) };
+  return {
+    ok,
+    line: renderMessage(verdict),
+    phrase: verdict,
+    runs: runsIn(rows),
+    broken,
+    reasons: reasons.map(statement),
+  };
 };
 
 /** One way in which a row breaks the requirements. */

@@ -9,7 +9,7 @@ import { HARM_NAMES, type Harms, harmsOf, worstHarms } from '../../sim/outcome/a
 import { type Downtime, type Measurement, type RunOutcome, notMeasured, statement } from '../../sim/results/outcome.ts';
 import { downtimeSeverity, worstOf } from '../../sim/outcome/severity.ts';
 import type { AppReport, RunReport } from '../../sim/report.ts';
-import { type Phrase, inWords, phrase } from '../../sim/text/phrase.ts';
+import { type Phrase, phrase, renderMessage } from '../../sim/text/phrase.ts';
 import type { OmissionName } from '../../sim/topology/topology.ts';
 import {
   type Judgement,
@@ -122,7 +122,7 @@ export const judgeRuns = (
   const verdict = phrase(ok ? 'require.met' : 'require.notMet', { text: requirements.text, evidence });
   return {
     ok,
-    line: inWords(verdict),
+    line: renderMessage(verdict),
     phrase: verdict,
     runs: runs.length,
     broken: [],
@@ -150,7 +150,7 @@ export const gated = (report: RunReport, gate: RunGate | null): RunReport => {
   return {
     ...report,
     ok: report.ok && ok,
-    failures: [...report.failures, ...unmet.map((reason) => inWords(reason))],
+    failures: [...report.failures, ...unmet.map((reason) => renderMessage(reason))],
     failurePhrases: [...(report.failurePhrases ?? report.failures), ...unmet],
     requirement: { ok, line, phrase: verdict, reasons },
   };

@@ -18,7 +18,7 @@ import {
   redundancySeverity,
   worstOf,
 } from '../../sim/outcome/severity.ts';
-import { type Phrase, type Wording, inWords, phrase } from '../../sim/text/phrase.ts';
+import { type Phrase, type Wording, phrase, renderMessage } from '../../sim/text/phrase.ts';
 import type { Availability, CaseOutcome, RowOutcome } from './caseRun.ts';
 import type { CheckOutcome } from './summary/checkOutcome.ts';
 import type { Headroom } from './headroom.ts';
@@ -160,7 +160,7 @@ export const rowOf = (
   const problems = new Map(
     losses
       .flatMap(({ seed, problems }) => problems.map((failure) => phrase('failure.ofSeed', { seed, failure })))
-      .map((said) => [inWords(said), said]),
+      .map((said) => [renderMessage(said), said]),
   );
   return {
     component: failures.map(({ component }) => component.name).join(' + '),

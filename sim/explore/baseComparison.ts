@@ -8,7 +8,7 @@ import { said } from '../../engine/core/said.ts';
 import type { RunReport, VerdictReport } from '../report.ts';
 import { failuresOf } from '../run/failures.ts';
 import { EXCUSE_CHECK, SERVED_CHECK } from '../run/judge.ts';
-import { type Wording, inWords } from '../text/phrase.ts';
+import { type Wording, renderMessage } from '../text/phrase.ts';
 import { type FailureClass, PLAN_CHECK, REPORT_EACH_KIND, failureClasses, sameFailure } from './failureClass.ts';
 
 /**
@@ -36,7 +36,7 @@ const UNSUPPORTED = /ERR (?:unknown (?:\w+ )?(?:(?:sub)?command|option)|unsuppor
 
 export const comparisonOf = (result: BaseComparison['result'], reason: Wording): BaseComparison => ({
   result,
-  reason: inWords(reason),
+  reason: renderMessage(reason),
   reasonPhrase: reason,
 });
 

@@ -5,7 +5,7 @@
  */
 import { kindOf, plainFinding } from '../verify/evidence/findings.ts';
 import { lossClass } from '../verify/ledger/lossExplanation.ts';
-import { type Phrase, type Wording, inWords } from '../text/phrase.ts';
+import { type Phrase, type Wording, renderMessage } from '../text/phrase.ts';
 import type { LostWrite, RunReport } from '../report.ts';
 import { RELEASED_WORDS } from '../text/releasedWords.ts';
 
@@ -45,7 +45,7 @@ export const findingCauseOf = (finding: Wording, report: RunReport): Cause => {
   return causeWith(
     cause,
     kind === null ? code : KIND_PREFIX + kind,
-    withoutNames(inWords(plainFinding(finding)), report),
+    withoutNames(renderMessage(plainFinding(finding)), report),
   );
 };
 
@@ -62,7 +62,7 @@ export const causeOf = (message: Wording, report: RunReport): Cause => {
   return causeWith(
     mask(releasedText(message)),
     typeof message === 'string' ? '' : codeOf(message, firstStatement, mask),
-    mask(inWords(message)),
+    mask(renderMessage(message)),
   );
 };
 
@@ -70,7 +70,7 @@ export const causeOf = (message: Wording, report: RunReport): Cause => {
 export const lossCauseOf = ({ cause, phrase }: LostWrite): Cause => {
   if (phrase === undefined) return { cause };
   const kind = lossClass(phrase);
-  return causeWith(releasedText(kind), codeOf(kind, whole, whole), inWords(kind));
+  return causeWith(releasedText(kind), codeOf(kind, whole, whole), renderMessage(kind));
 };
 
 /**
@@ -80,7 +80,7 @@ export const lossKeyOf = ({ cause, phrase }: LostWrite): string =>
   phrase === undefined ? cause : releasedText(lossClass(phrase), (later) => codeOf(later, whole, whole));
 
 /** Renders a message in the wording of earlier releases. `later` renders messages that those releases did not have. */
-const releasedText = (message: Wording | number, later: (message: Phrase) => string = inWords): string => {
+const releasedText = (message: Wording | number, later: (message: Phrase) => string = renderMessage): string => {
   if (typeof message !== 'object') return String(message);
   return (
     RELEASED_WORDS[message.code]?.replace(PLACES, (place, name: string) =>

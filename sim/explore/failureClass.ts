@@ -8,7 +8,7 @@ import { type Failure, failuresOf, plainFailure } from '../run/failures.ts';
 import { FIGURES } from '../outcome/figures.ts';
 import { type FigureName, RELEASED_FIGURES } from '../results/figureName.ts';
 import { PROPERTY_CHECK } from '../run/property.ts';
-import { type Wording, inWords } from '../text/phrase.ts';
+import { type Wording, renderMessage } from '../text/phrase.ts';
 import { LEDGER_CHECK, followsFromViolation } from '../verify/evidence/failedVerdicts.ts';
 import { findingsIn } from '../verify/evidence/findings.ts';
 import type { LostWrite, RunReport, VerdictReport } from '../report.ts';
@@ -141,7 +141,10 @@ export const detailOf = (report: RunReport, wanted: FailureClass): Detail | null
   });
   const found = all.find(({ one }) => sameFailure(one, wanted)) ?? all.find(({ one }) => one.check === wanted.check);
   if (found === undefined) return null;
-  return { detail: inWords(found.line), ...(report.failurePhrases === undefined ? {} : { detailPhrase: found.line }) };
+  return {
+    detail: renderMessage(found.line),
+    ...(report.failurePhrases === undefined ? {} : { detailPhrase: found.line }),
+  };
 };
 
 const verdictOf = ({ verdicts }: RunReport, { kind, about }: Failure): VerdictReport | undefined =>

@@ -2,7 +2,7 @@
  * The summary that a campaign keeps of each run: a few metrics, its failures and its coverage. Workers send it instead
  * of the report, which can be a thousand times as large.
  */
-import { allOf, inWords } from '../text/phrase.ts';
+import { allOf, renderMessage } from '../text/phrase.ts';
 import { type DowntimeLengths, downtimeLengths } from '../outcome/availability.ts';
 import { type Caveat, caveatsOf } from '../outcome/caveats.ts';
 import type { RunReport } from '../report.ts';
@@ -53,7 +53,7 @@ export const excusesOf = (report: RunReport): readonly Excuse[] =>
   report.verdicts.flatMap(({ name, detail, phrase = detail, excuse, excusePhrase = excuse }): readonly Excuse[] => {
     if (excuse === undefined || excusePhrase === undefined) return [];
     const detailPhrase = detail.includes(excuse) ? phrase : allOf([phrase, excusePhrase]);
-    return [{ check: name, ...causeOf(excusePhrase, report), detail: inWords(detailPhrase), detailPhrase }];
+    return [{ check: name, ...causeOf(excusePhrase, report), detail: renderMessage(detailPhrase), detailPhrase }];
   });
 
 /** The `check` value for known server defects that a run encountered. Their `cause` is the upstream issue. */

@@ -4,7 +4,7 @@
  */
 import { type Micros, type Note, micros } from '../../engine/index.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
-import { type Wording, inWords, phrase, phraseOf } from '../text/phrase.ts';
+import { type Wording, phrase, phraseOf, renderMessage } from '../text/phrase.ts';
 import type { StrikeReport } from '../report.ts';
 import type { PlanEntry, PlanTime } from '../scenario.ts';
 import { KIND } from '../time/kinds.ts';
@@ -165,7 +165,7 @@ export class PlanRunner {
       atMs: step.atMicros === null ? null : step.atMicros / MICROS_PER_MS,
       resolved: step.resolved,
       ...step.hit,
-      outcome: inWords(step.outcome),
+      outcome: renderMessage(step.outcome),
       ...phraseOf(step.outcome),
       ...(step.doneMicros === null ? {} : { doneMs: step.doneMicros / MICROS_PER_MS }),
       ...(step.endedMicros === null ? {} : { endedMs: step.endedMicros / MICROS_PER_MS }),

@@ -6,7 +6,7 @@ import type { NodeView } from '../verify/views/nodeView.ts';
 import { type DomainEvent, type EventOf, eventName, isAbort } from '../events/domainEvent.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { World } from '../run/world.ts';
-import { type Phrase, inWords } from '../text/phrase.ts';
+import { type Phrase, renderMessage } from '../text/phrase.ts';
 import { statusOf } from '../text/planPhrases.ts';
 import { type ServerState, serverStates } from './liveState.ts';
 
@@ -150,7 +150,7 @@ export class LiveEvents {
       atMs: atMs ?? this.world.kernel.now / MICROS_PER_MS,
       type,
       node,
-      text: inWords(phrase),
+      text: renderMessage(phrase),
       phrase,
     };
     if (this.all.push(event) > EVENTS_MAX) this.all.shift();

@@ -15,7 +15,7 @@ import { type Host, SENTINEL_TEXT, bytes, ms } from '../../engine/index.ts';
 import { Operator } from '../client/operator.ts';
 import { type ServerName, parseServerName } from '../client/redisClient.ts';
 import { Sentinels } from '../client/sentinels.ts';
-import { inWords } from '../text/phrase.ts';
+import { renderMessage } from '../text/phrase.ts';
 import type { Container } from '../topology/nodeAddresses.ts';
 import { type AskSentinels, type ProcessSpec, passwordOf } from '../topology/topology.ts';
 
@@ -88,7 +88,7 @@ export class HaScript {
     this.client.run(
       { address: server.host, port: server.port, password },
       words.map((word) => bytes(word)),
-      (reply) => done(inWords(reply)),
+      (reply) => done(renderMessage(reply)),
       connectMs,
     );
   }

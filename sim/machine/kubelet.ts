@@ -12,7 +12,7 @@
 import { type Host, bytes, ms } from '../../engine/index.ts';
 import { Operator } from '../client/operator.ts';
 import { parseServerName } from '../client/redisClient.ts';
-import { type Wording, inWords, phrase } from '../text/phrase.ts';
+import { type Wording, phrase, renderMessage } from '../text/phrase.ts';
 import type { HealthProbe, HealthQuestion } from '../topology/platform.ts';
 import { type ProcessSpec, passwordOf } from '../topology/topology.ts';
 import { LOOPBACK } from '../net/netStack.ts';
@@ -265,7 +265,7 @@ export class Kubelet {
     return this.client.run(
       { address: place.host, port: place.port, password: passwordOf(spec) },
       command.map((word) => bytes(word)),
-      (answer) => answered(inWords(answer)),
+      (answer) => answered(renderMessage(answer)),
       connectMs,
     );
   }

@@ -12,7 +12,7 @@
 import { type Bytes, type Host, SENTINEL_COMMAND, bytes, ms, roleOfWord } from '../../engine/index.ts';
 import type { OperatedServer, Operator } from '../client/operator.ts';
 import { LOOPBACK } from '../net/netStack.ts';
-import { inWords } from '../text/phrase.ts';
+import { renderMessage } from '../text/phrase.ts';
 import type { HandOver, PreStop } from '../topology/platform.ts';
 import { type ProcessSpec, passwordOf } from '../topology/topology.ts';
 
@@ -132,7 +132,7 @@ class Handing {
     this.place.client.run(
       server,
       words.map((word) => bytes(word)),
-      (answer, isRefused) => answered(inWords(answer), isRefused),
+      (answer, isRefused) => answered(renderMessage(answer), isRefused),
       PATIENTLY,
     );
   }

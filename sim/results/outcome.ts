@@ -6,7 +6,7 @@
  * Invariant: a quantity that was not measured has no value, and a downtime that did not end has no length. Times are in
  * simulated milliseconds.
  */
-import { type Phrase, inWords } from '../text/phrase.ts';
+import { type Phrase, renderMessage } from '../text/phrase.ts';
 import type { Speeds } from '../topology/size.ts';
 import type { Omission } from '../topology/topology.ts';
 
@@ -266,7 +266,7 @@ export interface NodeHistory {
   readonly states: readonly { readonly fromMs: number; readonly state: NodeState }[];
 }
 
-export const statement = (phrase: Phrase): Statement => ({ text: inWords(phrase), phrase });
+export const statement = (phrase: Phrase): Statement => ({ text: renderMessage(phrase), phrase });
 
 export const measured = <Value>(value: Value): Measurement<Value> => ({ measured: true, value });
 

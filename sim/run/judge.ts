@@ -14,7 +14,7 @@ import { downtimeLengths } from '../outcome/availability.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import type { RunOutcome } from '../results/outcome.ts';
 import { described, downtimePhrase } from '../results/outcomeText.ts';
-import { type Phrase, type Wording, inWords, phrase } from '../text/phrase.ts';
+import { type Phrase, type Wording, phrase, renderMessage } from '../text/phrase.ts';
 import type { BoundReport, ClientReport, LedgerReport, RunReport, StrikeReport } from '../report.ts';
 import type { Bounds, Expectations, LogExpectation, Verdict } from '../scenario.ts';
 
@@ -203,7 +203,7 @@ export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expe
         phrase('failure.notExercised', {
           entry: step.entry.do,
           outcome:
-            step.outcome === inWords(phrase('strike.noTarget'))
+            step.outcome === renderMessage(phrase('strike.noTarget'))
               ? phrase('failure.noTarget')
               : (step.phrase ?? step.outcome),
         }),
@@ -227,7 +227,7 @@ export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expe
  */
 export const untestedOf = (
   report: Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts' | 'outcome'> & { readonly ledger?: Fates },
-): readonly string[] => untestedPhrases(report).map((line) => inWords(line));
+): readonly string[] => untestedPhrases(report).map((line) => renderMessage(line));
 
 /** Like `untestedOf`, but returns localisable messages. */
 export const untestedPhrases = (report: Parameters<typeof untestedOf>[0]): readonly Phrase[] =>

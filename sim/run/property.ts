@@ -10,7 +10,7 @@ import { ConfigError, NO_CAUSE, ScenarioError } from '../../engine/index.ts';
 import { StatementBook, type Statements } from '../verify/statements.ts';
 import type { RunReport, VerdictReport } from '../report.ts';
 import { shownValue } from '../schema/readField.ts';
-import { inWords, phrase } from '../text/phrase.ts';
+import { phrase, renderMessage } from '../text/phrase.ts';
 import { withoutAnsi } from '../text/withoutAnsi.ts';
 import { isThenable } from '../client/synchronous.ts';
 
@@ -119,7 +119,7 @@ const judged = (report: RunReport, book: StatementBook, wrong: string | null): R
         ...(isSometimes === undefined ? {} : { isSometimes }),
       })),
     ],
-    failures: [...report.failures, ...failures.map((failure) => inWords(failure))],
+    failures: [...report.failures, ...failures.map((failure) => renderMessage(failure))],
     failurePhrases: [...(report.failurePhrases ?? report.failures), ...failures],
   };
 };

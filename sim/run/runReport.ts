@@ -29,7 +29,7 @@ import type { LastAnswers } from './finalQueries.ts';
 import { unknownName } from '../text/nearest.ts';
 import { outcomeOf } from '../outcome/runOutcome.ts';
 import { unavailableMsOf, withDiscarded, zoneOutages } from '../outcome/releasedFigures.ts';
-import { type Wording, inWords } from '../text/phrase.ts';
+import { type Wording, renderMessage } from '../text/phrase.ts';
 import type {
   AppReport,
   ClientReport,
@@ -139,7 +139,7 @@ export const reportOf = (
     addresses,
     verdicts: measured.verdicts,
     ...(bounds.length === 0 ? {} : { bounds }),
-    failures: failures.map((failure) => inWords(failure)),
+    failures: failures.map((failure) => renderMessage(failure)),
     failurePhrases: failures,
     warnings: [...scenario.topology.warnings, ...neverServed(world.history)],
     ...optionalParts(world, apps),
@@ -224,7 +224,7 @@ const verdictReport = (
   ...(phrase === undefined ? {} : { phrase }),
   ...(excuse === undefined
     ? {}
-    : { excuse: inWords(excuse), ...(typeof excuse === 'string' ? {} : { excusePhrase: excuse }) }),
+    : { excuse: renderMessage(excuse), ...(typeof excuse === 'string' ? {} : { excusePhrase: excuse }) }),
   ...(comparisons === undefined ? {} : { comparisons }),
   ...(event === undefined ? {} : { event }),
   ...(evidence === undefined ? {} : { evidence: evidence.map(evidenceOf) }),

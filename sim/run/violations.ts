@@ -1,7 +1,7 @@
 /** Turns the observations of a violated invariant into the evidence of a report, with names for IDs and addresses. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { LedgerReport, ViolationReport } from '../report.ts';
-import { type Phrase, type Wording, inWords, phrase, phraseOf } from '../text/phrase.ts';
+import { type Phrase, type Wording, phrase, phraseOf, renderMessage } from '../text/phrase.ts';
 import type { Observation } from '../verify/check.ts';
 import { CHECKS } from '../verify/checkRows.ts';
 import { lossEvidence } from '../verify/evidence/lossEvidence.ts';
@@ -42,7 +42,7 @@ export const violationOf = (
       atMs: at / MICROS_PER_MS,
       node,
       event,
-      text: inWords(what),
+      text: renderMessage(what),
       ...phraseOf(what),
     })),
   };

@@ -4,7 +4,7 @@ import { worstGroup } from '../outcome/availability.ts';
 import { lengthWithin } from '../outcome/spans.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
-import { inWords } from '../text/phrase.ts';
+import { renderMessage } from '../text/phrase.ts';
 import { Course, type Witnesses } from './course.ts';
 import { addLossSteps, addViolationSteps } from './dataSteps.ts';
 import { addFailoverSteps, addStallSteps } from './failoverSteps.ts';
@@ -66,7 +66,7 @@ const linked = (drafts: readonly Draft[]): RunExplanation => {
     assert(step.atMs >= (drafts[index - 1]?.atMs ?? 0), 'steps are sorted by time');
     const { title, reason } = stepPhrases(step);
     const causes = step.causes.flatMap((cause) => indexes.get(cause) ?? []).filter((cause) => cause < index);
-    return { ...step, text: `${inWords(title)} ${inWords(reason)}`, causes: [...new Set(causes)] };
+    return { ...step, text: `${renderMessage(title)} ${renderMessage(reason)}`, causes: [...new Set(causes)] };
   });
   return { steps, why: whyOf(steps, steps.length - 1) };
 };

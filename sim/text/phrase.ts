@@ -83,12 +83,12 @@ export const phrase = <Code extends PhraseCode>(
 const IN_ENGLISH: PhraseTable = { ...ENGLISH, ...causeTable(CAUSE_WORDS) };
 
 /** Renders a message in English, or in the language of `table`. */
-export const inWords = (message: Wording, table: PhraseTable = IN_ENGLISH): string =>
+export const renderMessage = (message: Wording, table: PhraseTable = IN_ENGLISH): string =>
   render(message, table, IN_ENGLISH);
 
 /** Joins messages without duplicates. The separator is a semicolon, or a comma if `join` is `list`. */
 export const allOf = (said: readonly Wording[], join: 'both' | 'list' = 'both'): Wording => {
-  const [first = '', ...others] = new Map(said.map((one) => [inWords(one), one])).values();
+  const [first = '', ...others] = new Map(said.map((one) => [renderMessage(one), one])).values();
   return others.reduce((before, next) => phrase(join, { first: before, second: next }), first);
 };
 
@@ -99,5 +99,5 @@ export const phraseOf = (said: Wording): { readonly phrase?: Phrase } =>
 /** Indexes the translatable messages in `sentences` by their English text. Plain strings are skipped. */
 export const phrasesOf = (sentences: readonly Sentence[]): Readonly<Record<string, Phrase>> =>
   Object.fromEntries(
-    sentences.flatMap((sentence) => (sentence instanceof Said ? [[inWords(sentence), sentence]] : [])),
+    sentences.flatMap((sentence) => (sentence instanceof Said ? [[renderMessage(sentence), sentence]] : [])),
   );

@@ -3,7 +3,7 @@ import type { CauseId, Micros, Note } from '../../engine/index.ts';
 import type { Call } from '../client/call.ts';
 import type { ProcessEnd } from '../machine/simProcess.ts';
 import type { LockConflict } from '../report.ts';
-import { type Phrase, type Wording, inWords, phrase, phraseOf } from '../text/phrase.ts';
+import { type Phrase, type Wording, phrase, phraseOf, renderMessage } from '../text/phrase.ts';
 import type { Verdict } from '../scenario.ts';
 import type { ClusterView } from './views/clusterView.ts';
 import type { HistoryTree } from './views/historyTree.ts';
@@ -100,7 +100,7 @@ export interface Doubt {
 /** Builds an invariant's result, with the detail in English and, if it is a message, also in localisable form. */
 export const resultOf = (verdict: Verdict, detail: Wording, comparisons?: number): CheckResult => ({
   verdict,
-  detail: inWords(detail),
+  detail: renderMessage(detail),
   ...phraseOf(detail),
   ...(comparisons === undefined ? {} : { comparisons }),
 });

@@ -9,7 +9,7 @@ import { statement } from '../results/outcome.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { quoteArgument } from '../text/command.ts';
-import { inWords } from '../text/phrase.ts';
+import { renderMessage } from '../text/phrase.ts';
 import { describeExperiment, describeNothing, describePrice } from './causeWords.ts';
 import type { Change, Evidence } from './change.ts';
 import { changesOf } from './changes.ts';
@@ -68,7 +68,7 @@ export function* searchCauses(
     const { id, kind, label, short = label, lines = [], planIndexes } = change;
     const result = resultOf([change]);
     const known = { ...(planIndexes && { planIndexes }), ...(result && { result }) };
-    return { id, kind, text: inWords(label), places: placesOf(lines, files), label: short, ...known };
+    return { id, kind, text: renderMessage(label), places: placesOf(lines, files), label: short, ...known };
   };
   const confirmed = ranked(findings, original, (set) => resultOf(set) as Observation);
   const experiments = confirmed.map(({ set, result, helped }): Experiment => {

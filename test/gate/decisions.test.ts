@@ -12,7 +12,7 @@ import { briefFixWords } from '../../scenarios/check/findings/fixWords.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import type { CheckRow } from '../../scenarios/check/table.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
-import { inWords } from '../../sim/text/phrase.ts';
+import { renderMessage } from '../../sim/text/phrase.ts';
 import { checkDeployment } from '../support/inProcess.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
 import { fewerInCi } from '../support/tiers.ts';
@@ -70,9 +70,9 @@ const holds = async (settings: Settings): Promise<void> => {
   const { findings, report } = result;
   const usable = findings.filter(({ mend }) => mend?.decision !== undefined && mend.decision.kind !== 'rejected');
   for (const [id, says] of plantedIn(settings))
-    expect(inWords(briefFixWords(findings.find((one) => one.id === id) ?? expect.fail(`no finding ${id}`)))).toMatch(
-      says,
-    );
+    expect(
+      renderMessage(briefFixWords(findings.find((one) => one.id === id) ?? expect.fail(`no finding ${id}`))),
+    ).toMatch(says);
   for (const { mend } of findings) expect(mend === null || mend.decision !== undefined).toBe(true);
 
   const sentence = openingOf({ ...result, wasSearched: true }).find(({ topic }) => topic === 'change')?.text ?? '';
@@ -115,7 +115,7 @@ test(
     const file = { file: 'compose.yaml', text: stringify(compose) };
     const { findings } = await checkDeployment([file], { only: 'docker-host' });
     const finding = findings.find(({ id }) => id === 'no-restart-policy') ?? expect.fail('no finding');
-    expect(inWords(briefFixWords(finding))).toMatch(/^Fix: set restart: unless-stopped/);
+    expect(renderMessage(briefFixWords(finding))).toMatch(/^Fix: set restart: unless-stopped/);
   },
 );
 
@@ -128,7 +128,9 @@ test('an unfinished check ranks no untested fix first, and a suggestion names th
   const suspect = suspectsOf(topology).find(({ id }) => id === 'min-replicas-unset') ?? expect.fail('no suspect');
   const proof = await runFaultCase(suspect.proof.scenario, 1);
   const finding = { ...(findingOf(suspect, [proof]) ?? expect.fail('no finding')), mend: null };
-  expect(inWords(briefFixWords(finding))).toMatch(/^Suggestion: set min-replicas-to-write 1; also run 2 replicas/);
+  expect(renderMessage(briefFixWords(finding))).toMatch(
+    /^Suggestion: set min-replicas-to-write 1; also run 2 replicas/,
+  );
   const tools = {
     table: { report: () => report, cells: [] } as unknown as FaultTable,
     tableOf: async () => null,

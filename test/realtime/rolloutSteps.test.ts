@@ -22,7 +22,7 @@ import { instructionOf } from '../../scenarios/check/findings/steps.ts';
 import { type DeploymentFile, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import type { Fix } from '../../sim/importers/fix/fix.ts';
 import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
-import { inWords } from '../../sim/text/phrase.ts';
+import { renderMessage } from '../../sim/text/phrase.ts';
 import type { Texts } from '../support/deploymentTexts.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { type Definition, definedByCompose, definedByFiles, hasCompose } from '../support/rollout/definitions.ts';
@@ -191,7 +191,7 @@ const withWritersStopped: Adviser = (given, { topology }) => {
   const change = changeOf(topology, fixed.topology);
   const platform = platformOf(files, topology, given.options, new SourceTexts(files, noOtherFiles).redactor(topology));
   const procedure = proceduresOf(change, fixes, null).find((steps) => steps.some(({ kind }) => kind === 'stopWriters'));
-  const steps = (procedure ?? []).map((step) => inWords(instructionOf(step, change, platform)));
+  const steps = (procedure ?? []).map((step) => renderMessage(instructionOf(step, change, platform)));
   return { steps, hazard: null, evidence: '0.0 s of downtime', changed: textsOf(fixed.deployment.files) };
 };
 

@@ -6,7 +6,7 @@ import { stepPhrases } from '../../sim/story/stepWords.ts';
 import { CHAIN_MAX, whyOf } from '../../sim/story/why.ts';
 import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
 import { downtimeMsOf } from '../../sim/outcome/figures.ts';
-import { inWords } from '../../sim/text/phrase.ts';
+import { renderMessage } from '../../sim/text/phrase.ts';
 import { storyFlaws } from '../support/plainStory.ts';
 import { readingProblems } from '../support/readableReport.ts';
 import { falseSteps } from '../support/stepFacts.ts';
@@ -48,7 +48,7 @@ export const expectTrueStory = (scenario: ResolvedScenario, report: RunReport): 
   for (const [index, step] of steps.entries()) {
     expect(step.causes.filter((cause) => cause >= index)).toEqual([]);
     const { title, reason } = stepPhrases(step);
-    expect(`${step.text} ${inWords(title, korean)} ${inWords(reason, korean)}`).not.toMatch(
+    expect(`${step.text} ${renderMessage(title, korean)} ${renderMessage(reason, korean)}`).not.toMatch(
       /\{[a-z]\w*[,:|}]|undefined|NaN|Infinity|\[object|story\.|setAdd/,
     );
     expect(whyOf(steps, index).length).toBeLessThanOrEqual(CHAIN_MAX);

@@ -2,7 +2,7 @@
 import { phrasesKorean } from '../../scenarios/locale/ko/phrases.ts';
 import type { ExplanationStep } from '../../sim/results/explanation.ts';
 import { stepPhrases } from '../../sim/story/stepWords.ts';
-import { type Phrase, inWords } from '../../sim/text/phrase.ts';
+import { type Phrase, renderMessage } from '../../sim/text/phrase.ts';
 
 const FLAWS: Readonly<Record<string, RegExp>> = {
   'a name from the workload': /\b[A-Z]\d+:\d|\b(?:set|register|shared|queue|counter|lock|multi|probe):\S|\bP\d+-/,
@@ -28,7 +28,7 @@ export const storyFlaws = (steps: readonly Pick<ExplanationStep, 'code' | 'value
     .flatMap(({ title, reason }) => [title, reason])
     .flatMap((sentence) => [
       ...untranslated(sentence),
-      ...[inWords(sentence), inWords(sentence, phrasesKorean)].flatMap((text) =>
+      ...[renderMessage(sentence), renderMessage(sentence, phrasesKorean)].flatMap((text) =>
         Object.entries(FLAWS).flatMap(([flaw, pattern]) => (pattern.test(text) ? [`${flaw}: ${text}`] : [])),
       ),
     ]);

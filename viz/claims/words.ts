@@ -1,5 +1,5 @@
 /** The texts of the "True or false?" page. The claims themselves are translated with the CLI's messages. */
-import { type Phrase, inWords } from '../../sim/text/phrase.ts';
+import { type Phrase, renderMessage } from '../../sim/text/phrase.ts';
 import { language } from '../texts/text.ts';
 
 const english = {
@@ -67,4 +67,4 @@ const korean: typeof english = {
 };
 
 export const words = (code: keyof typeof english, values: Phrase['values'] = {}): string =>
-  inWords({ code, values }, language === 'ko' ? korean : english);
+  renderMessage({ code, values }, language === 'ko' ? korean : english);

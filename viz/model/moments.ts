@@ -7,7 +7,7 @@
 import type { ClusterNote, Note } from '../../engine/core/notes.ts';
 import type { DomainEvent } from '../../sim/events/domainEvent.ts';
 import { noteDetail } from '../../sim/verify/causes/noteDetails.ts';
-import { type Phrase, type Wording, inWords, phrase, phraseOf } from '../../sim/text/phrase.ts';
+import { type Phrase, type Wording, phrase, phraseOf, renderMessage } from '../../sim/text/phrase.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { KIND } from '../../sim/time/kinds.ts';
 import { domainEventsOf } from './mechanism/domainEvents.ts';
@@ -109,7 +109,7 @@ const momentAt = (recording: Recording, row: number, { kind, said }: Meaning): M
   at: recording.rows.at[row] as number,
   node: recording.nodeName(row),
   kind,
-  label: inWords(said).trim(),
+  label: renderMessage(said).trim(),
   ...phraseOf(said),
 });
 

@@ -1,5 +1,5 @@
 /** The texts of the sandbox in the language of the page. */
-import { type Phrase, inWords } from '../../sim/text/phrase.ts';
+import { type Phrase, renderMessage } from '../../sim/text/phrase.ts';
 import { language, number, text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { english } from './texts/english.ts';
@@ -8,7 +8,7 @@ import { korean } from './texts/korean.ts';
 type WordsKey = keyof typeof english;
 
 export const words = (code: WordsKey, values: Phrase['values'] = {}): string =>
-  inWords({ code, values }, language === 'ko' ? korean : english);
+  renderMessage({ code, values }, language === 'ko' ? korean : english);
 
 /** Formats a simulated time in seconds. */
 export const clockText = (micros: number): string => text('report.seconds', { seconds: number(micros / 1e6, 1) });

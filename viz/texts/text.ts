@@ -9,7 +9,7 @@ import { causesKorean } from '../../scenarios/locale/ko/causes.ts';
 import { phrasesKorean } from '../../scenarios/locale/ko/phrases.ts';
 import { teachesKorean } from '../../scenarios/locale/ko/teaches.ts';
 import { causeTable } from '../../sim/text/causeWords.ts';
-import { type Phrase, type PhraseTable, type Wording, inWords } from '../../sim/text/phrase.ts';
+import { type Phrase, type PhraseTable, type Wording, renderMessage } from '../../sim/text/phrase.ts';
 import { boardEnglish } from './boardEnglish.ts';
 import { boardKorean } from './boardKorean.ts';
 import { english } from './english.ts';
@@ -77,7 +77,7 @@ const TABLE: PhraseTable =
  * earlier builds.
  */
 export const phrased = (message: Wording | undefined, english: string = ''): string =>
-  inWords(message ?? english, TABLE);
+  renderMessage(message ?? english, TABLE);
 
 export const text = (code: TextKey, values: Phrase['values'] = {}): string => phrased({ code, values });
 

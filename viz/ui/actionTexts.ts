@@ -5,7 +5,7 @@
 import { describeTarget } from '../../scenarios/authoring/describeEntry.ts';
 import { targetsKorean } from '../../scenarios/locale/ko/targets.ts';
 import { targetPhrase } from '../../sim/fault/targetWords.ts';
-import { inWords } from '../../sim/text/phrase.ts';
+import { renderMessage } from '../../sim/text/phrase.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
 import type { Action, ActionField } from '../model/actions.ts';
 import { language, text } from '../texts/text.ts';
@@ -66,7 +66,7 @@ export const targetText = (entry: PlanEntry): string =>
     (seconds) => text('report.lasting', { seconds }),
     (target) => {
       const role = language === 'ko' ? targetPhrase(target) : null;
-      return role === null ? target : inWords(role, targetsKorean);
+      return role === null ? target : renderMessage(role, targetsKorean);
     },
     (count) => text('report.groups', { count }),
   );

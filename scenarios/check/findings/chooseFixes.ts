@@ -1,7 +1,7 @@
 /** Chooses the changes that `--fix` writes, finds the rollout of all of them together, and checks the fixed files. */
 import { said } from '../../../engine/core/said.ts';
 import { type Fix, distinctFixes } from '../../../sim/importers/fix/fix.ts';
-import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
+import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
 import { FaultTable, type TablePlan } from '../faultTable.ts';
 import { breachesOf } from '../requirements.ts';
 import type { CheckReport } from '../table.ts';
@@ -101,7 +101,7 @@ const withNeedsOf = (fixes: readonly CombinedFix[], rollout: Rollout): Rollout =
   const migrations = [...having('migration').flatMap((fix) => fix.rollout ?? []), rollout];
   return {
     ...rollout,
-    steps: [...new Set([...first.map((step) => inWords(step)), ...migrations.flatMap(({ steps }) => steps)])],
+    steps: [...new Set([...first.map((step) => renderMessage(step)), ...migrations.flatMap(({ steps }) => steps)])],
     phrases: Object.assign(phrasesOf(first), ...migrations.map(({ phrases }) => phrases)),
   };
 };

@@ -23,7 +23,7 @@ import {
   verificationOf,
 } from './findingRules.ts';
 import { type RolloutTools, type ShownLoss, findRollouts } from './rollout.ts';
-import { inWords } from '../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../sim/text/phrase.ts';
 import { type Load, type Loaded, withFixes } from '../../../sim/importers/fix/withFix.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { aligned } from './change.ts';
@@ -155,7 +155,7 @@ class Search {
     });
     const samples = await this.tools.runs.sample(controls, 'findings');
     const failed = controls.filter((_, index) => samples[index]?.outcomes.some(isDown));
-    return new Map(failed.map(({ id, name }) => [id, inWords(name)]));
+    return new Map(failed.map(({ id, name }) => [id, renderMessage(name)]));
   }
 
   /**

@@ -19,7 +19,7 @@ import { SENTINEL_RULES } from './sentinelRules.ts';
 import { SIZE_RULES } from './sizeRules.ts';
 import { topologyAtSpeed } from '../marginal.ts';
 import { slowDns } from './slowDns.ts';
-import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
+import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
 import { type Harm, isLessened } from './harm.ts';
 import { HARM } from '../summary/harms.ts';
 import { type Fix, distinctFixes } from '../../../sim/importers/fix/fix.ts';
@@ -130,15 +130,15 @@ export const findingOf = (suspect: Suspect, outcomes: readonly VariedOutcome[]):
     id,
     severity,
     ...(isAdvisory ? { isAdvisory } : {}),
-    says: inWords(suspicion.says),
+    says: renderMessage(suspicion.says),
     where: suspicion.where,
     ...(suspicion.neverFailsOver === true && { neverFailsOver: true }),
-    ...(advice === null ? {} : { advice: inWords(advice) }),
+    ...(advice === null ? {} : { advice: renderMessage(advice) }),
     proof: {
-      failure: inWords(proof.name),
+      failure: renderMessage(proof.name),
       seed: first.seed,
       ...(first.variant === undefined ? {} : { variant: first.variant }),
-      evidence: inWords(evidence),
+      evidence: renderMessage(evidence),
       runs: outcomes.length,
       bad: bad.length,
     },

@@ -7,7 +7,7 @@ import { unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
 import type { VariedOutcome } from '../races.ts';
 import { type Finding, type FoldedFinding, type Rollout, urgencyOf } from './finding.ts';
 import { type Suspect, type Verification, findingOf, fixesOf, suspectOfHarm } from './findingRules.ts';
-import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
+import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
 import { type Loaded, changedFiles } from '../../../sim/importers/fix/withFix.ts';
 import { assert } from '../../../engine/core/errors.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -90,17 +90,17 @@ export const reported = (
       ...folded.map((problem) => problem.finding.phrases),
     ),
     mend: {
-      change: inWords(change),
-      instruction: inWords(instruction),
+      change: renderMessage(change),
+      instruction: renderMessage(instruction),
       ...(fixed.isManual && { isManual: true }),
       edits: editsOf(
         shown.map(({ file, before }) => ({ file, text: before ?? '' })),
         shown.map(({ file, after }) => ({ file, text: after })),
       ),
       verified: fixed.verified,
-      evidence: inWords(fixed.evidence),
+      evidence: renderMessage(fixed.evidence),
       diff: unifiedDiff(shown, CONTEXT),
-      cost: inWords(cost),
+      cost: renderMessage(cost),
       ...(fixed.worse.length === 0 ? {} : { worse: fixed.worse }),
       ...(folded.length === 0 ? {} : { folded: folded.map(foldedOf) }),
       ...(rollout === null ? {} : { rollout }),

@@ -2,7 +2,7 @@
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import { inWords } from '../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../sim/text/phrase.ts';
 import { type ProcessSpec, type Topology, hostOf } from '../../../sim/topology/topology.ts';
 import { described, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { at } from '../../authoring/plan.ts';
@@ -59,7 +59,7 @@ export const planProof =
       name,
       scenario: {
         ...scenario,
-        name: `${topology.name}: ${inWords(name)}`,
+        name: `${topology.name}: ${renderMessage(name)}`,
         plan: entries(topology).map((entry) => ({ when: at(FAULT_MS), ...entry })),
       },
     };

@@ -11,7 +11,7 @@ import { type Fix, PASSWORD_SECRET, PASSWORD_VARIABLE } from '../../../sim/impor
 import { passwordlessClients } from '../../../sim/importers/fix/passwordlessClients.ts';
 import { type DataLoss, measured } from '../../../sim/results/outcome.ts';
 import { compareSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
-import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
+import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
 import { duration, listed } from '../../../sim/text/wording.ts';
 import { extentPhrase } from '../../../sim/results/outcomeText.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -228,9 +228,9 @@ const rolloutOf = (
   runs: number,
 ): Rollout => ({
   safety,
-  hazard: hazard === null ? null : inWords(hazard),
-  steps: steps.map((step) => inWords(step)),
-  evidence: inWords(evidence),
+  hazard: hazard === null ? null : renderMessage(hazard),
+  steps: steps.map((step) => renderMessage(step)),
+  evidence: renderMessage(evidence),
   runs,
   phrases: phrasesOf([...steps, hazard ?? '', evidence]),
 });
@@ -254,7 +254,7 @@ const withConditions = (rollout: Rollout, { before, changed }: Change): Rollout 
   if (conditions.length === 0) return rollout;
   return {
     ...rollout,
-    conditions: conditions.map((one) => inWords(one)),
+    conditions: conditions.map((one) => renderMessage(one)),
     phrases: { ...rollout.phrases, ...phrasesOf(conditions) },
   };
 };

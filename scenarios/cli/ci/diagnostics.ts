@@ -2,7 +2,7 @@
  * Collects the problems of a check in one list, each with its location in the repository. SARIF, GitHub annotations and
  * the Markdown summary render this list. Messages are in English, as in all files that the command writes.
  */
-import { inWords } from '../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../sim/text/phrase.ts';
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
 import { pathFrom } from '../../node/io/files.ts';
 import type { Printed } from './printed.ts';
@@ -48,7 +48,7 @@ export interface Sources {
 
 /** A message of a finding, in English. */
 export const findingWords = ({ phrases = {} }: Finding, line: string): string =>
-  inWords((Object.hasOwn(phrases, line) ? phrases[line] : undefined) ?? line);
+  renderMessage((Object.hasOwn(phrases, line) ? phrases[line] : undefined) ?? line);
 
 /** Returns the lines that describe a finding's evidence, its fix and the steps to apply the fix. */
 export const findingDetails = (finding: Finding): readonly string[] => {
@@ -57,8 +57,8 @@ export const findingDetails = (finding: Finding): readonly string[] => {
   const { paragraphs, steps } = fixWords(finding);
   return [
     `Evidence: ${words(proof.failure)}, seed ${proof.seed}: ${words(proof.evidence)}`,
-    ...paragraphs.map((paragraph) => inWords(paragraph)),
-    ...steps.map((step, index) => `Step ${index + 1}: ${inWords(step)}`),
+    ...paragraphs.map((paragraph) => renderMessage(paragraph)),
+    ...steps.map((step, index) => `Step ${index + 1}: ${renderMessage(step)}`),
   ];
 };
 

@@ -4,7 +4,7 @@
  * Invariant: all text that may come from the user's files is escaped or fenced, so none of it becomes markup.
  * Source: "GitHub Flavored Markdown Spec".
  */
-import { inWords } from '../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../sim/text/phrase.ts';
 import { briefFixWords } from '../../check/findings/fixWords.ts';
 import { downtimeLabel, lossLabel, shownVerdict, verdictLabel } from '../../check/rowLabels.ts';
 import { escapeControls } from '../../node/io/language.ts';
@@ -66,7 +66,7 @@ export const markdownText = (printed: Printed, gate: Gate, diagnostics: readonly
       : [
           '### Requirements',
           escaped(required.line),
-          gate.isUnmetAsBefore ? escaped(inWords(UNMET_AS_BEFORE)) : '',
+          gate.isUnmetAsBefore ? escaped(renderMessage(UNMET_AS_BEFORE)) : '',
           bullets(required.reasons.map(({ text }) => text)),
         ]),
     ...(findings.length === 0 ? [] : ['### Findings', ...findings]),
@@ -85,7 +85,7 @@ const comparisonBlocks = (comparison: Comparison): readonly string[] => {
     '### Baseline',
     ...changes('Regressions', comparison.regressions),
     ...changes('Improvements', comparison.improvements),
-    `${escaped(inWords(comparedSentence(comparison)))}.`,
+    `${escaped(renderMessage(comparedSentence(comparison)))}.`,
     bullets(comparison.gaps.map(({ text }) => text)),
   ];
 };
@@ -100,7 +100,7 @@ const findingBlocks = ({ judged, locations }: Diagnostic): readonly string[] => 
     bullets([
       ...(accepted === null ? [] : [`Accepted: ${accepted}`]),
       `Location: ${locations.map(({ file, line }) => `${file}:${line}`).join(', ')}`,
-      inWords(briefFixWords(finding)),
+      renderMessage(briefFixWords(finding)),
     ]),
     ...folded('Evidence, fix and rollout', [
       bullets(findingDetails(finding)),
@@ -117,9 +117,9 @@ const faultBlocks = ({ report: { faults }, show }: Printed): readonly string[] =
   if (worst === undefined) return [];
   const cells = rows.map((row) => [
     row.cell,
-    inWords(verdictLabel(shownVerdict(row))),
-    inWords(lossLabel(row.outcome.data)),
-    inWords(downtimeLabel(row.outcome.downtime)),
+    renderMessage(verdictLabel(shownVerdict(row))),
+    renderMessage(lossLabel(row.outcome.data)),
+    renderMessage(downtimeLabel(row.outcome.downtime)),
     row.sameAs === undefined ? String(row.runs) : `as ${row.sameAs}`,
     String(row.seed),
   ]);

@@ -8,7 +8,7 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type SaidValue, said } from '../../../engine/core/said.ts';
 import { targetPhrase } from '../../../sim/fault/targetWords.ts';
-import { type Phrase, type PhraseTable, type Wording, inWords } from '../../../sim/text/phrase.ts';
+import { type Phrase, type PhraseTable, type Wording, renderMessage } from '../../../sim/text/phrase.ts';
 import type { PlanEntry, ResolvedScenario } from '../../../sim/scenario.ts';
 import { describeTarget } from '../../authoring/describeEntry.ts';
 import { LABELS } from '../../locale/labels.ts';
@@ -59,13 +59,13 @@ export const isEnglish = (): boolean => table === LABELS;
 
 /** A template tag that translates an inline English message into the output language. */
 export const translate = (parts: TemplateStringsArray, ...values: readonly SaidValue[]): string =>
-  inWords(said(parts, ...values), table);
+  renderMessage(said(parts, ...values), table);
 
 /**
  * Renders a message in the output language. Without a `phrase`, translates the fixed text `english`, such as a state.
  */
 export const localize = (phrase: Wording | undefined, english: string = ''): string =>
-  escapeControls(phrase === undefined ? (table[english] ?? english) : inWords(phrase, table));
+  escapeControls(phrase === undefined ? (table[english] ?? english) : renderMessage(phrase, table));
 
 /** Matches control characters and Unicode bidirectional formatting characters. */
 const OBEYED = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;

@@ -10,7 +10,7 @@ import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { record } from '../../../sim/schema/stored.ts';
-import { inWords } from '../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../sim/text/phrase.ts';
 import { PAGE_HEADERS, type Served, pageFiles } from '../io/pageFiles.ts';
 import { parseJson } from '../io/parseJson.ts';
 import type { LiveDeployment } from './liveDeployment.ts';
@@ -118,7 +118,10 @@ export class ControlServer {
       response.end(body);
     } catch (error) {
       const isKnown = error instanceof ScenarioError || error instanceof ConfigError;
-      reply(statusOf(error), isKnown ? { error: inWords(error.said), phrase: error.said } : { error: String(error) });
+      reply(
+        statusOf(error),
+        isKnown ? { error: renderMessage(error.said), phrase: error.said } : { error: String(error) },
+      );
     }
   }
 

@@ -5,7 +5,7 @@
 import { SENTINEL_EVENT, type StepNote } from '../../../engine/index.ts';
 import { targetsIn } from '../../../sim/fault/targetsIn.ts';
 import { EventOrder } from '../../../sim/verify/evidence/eventOrder.ts';
-import { inWords } from '../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../sim/text/phrase.ts';
 import type { StrikeReport } from '../../../sim/report.ts';
 import type { EventPattern, PlanEntry } from '../../../sim/scenario.ts';
 import { type LoggedLine, eventOf } from './eventLog.ts';
@@ -154,7 +154,7 @@ export class RealPlan {
   private strike(step: Step): void {
     step.atMs = this.world.now() / MICROS_PER_MS;
     const result = inject(this.world.faultParts(), step.entry, (outcome, isRefused = false) => {
-      step.outcome = inWords(outcome);
+      step.outcome = renderMessage(outcome);
       step.isRefused = isRefused;
     });
     if (result === 'nobody') step.outcome = 'not exercised: the target matched nothing';

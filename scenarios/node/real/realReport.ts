@@ -8,7 +8,7 @@ import type { ProbeRecord } from '../../../sim/client/probe.ts';
 import { observedAvailability } from '../../../sim/outcome/observedAvailability.ts';
 import type { Availability } from '../../../sim/results/outcome.ts';
 import { unavailableMsOf } from '../../../sim/outcome/releasedFigures.ts';
-import { inWords, phrase } from '../../../sim/text/phrase.ts';
+import { phrase, renderMessage } from '../../../sim/text/phrase.ts';
 import type {
   BoundReport,
   ClientReport,
@@ -172,7 +172,7 @@ export const realReport = (
     ...(apps.length === 0 ? {} : { applications: apps }),
     verdicts,
     ...(bounds.length === 0 ? {} : { bounds }),
-    failures: failures.map((failure) => inWords(failure)),
+    failures: failures.map((failure) => renderMessage(failure)),
     failurePhrases: failures,
     warnings: [
       ...scenario.topology.warnings.concat(end.omissions),

@@ -7,7 +7,7 @@ import { minimise } from '../../../sim/explore/minimise.ts';
 import type { StrikeReport } from '../../../sim/index.ts';
 import { thrownText, withProperty } from '../../../sim/run/property.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { inWords } from '../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../sim/text/phrase.ts';
 import { instant } from '../../../sim/text/wording.ts';
 import { saveRun } from '../../index.ts';
 import { ownFrames } from '../app/js/ownErrors.ts';
@@ -37,7 +37,7 @@ const FLAG_NOTES = [
   ['--verbose', `--verbose is a flag of '${FAULTLINE} replay', for the recording.`],
 ] as const;
 
-const timeText = (ms: number): string => inWords(instant(ms));
+const timeText = (ms: number): string => renderMessage(instant(ms));
 
 /**
  * Returns a key that is equal for runs that fail in the same way: at the same location in the test, or else with the

@@ -8,7 +8,7 @@
  * behaviour.
  */
 import { type Bytes, ErrorReply, type Host, type Reply, Status, bytes, ms } from '../../../engine/index.ts';
-import { type Wording, inWords, phrase } from '../../text/phrase.ts';
+import { type Wording, phrase, renderMessage } from '../../text/phrase.ts';
 import { type ClusterMember, ownership, readMembers } from './clusterMembers.ts';
 import { authGreetings } from '../greetings.ts';
 import { RedisClient, parseServerName } from '../redisClient.ts';
@@ -36,7 +36,7 @@ export class AdminFailure {
   }
 
   get text(): string {
-    return inWords(this.why);
+    return renderMessage(this.why);
   }
 }
 

@@ -7,7 +7,7 @@ import type { Phrase, Wording } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
-import { inWords } from '../../text/phrase.ts';
+import { renderMessage } from '../../text/phrase.ts';
 import { amountText, duration } from '../../text/wording.ts';
 import { type LogEvent, type Logged, isFailedStart, isPassing, isVote } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
@@ -290,7 +290,7 @@ export const eventStatements = (history: LogHistory, events: readonly LogEvent[]
             group[0].node !== event.node,
         ),
       );
-    const words = kind === 'overflowed' ? '' : inWords(sentence);
+    const words = kind === 'overflowed' ? '' : renderMessage(sentence);
     const key = `${kind} ${isImplied(event)} ${SHARED.includes(kind) ? '' : event.node} ${words}`;
     const known = open.get(key) ?? [];
     const group = known.findLast(

@@ -3,7 +3,7 @@
  * events, during the run or from a saved trace. Most events are not decisions and produce no record.
  */
 import { type Bytes, type ClusterNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
-import { type Phrase, type Wording, inWords } from '../../text/phrase.ts';
+import { type Phrase, type Wording, renderMessage } from '../../text/phrase.ts';
 import type { TraceRecord } from '../../time/traceEvent.ts';
 import { CAUSE_WORDS, type CauseWord, type CauseWords, causePhrase, causeTable } from '../../text/causeWords.ts';
 import { noteDetail } from './noteDetails.ts';
@@ -46,7 +46,7 @@ export const shortName: CalledNode = (id) => (/^[0-9a-f]{40}$/.test(id) ? id.sli
 
 const worded = (said: Wording, words: CauseWords): Pick<CauseRecord, 'what' | 'said'> => ({
   said,
-  what: inWords(said, words === CAUSE_WORDS ? undefined : causeTable(words)),
+  what: renderMessage(said, words === CAUSE_WORDS ? undefined : causeTable(words)),
 });
 
 /** Returns the decision that an instrumentation event reports, phrased with `words`, or null if it reports none. */

@@ -1,5 +1,5 @@
 /** Renders the causal chain from a decision back to the fault. Each line gives a time, an event and its record ID. */
-import { type Phrase, inWords } from '../../text/phrase.ts';
+import { type Phrase, renderMessage } from '../../text/phrase.ts';
 import type { CauseRecord, CauseRecords } from './causeRecord.ts';
 import { CAUSE_WORDS, type CauseWords, causePhrase, causeTable } from '../../text/causeWords.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';
@@ -10,7 +10,7 @@ const LINES_MAX = 32;
 /** Returns the causal chain that led to the record `id`. The result is empty if that record is not a decision. */
 export const explain = (records: CauseRecords, id: number, words: CauseWords = CAUSE_WORDS): readonly string[] => {
   const table = causeTable(words);
-  return chainOf(records, id).map((line) => inWords(line, table));
+  return chainOf(records, id).map((line) => renderMessage(line, table));
 };
 
 /** Returns a causal chain as report fields: in English, and as localisable messages. */
@@ -19,7 +19,7 @@ export const becauseOf = (
   id: number,
 ): { readonly because: readonly string[]; readonly becausePhrases: readonly Phrase[] } => {
   const becausePhrases = chainOf(records, id);
-  return { because: becausePhrases.map((line) => inWords(line)), becausePhrases };
+  return { because: becausePhrases.map((line) => renderMessage(line)), becausePhrases };
 };
 
 /** Returns the causal chain of the record `id` as messages, one per line. */

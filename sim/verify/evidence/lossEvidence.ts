@@ -1,13 +1,13 @@
 /** Builds the evidence for a lost write: its execution, its acknowledgement, its copies and how each was lost. */
 import { operationText } from '../../client/operationText.ts';
 import type { CauseStep, EvidenceEvent, LostWrite, ViolationReport } from '../../report.ts';
-import { type Phrase, inWords, phrase } from '../../text/phrase.ts';
+import { type Phrase, phrase, renderMessage } from '../../text/phrase.ts';
 
 const eventOf = (atMs: number, node: string, event: number, what: Phrase): EvidenceEvent => ({
   atMs,
   node,
   event,
-  text: inWords(what),
+  text: renderMessage(what),
   phrase: what,
 });
 

@@ -6,7 +6,7 @@
  * Source: the pull requests, and the first tags that contain them.
  */
 import type { SimProcess, Software } from '../../machine/simProcess.ts';
-import { type Phrase, inWords, phrase, type PhraseCode, type Wording, allOf } from '../../text/phrase.ts';
+import { type Phrase, type PhraseCode, type Wording, allOf, phrase, renderMessage } from '../../text/phrase.ts';
 import { compareReleases } from '../views/releases.ts';
 import type { ExcusedDefect } from '../../report.ts';
 
@@ -90,7 +90,7 @@ export class Defects {
         issue,
         url: issue === null ? null : urlOf(issue),
         nodes: [...nodes].sort(),
-        detail: inWords(what),
+        detail: renderMessage(what),
         phrase: what,
       };
     });

@@ -3,7 +3,7 @@
  * rule that permits that; otherwise the loss is a bug.
  */
 import type { LossRule } from '../../text/lossPhrases.ts';
-import { type Phrase, inWords, phrase } from '../../text/phrase.ts';
+import { type Phrase, phrase, renderMessage } from '../../text/phrase.ts';
 import type { LostWrite } from '../../report.ts';
 import type { KeyEdge } from './keyMoves.ts';
 import type { WriteRecord } from './ledger.ts';
@@ -126,14 +126,14 @@ export const reportLoss = ({
   chain,
 }: Explanation): Pick<LostWrite, 'permitted' | 'cause' | 'phrase' | 'chain'> => ({
   permitted,
-  cause: inWords(cause),
+  cause: renderMessage(cause),
   phrase: cause,
   chain: chain.map(({ node, event, at, fate, what, rule, by, disk }) => ({
     node,
     event,
     atMs: at / MICROS_PER_MS,
-    what: inWords(what),
-    rule: rule === null ? null : inWords(phrase(rule)),
+    what: renderMessage(what),
+    rule: rule === null ? null : renderMessage(phrase(rule)),
     phrase: what,
     ...(rule === null ? {} : { rulePhrase: phrase(rule), ruleId: rule }),
     fate,

@@ -1,7 +1,7 @@
 /** Generates `docs/reference/log-messages.md` from the message table of `explain`, using each message's example. */
 import type { MessageRow } from '../../../sim/logs/messages/messageRow.ts';
 import { MESSAGE_SECTIONS, explanationOf } from '../../../sim/logs/messages/messageTable.ts';
-import { inWords } from '../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../sim/text/phrase.ts';
 import { code, page, pageHead } from './markdown.ts';
 
 const WRITERS = {
@@ -18,7 +18,7 @@ const entryOf = (row: MessageRow): readonly string[] => {
     `### ${row.id}`,
     `${code(row.example)}${writers === undefined ? '' : `, from ${writers}`}`,
     Object.entries({ Meaning: meaning, 'Usual causes': causes, 'Next step': next })
-      .map(([title, text]) => `- **${title}:** ${inWords(text).replaceAll(/[*<]/g, '\\$&')}`)
+      .map(([title, text]) => `- **${title}:** ${renderMessage(text).replaceAll(/[*<]/g, '\\$&')}`)
       .join('\n'),
   ];
 };

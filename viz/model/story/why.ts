@@ -8,7 +8,7 @@ import { becauseOf } from '../../../sim/verify/causes/explain.ts';
 import { noteDetail } from '../../../sim/verify/causes/noteDetails.ts';
 import { operationText } from '../../../sim/client/operationText.ts';
 import { CHAIN_MAX } from '../../../sim/story/why.ts';
-import { type Phrase, type PhraseTable, inWords } from '../../../sim/text/phrase.ts';
+import { type Phrase, type PhraseTable, renderMessage } from '../../../sim/text/phrase.ts';
 import type { TraceDetail, TraceRecord } from '../../../sim/time/traceEvent.ts';
 import { SENTENCES, type SentenceKey } from '../../texts/sentences.ts';
 import { NONE, type Recording } from '../recording.ts';
@@ -18,7 +18,7 @@ import { microsAsSeconds } from '../../../engine/core/units.ts';
 const ENGLISH = SENTENCES.en;
 
 const sentence = (table: PhraseTable, key: SentenceKey, values: Phrase['values']): string =>
-  inWords({ code: `record.${key}`, values }, table);
+  renderMessage({ code: `record.${key}`, values }, table);
 
 /** Collects the decision records of a recording, as input for `why`. */
 export const decisionsOf = (recording: Recording): CauseRecords => {
@@ -46,7 +46,7 @@ export const why = (
   row: number,
   sentences: PhraseTable = ENGLISH,
 ): readonly string[] => {
-  const chain = becauseOf(decisions, row + 1).becausePhrases.map((line) => inWords(line, sentences));
+  const chain = becauseOf(decisions, row + 1).becausePhrases.map((line) => renderMessage(line, sentences));
   if (chain.length > 0) return chain.slice(0, CHAIN_MAX);
   const parent = (recording.rows.parent[row] as number) - 1;
   const what = describe(recording, row, sentences);
@@ -92,7 +92,7 @@ export const describe = (recording: Recording, row: number, sentences: PhraseTab
         detail?.['note'] as Note | undefined,
         said,
         (event) => `${event}${sentences[`event.${event}`] ?? ''}`,
-        (words) => inWords(noteDetail(words), sentences),
+        (words) => renderMessage(noteDetail(words), sentences),
       );
     case 'complete':
       return said('complete', {

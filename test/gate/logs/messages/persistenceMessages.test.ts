@@ -3,7 +3,7 @@ import { chmodSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { explanationOf, rowOf } from '../../../../sim/logs/messages/messageTable.ts';
 import { PERSISTENCE_MESSAGES } from '../../../../sim/logs/messages/persistenceMessages.ts';
-import { inWords } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { machine, sleep } from '../../../support/machine/testMachine.ts';
 import { type Case, Subject, simulatedDisk, testRows } from './processCases.ts';
 
@@ -310,7 +310,7 @@ test.each([
 ])('the advice for a fork that fails with "%s" names %s', (error, advice) => {
   const message = `Can't save in background: fork: ${error}`;
   const row = rowOf(message, 'primary');
-  expect(row && inWords(explanationOf(row, message, '').next)).toContain(advice);
+  expect(row && renderMessage(explanationOf(row, message, '').next)).toContain(advice);
 });
 
 test.each(['saving', 'AOF rewrite'])('a cancelled background %s is not reported as a problem', (job) => {

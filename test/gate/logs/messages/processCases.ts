@@ -8,7 +8,7 @@ import { readBinaries } from '../../../../scenarios/node/binary/binaries.ts';
 import type { Disk } from '../../../../sim/disk/disk.ts';
 import type { MessageRow, WriterState } from '../../../../sim/logs/messages/messageRow.ts';
 import { explanationOf, knownPart, rowOf } from '../../../../sim/logs/messages/messageTable.ts';
-import { inWords } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { SimulatedFiles } from '../../../support/machine/simulatedFiles.ts';
 import { simulatedTest } from '../../../support/machine/simulatedTest.ts';
 import { type Started, machine } from '../../../support/machine/testMachine.ts';
@@ -116,7 +116,7 @@ export class Subject {
     const row = rowOf(kept, state);
     if (row?.id !== id) throw new Error(`'${kept}' does not select ${id}`);
     this.found.add(id);
-    return inWords(explanationOf(row, kept, '').meaning);
+    return renderMessage(explanationOf(row, kept, '').meaning);
   }
 
   signal(name: NodeJS.Signals): void {

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import type { VersionName } from '../../../../engine/versions.ts';
 import type { MessageRow, WriterState } from '../../../../sim/logs/messages/messageRow.ts';
 import { explanationOf, knownPart, rowOf } from '../../../../sim/logs/messages/messageTable.ts';
-import { inWords } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { simulatedTest } from '../../../support/machine/simulatedTest.ts';
 import { type Started, machine, sleep } from '../../../support/machine/testMachine.ts';
 import { type ServerProcess, eventually } from '../../../support/redisServer.ts';
@@ -60,7 +60,7 @@ const meaningOf: Logged = async (server, id) => {
     const log = server.log();
     const end = log.lastIndexOf('\n') + 1;
     const found = rowsIn(log.slice(read, end)).find(({ row }) => row.id === id);
-    if (found !== undefined) return inWords(explanationOf(found.row, found.message, '').meaning);
+    if (found !== undefined) return renderMessage(explanationOf(found.row, found.message, '').meaning);
     read = end;
     await sleep(POLL_MS);
   }

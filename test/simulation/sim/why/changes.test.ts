@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../../scenarios/index.ts';
 import { expandScenario } from '../../../../sim/index.ts';
-import { inWords } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { checkScenario } from '../../../../sim/validate/checkScenario.ts';
 import { changesCalled, changesOf, withChanges } from '../../../../sim/why/changes.ts';
 import { placesOf } from '../../../../sim/why/settingPlaces.ts';
@@ -33,7 +33,7 @@ test('the labels of --why changes contain no passwords or renamed command names'
     set(nodes, line);
   for (const line of ['sentinel auth-pass main hunter2', 'sentinel rename-command main CONFIG hunter2'])
     set(sentinels, line, 2);
-  const labels = changesOf(loaded(file)).map(({ label }) => inWords(label));
+  const labels = changesOf(loaded(file)).map(({ label }) => renderMessage(label));
   expect(labels).toContain('without `requirepass` on n1, n2');
   expect(labels.join()).not.toMatch(/hunter2|redacted/);
 });

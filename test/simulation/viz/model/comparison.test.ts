@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { compareReports } from '../../../../viz/model/comparison.ts';
-import { inWords } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { played } from '../../../unit/viz/model/played.ts';
 
 describe('compareReports', () => {
@@ -35,7 +35,9 @@ describe('compareReports', () => {
       key === 'members' ? value.map((name) => (name === 'C2' ? 'C3' : name === 'C3' ? 'C2' : name)) : value,
     ) as typeof split;
     const rows = compareReports(split, moved).downtimes.map(({ clients, part, left, right }) =>
-      [inWords(clients ?? ''), part, ...[left, right].map((one) => (Number(one?.ms) / 1000).toFixed(1))].join(' '),
+      [renderMessage(clients ?? ''), part, ...[left, right].map((one) => (Number(one?.ms) / 1000).toFixed(1))].join(
+        ' ',
+      ),
     );
     expect(rows).toEqual([
       'C3 down 5.5 0.1',

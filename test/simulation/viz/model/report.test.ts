@@ -3,7 +3,7 @@
  * timeline labels, and trace records with their causes. Names, commands and server replies stay untranslated.
  */
 import { describe, expect, test } from 'vitest';
-import { type Wording, inWords, phrase } from '../../../../sim/text/phrase.ts';
+import { type Wording, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
 import type { RunReport } from '../../../../sim/report.ts';
 import { decisionsOf, describe as described, why } from '../../../../viz/model/story/why.ts';
 import { buildMoments } from '../../../../viz/model/moments.ts';
@@ -42,8 +42,8 @@ describe.each(RUNS)('the Korean translation of %s', (name) => {
   test('every message of the report is translated into Korean', () => {
     const marks = buildMoments(recording, report).map((one) => ({ english: one.label, said: one.phrase ?? one.label }));
     const all = [...saidIn(report), ...marks];
-    expect(all.filter(({ english, said }) => inWords(said).trim() !== english)).toEqual([]);
-    const korean = all.map(({ said }) => inWords(said, phrasesKorean));
+    expect(all.filter(({ english, said }) => renderMessage(said).trim() !== english)).toEqual([]);
+    const korean = all.map(({ said }) => renderMessage(said, phrasesKorean));
     expect(
       [...new Set(korean)].filter((said) => !/[가-힣]/.test(said) && !OWN_WORDS.some((own) => own.test(said))),
     ).toEqual([]);
@@ -71,7 +71,9 @@ test('nested phrases are translated, and server errors inside them stay unchange
     expected: phrase('verdict.holds'),
     detail: found,
   });
-  expect(inWords(failure)).toBe('one-vote-per-epoch: not exercised, expected holds (no votes)');
-  expect(inWords(failure, phrasesKorean)).toBe('one-vote-per-epoch: 시험되지 않음, 예상은 성립(투표 없음)');
-  expect(inWords(phrase('strike.failed', { why: 'ERR no such node' }), phrasesKorean)).toBe('실패: ERR no such node');
+  expect(renderMessage(failure)).toBe('one-vote-per-epoch: not exercised, expected holds (no votes)');
+  expect(renderMessage(failure, phrasesKorean)).toBe('one-vote-per-epoch: 시험되지 않음, 예상은 성립(투표 없음)');
+  expect(renderMessage(phrase('strike.failed', { why: 'ERR no such node' }), phrasesKorean)).toBe(
+    '실패: ERR no such node',
+  );
 });

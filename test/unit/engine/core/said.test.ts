@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ConfigError, ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
-import { inWords } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/text/phrase.ts';
 
 const sentence = said`${'plan.json'}: ${said`'${'x{0}'}' is given ${2} times`}`;
 const korean = { "'{0}' is given {1} times": "'{0}'{:이} {1}번 지정되었습니다" };
@@ -14,13 +14,13 @@ test('an inline message uses its English template as its code, and converts to E
 });
 
 test('nested inline messages are translated, and those without a translation stay English', () => {
-  expect(inWords(sentence, korean)).toBe("plan.json: 'x{0}'이 2번 지정되었습니다");
-  expect(inWords(sentence)).toBe(String(sentence));
-  expect(inWords(said`no ${'file'}`, korean)).toBe('no file');
+  expect(renderMessage(sentence, korean)).toBe("plan.json: 'x{0}'이 2번 지정되었습니다");
+  expect(renderMessage(sentence)).toBe(String(sentence));
+  expect(renderMessage(said`no ${'file'}`, korean)).toBe('no file');
 });
 
 test('an inline message can still be translated after a JSON round trip', () => {
-  expect(inWords(JSON.parse(JSON.stringify(sentence)), korean)).toBe(inWords(sentence, korean));
+  expect(renderMessage(JSON.parse(JSON.stringify(sentence)), korean)).toBe(renderMessage(sentence, korean));
 });
 
 test('ScenarioError and ConfigError keep the translatable message as well as the English text', () => {

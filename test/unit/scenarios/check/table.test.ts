@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { shownVerdict } from '../../../../scenarios/check/rowLabels.ts';
 import { korean } from '../../../../scenarios/locale/ko/index.ts';
-import { inWords, phrase } from '../../../../sim/text/phrase.ts';
+import { phrase, renderMessage } from '../../../../sim/text/phrase.ts';
 import { down, losing, recovering, row, run, unverified } from './made.ts';
 
 describe('a row of the fault table', () => {
@@ -48,6 +48,6 @@ describe('a row of the fault table', () => {
       }),
     );
     expect(problems).toEqual(['seed 7: mine: s1 is in TILT mode']);
-    expect(problemPhrases.map((said) => inWords(said, korean))).toEqual(['시드 7: mine: s1이 TILT 상태임']);
+    expect(problemPhrases.map((said) => renderMessage(said, korean))).toEqual(['시드 7: mine: s1이 TILT 상태임']);
   });
 });

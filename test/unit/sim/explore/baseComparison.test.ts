@@ -7,7 +7,7 @@ import { compareWithBase } from '../../../../scenarios/node/runner/againstBase.t
 import { failureClasses } from '../../../../sim/explore/failureClass.ts';
 import type { RunReport } from '../../../../sim/report.ts';
 import { EXCUSE_CHECK, judge } from '../../../../sim/run/judge.ts';
-import { inWords } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { violated } from '../../../../sim/verify/check.ts';
 
 /** Returns a run with the given number of violations of each invariant. Only the first invariant fails the run. */
@@ -18,7 +18,7 @@ const runWith = (counts: Readonly<Record<string, number>>): RunReport => {
     ...violated({ code: 'service.noPrimary', values: {} }, count, count),
   }));
   const failurePhrases = judge(verdicts, {}, { acknowledged: 0, unknown: 0 });
-  const failures = failurePhrases.map((one) => inWords(one));
+  const failures = failurePhrases.map((one) => renderMessage(one));
   return { seed: 7, nodes: [], strikes: [], verdicts, failures, failurePhrases } as unknown as RunReport;
 };
 

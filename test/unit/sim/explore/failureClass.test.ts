@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { type FailureClass, failureClasses, sameFailure } from '../../../../sim/explore/failureClass.ts';
-import { type Phrase, inWords, phrase } from '../../../../sim/text/phrase.ts';
+import { type Phrase, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
 import type { LostWrite, VerdictReport } from '../../../../sim/report.ts';
 import { reportWith } from './reports.ts';
 
@@ -99,7 +99,7 @@ describe('failureClasses', () => {
 
 describe('codes of failure classes', () => {
   const classOf = (message: Phrase): FailureClass =>
-    classesOf([{ ...violated('some-check', inWords(message)), phrase: message }])[0] as FailureClass;
+    classesOf([{ ...violated('some-check', renderMessage(message)), phrase: message }])[0] as FailureClass;
   const voted = (node: string, name: string): Phrase =>
     phrase('election.votedForTwoOf', { node, epoch: 3, name, first: 'a1', second: 'b2' });
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { findScenario } from '../../../../scenarios/index.ts';
 import { FIGURES, type Measured } from '../../../../sim/outcome/figures.ts';
 import { boundFailures, boundsOf } from '../../../../sim/run/judge.ts';
-import { inWords } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
 
 const measured: Measured = {
@@ -40,7 +40,7 @@ test('a scenario can set bounds on metrics, and each metric outside its bounds i
     { name: 'unknown', what: 'unverified writes', value: 1, min: 1, max: 1 },
     { name: 'unavailableMs', what: 'unavailable ms', value: 1200, min: 2000, max: null },
   ]);
-  expect(boundFailures(bounds).map((failure) => inWords(failure))).toEqual([
+  expect(boundFailures(bounds).map((failure) => renderMessage(failure))).toEqual([
     'lost writes: 3, expected 0 to 2',
     'unavailable ms: 1,200, expected 2,000 to any',
   ]);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type Failure, failuresOf } from '../../../../sim/run/failures.ts';
 import { untestedOf } from '../../../../sim/run/judge.ts';
-import { type Phrase, inWords, phrase } from '../../../../sim/text/phrase.ts';
+import { type Phrase, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
 import type { VerdictReport } from '../../../../sim/report.ts';
 import { reportWith } from '../explore/reports.ts';
 
@@ -54,7 +54,7 @@ const VERSION_1_LINES: Readonly<Record<string, string>> = {
 test.each(CASES)(
   'the failure $code is classified the same from its code and from its version 1 text',
   (failure, meaning) => {
-    const text = inWords(failure);
+    const text = renderMessage(failure);
     expect(failuresOf(reportWith([text], { verdicts, failurePhrases: [failure] }))).toEqual([{ text, ...meaning }]);
     const line = VERSION_1_LINES[failure.code] ?? text;
     expect(failuresOf(reportWith([line], { verdicts }))).toEqual([{ text: line, ...meaning }]);
@@ -69,7 +69,7 @@ test('a plain-text failure is classified as other, even if it starts like a know
 test('a plan step that had no effect is listed as not tested, but a violated invariant is not', () => {
   const [violated, missed] = [CASES[1]?.[0], CASES[4]?.[0]] as [Phrase, Phrase];
   const report = reportWith(
-    [violated, missed].map((one) => inWords(one)),
+    [violated, missed].map((one) => renderMessage(one)),
     { verdicts, failurePhrases: [violated, missed] },
   );
   expect(untestedOf(report)).toEqual([

@@ -5,11 +5,11 @@
 import { expect, test } from 'vitest';
 import type { ExplanationStep } from '../../../../sim/results/explanation.ts';
 import { stepPhrases } from '../../../../sim/story/stepWords.ts';
-import { ENGLISH, type PhraseTable, inWords, phrase } from '../../../../sim/text/phrase.ts';
+import { ENGLISH, type PhraseTable, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
 import { PLAIN } from '../../../../sim/text/plainPhrases.ts';
 
 const reasonOf = (code: string, values: ExplanationStep['values']): string =>
-  inWords(stepPhrases({ code, values }).reason);
+  renderMessage(stepPhrases({ code, values }).reason);
 
 const placesOf = (template: string): readonly string[] => template.match(/(?<=\{)\w+/g) ?? [];
 

@@ -1,28 +1,28 @@
 /** Tests phrases, which are message codes with values, and how they are rendered as text. */
 import { expect, test } from 'vitest';
-import { allOf, inWords, phrase, phraseOf } from '../../../../sim/text/phrase.ts';
+import { allOf, phrase, phraseOf, renderMessage } from '../../../../sim/text/phrase.ts';
 
 const votes = phrase('found', { count: 3, what: phrase('compared.votes') });
 
 test('a phrase is plain JSON data, and is rendered in English by default', () => {
   expect(votes).toEqual({ code: 'found', values: { count: 3, what: { code: 'compared.votes', values: {} } } });
   expect(JSON.parse(JSON.stringify(votes))).toEqual(votes);
-  expect(inWords(votes)).toBe('3 votes');
-  expect(inWords('ERR no such node')).toBe('ERR no such node');
+  expect(renderMessage(votes)).toBe('3 votes');
+  expect(renderMessage('ERR no such node')).toBe('ERR no such node');
 });
 
 test('a phrase is rendered from the given table, falling back to English for missing codes', () => {
-  expect(inWords(votes, { found: '{what}: {count}' })).toBe('votes: 3');
+  expect(renderMessage(votes, { found: '{what}: {count}' })).toBe('votes: 3');
 });
 
 test("a phrase's values are inserted literally, even if they contain braces", () => {
-  expect(inWords(phrase('strike.failed', { why: '{why} $& {count}' }))).toBe('failed: {why} $& {count}');
+  expect(renderMessage(phrase('strike.failed', { why: '{why} $& {count}' }))).toBe('failed: {why} $& {count}');
 });
 
 test('allOf joins several phrases in order, without duplicates', () => {
   const gone = phrase('primary.none');
-  expect(inWords(allOf([gone, votes, gone]))).toBe('clients find no primary; 3 votes');
-  expect(inWords(allOf([gone, 'OK'], 'list'))).toBe('clients find no primary, OK');
+  expect(renderMessage(allOf([gone, votes, gone]))).toBe('clients find no primary; 3 votes');
+  expect(renderMessage(allOf([gone, 'OK'], 'list'))).toBe('clients find no primary, OK');
   expect(allOf([gone])).toBe(gone);
   expect(allOf([])).toBe('');
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { defineScenario } from '../../../../scenarios/index.ts';
 import { type EventPattern, type ScenarioFile, runScenario } from '../../../../sim/index.ts';
 import { EventOrder } from '../../../../sim/verify/evidence/eventOrder.ts';
-import { inWords } from '../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../sim/text/phrase.ts';
 
 type Order = NonNullable<NonNullable<ScenarioFile['expects']>['order']>;
 
@@ -48,7 +48,7 @@ test('each event matches one position in the expected order, and an early event 
     const order = new EventOrder(['a', 'b', 'b'].map((kind): EventPattern => ({ kind })));
     [...events].forEach((event, index) => order.happened(index, ({ kind }) => kind === event));
     const failure = order.failure();
-    return failure === null ? null : inWords(failure);
+    return failure === null ? null : renderMessage(failure);
   };
   expect(['abb', 'babxb', 'abba'].map(heard)).toEqual([null, null, null]);
   expect(heard('ab')).toBe('expected order: b did not occur after b, which occurred at 1 ms');

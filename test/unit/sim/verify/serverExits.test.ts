@@ -6,7 +6,7 @@ import { detailOf, failureClasses, sameFailure } from '../../../../sim/explore/f
 import type { ProcessEnd, SimProcess } from '../../../../sim/machine/simProcess.ts';
 import type { RunReport } from '../../../../sim/report.ts';
 import { type Judged, judge } from '../../../../sim/run/judge.ts';
-import { type Phrase, allOf, inWords, phrase } from '../../../../sim/text/phrase.ts';
+import { type Phrase, allOf, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
 import { resultOf } from '../../../../sim/verify/check.ts';
 import { severalFindings } from '../../../../sim/verify/evidence/findings.ts';
 import { ServerExits } from '../../../../sim/verify/watch/serverExits.ts';
@@ -19,7 +19,7 @@ const reportOf = (results: readonly Omit<Judged, 'excuse'>[]): RunReport => {
   const failurePhrases = judge(results, {}, { acknowledged: 0, unknown: 0 });
   const verdicts = results.map((result) => ({ ...result, expected: null }));
   return reportWith(
-    failurePhrases.map((one) => inWords(one)),
+    failurePhrases.map((one) => renderMessage(one)),
     { failurePhrases, verdicts },
   );
 };

@@ -11,7 +11,7 @@ import { sentinelExcuse } from '../../../../../sim/verify/excuses/sentinelExcuse
 import { SentinelView } from '../../../../../sim/verify/views/sentinelView.ts';
 import type { StalledWorld } from '../../../../../sim/verify/excuses/stalledWorld.ts';
 import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
-import { inWords } from '../../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../../sim/text/phrase.ts';
 import { runScenario } from '../../../../../sim/run/run.ts';
 
 const run = (
@@ -226,7 +226,7 @@ describe('sentinels that disagree', () => {
       { defects: new Defects(true) } as StalledWorld,
       { sentinels } as unknown as FinalState,
     );
-    return excuse === null ? null : inWords(excuse);
+    return excuse === null ? null : renderMessage(excuse);
   };
 
   // From seed 1126 of sentinel/chaos: while a failover waited for a replica, a newer failover restored the old primary.

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { inWords } from '../../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../../sim/text/phrase.ts';
 import type { AdminTask } from '../../../../../sim/client/cluster/clusterAdmin.ts';
 import { NameBook } from '../../../../../scenarios/node/real/net/nameBook.ts';
 import { type FaultParts, inject } from '../../../../../scenarios/node/real/realFaults.ts';
@@ -41,7 +41,7 @@ describe('redis-cli plan steps on real Redis', () => {
     const found = inject(
       parts,
       { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n2', slots: '0-9' } },
-      (outcome) => outcomes.push(inWords(outcome)),
+      (outcome) => outcomes.push(renderMessage(outcome)),
     );
     expect(found).toEqual({ resolved: 'n1', outcome: 'redis-cli-1 started' });
     expect(tasks[0]).toMatchObject({ name: 'moveSlots', password: 'secret' });

@@ -7,7 +7,7 @@ import { readMembers } from '../../../../../sim/client/cluster/clusterMembers.ts
 import { addNode, removeNode } from '../../../../../sim/client/cluster/memberChanges.ts';
 import { type MoveOptions, reshard } from '../../../../../sim/client/cluster/resharder.ts';
 import { fixSlots } from '../../../../../sim/client/cluster/slotFixer.ts';
-import { type Wording, inWords } from '../../../../../sim/text/phrase.ts';
+import { type Wording, renderMessage } from '../../../../../sim/text/phrase.ts';
 import { roleWord } from '../../../../../engine/protocol/wireNames.ts';
 
 const PRIMARY = roleWord('primary');
@@ -56,7 +56,7 @@ const play = (
   for (;;) {
     const { done, value } = script.next(answer);
     if (done === true)
-      return { asked, told, outcome: value instanceof AdminFailure ? `failed: ${value.text}` : inWords(value) };
+      return { asked, told, outcome: value instanceof AdminFailure ? `failed: ${value.text}` : renderMessage(value) };
     answer = undefined;
     if (value.kind === 'tell') told.push(value.slot === null ? value.step : `${value.step} ${value.slot}`);
     if (value.kind !== 'ask') continue;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { korean } from '../../../../../scenarios/locale/ko/index.ts';
 import { noteDetail } from '../../../../../sim/verify/causes/noteDetails.ts';
-import { inWords } from '../../../../../sim/text/phrase.ts';
+import { renderMessage } from '../../../../../sim/text/phrase.ts';
 
 describe('the detail text of an instrumentation event', () => {
   test.each([
@@ -11,7 +11,7 @@ describe('the detail text of an instrumentation event', () => {
     ['timeout in handshake', 'handshake 단계에서 응답이 끊김'],
     ['ECONNREFUSED', 'ECONNREFUSED'],
   ])('the event detail "%s" is unchanged in English and correctly rendered in Korean', (english, said) => {
-    expect(inWords(noteDetail(english))).toBe(english);
-    expect(inWords(noteDetail(english), korean)).toBe(said);
+    expect(renderMessage(noteDetail(english))).toBe(english);
+    expect(renderMessage(noteDetail(english), korean)).toBe(said);
   });
 });
