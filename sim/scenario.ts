@@ -22,7 +22,7 @@ export interface EventPattern {
 }
 
 /** A transient state of a node. A plan step can wait for it, and target `a node in state NAME`. */
-export type NodeState =
+export type AwaitedState =
   | 'saving'
   | 'restarted'
   | 'handshake'
@@ -41,7 +41,7 @@ export type PlanTime =
   /** A fixed time, plus a random delay of up to `jitterMs`. All steps with jitter in a run move together. */
   | { readonly atMs: number; readonly jitterMs?: number }
   /** From `atMs` on, the step waits until a node is in this state, and then for `delayMs`. */
-  | { readonly atMs: number; readonly waitsFor: NodeState; readonly delayMs?: number }
+  | { readonly atMs: number; readonly waitsFor: AwaitedState; readonly delayMs?: number }
   /** An exact time in whole microseconds, as written when a run is forked. */
   | { readonly atMicros: number }
   | { readonly after: EventPattern; readonly nth?: number; readonly delayMs?: number };

@@ -28,7 +28,7 @@ export type { BinaryOptions, CustomCode } from './customCode.ts';
 export type { FindCausesOptions } from './findCauses.ts';
 export type { Causes, ChangeReport, Experiment, HarmReport } from '../../sim/results/experiments.ts';
 export type { Harm } from '../../sim/results/experiments.ts';
-export type { Observation } from '../../sim/results/experiments.ts';
+export type { RunObservation } from '../../sim/results/experiments.ts';
 export type { NodeCheckOptions } from './libraryCheck.ts';
 export type { FailedRun } from './libraryFailure.ts';
 export type { Headroom } from '../check/headroom.ts';

@@ -17,7 +17,7 @@ type NameChange =
   | { readonly kind: 'rename'; readonly from: Bytes; readonly to: Bytes }
   | { readonly kind: 'remove'; readonly path: Bytes };
 
-export class DataDirectory {
+export class SimDirectory {
   readonly name: string;
   /** The hash of the directory's name, which seeds the random latency of its syncs. */
   readonly hash: number;
@@ -125,7 +125,7 @@ export class DataDirectory {
   }
 
   /** Adds durable copies of another directory's files, as programs see them now. */
-  copyFrom(other: DataDirectory): void {
+  copyFrom(other: SimDirectory): void {
     for (const name of other.directories) this.directories.add(name);
     for (const [name, source] of other.files) {
       const inode = this.open(name, true);

@@ -14,7 +14,7 @@ import { drawHash } from '../random/drawHash.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import { Later, type SimEvent } from '../time/simEvent.ts';
-import { DataDirectory, fileError } from './dataDirectory.ts';
+import { SimDirectory, fileError } from './dataDirectory.ts';
 import type { Inode } from './inode.ts';
 
 /** Linux writes a file back once it has been dirty for this long: `vm.dirty_expire_centisecs`. */
@@ -69,7 +69,7 @@ export class Disk {
   private readonly node: number;
   private readonly name: string;
   private readonly hash: number;
-  private readonly directories: Map<string, DataDirectory> = new Map();
+  private readonly directories: Map<string, SimDirectory> = new Map();
   /** The files that wait for write-back, oldest first. */
   private dirty: { readonly inode: Inode; readonly since: number }[] = [];
   private writeBack: Later | null = null;
@@ -94,10 +94,10 @@ export class Disk {
   }
 
   /** Returns the data directory with the given name, creating it on first use. */
-  directory(name: string): DataDirectory {
+  directory(name: string): SimDirectory {
     let directory = this.directories.get(name);
     if (directory === undefined) {
-      directory = new DataDirectory(name);
+      directory = new SimDirectory(name);
       this.directories.set(name, directory);
     }
     return directory;
@@ -171,7 +171,7 @@ export class Disk {
    * Starts a sync of the current contents of `inode`, or of directory entries only, at time `from`. Calls `done` on
    * completion, unless power is lost first.
    */
-  sync(directory: DataDirectory, inode: Inode | null, from: Micros, done: (error: FileError | null) => void): void {
+  sync(directory: SimDirectory, inode: Inode | null, from: Micros, done: (error: FileError | null) => void): void {
     const endsAt = this.takeTurn(directory, inode === null ? 0 : inode.size - inode.durable, from);
     if (inode !== null) {
       inode.syncsRunning++;
@@ -192,7 +192,7 @@ export class Disk {
   }
 
   /** Performs a blocking sync of a file, or of directory entries only, starting at `from`. */
-  syncNow(directory: DataDirectory, inode: Inode | null, from: Micros, whenUnstuck: () => void): SyncOutcome {
+  syncNow(directory: SimDirectory, inode: Inode | null, from: Micros, whenUnstuck: () => void): SyncOutcome {
     const endsAt = this.takeTurn(directory, inode === null ? 0 : inode.size - inode.durable, from);
     if (this.isStuck) {
       const target = inode === null ? 0 : inode.size;
@@ -285,7 +285,7 @@ export class Disk {
   }
 
   /** Applies the result of a sync that completes now. */
-  private settle(directory: DataDirectory, inode: Inode | null, target: number): FileError | null {
+  private settle(directory: SimDirectory, inode: Inode | null, target: number): FileError | null {
     if (this.failingSyncs > 0) {
       this.failingSyncs--;
       this.trouble.failedSync = true;
@@ -312,7 +312,7 @@ export class Disk {
   }
 
   /** Returns the completion time of a sync that starts at `from`. */
-  private takeTurn(directory: DataDirectory, size: number, from: Micros): Micros {
+  private takeTurn(directory: SimDirectory, size: number, from: Micros): Micros {
     const draw = drawHash(this.kernel.seedLanes, this.hash, directory.hash, ++directory.syncs);
     const length = SYNC_LATENCY_MICROS.at(draw) + this.extraSyncMicros + Math.floor(size / WRITTEN_BYTES_PER_MICRO);
     this.freeAt = Math.max(this.freeAt, from) + length;

@@ -10,7 +10,7 @@ import { milliseconds, text } from '../schema/parameters.ts';
 import { Later } from '../time/simEvent.ts';
 import { KIND } from '../time/kinds.ts';
 import { POD_START_MS } from '../machine/pods.ts';
-import { type KindRow, type Strike, action, fault, numberOf, onProcess, textOf, together } from './injection.ts';
+import { type ExecutedStep, type KindRow, action, fault, numberOf, onProcess, textOf, together } from './injection.ts';
 import { resolveMachine, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -47,7 +47,7 @@ const terminateOne = (
   process: SimProcess,
   graceMs: number,
   ended: (outcome: Wording) => void,
-): Omit<Strike, 'targets'> => {
+): Omit<ExecutedStep, 'targets'> => {
   const { kernel, starts, isStoppedByHand: wasStopped } = process;
   const since = kernel.now;
   const isRunning = process.state !== 'dead';

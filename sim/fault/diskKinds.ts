@@ -7,7 +7,7 @@ import type { Disk } from '../disk/disk.ts';
 import { phrase } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { milliseconds, number, text } from '../schema/parameters.ts';
-import { type KindRow, type KindTraits, type Strike, fault, numberOf, textOf } from './injection.ts';
+import { type ExecutedStep, type KindRow, type KindTraits, fault, numberOf, textOf } from './injection.ts';
 import { resolveMachine, resolveProcess } from './target.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
@@ -21,7 +21,7 @@ const diskFault = (
 ): KindRow =>
   fault(
     name,
-    (parts, entry): Strike | null => {
+    (parts, entry): ExecutedStep | null => {
       const machine = resolveMachine(parts, entry.target as string);
       if (machine === null) return null;
       const { disk } = machine;

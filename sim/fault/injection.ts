@@ -21,7 +21,7 @@ import type { ActionName, FaultName, KindName } from '../text/kindName.ts';
  * The result of injecting a fault or performing an action. `null` instead means that the target matched nothing, so
  * nothing was tested.
  */
-export interface Strike {
+export interface ExecutedStep {
   /** The processes or machines that the step affected. */
   readonly targets: readonly string[];
   /** The groups of a partition, or the two ends of links. Absent if all links of the targets are affected. */
@@ -65,7 +65,7 @@ export interface KindRow {
   readonly example: Omit<PlanEntry, 'when'>;
   /** Validates a step before the run. Throws `PlanError` if its parameters can never work. */
   check?(entry: PlanEntry): void;
-  strike(parts: WorldParts, entry: PlanEntry, report: Report): Strike | null;
+  strike(parts: WorldParts, entry: PlanEntry, report: Report): ExecutedStep | null;
 }
 
 /** The target and parameters of a kind. */
@@ -148,7 +148,7 @@ export const numberOf = (entry: PlanEntry, name: string, otherwise: number | nul
 /** Whether the step's command is sent by an unauthenticated client (`with.stranger`). */
 export const isStranger = (entry: PlanEntry): boolean => entry.with?.['stranger'] === true;
 
-export const together = (strikes: readonly Strike[]): Strike | null => {
+export const together = (strikes: readonly ExecutedStep[]): ExecutedStep | null => {
   const [first] = strikes;
   if (first === undefined || strikes.length === 1) return first ?? null;
   const undos = strikes.flatMap(({ undo }) => (undo === undefined ? [] : [undo]));
@@ -170,7 +170,9 @@ export const together = (strikes: readonly Strike[]): Strike | null => {
 };
 
 export const onProcess =
-  (act: (process: SimProcess, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'targets'>): KindRow['strike'] =>
+  (
+    act: (process: SimProcess, entry: PlanEntry, parts: WorldParts) => Omit<ExecutedStep, 'targets'>,
+  ): KindRow['strike'] =>
   (parts, entry) =>
     together(
       resolveProcesses(parts, entry.target as string).map((process) => ({
@@ -180,7 +182,7 @@ export const onProcess =
     );
 
 export const onMachine =
-  (act: (machine: Machine, entry: PlanEntry, parts: WorldParts) => Omit<Strike, 'targets'>): KindRow['strike'] =>
+  (act: (machine: Machine, entry: PlanEntry, parts: WorldParts) => Omit<ExecutedStep, 'targets'>): KindRow['strike'] =>
   (parts, entry) =>
     together(
       resolveMachines(parts, entry.target as string).map((machine) => ({

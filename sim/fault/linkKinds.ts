@@ -11,7 +11,7 @@ import { listed, rateText } from '../text/wording.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { type Parameters, type PlanValue, flag, groups, milliseconds, number, target } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
-import { type KindRow, type KindTraits, fault, numberOf, textOf, type Strike } from './injection.ts';
+import { type ExecutedStep, type KindRow, type KindTraits, fault, numberOf, textOf } from './injection.ts';
 import { resolveMachines } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import { MS_PER_SECOND, MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -97,7 +97,7 @@ const sidesOf = (parts: WorldParts, entry: PlanEntry): Sides | null => {
     : { source, targets, isBothWays: entry.target !== undefined };
 };
 
-const endsOf = (entry: PlanEntry, { source, targets }: Sides): Pick<Strike, 'targets' | 'sides'> => ({
+const endsOf = (entry: PlanEntry, { source, targets }: Sides): Pick<ExecutedStep, 'targets' | 'sides'> => ({
   targets: namesOf(source),
   ...(entry.with?.['to'] === undefined ? {} : { sides: [namesOf(source), namesOf(targets)] }),
 });

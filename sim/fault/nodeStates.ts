@@ -1,6 +1,6 @@
 /** The transient node states that a plan step can wait for and target. All are also observable on real binaries. */
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
-import type { NodeState } from '../scenario.ts';
+import type { AwaitedState } from '../scenario.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { WorldParts } from './worldParts.ts';
 
@@ -14,7 +14,7 @@ interface StateRow {
 const isRecent = ({ process }: NodeView, atMicros: number): boolean =>
   atMicros > 0 && process.kernel.now - atMicros < MICROS_PER_SECOND;
 
-export const NODE_STATES: Readonly<Record<NodeState, StateRow>> = {
+export const NODE_STATES: Readonly<Record<AwaitedState, StateRow>> = {
   saving: {
     says: 'has a child that writes a snapshot or an AOF',
     holds: ({ process }) => process.childTarget !== null || process.server?.hasChild?.() === true,
@@ -47,10 +47,10 @@ export const NODE_STATES: Readonly<Record<NodeState, StateRow>> = {
   },
 };
 
-export const isNodeState = (name: string): name is NodeState => Object.hasOwn(NODE_STATES, name);
+export const isNodeState = (name: string): name is AwaitedState => Object.hasOwn(NODE_STATES, name);
 
 /** The names of the running nodes that are in this state now. */
-export const nodesInState = ({ views, sentinels }: WorldParts, state: NodeState): readonly string[] =>
+export const nodesInState = ({ views, sentinels }: WorldParts, state: AwaitedState): readonly string[] =>
   [
     ...views.filter((node) => node.isAlive && NODE_STATES[state].holds(node)),
     ...sentinels.filter(

@@ -14,7 +14,7 @@ import { causePhrase } from '../text/causeWords.ts';
 import { Problems } from '../schema/problems.ts';
 import { isMeant } from './eventPatterns.ts';
 import type { Hindrance } from '../verify/causes/hindrances.ts';
-import type { Strike } from './injection.ts';
+import type { ExecutedStep } from './injection.ts';
 import { HEAL, type KindRow, REPAIR } from './kinds.ts';
 import { nodesInState } from './nodeStates.ts';
 import { resolveProcesses } from './target.ts';
@@ -35,7 +35,7 @@ class PlanStep {
   doneMicros: Micros | null = null;
   endedMicros: Micros | null = null;
   resolved: string | null = null;
-  hit: Pick<Strike, 'targets' | 'sides'> | null = null;
+  hit: Pick<ExecutedStep, 'targets' | 'sides'> | null = null;
   outcome: Wording = phrase('strike.neverCame');
   isRefused = false;
   reply: StrikeReport['reply'];

@@ -6,7 +6,7 @@
  * Source for `set`: `redis_conf_set` of the Bitnami images, which replaces existing lines and adds none.
  */
 import { type Bytes, EMPTY, bytes, lower } from '../../engine/index.ts';
-import type { DataDirectory } from '../disk/dataDirectory.ts';
+import type { SimDirectory } from '../disk/dataDirectory.ts';
 import { type ConfigFileKeeping, type ProcessSpec, configFileOf } from '../topology/topology.ts';
 
 /** Returns how the configuration file is treated at this start. `isNewPod` is false if only the container restarts. */
@@ -26,7 +26,7 @@ export const configText = (directives: readonly (readonly string[])[]): Bytes =>
 
 /** Prepares the configuration file as the entrypoint would, and returns the text that the server will read. */
 export const prepareConfigFile = (
-  directory: DataDirectory,
+  directory: SimDirectory,
   keeping: Keeping,
   directives: readonly (readonly string[])[],
   path: Bytes = CONFIG_FILE,
@@ -50,7 +50,7 @@ export const preparedText = (
 };
 
 /** Writes and syncs a file without taking any simulated time. */
-export const writeAtStart = (directory: DataDirectory, path: Bytes, text: Bytes): void => {
+export const writeAtStart = (directory: SimDirectory, path: Bytes, text: Bytes): void => {
   const inode = directory.open(path, true);
   inode.truncate(0);
   inode.append(text);

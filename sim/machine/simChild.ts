@@ -14,7 +14,7 @@ import { type Bytes, join } from '../../engine/core/bytes.ts';
 import { sizeOf } from '../../engine/core/ballast.ts';
 import { micros } from '../../engine/core/units.ts';
 import { type Child, type ChildResult, type ChildTarget, type FileError, HostFileError } from '../../engine/host.ts';
-import type { DataDirectory } from '../disk/dataDirectory.ts';
+import type { SimDirectory } from '../disk/dataDirectory.ts';
 import type { SimSocket } from '../net/simSocket.ts';
 import type { Inode } from '../disk/inode.ts';
 import { KIND } from '../time/kinds.ts';
@@ -42,7 +42,7 @@ export class SimChild implements Child {
   private readonly done: (result: ChildResult) => void;
   private readonly ballast: SimBallast | undefined;
   private readonly slice: Later;
-  private readonly directory: DataDirectory;
+  private readonly directory: SimDirectory;
   /**
    * Connections that were open when the child started. Those that the parent no longer holds are closed when the child
    * exits.

@@ -5,7 +5,7 @@
 import { firstGrain, sizeOf } from '../../engine/core/ballast.ts';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import type { File, FileError, Files } from '../../engine/host.ts';
-import { type DataDirectory, fileError } from '../disk/dataDirectory.ts';
+import { type SimDirectory, fileError } from '../disk/dataDirectory.ts';
 import type { Disk } from '../disk/disk.ts';
 import type { Inode } from '../disk/inode.ts';
 import { KIND } from '../time/kinds.ts';
@@ -16,7 +16,7 @@ import type { SimBallast } from './simBallast.ts';
 export class SimFiles implements Files {
   readonly running: Running;
   readonly disk: Disk;
-  readonly directory: DataDirectory;
+  readonly directory: SimDirectory;
   readonly ballast: SimBallast | undefined;
 
   constructor(running: Running, ballast?: SimBallast) {

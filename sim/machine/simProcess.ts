@@ -13,7 +13,7 @@ import type { Note } from '../../engine/core/notes.ts';
 import { type CauseId, micros, MICROS_PER_MS } from '../../engine/core/units.ts';
 import { assert } from '../../engine/core/errors.ts';
 import type { ChildTarget, Host } from '../../engine/host.ts';
-import type { DataDirectory } from '../disk/dataDirectory.ts';
+import type { SimDirectory } from '../disk/dataDirectory.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
@@ -251,7 +251,7 @@ export class SimProcess {
   }
 
   /** The data directory of the current or next start. */
-  get directory(): DataDirectory {
+  get directory(): SimDirectory {
     return this.machine.disk.directory(this.directoryName);
   }
 

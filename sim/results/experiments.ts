@@ -16,7 +16,7 @@ export interface ChangeReport {
   /** The indexes of the plan steps that the change removes. */
   readonly planIndexes?: readonly number[];
   /** The result of this change alone, with the original seed. Absent if that was not run. */
-  readonly result?: Observation;
+  readonly result?: RunObservation;
 }
 
 /** A rerun with a minimal set of changes that clearly reduces a harm, such as data loss or downtime. */
@@ -27,7 +27,7 @@ export interface Experiment extends Statement {
   /** The seeds with which the experiment was confirmed for at least one item of `reduces`. */
   readonly seeds: readonly number[];
   /** The experiment's result with the original seed. */
-  readonly result: Observation;
+  readonly result: RunObservation;
   /** The downsides of the changes: results that get worse, and the trade-offs of a fix. `null` if none is known. */
   readonly cost: Statement | null;
   /** Like `cost`, but without lost writes and downtime, which are in `result`. Absent if there is no other downside. */
@@ -51,7 +51,7 @@ export interface HarmReport {
 /** The causes of a run's data loss, downtime and other harms, as found by experiment. */
 export interface Causes {
   /** The result of the run being explained. */
-  readonly original: Observation;
+  readonly original: RunObservation;
   /** One report for each harm in the original run, such as data loss. Empty if nothing went wrong. */
   readonly harms: readonly HarmReport[];
   /** The confirmed experiments: settings first, the most effective at the top, and then steps of the plan. */
@@ -81,7 +81,7 @@ export type Harm =
   | { readonly kind: 'invariant'; readonly name: string };
 
 /** The results of one run that experiments compare. */
-export interface Observation {
+export interface RunObservation {
   readonly traceHash: string;
   readonly acknowledged: number;
   readonly lost: number;

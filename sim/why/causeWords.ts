@@ -5,7 +5,7 @@ import { type Phrase, type Wording, allOf } from '../text/phrase.ts';
 import { duration, listed } from '../text/wording.ts';
 import type { Change } from './change.ts';
 import { amountOf } from './observation.ts';
-import type { Harm, Observation } from '../results/experiments.ts';
+import type { Harm, RunObservation } from '../results/experiments.ts';
 import type { Finding } from './search.ts';
 
 const PLACES_MAX = 2;
@@ -23,7 +23,7 @@ const downtimeEffect = (before: number, after: number, isOneOutage: boolean): Ph
     : said`the downtime is ${duration(after)} instead of ${duration(before)}`;
 };
 
-const lossEffect = (before: Observation, { lost, unverified }: Observation): Phrase => {
+const lossEffect = (before: RunObservation, { lost, unverified }: RunObservation): Phrase => {
   const count = (writes: number): Phrase => ({ code: '{count,}', values: { count: writes } });
   if (unverified > 0 || (before.unverified > 0 && lost > before.lost))
     return said`${count(lost)} {0|write is|writes are} known to be lost instead of ${count(before.lost)}, with ${count(unverified)} unverified instead of ${count(before.unverified)}`;
@@ -34,7 +34,7 @@ const lossEffect = (before: Observation, { lost, unverified }: Observation): Phr
     : said`${count(lost)} {0|write is|writes are} lost instead of ${former}`;
 };
 
-const effectOn = (harm: Harm, before: Observation, after: Observation): Phrase => {
+const effectOn = (harm: Harm, before: RunObservation, after: RunObservation): Phrase => {
   const [was, is] = [amountOf(before, harm), amountOf(after, harm)];
   switch (harm.kind) {
     case 'downtime':
@@ -58,8 +58,8 @@ export const describeExperiment = (
   changes: readonly Change[],
   located: readonly { readonly places: readonly string[] }[],
   harms: readonly Harm[],
-  before: Observation,
-  after: Observation,
+  before: RunObservation,
+  after: RunObservation,
 ): Statement => {
   const labels = changes.map(({ label, fallback }, index): Wording => {
     const { places = [] } = located[index] ?? {};
@@ -83,8 +83,8 @@ export const capitalised = (text: string): string => text.charAt(0).toUpperCase(
  */
 export const describePrice = (
   changes: readonly Change[],
-  before: Observation,
-  after: Observation,
+  before: RunObservation,
+  after: RunObservation,
   worse: readonly Harm[],
 ): Phrase | null => {
   const measured = worse.map((harm) => effectOn(harm, before, after));
@@ -110,7 +110,7 @@ const nameOf = (harm: Harm): Phrase =>
 export const describeNothing = (
   { harm, isSteady, seeds, harmed, unconfirmed }: Finding,
   hasTried: boolean,
-  original: Observation,
+  original: RunObservation,
 ): Statement => {
   const name = nameOf(harm);
   if (!isSteady && amountOf(original, harm) === Infinity)

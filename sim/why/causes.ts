@@ -15,7 +15,7 @@ import type { Change, Evidence } from './change.ts';
 import { changesOf } from './changes.ts';
 import { Lab, type Trials } from './lab.ts';
 import { amountOf, harmsIn, isClearlyLess, observe, worsened } from './observation.ts';
-import type { Causes, ChangeReport, Experiment, Observation } from '../results/experiments.ts';
+import type { Causes, ChangeReport, Experiment, RunObservation } from '../results/experiments.ts';
 import { type Finding, Search } from './search.ts';
 import { placesOf } from './settingPlaces.ts';
 
@@ -62,7 +62,7 @@ export function* searchCauses(
   options.onBudget?.(runsMax);
   const lab = new Lab(scenario, all, report.seed, original, runsMax);
   const findings = yield* new Search(lab, report.seed).find(harms, changes, only === undefined);
-  const resultOf = (set: readonly Change[]): Observation | null | undefined =>
+  const resultOf = (set: readonly Change[]): RunObservation | null | undefined =>
     lab.result({ changes: set, seed: report.seed });
   const reportOf = (change: Change): ChangeReport => {
     const { id, kind, label, short = label, lines = [], planIndexes } = change;
@@ -70,7 +70,7 @@ export function* searchCauses(
     const known = { ...(planIndexes && { planIndexes }), ...(result && { result }) };
     return { id, kind, text: renderMessage(label), places: placesOf(lines, files), label: short, ...known };
   };
-  const confirmed = ranked(findings, original, (set) => resultOf(set) as Observation);
+  const confirmed = ranked(findings, original, (set) => resultOf(set) as RunObservation);
   const experiments = confirmed.map(({ set, result, helped }): Experiment => {
     const reduces = helped.map(({ harm }) => harm);
     const reports = set.map(reportOf);
@@ -126,7 +126,7 @@ export function* searchCauses(
 
 interface Confirmed {
   readonly set: readonly Change[];
-  readonly result: Observation;
+  readonly result: RunObservation;
   readonly helped: readonly Finding[];
 }
 
@@ -136,8 +136,8 @@ interface Confirmed {
  */
 const ranked = (
   findings: readonly Finding[],
-  original: Observation,
-  resultOf: (set: readonly Change[]) => Observation,
+  original: RunObservation,
+  resultOf: (set: readonly Change[]) => RunObservation,
 ): readonly Confirmed[] => {
   const pairs = findings.flatMap((finding) => finding.causes.map((set) => ({ finding, set })));
   const keysOf = ({ set, result, helped }: Confirmed): readonly number[] => [

@@ -6,7 +6,7 @@
 import type { ExpandedScenario } from '../scenario.ts';
 import type { Change } from './change.ts';
 import { withChanges } from './changes.ts';
-import type { Observation } from '../results/experiments.ts';
+import type { RunObservation } from '../results/experiments.ts';
 
 export interface Trial {
   readonly scenario: ExpandedScenario;
@@ -17,7 +17,7 @@ export interface Trial {
  * A generator that yields batches of runs, which may execute in parallel, and is resumed with their results. A result
  * is `null` if the scenario could not be run.
  */
-export type Trials<Result> = Generator<readonly Trial[], Result, readonly (Observation | null)[]>;
+export type Trials<Result> = Generator<readonly Trial[], Result, readonly (RunObservation | null)[]>;
 
 export interface Wanted {
   readonly changes: readonly Change[];
@@ -29,14 +29,14 @@ export class Lab {
   readonly runsMax: number;
   private readonly scenario: ExpandedScenario;
   private readonly order: readonly Change[];
-  private readonly results: Map<string, Observation | null> = new Map();
+  private readonly results: Map<string, RunObservation | null> = new Map();
 
   /** `order` lists all changes in the order in which they apply. `original` is the result of the run to explain. */
   constructor(
     scenario: ExpandedScenario,
     order: readonly Change[],
     seed: number,
-    original: Observation,
+    original: RunObservation,
     runsMax: number,
   ) {
     this.scenario = scenario;
@@ -50,7 +50,7 @@ export class Lab {
   }
 
   /** Returns a cached result: undefined if the run has not been tried, and null if it could not be run. */
-  result(wanted: Wanted): Observation | null | undefined {
+  result(wanted: Wanted): RunObservation | null | undefined {
     return this.results.get(this.keyOf(wanted));
   }
 

@@ -10,7 +10,7 @@ import type { RunReport } from '../report.ts';
 import { ownViolations } from '../outcome/violations.ts';
 import { SERVED_CHECK } from '../run/judge.ts';
 import { isOneOf } from '../story/course.ts';
-import type { Harm, Observation } from '../results/experiments.ts';
+import type { Harm, RunObservation } from '../results/experiments.ts';
 
 /** The largest fraction of the data loss or downtime that may remain for a change to count as an improvement. */
 const LEFT_MAX = 2 / 3;
@@ -20,7 +20,7 @@ const WRITES_MIN = 10;
 /** Step outcomes that count as unfinished: a server that is still shutting down may yet lose data. */
 const UNFINISHED: readonly string[] = ['strike.terminating'];
 
-export const observe = (report: RunReport): Observation => {
+export const observe = (report: RunReport): RunObservation => {
   const { traceHash, ledger, outcome, verdicts, strikes, apps = [] } = report;
   const { data, availability, redundancy } = outcome ?? {};
   const isEndless = availability?.downtime.measured === true && availability.downtime.value.recovery === 'never';
@@ -54,7 +54,7 @@ export const observe = (report: RunReport): Observation => {
 /**
  * Returns the size of a harm in a run: lost writes, ms of downtime, missing replicas, or 1 for a violated invariant.
  */
-export const amountOf = (run: Observation, harm: Harm): number => {
+export const amountOf = (run: RunObservation, harm: Harm): number => {
   switch (harm.kind) {
     case 'loss':
       return run.lost;
@@ -68,7 +68,7 @@ export const amountOf = (run: Observation, harm: Harm): number => {
 };
 
 /** Returns what went wrong in a run, the most serious first. */
-export const harmsIn = (run: Observation): readonly Harm[] => {
+export const harmsIn = (run: RunObservation): readonly Harm[] => {
   const measured: readonly Harm[] = run.isEndless
     ? [{ kind: 'downtime' }, { kind: 'loss' }]
     : [{ kind: 'loss' }, { kind: 'downtime' }];
@@ -88,7 +88,7 @@ export const isClearlyLess = ({ kind }: Harm, before: number, after: number): bo
 };
 
 /** Returns the harms, such as data loss or downtime, that are clearly larger in `after` than in `before`. */
-export const worsened = (before: Observation, after: Observation): readonly Harm[] =>
+export const worsened = (before: RunObservation, after: RunObservation): readonly Harm[] =>
   harmsIn(after).filter(
     (harm) =>
       isClearlyLess(harm, amountOf(after, harm), amountOf(before, harm)) ||
@@ -96,7 +96,7 @@ export const worsened = (before: Observation, after: Observation): readonly Harm
   );
 
 /** Whether the second run still serves its clients, and verifies as much as the first. */
-export const isComparable = (before: Observation, after: Observation): boolean =>
+export const isComparable = (before: RunObservation, after: RunObservation): boolean =>
   after.unverified <= before.unverified &&
   (after.wasServed || !before.wasServed) &&
   (after.acknowledged > 0 || before.acknowledged === 0) &&
@@ -107,7 +107,7 @@ export const isComparable = (before: Observation, after: Observation): boolean =
  * Whether a setting's side effects are small enough to recommend it. Rejecting writes is better than losing them, but
  * not for longer than the period of the writes that it saves. Less downtime never justifies a clearly larger loss.
  */
-export const isAffordable = (before: Observation, after: Observation): boolean => {
+export const isAffordable = (before: RunObservation, after: RunObservation): boolean => {
   const savedMs = before.lost === 0 ? 0 : before.lossSpanMs * (1 - after.lost / before.lost);
   return worsened(before, after).every((harm) => {
     if (harm.kind === 'downtime') return amountOf(after, harm) - amountOf(before, harm) <= savedMs;

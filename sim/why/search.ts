@@ -10,7 +10,7 @@ import { minimise } from '../explore/minimise.ts';
 import type { Change } from './change.ts';
 import type { Lab, Trials } from './lab.ts';
 import { amountOf, isAffordable, isClearlyLess, isComparable } from './observation.ts';
-import type { Harm, Observation } from '../results/experiments.ts';
+import type { Harm, RunObservation } from '../results/experiments.ts';
 
 /** The maximum number of consecutive seeds to run unchanged, starting with the original seed. */
 const SEEDS_MAX = 7;
@@ -78,7 +78,7 @@ export class Search {
     });
   }
 
-  private unchanged(seed: number): Observation | null {
+  private unchanged(seed: number): RunObservation | null {
     return this.lab.result({ changes: [], seed }) ?? null;
   }
 
@@ -123,7 +123,7 @@ export class Search {
    * Whether a changed run is a valid comparison. No further plan step may miss, unless the change removes a step, which
    * can leave later steps without a target.
    */
-  private isEvidence(changes: readonly Change[], before: Observation, after: Observation): boolean {
+  private isEvidence(changes: readonly Change[], before: RunObservation, after: RunObservation): boolean {
     return (
       isComparable(before, after) && (after.misses <= before.misses || changes.some(({ kind }) => kind === 'step'))
     );
@@ -131,7 +131,7 @@ export class Search {
 
   /** Tries combinations of the changes that did not help alone, because two sufficient causes mask each other. */
   private *groups(open: Open, changes: readonly Change[]): Trials<readonly (readonly Change[])[]> {
-    const before = this.unchanged(this.seed) as Observation;
+    const before = this.unchanged(this.seed) as RunObservation;
     const neutral = changes.filter((change) => {
       const after = this.lab.result({ changes: [change], seed: this.seed });
       if (change.isProtective === true || after === null || this.helps(open, [change], this.seed)) return false;
@@ -215,6 +215,6 @@ export class Search {
   }
 
   private amountWith({ harm }: Open, changes: readonly Change[]): number {
-    return amountOf(this.lab.result({ changes, seed: this.seed }) as Observation, harm);
+    return amountOf(this.lab.result({ changes, seed: this.seed }) as RunObservation, harm);
   }
 }

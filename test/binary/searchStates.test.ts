@@ -6,7 +6,7 @@ import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { at, command } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { clientsFor } from '../../sim/client/usualClients.ts';
-import type { NodeState, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
+import type { AwaitedState, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
@@ -34,7 +34,7 @@ const step = (kind: string, target: string, more: Partial<PlanEntry> = {}): Plan
   target,
   ...more,
 });
-const asking = (state: NodeState, argv: string, who = 'a node'): PlanEntry =>
+const asking = (state: AwaitedState, argv: string, who = 'a node'): PlanEntry =>
   command({ atMs: FROM_MS, waitsFor: state }, `${who} in state ${state}`, ...argv.split(' '));
 
 const states = (options: { binary?: string }): void => {

@@ -3,7 +3,7 @@ import { type Bytes, bytes } from '../../engine/index.ts';
 import { partition } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { consoleProgram, newConsoleAnswers } from '../../sim/client/console.ts';
-import { DataDirectory } from '../../sim/disk/dataDirectory.ts';
+import { SimDirectory } from '../../sim/disk/dataDirectory.ts';
 import type { SimProcess } from '../../sim/machine/simProcess.ts';
 import { Visit, ask } from '../../sim/run/visit.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
@@ -15,13 +15,13 @@ const REPLY_MICROS = 20_000;
 const fieldsOf = (reply: unknown): Record<string, string> =>
   Object.fromEntries([...String(reply).matchAll(/^(\w+):(.*?)\r?$/gm)].map(([, name, value]) => [name, value]));
 
-const bytesOf = (directory: DataDirectory, pattern: RegExp): number | null => {
+const bytesOf = (directory: SimDirectory, pattern: RegExp): number | null => {
   const files = directory.paths().flatMap((path) => (pattern.test(path) ? (directory.find(path) ?? []) : []));
   return files.length === 0 ? null : files.reduce((sum, { size }) => sum + size, 0);
 };
 
 /** Starts another server on a copy of the files, and returns its strings as `key = value`. */
-export const keysOnDisk = (directory: DataDirectory, file: 'rdb' | 'aof'): string[] => {
+export const keysOnDisk = (directory: SimDirectory, file: 'rdb' | 'aof'): string[] => {
   const topology = topologyOf('copy', [{ name: 'n', directives: [['appendonly', file === 'aof' ? 'yes' : 'no']] }]);
   const times = { durationMs: 5000, settlingMs: 1000 };
   const rest = {
@@ -42,7 +42,7 @@ export const keysOnDisk = (directory: DataDirectory, file: 'rdb' | 'aof'): strin
 
 export interface ServerTruth {
   readonly name: string;
-  readonly directory: DataDirectory;
+  readonly directory: SimDirectory;
   readonly rdbBytes: number | null;
   readonly aofBytes: number | null;
   /** The fields of INFO and CLUSTER INFO. Empty if the server does not reply. */
@@ -65,7 +65,7 @@ export const truthAt = (scenario: ExpandedScenario, seed: number, at: number): S
   const nameAt = (place: string) => world.observers.places.node(bytes(place))?.name ?? place;
   const asked = topology.processes.map((spec) => {
     const { directory: changing, machine } = world.process(spec.name) as SimProcess;
-    const directory = new DataDirectory(spec.name);
+    const directory = new SimDirectory(spec.name);
     directory.copyFrom(changing);
     const answers = newConsoleAnswers();
     const commands = [['INFO'], ['CLUSTER', 'INFO'], ['CLUSTER', 'NODES']];

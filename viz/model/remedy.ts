@@ -10,7 +10,7 @@ import type { RunReport } from '../../sim/report.ts';
 import { runInSteps } from '../../sim/run/run.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import { searchCauses } from '../../sim/why/causes.ts';
-import type { ChangeReport, Observation } from '../../sim/results/experiments.ts';
+import type { ChangeReport, RunObservation } from '../../sim/results/experiments.ts';
 import type { Change } from '../../sim/why/change.ts';
 import { changesOf } from '../../sim/why/changes.ts';
 import type { Trial } from '../../sim/why/lab.ts';
@@ -58,8 +58,8 @@ export interface Remedy extends Candidate {
    * holders.
    */
   readonly helps: 'loss' | 'anomaly' | 'downtime';
-  readonly before: Observation;
-  readonly after: Observation;
+  readonly before: RunObservation;
+  readonly after: RunObservation;
   readonly downtimes: readonly DowntimePair[];
 }
 
@@ -98,7 +98,7 @@ export function* advise(scenario: ExpandedScenario, report: RunReport): Generato
   const downtimesByHash = new Map<string, readonly DowntimePair[]>();
   let step = trials.next();
   while (step.done !== true) {
-    const results: (Observation | null)[] = [];
+    const results: (RunObservation | null)[] = [];
     for (const trial of step.value) {
       const run = yield* reportOf(trial);
       if (run !== null) downtimesByHash.set(run.traceHash, compareDowntime(report, run));

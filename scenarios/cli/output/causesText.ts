@@ -5,7 +5,7 @@
 import type { RunReport } from '../../../sim/report.ts';
 import { duration, listed } from '../../../sim/text/wording.ts';
 import { capitalised } from '../../../sim/why/causeWords.ts';
-import type { Causes, ChangeReport, Experiment, Observation } from '../../../sim/results/experiments.ts';
+import type { Causes, ChangeReport, Experiment, RunObservation } from '../../../sim/results/experiments.ts';
 import { worsened } from '../../../sim/why/observation.ts';
 import { lineCount } from '../../node/io/accountText.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
@@ -17,7 +17,7 @@ const CHANGE_COLUMNS_MAX = 40;
 
 const isSetting = ({ changes }: Pick<Experiment, 'changes'>): boolean => changes.some(({ kind }) => kind !== 'step');
 
-const rowOf = (changes: readonly ChangeReport[], run: Observation, price: string): readonly string[] => [
+const rowOf = (changes: readonly ChangeReport[], run: RunObservation, price: string): readonly string[] => [
   changes
     .map(
       ({ label, text, places }) =>

@@ -4,7 +4,7 @@ import { passApplicationError } from '../../../sim/app/applicationError.ts';
 import type { AsyncRun } from '../../../sim/explore/shrink.ts';
 import type { Trial, Trials } from '../../../sim/why/lab.ts';
 import { observe } from '../../../sim/why/observation.ts';
-import type { Observation } from '../../../sim/results/experiments.ts';
+import type { RunObservation } from '../../../sim/results/experiments.ts';
 import { runAll } from '../io/workerPool.ts';
 import { runnerFor } from './runWith.ts';
 import { type ScenarioPool, type ScenarioPoolOptions, scenarioPool } from './scenarioPool.ts';
@@ -16,7 +16,7 @@ interface TrialOptions extends ScenarioPoolOptions {
 }
 
 /** Runs a trial and returns its observation, or null if the modified scenario cannot be set up. */
-export const observeTrial = async (run: AsyncRun, { scenario, seed }: Trial): Promise<Observation | null> => {
+export const observeTrial = async (run: AsyncRun, { scenario, seed }: Trial): Promise<RunObservation | null> => {
   try {
     return observe(await run(scenario, seed));
   } catch (error) {

@@ -4,14 +4,14 @@
  */
 import { CLIENT_TYPE_PRIMARY } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
-import type { NodeState, PlanEntry, PlanTime } from '../../scenario.ts';
+import type { AwaitedState, PlanEntry, PlanTime } from '../../scenario.ts';
 import { commandText } from '../../schema/commandWords.ts';
 import { type ChaosRow, type Deployment, type Ground, entry, timeIn } from '../generate/ground.ts';
 import { THE_OTHERS } from '../linkKinds.ts';
 import { oneIn } from './choices.ts';
 
 /** The names of the generator rows that can cause each state. */
-const CAUSES: Readonly<Record<NodeState, readonly string[]>> = {
+const CAUSES: Readonly<Record<AwaitedState, readonly string[]>> = {
   saving: ['save', 'rewrite', 'slowRewrite', 'switchAof'],
   restarted: ['restart', 'powerCycle', 'reschedule'],
   handshake: ['restart', 'powerCycle', 'swapRoles', 'manualFailover', 'sentinelFailover'],
@@ -23,7 +23,7 @@ const CAUSES: Readonly<Record<NodeState, readonly string[]>> = {
   importing: ['moveSlot'],
 };
 
-const statesOf = (deployment: Deployment): readonly NodeState[] => [
+const statesOf = (deployment: Deployment): readonly AwaitedState[] => [
   ...(['saving', 'restarted', 'handshake', 'syncing', 'synced', 'promoted'] as const),
   ...(deployment === 'replication' ? [] : (['electing'] as const)),
   ...(deployment === 'cluster' ? (['migrating', 'importing'] as const) : []),
@@ -47,10 +47,10 @@ const OWN_STEPS: Readonly<Record<Deployment, readonly string[]>> = {
 };
 
 /** Returns the step kinds and (in upper case) commands to use in a state. Sentinels support none of the commands. */
-const stepsFor = (deployment: Deployment, state: NodeState): readonly string[] =>
+const stepsFor = (deployment: Deployment, state: AwaitedState): readonly string[] =>
   deployment === 'sentinel' && state === 'electing' ? FAULTS : [...FAULTS, ...COMMANDS, ...OWN_STEPS[deployment]];
 
-const pairName = (state: NodeState, step: string): string => `${state}: ${step}`;
+const pairName = (state: AwaitedState, step: string): string => `${state}: ${step}`;
 
 /** Returns the state and step pairs that can be generated for this kind of deployment, such as `syncing: power`. */
 export const statePairsOf = (deployment: Deployment): readonly string[] =>
@@ -83,7 +83,7 @@ const VICTIMS: readonly (readonly string[])[] = [
 const drawHits = (
   draws: RandomStream,
   { deployment }: Ground,
-  state: NodeState,
+  state: AwaitedState,
   atMs: number,
 ): readonly PlanEntry[] => {
   const isBrief = state === 'handshake' || (state === 'electing' && deployment === 'cluster');

@@ -6,7 +6,7 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { CLUSTER_PRIMARIES_MIN } from '../../topology/clusterSetup.ts';
-import type { ClusterOrder } from '../images/containers.ts';
+import type { ClusterCreateCommand } from '../images/containers.ts';
 import type { ClusterSetup } from '../../topology/topology.ts';
 import type { ClusterMember, ClusterTool, ComposeNode } from './composeNode.ts';
 import { containerNames, isClusterMember } from './composeNode.ts';
@@ -98,7 +98,7 @@ const unordered = (reader: ComposeReader, first: ClusterMember, members: readonl
 
 interface Creator {
   readonly service: ComposeService;
-  readonly order: ClusterOrder;
+  readonly order: ClusterCreateCommand;
   /** The default port for nodes that are listed without a port. */
   readonly port: number;
 }

@@ -8,7 +8,7 @@ import { readBitnamiCluster } from '../images/bitnamiCluster.ts';
 import { readBitnamiRedis } from '../images/bitnamiRedis.ts';
 import { readBitnamiSentinel } from '../images/bitnamiSentinel.ts';
 import { bitnamiStart } from '../images/bitnamiStart.ts';
-import type { ClusterContainer, ClusterOrder, DataContainer, SentinelContainer } from '../images/containers.ts';
+import type { ClusterContainer, ClusterCreateCommand, DataContainer, SentinelContainer } from '../images/containers.ts';
 import { type KnownImage, knownImage } from '../images/images.ts';
 import { readOfficialImage, startsDirectly } from '../images/officialImage.ts';
 import { withWrapper } from '../shell/wrapperOf.ts';
@@ -54,7 +54,7 @@ export type ComposeNode = (DataNode | SentinelNode | ClusterMember) & {
 export interface ClusterTool {
   readonly kind: 'tool';
   readonly service: ComposeService;
-  readonly order: ClusterOrder;
+  readonly order: ClusterCreateCommand;
 }
 
 /**

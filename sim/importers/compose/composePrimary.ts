@@ -7,7 +7,7 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { PORT_MAX } from '../images/bitnamiVariables.ts';
-import type { KeysOfPrimary, Watch } from '../images/containers.ts';
+import type { KeysOfPrimary, MonitorDirective } from '../images/containers.ts';
 import type { Placed } from '../placed.ts';
 import type { Entrypoint } from '../../topology/topology.ts';
 import type { ComposeNode, DataNode, SentinelNode } from './composeNode.ts';
@@ -111,7 +111,7 @@ const followedBy = (reader: ComposeReader, node: DataNode, nodes: readonly Compo
 export const watchedFirst = (
   reader: ComposeReader,
   node: SentinelNode,
-  watch: Watch,
+  watch: MonitorDirective,
   nodes: readonly ComposeNode[],
 ): Followed =>
   watch.host === null
@@ -193,7 +193,7 @@ export const checkPort = (
 export const checkPassword = (
   reader: ComposeReader,
   keys: KeysOfPrimary,
-  { password, user }: Pick<Watch, 'password' | 'user'>,
+  { password, user }: Pick<MonitorDirective, 'password' | 'user'>,
   primary: DataNode,
   by: 'masterauth' | 'sentinel auth-pass',
 ): void => {

@@ -7,7 +7,7 @@
 import { said } from '../../../engine/core/said.ts';
 import { isAddress } from '../../topology/addresses.ts';
 import { PRIMARY_HOST_DEFAULT } from '../images/bitnamiSentinel.ts';
-import type { Directives, Watch } from '../images/containers.ts';
+import type { Directives, MonitorDirective } from '../images/containers.ts';
 import type { ComposeNode, SentinelNode } from './composeNode.ts';
 import { isDataNode, isSentinelNode, portOf } from './composeNode.ts';
 import type { Followed } from './composePrimary.ts';
@@ -53,7 +53,7 @@ export const watchDirectives = (
 const watchedBy = (
   reader: ComposeReader,
   node: SentinelNode,
-  watch: Watch,
+  watch: MonitorDirective,
   nodes: readonly ComposeNode[],
 ): Followed => {
   const { service, image } = node;
@@ -74,7 +74,7 @@ const watchedBy = (
   return followed;
 };
 
-interface Watching extends Watch {
+interface Watching extends MonitorDirective {
   readonly node: SentinelNode;
 }
 

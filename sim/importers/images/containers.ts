@@ -62,7 +62,7 @@ export interface AskedSentinel {
 }
 
 /** One primary that a sentinel monitors. */
-export interface Watch {
+export interface MonitorDirective {
   readonly name: Placed;
   /** The monitored primary's host as written in the file, or null if it must be inferred. */
   readonly host: Placed | null;
@@ -77,7 +77,7 @@ export interface SentinelContainer {
   readonly port: number;
   /** The password that clients of the sentinel need. */
   readonly password: Placed | null;
-  readonly watches: readonly Watch[];
+  readonly watches: readonly MonitorDirective[];
   readonly resolvesNames: boolean;
   /** The source location of the `resolve-hostnames` setting. */
   readonly resolvesNamesAt: Place;
@@ -97,13 +97,13 @@ export interface ClusterContainer extends Pick<ProcessSpec, 'nodesFileLostAt'>, 
   /** The steps that the image runs before the server starts, or null if there are none. */
   readonly entrypoint: Entrypoint | null;
   /** The cluster that this node creates, or null if it is not the creator. */
-  readonly creates: ClusterOrder | null;
+  readonly creates: ClusterCreateCommand | null;
   readonly persistentData: boolean;
   readonly dataDirectory?: DataDirectory;
 }
 
 /** A request to create a cluster: its nodes and the number of replicas per primary. */
-export interface ClusterOrder {
+export interface ClusterCreateCommand {
   /** The nodes' host names, with or without ports, separated by spaces or commas. */
   readonly nodes: Placed;
   readonly replicas: number;

@@ -30,12 +30,12 @@ import { type Placed, besideFile, movedToLine } from '../placed.ts';
 import type { ConfigFileKeeping, ReadText } from '../../topology/topology.ts';
 import type {
   ClusterContainer,
-  ClusterOrder,
+  ClusterCreateCommand,
   DataContainer,
   Directives,
   KeysOfPrimary,
+  MonitorDirective,
   SentinelContainer,
-  Watch,
 } from './containers.ts';
 import type { KnownImage } from './images.ts';
 import { findMounted } from './mounts.ts';
@@ -60,7 +60,7 @@ type ServerContainer =
 export type OfficialContainer =
   | (ServerContainer & Pick<Server, 'wrapper'>)
   /** A one-off job that runs and exits. It matters only if it creates a cluster. */
-  | { readonly kind: 'tool'; readonly order: ClusterOrder | null };
+  | { readonly kind: 'tool'; readonly order: ClusterCreateCommand | null };
 
 type Server = Extract<ServerCommand, { readonly kind: 'server' }>;
 
@@ -334,7 +334,7 @@ const sentinelOf = (
   };
   const watches = lines
     .filter(isMonitor)
-    .map(({ words: [, , name = '', host = '', port = '', quorum = ''], at }): Watch => ({
+    .map(({ words: [, , name = '', host = '', port = '', quorum = ''], at }): MonitorDirective => ({
       name: { ...at, text: name },
       host: { ...at, text: host },
       port: { ...at, text: port },
@@ -405,7 +405,7 @@ const warnOfVariables = (reader: ComposeReader, service: ComposeService, command
 };
 
 /** Parses `redis-cli --cluster create host:port … --cluster-replicas N`. Returns null for any other command. */
-const clusterOrder = (reader: ComposeReader, at: Placed, words: readonly string[]): ClusterOrder | null => {
+const clusterOrder = (reader: ComposeReader, at: Placed, words: readonly string[]): ClusterCreateCommand | null => {
   const create = words.findIndex((word, index) => word === 'create' && words[index - 1] === '--cluster');
   if (create < 0) return null;
   const rest = words.slice(create + 1);

@@ -7,7 +7,7 @@
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type Script, rest } from '../../client/cluster/clusterAdmin.ts';
-import { DataDirectory } from '../../disk/dataDirectory.ts';
+import { SimDirectory } from '../../disk/dataDirectory.ts';
 import { allOf, phrase } from '../../text/phrase.ts';
 import type { DefectName, Defects } from '../excuses/defects.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
@@ -25,7 +25,7 @@ const NEXT_READ_MS = 100;
 export interface AofCopy {
   readonly view: NodeView;
   readonly data: Dataset;
-  readonly files: DataDirectory;
+  readonly files: SimDirectory;
 }
 
 /** The data after a restart, or the line of the log that says why the server exited. */
@@ -45,7 +45,7 @@ export function* copyAof(view: NodeView, place: Bytes): Script<AofCopy | null> {
     if (!hasCompleteAof(before)) return null;
     const data = yield* readDataset(place);
     if (data === null) return null;
-    const files = new DataDirectory(process.directoryName);
+    const files = new SimDirectory(process.directoryName);
     files.copyFrom(process.directory);
     const after = yield* readInfo(place);
     if (hasCompleteAof(after) && ['run_id', 'aof_current_size'].every((name) => before.get(name) === after.get(name)))

@@ -1,6 +1,6 @@
 /** The files of the simulated machine. The first part of a path names a data directory of its disk. */
 import { type Bytes, bytes } from '../../../engine/index.ts';
-import type { DataDirectory } from '../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../sim/disk/dataDirectory.ts';
 import type { Disk } from '../../../sim/disk/disk.ts';
 import { writeAtStart } from '../../../sim/machine/configFile.ts';
 import type { Files } from './testMachine.ts';
@@ -14,7 +14,7 @@ export class SimulatedFiles implements Files {
   }
 
   /** The data directory of a path, and the path within it. */
-  locate(path: string): readonly [DataDirectory, Bytes] {
+  locate(path: string): readonly [SimDirectory, Bytes] {
     const [, name, rest = ''] = /^\/(simulated-[^/]+)(?:\/(.*))?$/.exec(path) ?? [];
     if (name === undefined) throw new Error(`${path} is not on the simulated machine`);
     return [this.disk.directory(name), bytes(rest)];

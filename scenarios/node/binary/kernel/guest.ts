@@ -6,7 +6,7 @@
  */
 import { assert } from '../../../../engine/core/errors.ts';
 import { type Bytes, EMPTY, type Host, type Timer, ms } from '../../../../engine/index.ts';
-import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import type { Disk } from '../../../../sim/disk/disk.ts';
 import type { RandomStream } from '../../../../sim/random/streams.ts';
 import { Printer, descriptorCalls, pipeWith } from './descriptors.ts';
@@ -51,7 +51,7 @@ export interface GuestOptions extends Pick<System, 'address' | 'directory' | 'di
 export class Guest implements System {
   readonly host: Host;
   readonly address: string;
-  readonly directory: DataDirectory;
+  readonly directory: SimDirectory;
   readonly disk: Disk;
   readonly cuts: RandomStream;
   readonly tasks: Task[];

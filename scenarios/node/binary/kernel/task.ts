@@ -1,6 +1,6 @@
 /** The state of the simulated kernel: processes, their threads and their descriptors. */
 import type { Bytes, Host } from '../../../../engine/index.ts';
-import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import type { Disk } from '../../../../sim/disk/disk.ts';
 import type { RandomStream } from '../../../../sim/random/streams.ts';
 import { ERROR } from './linux.ts';
@@ -115,7 +115,7 @@ export interface System {
   readonly host: Host;
   /** The IP address of the server's machine. */
   readonly address: string;
-  readonly directory: DataDirectory;
+  readonly directory: SimDirectory;
   readonly disk: Disk;
   /** The random stream that decides partial writes to sockets. */
   readonly cuts: RandomStream;

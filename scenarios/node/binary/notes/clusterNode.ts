@@ -11,7 +11,7 @@ import {
   SLOTS,
   bytes,
 } from '../../../../engine/index.ts';
-import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import type { ConnectionWitness } from '../kernel/witness.ts';
 import type { Rules } from '../../../../sim/events/logMessages.ts';
 
@@ -55,7 +55,7 @@ export class ClusterNode {
   importing: readonly number[] = [];
   migrating: readonly number[] = [];
   private readonly host: Host;
-  private readonly directory: DataDirectory;
+  private readonly directory: SimDirectory;
   private readonly path: Bytes;
   private members: readonly Member[] = [];
   private owners: readonly (Bytes | null)[] = new Array<null>(SLOTS).fill(null);
@@ -78,7 +78,7 @@ export class ClusterNode {
   private election: { readonly epoch: number; readonly primary: Bytes; readonly voters: Set<string> } | null = null;
 
   /** `onClaimed` is called with the slots that this node loses to another node while it remains a primary. */
-  constructor(host: Host, directory: DataDirectory, path: Bytes, onClaimed: (slots: ReadonlySet<number>) => void) {
+  constructor(host: Host, directory: SimDirectory, path: Bytes, onClaimed: (slots: ReadonlySet<number>) => void) {
     this.host = host;
     this.directory = directory;
     this.path = path;

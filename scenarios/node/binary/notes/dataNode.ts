@@ -16,7 +16,7 @@ import {
   replOffset,
 } from '../../../../engine/index.ts';
 import { parseMemory } from '../../../../engine/server/config/configValues.ts';
-import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import { inDataDirectory } from '../kernel/files.ts';
 import type { Task } from '../kernel/task.ts';
 import type { ConnectionWitness, Position, Witness } from '../kernel/witness.ts';
@@ -30,7 +30,7 @@ import { type Contents, Storage } from './storage.ts';
 import { Writes } from './writes.ts';
 
 export interface DataNodeStart {
-  readonly directory: DataDirectory;
+  readonly directory: SimDirectory;
   readonly contents: Contents;
   /** All keys that have been written in the run. */
   readonly keys: Set<Bytes>;

@@ -10,7 +10,7 @@ import {
   bytes,
 } from '../../../../engine/index.ts';
 import { mark } from '../../../../engine/core/marks.ts';
-import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import { ordersWitness } from './orders.ts';
 import type { ConnectionWitness, Witness } from '../kernel/witness.ts';
 import type { LogLine } from '../../../../engine/core/logLine.ts';
@@ -37,7 +37,7 @@ interface Watch {
 
 export class Sentinel implements Witness {
   private readonly host: Host;
-  private readonly directory: DataDirectory;
+  private readonly directory: SimDirectory;
   private readonly path: Bytes;
   private readonly watches: Map<string, Watch> = new Map();
   /** The last vote of each sentinel, as `candidate epoch`. */
@@ -52,7 +52,7 @@ export class Sentinel implements Witness {
   /** The primary name for which the configuration file last recorded a vote. The log line of a vote omits the name. */
   private votedOn: Bytes = EMPTY;
 
-  constructor(host: Host, directory: DataDirectory, path: Bytes) {
+  constructor(host: Host, directory: SimDirectory, path: Bytes) {
     this.host = host;
     this.directory = directory;
     this.path = path;

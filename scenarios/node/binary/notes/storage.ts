@@ -3,7 +3,7 @@
  */
 import { mark } from '../../../../engine/core/marks.ts';
 import { type Bytes, type Host, type LoggedNote, replOffset } from '../../../../engine/index.ts';
-import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import type { Inode } from '../../../../sim/disk/inode.ts';
 import type { Task } from '../kernel/task.ts';
 import { type History, type Place, placeWithin, writeBytesOf } from './history.ts';
@@ -36,7 +36,7 @@ export class Storage {
   announced: Place | null = null;
   private readonly host: Host;
   private readonly history: History;
-  private readonly directory: DataDirectory;
+  private readonly directory: SimDirectory;
   private readonly contents: Contents;
   private readonly forkedAt: WeakMap<Task, Place | null> = new WeakMap();
   /** The replication position up to which the server's main process has written its AOF. */
@@ -44,13 +44,7 @@ export class Storage {
   private hasSyncFailed = false;
   child: Task | null = null;
 
-  constructor(
-    host: Host,
-    history: History,
-    directory: DataDirectory,
-    contents: Contents,
-    policy: LoggedNote['policy'],
-  ) {
+  constructor(host: Host, history: History, directory: SimDirectory, contents: Contents, policy: LoggedNote['policy']) {
     this.host = host;
     this.history = history;
     this.directory = directory;

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Note, bytes, parseConfigText, startServer } from '../../../../engine/index.ts';
 import { encodeCommand } from '../../../../engine/protocol/encode.ts';
-import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import type { TraceRecord } from '../../../../sim/time/traceEvent.ts';
 import { makeWorld } from '../../sim/echo.ts';
@@ -19,7 +19,7 @@ interface Outcome {
   readonly digest: string | null;
   readonly position: string | null;
   readonly log: string;
-  readonly directory: DataDirectory;
+  readonly directory: SimDirectory;
 }
 
 const words = (...argv: readonly string[]): string => encodeCommand(argv as readonly Bytes[]);

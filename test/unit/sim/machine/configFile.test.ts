@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { CONFIG_FILE, configText, prepareConfigFile } from '../../../../sim/machine/configFile.ts';
-import { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import { Streams } from '../../../../sim/random/streams.ts';
 
 const DIRECTIVES = [
@@ -13,8 +13,8 @@ const DIRECTIVES = [
 const FIRST = 'save ""\nmaxclients 500\nreplicaof main 6379\n';
 
 /** Returns a data directory whose configuration file contains `text`, as if left by an earlier start. */
-const leftBehind = (text: string): DataDirectory => {
-  const directory = new DataDirectory('data');
+const leftBehind = (text: string): SimDirectory => {
+  const directory = new SimDirectory('data');
   const inode = directory.open(CONFIG_FILE, true);
   inode.append(bytes(text));
   return directory;
@@ -24,7 +24,7 @@ describe('the configuration file at the first start', () => {
   test.each(['rewritten', 'set', 'kept'] as const)(
     'the first start writes the directives durably in the mode %s',
     (keeping) => {
-      const directory = new DataDirectory('data');
+      const directory = new SimDirectory('data');
       expect(prepareConfigFile(directory, keeping, DIRECTIVES)).toBe(FIRST);
       directory.losePower(new Streams(1).named('power'), false);
       expect(directory.find(CONFIG_FILE)?.content.read()).toBe(FIRST);

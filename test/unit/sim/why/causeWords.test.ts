@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { describePrice } from '../../../../sim/why/causeWords.ts';
-import type { Observation } from '../../../../sim/results/experiments.ts';
+import type { RunObservation } from '../../../../sim/results/experiments.ts';
 
 const run = (lost: number, unverified: number) =>
-  ({ lost, unverified, violated: [], missingReplicas: 0 }) as unknown as Observation;
+  ({ lost, unverified, violated: [], missingReplicas: 0 }) as unknown as RunObservation;
 
 test('a change is not blamed for lost writes that the original run could not verify', () => {
   expect(renderMessage(describePrice([], run(2, 756), run(14, 0), [{ kind: 'loss' }]) ?? '')).toContain(

@@ -4,10 +4,10 @@ import type { ExpandedScenario } from '../../../../sim/scenario.ts';
 import type { Change } from '../../../../sim/why/change.ts';
 import { Lab } from '../../../../sim/why/lab.ts';
 import { harmsIn } from '../../../../sim/why/observation.ts';
-import type { Observation } from '../../../../sim/results/experiments.ts';
+import type { RunObservation } from '../../../../sim/results/experiments.ts';
 import { Search } from '../../../../sim/why/search.ts';
 
-const WELL: Observation = {
+const WELL: RunObservation = {
   traceHash: '',
   acknowledged: 1000,
   lost: 0,
@@ -23,7 +23,7 @@ const WELL: Observation = {
   wasServed: true,
   misses: 0,
 };
-const LOSS: Observation = { ...WELL, lost: 300, lossSpanMs: 10_000 };
+const LOSS: RunObservation = { ...WELL, lost: 300, lossSpanMs: 10_000 };
 
 const change = (id: string, kind: Change['kind'] = 'setting'): Change => ({
   id,
@@ -33,8 +33,12 @@ const change = (id: string, kind: Change['kind'] = 'setting'): Change => ({
 });
 const settings = (count: number): Change[] => Array.from({ length: count }, (_, index) => change(`s${index}`));
 
-const search = (changes: readonly Change[], run: (ids: string[], seed: number) => Observation | null, runsMax = 39) => {
-  const original = run([], 1) as Observation;
+const search = (
+  changes: readonly Change[],
+  run: (ids: string[], seed: number) => RunObservation | null,
+  runsMax = 39,
+) => {
+  const original = run([], 1) as RunObservation;
   const lab = new Lab({ name: '', expects: { verdicts: {} } } as ExpandedScenario, changes, 1, original, runsMax);
   const trials = new Search(lab, 1).find(harmsIn(original), changes, true);
   let step = trials.next();
@@ -91,7 +95,7 @@ describe('results that depend on the seed', () => {
   });
 });
 
-test.each<[string, Partial<Observation> | null]>([
+test.each<[string, Partial<RunObservation> | null]>([
   ['serves no client', { wasServed: false }],
   ['never recovers', { isEndless: true }],
   ['leaves writes unverified', { unverified: 300 }],
