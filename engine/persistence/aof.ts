@@ -40,7 +40,7 @@ import type { NotePosition, SnapshotSaver } from './snapshotSaver.ts';
 
 export type AofState = 'off' | 'waitRewrite' | 'on';
 
-export interface AofParts {
+export interface AofDependencies {
   readonly host: Host;
   readonly settings: Settings;
   readonly saver: SnapshotSaver;
@@ -86,9 +86,9 @@ export class Aof {
   private manifest: AofManifest = EMPTY_MANIFEST;
   private selectedDatabase = -1;
   private lastTimestamp = 0;
-  protected readonly parts: AofParts;
+  protected readonly parts: AofDependencies;
 
-  constructor(parts: AofParts) {
+  constructor(parts: AofDependencies) {
     this.parts = parts;
     this.limit = new RewriteLimit(parts.host);
     this.writer = new AofWriter(parts.host, parts.settings, {

@@ -37,7 +37,7 @@ export interface AofReplay {
   begin(): void;
 }
 
-export interface AofLoadParts {
+export interface AofLoadDependencies {
   readonly host: Host;
   readonly settings: Settings;
   readonly keyspace: Keyspace;
@@ -66,7 +66,7 @@ const COMMANDS_PER_SLICE = 1024;
 
 /** Loads all AOF files. Each `next()` performs one slice of the work. */
 export function* loadAofFiles(
-  parts: AofLoadParts,
+  parts: AofLoadDependencies,
   directory: Bytes,
   manifest: AofManifest,
 ): Generator<void, AofLoadResult> {
@@ -106,10 +106,10 @@ const badFormat = ({ name }: AofFile): string =>
 
 class AofLoading {
   position: NotePosition | null = null;
-  private readonly parts: AofLoadParts;
+  private readonly parts: AofLoadDependencies;
   private readonly directory: Bytes;
 
-  constructor(parts: AofLoadParts, directory: Bytes) {
+  constructor(parts: AofLoadDependencies, directory: Bytes) {
     this.parts = parts;
     this.directory = directory;
   }

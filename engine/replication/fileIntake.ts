@@ -12,7 +12,7 @@ import { assert } from '../core/errors.ts';
 import { replOffset } from '../core/units.ts';
 import {
   FLUSHING,
-  type IntakeParts,
+  type IntakeDependencies,
   LOADING,
   type SnapshotIntake,
   exitForDamage,
@@ -26,14 +26,14 @@ const UNWANTED = 'Removing the RDB file obtained from the master. This replica h
 export class FileIntake implements SnapshotIntake {
   hasAll = false;
   readonly ballastBytes = 0;
-  private readonly parts: IntakeParts;
+  private readonly parts: IntakeDependencies;
   private readonly transfer: SnapshotTransfer;
   private isAnnounced = false;
   /** The timer that resumes the connection once the disk has written the last chunk's simulated data volume. */
   private diskTimer: Timer | null = null;
 
   /** Opens the temporary snapshot file. Throws `HostFileError` if that fails. */
-  constructor(parts: IntakeParts) {
+  constructor(parts: IntakeDependencies) {
     this.parts = parts;
     this.transfer = new SnapshotTransfer(parts.services.host);
   }

@@ -19,7 +19,7 @@ import {
   readPsyncAnswer,
 } from './handshake.ts';
 
-export interface HandshakeParts {
+export interface HandshakeDependencies {
   readonly host: Host;
   readonly settings: Settings;
   readonly connection: Connection;
@@ -42,13 +42,13 @@ export type HandshakeResult =
   | { readonly kind: 'psync'; readonly answer: PsyncAnswer; readonly rest: Bytes };
 
 export class HandshakeTalk {
-  private readonly parts: HandshakeParts;
+  private readonly parts: HandshakeDependencies;
   private readonly decoder: ReplyDecoder = new ReplyDecoder();
   private step: HandshakeStep = 'ping';
   private questions: readonly Question[] = [];
   private answered = 0;
 
-  constructor(parts: HandshakeParts) {
+  constructor(parts: HandshakeDependencies) {
     this.parts = parts;
   }
 

@@ -33,7 +33,7 @@ const roleState = (state: ReplicaSide['state']): string => {
 };
 
 /** The dependencies of the replication commands. */
-interface ReplicationParts {
+interface ReplicationCommandDependencies {
   readonly services: ReplicationServices;
   readonly primarySide: PrimarySide;
   readonly replicaSide: ReplicaSide;
@@ -45,7 +45,7 @@ const promoted = (services: ReplicationServices, request: 'user' | 'failover', c
   `MASTER MODE enabled (${request} request from '${services.describe(client)}')`;
 
 const replicaof = (
-  { services, failover, replicaSide }: ReplicationParts,
+  { services, failover, replicaSide }: ReplicationCommandDependencies,
   argv: readonly Bytes[],
   client: Client,
 ): Reply => {
@@ -74,14 +74,14 @@ const replicaof = (
   return OK;
 };
 
-const sync = ({ failover, primarySide, replicaSide }: ReplicationParts, client: Client): Reply => {
+const sync = ({ failover, primarySide, replicaSide }: ReplicationCommandDependencies, client: Client): Reply => {
   if (client.kind === 'replica') return NO_REPLY;
   if (failover.state !== 'no-failover') return FAILING_OVER;
   if (replicaSide.primary !== null && replicaSide.state !== 'connected') return NO_LINK;
   return primarySide.sync(client);
 };
 
-const psync = (parts: ReplicationParts, argv: readonly Bytes[], client: Client): Reply => {
+const psync = (parts: ReplicationCommandDependencies, argv: readonly Bytes[], client: Client): Reply => {
   const { failover, primarySide, replicaSide } = parts;
   const [, id, wanted, option] = argv as readonly [Bytes, Bytes, Bytes, Bytes?];
   if (failover.state !== 'no-failover') return FAILING_OVER;
@@ -95,7 +95,11 @@ const psync = (parts: ReplicationParts, argv: readonly Bytes[], client: Client):
 };
 
 /** `PSYNC <id> <offset> FAILOVER`: our primary hands its role over to us. */
-const promoteByRequest = ({ services, replicaSide }: ReplicationParts, id: Bytes, client: Client): Reply | null => {
+const promoteByRequest = (
+  { services, replicaSide }: ReplicationCommandDependencies,
+  id: Bytes,
+  client: Client,
+): Reply | null => {
   const { host, history } = services;
   host.log('warning', `Failover request received for replid ${id}.`);
   if (replicaSide.primary === null) return error("ERR PSYNC FAILOVER can't be sent to a master.");
@@ -106,20 +110,24 @@ const promoteByRequest = ({ services, replicaSide }: ReplicationParts, id: Bytes
   return null;
 };
 
-const failoverCommand = ({ failover }: ReplicationParts, argv: readonly Bytes[]): Reply => {
+const failoverCommand = ({ failover }: ReplicationCommandDependencies, argv: readonly Bytes[]): Reply => {
   const request = parseFailover(argv);
   const problem =
     request === 'abort' ? failover.abortByHand() : typeof request === 'string' ? request : failover.start(request);
   return problem === null ? OK : error(`ERR ${problem}`);
 };
 
-const replconf = ({ primarySide, replicaSide }: ReplicationParts, argv: readonly Bytes[], client: Client): Reply => {
+const replconf = (
+  { primarySide, replicaSide }: ReplicationCommandDependencies,
+  argv: readonly Bytes[],
+  client: Client,
+): Reply => {
   if (client.kind !== 'primary') return primarySide.replconf(client, argv);
   if (lower(argv[1] ?? EMPTY) === 'getack') replicaSide.acknowledge();
   return NO_REPLY;
 };
 
-const role = ({ services, primarySide, replicaSide }: ReplicationParts): Reply => {
+const role = ({ services, primarySide, replicaSide }: ReplicationCommandDependencies): Reply => {
   const primary = reportedPrimary(replicaSide);
   if (primary === null) {
     const replicas = primarySide
@@ -138,7 +146,7 @@ export const replicationCommands = (
   replicaSide: ReplicaSide,
   failover: Failover,
 ): readonly CommandRow[] => {
-  const parts: ReplicationParts = { services, primarySide, replicaSide, failover };
+  const parts: ReplicationCommandDependencies = { services, primarySide, replicaSide, failover };
   const follow = (name: string, since: string): CommandRow => ({
     name,
     arity: 3,

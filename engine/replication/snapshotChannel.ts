@@ -32,7 +32,7 @@ interface Rejoining {
   closed: string | null;
 }
 
-export interface ChannelParts {
+export interface SnapshotChannelDependencies {
   readonly host: Host;
   readonly settings: Settings;
   readonly address: PrimaryAddress;
@@ -50,7 +50,7 @@ export interface ChannelParts {
 }
 
 export class SnapshotChannel {
-  private readonly parts: ChannelParts;
+  private readonly parts: SnapshotChannelDependencies;
   private stream: Bytes[] = [];
   /** The size of `stream`. */
   streamBytes = 0;
@@ -69,7 +69,7 @@ export class SnapshotChannel {
     },
   };
 
-  constructor(parts: ChannelParts) {
+  constructor(parts: SnapshotChannelDependencies) {
     this.parts = parts;
   }
 

@@ -37,7 +37,7 @@ export interface IntakeOwner {
 }
 
 /** One full synchronisation: its connection, and the history ID and offset of its snapshot. */
-export interface IntakeParts {
+export interface IntakeDependencies {
   readonly services: ReplicationServices;
   readonly owner: IntakeOwner;
   readonly connection: Connection;
@@ -55,7 +55,10 @@ export const exitForDamage = ({ host }: ReplicationServices, reason: string): vo
 /**
  * Fails the sync before the flush, if this version checks the format first and cannot read it. Returns whether it did.
  */
-export const refusesFormat = ({ services: { host, settings }, owner }: IntakeParts, signature: Bytes): boolean => {
+export const refusesFormat = (
+  { services: { host, settings }, owner }: IntakeDependencies,
+  signature: Bytes,
+): boolean => {
   const problem = settings.version.behaviour.checksFormatFirst ? snapshotProblem(settings.version, signature) : null;
   if (problem === null) return false;
   host.log('warning', problem);

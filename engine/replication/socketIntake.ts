@@ -25,7 +25,7 @@ import type { BlockingRead, ReplicationServices } from './services.ts';
 import { MARK_LENGTH, SnapshotFraming } from './snapshotFraming.ts';
 import {
   FLUSHING,
-  type IntakeParts,
+  type IntakeDependencies,
   LOADING,
   type SnapshotIntake,
   exitForDamage,
@@ -40,7 +40,7 @@ export const loadsFromSocket = ({ settings, keyspace }: ReplicationServices): bo
 
 export class SocketIntake implements SnapshotIntake {
   hasAll = false;
-  private readonly parts: IntakeParts;
+  private readonly parts: IntakeDependencies;
   private readonly framing: SnapshotFraming;
   private readonly swaps: boolean;
   private readonly target: Keyspace;
@@ -57,7 +57,7 @@ export class SocketIntake implements SnapshotIntake {
   /** The snapshot position at which loading next yields to serve other clients. */
   private servesAt: number;
 
-  constructor(parts: IntakeParts) {
+  constructor(parts: IntakeDependencies) {
     const { keyspace, settings } = parts.services;
     this.parts = parts;
     this.swaps = settings.text('repl-diskless-load') === 'swapdb';

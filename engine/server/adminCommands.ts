@@ -3,9 +3,9 @@ import { bytes } from '../core/bytes.ts';
 import { type CommandRow, NO_KEYS } from '../commands/command.ts';
 import { VerbatimReply } from '../protocol/reply.ts';
 import { productName } from '../versions.ts';
-import { type InfoParts, infoText } from './observe/info.ts';
+import { type InfoDependencies, infoText } from './observe/info.ts';
 
-export const adminCommands = (parts: InfoParts): readonly CommandRow[] => {
+export const adminCommands = (parts: InfoDependencies): readonly CommandRow[] => {
   const {
     host,
     config: { version },

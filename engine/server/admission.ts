@@ -25,7 +25,7 @@ import type { Persistence } from './persistence/persistence.ts';
 import type { Suspension } from './scripts/suspension.ts';
 import type { ServerState } from './state/serverState.ts';
 
-export interface AdmissionParts {
+export interface AdmissionDependencies {
   readonly host: Host;
   readonly config: Config;
   readonly state: ServerState;
@@ -50,12 +50,12 @@ export const isQueued = (client: Client, command: Command): boolean =>
   client.transaction !== null && !RUNS_IN_MULTI.includes(command.name);
 
 export class Admission {
-  private readonly parts: AdmissionParts;
+  private readonly parts: AdmissionDependencies;
   private readonly suspension: Suspension;
   /** Reads the wall clock. The closure is created once, because it is passed as an argument on every request. */
   private readonly wallMs = (): number => this.parts.host.wallMs();
 
-  constructor(parts: AdmissionParts, suspension: Suspension) {
+  constructor(parts: AdmissionDependencies, suspension: Suspension) {
     this.parts = parts;
     this.suspension = suspension;
   }

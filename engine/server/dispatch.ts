@@ -50,7 +50,7 @@ import { unforeseenError } from './state/unforeseen.ts';
 /** The injected bug `acknowledgedWriteDropped` drops one write in this many. */
 const DROPPED_WRITE_PERIOD = 50;
 
-export interface DispatchParts {
+export interface DispatchDependencies {
   readonly host: Host;
   readonly config: Config;
   readonly keyspace: Keyspace;
@@ -86,7 +86,7 @@ export class Dispatch {
   readonly suspension: Suspension = new Suspension();
   readonly propagation: Propagation;
   private readonly admission: Admission;
-  private readonly parts: DispatchParts;
+  private readonly parts: DispatchDependencies;
   private table: CommandTable = new CommandTable([]);
   /** One reusable `CallContext` for each nesting depth, because commands such as EXEC run other commands. */
   private readonly contexts: CallContext[] = [];
@@ -99,7 +99,7 @@ export class Dispatch {
   /** Redirects requests for other nodes' slots, or null outside cluster mode. */
   private readonly gate: ClusterGate | null;
 
-  constructor(parts: DispatchParts, cluster: ClusterState | null) {
+  constructor(parts: DispatchDependencies, cluster: ClusterState | null) {
     this.parts = parts;
     this.propagation = new Propagation(parts);
     this.admission = new Admission(parts, this.suspension);

@@ -9,7 +9,7 @@ import { NO_EXPIRY } from '../keyspace/entry.ts';
 import { expireFields } from '../keyspace/fieldExpiry.ts';
 import type { ServerParts } from './serverParts.ts';
 
-type ExpiringParts = Pick<
+type ExpiringKeysDependencies = Pick<
   ServerParts,
   'host' | 'config' | 'keyspace' | 'state' | 'replicaSide' | 'clusterMode' | 'pause' | 'observation' | 'dispatch'
 >;
@@ -18,10 +18,10 @@ type ExpiringParts = Pick<
 const KEPT_MAX = 3;
 
 export class ExpiringKeys {
-  private readonly parts: ExpiringParts;
+  private readonly parts: ExpiringKeysDependencies;
   private readonly expiry: ActiveExpiry = new ActiveExpiry();
 
-  constructor(parts: ExpiringParts) {
+  constructor(parts: ExpiringKeysDependencies) {
     this.parts = parts;
   }
 

@@ -19,7 +19,7 @@ import type { CallContext } from './state/callContext.ts';
 import { ExecutionUnit } from './state/executionUnit.ts';
 import type { ServerState } from './state/serverState.ts';
 
-export interface PropagationParts {
+export interface PropagationDependencies {
   readonly host: Host;
   readonly keyspace: Keyspace;
   readonly state: ServerState;
@@ -38,10 +38,10 @@ export class Propagation {
   readonly unit: ExecutionUnit;
   /** Receives each command that has entered our replication stream, while slots are being exported. */
   streamListener: ((argv: readonly Bytes[]) => void) | null = null;
-  private readonly parts: PropagationParts;
+  private readonly parts: PropagationDependencies;
   private units = 0;
 
-  constructor(parts: PropagationParts) {
+  constructor(parts: PropagationDependencies) {
     this.parts = parts;
     this.unit = new ExecutionUnit(parts.behaviour.selectsInTransactions);
   }

@@ -7,12 +7,12 @@ import type { Networking } from './clients/networking.ts';
 import type { HeldHost } from './cluster/heldHost.ts';
 import type { ClusterMode } from './cluster/clusterMode.ts';
 import type { Migrations } from './cluster/migrate.ts';
-import type { Dispatch, DispatchParts } from './dispatch.ts';
+import type { Dispatch, DispatchDependencies } from './dispatch.ts';
 import type { Pace } from './observe/machineInfo.ts';
 import type { Scripting } from './scripts/scripting.ts';
 import type { Shutdown } from './shutdown.ts';
 
-export interface ServerParts extends DispatchParts {
+export interface ServerParts extends DispatchDependencies {
   readonly host: HeldHost;
   readonly dispatch: Dispatch;
   readonly networking: Networking;

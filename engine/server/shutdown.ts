@@ -20,7 +20,7 @@ import type { ShutdownOptions } from './persistence/shutdownOptions.ts';
 import type { ServerState } from './state/serverState.ts';
 import { MS_PER_SECOND } from '../core/units.ts';
 
-export interface ShutdownParts {
+export interface ShutdownDependencies {
   readonly host: HeldHost;
   readonly config: Config;
   readonly state: ServerState;
@@ -39,7 +39,7 @@ export interface ShutdownParts {
 const FAILED = error('ERR Errors trying to SHUTDOWN. Check logs.');
 
 export class Shutdown {
-  private readonly parts: ShutdownParts;
+  private readonly parts: ShutdownDependencies;
   private waiting: { readonly options: ShutdownOptions; readonly untilMs: number } | null = null;
   /**
    * The shutdown requested by a signal during DEBUG PAUSE-CRON. It waits, because Redis handles signals in its cron.
@@ -50,7 +50,7 @@ export class Shutdown {
   /** The clients that requested the shutdown. They are blocked, and get a reply only if it fails. */
   private readonly clients: Set<Client> = new Set();
 
-  constructor(parts: ShutdownParts) {
+  constructor(parts: ShutdownDependencies) {
     this.parts = parts;
   }
 

@@ -46,7 +46,7 @@ export interface Filling {
   refusal: string | null;
 }
 
-export interface BallastParts {
+export interface BallastDependencies {
   readonly topology: Topology;
   readonly size: RunSize;
   readonly locator: Locator;
@@ -83,7 +83,7 @@ const storedKeys = (topology: Topology, count: number): Bytes[] => {
 };
 
 /** Returns the client that stores and updates the declared dataset, as a program to run on a Host. */
-export const ballastClient = (parts: BallastParts): ((host: Host) => void) => {
+export const ballastClient = (parts: BallastDependencies): ((host: Host) => void) => {
   const { topology, size, filling } = parts;
   const count = grainsPerShard(topology, size);
   const keys = storedKeys(topology, count);
@@ -96,7 +96,7 @@ export const ballastClient = (parts: BallastParts): ((host: Host) => void) => {
 
 class BallastClient {
   private readonly host: Host;
-  private readonly parts: BallastParts;
+  private readonly parts: BallastDependencies;
   private readonly client: ServerClient;
   private readonly unsent: Bytes[];
   private readonly grain: Bytes;
@@ -106,7 +106,7 @@ class BallastClient {
   /** The bytes of write load owed to each shard that are still too few to send as a grain (placeholder value). */
   private dueBytes = 0;
 
-  constructor(host: Host, parts: BallastParts, keys: Bytes[], grain: Bytes) {
+  constructor(host: Host, parts: BallastDependencies, keys: Bytes[], grain: Bytes) {
     const tags = rangeKeys(parts.topology);
     this.host = host;
     this.parts = parts;

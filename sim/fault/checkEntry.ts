@@ -15,7 +15,7 @@ import { type Parameter, describeParameter, misfit, targetsIn, withinBounds } fr
 import { PlanError } from './planError.ts';
 import type { KindRow } from './injection.ts';
 import { checkClusterNode, checkProcess, checkTarget } from './target.ts';
-import type { WorldParts } from './worldParts.ts';
+import type { FaultDependencies } from './worldParts.ts';
 
 /**
  * Validates a step without reference to a deployment, and returns its kind, or null if the kind is unknown. `place` is
@@ -48,7 +48,12 @@ export const checkForm = (entry: PlanEntry, place: string, problems: Problems): 
 };
 
 /** Like `checkForm`, and also checks that every name in the step exists in the simulation. */
-export const checkEntry = (parts: WorldParts, entry: PlanEntry, place: string, problems: Problems): KindRow | null => {
+export const checkEntry = (
+  parts: FaultDependencies,
+  entry: PlanEntry,
+  place: string,
+  problems: Problems,
+): KindRow | null => {
   const row = checkForm(entry, place, problems);
   if (row === null) return null;
   const node = 'after' in entry.when ? entry.when.after.node : undefined;

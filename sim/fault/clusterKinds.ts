@@ -23,7 +23,7 @@ import {
 import { PlanError } from './planError.ts';
 import { type KindRow, type KindTraits, action } from './injection.ts';
 import { resolveProcess } from './target.ts';
-import type { WorldParts } from './worldParts.ts';
+import type { FaultDependencies } from './worldParts.ts';
 import type { ActionName } from '../text/kindName.ts';
 
 /** Upper limits of parameters. */
@@ -72,25 +72,29 @@ const optionsIn = (entry: PlanEntry): Omit<MoveOptions, 'password'> => ({
 });
 
 /** `address:port` of a data node. */
-const placeOf = (parts: WorldParts, process: SimProcess | null): Bytes | null => {
+const placeOf = (parts: FaultDependencies, process: SimProcess | null): Bytes | null => {
   const view = parts.views.find((one) => one.process === process);
   return view === undefined ? null : bytes(`${view.process.machine.address}:${view.port}`);
 };
 
 /** What the cluster admin scripts need to know about the deployment. */
-export interface AdminParts {
+export interface AdminDependencies {
   /** Returns the `address:port` of the node with this name or role, or null if there is none. */
   placeCalled(name: string): Bytes | null;
   readonly clusterPassword: string | undefined;
 }
 
-const adminParts = (parts: WorldParts): AdminParts => ({
+const adminDependencies = (parts: FaultDependencies): AdminDependencies => ({
   placeCalled: (name) => placeOf(parts, resolveProcess(parts, name)),
   clusterPassword: parts.clusterPassword,
 });
 
 /** Builds the admin script for a plan step. Returns null if the step names a node that does not exist. */
-type ScriptOf = (parts: AdminParts, entry: PlanEntry, target: Bytes) => (() => Script<Wording | AdminFailure>) | null;
+type ScriptOf = (
+  parts: AdminDependencies,
+  entry: PlanEntry,
+  target: Bytes,
+) => (() => Script<Wording | AdminFailure>) | null;
 
 const clusterAction = (name: ActionName, scriptOf: ScriptOf, traits: KindTraits): KindRow =>
   action(
@@ -98,7 +102,7 @@ const clusterAction = (name: ActionName, scriptOf: ScriptOf, traits: KindTraits)
     (parts, entry, report) => {
       const process = resolveProcess(parts, entry.target as string);
       const place = placeOf(parts, process);
-      const script = place === null ? null : scriptOf(adminParts(parts), entry, place);
+      const script = place === null ? null : scriptOf(adminDependencies(parts), entry, place);
       if (process === null || script === null) return null;
       const tool = parts.startTool({ name, password: parts.clusterPassword, script, ended: report });
       return { targets: [process.name], outcome: phrase('strike.begun', { tool: tool.name }) };
@@ -113,7 +117,7 @@ const OPTIONS: Parameters = {
   replace: yesOrNo('replace keys that already exist on the destination'),
 };
 
-const withPassword = (parts: AdminParts, entry: PlanEntry): MoveOptions => ({
+const withPassword = (parts: AdminDependencies, entry: PlanEntry): MoveOptions => ({
   ...optionsIn(entry),
   password: parts.clusterPassword,
 });
@@ -159,7 +163,7 @@ const SCRIPTS: Readonly<Record<string, ScriptOf>> = {
 export const isAdminKind = (kind: string): boolean => Object.hasOwn(SCRIPTS, kind);
 
 /** Returns a step's admin script for the caller to run, or null if the step names a node that does not exist. */
-export const adminScript = (parts: AdminParts, entry: PlanEntry, target: Bytes): ReturnType<ScriptOf> =>
+export const adminScript = (parts: AdminDependencies, entry: PlanEntry, target: Bytes): ReturnType<ScriptOf> =>
   SCRIPTS[entry.do]?.(parts, entry, target) ?? null;
 
 export const CLUSTER_KINDS: readonly KindRow[] = [

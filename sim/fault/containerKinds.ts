@@ -12,7 +12,7 @@ import { KIND } from '../time/kinds.ts';
 import { POD_START_MS } from '../machine/pods.ts';
 import { type ExecutedStep, type KindRow, action, fault, numberOf, onProcess, textOf, together } from './injection.ts';
 import { resolveMachine, resolveProcesses } from './target.ts';
-import type { WorldParts } from './worldParts.ts';
+import type { FaultDependencies } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** Kills the process like `docker kill`. It stays down until it is started manually. */
@@ -167,7 +167,7 @@ const newAddress: KindRow['strike'] = (parts, entry, report) => {
 };
 
 /** Boots the machine with a new address. Returns false, keeping the old address, if the new one is taken. */
-const comeBack = (parts: WorldParts, machine: Machine, address: Bytes): boolean => {
+const comeBack = (parts: FaultDependencies, machine: Machine, address: Bytes): boolean => {
   if (machine.isUp) return true;
   const { network } = parts;
   const isFree = network.stackAt(machine.stack, address) === null;

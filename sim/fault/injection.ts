@@ -14,7 +14,7 @@ import type { Reach } from '../verify/causes/hindrances.ts';
 import type { Parameters } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
-import type { WorldParts } from './worldParts.ts';
+import type { FaultDependencies } from './worldParts.ts';
 import type { ActionName, FaultName, KindName } from '../text/kindName.ts';
 
 /**
@@ -65,7 +65,7 @@ export interface KindRow {
   readonly example: Omit<PlanEntry, 'when'>;
   /** Validates a step before the run. Throws `PlanError` if its parameters can never work. */
   check?(entry: PlanEntry): void;
-  strike(parts: WorldParts, entry: PlanEntry, report: Report): ExecutedStep | null;
+  strike(parts: FaultDependencies, entry: PlanEntry, report: Report): ExecutedStep | null;
 }
 
 /** The target and parameters of a kind. */
@@ -171,7 +171,7 @@ export const together = (strikes: readonly ExecutedStep[]): ExecutedStep | null 
 
 export const onProcess =
   (
-    act: (process: SimProcess, entry: PlanEntry, parts: WorldParts) => Omit<ExecutedStep, 'targets'>,
+    act: (process: SimProcess, entry: PlanEntry, parts: FaultDependencies) => Omit<ExecutedStep, 'targets'>,
   ): KindRow['strike'] =>
   (parts, entry) =>
     together(
@@ -182,7 +182,9 @@ export const onProcess =
     );
 
 export const onMachine =
-  (act: (machine: Machine, entry: PlanEntry, parts: WorldParts) => Omit<ExecutedStep, 'targets'>): KindRow['strike'] =>
+  (
+    act: (machine: Machine, entry: PlanEntry, parts: FaultDependencies) => Omit<ExecutedStep, 'targets'>,
+  ): KindRow['strike'] =>
   (parts, entry) =>
     together(
       resolveMachines(parts, entry.target as string).map((machine) => ({

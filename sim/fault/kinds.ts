@@ -26,7 +26,7 @@ import {
   textOf,
 } from './injection.ts';
 import { resolveProcess, resolveProcesses } from './target.ts';
-import type { WorldParts } from './worldParts.ts';
+import type { FaultDependencies } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export type { KindRow } from './injection.ts';
@@ -61,7 +61,7 @@ const confirmingExit = (process: SimProcess, report: Report): Report => {
 
 /** Sends one command to the target as the operator, who knows its password. */
 const sent =
-  (argv: (parts: WorldParts, entry: PlanEntry) => readonly string[] | null): KindRow['strike'] =>
+  (argv: (parts: FaultDependencies, entry: PlanEntry) => readonly string[] | null): KindRow['strike'] =>
   (parts, entry, report) => {
     const process = resolveProcess(parts, entry.target as string);
     const words = argv(parts, entry);
@@ -91,7 +91,7 @@ const sent =
  * Returns the REPLICAOF command of a `follow` step. A generated step never points a server at itself, which Redis would
  * accept, leaving no primary.
  */
-const followWords = (parts: WorldParts, entry: PlanEntry): readonly string[] | null => {
+const followWords = (parts: FaultDependencies, entry: PlanEntry): readonly string[] | null => {
   const primary = resolveProcess(parts, textOf(entry, 'primary'));
   if (entry.mayMiss === true && primary === resolveProcess(parts, entry.target as string)) return null;
   const view = parts.views.find((one: NodeView) => one.process === primary);

@@ -13,7 +13,7 @@ import { type Parameters, type PlanValue, flag, groups, milliseconds, number, ta
 import { PlanError } from './planError.ts';
 import { type ExecutedStep, type KindRow, type KindTraits, fault, numberOf, textOf } from './injection.ts';
 import { resolveMachines } from './target.ts';
-import type { WorldParts } from './worldParts.ts';
+import type { FaultDependencies } from './worldParts.ts';
 import { MS_PER_SECOND, MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** The group of all machines that are in no other group. */
@@ -25,7 +25,7 @@ const isGroups = (value: PlanValue | undefined): value is readonly (readonly str
   Array.isArray(value) && value.every((group) => Array.isArray(group));
 
 /** Resolves a group's names and roles to network stacks. A role that no node has adds nothing. */
-const stacksOf = (parts: WorldParts, words: readonly string[]): NetStack[] => {
+const stacksOf = (parts: FaultDependencies, words: readonly string[]): NetStack[] => {
   const stacks: NetStack[] = [];
   for (const word of words) {
     for (const { stack } of resolveMachines(parts, word)) if (!stacks.includes(stack)) stacks.push(stack);
@@ -35,11 +35,14 @@ const stacksOf = (parts: WorldParts, words: readonly string[]): NetStack[] => {
 
 const namesOf = (stacks: readonly NetStack[]): readonly string[] => stacks.map(({ name }) => name);
 
-const allStacks = (parts: WorldParts): readonly NetStack[] =>
+const allStacks = (parts: FaultDependencies): readonly NetStack[] =>
   [...parts.machines.values()].map((machine) => machine.stack);
 
 /** Resolves the groups of a partition. A machine that matches several groups goes into the first. */
-const groupsOf = (parts: WorldParts, groups: readonly (readonly string[])[]): readonly (readonly NetStack[])[] => {
+const groupsOf = (
+  parts: FaultDependencies,
+  groups: readonly (readonly string[])[],
+): readonly (readonly NetStack[])[] => {
   const isOthers = (group: readonly string[]): boolean => group.includes(THE_OTHERS);
   const taken = new Set<NetStack>();
   const named = groups.map((group) =>
@@ -88,7 +91,7 @@ interface Sides {
   readonly isBothWays: boolean;
 }
 
-const sidesOf = (parts: WorldParts, entry: PlanEntry): Sides | null => {
+const sidesOf = (parts: FaultDependencies, entry: PlanEntry): Sides | null => {
   const source = stacksOf(parts, [entry.target ?? textOf(entry, 'from')]);
   const to = entry.with?.['to'];
   const targets = typeof to === 'string' ? stacksOf(parts, [to]) : allStacks(parts);

@@ -2,7 +2,7 @@
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 import type { AwaitedState } from '../scenario.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
-import type { WorldParts } from './worldParts.ts';
+import type { FaultDependencies } from './worldParts.ts';
 
 interface StateRow {
   /** A description of the state that completes the sentence "The node …". */
@@ -50,7 +50,7 @@ export const NODE_STATES: Readonly<Record<AwaitedState, StateRow>> = {
 export const isNodeState = (name: string): name is AwaitedState => Object.hasOwn(NODE_STATES, name);
 
 /** The names of the running nodes that are in this state now. */
-export const nodesInState = ({ views, sentinels }: WorldParts, state: AwaitedState): readonly string[] =>
+export const nodesInState = ({ views, sentinels }: FaultDependencies, state: AwaitedState): readonly string[] =>
   [
     ...views.filter((node) => node.isAlive && NODE_STATES[state].holds(node)),
     ...sentinels.filter(

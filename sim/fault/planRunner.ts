@@ -18,7 +18,7 @@ import type { ExecutedStep } from './injection.ts';
 import { HEAL, type KindRow, REPAIR } from './kinds.ts';
 import { nodesInState } from './nodeStates.ts';
 import { resolveProcesses } from './target.ts';
-import type { WorldParts } from './worldParts.ts';
+import type { FaultDependencies } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { plainReply } from '../client/plainReply.ts';
 
@@ -53,14 +53,14 @@ class PlanStep {
 }
 
 export class PlanRunner {
-  private readonly parts: WorldParts;
+  private readonly parts: FaultDependencies;
   private readonly steps: PlanStep[];
   private waiting: PlanStep[];
   /** The steps whose time has come, and the state that each waits for. */
   private readonly awaitedStates: Map<PlanStep, StateTime> = new Map();
 
   /** Validates and schedules the plan. Throws a `ScenarioError` that lists every problem. */
-  constructor(parts: WorldParts, plan: readonly PlanEntry[]) {
+  constructor(parts: FaultDependencies, plan: readonly PlanEntry[]) {
     this.parts = parts;
     const problems = new Problems();
     const rows = plan.map((entry, ordinal) => this.check(entry, `plan[${ordinal}]`, problems));

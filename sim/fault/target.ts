@@ -12,7 +12,7 @@ import { unknownName } from '../text/nearest.ts';
 import { NODE_STATES, isNodeState, nodesInState } from './nodeStates.ts';
 import { PlanError } from './planError.ts';
 import { CLUSTER_ROWS, GROUP_ROWS, PROXY_ROLES, ROLES, SENTINEL_ROLES } from './targetRows.ts';
-import type { WorldParts } from './worldParts.ts';
+import type { FaultDependencies } from './worldParts.ts';
 import {
   BELIEF,
   type Member,
@@ -38,7 +38,7 @@ const memberOf = ({ process, isAlive }: NodeView | SentinelView): Member => ({
   isAlive,
 });
 
-const rosterOf = (parts: WorldParts): Roster => {
+const rosterOf = (parts: FaultDependencies): Roster => {
   const { views, sentinels, beliefs, processes, machines, clients, cluster, proxies = [] } = parts;
   const zones = new Map([...machines].map(([name, { zone }]) => [name, zone]));
   return {
@@ -70,11 +70,11 @@ const rosterOf = (parts: WorldParts): Roster => {
 };
 
 /** Whether a process or machine has this name. Names take precedence over roles. */
-const isNamed = (parts: WorldParts, target: string): boolean =>
+const isNamed = (parts: FaultDependencies, target: string): boolean =>
   parts.processes.has(target) || parts.machines.has(target);
 
 /** Returns the error for an unknown target, with the names and roles that are valid in this deployment. */
-const unknownTarget = (parts: WorldParts, target: string): PlanError => {
+const unknownTarget = (parts: FaultDependencies, target: string): PlanError => {
   const names = new Set([...parts.processes.keys(), ...parts.machines.keys()]);
   return new PlanError(
     unknownName(said`process, machine or role`, target, [
@@ -91,13 +91,13 @@ const unknownTarget = (parts: WorldParts, target: string): PlanError => {
 };
 
 /** Throws `PlanError` if no process has this name, or can get it later. */
-export const checkProcess = ({ processes }: WorldParts, name: string): void => {
+export const checkProcess = ({ processes }: FaultDependencies, name: string): void => {
   if (!processes.has(name) && !isTool(name))
     throw new PlanError(unknownName(said`process`, name, [...processes.keys()]));
 };
 
 /** Throws `PlanError` if the target can never match anything. A redis-cli that the plan starts later is allowed. */
-export const checkTarget = (parts: WorldParts, target: string): void => {
+export const checkTarget = (parts: FaultDependencies, target: string): void => {
   if (isNamed(parts, target)) return;
   resolveProcesses(parts, target);
   const believer = BELIEF.exec(target)?.[1];
@@ -113,7 +113,7 @@ export const checkTarget = (parts: WorldParts, target: string): void => {
 };
 
 /** Throws `PlanError` for a role of a cluster that no node can ever have. */
-const checkClusterRole = ({ cluster }: WorldParts, target: string): void => {
+const checkClusterRole = ({ cluster }: FaultDependencies, target: string): void => {
   const slot = OF_SLOT.exec(target)?.[2];
   const key = OF_KEY.exec(target)?.[1];
   if (slot === undefined && key === undefined && !PRIMARIES.test(target)) return;
@@ -127,7 +127,7 @@ const checkClusterRole = ({ cluster }: WorldParts, target: string): void => {
 };
 
 /** Throws `PlanError` if the target can never match a cluster node. */
-export const checkClusterNode = (parts: WorldParts, target: string): void => {
+export const checkClusterNode = (parts: FaultDependencies, target: string): void => {
   checkTarget(parts, target);
   const { nodes } = parts.cluster;
   const named = parts.processes.get(target);
@@ -137,7 +137,7 @@ export const checkClusterNode = (parts: WorldParts, target: string): void => {
 };
 
 const resolved = <Found>(
-  parts: WorldParts,
+  parts: FaultDependencies,
   target: string,
   namesOf: typeof processNames,
   all: ReadonlyMap<string, Found>,
@@ -149,17 +149,17 @@ const resolved = <Found>(
 };
 
 /** Returns the processes that currently match `target`, if any. Throws `PlanError` for an unknown name. */
-export const resolveProcesses = (parts: WorldParts, target: string): readonly SimProcess[] =>
+export const resolveProcesses = (parts: FaultDependencies, target: string): readonly SimProcess[] =>
   resolved(parts, target, processNames, parts.processes);
 
 /** Returns the first process that currently matches `target`, or null. Throws `PlanError` for an unknown name. */
-export const resolveProcess = (parts: WorldParts, target: string): SimProcess | null =>
+export const resolveProcess = (parts: FaultDependencies, target: string): SimProcess | null =>
   resolveProcesses(parts, target)[0] ?? null;
 
 /** Returns the distinct machines that currently match `target`, if any. */
-export const resolveMachines = (parts: WorldParts, target: string): readonly Machine[] =>
+export const resolveMachines = (parts: FaultDependencies, target: string): readonly Machine[] =>
   resolved(parts, target, machineNames, parts.machines);
 
 /** Returns the first machine that currently matches `target`, or null if there is none. */
-export const resolveMachine = (parts: WorldParts, target: string): Machine | null =>
+export const resolveMachine = (parts: FaultDependencies, target: string): Machine | null =>
   resolveMachines(parts, target)[0] ?? null;

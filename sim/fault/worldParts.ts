@@ -11,7 +11,7 @@ import type { SimProcess } from '../machine/simProcess.ts';
 import type { Kernel } from '../time/kernel.ts';
 import type { Hindrances } from '../verify/causes/hindrances.ts';
 
-export interface WorldParts {
+export interface FaultDependencies {
   readonly kernel: Kernel;
   readonly network: Network;
   /** All machines by name, in topology order, including client machines. */

@@ -9,7 +9,7 @@ import type { TraceDetail } from '../time/traceEvent.ts';
 
 const OUTCOMES: readonly Outcome[] = ['pending', 'ok', 'failed', 'unknown'];
 
-export interface Answered {
+export interface CompletionTraceDependencies {
   readonly kernel: Kernel;
   readonly history: History;
   readonly processes: ReadonlyMap<string, SimProcess>;
@@ -24,7 +24,7 @@ interface Ended {
   readonly invokedAt: number;
 }
 
-export const traceAnswers = ({ kernel, history, processes, silenced }: Answered): void => {
+export const traceAnswers = ({ kernel, history, processes, silenced }: CompletionTraceDependencies): void => {
   const record = (ended: Ended, what: () => string, more: (client: SimProcess) => TraceDetail = () => ({})): void => {
     const client = processes.get(ended.client);
     if (client === undefined) throw new InvariantError(`a call from ${ended.client}, which is not a client`);

@@ -19,7 +19,7 @@ import { isMeant } from '../fault/eventPatterns.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
 import { Hindrances } from '../verify/causes/hindrances.ts';
 import { PlanRunner } from '../fault/planRunner.ts';
-import type { WorldParts } from '../fault/worldParts.ts';
+import type { FaultDependencies } from '../fault/worldParts.ts';
 import { Network } from '../net/network.ts';
 import { Machine } from '../machine/machine.ts';
 import { Pods } from '../machine/pods.ts';
@@ -178,11 +178,11 @@ export class World {
     this.applications = new Applications(this, own);
     this.reconciler = this.addReconciler();
     this.managed = this.addManagedService();
-    this.plan = new PlanRunner(this.partsFor(hindrances), scenario.plan);
+    this.plan = new PlanRunner(this.faultDependencies(hindrances), scenario.plan);
   }
 
   /** Returns the parts of the simulation that plan steps can act on. */
-  private partsFor(hindrances: Hindrances): WorldParts {
+  private faultDependencies(hindrances: Hindrances): FaultDependencies {
     const {
       scenario: { topology, workload },
       observers,

@@ -25,7 +25,7 @@ import { currentPage, ownsAddress, pageAddress, visit, withPage } from '../ui/pa
 
 const REST_MS = 300;
 
-export interface AddressBarParts {
+export interface AddressBarDependencies {
   readonly stage: Stage;
   readonly session: Session;
   readonly forking: Forking;
@@ -35,7 +35,7 @@ export interface AddressBarParts {
 }
 
 export class AddressBar {
-  private readonly parts: AddressBarParts;
+  private readonly parts: AddressBarDependencies;
   private rest = 0;
   /** The number of runs being opened. While it is above zero, the URL is ahead of the display. */
   private openings = 0;
@@ -44,7 +44,7 @@ export class AddressBar {
   /** The root run serialised as a saved run, cached for links. A built-in scenario does not need it. */
   private rootText: { readonly root: Branch; readonly text: Promise<string> } | null = null;
 
-  constructor(parts: AddressBarParts) {
+  constructor(parts: AddressBarDependencies) {
     this.parts = parts;
     addEventListener('popstate', () => void this.follow());
   }

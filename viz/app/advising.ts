@@ -5,7 +5,7 @@ import { type AdviceState, incidentSources, remedyBox } from '../panels/remedyBo
 import type { Session } from './session.ts';
 import type { Stage } from './stage.ts';
 
-export interface AdvisingParts {
+export interface AdviceDependencies {
   readonly stage: Stage;
   readonly session: Session;
   compare(remedy: Remedy): void;
@@ -17,7 +17,10 @@ export interface AdvisingParts {
  */
 const RECORDS_MAX = 300_000;
 
-export const showAdvice = async (run: RunView, { stage, session, compare, inject }: AdvisingParts): Promise<void> => {
+export const showAdvice = async (
+  run: RunView,
+  { stage, session, compare, inject }: AdviceDependencies,
+): Promise<void> => {
   // Compare reports rather than runs, because the stage copies the run when it shows another slot's owners.
   const isShown = (): boolean => stage.current()?.report === run.report;
   const sources = session.source?.kind === 'named' ? incidentSources(run.report.scenario) : [];

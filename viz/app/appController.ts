@@ -44,7 +44,7 @@ interface DropTarget {
   drop(transfer: DataTransfer): Promise<void>;
 }
 
-export interface UseParts {
+export interface AppControllerDependencies {
   readonly stage: Stage;
   readonly session: Session;
   readonly choice: Choice;
@@ -76,7 +76,7 @@ export class AppController {
   logs: (DropTarget & { wants(transfer: DataTransfer): boolean }) | null = null;
   claims: ClaimsLoader | null = null;
 
-  constructor({ stage, session, choice }: UseParts) {
+  constructor({ stage, session, choice }: AppControllerDependencies) {
     const { client, timeline, player, dock } = stage;
     this.client = client;
     this.timeline = timeline;

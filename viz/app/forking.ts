@@ -17,7 +17,7 @@ import { TwoStages } from '../panels/twoStages.ts';
 import { prefersStillness } from './transport.ts';
 import { isDeployed } from '../model/lanes.ts';
 
-export interface ForkingParts {
+export interface ForkControllerDependencies {
   readonly stage: Stage;
   readonly session: Session;
   /** The container of the fork tree. `setting` is the container of the settings form. */
@@ -28,11 +28,11 @@ export interface ForkingParts {
 }
 
 export class Forking {
-  private readonly parts: ForkingParts;
+  private readonly parts: ForkControllerDependencies;
   private readonly comparison: HTMLElement = element('div', { class: 'comparison', 'aria-live': 'polite' });
   private stages: TwoStages | null = null;
 
-  constructor(parts: ForkingParts) {
+  constructor(parts: ForkControllerDependencies) {
     this.parts = parts;
   }
 

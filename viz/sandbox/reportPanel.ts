@@ -65,7 +65,7 @@ const linesOf = (
   ];
 };
 
-export interface ReportParts {
+export interface ReportPanelDependencies {
   readonly client: SandboxClient;
   readonly speak: Promise<Localize>;
   /** The simulated time that is shown. */
@@ -78,10 +78,10 @@ export interface ReportParts {
 
 export class ReportPanel {
   readonly root: HTMLElement;
-  private readonly parts: ReportParts;
+  private readonly parts: ReportPanelDependencies;
   private readonly lines = element('div', { 'aria-live': 'polite' });
 
-  constructor(parts: ReportParts) {
+  constructor(parts: ReportPanelDependencies) {
     this.parts = parts;
     const again = action('reportAgain', () => this.update());
     const story = action('story', () => this.openAsStory());

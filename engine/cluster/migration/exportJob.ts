@@ -26,7 +26,15 @@ import { addressFor } from '../../replication/primaryConnection.ts';
 import type { ClusterNode } from '../clusterNode.ts';
 import { type SlotRange, keySlot } from '../slots.ts';
 import { ExportLink, type LinkEvent } from './exportLink.ts';
-import { type FinalState, Job, type JobParts, SILENCE_MESSAGE, UNEXPECTED_MESSAGE, slotsIn, syncSlots } from './job.ts';
+import {
+  type FinalState,
+  Job,
+  type JobDependencies,
+  SILENCE_MESSAGE,
+  UNEXPECTED_MESSAGE,
+  slotsIn,
+  syncSlots,
+} from './job.ts';
 
 type ExportState =
   | 'connecting'
@@ -66,7 +74,7 @@ export class ExportJob extends Job<ExportState> {
   private readonly link: ExportLink;
   private steps = 0;
 
-  constructor(parts: JobParts, ranges: readonly SlotRange[], target: ClusterNode) {
+  constructor(parts: JobDependencies, ranges: readonly SlotRange[], target: ClusterNode) {
     const { cluster } = parts;
     super(parts, cluster.randomName(), ranges, { source: cluster.myself.name, target: target.name }, 'connecting');
     const { host, settings } = cluster.services;

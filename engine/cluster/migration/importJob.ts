@@ -21,7 +21,15 @@ import { ErrorReply, NO_REPLY, type Reply } from '../../protocol/reply.ts';
 import { broadcastPong } from '../messenger.ts';
 import { bumpEpoch } from '../slotConfiguration.ts';
 import type { SlotRange } from '../slots.ts';
-import { type FinalState, Job, type JobParts, SILENCE_MESSAGE, UNEXPECTED_MESSAGE, slotsIn, syncSlots } from './job.ts';
+import {
+  type FinalState,
+  Job,
+  type JobDependencies,
+  SILENCE_MESSAGE,
+  UNEXPECTED_MESSAGE,
+  slotsIn,
+  syncSlots,
+} from './job.ts';
 
 type ImportState =
   | 'waiting-for-ack'
@@ -62,7 +70,7 @@ export class ImportJob extends Job<ImportState> {
 
   /** `source` is null if the job comes from the replication stream or the AOF. */
   constructor(
-    parts: JobParts,
+    parts: JobDependencies,
     name: Bytes,
     ranges: readonly SlotRange[],
     source: { readonly name: Bytes; readonly client: Client } | null,

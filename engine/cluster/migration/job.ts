@@ -35,7 +35,7 @@ export interface MigrationServices {
   snapshotsBegun(): number;
 }
 
-export interface JobParts {
+export interface JobDependencies {
   readonly cluster: ClusterState;
   readonly services: MigrationServices;
   /** The migration steps that DEBUG SLOTMIGRATION has blocked. */
@@ -69,7 +69,7 @@ export abstract class Job<State extends string = string> {
   state: State | FinalState;
   /** The allowed transitions between non-final states. A final state may follow any of them. */
   protected abstract readonly next: Transitions<State>;
-  protected readonly parts: JobParts;
+  protected readonly parts: JobDependencies;
   /** The source and target, or null on a node that only tracks its primary's import. */
   protected ends: Ends | null;
   protected message = '';
@@ -80,7 +80,7 @@ export abstract class Job<State extends string = string> {
   private commands = 0;
   private knownOwner: { readonly map: unknown; readonly owner: ClusterNode | null } | null = null;
 
-  constructor(parts: JobParts, name: Bytes, ranges: readonly SlotRange[], ends: Ends | null, state: State) {
+  constructor(parts: JobDependencies, name: Bytes, ranges: readonly SlotRange[], ends: Ends | null, state: State) {
     this.parts = parts;
     this.name = name;
     this.ranges = ranges;

@@ -9,12 +9,12 @@ import type { ClusterState } from '../clusterState.ts';
 import { SlotSet } from '../slots.ts';
 import { ExportJob } from './exportJob.ts';
 import { ImportJob } from './importJob.ts';
-import { type Job, type JobParts, type MigrationServices, slotsIn } from './job.ts';
+import { type Job, type JobDependencies, type MigrationServices, slotsIn } from './job.ts';
 
-export class SlotMigrations implements JobParts {
+export class SlotMigrations implements JobDependencies {
   readonly cluster: ClusterState;
   readonly services: MigrationServices;
-  readonly prevented: JobParts['prevented'] = { pause: false, failover: false };
+  readonly prevented: JobDependencies['prevented'] = { pause: false, failover: false };
   /** The running and finished jobs, newest first. */
   private jobs: Job[] = [];
   /** The jobs that were unfinished when `settle` was last called. */

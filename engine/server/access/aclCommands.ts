@@ -19,7 +19,7 @@ import type { AccessSettings } from './accessSettings.ts';
 import type { ProcessState } from '../state/processState.ts';
 import { helpRow } from '../../commands/help.ts';
 
-export interface AclParts {
+export interface AclDependencies {
   readonly host: Host;
   readonly config: AccessSettings;
   readonly state: ProcessState;
@@ -50,13 +50,13 @@ const wrongNumber = (word: Bytes | undefined): Reply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${word ?? EMPTY}'. Try ACL HELP.`);
 
 /** Disconnects a client that has lost its permissions. The calling client receives its reply first. */
-const end = ({ drop }: AclParts, client: Client, asker: Client, reason: string): void => {
+const end = ({ drop }: AclDependencies, client: Client, asker: Client, reason: string): void => {
   if (client === asker) client.closing = true;
   else drop(client, reason);
 };
 
 /** Disconnects the clients of removed users. */
-const endClientsOf = (parts: AclParts, users: ReadonlySet<unknown>, asker: Client): void => {
+const endClientsOf = (parts: AclDependencies, users: ReadonlySet<unknown>, asker: Client): void => {
   for (const client of [...parts.state.clients.values()]) {
     if (!users.has(client.user)) continue;
     client.user = parts.config.acl.defaultUser;
@@ -65,7 +65,7 @@ const endClientsOf = (parts: AclParts, users: ReadonlySet<unknown>, asker: Clien
   }
 };
 
-const setUser = (parts: AclParts, { client: asker }: Call, name: Bytes, rules: readonly Bytes[]): Reply => {
+const setUser = (parts: AclDependencies, { client: asker }: Call, name: Bytes, rules: readonly Bytes[]): Reply => {
   const { acl } = parts.config;
   if (hasSpaces(name)) return error("ERR Usernames can't contain spaces or null characters");
   const joined = joinSelectors(rules);
@@ -83,7 +83,7 @@ const setUser = (parts: AclParts, { client: asker }: Call, name: Bytes, rules: r
   return OK;
 };
 
-const deleteUsers = (parts: AclParts, { client }: Call, names: readonly Bytes[]): Reply => {
+const deleteUsers = (parts: AclDependencies, { client }: Call, names: readonly Bytes[]): Reply => {
   const { acl } = parts.config;
   let count = 0;
   for (const name of names) {
@@ -96,7 +96,7 @@ const deleteUsers = (parts: AclParts, { client }: Call, names: readonly Bytes[])
   return count;
 };
 
-const getUser = ({ config: { acl } }: AclParts, name: Bytes): Reply => {
+const getUser = ({ config: { acl } }: AclDependencies, name: Bytes): Reply => {
   const user = acl.user(name);
   if (user === undefined) return null;
   const described = user.selectors.map((selector) => selector.describe(() => acl.commands));
@@ -122,7 +122,10 @@ const getUser = ({ config: { acl } }: AclParts, name: Bytes): Reply => {
   ]);
 };
 
-const categoryCommands = ({ config: { acl } }: AclParts, [, word, category, ...others]: readonly Bytes[]): Reply => {
+const categoryCommands = (
+  { config: { acl } }: AclDependencies,
+  [, word, category, ...others]: readonly Bytes[],
+): Reply => {
   if (others.length > 0) return wrongNumber(word);
   if (category === undefined) return CATEGORIES.map(bytes);
   const ids = acl.commands.category(category);
@@ -136,7 +139,7 @@ const DRY_RUN_REFUSALS: Readonly<Record<Denial['reason'], (object: Bytes) => str
   channel: (object) => `This user has no permissions to access the '${object}' channel`,
 };
 
-const dryRun = (parts: AclParts, name: Bytes, argv: readonly Bytes[]): Reply => {
+const dryRun = (parts: AclDependencies, name: Bytes, argv: readonly Bytes[]): Reply => {
   const { acl } = parts.config;
   const user = acl.user(name);
   if (user === undefined) return error(`ERR User '${name}' not found`);
@@ -148,7 +151,11 @@ const dryRun = (parts: AclParts, name: Bytes, argv: readonly Bytes[]): Reply => 
   return denial === null ? OK : bytes(DRY_RUN_REFUSALS[denial.reason](denial.object));
 };
 
-const log = ({ config: { acl } }: AclParts, call: Call, [, subcommand, word, ...others]: readonly Bytes[]): Reply => {
+const log = (
+  { config: { acl } }: AclDependencies,
+  call: Call,
+  [, subcommand, word, ...others]: readonly Bytes[],
+): Reply => {
   if (others.length > 0) return wrongNumber(subcommand);
   if (word !== undefined && lower(word) === 'reset') {
     acl.log.clear();
@@ -158,7 +165,7 @@ const log = ({ config: { acl } }: AclParts, call: Call, [, subcommand, word, ...
   return count === null ? NOT_AN_INTEGER : acl.log.reply(Math.max(0, count), call.nowMs);
 };
 
-const generatePassword = ({ host }: AclParts, [, subcommand, word, ...others]: readonly Bytes[]): Reply => {
+const generatePassword = ({ host }: AclDependencies, [, subcommand, word, ...others]: readonly Bytes[]): Reply => {
   if (others.length > 0) return wrongNumber(subcommand);
   const bits = word === undefined ? GENERATED_BITS : parseSafeInteger(word);
   if (bits === null) return NOT_AN_INTEGER;
@@ -167,7 +174,7 @@ const generatePassword = ({ host }: AclParts, [, subcommand, word, ...others]: r
   return bytes(toHex(host.entropy(Math.ceil(digits / 2))).slice(0, digits));
 };
 
-const load = (parts: AclParts, { client }: Call): Reply => {
+const load = (parts: AclDependencies, { client }: Call): Reply => {
   const { config, host } = parts;
   const path = config.text('aclfile');
   if (path === EMPTY) return NO_FILE;
@@ -177,7 +184,7 @@ const load = (parts: AclParts, { client }: Call): Reply => {
   return OK;
 };
 
-const save = ({ config, host }: AclParts): Reply => {
+const save = ({ config, host }: AclDependencies): Reply => {
   const path = config.text('aclfile');
   if (path === EMPTY) return NO_FILE;
   try {
@@ -190,7 +197,7 @@ const save = ({ config, host }: AclParts): Reply => {
   return OK;
 };
 
-export const aclCommands = (parts: AclParts): readonly CommandRow[] => {
+export const aclCommands = (parts: AclDependencies): readonly CommandRow[] => {
   const { acl } = parts.config;
   const row = (
     name: string,

@@ -44,7 +44,7 @@ const auth = ({ acl }: Config, call: Call, word: Bytes, words: readonly Bytes[])
 };
 
 /** What the session commands need from the process. */
-export interface SessionParts {
+export interface SessionDependencies {
   readonly config: Config;
   readonly pubsub: PubSub;
   /** The keys watched with WATCH, or null if the process does not support transactions. */
@@ -56,7 +56,7 @@ export interface SessionParts {
   forget?(client: Client): void;
 }
 
-const hello = (parts: SessionParts, call: Call, argv: readonly Bytes[]): Reply => {
+const hello = (parts: SessionDependencies, call: Call, argv: readonly Bytes[]): Reply => {
   const { config } = parts;
   const { client } = call;
   let protocol = client.protocol;
@@ -99,7 +99,7 @@ const hello = (parts: SessionParts, call: Call, argv: readonly Bytes[]): Reply =
   ]);
 };
 
-export const sessionCommands = (parts: SessionParts): readonly CommandRow[] => [
+export const sessionCommands = (parts: SessionDependencies): readonly CommandRow[] => [
   {
     name: 'ping',
     arity: -1,

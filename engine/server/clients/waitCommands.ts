@@ -11,7 +11,7 @@ import type { Command } from '../catalogue/commandTable.ts';
 import type { Pause } from './pause.ts';
 import type { ServerState } from '../state/serverState.ts';
 
-export interface WaitParts {
+export interface WaitDependencies {
   readonly state: ServerState;
   readonly primarySide: PrimarySide;
   readonly replicaSide: ReplicaSide;
@@ -37,7 +37,7 @@ const readTimeout = (text: Bytes): number | ReturnType<typeof error> => {
   return timeout < 0 ? error('ERR timeout is negative') : timeout;
 };
 
-const wait = ({ primarySide, replicaSide, blocked }: WaitParts, call: Call, argv: readonly Bytes[]): Reply => {
+const wait = ({ primarySide, replicaSide, blocked }: WaitDependencies, call: Call, argv: readonly Bytes[]): Reply => {
   if (replicaSide.primary !== null) return ON_REPLICA;
   const count = parseSafeInteger(argv[1] as Bytes);
   if (count === null) return NOT_AN_INTEGER;
@@ -50,7 +50,11 @@ const wait = ({ primarySide, replicaSide, blocked }: WaitParts, call: Call, argv
 };
 
 /** Handles `WAITAOF numlocal numreplicas timeout`. */
-const waitForDisks = ({ primarySide, replicaSide, blocked }: WaitParts, call: Call, argv: readonly Bytes[]): Reply => {
+const waitForDisks = (
+  { primarySide, replicaSide, blocked }: WaitDependencies,
+  call: Call,
+  argv: readonly Bytes[],
+): Reply => {
   const own = parseSafeInteger(argv[1] as Bytes);
   const count = parseSafeInteger(argv[2] as Bytes);
   if (own === null) return NOT_AN_INTEGER;
@@ -90,7 +94,7 @@ const readUnblock = (
   return { id, how: how as 'timeout' | 'error' };
 };
 
-const unblock = ({ state, blocked, dispatch }: WaitParts, argv: readonly Bytes[]): Reply => {
+const unblock = ({ state, blocked, dispatch }: WaitDependencies, argv: readonly Bytes[]): Reply => {
   const asked = readUnblock(argv);
   if (asked instanceof ErrorReply) return asked;
   const { id, how } = asked;
@@ -139,7 +143,7 @@ const pauseCommands = (pause: Pause): readonly CommandRow[] => [
   },
 ];
 
-export const waitCommands = (parts: WaitParts): readonly CommandRow[] => [
+export const waitCommands = (parts: WaitDependencies): readonly CommandRow[] => [
   {
     name: 'wait',
     arity: 3,

@@ -22,7 +22,7 @@ import type { Pause } from '../clients/pause.ts';
 import type { ServerState } from '../state/serverState.ts';
 import { applyAfterReplicas, handOver } from './shardReplicas.ts';
 
-export interface ClusterModeParts {
+export interface ClusterModeDependencies {
   readonly host: Host;
   readonly config: Config;
   readonly random: Random;
@@ -48,10 +48,10 @@ export class ClusterMode {
   readonly publish: PublishToPeers = (channel, message, isShard) =>
     (isShard ? publishToShardPeers : broadcastPublish)(this.cluster.state, channel, message);
   private readonly bus: Listening;
-  private readonly parts: ClusterModeParts;
+  private readonly parts: ClusterModeDependencies;
 
   /** Throws `ConfigError` for a damaged nodes.conf. */
-  constructor(parts: ClusterModeParts) {
+  constructor(parts: ClusterModeDependencies) {
     const { host, config } = parts;
     this.parts = parts;
     this.cluster = new Cluster(servicesOf(parts));
@@ -126,7 +126,7 @@ const busSettings = (config: Config): Settings => ({
   text: (name) => (name === 'unixsocket' ? EMPTY : config.text(name)),
 });
 
-const servicesOf = (parts: ClusterModeParts): ClusterServices => {
+const servicesOf = (parts: ClusterModeDependencies): ClusterServices => {
   const {
     host,
     config,

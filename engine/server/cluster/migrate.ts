@@ -46,7 +46,7 @@ const REPLACE = bytes('REPLACE');
 const RESTORE = bytes('RESTORE');
 const RESTORE_ASKING = bytes('RESTORE-ASKING');
 
-export interface MigrateParts {
+export interface MigrateDependencies {
   readonly host: HeldHost;
   readonly keyspace: Keyspace;
   readonly dispatch: Dispatch;
@@ -126,10 +126,10 @@ const parse = (argv: readonly Bytes[]): Request | ErrorReply => {
 };
 
 export class Migrations {
-  private readonly parts: MigrateParts;
+  private readonly parts: MigrateDependencies;
   private readonly sockets: MigrateSockets;
 
-  constructor(parts: MigrateParts) {
+  constructor(parts: MigrateDependencies) {
     this.parts = parts;
     this.sockets = new MigrateSockets(parts.host.inner, () => parts.config.flag('tls-cluster'));
   }

@@ -12,7 +12,7 @@ import type { ReplicaLink } from '../../replication/replicaLink.ts';
 import type { BlockedClients } from '../clients/blockedClients.ts';
 import type { ServerState } from '../state/serverState.ts';
 
-interface Parts {
+interface ShardReplicaDependencies {
   readonly host: Host;
   readonly state: ServerState;
   readonly primarySide: PrimarySide;
@@ -30,7 +30,12 @@ const majorOf = ({ version }: ReplicaLink): number => Number.parseInt(version ??
  * Replicates the current command, and calls `apply` when every online replica that supports it has acknowledged it. A
  * timeout of 0 means none.
  */
-export const applyAfterReplicas = (parts: Parts, call: Call, timeoutMs: number, apply: () => Reply): Reply => {
+export const applyAfterReplicas = (
+  parts: ShardReplicaDependencies,
+  call: Call,
+  timeoutMs: number,
+  apply: () => Reply,
+): Reply => {
   const { state, primarySide, blocked } = parts;
   const count = primarySide
     .replicas()
@@ -52,7 +57,7 @@ export const applyAfterReplicas = (parts: Parts, call: Call, timeoutMs: number, 
 };
 
 /** Tells a replica that has acknowledged every write to start an election immediately. */
-export const handOver = ({ host, state, primarySide }: Parts): void => {
+export const handOver = ({ host, state, primarySide }: ShardReplicaDependencies): void => {
   const replicas = primarySide.replicas();
   if (replicas.some((link) => majorOf(link) < HANDOVER_SINCE)) {
     host.log('notice', 'Unable to perform auto failover on shutdown since there are legacy replicas.');

@@ -3,11 +3,11 @@ import type { MigrationServices } from '../../cluster/migration/job.ts';
 import { SlotMigrations } from '../../cluster/migration/slotMigrations.ts';
 import { keysOf } from '../catalogue/commandKeys.ts';
 import type { Networking } from '../clients/networking.ts';
-import type { Dispatch, DispatchParts } from '../dispatch.ts';
+import type { Dispatch, DispatchDependencies } from '../dispatch.ts';
 import type { ClusterMode } from './clusterMode.ts';
 
 const servicesOf = (
-  { host, keyspace, state, pause }: DispatchParts,
+  { host, keyspace, state, pause }: DispatchDependencies,
   dispatch: Dispatch,
   networking: Networking,
 ): MigrationServices => ({
@@ -33,7 +33,7 @@ const servicesOf = (
 
 /** Creates `SlotMigrations`, or returns null outside cluster mode and in versions without atomic slot migration. */
 export const slotMigrationsOf = (
-  parts: DispatchParts,
+  parts: DispatchDependencies,
   clusterMode: ClusterMode | null,
   dispatch: Dispatch,
   networking: Networking,

@@ -14,12 +14,12 @@ import { isAllowed } from '../catalogue/commandLookup.ts';
 import { namedErrors } from '../state/namedErrors.ts';
 import { type Config, LOADING_PROBLEM } from './config.ts';
 import { configLines, optionOf } from './configLines.ts';
-import type { Dispatch, DispatchParts } from '../dispatch.ts';
+import type { Dispatch, DispatchDependencies } from '../dispatch.ts';
 import type { Listening, ListeningDirective } from '../clients/listening.ts';
 import type { Pace } from '../observe/machineInfo.ts';
 import { helpRow } from '../../commands/help.ts';
 
-export interface ConfigParts extends DispatchParts {
+export interface ConfigCommandDependencies extends DispatchDependencies {
   readonly dispatch: Dispatch;
   readonly listening: Listening;
   readonly pace: Pace;
@@ -59,7 +59,7 @@ const resetStatistics = ({
   persistence: { aof },
   primarySide,
   state,
-}: ConfigParts): Reply => {
+}: ConfigCommandDependencies): Reply => {
   state.resetStats();
   pace.reset();
   keyspace.hits = 0;
@@ -77,7 +77,7 @@ const resetStatistics = ({
   return OK;
 };
 
-const configSet = (parts: ConfigParts, call: Call, argv: readonly Bytes[]): Reply => {
+const configSet = (parts: ConfigCommandDependencies, call: Call, argv: readonly Bytes[]): Reply => {
   if (argv.length % 2 !== 0) return SYNTAX_ERROR;
   const pairs: Pair[] = [];
   for (let index = 2; index < argv.length; index += 2) pairs.push([argv[index] as Bytes, argv[index + 1] as Bytes]);
@@ -92,14 +92,14 @@ const configSet = (parts: ConfigParts, call: Call, argv: readonly Bytes[]): Repl
 const LISTENING_DIRECTIVES: readonly string[] = ['port', 'tls-port', 'bind'];
 const isListening = (name: Bytes): boolean => LISTENING_DIRECTIVES.includes(lower(name));
 
-const setNow = ({ config, state }: ConfigParts, client: Client, pairs: readonly Pair[]): Reply => {
+const setNow = ({ config, state }: ConfigCommandDependencies, client: Client, pairs: readonly Pair[]): Reply => {
   const problem = config.set(pairs, isAllowed(config, 'enable-protected-configs', client), state.loading);
   if (problem === LOADING_PROBLEM) return namedErrors(config.version).loading;
   return problem === null ? OK : error(`ERR ${problem}`);
 };
 
 /** Applies a CONFIG SET that may reopen the listening sockets, then replies to the blocked client. */
-const setListening = (parts: ConfigParts, client: Client, pairs: readonly Pair[]): void => {
+const setListening = (parts: ConfigCommandDependencies, client: Client, pairs: readonly Pair[]): void => {
   const { config, dispatch, listening } = parts;
   const before = pairs.map(([name]): Pair => [name, config.presentText(name) ?? EMPTY]);
   const reply = setNow(parts, client, pairs);
@@ -134,7 +134,7 @@ const setListening = (parts: ConfigParts, client: Client, pairs: readonly Pair[]
 
 /** Rewrites the configuration file. Returns null on success, or an error message with the old file left unchanged. */
 export const rewriteConfigFile = (
-  { config, host, state }: Pick<ConfigParts, 'config' | 'host' | 'state'>,
+  { config, host, state }: Pick<ConfigCommandDependencies, 'config' | 'host' | 'state'>,
   forcesAll: boolean,
 ): string | null => {
   const path = state.configFile;
@@ -148,7 +148,7 @@ export const rewriteConfigFile = (
   }
 };
 
-const configRewrite = (parts: ConfigParts): Reply => {
+const configRewrite = (parts: ConfigCommandDependencies): Reply => {
   const { host, state } = parts;
   if (state.configFile === EMPTY) return error('ERR The server is running without a config file');
   const problem = rewriteConfigFile(parts, false);
@@ -160,7 +160,7 @@ const configRewrite = (parts: ConfigParts): Reply => {
   return OK;
 };
 
-export const configCommands = (parts: ConfigParts): readonly CommandRow[] => {
+export const configCommands = (parts: ConfigCommandDependencies): readonly CommandRow[] => {
   const row = (name: string, arity: number, since: string, handler: CommandRow['handler']): CommandRow => ({
     name: `config|${name}`,
     arity,

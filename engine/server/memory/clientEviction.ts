@@ -14,7 +14,7 @@ import type { MemoryUse } from './memoryUse.ts';
 /** The smallest effective `maxmemory-clients`. With a lower limit, no client could send a command. */
 const LIMIT_MIN = 131_072;
 
-export interface ClientEvictionParts {
+export interface ClientEvictionDependencies {
   readonly host: Host;
   readonly config: Config;
   readonly state: ServerState;
@@ -23,10 +23,10 @@ export interface ClientEvictionParts {
 }
 
 export class ClientEviction {
-  private readonly parts: ClientEvictionParts;
+  private readonly parts: ClientEvictionDependencies;
   private limit = 0;
 
-  constructor(parts: ClientEvictionParts) {
+  constructor(parts: ClientEvictionDependencies) {
     this.parts = parts;
     for (const name of ['maxmemory', 'maxmemory-clients']) parts.config.onChange(name, () => this.follow());
     this.follow();

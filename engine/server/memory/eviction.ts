@@ -37,7 +37,7 @@ const KEYS_PER_ROUND_MAX = 500;
  */
 const CHOICES_MAX = 16;
 
-export interface EvictionParts {
+export interface EvictionDependencies {
   readonly host: Host;
   readonly config: Config;
   readonly keyspace: Keyspace;
@@ -61,7 +61,7 @@ interface Candidate {
 
 export class Eviction {
   readonly clients: ClientEviction;
-  private readonly parts: EvictionParts;
+  private readonly parts: EvictionDependencies;
   private pool: Candidate[] = [];
   private nextDatabase = 0;
   private limit = 0;
@@ -69,7 +69,7 @@ export class Eviction {
   private samples = 0;
   private isContinuing = false;
 
-  constructor(parts: EvictionParts) {
+  constructor(parts: EvictionDependencies) {
     this.parts = parts;
     this.clients = new ClientEviction(parts);
     const { config } = parts;

@@ -46,7 +46,7 @@ export interface MemoryFigures {
   readonly databases: readonly { readonly id: number; readonly keys: number; readonly expiring: number }[];
 }
 
-export interface MemoryUseParts {
+export interface MemoryUseDependencies {
   readonly config: Config;
   readonly keyspace: Keyspace;
   readonly primarySide: Pick<PrimarySide, 'trimBacklog' | 'replicas'>;
@@ -56,10 +56,10 @@ export interface MemoryUseParts {
 }
 
 export class MemoryUse {
-  private readonly parts: MemoryUseParts;
+  private readonly parts: MemoryUseDependencies;
   private peak = STARTUP_BYTES;
 
-  constructor(parts: MemoryUseParts) {
+  constructor(parts: MemoryUseDependencies) {
     this.parts = parts;
   }
 

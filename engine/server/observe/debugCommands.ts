@@ -34,10 +34,10 @@ import {
 import { parseMemory } from '../config/configValues.ts';
 import { protocolSample } from './debugReplies.ts';
 import { databaseStatistics, valueStatistics } from './debugTables.ts';
-import type { Dispatch, DispatchParts } from '../dispatch.ts';
+import type { Dispatch, DispatchDependencies } from '../dispatch.ts';
 import { helpReply } from '../../commands/help.ts';
 
-export interface DebugParts extends DispatchParts {
+export interface DebugDependencies extends DispatchDependencies {
   readonly dispatch: Dispatch;
   /** The node's cluster component, or null outside cluster mode. */
   readonly cluster: Cluster | null;
@@ -51,7 +51,7 @@ interface Subcommand {
   readonly least: number;
   readonly most: number;
   readonly help: readonly [syntax: string, summary: string];
-  readonly run: (parts: DebugParts, call: Call, words: readonly Bytes[]) => Reply;
+  readonly run: (parts: DebugDependencies, call: Call, words: readonly Bytes[]) => Reply;
 }
 
 const LRU_CLOCK_MODULUS = 0x1000000;
@@ -59,7 +59,7 @@ const PACKED_THRESHOLD_MAX = 4294967295;
 /** The exit status that a shell shows for a process killed by SIGSEGV. A real host sends the actual signal. */
 const KILLED_BY_SIGSEGV = 139;
 
-const changeReplicationId = ({ host, state, primarySide }: DebugParts): Reply => {
+const changeReplicationId = ({ host, state, primarySide }: DebugDependencies): Reply => {
   const { history } = state;
   const { id, position } = history;
   host.log('warning', 'Changing replication IDs after receiving DEBUG change-repl-id');
@@ -68,7 +68,7 @@ const changeReplicationId = ({ host, state, primarySide }: DebugParts): Reply =>
   return OK;
 };
 
-const loadAof = (parts: DebugParts, call: Call): Reply => {
+const loadAof = (parts: DebugDependencies, call: Call): Reply => {
   const { host, persistence, blocked, dispatch } = parts;
   if (call.denyBlocking) return error("ERR DEBUG LOADAOF isn't allowed for DENY BLOCKING client");
   const { client } = call;
@@ -109,7 +109,7 @@ const populate = (
   return OK;
 };
 
-const reload = ({ persistence }: DebugParts, words: readonly Bytes[]): Reply => {
+const reload = ({ persistence }: DebugDependencies, words: readonly Bytes[]): Reply => {
   const options = words.map((word) => lower(word) as string);
   if (!options.every((option) => ['merge', 'noflush', 'nosave'].includes(option))) {
     return error('ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.');
@@ -123,12 +123,12 @@ const reload = ({ persistence }: DebugParts, words: readonly Bytes[]): Reply => 
  * Handles DEBUG REPLICATE: writes the arguments to the replication stream, in whichever database it has selected.
  * Replicas may then diverge from this node.
  */
-const replicate = ({ primarySide, replicaSide }: DebugParts, words: readonly Bytes[]): Reply => {
+const replicate = ({ primarySide, replicaSide }: DebugDependencies, words: readonly Bytes[]): Reply => {
   if (replicaSide.primary === null) primarySide.feedBytes(encodeCommand(words), 'primary');
   return OK;
 };
 
-const htstats = ({ keyspace }: DebugParts, word: Bytes): Reply => {
+const htstats = ({ keyspace }: DebugDependencies, word: Bytes): Reply => {
   const id = parseInt64(word);
   if (id === null) return NOT_AN_INTEGER;
   if (id < 0n || id >= BigInt(keyspace.databases.length)) return error('ERR Out of range database');
@@ -152,7 +152,10 @@ const packedThreshold = (word: Bytes): Reply => {
     : OK;
 };
 
-const replyBuffer = ({ state: { bufferResizing } }: DebugParts, [what, word]: readonly Bytes[]): Reply | null => {
+const replyBuffer = (
+  { state: { bufferResizing } }: DebugDependencies,
+  [what, word]: readonly Bytes[],
+): Reply | null => {
   const asked = lower(what as Bytes);
   if (asked === 'resizing') bufferResizing.isOn = Number.parseInt(word as Bytes, 10) > 0;
   else if (asked === 'peak-reset-time') {
@@ -165,19 +168,19 @@ const replyBuffer = ({ state: { bufferResizing } }: DebugParts, [what, word]: re
 };
 
 /** Crashes the process with a short log message. Redis would write a long report and raise the signal itself. */
-const crash = ({ host, config }: DebugParts, reason: string, isPanic: boolean): Reply => {
+const crash = ({ host, config }: DebugDependencies, reason: string, isPanic: boolean): Reply => {
   host.log('warning', '=== REDIS BUG REPORT START: Cut & paste starting from here ===');
   host.log('warning', reason);
   host.exit(isPanic && config.flag('use-exit-on-panic') ? 1 : KILLED_BY_SIGSEGV);
   return NO_REPLY;
 };
 
-const rewriteAll = (parts: DebugParts): Reply => {
+const rewriteAll = (parts: DebugDependencies): Reply => {
   const problem = parts.rewriteConfig(true);
   return problem === null ? OK : error(`ERR CONFIG-REWRITE-FORCE-ALL failed: ${problem}`);
 };
 
-const sleep = ({ host }: DebugParts, seconds: Bytes): Reply => {
+const sleep = ({ host }: DebugDependencies, seconds: Bytes): Reply => {
   // Anything that is not a number counts as 0.
   const wanted = Number(/^[0-9]*\.?[0-9]*(?:e[0-9]{1,2})?/i.exec(seconds)?.[0] ?? 0);
   if (wanted > 0) host.block(ms(Math.trunc(wanted * 1000)));
@@ -187,7 +190,7 @@ const sleep = ({ host }: DebugParts, seconds: Bytes): Reply => {
 /** Returns whether an argument is a non-zero integer. As with atoi, anything else counts as 0. */
 const isOn = (word: Bytes | undefined): boolean => word !== undefined && (parseInt64(word) ?? 0n) !== 0n;
 
-const setting = (help: Subcommand['help'], set: (parts: DebugParts, on: boolean) => void): Subcommand => ({
+const setting = (help: Subcommand['help'], set: (parts: DebugDependencies, on: boolean) => void): Subcommand => ({
   least: 1,
   most: 1,
   help,
@@ -379,7 +382,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
 const unknown = (spelled: Bytes): Reply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${spelled}'. Try DEBUG HELP.`);
 
-const debug = (parts: DebugParts, call: Call, argv: readonly Bytes[]): Reply => {
+const debug = (parts: DebugDependencies, call: Call, argv: readonly Bytes[]): Reply => {
   const name = lower(argv[1] as Bytes) as string;
   const words = argv.slice(2);
   if (name === 'help' && words.length === 0)
@@ -393,7 +396,7 @@ const debug = (parts: DebugParts, call: Call, argv: readonly Bytes[]): Reply => 
   return subcommand.run(parts, call, words);
 };
 
-export const debugCommands = (parts: DebugParts): readonly CommandRow[] => [
+export const debugCommands = (parts: DebugDependencies): readonly CommandRow[] => [
   {
     name: 'debug',
     arity: -2,

@@ -9,7 +9,7 @@ import type { InfoLine } from '../../replication/replicationInfo.ts';
 import { replicationInfo } from '../../replication/replicationInfo.ts';
 import type { ReplicationServices } from '../../replication/services.ts';
 import type { Config } from '../config/config.ts';
-import type { DispatchParts } from '../dispatch.ts';
+import type { DispatchDependencies } from '../dispatch.ts';
 import { type MachineFigures, type Pace, withMachineLines } from './machineInfo.ts';
 import type { MemoryUse } from '../memory/memoryUse.ts';
 import type { Migrations } from '../cluster/migrate.ts';
@@ -18,7 +18,7 @@ import type { ProcessState } from '../state/processState.ts';
 import type { Command } from '../catalogue/commandTable.ts';
 import type { Version } from '../../versions.ts';
 
-export interface InfoParts extends DispatchParts {
+export interface InfoDependencies extends DispatchDependencies {
   readonly migrations: Pick<Migrations, 'cachedSockets'>;
   readonly dispatch: { readonly commands: ReadonlyMap<string, Command> };
   readonly memory: MemoryUse;
@@ -81,7 +81,7 @@ export const sectionsText = (
 };
 
 /** Returns the INFO text of the requested sections, or of the default sections. Unknown names are ignored. */
-export const infoText = (parts: InfoParts, asked: readonly Bytes[]): Bytes =>
+export const infoText = (parts: InfoDependencies, asked: readonly Bytes[]): Bytes =>
   sectionsText(asked, DEFAULT_SECTIONS, ALL_SECTIONS, (name) => {
     const lines = section(parts, name);
     const { host, keyspace, machine, pace, state } = parts;
@@ -95,7 +95,7 @@ export const infoText = (parts: InfoParts, asked: readonly Bytes[]): Bytes =>
         });
   });
 
-const section = (parts: InfoParts, name: string): readonly InfoLine[] | null => {
+const section = (parts: InfoDependencies, name: string): readonly InfoLine[] | null => {
   switch (name) {
     case 'server': {
       const left = parts.shutdownMs();
@@ -134,21 +134,21 @@ const section = (parts: InfoParts, name: string): readonly InfoLine[] | null => 
   }
 };
 
-const servicesOf = (parts: InfoParts): Pick<ReplicationServices, 'history' | 'settings' | 'host'> => ({
+const servicesOf = (parts: InfoDependencies): Pick<ReplicationServices, 'history' | 'settings' | 'host'> => ({
   history: parts.state.history,
   settings: parts.config,
   host: parts.host,
 });
 
 /** The dependencies of the INFO sections that servers and sentinels share. */
-export interface ProcessInfoParts {
+export interface ProcessInfoDependencies {
   readonly host: Host;
   readonly config: Config;
   readonly state: ProcessState;
 }
 
 export const serverLines = (
-  { host, config, state }: ProcessInfoParts,
+  { host, config, state }: ProcessInfoDependencies,
   mode: 'standalone' | 'sentinel' | 'cluster',
 ): InfoLine[] => {
   const seconds = Math.floor((host.wallMs() - state.startedMs) / 1000);
@@ -181,7 +181,7 @@ const valkeyLines = ({ product, number }: Version): readonly InfoLine[] =>
       ]
     : [];
 
-export const clientLines = ({ config, state }: ProcessInfoParts, blocked: number, tracking = 0): InfoLine[] => {
+export const clientLines = ({ config, state }: ProcessInfoDependencies, blocked: number, tracking = 0): InfoLine[] => {
   let connected = 0;
   let withTimeout = 0;
   for (const { kind, blocked: wait } of state.clients.values()) {
@@ -199,7 +199,7 @@ export const clientLines = ({ config, state }: ProcessInfoParts, blocked: number
 };
 
 /** Builds the memory section of INFO. All sizes are estimates from `memoryUse.ts`. */
-const memory = ({ config, keyspace, memory: use, scripting }: InfoParts): InfoLine[] => {
+const memory = ({ config, keyspace, memory: use, scripting }: InfoDependencies): InfoLine[] => {
   const { total, peak, overhead, startup, dataset, backlog, replicas, notCounted, clients, aofBuffer } = use.figures();
   const limit = config.number('maxmemory');
   return [
@@ -240,7 +240,7 @@ const humanBytes = (size: number): string => {
   return `${hundredths(value)}${HUMAN_UNITS[unit] as string}`;
 };
 
-const persistence = ({ host, machine, state, persistence: { aof } }: InfoParts): InfoLine[] => {
+const persistence = ({ host, machine, state, persistence: { aof } }: InfoDependencies): InfoLine[] => {
   const { saver } = state;
   // The progress of a snapshot child cannot be observed in the simulation.
   const { processed, total } = machine === null ? { processed: 0, total: 0 } : saver.progress;
@@ -294,7 +294,7 @@ const persistence = ({ host, machine, state, persistence: { aof } }: InfoParts):
   return lines;
 };
 
-const stats = ({ keyspace, migrations, primarySide, pubsub, state, tracking }: InfoParts): InfoLine[] => {
+const stats = ({ keyspace, migrations, primarySide, pubsub, state, tracking }: InfoDependencies): InfoLine[] => {
   const { stats: counted, saver } = state;
   return [
     ['total_connections_received', counted.connections],
@@ -368,7 +368,7 @@ const hundredths = (value: number): string => {
 /** Formats nanoseconds as microseconds with three decimal places. */
 const thousandths = (nanos: number): string => `${Math.floor(nanos / 1000)}.${String(nanos % 1000).padStart(3, '0')}`;
 
-const keyspaceLines = ({ keyspace }: InfoParts): InfoLine[] =>
+const keyspaceLines = ({ keyspace }: InfoDependencies): InfoLine[] =>
   keyspace.databases
     .filter((database) => database.visibleSize > 0)
     .map((database): InfoLine => {

@@ -10,24 +10,24 @@ import type { Command } from '../catalogue/commandTable.ts';
 import type { LatencyMonitor, LatencySample } from './latencyMonitor.ts';
 import { helpRow } from '../../commands/help.ts';
 
-export interface LatencyParts {
+export interface LatencyDependencies {
   readonly monitor: LatencyMonitor;
   readonly settings: Settings;
   /** Returns all commands. This is a function, because the command table is still incomplete at construction. */
   commands(): ReadonlyMap<string, Command>;
 }
 
-const latest = ({ monitor }: LatencyParts): Reply =>
+const latest = ({ monitor }: LatencyDependencies): Reply =>
   monitor.events.map((event): Reply => {
     const last = monitor.samples(event).at(-1) as LatencySample;
     return [bytes(event), last.unixSeconds, last.ms, monitor.highestMs(event)];
   });
 
-const reset = ({ monitor }: LatencyParts, names: readonly Bytes[]): Reply =>
+const reset = ({ monitor }: LatencyDependencies, names: readonly Bytes[]): Reply =>
   (names.length === 0 ? monitor.events : names).filter((name) => monitor.reset(name)).length;
 
 /** Handles LATENCY HISTOGRAM. Skips unknown and unused commands, and expands a container into its subcommands. */
-const histogram = ({ commands }: LatencyParts, names: readonly Bytes[]): Reply => {
+const histogram = ({ commands }: LatencyDependencies, names: readonly Bytes[]): Reply => {
   const shown: (readonly [Reply, Reply])[] = [];
   const show = (command: Command): void => {
     for (const one of command.subcommands?.values() ?? []) show(one);
@@ -89,7 +89,7 @@ const bars = (samples: readonly LatencySample[], nowSeconds: number): string => 
   return [...lines, ' '.repeat(samples.length), ...ages].map((line) => `${line}\n`).join('');
 };
 
-const graph = ({ monitor }: LatencyParts, call: Call, event: Bytes): Reply => {
+const graph = ({ monitor }: LatencyDependencies, call: Call, event: Bytes): Reply => {
   const samples = monitor.samples(event);
   if (samples.length === 0) return error(`ERR No samples available for event '${event}'`);
   const values = samples.map(({ ms }) => ms);
@@ -102,7 +102,7 @@ const DISABLED = 'Spikes are not recorded. To record them, set latency-monitor-t
 const NO_SPIKES = 'No spike has been recorded.\n';
 
 /** Returns LATENCY DOCTOR's advice about slow commands. Other events get no advice. */
-const advice = ({ monitor, settings }: LatencyParts): string => {
+const advice = ({ monitor, settings }: LatencyDependencies): string => {
   if (!monitor.events.includes('command')) return '';
   const slowerThan = settings.number('slowlog-log-slower-than');
   const limitMicros = monitor.thresholdMs * 1000;
@@ -111,7 +111,7 @@ const advice = ({ monitor, settings }: LatencyParts): string => {
     : 'SLOWLOG GET shows the slow commands.\n';
 };
 
-const doctor = (parts: LatencyParts, call: Call): string => {
+const doctor = (parts: LatencyDependencies, call: Call): string => {
   const { monitor } = parts;
   if (monitor.events.length === 0) return monitor.thresholdMs === 0 ? DISABLED : NO_SPIKES;
   const lines = monitor.events.map((event) => {
@@ -121,7 +121,7 @@ const doctor = (parts: LatencyParts, call: Call): string => {
   return `${lines.join('')}${advice(parts)}`;
 };
 
-export const latencyCommands = (parts: LatencyParts): readonly CommandRow[] => {
+export const latencyCommands = (parts: LatencyDependencies): readonly CommandRow[] => {
   const row = (name: string, arity: number, handler: CommandRow['handler'], since = '2.8.13'): CommandRow => ({
     name: `latency|${name}`,
     arity,

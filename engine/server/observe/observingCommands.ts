@@ -11,7 +11,7 @@ import { slowlogCommands } from './slowlog.ts';
 import type { Tracking } from '../clients/tracking.ts';
 import { trackingCommands } from '../clients/trackingCommands.ts';
 
-export interface ObservingParts {
+export interface ObservingDependencies {
   readonly config: Config;
   readonly observation: Observation;
   readonly memory: MemoryUse;
@@ -26,7 +26,7 @@ export const observingCommands = ({
   memory,
   tracking,
   commands,
-}: ObservingParts): (readonly CommandRow[])[] => [
+}: ObservingDependencies): (readonly CommandRow[])[] => [
   slowlogCommands(observation.slowlog),
   monitorCommands(observation.monitors),
   memoryCommands(memory),

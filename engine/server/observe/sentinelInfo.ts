@@ -5,11 +5,11 @@ import type { InfoLine } from '../../replication/replicationInfo.ts';
 import { sentinelInfoLines } from '../../sentinel/sentinelInfoLines.ts';
 import type { Sentinel } from '../../sentinel/sentinel.ts';
 import { type MachineFigures, type Pace, withMachineLines } from './machineInfo.ts';
-import { type ProcessInfoParts, clientLines, sectionsText, serverLines } from './info.ts';
+import { type ProcessInfoDependencies, clientLines, sectionsText, serverLines } from './info.ts';
 
 const SECTIONS: readonly string[] = ['server', 'clients', 'stats', 'cpu', 'sentinel'];
 
-export interface SentinelInfoParts extends ProcessInfoParts {
+export interface SentinelInfoDependencies extends ProcessInfoDependencies {
   readonly pubsub: PubSub;
   readonly sentinel: Sentinel;
   /** Reads the metrics of the real machine, or null if the sentinel does not run on one. */
@@ -17,7 +17,7 @@ export interface SentinelInfoParts extends ProcessInfoParts {
   readonly pace: Pace;
 }
 
-export const sentinelInfoText = (parts: SentinelInfoParts, asked: readonly Bytes[]): Bytes =>
+export const sentinelInfoText = (parts: SentinelInfoDependencies, asked: readonly Bytes[]): Bytes =>
   sectionsText(asked, SECTIONS, SECTIONS, (name) => {
     const lines = section(parts, name);
     const { host, machine, pace, state } = parts;
@@ -26,7 +26,7 @@ export const sentinelInfoText = (parts: SentinelInfoParts, asked: readonly Bytes
       : withMachineLines(name, lines, machine(), pace, Math.floor((host.wallMs() - state.startedMs) / 1000), {});
   });
 
-const section = (parts: SentinelInfoParts, name: string): readonly InfoLine[] | null => {
+const section = (parts: SentinelInfoDependencies, name: string): readonly InfoLine[] | null => {
   switch (name) {
     case 'server':
       return serverLines(parts, 'sentinel');
@@ -46,7 +46,7 @@ const section = (parts: SentinelInfoParts, name: string): readonly InfoLine[] | 
 /** Returns INFO fields with the value 0, for statistics that only a data server has. */
 const none = (...names: readonly string[]): InfoLine[] => names.map((name): InfoLine => [name, 0]);
 
-const stats = ({ pubsub, state: { stats: counted } }: SentinelInfoParts): InfoLine[] => [
+const stats = ({ pubsub, state: { stats: counted } }: SentinelInfoDependencies): InfoLine[] => [
   ['total_connections_received', counted.connections],
   ['total_commands_processed', counted.commands],
   ['total_net_input_bytes', counted.bytesIn],

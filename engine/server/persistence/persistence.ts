@@ -25,7 +25,7 @@ import { type BeforeLoading, Loader, NOBODY_ASKS } from './loader.ts';
 import { type SavePoint, mayRetry, parseSavePoints, savePointReached } from './savePoints.ts';
 import type { ServerState } from '../state/serverState.ts';
 
-export interface PersistenceParts {
+export interface PersistenceDependencies {
   readonly host: Host;
   readonly config: Config;
   readonly keyspace: Keyspace;
@@ -50,7 +50,7 @@ export class Persistence {
   readonly aof: Aof;
   /** Whether a BGSAVE has been postponed until no other child process is running. */
   isSaveScheduled = false;
-  private readonly parts: PersistenceParts;
+  private readonly parts: PersistenceDependencies;
   private readonly loader: Loader;
   private savePoints: readonly SavePoint[];
   private lastIgnoredErrorMs = 0;
@@ -58,7 +58,7 @@ export class Persistence {
   /** The path of the primary's snapshot immediately after it has been loaded, or null at other times. */
   private received: Bytes | null = null;
 
-  constructor(parts: PersistenceParts) {
+  constructor(parts: PersistenceDependencies) {
     const { host, config, keyspace, state } = parts;
     this.parts = parts;
     this.loader = new Loader(host, keyspace, config, state, parts.bugs);

@@ -12,7 +12,7 @@ import type { Persistence } from './persistence.ts';
 import type { Shutdown } from '../shutdown.ts';
 import { shutdownOptions } from './shutdownOptions.ts';
 
-export interface PersistenceCommandParts {
+export interface PersistenceCommandDependencies {
   readonly host: Host;
   readonly saver: SnapshotSaver;
   readonly persistence: Persistence;
@@ -27,7 +27,7 @@ export interface PersistenceCommandParts {
 const SAVE_RUNS = error('ERR Background save already in progress');
 const isRdb = (saver: SnapshotSaver): boolean => saver.activeKind === 'disk' || saver.activeKind === 'socket';
 
-const save = ({ host, saver }: PersistenceCommandParts): Reply => {
+const save = ({ host, saver }: PersistenceCommandDependencies): Reply => {
   if (isRdb(saver)) return SAVE_RUNS;
   saver.stats.saves++;
   saver.spend('save');
@@ -40,7 +40,7 @@ const save = ({ host, saver }: PersistenceCommandParts): Reply => {
   }
 };
 
-const bgsave = (parts: PersistenceCommandParts, argv: readonly Bytes[]): Reply => {
+const bgsave = (parts: PersistenceCommandDependencies, argv: readonly Bytes[]): Reply => {
   const { saver, persistence } = parts;
   const isScheduled = argv.length === 2 && lower(argv[1] as Bytes) === 'schedule';
   if (argv.length > 1 && !isScheduled) return SYNTAX_ERROR;
@@ -61,14 +61,14 @@ const bgsave = (parts: PersistenceCommandParts, argv: readonly Bytes[]): Reply =
 };
 
 /** Handles FLUSHALL, which also saves an empty snapshot if there are save points. */
-const flushall = ({ persistence }: PersistenceCommandParts, call: Call, argv: readonly Bytes[]): Reply => {
+const flushall = ({ persistence }: PersistenceCommandDependencies, call: Call, argv: readonly Bytes[]): Reply => {
   const removed = flush(call, argv, -1);
   if (typeof removed !== 'number') return removed;
   if (!persistence.saveEmptied()) call.changed(removed);
   return OK;
 };
 
-const bgrewriteaof = (parts: PersistenceCommandParts): Reply => {
+const bgrewriteaof = (parts: PersistenceCommandDependencies): Reply => {
   const {
     saver,
     persistence: { aof },
@@ -84,7 +84,7 @@ const bgrewriteaof = (parts: PersistenceCommandParts): Reply => {
   return error("ERR Can't execute an AOF background rewriting. Please check the server logs for more information.");
 };
 
-const shutdown = (parts: PersistenceCommandParts, call: Call, argv: readonly Bytes[]): Reply => {
+const shutdown = (parts: PersistenceCommandDependencies, call: Call, argv: readonly Bytes[]): Reply => {
   const words = argv.slice(1).map((word) => lower(word) as string);
   const has = (word: string): boolean => words.includes(word);
   const later = call.keyspace.version.behaviour.failsOverAtShutdown ? ['safe', 'failover'] : [];
@@ -106,7 +106,7 @@ const shutdown = (parts: PersistenceCommandParts, call: Call, argv: readonly Byt
   return NO_REPLY;
 };
 
-export const persistenceCommands = (parts: PersistenceCommandParts): readonly CommandRow[] => [
+export const persistenceCommands = (parts: PersistenceCommandDependencies): readonly CommandRow[] => [
   {
     name: 'save',
     arity: 1,

@@ -15,12 +15,12 @@ import { keysOf } from '../catalogue/commandKeys.ts';
 import type { Version } from '../../versions.ts';
 import { hasArity } from '../catalogue/commandLookup.ts';
 import type { Command } from '../catalogue/commandTable.ts';
-import type { Dispatch, DispatchParts } from '../dispatch.ts';
+import type { Dispatch, DispatchDependencies } from '../dispatch.ts';
 import { OUT_OF_MEMORY } from '../memory/eviction.ts';
 import { NO_CONNECTION } from '../persistence/fileReplay.ts';
 
-export interface ScriptCallParts extends Pick<
-  DispatchParts,
+export interface ScriptCallDependencies extends Pick<
+  DispatchDependencies,
   'config' | 'eviction' | 'persistence' | 'primarySide' | 'replicaSide' | 'state' | 'tracking'
 > {
   readonly host: Host;
@@ -64,7 +64,7 @@ const ELSEWHERE = error('ERR Script attempted to access a non local key in a clu
 export class ScriptCalls implements ScriptServices {
   /** Whether the script has run a write command, even one that failed. */
   hasWritten = false;
-  private readonly parts: ScriptCallParts;
+  private readonly parts: ScriptCallDependencies;
   private client: Client = scriptClient();
   /** The client that started the script. `keys` holds the keys that it declared. */
   private caller: Client = this.client;
@@ -73,7 +73,7 @@ export class ScriptCalls implements ScriptServices {
   private isObeyed = false;
   private slot = -1;
 
-  constructor(parts: ScriptCallParts) {
+  constructor(parts: ScriptCallDependencies) {
     this.parts = parts;
   }
 

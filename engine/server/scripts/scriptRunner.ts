@@ -19,7 +19,7 @@ import type { BlockedClients } from '../clients/blockedClients.ts';
 import type { Config } from '../config/config.ts';
 import type { ScriptCalls } from './scriptCalls.ts';
 import { COMPATIBLE, type ScriptFlags } from './scriptFlags.ts';
-import type { DispatchParts } from '../dispatch.ts';
+import type { DispatchDependencies } from '../dispatch.ts';
 import { namedErrors } from '../state/namedErrors.ts';
 import type { Suspension } from './suspension.ts';
 
@@ -28,8 +28,8 @@ const SLICE_INSTRUCTIONS = 100_000;
 
 export type ScriptKind = 'script' | 'function';
 
-export interface ScriptRunnerParts extends Pick<
-  DispatchParts,
+export interface ScriptRunnerDependencies extends Pick<
+  DispatchDependencies,
   'eviction' | 'persistence' | 'primarySide' | 'replicaSide' | 'state'
 > {
   readonly host: Host;
@@ -86,11 +86,11 @@ const NO_REPLICAS = error('NOREPLICAS Not enough good replicas to write.');
 const NO_MEMORY = error("OOM allow-oom flag is not set on the script, can not run it when used memory > 'maxmemory'");
 
 export class ScriptRunner {
-  private readonly parts: ScriptRunnerParts;
+  private readonly parts: ScriptRunnerDependencies;
   /** The slow script that is making the server reply BUSY, if any. */
   private running: Running | null = null;
 
-  constructor(parts: ScriptRunnerParts) {
+  constructor(parts: ScriptRunnerDependencies) {
     this.parts = parts;
   }
 

@@ -1,7 +1,7 @@
 /** Assembles the scripting components of one server. The Lua engine is created for the first script or library. */
 import type { CommandRow } from '../../commands/command.ts';
 import type { CreateScriptEngine, ScriptEngine } from '../../scripting/scriptEngine.ts';
-import type { Dispatch, DispatchParts } from '../dispatch.ts';
+import type { Dispatch, DispatchDependencies } from '../dispatch.ts';
 import { functionCommands } from './functionCommands.ts';
 import { FunctionLibraries } from './functionLibraries.ts';
 import { ScriptCalls } from './scriptCalls.ts';
@@ -17,7 +17,12 @@ export class Scripting {
   private made: ScriptEngine | null = null;
 
   /** `create` is null in a build without scripting. */
-  constructor(parts: DispatchParts, dispatch: Dispatch, isClustered: boolean, create: CreateScriptEngine | null) {
+  constructor(
+    parts: DispatchDependencies,
+    dispatch: Dispatch,
+    isClustered: boolean,
+    create: CreateScriptEngine | null,
+  ) {
     this.create = create;
     this.calls = new ScriptCalls({ ...parts, dispatch, isClustered });
     const engine = (): ScriptEngine | null => this.engine();

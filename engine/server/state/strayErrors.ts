@@ -12,7 +12,7 @@ import { STRAY_ERROR_ENDS } from '../../protocol/wireNames.ts';
 import type { Config } from '../config/config.ts';
 import type { ServerState } from './serverState.ts';
 
-export interface StrayErrorParts {
+export interface StrayErrorDependencies {
   readonly host: Host;
   readonly config: Config;
   readonly state: ServerState;
@@ -36,7 +36,7 @@ export const namedInLog = ({ lastCommand }: Client): string => (lastCommand === 
 
 /** Logs and counts an error caused by `asker` (the primary, a replica or the AOF), and aborts if so configured. */
 export const reportStrayError = (
-  { host, config, state, persistence }: StrayErrorParts,
+  { host, config, state, persistence }: StrayErrorDependencies,
   asker: keyof typeof STRAY_ERROR_ENDS,
   client: Client,
   reply: ErrorReply,

@@ -24,7 +24,7 @@ export interface RealAppReport {
   readonly linesLeftOut: number;
 }
 
-export interface RealAppParts extends ProcessPlace {
+export interface RealAppDependencies extends ProcessPlace {
   /** The run's directory, under which the application works. Files written there are deleted with the run. */
   readonly directory: string;
   readonly env: Readonly<Record<string, string>>;
@@ -95,10 +95,10 @@ const esProgramIn = (directory: string, file: string, bundle: string): string =>
 
 export class RealApp extends LivingProcess {
   private readonly spec: AppSpec;
-  private readonly parts: RealAppParts;
+  private readonly parts: RealAppDependencies;
   private readonly output = new AppOutput();
 
-  constructor(name: string, spec: AppSpec, parts: RealAppParts) {
+  constructor(name: string, spec: AppSpec, parts: RealAppDependencies) {
     super({ name, restart: spec.restart, isContainer: true, keepsData: false }, parts);
     this.spec = spec;
     this.parts = parts;

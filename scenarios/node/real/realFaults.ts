@@ -37,7 +37,7 @@ export interface NotDone {
 export type InjectionResult = RealInjection | NotDone | 'nobody';
 
 /** The processes, machines and network that faults act on. */
-export interface FaultParts {
+export interface RealFaultDependencies {
   processes(target: string): readonly RealProcess[] | null;
   /** Resolves a target to processes, including applications as well as servers. */
   everyProcess(target: string): readonly LivingProcess[] | null;
@@ -59,7 +59,7 @@ export interface FaultParts {
   readonly clusterPassword: string | undefined;
 }
 
-type Strike = (parts: FaultParts, entry: PlanEntry, report: Report) => InjectionResult;
+type Strike = (parts: RealFaultDependencies, entry: PlanEntry, report: Report) => InjectionResult;
 
 /** Returns a handler that skips a fault that cannot be injected in a real run, with the given reason. */
 const unable =
@@ -108,7 +108,7 @@ const together = (strikes: readonly RealInjection[]): InjectionResult => {
   };
 };
 
-const namesOf = (parts: FaultParts, words: readonly string[]): readonly string[] | NotDone => {
+const namesOf = (parts: RealFaultDependencies, words: readonly string[]): readonly string[] | NotDone => {
   const names: string[] = [];
   for (const word of words) {
     const found = parts.machineNames(word);
@@ -125,7 +125,7 @@ const isNotDone = (value: object): value is NotDone => 'notDone' in value;
  * with `THE_OTHERS` gets all remaining machines.
  */
 const groupsOf = (
-  parts: FaultParts,
+  parts: RealFaultDependencies,
   words: readonly (readonly string[])[],
 ): readonly (readonly string[])[] | NotDone => {
   const taken = new Set<string>();
@@ -160,7 +160,7 @@ interface Sides {
   readonly to: readonly string[];
 }
 
-const sidesOf = (parts: FaultParts, entry: PlanEntry): Sides | NotDone | 'nobody' => {
+const sidesOf = (parts: RealFaultDependencies, entry: PlanEntry): Sides | NotDone | 'nobody' => {
   const from = namesOf(parts, [entry.target ?? String(entry.with?.['from'] ?? '')]);
   const to = entry.with?.['to'] === undefined ? parts.everyone : namesOf(parts, [String(entry.with['to'])]);
   if (isNotDone(from)) return from;
@@ -207,7 +207,7 @@ const wrongName: Strike = (parts, entry) => {
 };
 
 const operated =
-  (wordsOf: (parts: FaultParts, entry: PlanEntry) => readonly string[] | NotDone | 'nobody'): Strike =>
+  (wordsOf: (parts: RealFaultDependencies, entry: PlanEntry) => readonly string[] | NotDone | 'nobody'): Strike =>
   (parts, entry, report) => {
     const found = parts.processes(entry.target ?? '');
     if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
@@ -219,7 +219,7 @@ const operated =
     return { resolved: process.name, outcome: `${words.join(' ')}: no reply yet` };
   };
 
-const followWords = (parts: FaultParts, entry: PlanEntry): readonly string[] | NotDone | 'nobody' => {
+const followWords = (parts: RealFaultDependencies, entry: PlanEntry): readonly string[] | NotDone | 'nobody' => {
   const target = String(entry.with?.['primary'] ?? '');
   const found = parts.processes(target);
   if (found === null) return UNKNOWN_ROLE(target);
@@ -388,7 +388,7 @@ const FAULTS: Readonly<Record<KindName, Strike>> = {
 };
 
 /** Executes a plan step immediately. */
-export const inject = (parts: FaultParts, entry: PlanEntry, report: Report): InjectionResult => {
+export const inject = (parts: RealFaultDependencies, entry: PlanEntry, report: Report): InjectionResult => {
   const kind = findKind(entry.do);
   return (kind === undefined ? simulatedOnly : FAULTS[kind.name])(parts, entry, report);
 };

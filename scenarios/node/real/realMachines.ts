@@ -13,7 +13,7 @@ import type { RealMachine, WorldNetwork } from './net/worldNetwork.ts';
 import type { LivingProcess } from './livingProcess.ts';
 import { ScriptState } from '../../../sim/startup/scriptState.ts';
 
-export interface MachineParts {
+export interface RealMachineDependencies {
   readonly rules: LinkRules;
   readonly network: WorldNetwork;
   readonly disk: RealDisk;
@@ -28,11 +28,11 @@ export class RealMachineState {
   readonly disk: RealDisk;
   readonly processes: LivingProcess[] = [];
   readonly scripts: ScriptState = new ScriptState();
-  private readonly parts: MachineParts;
+  private readonly parts: RealMachineDependencies;
   private isOn = true;
   private work: Promise<void> = Promise.resolve();
 
-  constructor(real: RealMachine, parts: MachineParts) {
+  constructor(real: RealMachine, parts: RealMachineDependencies) {
     this.real = real;
     this.parts = parts;
     this.disk = parts.disk;

@@ -153,7 +153,7 @@ export class RealPlan {
 
   private strike(step: Step): void {
     step.atMs = this.world.now() / MICROS_PER_MS;
-    const result = inject(this.world.faultParts(), step.entry, (outcome, isRefused = false) => {
+    const result = inject(this.world.faultDependencies(), step.entry, (outcome, isRefused = false) => {
       step.outcome = renderMessage(outcome);
       step.isRefused = isRefused;
     });

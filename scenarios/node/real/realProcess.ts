@@ -25,7 +25,7 @@ import type { ScriptState } from '../../../sim/startup/scriptState.ts';
 import { type ScriptPlatform, ScriptedStart } from '../../../sim/startup/scriptedStart.ts';
 import { isLoopback } from '../../../sim/topology/addresses.ts';
 
-export interface RealProcessParts extends ProcessPlace {
+export interface RealProcessDependencies extends ProcessPlace {
   /** The directory of the machine's disk. */
   readonly directory: string;
   readonly programs: Programs;
@@ -51,9 +51,9 @@ export class RealProcess extends LivingProcess {
   readonly lastLines: string[] = [];
   /** Warnings about actions of the start script that are not modelled. */
   readonly omissions: Set<string> = new Set();
-  private readonly parts: RealProcessParts;
+  private readonly parts: RealProcessDependencies;
 
-  constructor(spec: ProcessSpec, parts: RealProcessParts) {
+  constructor(spec: ProcessSpec, parts: RealProcessDependencies) {
     super({ ...spec, isContainer: spec.isContainer ?? false, keepsData: spec.persistentData }, parts);
     this.spec = spec;
     this.parts = parts;

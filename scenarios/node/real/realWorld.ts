@@ -29,7 +29,7 @@ import type { AppSpec } from '../app/appSpec.ts';
 import { instanceNames } from '../app/appSpec.ts';
 import { RealApp, envOf } from './realApp.ts';
 import { RealDisk } from './realDisk.ts';
-import type { FaultParts } from './realFaults.ts';
+import type { RealFaultDependencies } from './realFaults.ts';
 import { RealHost } from './realHost.ts';
 import { RealMachineState } from './realMachines.ts';
 import { RealProcess } from './realProcess.ts';
@@ -212,7 +212,7 @@ export class RealWorld {
   }
 
   /** Returns the objects that faults act on, based on the last known node states. `look` refreshes those states. */
-  faultParts(): FaultParts {
+  faultDependencies(): RealFaultDependencies {
     const known = this.roster();
     return {
       processes: (target) => {

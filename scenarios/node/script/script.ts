@@ -31,7 +31,7 @@ const DURATION = fitting('a number of milliseconds', (value) => Number.isFinite(
 /** Returns a label for a plan step, which may not have been validated yet. */
 const stepText = (step: Step | undefined): string => [step?.do, step?.target].join(' ').trim();
 
-export interface ScriptParts {
+export interface ScriptDependencies {
   readonly loop: EventLoop;
   readonly tasks: Tasks;
   readonly chaos: Chaos;
@@ -44,12 +44,12 @@ export interface ScriptParts {
 
 export class Script extends Faults implements Simulation {
   readonly seed: number;
-  readonly #parts: ScriptParts;
+  readonly #parts: ScriptDependencies;
   readonly #run: InteractiveRun;
   readonly #waits: Waits;
   readonly #calls = new NodeCalls();
 
-  constructor(parts: ScriptParts) {
+  constructor(parts: ScriptDependencies) {
     super((step) => this.inject(step));
     this.#parts = parts;
     this.#run = parts.loop.run;

@@ -12,7 +12,7 @@ import type { SimProcess } from '../../../sim/machine/simProcess.ts';
 import { Resolver } from '../../../sim/net/names.ts';
 import { Destinations } from '../app/destinations.ts';
 import { cryptoOf } from '../app/js/appCrypto.ts';
-import type { SocketWorld } from '../app/js/appSocket.ts';
+import type { SocketDependencies } from '../app/js/appSocket.ts';
 import { AppTimers } from '../app/js/appTimers.ts';
 import { notHere } from '../app/js/notHere.ts';
 import type { RuntimeHost, RuntimeRealm } from '../app/js/runtime.ts';
@@ -29,7 +29,7 @@ interface ScriptTimer extends Timer {
   cancel(): void;
 }
 
-export class ScriptProcess implements SocketWorld {
+export class ScriptProcess implements SocketDependencies {
   readonly loop: EventLoop;
   readonly simulated: SimProcess;
   readonly host: RuntimeHost;
@@ -67,9 +67,9 @@ export class ScriptProcess implements SocketWorld {
 
   readonly streams = (): typeof stream => stream;
 
-  readonly abort: SocketWorld['abort'] = (problem) => void this.loop.fail(new ScenarioError(problem));
+  readonly abort: SocketDependencies['abort'] = (problem) => void this.loop.fail(new ScenarioError(problem));
 
-  readonly refuse: SocketWorld['refuse'] = (call, what, wayOut) => {
+  readonly refuse: SocketDependencies['refuse'] = (call, what, wayOut) => {
     throw this.loop.fail(notHere(call, what, wayOut));
   };
 

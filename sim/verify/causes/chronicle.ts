@@ -10,7 +10,7 @@ import type { SimProcess } from '../../machine/simProcess.ts';
 import { CauseIndex, type CauseRecord, type CauseRecords, decisionOf, shortName, faultRecord } from './causeRecord.ts';
 import { ClusterCauses, type ClusterCausesWorld } from './clusterCauses.ts';
 
-export interface ChronicleWorld extends ClusterCausesWorld {
+export interface DecisionLogDependencies extends ClusterCausesWorld {
   /** Returns the process at `host:port`, or null if there is none. */
   find(place: Bytes): SimProcess | null;
   /** Returns the `host:port` of the primary that a data node replicates from. */
@@ -20,7 +20,7 @@ export interface ChronicleWorld extends ClusterCausesWorld {
 const NOTHING: readonly CauseId[] = [];
 
 export class Chronicle implements CauseRecords {
-  private readonly world: ChronicleWorld;
+  private readonly world: DecisionLogDependencies;
   private readonly index: CauseIndex = new CauseIndex();
   private readonly cluster: ClusterCauses;
   /** The record in which each sentinel marked a primary SDOWN, keyed by primary name and then by sentinel. */
@@ -28,7 +28,7 @@ export class Chronicle implements CauseRecords {
   /** The primary's address as each sentinel sees it, keyed by sentinel and then by primary name. */
   private readonly primaries: Map<SimProcess, Map<Bytes, Bytes>> = new Map();
 
-  constructor(world: ChronicleWorld) {
+  constructor(world: DecisionLogDependencies) {
     this.world = world;
     this.cluster = new ClusterCauses(world);
   }

@@ -24,7 +24,7 @@ const GRACE_MS = 100;
 /** The write commands without keys. They belong to no slot, so a node accepts them in any cluster state. */
 const WITHOUT_SLOT: readonly string[] = ['function', 'flushall', 'flushdb'];
 
-export interface MinorityParts {
+export interface MinorityDependencies {
   readonly views: readonly ClusterView[];
   readonly hindrances: Pick<Hindrances, 'changes'>;
   nodeTimeoutMs(view: NodeView): number;
@@ -42,7 +42,7 @@ export class MinorityStopsWrites implements Check {
   readonly name = 'minority-stops-writes';
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['write', 'history'];
-  private readonly parts: MinorityParts;
+  private readonly parts: MinorityDependencies;
   /** When each primary lost contact with the majority. */
   private readonly cutOffSince: Map<NodeView, number> = new Map();
   /** The primaries in a minority that could still receive packets from a node that they could not reach. */
@@ -54,7 +54,7 @@ export class MinorityStopsWrites implements Check {
   private readonly worst = { afterMs: 0, limitMs: 0 };
   private readonly violations: Violations = new Violations();
 
-  constructor(parts: MinorityParts) {
+  constructor(parts: MinorityDependencies) {
     this.parts = parts;
   }
 

@@ -18,7 +18,7 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
  */
 export const RIGHT_MS_MAX = 60_000;
 
-export interface PrimaryParts {
+export interface WritablePrimaryDependencies {
   readonly nodes: NamedNodes;
   readonly find: FindNode;
   /** The data nodes, sorted by name. */
@@ -40,7 +40,7 @@ export class OneWritablePrimary implements Check {
   /** For each monitored name, the time since which its nodes' roles have been correct, or null while they are wrong. */
   private readonly rightSince: Map<Bytes, number | null> = new Map();
 
-  constructor({ nodes, find, views, sentinels, now }: PrimaryParts) {
+  constructor({ nodes, find, views, sentinels, now }: WritablePrimaryDependencies) {
     this.nodes = nodes;
     this.find = find;
     this.views = views;

@@ -15,7 +15,7 @@ import { observe } from '../evidence/observations.ts';
 
 const ROUNDING_MS = 1000;
 
-export interface FreshnessParts {
+export interface FreshnessDependencies {
   /** The maximum data age of each node, in simulated ms. Nodes with a validity factor of 0 have no entry. */
   readonly limitMs: ReadonlyMap<NodeView, number>;
   /** The simulated time, in microseconds. */
@@ -26,13 +26,13 @@ export class OnlyFreshElected implements Check {
   readonly name = 'only-fresh-replicas-elected';
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['cluster', 'sync', 'history'];
-  private readonly parts: FreshnessParts;
+  private readonly parts: FreshnessDependencies;
   /** When each node's replication link went down, or when it started unconnected. Connected nodes have no entry. */
   private readonly downSince: Map<NodeView, number> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
-  constructor(parts: FreshnessParts) {
+  constructor(parts: FreshnessDependencies) {
     this.parts = parts;
   }
 

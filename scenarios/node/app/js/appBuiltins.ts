@@ -21,7 +21,7 @@ import { cryptoOf, zlibOf } from './appCrypto.ts';
 import { filesOf } from './disk/appFiles.ts';
 import type { AppDisk } from './disk/appDisk.ts';
 import { dnsOf, netOf, recordsOf, withOneResult } from './appNet.ts';
-import type { SocketWorld } from './appSocket.ts';
+import type { SocketDependencies } from './appSocket.ts';
 import type { AppHost } from '../../../../sim/app/appHost.ts';
 import type { Realm } from './realm.ts';
 import { standInFor } from './notHere.ts';
@@ -52,7 +52,7 @@ const ABSENT: Readonly<Record<string, string>> = {
   worker_threads: 'worker threads',
 };
 
-export interface BuiltinParts extends SocketWorld {
+export interface BuiltinDependencies extends SocketDependencies {
   readonly host: AppHost;
   readonly realm: Realm;
   /** Loads one of the `inside/*.cjs` modules, which run in the application's context. */
@@ -83,7 +83,7 @@ const eventsOf = ({ once, on }: Promising): unknown => {
 };
 
 /** Builds the `http` or `https` module. `createServer` works, but outgoing requests need a mock. */
-const httpOf = ({ inside, refuse }: BuiltinParts, name: string): unknown => {
+const httpOf = ({ inside, refuse }: BuiltinDependencies, name: string): unknown => {
   const { http: own } = inside('http') as InsideHttp;
   const ask = (call: string) => (): never => refuse(`${name}.${call}`, 'HTTP requests', standInFor(name));
   return {
@@ -118,7 +118,7 @@ const osOf = (hostname: string): Readonly<Record<string, unknown>> => ({
 });
 
 /** Returns the built-in modules that are created at process start, by name. */
-const knownOf = (parts: BuiltinParts, promising: Promising): Readonly<Record<string, unknown>> => {
+const knownOf = (parts: BuiltinDependencies, promising: Promising): Readonly<Record<string, unknown>> => {
   const { realm, timerFunctions, performance, name: hostname, requireFor } = parts;
   const dns = dnsOf(parts);
   const records = recordsOf(parts);
@@ -159,7 +159,7 @@ const knownOf = (parts: BuiltinParts, promising: Promising): Readonly<Record<str
 };
 
 /** Returns the loader of built-in modules. Some modules are created lazily, on first use. */
-export const builtinsOf = (parts: BuiltinParts): ((name: string) => unknown) => {
+export const builtinsOf = (parts: BuiltinDependencies): ((name: string) => unknown) => {
   const { realm, timerFunctions, inside, refuse } = parts;
   const promising = inside('promises') as Promising;
   for (const name of ['setTimeout', 'setImmediate'] as const)
@@ -187,7 +187,7 @@ export const builtinsOf = (parts: BuiltinParts): ((name: string) => unknown) => 
 /**
  * Returns a stub for an unsupported module. Only calls throw, since libraries often load modules that they never use.
  */
-const absent = (module: string, refuse: SocketWorld['refuse']): unknown =>
+const absent = (module: string, refuse: SocketDependencies['refuse']): unknown =>
   new Proxy(
     {},
     {

@@ -6,7 +6,7 @@ import { Console } from 'node:console';
 import { format } from 'node:util';
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 
-export interface ConsoleParts {
+export interface ConsoleDependencies {
   /** The simulated process's standard output. */
   readonly stdout: NodeJS.WritableStream;
   readonly stderr: NodeJS.WritableStream;
@@ -15,7 +15,7 @@ export interface ConsoleParts {
   stack(): string;
 }
 
-export const consoleOf = ({ stdout, stderr, nowMs, stack }: ConsoleParts): object => {
+export const consoleOf = ({ stdout, stderr, nowMs, stack }: ConsoleDependencies): object => {
   const own = new Console({ stdout, stderr });
   const begun = new Map<string, number>();
   const log = (label: string, values: readonly unknown[]): void => {

@@ -7,7 +7,7 @@ import zlib from 'node:zlib';
 import { type Call, answer } from './answer.ts';
 import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
 
-interface Parts {
+interface CryptoDependencies {
   readonly host: RuntimeHost;
   readonly realm: RuntimeRealm;
 }
@@ -21,7 +21,7 @@ export const randomFraction = (host: RuntimeHost): number => {
 };
 
 /** Builds the `crypto` module. Random values come from the simulation; hashes and ciphers are Node's own. */
-export const cryptoOf = ({ host, realm }: Parts): Readonly<Record<string, unknown>> => {
+export const cryptoOf = ({ host, realm }: CryptoDependencies): Readonly<Record<string, unknown>> => {
   const fill = (target: ArrayBufferView): ArrayBufferView => {
     new Uint8Array(target.buffer, target.byteOffset, target.byteLength).set(randomBytes(host, target.byteLength));
     return target;

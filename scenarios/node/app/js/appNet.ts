@@ -4,7 +4,7 @@ import type { Bytes } from '../../../../engine/index.ts';
 import { utf8 } from '../../../../engine/index.ts';
 import { said } from '../../../../engine/core/said.ts';
 import type { Call } from './answer.ts';
-import { AppSocket, type SocketWorld } from './appSocket.ts';
+import { AppSocket, type SocketDependencies } from './appSocket.ts';
 import { standInFor } from './notHere.ts';
 
 interface Net {
@@ -12,7 +12,7 @@ interface Net {
   readonly tls: Readonly<Record<string, unknown>>;
 }
 
-export const netOf = (world: SocketWorld): Net => {
+export const netOf = (world: SocketDependencies): Net => {
   class Socket extends AppSocket {
     constructor() {
       super(world);
@@ -63,7 +63,7 @@ const secured =
  * Builds the `dns.resolve*` functions, which clients use to find hosted services such as `mongodb+srv:`. They abort the
  * run, because a client would catch an ordinary error.
  */
-export const recordsOf = ({ realm, abort }: SocketWorld): Readonly<Record<string, unknown>> =>
+export const recordsOf = ({ realm, abort }: SocketDependencies): Readonly<Record<string, unknown>> =>
   Object.fromEntries(
     ['resolve', 'resolveSrv', 'resolveTxt'].map((call) => [
       call,
@@ -84,7 +84,7 @@ export const withOneResult =
       (given.at(-1) as Call)(error, family === undefined ? address : { address, family }),
     );
 
-export const dnsOf = ({ host, realm }: SocketWorld): { readonly lookup: Call } => ({
+export const dnsOf = ({ host, realm }: SocketDependencies): { readonly lookup: Call } => ({
   lookup: (name, ...rest) => {
     const done = rest.at(-1) as Call;
     const [options] = rest;

@@ -20,7 +20,7 @@ import type { CompiledModules } from './modules/compiledModules.ts';
 import { LoadProblems } from './modules/loadProblems.ts';
 import type { AppSpec } from '../appSpec.ts';
 import { CLASSES, fetchClasses } from './appClasses.ts';
-import { type ConsoleParts, consoleOf } from './appConsole.ts';
+import { type ConsoleDependencies, consoleOf } from './appConsole.ts';
 import { AppTimers, hrtimeOf } from './appTimers.ts';
 import { shownPath } from '../../io/files.ts';
 import { isOurs, ownFrames } from './ownErrors.ts';
@@ -31,7 +31,7 @@ import type { Sources } from './sources.ts';
 import { NO_STAND_INS, type StandIns, standInsOf } from './standIns.ts';
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
 
-export interface AppLife {
+export interface AppProcessDependencies {
   readonly spec: AppSpec;
   readonly name: string;
   readonly compiled: CompiledModules;
@@ -64,7 +64,7 @@ class Exited extends Error {}
 
 export class AppProcess {
   private readonly host: AppHost;
-  private readonly life: AppLife;
+  private readonly life: AppProcessDependencies;
   private readonly realm: Realm;
   private readonly problems: LoadProblems;
   private readonly process: EventEmitter = new EventEmitter();
@@ -74,7 +74,7 @@ export class AppProcess {
   /** Returns whether timers, connections or servers still keep the process alive. */
   private isWaiting: () => boolean = () => true;
 
-  constructor(host: AppHost, life: AppLife) {
+  constructor(host: AppHost, life: AppProcessDependencies) {
     this.host = host;
     this.life = life;
     this.realm = new Realm((...failure) => this.uncaught(...failure));
@@ -278,7 +278,7 @@ export class AppProcess {
   private console(): object {
     const { host, process } = this;
     return consoleOf({
-      ...(process as unknown as Pick<ConsoleParts, 'stdout' | 'stderr'>),
+      ...(process as unknown as Pick<ConsoleDependencies, 'stdout' | 'stderr'>),
       nowMs: () => host.monotonicMicros() / MICROS_PER_MS,
       stack: () => this.frames().join('\n'),
     });

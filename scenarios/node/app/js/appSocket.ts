@@ -25,7 +25,7 @@ const CODES: Readonly<Record<NetError, string>> = {
 };
 
 /** The services of a simulated process that all its sockets share. */
-export interface SocketWorld {
+export interface SocketDependencies {
   readonly host: RuntimeHost;
   readonly realm: RuntimeRealm;
   readonly timers: AppTimers;
@@ -67,7 +67,7 @@ export class AppSocket extends EventEmitter {
   localPort: number | undefined;
   bytesRead = 0;
   bytesWritten = 0;
-  private readonly world: SocketWorld;
+  private readonly world: SocketDependencies;
   private connection: Connection | null = null;
   private attempt: { cancel(): void } | null = null;
   /** The data written before the connection was established. */
@@ -80,7 +80,7 @@ export class AppSocket extends EventEmitter {
   private idle: AppTimer | null = null;
   private readonly handle: Handle;
 
-  constructor(world: SocketWorld) {
+  constructor(world: SocketDependencies) {
     super();
     this.world = world;
     this.handle = new Handle(world.realm);

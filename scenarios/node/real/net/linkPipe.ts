@@ -17,7 +17,7 @@ export type Piece =
   | { readonly kind: 'end' }
   | { readonly kind: 'reset' };
 
-export interface LinkPipeParts {
+export interface LinkPipeDependencies {
   /** Returns the link's current faults, or null if the machine at either end has no power. */
   link(piece: Piece): LinkState | null;
   deliver(piece: Piece): void;
@@ -34,7 +34,7 @@ const AGAIN_MS_MAX = 120_000;
 export const HELD_BYTES_MAX: number = 256 * 1024;
 
 export class LinkPipe {
-  private readonly parts: LinkPipeParts;
+  private readonly parts: LinkPipeDependencies;
   /** The chunks awaiting retransmission: those sent during a partition, and those queued behind them. */
   private waiting: Piece[] = [];
   /** The chunks in flight, each with its arrival time. */
@@ -46,7 +46,7 @@ export class LinkPipe {
   private arrival: NodeJS.Timeout | null = null;
   private lastDue = 0;
 
-  constructor(parts: LinkPipeParts) {
+  constructor(parts: LinkPipeDependencies) {
     this.parts = parts;
   }
 

@@ -18,7 +18,7 @@ export interface LinkEnd {
   readonly isObserver: boolean;
 }
 
-export interface ConnectionParts {
+export interface ProxiedConnectionDependencies {
   readonly rules: LinkRules;
   readonly from: LinkEnd;
   readonly to: LinkEnd;
@@ -33,14 +33,14 @@ const WHOLE: LinkState = Object.freeze({ isCut: false, delayMs: 0, lossPercent: 
 export class ProxiedConnection {
   readonly from: LinkEnd;
   readonly to: LinkEnd;
-  private readonly parts: ConnectionParts;
+  private readonly parts: ProxiedConnectionDependencies;
   private readonly forth: LinkPipe;
   private readonly back: LinkPipe;
   private called: Socket | null = null;
   private isCallerLost = false;
   private isCalledLost = false;
 
-  constructor(parts: ConnectionParts) {
+  constructor(parts: ProxiedConnectionDependencies) {
     this.parts = parts;
     this.from = parts.from;
     this.to = parts.to;

@@ -5,7 +5,7 @@ import { ClusterView } from '../../../../sim/verify/views/clusterView.ts';
 import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { SlotClaims } from '../../../../sim/verify/views/slotClaims.ts';
 import { checkTarget, resolveMachines, resolveProcess, resolveProcesses } from '../../../../sim/fault/target.ts';
-import type { WorldParts } from '../../../../sim/fault/worldParts.ts';
+import type { FaultDependencies } from '../../../../sim/fault/worldParts.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 
 const HALF = SLOTS / 2;
@@ -16,7 +16,7 @@ const idOf = (name: string): Bytes => bytes(name.charAt(1).repeat(40));
 class Clustered {
   readonly claims = new SlotClaims();
   readonly views: readonly ClusterView[];
-  readonly parts: WorldParts;
+  readonly parts: FaultDependencies;
 
   constructor(names: readonly string[]) {
     this.views = names.map((name, index) => {
@@ -44,7 +44,7 @@ class Clustered {
         owner: (slot: number) => this.claims.owner(slot),
         owners: () => this.claims.owners(),
       },
-    } as unknown as WorldParts;
+    } as unknown as FaultDependencies;
   }
 
   find(name: string): ClusterView {

@@ -4,7 +4,7 @@ import { ScenarioError } from '../../../../engine/index.ts';
 import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { SentinelView } from '../../../../sim/verify/views/sentinelView.ts';
 import { checkTarget, resolveMachines, resolveProcesses } from '../../../../sim/fault/target.ts';
-import type { WorldParts } from '../../../../sim/fault/worldParts.ts';
+import type { FaultDependencies } from '../../../../sim/fault/worldParts.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import { END_MS, FAULT_MS, completed, runFault } from './faultWorld.ts';
 
@@ -16,7 +16,7 @@ interface Spec {
   readonly state?: SimProcess['state'];
 }
 
-const world = (specs: readonly Spec[], leader: string | null = null): WorldParts => {
+const world = (specs: readonly Spec[], leader: string | null = null): FaultDependencies => {
   const machines = new Map<string, { name: string; zone: string; processes: unknown[] }>();
   const processes = new Map<string, SimProcess>();
   for (const { name, machine: place, zone, state = 'running' } of specs) {
@@ -38,7 +38,7 @@ const world = (specs: readonly Spec[], leader: string | null = null): WorldParts
     machines,
     processes,
     cluster: { nodes: [] },
-  } as unknown as WorldParts;
+  } as unknown as FaultDependencies;
 };
 
 /** Three data nodes that each share a machine with a sentinel, a separate sentinel, and clients in two zones. */
@@ -53,9 +53,9 @@ const specs: readonly Spec[] = [
   { name: 'C1', kind: 'client', machine: 'C1', zone: 'east' },
   { name: 'P1', kind: 'client', machine: 'P1', zone: 'west' },
 ];
-const machines = (target: string, parts: WorldParts = world(specs)): readonly string[] =>
+const machines = (target: string, parts: FaultDependencies = world(specs)): readonly string[] =>
   resolveMachines(parts, target).map(({ name }) => name);
-const processes = (target: string, parts: WorldParts = world(specs)): readonly string[] =>
+const processes = (target: string, parts: FaultDependencies = world(specs)): readonly string[] =>
   resolveProcesses(parts, target).map(({ name }) => name);
 
 describe('groups of machines', () => {

@@ -4,7 +4,7 @@ import { ScenarioError, bytes } from '../../../../engine/index.ts';
 import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { SentinelView } from '../../../../sim/verify/views/sentinelView.ts';
 import { resolveMachine, resolveMachines, resolveProcess, resolveProcesses } from '../../../../sim/fault/target.ts';
-import type { WorldParts } from '../../../../sim/fault/worldParts.ts';
+import type { FaultDependencies } from '../../../../sim/fault/worldParts.ts';
 import type { Machine } from '../../../../sim/machine/machine.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 
@@ -15,7 +15,7 @@ interface Spec {
   readonly state?: SimProcess['state'];
 }
 
-const parts = (specs: readonly Spec[], beliefs: Readonly<Record<string, string>> = {}): WorldParts => {
+const parts = (specs: readonly Spec[], beliefs: Readonly<Record<string, string>> = {}): FaultDependencies => {
   const views = specs.map(({ name, role, offset = 0, state = 'running' }, index) => {
     const process = {
       name,
@@ -37,7 +37,7 @@ const parts = (specs: readonly Spec[], beliefs: Readonly<Record<string, string>>
     beliefs: new Map(Object.entries(beliefs)),
     processes: new Map(views.map((view) => [view.name, view.process])),
     machines: new Map(views.map((view) => [view.process.machine.name, view.process.machine as Machine])),
-  } as unknown as WorldParts;
+  } as unknown as FaultDependencies;
 };
 
 const nodes: readonly Spec[] = [
@@ -113,7 +113,7 @@ describe('sentinels as targets', () => {
   /**
    * Returns a world with sentinels s1, s2, … in the given states, each on its own machine. `leader` names the leader.
    */
-  const watched = (states: readonly SimProcess['state'][], leader: string | null = null): WorldParts => {
+  const watched = (states: readonly SimProcess['state'][], leader: string | null = null): FaultDependencies => {
     const sentinels = states.map((state, index) => {
       const name = `s${index + 1}`;
       const machine = { name: `${name}-machine`, processes: [{ name }] };
@@ -131,7 +131,7 @@ describe('sentinels as targets', () => {
       ]),
     };
   };
-  const names = (world: WorldParts, target: string): readonly string[] =>
+  const names = (world: FaultDependencies, target: string): readonly string[] =>
     resolveProcesses(world, target).map(({ name }) => name);
   const all = (count: number): SimProcess['state'][] => Array.from({ length: count }, () => 'running');
 

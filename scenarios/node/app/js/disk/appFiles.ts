@@ -1,12 +1,12 @@
 /** `fs` of an application: the functions of `FileCalls` in their synchronous, callback, promise and stream forms. */
 import fs from 'node:fs';
 import type { Call } from '../answer.ts';
-import type { BuiltinParts } from '../appBuiltins.ts';
+import type { BuiltinDependencies } from '../appBuiltins.ts';
 import { standInFor } from '../notHere.ts';
 import type { AppDisk } from './appDisk.ts';
 import { FILE_CALLS, FileCalls, IGNORED_CALLS } from './fileCalls.ts';
 
-export interface FileParts extends Pick<BuiltinParts, 'host' | 'realm' | 'refuse' | 'inside'> {
+export interface FileDependencies extends Pick<BuiltinDependencies, 'host' | 'realm' | 'refuse' | 'inside'> {
   readonly disk: AppDisk;
   readonly say: (text: string) => void;
 }
@@ -30,7 +30,7 @@ const OF_HANDLES: readonly string[] = [
   ...['fchmod', 'fchown', 'fdatasync', 'fstat', 'fsync', 'ftruncate', 'futimes'],
 ];
 
-export const filesOf = (parts: FileParts): Functions => {
+export const filesOf = (parts: FileDependencies): Functions => {
   const { host, realm, refuse, inside, disk, say } = parts;
   const files = new FileCalls(disk, () => host.wallMs(), say);
   const calls = new Map<string, Sync>([
@@ -75,7 +75,7 @@ export const filesOf = (parts: FileParts): Functions => {
   return refusing('fs', known, refuse);
 };
 
-const promisesOf = ({ realm }: FileParts, callbacks: Functions, WriteStream: Constructor): Functions => {
+const promisesOf = ({ realm }: FileDependencies, callbacks: Functions, WriteStream: Constructor): Functions => {
   const Own = realm.global['Promise'] as PromiseConstructor;
   const promised =
     (name: string) =>
@@ -99,7 +99,7 @@ const promisesOf = ({ realm }: FileParts, callbacks: Functions, WriteStream: Con
 };
 
 /** Wraps a module so that unsupported functions throw only when called, since packages probe for them. */
-const refusing = (module: string, known: Functions, refuse: BuiltinParts['refuse']): Functions =>
+const refusing = (module: string, known: Functions, refuse: BuiltinDependencies['refuse']): Functions =>
   new Proxy(known, {
     get: (_, name) =>
       typeof name === 'symbol' || ['__esModule', 'default', 'then'].includes(name) || Object.hasOwn(known, name)

@@ -57,7 +57,7 @@ const namespaceOf = (module: Importable, extra: PropertyDescriptorMap = {}): obj
 };
 
 /** The services that an ES module needs from its simulated process. */
-export interface EsParts {
+export interface EsModuleDependencies {
   readonly realm: Realm;
   /** The function behind `import(…)`, with `import.meta` as its property. */
   readonly importer: object;
@@ -72,7 +72,7 @@ type Wrapped = (scope: object, importer: object) => (global: object) => () => Bo
 
 export class EsModule implements Importable {
   private readonly text: Omit<EsText, 'code'>;
-  private readonly parts: EsParts;
+  private readonly parts: EsModuleDependencies;
   private readonly body: Body;
   private readonly scope: object = Object.create(null) as object;
   private readonly dependencies: Map<string, Importable> = new Map();
@@ -83,7 +83,7 @@ export class EsModule implements Importable {
   private made: object | null = null;
   private required: object | null = null;
 
-  constructor(script: Compiled['script'], text: Omit<EsText, 'code'>, parts: EsParts) {
+  constructor(script: Compiled['script'], text: Omit<EsText, 'code'>, parts: EsModuleDependencies) {
     this.text = text;
     this.parts = parts;
     const link = (locals: readonly (readonly [string, Getter])[]): void => {

@@ -12,7 +12,7 @@ import { orderDifferences, partsOf } from '../../../../../scenarios/cli/compare/
 import { type EndOfRun, judgeReal, needsOf } from '../../../../../scenarios/node/real/realChecks.ts';
 import { KUBERNETES_DELAYS } from '../../../../../sim/topology/platform.ts';
 import { claimOf, slotOwners } from '../../../../../scenarios/node/real/clusterRoles.ts';
-import { type FaultParts, inject } from '../../../../../scenarios/node/real/realFaults.ts';
+import { type RealFaultDependencies, inject } from '../../../../../scenarios/node/real/realFaults.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { findScenario, resolve } from '../../../../../scenarios/index.ts';
 import { observedLedger } from '../../../../../sim/verify/ledger/observedLedger.ts';
@@ -210,7 +210,7 @@ describe('target resolution in real runs', () => {
         cuts.push(`${from.join(' ')} > ${to.join(' ')}`);
         return () => undefined;
       },
-    } as unknown as FaultParts;
+    } as unknown as RealFaultDependencies;
     const cut = (groups: readonly (readonly string[])[], oneWay: boolean): unknown =>
       inject(parts, { when: { atMs: 0 }, do: 'partition', with: { groups, oneWay } }, () => undefined);
     expect(cut([['zone east', 'C1'], ['m-a', 'zone west'], ['the others']], false)).toMatchObject({

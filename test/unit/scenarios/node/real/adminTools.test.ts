@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { renderMessage } from '../../../../../sim/text/phrase.ts';
 import type { AdminTask } from '../../../../../sim/client/cluster/clusterAdmin.ts';
 import { NameBook } from '../../../../../scenarios/node/real/net/nameBook.ts';
-import { type FaultParts, inject } from '../../../../../scenarios/node/real/realFaults.ts';
+import { type RealFaultDependencies, inject } from '../../../../../scenarios/node/real/realFaults.ts';
 import { RealHost } from '../../../../../scenarios/node/real/realHost.ts';
 import type { RealProcess } from '../../../../../scenarios/node/real/realProcess.ts';
 import { ms } from '../../../../../engine/core/units.ts';
@@ -20,7 +20,7 @@ describe('redis-cli plan steps on real Redis', () => {
   ]);
   const processes = (target: string): readonly RealProcess[] | null =>
     target === 'the owner of slot 7' ? null : [known.get(target) ?? []].flat();
-  const parts: FaultParts = {
+  const parts: RealFaultDependencies = {
     processes,
     everyProcess: processes,
     machineNames: () => [],
