@@ -6,7 +6,7 @@ import { type StreamId, compareIds } from './streamId.ts';
 
 const CHUNK_MAX = 128;
 
-interface Place {
+interface ChunkPosition {
   readonly chunk: number;
   readonly place: number;
 }
@@ -98,7 +98,7 @@ export class IdMap<Item extends { readonly id: StreamId }> {
    * Returns the position of the first item with this ID or a greater one. If there is none, the chunk index is one past
    * the end.
    */
-  private find(id: StreamId): Place {
+  private find(id: StreamId): ChunkPosition {
     let low = 0;
     let high = this.chunks.length;
     while (low < high) {

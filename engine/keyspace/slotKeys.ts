@@ -22,21 +22,21 @@ export interface SlotKeys {
   keys(slot: number, max: number): readonly Bytes[];
 }
 
-interface Place {
+interface KeyLink {
   readonly key: Bytes;
-  newer: Place | null;
-  older: Place | null;
+  newer: KeyLink | null;
+  older: KeyLink | null;
 }
 
 interface Slot {
-  newest: Place | null;
+  newest: KeyLink | null;
   count: number;
 }
 
 export class SlotIndex {
   private readonly slotOf: SlotOf;
   private readonly slots: Map<number, Slot> = new Map();
-  private readonly places: Map<Bytes, Place> = new Map();
+  private readonly places: Map<Bytes, KeyLink> = new Map();
 
   constructor(slotOf: SlotOf) {
     this.slotOf = slotOf;
@@ -68,7 +68,7 @@ export class SlotIndex {
       slot = { newest: null, count: 0 };
       this.slots.set(number, slot);
     }
-    const place: Place = { key, newer: null, older: slot.newest };
+    const place: KeyLink = { key, newer: null, older: slot.newest };
     if (slot.newest !== null) slot.newest.newer = place;
     slot.newest = place;
     slot.count++;

@@ -6,7 +6,7 @@
  * only if the real program is known to exit. A limit of an importer, or a file that was not passed, is a plain error.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
-import { type Place, asLine, placedError } from './placed.ts';
+import { type SourceLocation, asLine, placedError } from './placed.ts';
 import { ImportError } from './warnings.ts';
 
 /** The reason why a program exits at start-up, and the fix. */
@@ -45,7 +45,7 @@ export class CannotStartError extends ImportError {
 }
 
 /** Creates the error for a deployment that cannot start. `mainFile` is used if the location has no file name. */
-export const cannotStart = (place: Place, mainFile: string, { why, output, fix }: Exit): CannotStartError => {
+export const cannotStart = (place: SourceLocation, mainFile: string, { why, output, fix }: Exit): CannotStartError => {
   const { file = mainFile, line } = place.writtenBy?.at ?? place;
   return new CannotStartError({
     file,

@@ -2,7 +2,7 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 
-export interface Place {
+export interface SourceLocation {
   /** The file name. Defaults to the file that is being imported. */
   readonly file?: string;
   readonly line: number;
@@ -13,7 +13,7 @@ export interface Place {
 
 /** The source location of a container's command, and a line number in its script. */
 export interface ScriptLine {
-  readonly at: Place;
+  readonly at: SourceLocation;
   readonly line: number;
 }
 
@@ -21,13 +21,14 @@ export interface ScriptLine {
 export type WrittenBy = (text: string) => ScriptLine | undefined;
 
 /** A string with its source location. */
-export interface Placed extends Place {
+export interface Placed extends SourceLocation {
   readonly text: string;
 }
 
-export const placeOf = ({ file, line, key }: Place, mainFile: string): string => `${file ?? mainFile}:${line}: ${key}`;
+export const placeOf = ({ file, line, key }: SourceLocation, mainFile: string): string =>
+  `${file ?? mainFile}:${line}: ${key}`;
 
-export const placedError = (placed: Place, mainFile: string, message: Sentence): ScenarioError =>
+export const placedError = (placed: SourceLocation, mainFile: string, message: Sentence): ScenarioError =>
   placed.writtenBy === undefined
     ? new ScenarioError(asLine(said`${placeOf(placed, mainFile)}: ${message}`))
     : placedError(

@@ -15,7 +15,7 @@ import type { Document, Node, Pair, YAMLMap } from 'yaml';
 import type { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { withoutPrompts } from './pastedText.ts';
-import { type Place, placedError } from './placed.ts';
+import { type SourceLocation, placedError } from './placed.ts';
 
 /** The maximum size of a YAML file, in characters. */
 export const YAML_SIZE_MAX = 1_048_576;
@@ -127,7 +127,7 @@ export const readStrictYaml = (text: string, file: string): YamlValue => {
 };
 
 /** Returns the location of the last occurrence of each duplicate key. */
-export const repeatedKeys = (tree: YamlValue, path: string = ''): readonly Place[] => {
+export const repeatedKeys = (tree: YamlValue, path: string = ''): readonly SourceLocation[] => {
   if (tree.kind === 'scalar') return [];
   if (tree.kind === 'list') return tree.items.flatMap((item, index) => repeatedKeys(item, `${path}[${index}]`));
   return [...tree.entries].flatMap(([name, { line, value, replaced }]) => {

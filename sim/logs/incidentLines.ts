@@ -13,7 +13,7 @@ import {
   assumptionPhrase,
 } from './incidents/finding.ts';
 import { lengthOf } from './incidents/outageBounds.ts';
-import type { Place } from './read/givenSettings.ts';
+import type { LogLocation } from './read/givenSettings.ts';
 import type { LogReport } from './logReport.ts';
 import { clockText, dayText } from './logTime.ts';
 import type { TimelineRow } from './logTimeline.ts';
@@ -167,7 +167,7 @@ export const incidentTitle = ({ kind, node, successor, fromMs, outage }: Finding
 };
 
 /** Formats cited lines as `a.log:3,7 b.log:12`, without the `folder` that all files share. */
-export const citationsText = (lines: readonly Place[], folder: string): string =>
+export const citationsText = (lines: readonly LogLocation[], folder: string): string =>
   groupBy(lines, ({ file }) => file)
     .map(
       (same) =>

@@ -3,11 +3,11 @@ import type { Phrase } from '../../engine/core/message.ts';
 import { said } from '../../engine/core/said.ts';
 import { type Statement, statement } from '../results/outcome.ts';
 import { amountText } from '../text/wording.ts';
-import type { Place } from './read/givenSettings.ts';
+import type { LogLocation } from './read/givenSettings.ts';
 import { type LogEvent, type Logged, isRefusal } from './history/logEvent.ts';
 
 /** An event of one server, with its repeats. */
-export interface TimelineRow extends Statement, Place {
+export interface TimelineRow extends Statement, LogLocation {
   readonly node: string;
   /** The kind of event, such as `suspected` or `synced`. */
   readonly kind: string;

@@ -14,7 +14,7 @@ import { sentenceOf } from './incidents/eventStatements.ts';
 import type { Findings, LogStatement } from './incidents/finding.ts';
 import { clockText } from './logTime.ts';
 import { RECORD_LENGTH_MAX } from './read/exportedRecords.ts';
-import type { Place } from './read/givenSettings.ts';
+import type { LogLocation } from './read/givenSettings.ts';
 import type { Stray } from './read/logCollector.ts';
 import { lastBefore, lastUpTo, within } from './within.ts';
 
@@ -22,7 +22,7 @@ import { lastBefore, lastUpTo, within } from './within.ts';
  * A log line that the report does not explain, grouped with similar lines of the same server. The text of an unknown
  * message is not kept.
  */
-export interface Unexplained extends Statement, Place {
+export interface Unexplained extends Statement, LogLocation {
   /** The number of similar lines. `line` is the first of them. */
   readonly count: number;
 }

@@ -36,7 +36,7 @@ export interface ObjectField extends Standing {
   readonly is: string;
   readonly fields: Fields;
   /** Validates the object as a whole, and returns its final value. Called only if each of its fields is valid. */
-  readonly finish?: (value: never, place: Place) => unknown;
+  readonly finish?: (value: never, place: ValidationContext) => unknown;
   readonly variants?: Variants;
   /** Set if unknown fields are allowed. They are kept without validation. */
   readonly isOpen?: true;
@@ -72,7 +72,7 @@ export interface Variant {
 }
 
 /** The context for validating an object as a whole: its path, and where to report problems. */
-export interface Place {
+export interface ValidationContext {
   readonly path: string;
   readonly problems: Problems;
   /** Whether the scenario was saved by an earlier build, and so must keep the meaning that it had then. */
@@ -104,7 +104,7 @@ export const object = <Type>(
   name: string,
   says: string,
   fields: Described<Type>,
-  finish?: (value: Type, place: Place) => unknown,
+  finish?: (value: Type, place: ValidationContext) => unknown,
   variants?: Variants,
 ): ObjectField => ({
   type: 'object',

@@ -8,10 +8,10 @@
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { describeParameter, misfit } from './parameters.ts';
 import { unknownName } from '../text/nearest.ts';
-import type { Field, ListField, MapField, ObjectField, Place } from './field.ts';
+import type { Field, ListField, MapField, ObjectField, ValidationContext } from './field.ts';
 import { Problems } from './problems.ts';
 
-export type Reading = Pick<Place, 'problems' | 'isSaved'>;
+export type Reading = Pick<ValidationContext, 'problems' | 'isSaved'>;
 
 const SHOWN_MAX = 60;
 /** The maximum number of unknown fields that are reported for one object. */

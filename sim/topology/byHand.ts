@@ -8,7 +8,7 @@
 import { SLOTS } from '../../engine/index.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import type { Place } from '../schema/field.ts';
+import type { ValidationContext } from '../schema/field.ts';
 import { unknownName } from '../text/nearest.ts';
 import { addressAt } from './addresses.ts';
 import { clusterParts } from './clusterSetup.ts';
@@ -62,7 +62,7 @@ export interface WrittenTopology extends Omit<Topology, 'machines' | 'processes'
 /** A process whose machine and port are filled in. */
 type Placed = WrittenProcess & Pick<ProcessSpec, 'machine' | 'port'>;
 
-export const topologyByHand = (written: WrittenTopology, place: Place): Topology => {
+export const topologyByHand = (written: WrittenTopology, place: ValidationContext): Topology => {
   const { name, machines: _machines, processes: _processes, proxies = [], cluster, watch, ...rest } = written;
   const placed = written.processes.map((process): Placed => ({
     ...process,
@@ -101,7 +101,7 @@ export const topologyByHand = (written: WrittenTopology, place: Place): Topology
   };
 };
 
-const checkDistinct = (all: readonly { readonly name: string }[], list: string, { wrong }: Place): void => {
+const checkDistinct = (all: readonly { readonly name: string }[], list: string, { wrong }: ValidationContext): void => {
   const seen = new Set<string>();
   for (const [index, { name }] of all.entries()) {
     if (seen.has(name)) wrong(`${list}[${index}].name`, said`'${name}' is specified twice`);
@@ -122,7 +122,7 @@ const impliedMachines = ({ machines, processes, proxies = [] }: WrittenTopology)
   });
 };
 
-const addressed = (machines: readonly WrittenMachine[], { wrong }: Place): readonly MachineSpec[] => {
+const addressed = (machines: readonly WrittenMachine[], { wrong }: ValidationContext): readonly MachineSpec[] => {
   const taken = new Set<string>();
   for (const [index, { address }] of machines.entries()) {
     if (address === undefined) continue;
@@ -137,7 +137,11 @@ const addressed = (machines: readonly WrittenMachine[], { wrong }: Place): reado
   });
 };
 
-const checkPlaces = (machines: readonly MachineSpec[], processes: readonly Placed[], { wrong }: Place): void => {
+const checkPlaces = (
+  machines: readonly MachineSpec[],
+  processes: readonly Placed[],
+  { wrong }: ValidationContext,
+): void => {
   const ports = new Set<string>();
   for (const [index, { name, machine, port, zone }] of processes.entries()) {
     const found = machines.find((one) => one.name === machine);
@@ -173,7 +177,7 @@ const dataNode = (
   process: Placed,
   { placed, machines, isMember }: Surroundings,
   index: number,
-  { wrong }: Place,
+  { wrong }: ValidationContext,
 ): Placed => {
   const { kind, port, follows, directives = [] } = process;
   if (kind === 'sentinel') return process;
@@ -255,7 +259,11 @@ const watching = (
  * Validates a cluster setup. Nodes may share a machine only if their roles are explicit, because redis-cli would
  * otherwise reassign replicas.
  */
-const clusterOf = (cluster: ClusterSetup, processes: readonly ProcessSpec[], { wrong }: Place): ClusterSetup => {
+const clusterOf = (
+  cluster: ClusterSetup,
+  processes: readonly ProcessSpec[],
+  { wrong }: ValidationContext,
+): ClusterSetup => {
   const { create, replicas, parts } = cluster;
   const seen = new Set<string>();
   for (const [index, name] of create.entries()) {
@@ -283,7 +291,7 @@ const clusterOf = (cluster: ClusterSetup, processes: readonly ProcessSpec[], { w
 };
 
 /** Checks that each node has a role, that no slot is assigned twice, and that each replica refers to a primary. */
-const checkParts = (parts: readonly ClusterPart[], nodes: number, wrong: Place['wrong']): void => {
+const checkParts = (parts: readonly ClusterPart[], nodes: number, wrong: ValidationContext['wrong']): void => {
   if (parts.length !== nodes) wrong('cluster.parts', said`must have ${nodes} {0|item|items}, one for each node`);
   const taken = new Uint8Array(SLOTS);
   for (const [index, part] of parts.entries()) {

@@ -1,6 +1,6 @@
 /** The schema of a Kubernetes operator in a scenario, and the validation of the deployment that it manages. */
 import { said } from '../../engine/core/said.ts';
-import { type ObjectField, type Place, list, needed, object, or } from '../schema/field.ts';
+import { type ObjectField, type ValidationContext, list, needed, object, or } from '../schema/field.ts';
 import { name, text, words } from '../schema/parameters.ts';
 import { KUBE_OPERATOR_NAME, type KubeOperator, OPERATED_RESOURCES, withOperatedPods } from './kubeOperator.ts';
 import { sentinelServices } from './sentinelService.ts';
@@ -25,7 +25,7 @@ export const KUBE_OPERATOR: ObjectField = object<KubeOperator>(
 );
 
 /** Checks that the topology suits its operator, and adds the operator's pod defaults. */
-export const operatedTopology = (topology: Topology, { wrong }: Place): Topology => {
+export const operatedTopology = (topology: Topology, { wrong }: ValidationContext): Topology => {
   const { operator, machines, processes, cluster } = topology;
   const waiting = machines.findIndex(({ pod }) => pod?.update?.strategy === 'operator');
   if (waiting >= 0 && operator?.resource !== 'RedisFailover')

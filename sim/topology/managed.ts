@@ -4,7 +4,7 @@
  */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { type ObjectField, type Place, object, or } from '../schema/field.ts';
+import { type ObjectField, type ValidationContext, object, or } from '../schema/field.ts';
 import { name, whole } from '../schema/parameters.ts';
 import { type Topology, directiveOf } from './topology.ts';
 
@@ -39,7 +39,7 @@ export const MANAGED: ObjectField = object<Managed>(
 );
 
 /** Checks that the topology suits its managed service, if it has one. */
-export const checkManaged = (topology: Topology, { wrong }: Place): Topology => {
+export const checkManaged = (topology: Topology, { wrong }: ValidationContext): Topology => {
   const { managed, machines, processes, cluster, operator, proxies } = topology;
   if (managed === undefined) return topology;
   const primaries = processes.filter((one) => directiveOf(one, 'replicaof') === null);

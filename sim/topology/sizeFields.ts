@@ -1,7 +1,15 @@
 /** Parses sizes and rates in scenarios, `faultline.yaml` and command-line options: `20GB`, `30MB/s`, `10Gbit/s`. */
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { BYTES_PER_MIB } from '../../engine/core/units.ts';
-import { type Described, type Field, type ObjectField, type Place, either, needed, object } from '../schema/field.ts';
+import {
+  type Described,
+  type Field,
+  type ObjectField,
+  type ValidationContext,
+  either,
+  needed,
+  object,
+} from '../schema/field.ts';
 import { number, text, whole } from '../schema/parameters.ts';
 import { type DatasetSize, SPEED_NAMES, type SpeedName } from './size.ts';
 
@@ -121,5 +129,5 @@ export const SIZE: ObjectField = object<WrittenSize>(
   'Size',
   'the dataset size and write rate to simulate (default: a tiny dataset)',
   SIZE_FIELDS,
-  (written, { wrong }: Place) => readSize(written, wrong),
+  (written, { wrong }: ValidationContext) => readSize(written, wrong),
 );

@@ -7,10 +7,10 @@ import { SLOTS, VERSION_NAMES } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { address, flag, name, number, place, text, whole, words } from '../schema/parameters.ts';
 import {
-  type Field,
   type Described,
+  type Field,
   type ObjectField,
-  type Place,
+  type ValidationContext,
   list,
   made,
   needed,
@@ -232,7 +232,10 @@ const PROCESS: ObjectField = object<WrittenProcess>(
   },
 );
 
-const checkProcess = ({ kind, follows, directives = [], configFile }: WrittenProcess, { wrong }: Place): void => {
+const checkProcess = (
+  { kind, follows, directives = [], configFile }: WrittenProcess,
+  { wrong }: ValidationContext,
+): void => {
   if (kind === 'redis' && directives.some(([word]) => word?.toLowerCase() === 'sentinel'))
     wrong('directives', said`has 'sentinel' lines, but kind is redis`);
   if (kind === 'sentinel' && follows !== undefined)

@@ -8,7 +8,7 @@ import { type Role, roleWord } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { configLines, escaped } from '../proxy/configWords.ts';
 import { PROXY_LINES_MAX, readProxyConfig } from '../proxy/readConfig.ts';
-import { type ObjectField, type Place, list, needed, object, or } from '../schema/field.ts';
+import { type ObjectField, type ValidationContext, list, needed, object, or } from '../schema/field.ts';
 import { flag, name, text, whole, words } from '../schema/parameters.ts';
 import { MS_MAX, PRE_STOP, PROBES, RESTART_DELAYS } from './platformFields.ts';
 import { freeAddress, portsOf, serversBehind } from './proxies.ts';
@@ -119,7 +119,7 @@ export const withProxy = (topology: Topology, called: string): Topology => {
 export const proxiesByHand = (
   written: readonly WrittenProxy[],
   { name: topology, machines, processes: servers }: Pick<Topology, 'name' | 'machines' | 'processes'>,
-  { wrong }: Place,
+  { wrong }: ValidationContext,
 ): readonly ProcessSpec[] => {
   const names = new Set(servers.map((server) => server.name));
   const places = new Set(servers.map(({ machine, port }) => `${machine}:${port}`));

@@ -21,14 +21,14 @@ import type { ClusterService, FollowedService, Locator, ServerChoice } from '../
 import type { SentinelService } from '../topology/sentinelService.ts';
 import {
   type Described,
+  type Field,
   type ObjectField,
-  type Place,
+  type ValidationContext,
   list,
   made,
   needed,
   object,
   or,
-  type Field,
 } from '../schema/field.ts';
 import { listOf } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';
@@ -98,7 +98,7 @@ const WORK_FIELDS: readonly (keyof ClientWork)[] = [
   ...new Set(Object.values(WORKLOADS).flatMap(({ fields }) => fields)),
 ];
 
-const checkTwice = (field: string, names: readonly string[], { wrong }: Place): void => {
+const checkTwice = (field: string, names: readonly string[], { wrong }: ValidationContext): void => {
   const twice = names.findIndex((one, index) => names.indexOf(one) !== index);
   if (twice >= 0) wrong(`${field}[${twice}]`, said`'${names[twice] ?? ''}' is specified twice`);
 };
@@ -167,7 +167,7 @@ export interface WrittenWorkload extends Omit<WorkloadSpec, 'clients' | 'probes'
   readonly probes?: readonly Written<ProbeSpec>[];
 }
 
-const checkWay = (client: WrittenWay, { wrong }: Place): void => {
+const checkWay = (client: WrittenWay, { wrong }: ValidationContext): void => {
   const [first, second] = WAYS.filter((way) => client[way] !== undefined);
   if (first !== undefined && second !== undefined)
     wrong(second, said`conflicts with ${first}: specify only one way to connect`);
@@ -280,7 +280,7 @@ const CLIENT: ObjectField = object<Written<ClientSpec>>(
   },
 );
 
-const checkClient = (client: Written<ClientSpec>, at: Place): void => {
+const checkClient = (client: Written<ClientSpec>, at: ValidationContext): void => {
   const { kind, like, loop, thinkMs, servers, readsFrom, fromMs, untilMs } = client;
   const { wrong } = at;
   for (const field of WORK_FIELDS) {
@@ -303,7 +303,10 @@ const checkClient = (client: Written<ClientSpec>, at: Place): void => {
 };
 
 /** Checks that each rate change starts after the previous change has finished and before the client stops. */
-const checkRates = ({ rates = [], thinkMs, untilMs = Infinity }: Written<ClientSpec>, { wrong }: Place): void => {
+const checkRates = (
+  { rates = [], thinkMs, untilMs = Infinity }: Written<ClientSpec>,
+  { wrong }: ValidationContext,
+): void => {
   if (rates.length > 0 && thinkMs !== undefined)
     wrong('rates', said`conflicts with thinkMs, which also sets the request rate`);
   let from = 0;

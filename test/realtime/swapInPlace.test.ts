@@ -34,7 +34,7 @@ loglevel notice
 `;
 
 /** A node with a fixed port and data directory, run alternately by the engine and by redis-server. */
-class Place {
+class ServerSlot {
   readonly port: number;
   readonly directory: string;
   readonly name: string;
@@ -122,8 +122,8 @@ class Writer {
 }
 
 interface Deployment {
-  readonly primary: Place;
-  readonly replicas: readonly Place[];
+  readonly primary: ServerSlot;
+  readonly replicas: readonly ServerSlot[];
   readonly writers: readonly Writer[];
 }
 
@@ -133,11 +133,11 @@ const withDeployment = async (
 ): Promise<void> => {
   const root = mkdtempSync(join(tmpdir(), 'faultline-swap-'));
   writeFileSync(join(root, 'redis.conf'), CONFIGURATION);
-  const primary = new Place('primary', root, await freePort(), 'redis', directives);
+  const primary = new ServerSlot('primary', root, await freePort(), 'redis', directives);
   const following = [...directives, '--replicaof', '127.0.0.1', String(primary.port)];
-  const replicas: Place[] = [];
+  const replicas: ServerSlot[] = [];
   for (const kind of ['faultline', 'redis'] as const) {
-    replicas.push(new Place(`replica-${kind}`, root, await freePort(), kind, following));
+    replicas.push(new ServerSlot(`replica-${kind}`, root, await freePort(), kind, following));
   }
   const writers: Writer[] = [];
   try {
@@ -167,7 +167,7 @@ const untilWriting = async ({ writers, replicas }: Deployment): Promise<void> =>
   for (const replica of replicas) await untilLinked(replica);
 };
 
-const syncs = async (place: Place): Promise<{ readonly full: number; readonly partial: number }> => {
+const syncs = async (place: ServerSlot): Promise<{ readonly full: number; readonly partial: number }> => {
   const [full, partial] = await fields(place, 'sync_full', 'sync_partial_ok');
   return { full: Number(full), partial: Number(partial) };
 };

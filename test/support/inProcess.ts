@@ -17,7 +17,7 @@ import { type SeedTask, runSeedJob } from '../../scenarios/node/runner/seedJobs.
 import type { SeedSetup } from '../../scenarios/node/runner/seedPool.ts';
 import { COMMAND, type Said } from './programs.ts';
 
-export interface Place {
+export interface CommandEnvironment {
   readonly cwd?: string;
   /** Environment variables to add to those of this process. */
   readonly env?: Readonly<Record<string, string>>;
@@ -92,13 +92,13 @@ const onThisThread = <Result>(use: () => Promise<Result>): Promise<Result> => {
 
 export const checkDeployment: typeof checkOnWorkers = (...given) => onThisThread(() => checkOnWorkers(...given));
 
-const spawned = (program: string, words: readonly string[], { cwd, env, input }: Place): Said => {
+const spawned = (program: string, words: readonly string[], { cwd, env, input }: CommandEnvironment): Said => {
   const options = { cwd, input, env: { ...process.env, ...env }, maxBuffer: Infinity };
   const { status, stdout, stderr } = spawnSync(program, words, { ...options, encoding: 'utf8', maxBuffer: Infinity });
   return { status, out: stdout, errors: stderr };
 };
 
-const captured = async (words: readonly string[], { cwd = '.', env = {} }: Place): Promise<Said> => {
+const captured = async (words: readonly string[], { cwd = '.', env = {} }: CommandEnvironment): Promise<Said> => {
   const said = { out: '', errors: '' };
   const [directory, variables] = [process.cwd(), process.env];
   const spies = (['out', 'errors'] as const).map((name) =>
@@ -125,7 +125,7 @@ const captured = async (words: readonly string[], { cwd = '.', env = {} }: Place
   }
 };
 
-export const faultlineAt = async (place: Place, ...words: readonly string[]): Promise<Said> =>
+export const faultlineAt = async (place: CommandEnvironment, ...words: readonly string[]): Promise<Said> =>
   NEEDS_PROCESS.test(words.join(' '))
     ? spawned(process.execPath, [COMMAND, ...words], place)
     : onThisThread(() => captured(words, place));
@@ -137,7 +137,7 @@ export const faultlineJson = async (...words: readonly string[]): Promise<Record
   JSON.parse((await faultline(...words)).out) as Record<string, unknown>;
 
 /** Runs a command line exactly as printed. A real shell parses it, so its quoting is tested too. */
-export const typeLine = async (line: string, place: Place = {}): Promise<Said> => {
+export const typeLine = async (line: string, place: CommandEnvironment = {}): Promise<Said> => {
   const [, rest] = PLAIN_LINE.exec(line) ?? [];
   if (rest === undefined)
     return spawned(

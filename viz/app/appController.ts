@@ -10,7 +10,7 @@ import type { Dock, PanelName } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
 import { Forking } from './forking.ts';
 import { bareAddress, withLesson } from './link.ts';
-import { type Place, standingAt } from '../model/actions.ts';
+import { type ActionTarget, standingAt } from '../model/actions.ts';
 import { NodeConsole } from './nodeConsole.ts';
 import { type OwnLesson, ownLessonText, readOwnLessonFile } from '../model/ownLesson.ts';
 import { NONE } from '../model/recording.ts';
@@ -478,7 +478,7 @@ const openAnew = (address: string): void => {
 };
 
 /** Returns the menu target for a click: the link that a message crossed, a lane's node, or only a time. */
-const placeOf = ({ arrow, lane, at }: Hit, { run }: Scene): Place => {
+const placeOf = ({ arrow, lane, at }: Hit, { run }: Scene): ActionTarget => {
   if (arrow) return { at, what: 'link', node: '', from: arrow.from, to: arrow.to };
   const kind = run.lanes.find(({ name }) => name === lane)?.kind;
   const what =

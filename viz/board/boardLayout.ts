@@ -18,13 +18,13 @@ import {
   sentinelRowsOf,
 } from './cardSizes.ts';
 
-export interface Place {
+export interface BoardPoint {
   readonly x: number;
   readonly y: number;
 }
 
 /** The centre of a card, and its size. */
-export interface CardBox extends Place {
+export interface CardBox extends BoardPoint {
   readonly width: number;
   readonly height: number;
 }

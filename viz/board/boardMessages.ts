@@ -10,7 +10,7 @@ import { firstNot } from '../model/sorted.ts';
 import { text } from '../texts/text.ts';
 import { flightText } from '../ui/signs.ts';
 import { set, svg } from '../ui/svg.ts';
-import type { BoardLayout, Place } from './boardLayout.ts';
+import type { BoardLayout, BoardPoint } from './boardLayout.ts';
 import { type Link, isParted } from './boardLinks.ts';
 import type { SideTally } from './boardTallies.ts';
 import { callIt } from './card.ts';
@@ -20,7 +20,7 @@ import { SNAPSHOT_TEXT } from '../../sim/trace/messageDecoder.ts';
 import { BUS_TEXTS } from '../../engine/cluster/busText.ts';
 import { isSummarised } from '../model/mechanism/contents.ts';
 
-export interface Dot extends Place {
+export interface Dot extends BoardPoint {
   readonly key: string;
   readonly flight: Flight;
   /** Whether a card covers the dot. */
@@ -31,7 +31,7 @@ export interface Dot extends Place {
   /** Whether the message is an error, a request from a failing client, or a request to a node that refuses it. */
   readonly isFailing: boolean;
   /** The midpoint of the route, an alternative position for the label. */
-  readonly middle: Place;
+  readonly middle: BoardPoint;
 }
 
 /** How long a fast message stays visible at its receiver, in real seconds. */

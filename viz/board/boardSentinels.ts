@@ -5,7 +5,7 @@
 import type { BoardServer } from '../model/story/boardState.ts';
 import { text } from '../texts/text.ts';
 import { set, svg } from '../ui/svg.ts';
-import type { CardBox, Place } from './boardLayout.ts';
+import type { BoardPoint, CardBox } from './boardLayout.ts';
 import { podText } from './boardServers.ts';
 import { callIt, drawFrame, joined, nameWordings, newCard, part, runDown, texts, writeRow } from './card.ts';
 import { HEAD, heightOf } from './cardSizes.ts';
@@ -57,7 +57,7 @@ export const updateSentinel = (
   group: SVGGElement,
   server: BoardServer,
   box: CardBox,
-  seen: Place | undefined,
+  seen: BoardPoint | undefined,
   shortOf: (name: string) => string,
 ): void => {
   const { name, state, suspicion, peers } = server;

@@ -2,10 +2,10 @@
  * Finds the route from the edge of one card to the edge of another: a straight line if it is clear, otherwise an arc
  * around the other cards.
  */
-import type { BoardLayout, CardBox, Place } from './boardLayout.ts';
+import type { BoardLayout, BoardPoint, CardBox } from './boardLayout.ts';
 
 /** A cubic Bézier curve. */
-export type Route = readonly [Place, Place, Place, Place];
+export type Route = readonly [BoardPoint, BoardPoint, BoardPoint, BoardPoint];
 
 /** The minimum length of a route, in pixels. A shorter line could not show a message or the link's state. */
 const LENGTH_MIN = 24;
@@ -16,7 +16,7 @@ const BOWS = [16, 34, 60];
 const [BOW_BY_LENGTH, PORT_LENGTH] = [1 / 14, 1400];
 
 /** Returns the point at the fraction `share` along a route. */
-export const onRoute = (route: Route, share: number): Place => {
+export const onRoute = (route: Route, share: number): BoardPoint => {
   const rest = 1 - share;
   const weights = [rest ** 3, 3 * rest ** 2 * share, 3 * rest * share ** 2, share ** 3];
   const sum = (axis: 'x' | 'y'): number =>
@@ -24,7 +24,7 @@ export const onRoute = (route: Route, share: number): Place => {
   return { x: sum('x'), y: sum('y') };
 };
 
-const pair = ({ x, y }: Place): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
+const pair = ({ x, y }: BoardPoint): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
 
 export const pathOf = ([start, ...others]: Route): string => `M${pair(start)}C${others.map(pair).join(' ')}`;
 
@@ -37,14 +37,17 @@ export const headOf = ([, , before, end]: Route): string => {
 };
 
 /** Returns where the line from a card's centre towards a point crosses the card's edge. */
-const edgeOf = ({ x, y, width, height }: CardBox, to: Place): Place => {
+const edgeOf = ({ x, y, width, height }: CardBox, to: BoardPoint): BoardPoint => {
   const [dx, dy] = [to.x - x, to.y - y];
   const share = Math.min(width / 2 / Math.abs(dx), height / 2 / Math.abs(dy));
   return { x: x + dx * share, y: y + dy * share };
 };
 
-const line = (from: Place, to: Place): Route => {
-  const at = (share: number): Place => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share });
+const line = (from: BoardPoint, to: BoardPoint): Route => {
+  const at = (share: number): BoardPoint => ({
+    x: from.x + (to.x - from.x) * share,
+    y: from.y + (to.y - from.y) * share,
+  });
   return [from, at(1 / 3), at(2 / 3), to];
 };
 
@@ -54,7 +57,7 @@ const arc = (from: CardBox, to: CardBox, axis: 'x' | 'y', sign: number, bow: num
     axis === 'y' ? (['x', 'height', 'width'] as const) : (['y', 'width', 'height'] as const);
   const toward = Math.sign(to[along] - from[along]);
   const inset = Math.max(-0.3, 0.4 - Math.abs(to[along] - from[along]) / PORT_LENGTH);
-  const port = (box: CardBox, inward: number): Place => ({
+  const port = (box: CardBox, inward: number): BoardPoint => ({
     ...box,
     [axis]: box[axis] + (sign * box[across]) / 2,
     [along]: box[along] + inward * inset * box[lengthwise],
@@ -62,7 +65,7 @@ const arc = (from: CardBox, to: CardBox, axis: 'x' | 'y', sign: number, bow: num
   const [start, end] = [port(from, toward), port(to, -toward)];
   const level = sign * Math.max(sign * start[axis], sign * end[axis]) + sign * bow;
   const lean = (end[along] - start[along]) / 10;
-  const control = (point: Place, inward: number): Place => ({
+  const control = (point: BoardPoint, inward: number): BoardPoint => ({
     ...point,
     [axis]: level,
     [along]: point[along] + inward,
@@ -134,5 +137,5 @@ export class Routes {
 }
 
 /** Whether a point is on a card, or within `margin` of it. */
-export const covers = ({ x, y, width, height }: CardBox, point: Place, margin: number): boolean =>
+export const covers = ({ x, y, width, height }: CardBox, point: BoardPoint, margin: number): boolean =>
   Math.abs(point.x - x) < width / 2 + margin && Math.abs(point.y - y) < height / 2 + margin;

@@ -13,7 +13,7 @@ import { shuffled } from './shuffled.ts';
 import type { LessonProgress } from './lessonProgress.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
-import { type Compared, type PanelEvents, type Place, lessonPanel } from './lessonPanel.ts';
+import { type Compared, type LessonScreen, type PanelEvents, lessonPanel } from './lessonPanel.ts';
 import { LESSON_TASKS } from '../../scenarios/catalog/lessons/tasks.ts';
 import type { Stage } from '../app/stage.ts';
 import type { Session } from '../app/session.ts';
@@ -34,7 +34,7 @@ export class LessonPlay {
   private readonly stage: Stage;
   private readonly session: Session;
   private readonly progress: LessonProgress;
-  private readonly places: readonly Place[];
+  private readonly places: readonly LessonScreen[];
   private readonly options: readonly string[];
   private readonly finished: () => void;
   private a: RunView | null = null;
@@ -268,9 +268,9 @@ export class LessonPlay {
   }
 }
 
-const placesOf = ({ steps, prediction }: Lesson): readonly Place[] => [
+const placesOf = ({ steps, prediction }: Lesson): readonly LessonScreen[] => [
   { kind: 'intro' },
-  ...steps.flatMap(({ key }, index): readonly Place[] =>
+  ...steps.flatMap(({ key }, index): readonly LessonScreen[] =>
     key === prediction.after ? [{ kind: 'step', index }, { kind: 'question' }] : [{ kind: 'step', index }],
   ),
   { kind: 'compare' },

@@ -20,7 +20,7 @@ import { lessonAddress, lessonTitle } from './lessonList.ts';
 import { loadTimeText, unbroken } from '../board/statusRows.ts';
 
 /** A screen of a lesson. Screens appear in this order, except that the question follows one of the steps. */
-export type Place =
+export type LessonScreen =
   | { readonly kind: 'intro' }
   | { readonly kind: 'step'; readonly index: number }
   | { readonly kind: 'question' }
@@ -36,7 +36,7 @@ export interface PanelState {
   readonly lesson: Lesson;
   /** The answers, in the order in which they are shown. */
   readonly options: readonly string[];
-  readonly places: readonly Place[];
+  readonly places: readonly LessonScreen[];
   readonly at: number;
   /** The index of the furthest screen that the student may open. */
   readonly furthest: number;
@@ -84,7 +84,7 @@ export const lessonPanel = (state: PanelState, events: PanelEvents): readonly HT
   ];
 };
 
-const placeLabel = (place: Place): string => {
+const placeLabel = (place: LessonScreen): string => {
   switch (place.kind) {
     case 'intro':
       return text('lessons.setup');
@@ -99,7 +99,7 @@ const placeLabel = (place: Place): string => {
   }
 };
 
-const placeName = ({ lesson }: PanelState, place: Place): string =>
+const placeName = ({ lesson }: PanelState, place: LessonScreen): string =>
   place.kind === 'step'
     ? text('lessons.step', { number: place.index + 1, all: lesson.steps.length })
     : placeLabel(place);

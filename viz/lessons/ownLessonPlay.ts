@@ -10,14 +10,14 @@ import { prefersStillness } from '../app/transport.ts';
 const PLAY_SECONDS = 2.5;
 const REVEALED = -1;
 
-type Place = { readonly kind: 'step'; readonly index: number } | { readonly kind: 'question' };
+type CustomLessonScreen = { readonly kind: 'step'; readonly index: number } | { readonly kind: 'question' };
 
 export class OwnLessonPlay {
   private readonly lesson: OwnLesson;
   private readonly root: HTMLElement;
   private readonly stage: Stage;
   private readonly edit: () => void;
-  private readonly places: readonly Place[];
+  private readonly places: readonly CustomLessonScreen[];
   private at = 0;
   /** The index of the chosen answer: null while the question is open, or `REVEALED` if there was no prediction. */
   private answer: number | null = null;
@@ -28,7 +28,7 @@ export class OwnLessonPlay {
     this.root = root;
     this.stage = stage;
     this.edit = edit;
-    this.places = lesson.steps.flatMap((_, index): readonly Place[] =>
+    this.places = lesson.steps.flatMap((_, index): readonly CustomLessonScreen[] =>
       index === lesson.question?.after ? [{ kind: 'step', index }, { kind: 'question' }] : [{ kind: 'step', index }],
     );
   }

@@ -19,7 +19,7 @@ import type { PlanValue } from '../../sim/schema/parameters.ts';
 import { MS_PER_DAY } from '../../engine/core/units.ts';
 
 /** The target and time for which the action menu was opened. */
-export interface Place {
+export interface ActionTarget {
   /** The simulated time, in microseconds. */
   readonly at: number;
   readonly what: 'server' | 'client' | 'link' | 'time';
@@ -80,8 +80,8 @@ export interface Action {
 }
 
 interface ActionRow extends Action {
-  readonly on: readonly Place['what'][];
-  readonly build: (place: Place, values: ActionValues) => Omit<PlanEntry, 'when'>;
+  readonly on: readonly ActionTarget['what'][];
+  readonly build: (place: ActionTarget, values: ActionValues) => Omit<PlanEntry, 'when'>;
 }
 
 const field = (
@@ -190,7 +190,7 @@ const rowOf = ({ name, label, takes, parameters, needsTarget, isOver }: KindRow)
 };
 
 /** Returns the endpoints of a link fault: one direction for a link, or else the peer named in the form, if any. */
-const endsOf = ({ what, from, to }: Place, values: ActionValues): Readonly<Record<string, PlanValue>> => {
+const endsOf = ({ what, from, to }: ActionTarget, values: ActionValues): Readonly<Record<string, PlanValue>> => {
   if (what === 'link') return { from, to };
   return (values['to'] ?? '') === '' ? {} : { to: values['to'] ?? '' };
 };
@@ -220,7 +220,7 @@ export const groupOf = (name: string): (typeof GROUPS)[number] => {
     : 'process';
 };
 
-const applies = (name: string, { standing }: Place): boolean =>
+const applies = (name: string, { standing }: ActionTarget): boolean =>
   standing === undefined ||
   ((STATES[name]?.includes(standing.state) ?? true) &&
     (name !== 'promote' || standing.isReplica) &&
@@ -239,7 +239,7 @@ export type QuickName =
   | 'heal'
   | 'repair';
 
-const QUICK: Readonly<Record<Place['what'], readonly QuickName[]>> = {
+const QUICK: Readonly<Record<ActionTarget['what'], readonly QuickName[]>> = {
   server: ['start', 'boot', 'resume', 'kill', 'pause', 'restart', 'isolate'],
   client: ['isolate'],
   link: ['cut', 'cutOneWay'],
@@ -248,11 +248,11 @@ const QUICK: Readonly<Record<Place['what'], readonly QuickName[]>> = {
 const QUICK_MAX = 4;
 
 /** Returns the common actions for a target. They need no input: each fault lasts until something ends it. */
-export const quickActionsAt = (place: Place): readonly QuickName[] =>
+export const quickActionsAt = (place: ActionTarget): readonly QuickName[] =>
   QUICK[place.what].filter((name) => applies(name, place)).slice(0, QUICK_MAX);
 
 /** Returns the actions available for a target, with their fields. A link needs no field for the other endpoint. */
-export const actionsAt = (place: Place): readonly Action[] =>
+export const actionsAt = (place: ActionTarget): readonly Action[] =>
   ACTIONS.filter(({ name, on }) => on.includes(place.what) && applies(name, place)).map(({ name, label, fields }) => ({
     name,
     label,
@@ -260,7 +260,7 @@ export const actionsAt = (place: Place): readonly Action[] =>
   }));
 
 /** Converts a chosen action into plan steps. Throws a one-line `ScenarioError` if a field is invalid. */
-export const entriesFor = (name: string, place: Place, values: ActionValues): readonly PlanEntry[] => {
+export const entriesFor = (name: string, place: ActionTarget, values: ActionValues): readonly PlanEntry[] => {
   const row = ACTIONS.find((one) => one.name === name);
   if (row === undefined || !row.on.includes(place.what))
     throw new ScenarioError(said`${name} cannot be applied to a ${place.what}`);

@@ -9,9 +9,9 @@ import { button, element } from '../ui/dom.ts';
 import {
   type Action,
   type ActionField,
+  type ActionTarget,
   type ActionValues,
   GROUPS,
-  type Place,
   actionsAt,
   entriesFor,
   groupOf,
@@ -63,7 +63,7 @@ export class Menu {
   }
 
   /** Opens the menu at the window coordinates `x` and `y`. If `name` is given, opens that action's form instead. */
-  open(place: Place, x: number, y: number, name?: string): void {
+  open(place: ActionTarget, x: number, y: number, name?: string): void {
     if (this.box.hidden) this.back = document.activeElement;
     this.at = { x, y };
     this.box.hidden = false;
@@ -88,7 +88,7 @@ export class Menu {
     box.scrollTo(0, 0);
   }
 
-  private showItems(place: Place, groups: readonly HTMLElement[]): void {
+  private showItems(place: ActionTarget, groups: readonly HTMLElement[]): void {
     const title = this.events.isLive === true && place.node !== '' ? place.node : titleOf(place);
     this.show(
       element('p', { class: 'title' }, title),
@@ -98,7 +98,7 @@ export class Menu {
     this.focus(0);
   }
 
-  private list(place: Place): void {
+  private list(place: ActionTarget): void {
     const { inspect } = this.events;
     const record = this.events.record();
     const closing = (name: string, then: () => void): HTMLElement =>
@@ -127,7 +127,7 @@ export class Menu {
     ]);
   }
 
-  private more(place: Place): void {
+  private more(place: ActionTarget): void {
     const groups = GROUPS.flatMap((group) => {
       const items = actionsAt(place)
         .filter(({ name }) => groupOf(name) === group)
@@ -151,7 +151,7 @@ export class Menu {
     ]);
   }
 
-  private form(place: Place, action: Action): void {
+  private form(place: ActionTarget, action: Action): void {
     const inputs = action.fields.map((field) => ({ field, input: inputOf(field, this.events.nodes(), place.node) }));
     const error = element('p', { class: 'bad', role: 'alert' });
     const form = element(
@@ -181,7 +181,7 @@ export class Menu {
   }
 
   /** Applies the chosen action. Returns an error message if the values are invalid, otherwise an empty string. */
-  private async choose(place: Place, name: string, values: ActionValues): Promise<string> {
+  private async choose(place: ActionTarget, name: string, values: ActionValues): Promise<string> {
     let entries: readonly PlanEntry[];
     try {
       entries = entriesFor(name, place, values);
@@ -225,7 +225,7 @@ export class Menu {
   }
 }
 
-const titleOf = (place: Place): string => {
+const titleOf = (place: ActionTarget): string => {
   const seconds = microsAsSeconds(place.at, 6);
   if (place.what === 'link') return text('menu.atLink', { from: place.from, to: place.to, seconds });
   return place.what === 'time' ? text('menu.atTime', { seconds }) : text('menu.atNode', { node: place.node, seconds });

@@ -1,12 +1,12 @@
 /** Lets the user drag a line across the whiteboard, by mouse or touch, to partition its nodes into two sides. */
-import type { Place } from '../board/boardLayout.ts';
+import type { BoardPoint } from '../board/boardLayout.ts';
 import { set, svg } from '../ui/svg.ts';
 
 /** The minimum length of a drag, in pixels. Anything shorter is a click. */
 const LENGTH_MIN = 30;
 
 /** Returns the node names on each side of the infinite line through two points. */
-const sidesOf = (room: HTMLElement, from: Place, to: Place): readonly (readonly string[])[] => {
+const sidesOf = (room: HTMLElement, from: BoardPoint, to: BoardPoint): readonly (readonly string[])[] => {
   const sides: [string[], string[]] = [[], []];
   for (const item of room.querySelectorAll<SVGGraphicsElement>('[data-name]')) {
     const { e: x = 0, f: y = 0 } = item.getScreenCTM() ?? {};
@@ -20,7 +20,7 @@ const sidesOf = (room: HTMLElement, from: Place, to: Place): readonly (readonly 
 export const listenForCuts = (room: HTMLElement, cut: (side: readonly string[]) => void): void => {
   const line = svg('line');
   const overlay = svg('svg', { class: 'cutting', 'aria-hidden': 'true' }, line);
-  let from: Place | null = null;
+  let from: BoardPoint | null = null;
   const isLong = ({ clientX, clientY }: PointerEvent): boolean =>
     from !== null && Math.hypot(clientX - from.x, clientY - from.y) >= LENGTH_MIN;
   const end = (): void => {

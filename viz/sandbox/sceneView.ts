@@ -2,7 +2,7 @@
 import { THE_OTHERS } from '../../sim/fault/linkKinds.ts';
 import type { Step } from '../../sim/live/steps.ts';
 import { type BoardEvents, BoardView } from '../board/board.ts';
-import { type Place, standingAt } from '../model/actions.ts';
+import { type ActionTarget, standingAt } from '../model/actions.ts';
 import type { Frame, Scene } from '../model/sandbox/frame.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import { Menu, besideNode } from '../panels/menu.ts';
@@ -91,7 +91,7 @@ export class SceneView {
     this.events.inject(step);
   }
 
-  private placeOf(name: string | null): Place {
+  private placeOf(name: string | null): ActionTarget {
     const { scene, now } = this;
     const place = { at: now, node: name ?? '', from: '', to: '' };
     const server = scene?.servers.find((one) => one.name === name);

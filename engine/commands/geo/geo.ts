@@ -9,7 +9,7 @@ import { isWord, readKind } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { distanceText, placeReply, readPlace, readUnit } from './geoArguments.ts';
 import { geoSearchCommands } from './geoSearch.ts';
-import { type Place, decodePlace, distanceBetween, geohashText, placeScoreText } from './geohash.ts';
+import { type GeoPoint, decodePlace, distanceBetween, geohashText, placeScoreText } from './geohash.ts';
 import { addMembers } from '../sortedSets/sortedSetAdd.ts';
 
 const ZADD = bytes('zadd');
@@ -37,7 +37,7 @@ const geoadd: Handler = (call, argv) => {
 
 /** Creates a handler that replies with each member's position, formatted by `show`, or with `missing`. */
 const each =
-  (missing: Reply, show: (call: Call, place: Place) => Reply): Handler =>
+  (missing: Reply, show: (call: Call, place: GeoPoint) => Reply): Handler =>
   (call, argv) => {
     const set = readKind(call, argv[1] as Bytes, SortedSetValue);
     if (set instanceof ErrorReply) return set;

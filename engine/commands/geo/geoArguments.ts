@@ -6,7 +6,7 @@ import { type Bytes, bytes } from '../../core/bytes.ts';
 import { ErrorReply, RawReply, type Reply, error } from '../../protocol/reply.ts';
 import type { Call } from '../command.ts';
 import { readDouble } from '../doubleArgument.ts';
-import { LATITUDE_MAX, LONGITUDE_MAX, type Place } from './geohash.ts';
+import { type GeoPoint, LATITUDE_MAX, LONGITUDE_MAX } from './geohash.ts';
 import { longDoubleText } from '../longDouble.ts';
 
 const METRES: Readonly<Record<string, number>> = { m: 1, km: 1000, ft: 0.3048, mi: 1609.34 };
@@ -18,7 +18,7 @@ export const readUnit = (argument: Bytes): number | ErrorReply => {
   return Object.hasOwn(METRES, name) ? (METRES[name] as number) : UNKNOWN_UNIT;
 };
 
-export const readPlace = (longitudeText: Bytes, latitudeText: Bytes): Place | ErrorReply => {
+export const readPlace = (longitudeText: Bytes, latitudeText: Bytes): GeoPoint | ErrorReply => {
   const longitude = readDouble(longitudeText);
   if (longitude instanceof ErrorReply) return longitude;
   const latitude = readDouble(latitudeText);
@@ -43,7 +43,7 @@ const coordinateReply = (call: Call, value: number): Reply => {
   return call.client.protocol === 3 ? new RawReply(`,${text}\r\n`) : text;
 };
 
-export const placeReply = (call: Call, { longitude, latitude }: Place): Reply => [
+export const placeReply = (call: Call, { longitude, latitude }: GeoPoint): Reply => [
   coordinateReply(call, longitude),
   coordinateReply(call, latitude),
 ];

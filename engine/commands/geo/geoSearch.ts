@@ -9,7 +9,7 @@ import { isWord, readKind, readLong, removeTarget } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, type KeyRange, ONE_KEY } from '../command.ts';
 import { readDouble } from '../doubleArgument.ts';
 import { distanceText, placeReply, readPlace, readUnit } from './geoArguments.ts';
-import { type Place, type Shape, decodePlace, distanceWithin, rangesFor } from './geohash.ts';
+import { type GeoPoint, type Shape, decodePlace, distanceWithin, rangesFor } from './geohash.ts';
 import { storeSortedSet } from '../sortedSets/sortedSetStore.ts';
 
 const NO_SUCH_MEMBER = error('ERR could not decode requested zset member');
@@ -24,7 +24,7 @@ interface Form {
 
 /** A parsed geo search. Lengths are in metres, and `unit` applies to the distances in the reply. */
 interface Request {
-  center: Place | null;
+  center: GeoPoint | null;
   /** How the centre was specified. `center` itself may be null if the key does not exist. */
   centerKind: 'member' | 'place' | null;
   radius: number | null;
@@ -217,7 +217,7 @@ const readRequest = (form: Form, set: SourceSet, argv: readonly Bytes[]): Reques
 interface Found {
   readonly member: Bytes;
   readonly score: number;
-  readonly place: Place;
+  readonly place: GeoPoint;
   readonly distance: number;
 }
 

@@ -16,7 +16,7 @@ const EARTH_RADIUS_METRES = 6372797.560856;
 const MERCATOR_MAX_METRES = 20037726.37;
 const DEGREE = PI / 180;
 
-export interface Place {
+export interface GeoPoint {
   readonly longitude: number;
   readonly latitude: number;
 }
@@ -29,8 +29,8 @@ interface Box {
 
 /** The searched area: a circle, or a rectangle given by its width and height. In metres. */
 export type Shape =
-  | { readonly kind: 'circle'; readonly center: Place; readonly radius: number }
-  | { readonly kind: 'box'; readonly center: Place; readonly width: number; readonly height: number };
+  | { readonly kind: 'circle'; readonly center: GeoPoint; readonly radius: number }
+  | { readonly kind: 'box'; readonly center: GeoPoint; readonly width: number; readonly height: number };
 
 /** Scores from `min` up to, but not including, `max`. */
 export interface ScoreRange {
@@ -53,7 +53,7 @@ const interleave = (column: number, row: number): number => {
 /** Returns 2^`exponent`, for exponents up to 52. */
 const powerOfTwo = (exponent: number): number => (exponent < 30 ? 1 << exponent : 0x40000000 * (1 << (exponent - 30)));
 
-const encodeBox = ({ longitude, latitude }: Place, step: number, latitudeMax: number): Box => {
+const encodeBox = ({ longitude, latitude }: GeoPoint, step: number, latitudeMax: number): Box => {
   const boxes = powerOfTwo(step);
   return {
     step,
@@ -63,7 +63,7 @@ const encodeBox = ({ longitude, latitude }: Place, step: number, latitudeMax: nu
 };
 
 /** Returns a position's score as text, because on the eastern edge the score is too large for an exact double. */
-export const placeScoreText = (place: Place): string => {
+export const placeScoreText = (place: GeoPoint): string => {
   const { column, row } = encodeBox(place, STEPS, LATITUDE_MAX);
   const boxes = powerOfTwo(STEPS);
   const onEdge = column === boxes ? BigInt(boxes) * BigInt(boxes) * 2n : 0n;
@@ -80,7 +80,7 @@ const everyOther = (bits: number): number => {
 };
 
 /** The centre of the box for a score. Any score is accepted and converted to 64 bits, as in Redis. */
-export const decodePlace = (score: number): Place => {
+export const decodePlace = (score: number): GeoPoint => {
   const isPlain = score >= 0 && score < powerOfTwo(52);
   const wide = isPlain ? 0n : BigInt.asUintN(64, BigInt(Number.isFinite(score) ? Math.trunc(score) : 0));
   const high = isPlain ? Math.floor(score / 0x100000000) : Number(wide >> 32n);
@@ -104,7 +104,7 @@ const latitudeDistance = (one: number, other: number): number =>
   EARTH_RADIUS_METRES * Math.abs(other * DEGREE - one * DEGREE);
 
 /** Distance in metres on the sphere (haversine formula). */
-export const distanceBetween = (one: Place, other: Place): number => {
+export const distanceBetween = (one: GeoPoint, other: GeoPoint): number => {
   const v = sin((other.longitude * DEGREE - one.longitude * DEGREE) / 2);
   if (v === 0) return latitudeDistance(one.latitude, other.latitude);
   const u = sin((other.latitude * DEGREE - one.latitude * DEGREE) / 2);
@@ -113,7 +113,7 @@ export const distanceBetween = (one: Place, other: Place): number => {
 };
 
 /** Distance of a position from the centre of the shape; null if it is outside. */
-export const distanceWithin = (shape: Shape, place: Place): number | null => {
+export const distanceWithin = (shape: Shape, place: GeoPoint): number | null => {
   const { center } = shape;
   if (shape.kind === 'circle') {
     const distance = distanceBetween(center, place);
@@ -238,7 +238,7 @@ const TEXT_LATITUDE_MAX = 90;
 const BITS_PER_LETTER = 5;
 
 /** The standard text form (geohash.org): eleven characters, of which the last carries no information. */
-export const geohashText = (place: Place): string => {
+export const geohashText = (place: GeoPoint): string => {
   const { column, row } = encodeBox(place, STEPS, TEXT_LATITUDE_MAX);
   const bits = interleave(column, row);
   let text = '';

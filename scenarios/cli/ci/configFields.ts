@@ -6,7 +6,7 @@ import { PATTERNS_MAX, patternProblem } from '../../../sim/app/progress.ts';
 import {
   type Field,
   type ObjectField,
-  type Place,
+  type ValidationContext,
   either,
   list,
   map,
@@ -134,7 +134,7 @@ const isRefused = (parse: () => unknown): boolean => {
 };
 
 /** Validates the settings that share their syntax with a command-line flag, such as requirements and durations. */
-const checkSyntax = (config: Config, place: Place): Config => {
+const checkSyntax = (config: Config, place: ValidationContext): Config => {
   const { require = [], within, budget } = config;
   const parts = [require].flat();
   const wrong = parts.findIndex((_, index) => isRefused(() => parseRequirements(parts.slice(0, index + 1).join(','))));

@@ -23,7 +23,7 @@ import type { LoggedMessage } from '../../../sim/logs/messages/loggedMessages.ts
 import { opensWithMessages, shownMessages } from '../../../sim/logs/messages/shownMessages.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../../sim/logs/logTime.ts';
-import type { Place } from '../../../sim/logs/read/givenSettings.ts';
+import type { LogLocation } from '../../../sim/logs/read/givenSettings.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, wrap } from '../../node/io/tables.ts';
 import { padded } from './timelineText.ts';
@@ -56,7 +56,7 @@ interface Layout {
   readonly messages: readonly LoggedMessage[];
 }
 
-type Row = readonly [first: string, text: string, evidence: readonly Place[]];
+type Row = readonly [first: string, text: string, evidence: readonly LogLocation[]];
 
 const narrowed = (style: Style): Style => ({ ...style, width: Math.min(style.width, WIDTH_MAX) });
 
@@ -105,7 +105,7 @@ const tableText = (
 /** Formats timestamped rows under a heading for each day. The first heading is omitted if it is `knownDay`. */
 const byDay = (
   layout: Layout,
-  rows: readonly (readonly [atMs: number, text: string, evidence: readonly Place[]])[],
+  rows: readonly (readonly [atMs: number, text: string, evidence: readonly LogLocation[]])[],
   knownDay: string = '',
 ): string =>
   tableText(

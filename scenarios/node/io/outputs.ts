@@ -27,7 +27,7 @@ const CHUNK = 256 * 1024;
 const LINKS_MAX = 40;
 const RETRY_MS = 5;
 
-interface Place {
+interface OutputTarget {
   /** The absolute path of the output, with symbolic links resolved. */
   readonly path: string;
   /** The mode of the existing file, or null if there is none yet. */
@@ -36,7 +36,7 @@ interface Place {
   readonly isStream: boolean;
 }
 
-const placeOf = (given: string): Place => {
+const placeOf = (given: string): OutputTarget => {
   let path = resolve(given);
   const isOpened = /^\/(?:dev|proc)\//.test(path);
   if (!isOpened) path = linkEnd(path);
@@ -99,7 +99,7 @@ const isThere = (path: string): boolean => {
 /** Writes an output file line by line. Call exactly one of `commit` and `abandon` to finish. */
 export class FileWriter {
   private readonly given: string;
-  private readonly place: Place;
+  private readonly place: OutputTarget;
   private readonly descriptor: number;
   private pending: string[] = [];
   private pendingLength = 0;

@@ -30,7 +30,7 @@ export interface NodeAnswer {
   readonly replicationId: string | null;
 }
 
-export interface Place {
+export interface ServerEndpoint {
   readonly address: string;
   readonly port: number;
   readonly password: string | null;
@@ -46,7 +46,10 @@ export class Observer {
   /**
    * Sends the requests on a new connection. Returns their replies in order, or null on a timeout or lost connection.
    */
-  ask({ address, port, password }: Place, requests: readonly (readonly string[])[]): Promise<readonly Reply[] | null> {
+  ask(
+    { address, port, password }: ServerEndpoint,
+    requests: readonly (readonly string[])[],
+  ): Promise<readonly Reply[] | null> {
     return new Promise((resolve) => {
       const replies: Reply[] = [];
       let isOver = false;
@@ -82,26 +85,28 @@ export class Observer {
     });
   }
 
-  async node(place: Place): Promise<NodeAnswer | null> {
+  async node(place: ServerEndpoint): Promise<NodeAnswer | null> {
     const replies = await this.ask(place, [['ROLE'], ['INFO', 'replication']]);
     return replies === null ? null : readNode(replies[0] as Reply, replies[1] as Reply);
   }
 
   /** Returns the `address:port` that a sentinel reports for the primary `name`, or null. */
-  async belief(place: Place, name: string): Promise<string | null> {
+  async belief(place: ServerEndpoint, name: string): Promise<string | null> {
     const replies = await this.ask(place, [['SENTINEL', SENTINEL_COMMAND.primaryAddress, name]]);
     const reply = replies?.[0];
     return Array.isArray(reply) && reply.length === 2 ? `${String(reply[0])}:${String(reply[1])}` : null;
   }
 
   /** Returns a cluster node's ID and the slots that it claims, or null if it does not reply. */
-  async member(place: Place): Promise<{ readonly id: string | null; readonly claim: SlotClaim | null } | null> {
+  async member(
+    place: ServerEndpoint,
+  ): Promise<{ readonly id: string | null; readonly claim: SlotClaim | null } | null> {
     const reply = (await this.ask(place, [['CLUSTER', 'NODES']]))?.[0];
     return typeof reply === 'string' ? { id: nodeIdOf(reply), claim: claimOf(reply) } : null;
   }
 
   /** Returns the node's view of slot ownership, as sorted `first-last owner` strings. */
-  async slotMap(place: Place): Promise<readonly string[] | null> {
+  async slotMap(place: ServerEndpoint): Promise<readonly string[] | null> {
     const reply = (await this.ask(place, [['CLUSTER', 'SLOTS']]))?.[0];
     if (!Array.isArray(reply)) return null;
     return (reply as readonly (readonly Reply[])[])

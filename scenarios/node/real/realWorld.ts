@@ -23,7 +23,7 @@ import { type SlotClaim, slotOwners } from './clusterRoles.ts';
 import { type LoggedLine, messageOf } from './eventLog.ts';
 import type { LinkRules } from './net/linkRules.ts';
 import type { RunNames } from './names.ts';
-import { type NodeAnswer, Observer, type Place } from './observer.ts';
+import { type NodeAnswer, Observer, type ServerEndpoint } from './observer.ts';
 import type { Programs } from './programs.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { instanceNames } from '../app/appSpec.ts';
@@ -175,7 +175,7 @@ export class RealWorld {
     return this.observer;
   }
 
-  placeOf(process: RealProcess): Place {
+  placeOf(process: RealProcess): ServerEndpoint {
     return { address: process.machine.address, port: process.spec.port, password: passwordOf(process.spec) };
   }
 

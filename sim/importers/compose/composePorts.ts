@@ -4,7 +4,7 @@
  * Source: compose-spec, "ports", short and long form.
  */
 import { said } from '../../../engine/core/said.ts';
-import type { Place, Placed } from '../placed.ts';
+import type { Placed, SourceLocation } from '../placed.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
@@ -31,7 +31,7 @@ export const readOpenPorts = (reader: ComposeReader, map: YamlMap, path: string)
     .filter(({ address = '' }) => !/^(?:127\.|\[?::1\b|localhost)/.test(address))
     .flatMap(({ container }) => portsOf(container, container));
 
-const mappingsOf = (reader: ComposeReader, map: YamlMap, path: string): readonly (PortMapping & Place)[] => {
+const mappingsOf = (reader: ComposeReader, map: YamlMap, path: string): readonly (PortMapping & SourceLocation)[] => {
   const entry = map.entries.get('ports');
   const key = `${path}.ports`;
   return (entry === undefined ? [] : reader.list(entry, key)).map((item) => ({

@@ -5,7 +5,7 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type Place, type Placed, besideFile, placeOf, placedError } from '../placed.ts';
+import { type Placed, type SourceLocation, besideFile, placeOf, placedError } from '../placed.ts';
 import { ASSUMED_PASSWORDS, type ReadText, UnreadableFileError } from '../../topology/topology.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, wordsIn } from '../yamlTree.ts';
 import { Warnings, routine } from '../warnings.ts';
@@ -112,7 +112,7 @@ export class ComposeReader {
   }
 
   /** Converts a location with a project-wide line number to the actual file and the line within that file. */
-  placed<Where extends Place>(place: Where): Where {
+  placed<Where extends SourceLocation>(place: Where): Where {
     const file = this.files[Math.floor(place.line / FILE_LINES)];
     return place.line < FILE_LINES || file === undefined ? place : { ...place, file, line: place.line % FILE_LINES };
   }
@@ -125,7 +125,7 @@ export class ComposeReader {
     this.warnAt({ line, key }, message);
   }
 
-  warnAt(placed: Place, message: Sentence): void {
+  warnAt(placed: SourceLocation, message: Sentence): void {
     if (['script', 'file'].includes(omissionIn(message) ?? '')) this.unknown.add(placed.key);
     this.note(said`${placeOf(this.placed(placed), this.file)}: ${message}`);
   }
@@ -139,12 +139,12 @@ export class ComposeReader {
     return this.errorAt({ line, key }, message);
   }
 
-  errorAt(placed: Place, message: Sentence): ScenarioError {
+  errorAt(placed: SourceLocation, message: Sentence): ScenarioError {
     return placedError(this.placed(placed), this.file, message);
   }
 
   /** The error for a container whose real server, image or script would exit. */
-  cannotStart(placed: Place, exit: Exit): CannotStartError {
+  cannotStart(placed: SourceLocation, exit: Exit): CannotStartError {
     return cannotStart(this.placed(placed), this.file, exit);
   }
 

@@ -7,7 +7,7 @@ import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
 import type { Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
-import type { Place } from '../placed.ts';
+import type { SourceLocation } from '../placed.ts';
 import { withOrder } from '../podUpdate.ts';
 import { warnOfMesh, warnOfProbePorts } from '../unread/podSurroundings.ts';
 import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
@@ -73,7 +73,7 @@ const deployChart = (reader: HelmReader, chart: Chart, tag: string, versions: Im
   const version = versions.of({ product: chart.product, tag: reader.text('image.tag', '') || tag });
   const secured = reader.boolean('tls.enabled', false) ? processes.map(withTls) : processes;
   const notes = [...versions.notes, ...(versions.isEarlier ? [] : chartNotes(reader, chart))];
-  const warn = ({ key }: Place, message: Sentence): void => reader.warn(key, message);
+  const warn = ({ key }: SourceLocation, message: Sentence): void => reader.warn(key, message);
   const machines = withOrder(pods.machines, hasOrderedPods(reader, chart) && !versions.isEarlier);
   warnOfSharedClaims(reader, chart, processes.filter(({ kind }) => kind === 'redis').length);
   warnOfProbePorts(chart.place.root, secured, warn);

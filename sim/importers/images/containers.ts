@@ -3,16 +3,16 @@
  * `bitnamiRedis.ts`, `bitnamiSentinel.ts`, `bitnamiCluster.ts` and `officialImage.ts`.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
-import type { Place, Placed } from '../placed.ts';
+import type { Placed, SourceLocation } from '../placed.ts';
 import type { ConfigFileKeeping, Entrypoint, ProcessSpec, DataDirectory } from '../../topology/topology.ts';
 
 export type Directives = ProcessSpec['directives'];
 
 /** The locations where the image expects the primary's host, port and password, for messages about missing settings. */
 export interface KeysOfPrimary {
-  readonly host: Place;
-  readonly port: Place;
-  readonly password: Place;
+  readonly host: SourceLocation;
+  readonly port: SourceLocation;
+  readonly password: SourceLocation;
 }
 
 /** The reason why peers cannot connect to a node, and the location of the setting that causes it. */
@@ -80,7 +80,7 @@ export interface SentinelContainer {
   readonly watches: readonly MonitorDirective[];
   readonly resolvesNames: boolean;
   /** The source location of the `resolve-hostnames` setting. */
-  readonly resolvesNamesAt: Place;
+  readonly resolvesNamesAt: SourceLocation;
   readonly keys: KeysOfPrimary;
   readonly configFile: ConfigFileKeeping;
   /** Whether the configuration file outlives the container. */

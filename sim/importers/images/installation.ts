@@ -16,7 +16,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import { isSetUpBy } from './bitnamiStart.ts';
 import { alwaysResolves } from './officialImage.ts';
 import { omitted } from '../omitted.ts';
-import type { Place } from '../placed.ts';
+import type { SourceLocation } from '../placed.ts';
 import { FirstStart, type Neighbours, Postponed } from '../shell/firstStart.ts';
 import { type NewServer, Stalled } from '../shell/rehearsal.ts';
 import { CannotStartError } from '../cannotStart.ts';
@@ -24,7 +24,7 @@ import { CannotStartError } from '../cannotStart.ts';
 /** A Compose service, or a container of a pod. */
 export interface Member {
   readonly name: string;
-  readonly at: Place;
+  readonly at: SourceLocation;
   /** The member's machines: one per replica of a Compose service, or the pod. */
   readonly machines: readonly MemberMachine[];
   readonly isPod: boolean;

@@ -2,7 +2,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import { type Place, type Placed, type WrittenBy, besideFile } from '../placed.ts';
+import { type Placed, type SourceLocation, type WrittenBy, besideFile } from '../placed.ts';
 import { type ReadText, UnreadableFileError, ASSUMED_PASSWORDS } from '../../topology/topology.ts';
 import { mayNamePassword } from '../../secrets/secretNames.ts';
 
@@ -70,7 +70,7 @@ export const findMounted = (
   const access = mount.isReadOnly ? 'readOnly' : isFile && !mount.isOfImage ? 'file' : 'directory';
   if (mount.content !== null)
     return {
-      file: reader.placed<Place>(mount).file ?? reader.file,
+      file: reader.placed<SourceLocation>(mount).file ?? reader.file,
       text: mount.content,
       access,
       writtenBy: mount.writer,

@@ -7,7 +7,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { type Place, type Placed, placedError } from '../placed.ts';
+import { type Placed, type SourceLocation, placedError } from '../placed.ts';
 import { type YamlMap, type YamlValue, entryAt, readYamlDocuments, textAt, yamlError } from '../yamlTree.ts';
 import { RENDER_IT } from '../helm/renderCommand.ts';
 
@@ -78,5 +78,5 @@ export const placeIn = ({ file, tree }: Manifest, ...path: readonly string[]): P
   return { file, line: known?.line ?? tree.line, key: path.join('.'), text: '' };
 };
 
-export const refuse = (place: Place & { readonly file: string }, message: Sentence): ScenarioError =>
+export const refuse = (place: SourceLocation & { readonly file: string }, message: Sentence): ScenarioError =>
   placedError(place, place.file, message);

@@ -9,7 +9,7 @@ import { type FilesBeside, findValueFile } from '../helm/namedValueFiles.ts';
 import { findLocalChart } from '../helm/localChart.ts';
 import { type Part, readValues } from '../helm/valuesFiles.ts';
 import type { ReleasedChart } from '../helm/helmChart.ts';
-import { type Place, movedToLine, placeOf } from '../placed.ts';
+import { type SourceLocation, movedToLine, placeOf } from '../placed.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, entryAt, itemsAt, readYaml, textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn, refuse } from './manifests.ts';
 import { typed, valuesWith } from './setValues.ts';
@@ -32,7 +32,7 @@ export interface Release {
   readonly name: string;
   readonly chart: ReleasedChart;
   /** The source location of the chart's name. */
-  readonly at: Place & { readonly file: string };
+  readonly at: SourceLocation & { readonly file: string };
   /** The sources of the release's values. Later sources override earlier ones. */
   readonly values: readonly ReleasePart[];
   /** The separate files from which the release's values were read. */
@@ -304,7 +304,7 @@ const inText = (place: Omit<ValuesPlace, 'form'>, entry: YamlEntry | null, key: 
   ];
 };
 
-const mapOf = (value: YamlValue, at: Place & { readonly file: string }): YamlMap => {
+const mapOf = (value: YamlValue, at: SourceLocation & { readonly file: string }): YamlMap => {
   if (value.kind !== 'map') throw refuse(at, said`must be a map of values`);
   return value;
 };
@@ -314,7 +314,7 @@ const single = (
   path: string,
   text: string,
   isText: boolean,
-  at: Place & { readonly file: string },
+  at: SourceLocation & { readonly file: string },
   warn: Warn,
 ): readonly ReleasePart[] => {
   const tree = valuesWith(path, { kind: 'scalar', line: at.line, value: isText ? text : typed(text) });

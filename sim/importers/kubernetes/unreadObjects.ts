@@ -5,7 +5,7 @@ import type { Objects } from './objects.ts';
 import { serversIn } from './podServers.ts';
 import { SETS, isSelected, labelsIn } from './workloads.ts';
 import { omitted } from '../omitted.ts';
-import type { Place } from '../placed.ts';
+import type { SourceLocation } from '../placed.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
 import { warnOfMesh, warnOfProbePorts } from '../unread/podSurroundings.ts';
 import { routine } from '../warnings.ts';
@@ -32,7 +32,7 @@ export const warnOfUnreadObjects = (
   const selects = ({ tree }: Manifest, key: string): boolean =>
     labels.some((one) => isSelected(entryAt(tree, 'spec', key)?.value, one));
   for (const { tree } of own) skipOthers(entryAt(templateOf(tree), 'spec')?.value);
-  const warn = (at: Place, message: Said): void => reader.warnAt({ ...at, key: inPod(at.key) }, message);
+  const warn = (at: SourceLocation, message: Said): void => reader.warnAt({ ...at, key: inPod(at.key) }, message);
   for (const one of own) {
     warnOfProbePorts(one.tree, serversOf(one), warn);
     // A pod's own label overrides that of its namespace.

@@ -6,7 +6,7 @@
 import { said } from '../../../engine/core/said.ts';
 import { addressAt } from '../../topology/addresses.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import type { Place } from '../placed.ts';
+import type { SourceLocation } from '../placed.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
@@ -66,7 +66,7 @@ export const workloadOf = ({ reader }: Objects, manifest: Manifest): Workload | 
 };
 
 /** Validates the name of a workload or container, from which pod and process names are derived. */
-export const checkName = (reader: ComposeReader, name: string, at: Place): void => {
+export const checkName = (reader: ComposeReader, name: string, at: SourceLocation): void => {
   if (!/^[a-z0-9](?:[a-z0-9.-]{0,56}[a-z0-9])?$/.test(name))
     throw reader.errorAt(at, said`'${name}' is not a valid name`);
 };

@@ -12,7 +12,7 @@ import {
   isClusterNode,
 } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
-import { type Place, placeOf, placedError } from '../placed.ts';
+import { type SourceLocation, placeOf, placedError } from '../placed.ts';
 import { type Located, type ProxyLine, type ProxyReading, readProxy } from './proxyFile.ts';
 import type { HealthQuestion } from '../../topology/platform.ts';
 import { routine } from '../warnings.ts';
@@ -29,7 +29,7 @@ export interface ProxyInstance extends Omit<
 
 /** HAProxy instances that share one configuration. */
 export interface ProxyGroup extends Pick<ProxyReading, 'tag' | 'probedPorts'> {
-  readonly at: Place & { readonly file: string };
+  readonly at: SourceLocation & { readonly file: string };
   readonly lines: readonly ProxyLine[];
   readonly instances: readonly ProxyInstance[];
   /**

@@ -13,12 +13,12 @@ import { PROXY_LINES_MAX, type ReadConfig, readProxyConfig, serverWords } from '
 import { TEXT_MAX, WORDS_MAX } from '../../schema/parameters.ts';
 import { type ProcessSpec, directiveOf } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
-import { type Place, placeOf, placedError } from '../placed.ts';
+import { type SourceLocation, placeOf, placedError } from '../placed.ts';
 
 type Words = readonly string[];
 
 /** A line of haproxy.cfg. */
-export interface ProxyLine extends Place {
+export interface ProxyLine extends SourceLocation {
   readonly file: string;
   readonly words: Words;
 }

@@ -2,7 +2,7 @@
 import { movedBy } from '../compose/composeProject.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import { type Part, type Values, mergeValues } from '../helm/valuesFiles.ts';
-import type { Place } from '../placed.ts';
+import type { SourceLocation } from '../placed.ts';
 import type { YamlMap, YamlScalar, YamlValue } from '../yamlTree.ts';
 import type { Manifest } from '../kubernetes/manifests.ts';
 import type { Objects } from '../kubernetes/objects.ts';
@@ -40,7 +40,7 @@ export class RenderedValues {
 
   /** Pairs a tree with its source file, converting project-wide line numbers to lines of that file. */
   private partOf(tree: YamlMap): Part {
-    const { file = this.set.file, line } = this.reader.placed<Place>({ line: tree.line, key: '' });
+    const { file = this.set.file, line } = this.reader.placed<SourceLocation>({ line: tree.line, key: '' });
     return { file, tree: movedBy(tree, line - tree.line) };
   }
 }

@@ -12,7 +12,7 @@ import { finished } from '../../shell/surroundings.ts';
 import { type Lines, serverArguments, serverLines } from '../../startup/serverLines.ts';
 import { OWN_ADDRESS, type ScriptHost, type StartScript, addressToken } from '../../topology/startScript.ts';
 import { SERVER_PROGRAM } from '../../shell/programs.ts';
-import type { Place } from '../placed.ts';
+import type { SourceLocation } from '../placed.ts';
 import { syntaxExit } from './brokenScript.ts';
 import { type NewServer, Rehearsal, Stalled } from './rehearsal.ts';
 import { RecordedContainer, type ScriptSource } from './recordedContainer.ts';
@@ -53,7 +53,7 @@ export class FirstStart {
   looksUp = false;
   /** The script to run on restarts, or null if it need not run again or could not be stored. */
   script: StartScript | null = null;
-  readonly omissions: (readonly [Place, Said])[] = [];
+  readonly omissions: (readonly [SourceLocation, Said])[] = [];
   private readonly neighbours: Neighbours | 'assumed' | null;
   private readonly init: RecordedContainer[] = [];
   private readonly passwords: string[] = [];
@@ -66,7 +66,7 @@ export class FirstStart {
   }
 
   /** Records a warning that an init container cannot be interpreted. */
-  omit(at: Place, message: Said): void {
+  omit(at: SourceLocation, message: Said): void {
     this.omissions.push([at, message]);
   }
 

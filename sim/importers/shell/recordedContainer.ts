@@ -10,7 +10,7 @@ import { isWithin } from '../../shell/shellFiles.ts';
 import { DATA_FILE } from '../../startup/containerFiles.ts';
 import type { ScriptContainer, ScriptFile, ScriptVolume } from '../../topology/startScript.ts';
 import type { Mount } from '../images/mounts.ts';
-import type { Place } from '../placed.ts';
+import type { SourceLocation } from '../placed.ts';
 
 /** A container definition shared by all pods of a set, with placeholders for a pod's ordinal and address. */
 export interface Template {
@@ -22,7 +22,7 @@ export interface Template {
 
 /** Information about a container that the importer has but its script does not see. */
 export interface ScriptSource {
-  readonly at: Place;
+  readonly at: SourceLocation;
   readonly isInit: boolean;
   /** The name of the container's pod, or null if it is not in a pod. */
   readonly pod: string | null;

@@ -2,7 +2,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type ProcessSpec, directiveOf, isClusterNode } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
-import type { Place } from '../placed.ts';
+import type { SourceLocation } from '../placed.ts';
 import { type YamlValue, entryAt, isUnread, itemsAt, peek, textAt } from '../yamlTree.ts';
 
 const BUS_PORT_OFFSET = 10_000;
@@ -11,7 +11,7 @@ const INJECTION =
 /** Matches the sections of a chart or an operator's resource that describe non-Redis containers. */
 const OF_OTHERS = /^(?:metrics|\w*xporter|haproxy|sidecars|extraContainers|extraDeploy|extraObjects|updateJob)$/;
 
-interface Found extends Place {
+interface Found extends SourceLocation {
   readonly value: YamlValue;
 }
 
@@ -23,7 +23,7 @@ const valuesIn = (value: YamlValue, key = '', line = value.line): readonly Found
     .flatMap(([name, entry]) => valuesIn(entry.value, key === '' ? name : `${key}.${name}`, entry.line)),
 ];
 
-type Warn = (at: Place, message: Said) => void;
+type Warn = (at: SourceLocation, message: Said) => void;
 
 /**
  * Warns if a label or annotation enables a service mesh's sidecar. Returns whether injection is set at all, on or off.

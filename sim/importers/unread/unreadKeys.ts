@@ -5,11 +5,11 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { omitted } from '../omitted.ts';
-import type { Place } from '../placed.ts';
+import type { SourceLocation } from '../placed.ts';
 import { type YamlValue, entryAt, isUnread, peek } from '../yamlTree.ts';
 import { type KeyEffect, type KeyFormat, effectOf } from './keyTable.ts';
 
-export interface UnreadKey extends Place {
+export interface UnreadKey extends SourceLocation {
   readonly effect: KeyEffect;
 }
 

@@ -8,12 +8,12 @@ import type { Phrase, Wording } from '../../../engine/core/message.ts';
 import { allOf, said } from '../../../engine/core/said.ts';
 import { type Statement, statement } from '../../results/outcome.ts';
 import { listed } from '../../text/wording.ts';
-import type { Place, Setting } from '../read/givenSettings.ts';
+import type { LogLocation, Setting } from '../read/givenSettings.ts';
 import type { LogEvent } from '../history/logEvent.ts';
 import type { Absence } from '../history/logHistory.ts';
 
 /** An input line that a statement cites as evidence. */
-export interface Citation extends Place {
+export interface Citation extends LogLocation {
   /** The message without its prefix and without passwords. Empty for a routine line, which only shows that its server ran. */
   readonly text: string;
 }

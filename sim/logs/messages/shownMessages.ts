@@ -2,7 +2,7 @@
 import { groupBy } from '../../groupBy.ts';
 import type { LoggedMessage } from './loggedMessages.ts';
 import type { LogReport } from '../logReport.ts';
-import type { Place } from '../read/givenSettings.ts';
+import type { LogLocation } from '../read/givenSettings.ts';
 import { EXCERPT_LINES_MAX } from './messageTable.ts';
 
 /**
@@ -11,7 +11,9 @@ import { EXCERPT_LINES_MAX } from './messageTable.ts';
  */
 const RANKS = { notice: 0, step: 4, problem: 5 };
 
-const isAmong = (statements: readonly { readonly lines: readonly Place[] }[]): ((one: Place) => boolean) => {
+const isAmong = (
+  statements: readonly { readonly lines: readonly LogLocation[] }[],
+): ((one: LogLocation) => boolean) => {
   const keys = new Set(statements.flatMap(({ lines }) => lines.map(({ file, line }) => `${line} ${file}`)));
   return ({ file, line }) => keys.has(`${line} ${file}`);
 };

@@ -5,13 +5,13 @@ import { REDACTED } from '../../secrets/secretNames.ts';
 import { detached } from './detached.ts';
 
 /** The location of a line in the input. */
-export interface Place {
+export interface LogLocation {
   readonly file: string;
   /** The line number, starting at 1. */
   readonly line: number;
 }
 
-export interface Setting extends Place {
+export interface Setting extends LogLocation {
   readonly name: string;
   readonly value: string;
   /** The name of the monitored primary, for a Sentinel setting. Empty otherwise. */
@@ -46,7 +46,7 @@ export class GivenSettings {
   readonly secrets: Set<string> = new Set();
 
   /** Reads a setting, a password or a CLUSTER NODES row from a line. Returns whether the line was used. */
-  read(text: string, place: Place): boolean {
+  read(text: string, place: LogLocation): boolean {
     if (text.length > LINE_LENGTH_MAX) return false;
     const keep = (name: string, value: string, monitored: string = ''): void => {
       const standard = name.toLowerCase().replaceAll(INSTANCE_WORD.replica, 'replica').replace('_p', '-p');

@@ -11,14 +11,14 @@ import { type MessageName, decodeMessage, isMessage } from '../../events/logMess
 import type { MessageRow } from '../messages/messageRow.ts';
 import { EXCERPT_LINES_MAX, knownPart, rowOf } from '../messages/messageTable.ts';
 import { detached } from './detached.ts';
-import { GivenSettings, type Place } from './givenSettings.ts';
+import { GivenSettings, type LogLocation } from './givenSettings.ts';
 import { type GivenTime, ZONE_STEP_MS, givenMs, hasYear, nearestMultiple, yearsLater } from '../logTime.ts';
 import { Records } from './exportedRecords.ts';
 import { type Labels, type ServerLine, linesIn, readFields, readLine } from './readLine.ts';
 import { isAlarm, kindOfUnknown } from './routine.ts';
 
 /** A server's log line, merged with its repeats. */
-export interface Entry extends Place, Pick<ServerLine, 'label' | 'pid' | 'role' | 'message'> {
+export interface Entry extends LogLocation, Pick<ServerLine, 'label' | 'pid' | 'role' | 'message'> {
   /**
    * The decoded message's name. A `routine` line shows only that the process was running. `warning` is an unknown
    * warning, whose only group is a hash of its text.
@@ -55,7 +55,7 @@ export interface LineCounts {
 }
 
 /** A line that may matter, but is not part of the time-ordered list of events. */
-export interface Stray extends Place {
+export interface Stray extends LogLocation {
   /**
    * The kind of line. `message` is a notice, or an error or known message without a timestamp. `signal` is a signal
    * handler's line, which has only a UTC time.
@@ -101,7 +101,7 @@ interface Source {
   /** The reason that a child process logged for a failed snapshot. The parent logs only the failure. */
   saveError: { readonly text: string; readonly ms: number; readonly line: number } | null;
   /** A signal handler's line, held until a later line supplies the local time. */
-  signal: (ServerLine & Place) | null;
+  signal: (ServerLine & LogLocation) | null;
 }
 
 /**
@@ -219,7 +219,7 @@ export class LogCollector {
     return line;
   }
 
-  private get place(): Place {
+  private get place(): LogLocation {
     return { file: this.file, line: this.line };
   }
 

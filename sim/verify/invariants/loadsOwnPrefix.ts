@@ -14,14 +14,14 @@ import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { observe, observeStart, placeOf } from '../evidence/observations.ts';
 
-interface Place {
+interface ReachedPosition {
   readonly id: Bytes;
   readonly offset: number;
 }
 
 interface NodeHistory {
   /** The positions at which the node entered and left each replication history. */
-  readonly places: Place[];
+  readonly places: ReachedPosition[];
   /** Whether the file that the node wrote last is an AOF rather than a snapshot. */
   hasAof: boolean;
 }

@@ -6,12 +6,12 @@ import type { Bytes, CauseId, EvictedNote, Micros } from '../../../engine/index.
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
-interface Place {
+interface EvictionPosition {
   readonly id: Bytes;
   readonly offset: number;
 }
 
-export interface Eviction extends Place {
+export interface Eviction extends EvictionPosition {
   readonly node: NodeView;
   readonly event: CauseId;
   readonly at: Micros;
@@ -65,7 +65,7 @@ export class Evictions {
    * Returns the key's first eviction after `since` in the history up to (`id`, `offset`), or null if there is none.
    * That history must contain `since`.
    */
-  first(key: Bytes, since: Place, { id, offset }: Place): Eviction | null {
+  first(key: Bytes, since: EvictionPosition, { id, offset }: EvictionPosition): Eviction | null {
     const histories = this.byKey.get(key);
     if (histories === undefined) return null;
     let first: Eviction | null = null;

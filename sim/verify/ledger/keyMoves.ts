@@ -21,7 +21,7 @@ import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { Evictions } from './evictions.ts';
 
-interface Place {
+interface MovePosition {
   readonly id: Bytes;
   /** The offset at the end of the write or migration event, or a node's current offset. */
   readonly offset: number;
@@ -30,13 +30,13 @@ interface Place {
 }
 
 /** The version of a key that one MIGRATE read from the source. */
-export interface Sending extends Place {
+export interface Sending extends MovePosition {
   readonly by: NodeView;
   readonly checksum: Bytes;
 }
 
 /** A point in a replication history at which a key's whole content is replaced or removed. */
-export interface KeyEdge extends Place {
+export interface KeyEdge extends MovePosition {
   /** `arrived`: a RESTORE; `left`: the DEL of MIGRATE; `dropped`: deleted because the slot belongs to another node. */
   readonly kind: 'arrived' | 'left' | 'dropped';
   readonly node: NodeView;
@@ -51,7 +51,7 @@ export interface KeyEdge extends Place {
 }
 
 /** A write to a key, with the replication position at which it was executed or restored. */
-export interface KeyedPlace extends Place {
+export interface KeyedPlace extends MovePosition {
   readonly operation: { readonly key: Bytes };
 }
 
@@ -169,7 +169,7 @@ export class KeyMoves {
   way(id: Bytes, offset: number, write: KeyedPlace): Way | null {
     const { key } = write.operation;
     const edges = this.edgesOf(key);
-    let at: Place = { id, offset };
+    let at: MovePosition = { id, offset };
     for (let moves = 0; moves < MOVES_MAX; moves++) {
       const edge = this.lastEdge(at, edges);
       if (this.follows(at.id, at.offset, write) && (edge === null || !this.isBehind(edge, write))) {
@@ -188,7 +188,7 @@ export class KeyMoves {
   }
 
   /** Returns the migration event that removed this write from the history of any of the given positions, or null. */
-  endOf(write: KeyedPlace, places: readonly Place[]): KeyEdge | null {
+  endOf(write: KeyedPlace, places: readonly MovePosition[]): KeyEdge | null {
     return (
       this.edgesOf(write.operation.key).findLast(
         (edge) =>
@@ -223,7 +223,7 @@ export class KeyMoves {
   }
 
   /** Returns a key's last arrival or removal in the history up to the given position. */
-  private lastEdge({ id, offset }: Place, edges: readonly KeyEdge[]): KeyEdge | null {
+  private lastEdge({ id, offset }: MovePosition, edges: readonly KeyEdge[]): KeyEdge | null {
     let last: KeyEdge | null = null;
     for (const edge of edges) {
       if (this.follows(id, offset, edge) && (last === null || this.follows(edge.id, edge.offset, last))) last = edge;
@@ -232,14 +232,14 @@ export class KeyMoves {
   }
 
   /** Whether `edge` comes after the write at this position. It does not if the edge itself brought the write. */
-  private isBehind(edge: KeyEdge, { id, offset }: Place): boolean {
+  private isBehind(edge: KeyEdge, { id, offset }: MovePosition): boolean {
     return (
       (edge.id !== id || edge.offset !== offset || edge.kind === 'dropped') &&
       this.follows(edge.id, edge.offset, { id, offset })
     );
   }
 
-  private follows(id: Bytes, offset: number, place: Place): boolean {
+  private follows(id: Bytes, offset: number, place: MovePosition): boolean {
     if (place.spares?.some((spared) => this.tree.path(id).includes(spared)) === true) return false;
     return this.tree.contains(id, offset, place.id, place.offset);
   }

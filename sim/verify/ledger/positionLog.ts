@@ -49,11 +49,11 @@ export interface AofPosition {
   readonly isSuspended: boolean;
   /** Whether a disk write failed, so that all later writes are buffered in memory. */
   readonly hasFailed: boolean;
-  readonly written: Place;
-  readonly synced: Place | null;
+  readonly written: AofOffset;
+  readonly synced: AofOffset | null;
 }
 
-interface Place {
+interface AofOffset {
   readonly id: Bytes;
   readonly offset: number;
 }
@@ -62,8 +62,8 @@ type Writable<Shape> = { -readonly [Field in keyof Shape]: Shape[Field] };
 
 /** The mutable state of a running process's AOF, updated by each instrumentation event. */
 type OpenAof = Omit<Writable<AofPosition>, 'written' | 'synced'> & {
-  readonly written: Writable<Place>;
-  synced: Writable<Place> | null;
+  readonly written: Writable<AofOffset>;
+  synced: Writable<AofOffset> | null;
 };
 
 interface NodeLog {
@@ -71,7 +71,7 @@ interface NodeLog {
   readonly saved: SavedPosition[];
   aof: OpenAof | null;
   /** The fsynced position before the last hung fsync. The engine reports a blocking fsync before it completes. */
-  beforeHungSync?: { readonly since: number; readonly synced: Place | null };
+  beforeHungSync?: { readonly since: number; readonly synced: AofOffset | null };
 }
 
 export class PositionLog {

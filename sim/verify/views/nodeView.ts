@@ -11,7 +11,7 @@ import type {
 } from '../../../engine/index.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 
-interface Place {
+interface ReplicationPosition {
   readonly id: Bytes;
   readonly offset: number;
 }
@@ -20,7 +20,7 @@ interface Place {
  * Records that a node skipped a unit of the replication stream for lack of memory, or deleted a key that its primary
  * still has.
  */
-export interface LeftOut extends Place {
+export interface LeftOut extends ReplicationPosition {
   readonly event: CauseId;
   readonly at: number;
   /** The deleted key, or `null` if the node skipped the unit that ends at this position. */
@@ -28,14 +28,14 @@ export interface LeftOut extends Place {
 }
 
 /** The details of a write that are needed to tell whether a node lacks it. */
-interface KeyedWrite extends Place {
+interface KeyedWrite extends ReplicationPosition {
   readonly operation: { readonly key: Bytes };
   readonly executedAt: number;
 }
 
 const FLUSHALL = /\$8\r\nflushall\r\n/i;
 
-const placeOf = ({ id, offset }: Place): string => `${id}:${offset}`;
+const placeOf = ({ id, offset }: ReplicationPosition): string => `${id}:${offset}`;
 
 export class NodeView {
   readonly process: SimProcess;
@@ -90,12 +90,12 @@ export class NodeView {
    * FLUSHALL saves the empty dataset with the offset from before the command. If the node has loaded such a snapshot
    * and applied nothing since, this is that position, and the data is ahead of it by the FLUSHALL. Otherwise `null`.
    */
-  flushedAt: Place | null = null;
+  flushedAt: ReplicationPosition | null = null;
   /**
    * The node's last snapshot, and whether FLUSHALL came next in its replication stream (`null` if nothing has followed
    * yet).
    */
-  private snapshot: (Place & { isBeforeFlush: boolean | null }) | null = null;
+  private snapshot: (ReplicationPosition & { isBeforeFlush: boolean | null }) | null = null;
   /**
    * What the node's data lacks from the history up to its position, keyed by the end of each skipped unit or by the
    * deleted key.
@@ -143,7 +143,7 @@ export class NodeView {
    * Records that the node's data is a copy of what `source` had at this position. `source` is `null` if the origin is
    * unknown.
    */
-  copied(source: NodeView | null, { id, offset }: Place): void {
+  copied(source: NodeView | null, { id, offset }: ReplicationPosition): void {
     const before = [...(source?.lacking ?? [])].filter(([, unit]) => unit.id !== id || unit.offset <= offset);
     this.lacking = new Map(before);
   }

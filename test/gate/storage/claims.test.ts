@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { editFiles } from '../../../sim/importers/fix/editFiles.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 import { load } from '../../unit/sim/operators/operatedRun.ts';
-import { type Place, type Servers, manifestsOf } from './manifests.ts';
+import { type Servers, type StorageKind, manifestsOf } from './manifests.ts';
 
 const fixed = (text: string): string | undefined => {
   const directory = load(text).processes[0]?.dataDirectory?.path;
@@ -25,7 +25,7 @@ const SERVERS = fc
     start: fc.constantFrom('arguments', 'script', 'bitnami'),
     path: fc.constantFrom('/data', '/var/lib'),
     isAbove: fc.boolean(),
-    place: fc.constantFrom<Place | object>('layer', 'emptyDir', { emptyDir: { sizeLimit: '20Gi' } }),
+    place: fc.constantFrom<StorageKind | object>('layer', 'emptyDir', { emptyDir: { sizeLimit: '20Gi' } }),
     other: fc.constantFrom('layer', 'emptyDir', 'claim'),
   })
   .map(({ kind, start, path, isAbove, place, other }): Servers => {

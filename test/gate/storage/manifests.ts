@@ -3,13 +3,13 @@ import { stringify } from 'yaml';
 
 /** The kinds of storage. `layer` is the container's own file system. */
 export const PLACES = ['layer', 'emptyDir', 'claim'] as const;
-export type Place = (typeof PLACES)[number];
+export type StorageKind = (typeof PLACES)[number];
 
 export const FAULTS = ['kill', 'terminate', 'power', 'deletePod'] as const;
 export type Fault = (typeof FAULTS)[number];
 
 /** Returns whether files in this storage survive the fault. Source: Kubernetes documentation, "Volumes". */
-export const survives = (place: Place, fault: Fault): boolean =>
+export const survives = (place: StorageKind, fault: Fault): boolean =>
   place === 'claim' || (place === 'emptyDir' && fault !== 'deletePod');
 
 export interface Servers {
@@ -18,7 +18,7 @@ export interface Servers {
   readonly start?: 'arguments' | 'script' | 'bitnami';
   readonly options?: string;
   /** The kind of storage, or a volume definition, for each mount path. */
-  readonly places?: Readonly<Record<string, Place | object>>;
+  readonly places?: Readonly<Record<string, StorageKind | object>>;
   readonly container?: object;
   readonly spec?: object;
   readonly metadata?: object;

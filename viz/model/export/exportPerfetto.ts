@@ -19,7 +19,7 @@ export interface PictureParts {
   readonly faults: readonly FaultSpan[];
 }
 
-interface Place {
+interface PerfettoTrack {
   readonly pid: number;
   readonly tid: number;
 }
@@ -34,7 +34,7 @@ export const perfettoText = ({ recording, report }: Played, { lanes, moments, fa
   };
   const places = placesOf(lanes, add);
   for (const lane of lanes) {
-    const place = places.get(lane.name) as Place;
+    const place = places.get(lane.name) as PerfettoTrack;
     for (const { state, from, to } of lane.spans)
       add({ ph: 'X', cat: 'state', name: state, ts: from, dur: to - from, ...place });
   }
@@ -71,7 +71,7 @@ export const perfettoText = ({ recording, report }: Played, { lanes, moments, fa
 const placesOf = (
   lanes: readonly Lane[],
   add: (event: Readonly<Record<string, unknown>>) => void,
-): ReadonlyMap<string, Place> => {
+): ReadonlyMap<string, PerfettoTrack> => {
   const machines = [...new Set(lanes.map(({ machine }) => machine))];
   machines.forEach((machine, index) => {
     const zone = lanes.find((lane) => lane.machine === machine)?.zone ?? '';
@@ -95,7 +95,7 @@ const placesOf = (
 /** Emits a flow from sender to receiver for each message, and returns the number of messages omitted. */
 const addFlows = (
   recording: Recording,
-  places: ReadonlyMap<string, Place>,
+  places: ReadonlyMap<string, PerfettoTrack>,
   add: (event: Readonly<Record<string, unknown>>) => void,
 ): number => {
   const { rows, messages } = recording;

@@ -6,7 +6,7 @@ import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../../engine/node/packageRoot.ts';
 import { messageOf } from '../../../../sim/explore/failureClass.ts';
-import type { Place } from './sources.ts';
+import type { AppSourcePosition } from './sources.ts';
 import { shownPath } from '../../io/files.ts';
 
 /** Matches a stack frame, and captures the function name (if any), file, line and column. */
@@ -23,7 +23,10 @@ export const isOurs = (place: string): boolean => {
  * Returns the stack frames of an error, or else of its cause, that are in the user's files, innermost first: `program
  * (work.mjs:3:9)`. `original` maps a position back to its source.
  */
-export const ownFrames = (error: unknown, original: (place: Place) => Place = (place) => place): readonly string[] => {
+export const ownFrames = (
+  error: unknown,
+  original: (place: AppSourcePosition) => AppSourcePosition = (place) => place,
+): readonly string[] => {
   // `instanceof Error` would not work here, because an application's errors come from another realm.
   if (typeof error !== 'object' || error === null || !('stack' in error)) return [];
   const frames = String(error.stack)

@@ -7,7 +7,7 @@ import { dirname, resolve } from 'node:path';
 import type { AppModule } from '../appSpec.ts';
 import { HEAD_LENGTH } from './modules/moduleText.ts';
 
-export interface Place {
+export interface AppSourcePosition {
   readonly path: string;
   /** The line number. Lines and columns start at 1. */
   readonly line: number;
@@ -26,7 +26,7 @@ export class Sources {
   }
 
   /** Returns the position in the original source that corresponds to a position in the running code. */
-  original({ path, line, column: shifted }: Place): Place {
+  original({ path, line, column: shifted }: AppSourcePosition): AppSourcePosition {
     const column = line === 1 ? Math.max(1, shifted - HEAD_LENGTH) : shifted;
     const found = this.mapOf(path)?.findEntry(line - 1, column - 1);
     if (found === undefined || !('originalSource' in found)) return { path, line, column };

@@ -23,15 +23,15 @@ const CROWDED_MS = ms(0.05);
 const ALL = '0.0.0.0';
 const LOOPBACK = '127.0.0.1';
 
-export interface Place {
+export interface SocketAddress {
   readonly address: string;
   readonly port: number;
 }
 
 export class Socket extends OpenFile implements ConnectionHandlers {
   state: 'new' | 'listening' | 'connecting' | 'connected' | 'ended' = 'new';
-  local: Place = { address: ALL, port: 0 };
-  peer: Place | null = null;
+  local: SocketAddress = { address: ALL, port: 0 };
+  peer: SocketAddress | null = null;
   unread = '';
   /** Connections that the server has yet to accept. */
   readonly backlog: Socket[] = [];
@@ -110,7 +110,7 @@ export class Socket extends OpenFile implements ConnectionHandlers {
   /**
    * Starts to connect. An unbound socket gets its local address, loopback or the machine's `ownAddress`, immediately.
    */
-  connect({ address, port }: Place, ownAddress: string): void {
+  connect({ address, port }: SocketAddress, ownAddress: string): void {
     const options = {
       keepAliveMs: this.keepAliveMs,
       bind: this.local.address === ALL ? null : bytes(this.local.address),

@@ -2,7 +2,7 @@
 import { bytes } from '../../../../engine/index.ts';
 import { addFile } from './descriptors.ts';
 import { CALL, ERROR } from './linux.ts';
-import { type Place, Socket } from './socket.ts';
+import { Socket, type SocketAddress } from './socket.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Thread, Wait, onFile } from './task.ts';
 import { type Call, type Result, int32s } from './wire.ts';
 import type { Witness } from './witness.ts';
@@ -18,12 +18,12 @@ class UnixSocket extends OpenFile {}
 
 const addressBytes = (address: string): string => String.fromCharCode(...address.split('.').map(Number));
 
-const placeOf = (call: Call): Place => {
+const placeOf = (call: Call): SocketAddress => {
   const given = call.buffer();
   return { address: given.subarray(4, 8).join('.'), port: given.readUInt16BE(2) };
 };
 
-const withPlace = (value: number, { address, port }: Place): Result => ({
+const withPlace = (value: number, { address, port }: SocketAddress): Result => ({
   value,
   output: (String.fromCharCode(FAMILY.ipv4, 0, port >> 8, port & 255) + addressBytes(address)).padEnd(16, '\0'),
 });

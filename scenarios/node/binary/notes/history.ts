@@ -9,13 +9,13 @@ import { type Bytes, EMPTY, type HistoryReason, type Host, type Role, replOffset
 import { NO_ID } from '../../../../engine/replication/history.ts';
 import type { Position } from '../kernel/witness.ts';
 
-export interface Place {
+export interface ReplicationPosition {
   readonly id: Bytes;
   readonly offset: number;
 }
 
 /** An advance of the replication stream by `bytes`, ending at this position. */
-interface Step extends Place {
+interface Step extends ReplicationPosition {
   readonly bytes: number;
 }
 
@@ -27,7 +27,7 @@ const GETACK_BYTES = 37;
 export const writeBytesOf = ({ bytes }: Step): readonly number[] => [bytes, bytes - GETACK_BYTES];
 
 /** Returns the replication position after the first `bytes` of the `total` bytes of writes in a stream advance. */
-export const placeWithin = (step: Step, bytes: number, total: number): Place => ({
+export const placeWithin = (step: Step, bytes: number, total: number): ReplicationPosition => ({
   id: step.id,
   offset: bytes === total ? step.offset : step.offset - step.bytes + bytes,
 });
@@ -37,7 +37,7 @@ const NO_DIGEST = { digestLo: 0, digestHi: 0 } as const;
 
 export class History {
   /** The last reported replication position, or null until the server has loaded its data. */
-  place: Place | null = null;
+  place: ReplicationPosition | null = null;
   role: Role = 'primary';
   private readonly host: Host;
   private position: Position | null = null;
@@ -63,7 +63,7 @@ export class History {
    * Records a batch of executed writes and returns their positions. If the stream grew by exactly their lengths, as
    * when they are replicated unchanged, each gets its own position. Otherwise all get the last.
    */
-  wroteAll(lengths: readonly number[]): readonly (Place | null)[] {
+  wroteAll(lengths: readonly number[]): readonly (ReplicationPosition | null)[] {
     const places = lengths.map(() => this.wrote());
     const step = this.steps.at(-1);
     const total = lengths.reduce((sum, length) => sum + length, 0);
@@ -74,7 +74,7 @@ export class History {
   }
 
   /** Records that the server has executed a write, and returns the write's replication position. */
-  wrote(): Place | null {
+  wrote(): ReplicationPosition | null {
     if (this.hasBacklog || this.place?.id !== this.position?.id) return this.place;
     this.uncounted++;
     this.advance();
@@ -82,7 +82,7 @@ export class History {
   }
 
   /** Starts the history at server start-up. `loaded` is the position of the data loaded from disk, if any. */
-  started(loaded: Place | null): void {
+  started(loaded: ReplicationPosition | null): void {
     this.hasBacklog = this.position?.hasFormerId === true;
     this.begin(loaded === null ? 'start' : 'load', loaded);
   }
@@ -109,7 +109,7 @@ export class History {
     this.host.note({ kind: 'stream', id: place.id, offset, chunk: EMPTY, role, digestLo: 0, digestHi: 0 });
   }
 
-  private begin(reason: HistoryReason, parent: Place | null): void {
+  private begin(reason: HistoryReason, parent: ReplicationPosition | null): void {
     const { id, offset } = reason === 'emptied' || this.position === null ? { id: NO_ID, offset: 0 } : this.position;
     this.place = { id, offset };
     this.uncounted = 0;

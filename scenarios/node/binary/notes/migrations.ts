@@ -9,7 +9,7 @@ import {
   replOffset,
 } from '../../../../engine/index.ts';
 import type { ConnectionWitness } from '../kernel/witness.ts';
-import type { History, Place } from './history.ts';
+import type { History, ReplicationPosition } from './history.ts';
 import { Requests } from './requests.ts';
 
 const CHECKSUM_BYTES = 8;
@@ -69,7 +69,7 @@ export class Migrations {
 
   private note(
     stage: MovedNote['stage'],
-    place: Place | null,
+    place: ReplicationPosition | null,
     keys: readonly Bytes[],
     checksums: readonly Bytes[],
     target: Bytes | null,

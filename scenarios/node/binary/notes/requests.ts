@@ -8,7 +8,7 @@ import {
   RequestDecoder,
 } from '../../../../engine/index.ts';
 import type { ConnectionWitness } from '../kernel/witness.ts';
-import type { Place } from './history.ts';
+import type { ReplicationPosition } from './history.ts';
 
 /**
  * Commands after whose first reply a connection streams other data, so requests and replies can no longer be paired.
@@ -22,7 +22,7 @@ export interface Request {
   /** The request's sequence number on its connection, starting at 1. */
   readonly number: number;
   /** For a write, the server's replication position just after reading it. Reset to null if the request had to wait. */
-  place: Place | null;
+  place: ReplicationPosition | null;
 }
 
 export interface RequestListener {

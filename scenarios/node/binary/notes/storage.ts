@@ -6,12 +6,12 @@ import { type Bytes, type Host, type LoggedNote, replOffset } from '../../../../
 import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import type { Inode } from '../../../../sim/disk/inode.ts';
 import type { Task } from '../kernel/task.ts';
-import { type History, type Place, placeWithin, writeBytesOf } from './history.ts';
+import { type History, type ReplicationPosition, placeWithin, writeBytesOf } from './history.ts';
 
 /** The replication position that the first `size` bytes of a file reach. */
 export interface Extent {
   readonly size: number;
-  readonly place: Place;
+  readonly place: ReplicationPosition;
 }
 
 /** For each data file of a run, its size and replication position after each write. */
@@ -31,16 +31,16 @@ export class Storage {
   /** Whether `no-appendfsync-on-rewrite` is set, which suspends AOF fsyncs while a child process runs. */
   suspends = false;
   /** Returns the replication position of the last data file that the server opened for loading. */
-  loaded: (() => Place | null) | null = null;
+  loaded: (() => ReplicationPosition | null) | null = null;
   /** The replication position of the snapshot that the primary has announced for a full sync. */
-  announced: Place | null = null;
+  announced: ReplicationPosition | null = null;
   private readonly host: Host;
   private readonly history: History;
   private readonly directory: SimDirectory;
   private readonly contents: Contents;
-  private readonly forkedAt: WeakMap<Task, Place | null> = new WeakMap();
+  private readonly forkedAt: WeakMap<Task, ReplicationPosition | null> = new WeakMap();
   /** The replication position up to which the server's main process has written its AOF. */
-  private written: Place | null = null;
+  private written: ReplicationPosition | null = null;
   private hasSyncFailed = false;
   child: Task | null = null;
 
@@ -147,7 +147,7 @@ export class Storage {
    * Finds the replication position of each command in an AOF write, since a power loss may keep only some of them.
    * Commands are matched to stream advances of the same length, where the server wrote the same bytes to both.
    */
-  private placesWithin(chunk: Bytes, before: Place | null): readonly Extent[] {
+  private placesWithin(chunk: Bytes, before: ReplicationPosition | null): readonly Extent[] {
     const found: Extent[] = [];
     const steps = this.history.takeSteps().filter(({ id, offset }) => id !== before?.id || offset > before.offset);
     // Fast path for the usual case: a write of a single command.
@@ -168,11 +168,11 @@ export class Storage {
     return found.reverse();
   }
 
-  private placeOf(inode: Inode): Place | null {
+  private placeOf(inode: Inode): ReplicationPosition | null {
     return this.contents.get(inode)?.findLast(({ size }) => size <= inode.size)?.place ?? null;
   }
 
-  private noteLogged(state: LoggedNote['state'], place: Place | null): void {
+  private noteLogged(state: LoggedNote['state'], place: ReplicationPosition | null): void {
     const { policy } = this;
     if (place !== null)
       this.host.note({

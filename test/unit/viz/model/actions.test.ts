@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
 import {
   ACTIONS,
+  type ActionTarget,
   type ActionValues,
-  type Place,
   actionsAt,
   entriesFor,
   quickActionsAt,
@@ -16,10 +16,10 @@ import { finished } from '../../../support/finished.ts';
 const ACTION_NAMES = ACTIONS.map(({ name }) => name);
 
 const at = 1_500_000.25;
-const server: Place = { at, what: 'server', node: 'redis-main', from: '', to: '' };
-const client: Place = { ...server, what: 'client', node: 'C1' };
-const link: Place = { ...server, what: 'link', node: '', from: 'redis-main', to: 'redis-replica-1' };
-const time: Place = { ...server, what: 'time', node: '' };
+const server: ActionTarget = { at, what: 'server', node: 'redis-main', from: '', to: '' };
+const client: ActionTarget = { ...server, what: 'client', node: 'C1' };
+const link: ActionTarget = { ...server, what: 'link', node: '', from: 'redis-main', to: 'redis-replica-1' };
+const time: ActionTarget = { ...server, what: 'time', node: '' };
 const FILLED: ActionValues = {
   ...Object.fromEntries(
     [server, client, link, time]
@@ -44,7 +44,7 @@ describe('actions of the timeline menu', () => {
     for (const name of ACTION_NAMES) {
       const place = [server, client, link, time].find((one) =>
         actionsAt(one).some((action) => action.name === name),
-      ) as Place;
+      ) as ActionTarget;
       const entries = entriesFor(name, place, { ...FILLED, byMs: '5' });
       expect(entries.map(({ when }) => when)).toEqual([{ atMicros: 1_500_001 }]);
     }
