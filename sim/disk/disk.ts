@@ -13,7 +13,7 @@ import { SYNC_LATENCY_MICROS } from '../random/quantiles.ts';
 import { drawHash } from '../random/drawHash.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
-import { Later, type SimEvent } from '../time/simEvent.ts';
+import { ClosureEvent, type SimEvent } from '../time/simEvent.ts';
 import { SimDirectory, fileError } from './dataDirectory.ts';
 import type { Inode } from './inode.ts';
 
@@ -72,7 +72,7 @@ export class Disk {
   private readonly directories: Map<string, SimDirectory> = new Map();
   /** The files that wait for write-back, oldest first. */
   private dirty: { readonly inode: Inode; readonly since: number }[] = [];
-  private writeBack: Later | null = null;
+  private writeBack: ClosureEvent | null = null;
   /** Sequence number of the last write. */
   private writes = 0;
   private freeAt = 0;
@@ -179,7 +179,7 @@ export class Disk {
     }
     const { boot } = this;
     const target = inode === null ? 0 : inode.size;
-    const sync: SimEvent = new Later(KIND.fileSync, this.node, directory.hash, target, () => {
+    const sync: SimEvent = new ClosureEvent(KIND.fileSync, this.node, directory.hash, target, () => {
       if (boot !== this.boot) return;
       if (this.isStuck) {
         this.stuckSyncs.push(sync);
@@ -260,7 +260,7 @@ export class Disk {
   private writeBackFrom(from: number): void {
     const phase = mix32(drawHash(this.kernel.seedLanes, this.hash, 0, this.boot)) >>> 0;
     const wait = (WRITE_BACK_PERIOD_MICROS - ((from + phase) % WRITE_BACK_PERIOD_MICROS)) % WRITE_BACK_PERIOD_MICROS;
-    this.writeBack = new Later(KIND.writeBack, this.node, 0, 0, () => this.finishWriteBack());
+    this.writeBack = new ClosureEvent(KIND.writeBack, this.node, 0, 0, () => this.finishWriteBack());
     this.kernel.schedule(this.writeBack, micros(from + wait));
   }
 

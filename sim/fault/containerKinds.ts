@@ -7,7 +7,7 @@ import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { type Wording, allOf, phrase } from '../text/phrase.ts';
 import { milliseconds, text } from '../schema/parameters.ts';
-import { Later } from '../time/simEvent.ts';
+import { ClosureEvent } from '../time/simEvent.ts';
 import { KIND } from '../time/kinds.ts';
 import { POD_START_MS } from '../machine/pods.ts';
 import { type ExecutedStep, type KindRow, action, fault, numberOf, onProcess, textOf, together } from './injection.ts';
@@ -88,7 +88,11 @@ const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
     process.replace();
     const startMs = awaited === 1 && servesUntilKilled ? (entry.forMs ?? 0) : 0;
     if (startMs === 0) step();
-    else kernel.schedule(new Later(KIND.plan, 0, 0, 0, step), micros(kernel.now + Math.floor(startMs * MICROS_PER_MS)));
+    else
+      kernel.schedule(
+        new ClosureEvent(KIND.plan, 0, 0, 0, step),
+        micros(kernel.now + Math.floor(startMs * MICROS_PER_MS)),
+      );
   };
   process.isStoppedByHand = true;
   if (graceMs > 0 && process.state !== 'dead') process.terminateWithin(graceMs, removed);

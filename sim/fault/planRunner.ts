@@ -8,7 +8,7 @@ import { type Wording, phrase, phraseOf, renderMessage } from '../text/phrase.ts
 import type { StrikeReport } from '../report.ts';
 import type { PlanEntry, PlanTime } from '../scenario.ts';
 import { KIND } from '../time/kinds.ts';
-import { Later } from '../time/simEvent.ts';
+import { ClosureEvent } from '../time/simEvent.ts';
 import { checkEntry } from './checkEntry.ts';
 import { causePhrase } from '../text/causeWords.ts';
 import { Problems } from '../schema/problems.ts';
@@ -42,7 +42,7 @@ class PlanStep {
   undo: (() => void) | null = null;
   hindrance: Hindrance | null = null;
   /** The scheduled event that executes the step, or null until its time is known. */
-  striking: Later | null = null;
+  striking: ClosureEvent | null = null;
 
   constructor(entry: PlanEntry, ordinal: number, row: KindRow) {
     this.entry = entry;
@@ -214,7 +214,7 @@ export class PlanRunner {
     if (step.row.name === HEAL) for (const other of this.steps) if (other.row.isHealed) this.end(other);
     if (step.row.name === REPAIR) this.repair(step.entry.target);
     if (step.entry.forMs !== undefined && step.undo !== null) {
-      const undoing = new Later(KIND.plan, 0, step.ordinal, 1, () => this.end(step));
+      const undoing = new ClosureEvent(KIND.plan, 0, step.ordinal, 1, () => this.end(step));
       kernel.schedule(undoing, micros(kernel.now + Math.floor(step.entry.forMs * MICROS_PER_MS)));
     }
   }
@@ -272,7 +272,7 @@ export class PlanRunner {
   }
 
   private schedule(step: PlanStep, at: Micros, act: () => void = () => this.strike(step)): void {
-    step.striking = new Later(KIND.plan, 0, step.ordinal, 0, act);
+    step.striking = new ClosureEvent(KIND.plan, 0, step.ordinal, 0, act);
     this.parts.kernel.schedulePlan(step.striking, at, step.ordinal);
   }
 }

@@ -8,7 +8,7 @@
 import { type DataServerHandle, type Host, micros } from '../../engine/index.ts';
 import { phrase } from '../text/phrase.ts';
 import { KIND } from '../time/kinds.ts';
-import { Later } from '../time/simEvent.ts';
+import { ClosureEvent } from '../time/simEvent.ts';
 import type { SimProcess } from './simProcess.ts';
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 
@@ -45,7 +45,7 @@ export const limitMemory = (
     }
   };
   const lookAfter = (delayMicros: number): void => {
-    kernel.schedule(new Later(KIND.world, process.node, starts, 0, look), micros(kernel.now + delayMicros));
+    kernel.schedule(new ClosureEvent(KIND.world, process.node, starts, 0, look), micros(kernel.now + delayMicros));
   };
   lookAfter(MICROS_WHEN_CLOSE);
 };

@@ -13,7 +13,7 @@ import { parseServerName } from '../client/redisClient.ts';
 import type { Network } from '../net/network.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
-import { Later } from '../time/simEvent.ts';
+import { ClosureEvent } from '../time/simEvent.ts';
 import { addressAt } from '../topology/addresses.ts';
 import { evictedAfterMs, leavesLostNode } from '../topology/platform.ts';
 import type { MachineSpec, ProcessSpec, Topology } from '../topology/topology.ts';
@@ -580,7 +580,7 @@ export class Pods {
 
   private after(delayMs: number, then: () => void): void {
     this.kernel.schedule(
-      new Later(KIND.plan, 0, 0, 0, then),
+      new ClosureEvent(KIND.plan, 0, 0, 0, then),
       micros(this.kernel.now + Math.floor(delayMs * MICROS_PER_MS)),
     );
   }

@@ -7,7 +7,7 @@ import type { RestartDelays } from '../topology/platform.ts';
 import type { RestartPolicy } from '../topology/topology.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
-import { Later } from '../time/simEvent.ts';
+import { ClosureEvent } from '../time/simEvent.ts';
 import type { Machine } from './machine.ts';
 import type { ProcessEnd, SimProcess } from './simProcess.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -74,7 +74,7 @@ export const isFailure = ({ wrapper }: SimProcess, end: ProcessEnd | null): bool
   return !(isOfServerOnly && wrapper?.onServerExit === 'succeeds');
 };
 
-const restart = (process: SimProcess): Later =>
-  new Later(KIND.boot, process.node, 0, 0, () => {
+const restart = (process: SimProcess): ClosureEvent =>
+  new ClosureEvent(KIND.boot, process.node, 0, 0, () => {
     if (process.state === 'dead' && process.machine.isUp && !process.isStoppedByHand) process.start();
   });

@@ -16,7 +16,7 @@ import type { Owner, Work } from '../net/owner.ts';
 import type { SimSocket } from '../net/simSocket.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
-import { Later, SimEvent } from '../time/simEvent.ts';
+import { ClosureEvent, SimEvent } from '../time/simEvent.ts';
 import { TURN_NANOS } from './costs.ts';
 import type { Machine } from './machine.ts';
 import type { SimChild } from './simChild.ts';
@@ -67,7 +67,7 @@ export class Running implements Owner {
     this.node = process.node;
     this.nameHash = hashText(process.name);
     this.pid = process.machine.newPid();
-    this.resumption = new Later(KIND.resume, this.node, 0, 0, () => this.resumeDue());
+    this.resumption = new ClosureEvent(KIND.resume, this.node, 0, 0, () => this.resumeDue());
   }
 
   submit(work: Work): void {

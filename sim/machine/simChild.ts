@@ -18,7 +18,7 @@ import type { SimDirectory } from '../disk/dataDirectory.ts';
 import type { SimSocket } from '../net/simSocket.ts';
 import type { Inode } from '../disk/inode.ts';
 import { KIND } from '../time/kinds.ts';
-import { Later } from '../time/simEvent.ts';
+import { ClosureEvent } from '../time/simEvent.ts';
 import {
   CHILD_BYTE_NANOS,
   CHILD_SLICE_BYTES_MAX,
@@ -41,7 +41,7 @@ export class SimChild implements Child {
   private readonly chunks: Iterator<Bytes, void>;
   private readonly done: (result: ChildResult) => void;
   private readonly ballast: SimBallast | undefined;
-  private readonly slice: Later;
+  private readonly slice: ClosureEvent;
   private readonly directory: SimDirectory;
   /**
    * Connections that were open when the child started. Those that the parent no longer holds are closed when the child
@@ -76,7 +76,7 @@ export class SimChild implements Child {
     this.target = target;
     this.done = done;
     this.directory = running.process.directory;
-    this.slice = new Later(KIND.childSlice, running.node, this.pid, 0, () => this.drain());
+    this.slice = new ClosureEvent(KIND.childSlice, running.node, this.pid, 0, () => this.drain());
     this.connections = new Set(running.machine.stack.openConnections(running));
     this.reportedAt = running.kernel.now;
     running.children.add(this);

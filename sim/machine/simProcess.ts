@@ -17,7 +17,7 @@ import type { SimDirectory } from '../disk/dataDirectory.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
-import { Later } from '../time/simEvent.ts';
+import { ClosureEvent } from '../time/simEvent.ts';
 import { AofLayout } from './aofLayout.ts';
 import type { Machine } from './machine.ts';
 import { Callback, Running } from './running.ts';
@@ -328,7 +328,7 @@ export class SimProcess {
     let isOutOfTime = false;
     const onStop = this.wrapper?.onStop ?? 'forwards';
     this.lingers = false;
-    const killing = new Later(KIND.plan, this.node, starts, 0, () => {
+    const killing = new ClosureEvent(KIND.plan, this.node, starts, 0, () => {
       isOutOfTime = onStop !== 'exits';
       const ms = Math.ceil(graceMs);
       const why = isOutOfTime

@@ -31,7 +31,7 @@ import {
   SEND_BUFFER_WAKE_BYTES,
 } from './limits.ts';
 import type { Link } from './link.ts';
-import { Later } from '../time/simEvent.ts';
+import { ClosureEvent } from '../time/simEvent.ts';
 import { FIN, Segment } from './segment.ts';
 import type { SimSocket } from './simSocket.ts';
 
@@ -69,9 +69,9 @@ export class Flow {
   private firstOnWire: Segment | null = null;
   private lastOnWire: Segment | null = null;
   private stalled: Segment | null = null;
-  private retransmitTimer: Later | null = null;
+  private retransmitTimer: ClosureEvent | null = null;
   /** The pending window update to the sender. */
-  private windowUpdate: Later | null = null;
+  private windowUpdate: ClosureEvent | null = null;
   private isClosing = false;
   private isFinSent = false;
   private isDead = false;
@@ -379,7 +379,7 @@ export class Flow {
   private armRetransmit(from: number): void {
     if (this.retransmitTimer !== null) return;
     const { node, id } = this.sender;
-    this.retransmitTimer = new Later(KIND.retransmit, node, id, this.attempts, () => this.retransmit());
+    this.retransmitTimer = new ClosureEvent(KIND.retransmit, node, id, this.attempts, () => this.retransmit());
     this.kernel.schedule(this.retransmitTimer, micros(from + this.waitMicros));
   }
 
@@ -432,7 +432,7 @@ export class Flow {
 
   private scheduleWindow(at: number, waitMicros: number): void {
     const { node, id } = this.sender;
-    this.windowUpdate = new Later(KIND.window, node, id, 0, () => this.windowOpened(waitMicros));
+    this.windowUpdate = new ClosureEvent(KIND.window, node, id, 0, () => this.windowOpened(waitMicros));
     this.kernel.schedule(this.windowUpdate, micros(at));
   }
 
@@ -442,7 +442,7 @@ export class Flow {
     const latency = this.link.latencyMicros(nextDraw(this.draws, RESET_DRAW));
     this.lastArrival = Math.max(this.lastArrival, departure + latency);
     this.kernel.schedule(
-      new Later(KIND.rst, target.node, target.id, 0, () => {
+      new ClosureEvent(KIND.rst, target.node, target.id, 0, () => {
         if (way.reaches()) target.fail('reset');
         else way.observeDrop(0, 'rst');
       }),

@@ -7,18 +7,18 @@
  */
 import { micros } from '../../engine/core/units.ts';
 import { KIND } from '../time/kinds.ts';
-import { Later } from '../time/simEvent.ts';
+import { ClosureEvent } from '../time/simEvent.ts';
 import { KEEPALIVE_PROBES_MAX } from './limits.ts';
 import type { SimSocket } from './simSocket.ts';
 
 export class KeepAlive {
-  private readonly timer: Later;
+  private readonly timer: ClosureEvent;
   private readonly socket: SimSocket;
   private readonly idleMicros: number;
   private unanswered = 0;
 
   constructor(socket: SimSocket, idleMicros: number) {
-    this.timer = new Later(KIND.keepAlive, socket.node, socket.id, 0, () => this.due());
+    this.timer = new ClosureEvent(KIND.keepAlive, socket.node, socket.id, 0, () => this.due());
     this.socket = socket;
     this.idleMicros = idleMicros;
   }

@@ -10,7 +10,7 @@ import { type Micros, micros } from '../../engine/core/units.ts';
 import type { ConnectionHandlers, Connection, NetError } from '../../engine/host.ts';
 import { flowDraw, nextDraw } from '../random/drawHash.ts';
 import { KIND } from '../time/kinds.ts';
-import { Later } from '../time/simEvent.ts';
+import { ClosureEvent } from '../time/simEvent.ts';
 import { Flow } from './flow.ts';
 import { SYN_FIRST_WAIT_MICROS, SYN_LINEAR_RETRIES, SYN_RETRIES_MAX } from './limits.ts';
 import type { NetStack } from './netStack.ts';
@@ -31,7 +31,7 @@ export class Opening {
   private readonly keepAliveMicros: number;
   private readonly handlers: ConnectionHandlers;
   private readonly opened: (result: Connection | NetError) => void;
-  private retry: Later | null = null;
+  private retry: ClosureEvent | null = null;
   private result: 'open' | NetError | null = null;
   private attempts = 0;
 
@@ -100,14 +100,14 @@ export class Opening {
     const target = stack.network.stackAt(stack, socket.remoteAddress);
     const wait = SYN_FIRST_WAIT_MICROS * (1 << Math.max(0, this.attempts - SYN_LINEAR_RETRIES));
     this.attempts++;
-    this.retry = new Later(KIND.synRetry, socket.node, socket.id, this.attempts, () => this.retryDue());
+    this.retry = new ClosureEvent(KIND.synRetry, socket.node, socket.id, this.attempts, () => this.retryDue());
     stack.kernel.schedule(this.retry, micros(departure + wait));
     if (stack.network.refusing.has(socket.remoteAddress)) return this.refuse(departure);
     if (target === null) return stack.observeDrop(socket, 'noHost');
     const link = stack.linkTo(target);
     const draw = nextDraw(flowDraw(stack.kernel.seedLanes, link.hash, this.connection), SYN_DRAWS + this.attempts);
     if (link.drops(draw)) return stack.observeDrop(socket, link.cuts > 0 ? 'cut' : 'lost');
-    const syn = new Later(
+    const syn = new ClosureEvent(
       KIND.syn,
       target.node,
       socket.id,
@@ -121,7 +121,7 @@ export class Opening {
   /** Refuses the connection as a router would, without reaching the destination machine. */
   private refuse(departure: Micros): void {
     const { socket } = this;
-    const answer = new Later(
+    const answer = new ClosureEvent(
       KIND.synAnswer,
       socket.node,
       socket.id,
@@ -168,7 +168,7 @@ export class Opening {
     const back = target.linkTo(socket.stack);
     const draw = nextDraw(synDraw, ANSWER_DRAWS);
     if (back.drops(draw)) return target.observeDrop(socket, back.cuts > 0 ? 'cut' : 'lost');
-    const answer = new Later(
+    const answer = new ClosureEvent(
       KIND.synAnswer,
       socket.node,
       socket.id,

@@ -18,7 +18,7 @@ import { SyncLog } from '../outcome/syncLog.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { phrase } from '../text/phrase.ts';
 import { KIND } from '../time/kinds.ts';
-import { Later } from '../time/simEvent.ts';
+import { ClosureEvent } from '../time/simEvent.ts';
 import { serviceWay } from '../topology/serviceWay.ts';
 import { sizeModelIn } from '../topology/size.ts';
 import { sizeProblem } from '../topology/sizeProblem.ts';
@@ -127,6 +127,6 @@ export class SizedRun {
   }
 
   private at(atMicros: number, run: () => void): void {
-    this.world.kernel.schedule(new Later(KIND.world, 0, 0, 0, run), micros(atMicros));
+    this.world.kernel.schedule(new ClosureEvent(KIND.world, 0, 0, 0, run), micros(atMicros));
   }
 }

@@ -39,20 +39,20 @@ export class EventQueue {
     const { times, sequences, events } = this;
     const time = event.time;
     const sequence = event.sequence;
-    let place = this.length++;
+    let index = this.length++;
     events.push(event);
-    while (place > 0) {
-      const above = (place - 1) >> 1;
-      const otherTime = times[above] as number;
-      if (otherTime < time || (otherTime === time && (sequences[above] as number) < sequence)) break;
-      times[place] = otherTime;
-      sequences[place] = sequences[above] as number;
-      events[place] = events[above] as SimEvent;
-      place = above;
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
+      const otherTime = times[parent] as number;
+      if (otherTime < time || (otherTime === time && (sequences[parent] as number) < sequence)) break;
+      times[index] = otherTime;
+      sequences[index] = sequences[parent] as number;
+      events[index] = events[parent] as SimEvent;
+      index = parent;
     }
-    times[place] = time;
-    sequences[place] = sequence;
-    events[place] = event;
+    times[index] = time;
+    sequences[index] = sequence;
+    events[index] = event;
   }
 
   /** Returns the next event to fire, without removing it. */
@@ -88,35 +88,35 @@ export class EventQueue {
     const last = --this.length;
     const { times, sequences, events } = this;
     const event = events.pop() as SimEvent;
-    if (last > 0) this.sink(event, times[last] as number, sequences[last] as number, 0);
+    if (last > 0) this.siftDown(event, times[last] as number, sequences[last] as number, 0);
   }
 
   /** Sifts `event` down the heap from index `start`. */
-  private sink(event: SimEvent, time: number, sequence: number, start: number): void {
+  private siftDown(event: SimEvent, time: number, sequence: number, start: number): void {
     const { times, sequences, events, length } = this;
-    let place = start;
-    for (let below = 2 * place + 1; below < length; below = 2 * place + 1) {
-      let childTime = times[below] as number;
-      const right = below + 1;
+    let index = start;
+    for (let child = 2 * index + 1; child < length; child = 2 * index + 1) {
+      let childTime = times[child] as number;
+      const right = child + 1;
       if (right < length) {
         const rightTime = times[right] as number;
         if (
           rightTime < childTime ||
-          (rightTime === childTime && (sequences[right] as number) < (sequences[below] as number))
+          (rightTime === childTime && (sequences[right] as number) < (sequences[child] as number))
         ) {
-          below = right;
+          child = right;
           childTime = rightTime;
         }
       }
-      if (time < childTime || (time === childTime && sequence < (sequences[below] as number))) break;
-      times[place] = childTime;
-      sequences[place] = sequences[below] as number;
-      events[place] = events[below] as SimEvent;
-      place = below;
+      if (time < childTime || (time === childTime && sequence < (sequences[child] as number))) break;
+      times[index] = childTime;
+      sequences[index] = sequences[child] as number;
+      events[index] = events[child] as SimEvent;
+      index = child;
     }
-    times[place] = time;
-    sequences[place] = sequence;
-    events[place] = event;
+    times[index] = time;
+    sequences[index] = sequence;
+    events[index] = event;
   }
 
   private grow(): void {

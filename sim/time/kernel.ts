@@ -24,7 +24,7 @@ import { type CauseId, type Micros, NO_CAUSE, causeId, micros, MICROS_PER_SECOND
 import { Streams } from '../random/streams.ts';
 import type { DataGauge, Gauge, TraceDetail, TraceRecord, TraceSink } from './traceEvent.ts';
 import { EventQueue } from './eventQueue.ts';
-import { KIND_COUNT, KIND_NAMES, type KindName } from './kinds.ts';
+import { KIND_COUNT, KIND_NAMES, type TraceKindName } from './kinds.ts';
 import type { SimEvent } from './simEvent.ts';
 
 /** The first sequence number of plan steps. It is negative, so they fire before other events at the same time. */
@@ -211,11 +211,11 @@ export class Kernel {
   }
 
   /** Returns the non-zero counts of `eventsByKind`, keyed by name, for reports. */
-  eventCounts(): Partial<Record<KindName, number>> {
-    const counts: Partial<Record<KindName, number>> = {};
+  eventCounts(): Partial<Record<TraceKindName, number>> {
+    const counts: Partial<Record<TraceKindName, number>> = {};
     for (let kind = 0; kind < KIND_COUNT; kind++) {
       const count = this.eventsByKind[kind] as number;
-      if (count > 0) counts[KIND_NAMES[kind] as KindName] = count;
+      if (count > 0) counts[KIND_NAMES[kind] as TraceKindName] = count;
     }
     return counts;
   }
@@ -264,6 +264,15 @@ export class Kernel {
     b: number,
     detail: TraceDetail | null,
   ): TraceRecord {
-    return { id, at: this.now, parent, kind: KIND_NAMES[kind] as KindName, node: this.nodeName(node), a, b, detail };
+    return {
+      id,
+      at: this.now,
+      parent,
+      kind: KIND_NAMES[kind] as TraceKindName,
+      node: this.nodeName(node),
+      a,
+      b,
+      detail,
+    };
   }
 }

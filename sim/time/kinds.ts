@@ -55,11 +55,11 @@ export const KIND_NAMES = [
   'script',
 ] as const;
 
-export type KindName = (typeof KIND_NAMES)[number];
+export type TraceKindName = (typeof KIND_NAMES)[number];
 
 /** The number of each kind. */
-export const KIND: Readonly<Record<KindName, number>> = Object.freeze(
-  Object.fromEntries(KIND_NAMES.map((name, index) => [name, index])) as Record<KindName, number>,
+export const KIND: Readonly<Record<TraceKindName, number>> = Object.freeze(
+  Object.fromEntries(KIND_NAMES.map((name, index) => [name, index])) as Record<TraceKindName, number>,
 );
 
 export const KIND_COUNT: number = KIND_NAMES.length;

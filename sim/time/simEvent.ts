@@ -1,6 +1,6 @@
 /**
  * An event at a point in virtual time. Common kinds (segments, timers, callbacks) are subclasses that override `fire`
- * and keep their data in fields. All others are a `Later` with a closure. There are few subclasses because the kernel
+ * and keep their data in fields. All others are a `ClosureEvent` with a closure. There are few subclasses because the kernel
  * reads the fields of all of them, and V8 keeps a property access fast only for up to four classes.
  *
  * An event is in the queue at most once. A fired event may be scheduled again. A cancelled event may not, because it
@@ -59,7 +59,7 @@ export abstract class SimEvent {
 }
 
 /** An event of a kind that is too rare to need its own class. */
-export class Later extends SimEvent {
+export class ClosureEvent extends SimEvent {
   declare private readonly happen: () => void;
   declare private readonly describe: (() => TraceDetail) | null;
 

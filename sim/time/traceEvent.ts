@@ -5,7 +5,7 @@
  * or changing its meaning needs a new version; new fields and new kinds do not.
  */
 import type { DataPreview, ServerStatus } from '../../engine/index.ts';
-import type { KindName } from './kinds.ts';
+import type { TraceKindName } from './kinds.ts';
 
 /** The maximum number of events that the web UI shows. A larger run would exhaust the browser's memory. */
 export const SHOWN_EVENTS_MAX = 4_000_000;
@@ -28,7 +28,7 @@ export interface TraceRecord {
   readonly at: number;
   /** The record that scheduled this one, or the event during which it was created. */
   readonly parent: number;
-  readonly kind: KindName;
+  readonly kind: TraceKindName;
   /** The name of the process or machine. */
   readonly node: string;
   /** `a` and `b` are the integers included in the trace hash. */

@@ -8,7 +8,7 @@
 import { withoutAnsi } from '../../sim/text/withoutAnsi.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { KIND, KIND_NAMES, type KindName } from '../../sim/time/kinds.ts';
+import { KIND, KIND_NAMES, type TraceKindName } from '../../sim/time/kinds.ts';
 import { type Bytes, detach } from '../../engine/core/bytes.ts';
 import type { Note } from '../../engine/core/notes.ts';
 import type { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
@@ -31,7 +31,7 @@ export const RECORDS_MAX: number = SHOWN_EVENTS_MAX;
 /** The instrumentation events that accompany every write. Their details are not kept. */
 const COMMON_NOTES: ReadonlySet<string> = new Set(['stream', 'write', 'logged']);
 /** The record kinds whose details add nothing to the columns. */
-const PLAIN_KINDS: ReadonlySet<KindName> = new Set<KindName>([
+const PLAIN_KINDS: ReadonlySet<TraceKindName> = new Set<TraceKindName>([
   'segment',
   'timer',
   'invoke',
@@ -219,8 +219,8 @@ export class Recording implements TraceSink {
     return this.details.entries();
   }
 
-  kindName(row: number): KindName {
-    return KIND_NAMES[this.rows.kind[row] as number] as KindName;
+  kindName(row: number): TraceKindName {
+    return KIND_NAMES[this.rows.kind[row] as number] as TraceKindName;
   }
 
   nodeName(row: number): string {
@@ -295,7 +295,7 @@ export const payloadKept = (word: string, payload: string): string => {
   return payload.length <= length ? payload : detach(payload.slice(0, length) as Bytes);
 };
 
-const isPlain = (kind: KindName, word: string): boolean =>
+const isPlain = (kind: TraceKindName, word: string): boolean =>
   PLAIN_KINDS.has(kind) || (kind === 'note' && COMMON_NOTES.has(word));
 
 const interned = (name: string, names: string[], index: Map<string, number>): number => {

@@ -10,7 +10,7 @@ import { type Said, said } from '../../engine/core/said.ts';
 import { targetsIn } from '../../sim/fault/targetsIn.ts';
 import type { RunReport, StrikeReport } from '../../sim/report.ts';
 import type { ClientSpec, ExpandedScenario } from '../../sim/scenario.ts';
-import { KIND, type KindName } from '../../sim/time/kinds.ts';
+import { KIND, type TraceKindName } from '../../sim/time/kinds.ts';
 import type { ProcessSpec } from '../../sim/topology/topology.ts';
 import { TRACE_VERSION, type TraceRecord } from '../../sim/time/traceEvent.ts';
 import type { Played } from './play.ts';
@@ -152,12 +152,12 @@ const recordIn = (fields: Readonly<Record<string, unknown>>, where: Said): Trace
   if (parent < 0 || parent >= id) throw new ScenarioError(said`${where}: a parent must come before its child`);
   const rest = Object.entries(fields).filter(([name]) => !FIXED.includes(name));
   const detail = rest.length === 0 ? null : Object.fromEntries(rest);
-  checkDetail(kind as KindName, detail, where);
-  return { id, at, parent, kind: kind as KindName, node, a: integer('a'), b: integer('b'), detail };
+  checkDetail(kind as TraceKindName, detail, where);
+  return { id, at, parent, kind: kind as TraceKindName, node, a: integer('a'), b: integer('b'), detail };
 };
 
 /** Validates the detail fields that `Recording` uses without checking. */
-const checkDetail = (kind: KindName, detail: Readonly<Record<string, unknown>> | null, where: Said): void => {
+const checkDetail = (kind: TraceKindName, detail: Readonly<Record<string, unknown>> | null, where: Said): void => {
   if (detail === null) return;
   const note = detail['note'] as { readonly kind?: unknown } | null | undefined;
   if (kind === 'note' && typeof note?.kind !== 'string')

@@ -11,7 +11,7 @@ import { MICROS_PER_MS, MS_PER_SECOND, micros } from '../../../engine/core/units
 import type { InteractiveRun } from '../../../sim/index.ts';
 import { EventQueue } from '../../../sim/time/eventQueue.ts';
 import { KIND } from '../../../sim/time/kinds.ts';
-import { Later } from '../../../sim/time/simEvent.ts';
+import { ClosureEvent } from '../../../sim/time/simEvent.ts';
 
 /** How long, in real time, the script may wait for a module or file before it is assumed to hang. */
 const STALL_MS_MAX = 30_000;
@@ -57,7 +57,7 @@ export class EventLoop {
 
   /** Calls `call` in a turn of its own. Returns a function that cancels it. */
   schedule(delayMicros: number, call: () => void): () => void {
-    const event = new Later(KIND.timer, 0, 0, 0, call);
+    const event = new ClosureEvent(KIND.timer, 0, 0, 0, call);
     event.time = micros(this.run.nowMicros + delayMicros);
     event.sequence = ++this.sequence;
     this.queue.push(event);

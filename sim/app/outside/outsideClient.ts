@@ -20,7 +20,7 @@ import {
 import { hashText } from '../../../engine/core/hash.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { KIND } from '../../time/kinds.ts';
-import { Later } from '../../time/simEvent.ts';
+import { ClosureEvent } from '../../time/simEvent.ts';
 import type { AppHost } from '../appHost.ts';
 import { PATTERNS_MAX } from '../progress.ts';
 import { DeclaredWork } from '../works.ts';
@@ -118,7 +118,7 @@ export class OutsideClient {
     if (arrival[1] === 'connect') this.connections = Math.max(this.connections, arrival[2] + 1);
     this.recorded?.arrivals.push(arrival);
     this.recorded?.heard.push(this.hash);
-    const event = new Later(KIND.action, running.node, arrival[2], 0, () => {
+    const event = new ClosureEvent(KIND.action, running.node, arrival[2], 0, () => {
       if (!running.submitNow(() => this.take(arrival, index))) this.ended(arrival[2], 'reset');
     });
     const ordinal = (this.place + 1) * ARRIVALS_MAX + (index % ARRIVALS_MAX);
