@@ -12,7 +12,7 @@
  */
 import { hashText } from '../../engine/core/hash.ts';
 import { type CauseId, type Micros, NO_CAUSE, micros } from '../../engine/core/units.ts';
-import type { Owner, Work } from '../net/owner.ts';
+import type { Owner, TurnWork } from '../net/owner.ts';
 import type { SimSocket } from '../net/simSocket.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
@@ -51,7 +51,7 @@ export class Running implements Owner {
   private costNanos = 0;
   private turnAt: Micros = micros(0);
   private busyUntil: Micros = micros(0);
-  private waiting: Work[] = [];
+  private waiting: TurnWork[] = [];
   private waitingHead = 0;
   /**
    * Sockets to flush at the end of the turn: the first `touchedCount` entries. The array is reused and never shrinks.
@@ -70,7 +70,7 @@ export class Running implements Owner {
     this.resumption = new ClosureEvent(KIND.resume, this.node, 0, 0, () => this.resumeDue());
   }
 
-  submit(work: Work): void {
+  submit(work: TurnWork): void {
     if (!this.isAlive) return;
     work.cause = this.kernel.cause();
     const mustWait =
@@ -195,7 +195,7 @@ export class Running implements Owner {
     }
   }
 
-  private runTurn(work: Work): void {
+  private runTurn(work: TurnWork): void {
     this.isInTurn = true;
     this.turnAt = this.kernel.now;
     this.costNanos = 0;
@@ -218,13 +218,13 @@ export class Running implements Owner {
     if (this.waitingHead < this.waiting.length || this.exitStatus !== null) this.armResumption();
   }
 
-  private nextWaiting(): Work | null {
+  private nextWaiting(): TurnWork | null {
     if (this.waitingHead >= this.waiting.length) {
       if (this.waiting.length > 0) this.waiting.length = 0;
       this.waitingHead = 0;
       return null;
     }
-    const work = this.waiting[this.waitingHead] as Work;
+    const work = this.waiting[this.waitingHead] as TurnWork;
     this.waitingHead++;
     if (this.waitingHead === this.waiting.length || this.waitingHead > EMPTY_PLACES_MAX) {
       this.waiting.splice(0, this.waitingHead);
@@ -241,7 +241,7 @@ export class Running implements Owner {
 }
 
 /** A pending callback from the Host to the program. It is scheduled as an event, and runs as an event loop turn. */
-export class Callback extends SimEvent implements Work {
+export class Callback extends SimEvent implements TurnWork {
   declare readonly isTimer: boolean;
   declare cause: CauseId;
   declare private readonly running: Running;

@@ -1,12 +1,12 @@
 /** A simulated program's timer. A process's timers form a linked list, so its exit can cancel them without a search. */
 import { type CauseId, NO_CAUSE } from '../../engine/core/units.ts';
 import type { Timer } from '../../engine/host.ts';
-import type { Work } from '../net/owner.ts';
+import type { TurnWork } from '../net/owner.ts';
 import { KIND } from '../time/kinds.ts';
 import { PENDING, SimEvent } from '../time/simEvent.ts';
 import type { Running } from './running.ts';
 
-export class SimTimer extends SimEvent implements Timer, Work {
+export class SimTimer extends SimEvent implements Timer, TurnWork {
   declare cause: CauseId;
   declare next: SimTimer | null;
   declare private previous: SimTimer | null;

@@ -63,7 +63,7 @@ export class Flow {
   private queuedBallast = 0;
   private unreadBallast = 0;
   /** Bytes that were delivered but whose acknowledgement was lost. */
-  private unanswered = 0;
+  private unacknowledged = 0;
   private lastArrival = 0;
   private lineFreeAt = 0;
   private firstOnWire: Segment | null = null;
@@ -90,8 +90,8 @@ export class Flow {
   /** Queues bytes to be sent at the end of the turn. Returns `false` if the send buffer is full. */
   write(chunk: Bytes): boolean {
     this.fresh = this.fresh.length === 0 ? chunk : ((this.fresh + chunk) as Bytes);
-    this.queuedBallast += this.roomFor(chunk);
-    return this.held() < SEND_BUFFER_BYTES;
+    this.queuedBallast += this.ballastSpace(chunk);
+    return this.bufferedBytes() < SEND_BUFFER_BYTES;
   }
 
   /** Closes the sending side. FIN is sent after the queued bytes. */
@@ -153,8 +153,8 @@ export class Flow {
     segment.next = null;
     const obstacle = this.obstacle();
     if (obstacle !== null) return obstacle === 'rebooted' ? this.answerReset() : this.stallAtArrival(segment, obstacle);
-    if (this.back.cuts > 0) this.missAnswer(segment.chunk.length + this.roomFor(segment.chunk));
-    else this.answered();
+    if (this.back.cuts > 0) this.onAckLost(segment.chunk.length + this.ballastSpace(segment.chunk));
+    else this.onAcknowledged();
     this.receiver.receive(segment.chunk, segment.flags);
   }
 
@@ -279,9 +279,9 @@ export class Flow {
   }
 
   /** Returns the number of bytes buffered for this stream in the sender's kernel. */
-  private held(): number {
+  private bufferedBytes(): number {
     const stalled = this.stalled === null ? 0 : this.stalled.chunk.length;
-    return this.fresh.length + this.pending.length + stalled + this.unanswered + this.queuedBallast;
+    return this.fresh.length + this.pending.length + stalled + this.unacknowledged + this.queuedBallast;
   }
 
   /** The number of bytes that the receiver has room for. */
@@ -292,14 +292,14 @@ export class Flow {
   /** Frees the window space of a sent chunk. Ballast (simulated data volume) sent during the warm-up took none. */
   private release(chunk: Bytes): void {
     this.unread -= chunk.length;
-    if (this.unreadBallast > 0) this.unreadBallast = Math.max(0, this.unreadBallast - this.roomFor(chunk));
+    if (this.unreadBallast > 0) this.unreadBallast = Math.max(0, this.unreadBallast - this.ballastSpace(chunk));
   }
 
   /**
    * Returns the buffer space taken by the ballast (simulated data volume) of `chunk`. A piece of a snapshot counts as
    * at most one window, so that the next piece is produced while it is being sent.
    */
-  private roomFor(chunk: Bytes): number {
+  private ballastSpace(chunk: Bytes): number {
     if (this.kernel.now < this.ballastFrom) return 0;
     return ballastBytes(chunk, 'written') + ballastBytes(chunk, 'stored', RECEIVE_BUFFER_BYTES);
   }
@@ -317,7 +317,7 @@ export class Flow {
       const size = Math.min(pending.length, SEGMENT_BYTES_MAX, this.window());
       const head = pending.read(pending.start, pending.start + size);
       const chunk = this.queuedBallast > 0 ? upToOneGrain(head) : head;
-      const room = Math.min(this.queuedBallast, this.roomFor(chunk));
+      const room = Math.min(this.queuedBallast, this.ballastSpace(chunk));
       this.queuedBallast -= room;
       this.unreadBallast += room;
       pending.dropBefore(pending.start + chunk.length);
@@ -384,17 +384,17 @@ export class Flow {
   }
 
   /** The bytes were delivered but the acknowledgement was lost, so the sender retransmits. */
-  private missAnswer(size: number): void {
-    this.unanswered += Math.max(size, 1);
+  private onAckLost(size: number): void {
+    this.unacknowledged += Math.max(size, 1);
     this.armRetransmit(this.kernel.now);
   }
 
-  private answered(): void {
+  private onAcknowledged(): void {
     this.sender.lastHeardAt = this.kernel.now;
-    if (this.attempts === 0 && this.unanswered === 0) return;
+    if (this.attempts === 0 && this.unacknowledged === 0) return;
     this.attempts = 0;
     this.waitMicros = RETRANSMIT_FIRST_MICROS;
-    this.unanswered = 0;
+    this.unacknowledged = 0;
     if (this.stalled === null && this.retransmitTimer !== null) {
       this.kernel.cancel(this.retransmitTimer);
       this.retransmitTimer = null;
@@ -404,10 +404,10 @@ export class Flow {
 
   /** Retransmits bytes that were already delivered. Only the acknowledgement matters. */
   private probe(): void {
-    if (this.unanswered === 0) return;
+    if (this.unacknowledged === 0) return;
     const { stack, boot } = this.receiver;
     if (this.link.cuts === 0 && this.back.cuts === 0 && stack.isUp) {
-      if (stack.boot === boot) return this.answered();
+      if (stack.boot === boot) return this.onAcknowledged();
       if (stack.has(this.receiver.localAddress)) return this.answerReset();
     }
     this.armRetransmit(this.kernel.now);
@@ -427,7 +427,7 @@ export class Flow {
   }
 
   private wakeWriter(): void {
-    if (this.sender.isWriteBlocked && this.held() <= SEND_BUFFER_WAKE_BYTES) this.sender.becomeWritable();
+    if (this.sender.isWriteBlocked && this.bufferedBytes() <= SEND_BUFFER_WAKE_BYTES) this.sender.becomeWritable();
   }
 
   private scheduleWindow(at: number, waitMicros: number): void {

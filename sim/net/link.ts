@@ -35,14 +35,14 @@ export class Link {
   jitterMicros = 0;
   lossPerMillion = 0;
   bandwidthBytesPerMs: number = BANDWIDTH_BYTES_PER_MS;
-  private readonly latencyOwn: QuantileTable;
+  private readonly baseLatency: QuantileTable;
   private readonly changes: LinkChange[] = [];
 
   constructor(from: NetStack, to: NetStack, latency: QuantileTable) {
     this.from = from;
     this.to = to;
     this.latency = latency;
-    this.latencyOwn = latency;
+    this.baseLatency = latency;
     this.hash = mix32(hashText(from.name) ^ Math.imul(hashText(to.name), 0x9e3779b1));
   }
 
@@ -53,13 +53,13 @@ export class Link {
   }
 
   removeChange(change: LinkChange): void {
-    const place = this.changes.indexOf(change);
-    if (place >= 0) this.changes.splice(place, 1);
+    const index = this.changes.indexOf(change);
+    if (index >= 0) this.changes.splice(index, 1);
     this.recompute();
   }
 
   private recompute(): void {
-    this.latency = this.latencyOwn;
+    this.latency = this.baseLatency;
     this.clogMicros = 0;
     this.jitterMicros = 0;
     this.lossPerMillion = 0;

@@ -24,7 +24,7 @@ interface NameRecord {
 
 const NO_ADDRESSES: readonly Bytes[] = [];
 
-export class Names {
+export class DnsServer {
   /** Extra delay for each lookup that misses the cache. */
   extraDelayMicros = 0;
   /** While this is non-zero, the DNS server does not respond, and lookups that miss the cache find nothing. */
@@ -40,7 +40,7 @@ export class Names {
   /** Service names and their current endpoints. */
   private readonly listed: Map<Bytes, readonly Bytes[]> = new Map();
   /** Wrong answers that override the real records. If a name has several, the last one applies. */
-  private lies: { readonly name: Bytes; readonly addresses: readonly Bytes[] }[] = [];
+  private wrongAnswers: { readonly name: Bytes; readonly addresses: readonly Bytes[] }[] = [];
   private readonly withdrawals: Map<Bytes, readonly (() => Bytes | null)[]> = new Map();
 
   constructor(kernel: Kernel, { ttlMs, unknownNameMs = 0 }: Dns = {}) {
@@ -90,18 +90,18 @@ export class Names {
   /** Injects a DNS fault. Until it ends, resolvers get these addresses, or a response that the name does not exist. */
   lie(name: Bytes, addresses: readonly Bytes[]): { end(): void } {
     const lie = { name, addresses };
-    this.lies.push(lie);
+    this.wrongAnswers.push(lie);
     this.kernel.observe(KIND.name, 0, addresses.length, 1, this.kernel.tracing ? { name, addresses, lie: true } : null);
     return {
       end: (): void => {
-        this.lies = this.lies.filter((other) => other !== lie);
+        this.wrongAnswers = this.wrongAnswers.filter((other) => other !== lie);
       },
     };
   }
 
   /** Returns the answer that resolvers get, including the effect of faults. */
   answer(name: Bytes): NameRecord | null {
-    const lie = this.lies.findLast((one) => one.name === name);
+    const lie = this.wrongAnswers.findLast((one) => one.name === name);
     if (lie === undefined) return this.listedAt(name);
     return lie.addresses.length === 0
       ? null
@@ -145,11 +145,11 @@ export interface Lookup {
 export class Resolver {
   /** The DNS settings of the machine's Docker containers. */
   docker: DockerDns = {};
-  private readonly names: Names;
+  private readonly names: DnsServer;
   private readonly kernel: Kernel;
   private readonly cache: Map<Bytes, { readonly addresses: readonly Bytes[]; readonly until: number }> = new Map();
 
-  constructor(kernel: Kernel, names: Names) {
+  constructor(kernel: Kernel, names: DnsServer) {
     this.kernel = kernel;
     this.names = names;
   }

@@ -11,7 +11,7 @@ import { KIND } from '../time/kinds.ts';
 import { EPHEMERAL_PORT_FIRST, EPHEMERAL_PORT_LAST } from './limits.ts';
 import type { Link } from './link.ts';
 import type { Network } from './network.ts';
-import { Opening } from './opening.ts';
+import { TcpHandshake } from './opening.ts';
 import type { Owner } from './owner.ts';
 import { SimListener } from './simListener.ts';
 import { SimSocket } from './simSocket.ts';
@@ -47,11 +47,11 @@ export class NetStack {
   private readonly links: (Link | undefined)[] = [];
   private nextPort = EPHEMERAL_PORT_FIRST;
 
-  constructor(network: Network, place: number, node: number, name: string, zone: string, address: Bytes) {
+  constructor(network: Network, index: number, node: number, name: string, zone: string, address: Bytes) {
     this.kernel = network.kernel;
     this.network = network;
     this.card = network.size === undefined ? null : new Bandwidth(network.size.speeds.network, network.size.warmMicros);
-    this.place = place;
+    this.place = index;
     this.node = node;
     this.name = name;
     this.zone = zone;
@@ -78,7 +78,7 @@ export class NetStack {
 
   listenerAt(address: Bytes, port: number): SimListener | null {
     for (const listener of this.listeners) {
-      if (listener.port === port && (listener.address === address || listener.address === allOf(address)))
+      if (listener.port === port && (listener.address === address || listener.address === wildcardFor(address)))
         return listener;
     }
     return null;
@@ -102,7 +102,7 @@ export class NetStack {
     const isTaken = this.listeners.some(
       (other) =>
         other.port === port &&
-        (other.address === bound || other.address === allOf(bound) || bound === allOf(other.address)),
+        (other.address === bound || other.address === wildcardFor(bound) || bound === wildcardFor(other.address)),
     );
     if (isTaken) return 'inUse';
     const listener = new SimListener(this, owner, bound, port === 0 ? this.ephemeralPort() : port, accept);
@@ -111,8 +111,8 @@ export class NetStack {
   }
 
   removeListener(listener: SimListener): void {
-    const place = this.listeners.indexOf(listener);
-    if (place >= 0) this.listeners.splice(place, 1);
+    const index = this.listeners.indexOf(listener);
+    if (index >= 0) this.listeners.splice(index, 1);
   }
 
   /** Starts connecting. The SYN is sent at the end of the turn. Returns an error only if it can be detected locally. */
@@ -131,7 +131,7 @@ export class NetStack {
     if (options.bind !== null && !ANY_ADDRESSES.includes(options.bind) && !this.has(options.bind)) return 'badAddress';
     const id = this.network.nextConnectionId();
     const socket = new SimSocket(id, this, owner, options.bind ?? local, this.ephemeralPort(), remote, port);
-    socket.opening = new Opening(socket, options.keepAliveMs * 1000, handlers, opened);
+    socket.opening = new TcpHandshake(socket, options.keepAliveMs * 1000, handlers, opened);
     owner.touch(socket);
     return socket;
   }
@@ -190,7 +190,7 @@ export class NetStack {
 }
 
 /** Returns the wildcard address of the same family (IPv4 or IPv6) as `address`. */
-const allOf = (address: Bytes): Bytes => (address.includes(':') ? ALL_IPV6 : ALL_IPV4);
+const wildcardFor = (address: Bytes): Bytes => (address.includes(':') ? ALL_IPV6 : ALL_IPV4);
 
 export const isLoopback = (address: Bytes): boolean => address === '::1' || address.startsWith('127.');
 

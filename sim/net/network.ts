@@ -20,9 +20,9 @@ import type { SizeModel } from '../topology/size.ts';
 import type { Distance } from '../topology/topology.ts';
 import type { Dns } from '../topology/dns.ts';
 import { Link, type LinkChange } from './link.ts';
-import { Names } from './names.ts';
+import { DnsServer } from './names.ts';
 import { NetStack, isLoopback } from './netStack.ts';
-import { Partition } from './partition.ts';
+import { NetworkPartition } from './partition.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** The data size declared for a run. Before `warmMicros`, transferring that data takes no time. */
@@ -47,7 +47,7 @@ const ZONES_MEDIAN_MICROS = ZONES_LATENCY_MICROS.at(0x8000);
 
 export class Network {
   readonly kernel: Kernel;
-  readonly names: Names;
+  readonly names: DnsServer;
   /**
    * When the TLS certificates expire, measured from the start of the run. `Infinity` if they do not expire during the
    * run.
@@ -67,7 +67,7 @@ export class Network {
     this.kernel = kernel;
     this.options = options;
     this.certificatesEndMicros = (options.tlsExpiresMs ?? Infinity) * MICROS_PER_MS;
-    this.names = new Names(kernel, options.dns);
+    this.names = new DnsServer(kernel, options.dns);
   }
 
   /** Adds a machine. `node` is its index in the kernel. */
@@ -115,19 +115,19 @@ export class Network {
   }
 
   /** Cuts all links between different groups, in both directions. Machines that are in no group keep their links. */
-  cut(groups: readonly (readonly NetStack[])[]): Partition {
+  cut(groups: readonly (readonly NetStack[])[]): NetworkPartition {
     const links: Link[] = [];
     for (const [index, group] of groups.entries()) {
       for (const [other, others] of groups.entries()) {
         if (index !== other) links.push(...this.linksBetween(group, others));
       }
     }
-    return new Partition(this.kernel, links);
+    return new NetworkPartition(this.kernel, links);
   }
 
   /** Cuts one direction: nothing from `from` reaches `to`, but `to` still reaches `from`. */
-  cutOneWay(from: readonly NetStack[], to: readonly NetStack[]): Partition {
-    return new Partition(this.kernel, this.linksBetween(from, to));
+  cutOneWay(from: readonly NetStack[], to: readonly NetStack[]): NetworkPartition {
+    return new NetworkPartition(this.kernel, this.linksBetween(from, to));
   }
 
   /** Changes the links from `from` to `to`, in that direction only, until `undo` is called. */
@@ -149,7 +149,7 @@ export class Network {
         for (const link of links) {
           const before = link.bandwidthBytesPerMs;
           link.removeChange(own);
-          if (link.bandwidthBytesPerMs > before) hasten(link);
+          if (link.bandwidthBytesPerMs > before) rescheduleQueuedSegments(link);
         }
         kernel.observe(KIND.link, 0, links.length, 0, null);
       },
@@ -182,7 +182,7 @@ export class Network {
 }
 
 /** Reschedules the segments queued on a link after its bandwidth has increased. */
-const hasten = (link: Link): void => {
+const rescheduleQueuedSegments = (link: Link): void => {
   for (const { out } of link.from.sockets) if (out?.link === link) out.hasten();
 };
 

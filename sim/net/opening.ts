@@ -21,7 +21,7 @@ const ROUTER_MICROS = 200;
 const SYN_DRAWS = 0x10000000;
 const ANSWER_DRAWS = 0x11000000;
 
-export class Opening {
+export class TcpHandshake {
   readonly socket: SimSocket;
   /**
    * Identifies the connection for random values. Derived from the source, the destination address and the number of
@@ -45,9 +45,9 @@ export class Opening {
     this.keepAliveMicros = keepAliveMicros;
     this.handlers = handlers;
     this.opened = opened;
-    const place = `${socket.remoteAddress}:${socket.remotePort}`;
-    const ordinal = socket.owner.nextConnection(place);
-    this.connection = mix32(socket.owner.nameHash ^ hashText(place)) + ordinal;
+    const endpoint = `${socket.remoteAddress}:${socket.remotePort}`;
+    const ordinal = socket.owner.nextConnection(endpoint);
+    this.connection = mix32(socket.owner.nameHash ^ hashText(endpoint)) + ordinal;
   }
 
   /** Called at the end of the turn that requested the connection. */

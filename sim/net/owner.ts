@@ -3,7 +3,7 @@ import type { CauseId } from '../../engine/core/units.ts';
 import type { SimSocket } from './simSocket.ts';
 
 /** Work that requires a process to run a turn. */
-export interface Work {
+export interface TurnWork {
   /** The trace record that caused the work. */
   cause: CauseId;
   /** Whether this is a timer. When a paused process resumes, timers usually run before buffered input. */
@@ -21,7 +21,7 @@ export interface Owner {
   /** A hash of the process name, used for the random values of its connections. */
   readonly nameHash: number;
   /** Runs the turn now, or as soon as the process is idle. Ignored if the process has exited. */
-  submit(work: Work): void;
+  submit(work: TurnWork): void;
   /**
    * Returns whether a child process also holds the connection. If so, the peer sees it close only when the child exits.
    */
@@ -31,5 +31,5 @@ export interface Owner {
   /** Marks the socket to be flushed at the end of the current turn. */
   touch(socket: SimSocket): void;
   /** Returns the number of connections that the process has previously opened to this address. */
-  nextConnection(place: string): number;
+  nextConnection(endpoint: string): number;
 }

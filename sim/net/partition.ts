@@ -3,7 +3,7 @@ import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import type { Link } from './link.ts';
 
-export class Partition {
+export class NetworkPartition {
   private readonly kernel: Kernel;
   private readonly links: readonly Link[];
   private isHealed = false;

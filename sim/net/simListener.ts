@@ -4,10 +4,10 @@ import { type CauseId, NO_CAUSE } from '../../engine/core/units.ts';
 import type { Connection, ConnectionHandlers, Listener } from '../../engine/host.ts';
 import { ACCEPT_QUEUE_MAX } from './limits.ts';
 import type { NetStack } from './netStack.ts';
-import type { Owner, Work } from './owner.ts';
+import type { Owner, TurnWork } from './owner.ts';
 import type { SimSocket } from './simSocket.ts';
 
-export class SimListener implements Listener, Work {
+export class SimListener implements Listener, TurnWork {
   readonly stack: NetStack;
   readonly owner: Owner;
   /** The bound address. Empty means all addresses of the machine. */

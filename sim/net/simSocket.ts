@@ -22,8 +22,8 @@ import type { Flow } from './flow.ts';
 import { KeepAlive } from './keepAlive.ts';
 import { READ_BYTES_MAX } from './limits.ts';
 import type { NetStack } from './netStack.ts';
-import type { Opening } from './opening.ts';
-import type { Owner, Work } from './owner.ts';
+import type { TcpHandshake } from './opening.ts';
+import type { Owner, TurnWork } from './owner.ts';
 import { ACCEPT, FIN } from './segment.ts';
 import type { SimListener } from './simListener.ts';
 
@@ -31,7 +31,7 @@ const OPENING = 0;
 const OPEN = 1;
 const CLOSED = 2;
 
-export class SimSocket implements Connection, Work {
+export class SimSocket implements Connection, TurnWork {
   readonly id: number;
   readonly stack: NetStack;
   /** The machine's boot count when this socket was created. */
@@ -48,7 +48,7 @@ export class SimSocket implements Connection, Work {
   out: Flow | null = null;
   in: Flow | null = null;
   /** The handshake in progress, on the connecting side. */
-  opening: Opening | null = null;
+  opening: TcpHandshake | null = null;
   /** The listener on which this socket is waiting to be accepted. */
   listener: SimListener | null = null;
   /** Whether `write` returned `false`, so that `onWritable` must be called later. */
@@ -68,7 +68,7 @@ export class SimSocket implements Connection, Work {
   private receivedBytes = 0;
   private isFinReceived = false;
   private isReading = true;
-  private isLeft = false;
+  private isLeftToChild = false;
   private isSubmitted = false;
   private isWritableDue = false;
   private error: NetError | null = null;
@@ -116,7 +116,7 @@ export class SimSocket implements Connection, Work {
 
   write(chunk: Bytes): boolean {
     const out = this.out;
-    if (this.state !== OPEN || this.isLeft || this.isShut || out === null || chunk.length === 0) return true;
+    if (this.state !== OPEN || this.isLeftToChild || this.isShut || out === null || chunk.length === 0) return true;
     if (this.error !== null) {
       this.forgetReceived();
       this.wake();
@@ -131,7 +131,7 @@ export class SimSocket implements Connection, Work {
   close(): void {
     if (this.state === CLOSED) return;
     if (this.owner.isHeldByChild(this)) {
-      this.isLeft = true;
+      this.isLeftToChild = true;
       this.handlers = null;
       return;
     }
@@ -244,7 +244,7 @@ export class SimSocket implements Connection, Work {
 
   /** Called when the child process exits. If the program has already closed the socket, the peer is notified now. */
   letGo(now: Micros): void {
-    if (this.isLeft && this.state === OPEN) this.abandon(now);
+    if (this.isLeftToChild && this.state === OPEN) this.abandon(now);
   }
 
   /** Called when the process exits. The kernel sends the written data, then FIN, or a RST if there is unread input. */
@@ -254,7 +254,7 @@ export class SimSocket implements Connection, Work {
       this.retire();
       return;
     }
-    const isAbrupt = this.receivedBytes > 0 || this.error !== null || (this.handlers === null && !this.isLeft);
+    const isAbrupt = this.receivedBytes > 0 || this.error !== null || (this.handlers === null && !this.isLeftToChild);
     this.retire();
     if (isAbrupt) return this.out.reset(now);
     this.out.close();

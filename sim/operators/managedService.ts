@@ -17,7 +17,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { Operator } from '../client/operator.ts';
 import { withPrimary } from '../machine/entrypoint.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
-import type { Names } from '../net/names.ts';
+import type { DnsServer } from '../net/names.ts';
 import type { EndpointInterruption, ManagedReport } from '../report.ts';
 import { MANAGED_NAME, type Managed } from '../topology/managed.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../topology/topology.ts';
@@ -30,7 +30,7 @@ const NOTICED_MS = 110;
 /** The parts of the simulation that the managed service depends on. */
 export interface ManagedWorld {
   readonly topology: Topology & { readonly managed: Managed };
-  readonly names: Names;
+  readonly names: DnsServer;
   readonly views: readonly NodeView[];
   /** The node that a replica replicates from. */
   primaryOf(view: NodeView): NodeView | null;

@@ -38,7 +38,7 @@ import { NoteDecoder } from '../events/noteDecoder.ts';
 import { Copies } from '../story/copies.ts';
 import { MilestoneLog } from '../story/milestones.ts';
 import type { Hindrances } from '../verify/causes/hindrances.ts';
-import type { Names } from '../net/names.ts';
+import type { DnsServer } from '../net/names.ts';
 import { type ProcessEnd, type SimProcess, endedByPlatform } from '../machine/simProcess.ts';
 import type { OwnParts } from './own.ts';
 import type { ExpandedScenario } from '../scenario.ts';
@@ -61,7 +61,7 @@ export interface Observed {
   /** The data nodes, sorted by name, as are `sentinels`. */
   readonly views: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
-  readonly names: Names;
+  readonly names: DnsServer;
   readonly hindrances: Hindrances;
   readonly probes: readonly ProbeRecord[];
   /** The `always` and `sometimes` assertions for custom invariants. */

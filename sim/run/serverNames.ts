@@ -1,11 +1,11 @@
 /** Gives a server of the topology its DNS records and its resolver's settings. */
 import { bytes } from '../../engine/index.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
-import type { Names } from '../net/names.ts';
+import type { DnsServer } from '../net/names.ts';
 import { ownNamesOf, resolverOf } from '../topology/dns.ts';
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
 
-export const nameServer = (names: Names, topology: Topology, spec: ProcessSpec, process: SimProcess): void => {
+export const nameServer = (names: DnsServer, topology: Topology, spec: ProcessSpec, process: SimProcess): void => {
   const { machine } = process;
   const own = ownNamesOf(topology, spec);
   machine.resolver.docker = resolverOf(topology, spec);

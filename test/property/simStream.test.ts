@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { bytes } from '../../engine/core/bytes.ts';
 import { ms } from '../../engine/core/units.ts';
 import type { Connection } from '../../engine/host.ts';
-import type { Partition } from '../../sim/net/partition.ts';
+import type { NetworkPartition } from '../../sim/net/partition.ts';
 import { makeWorld, PORT } from '../unit/sim/echo.ts';
 
 const step = fc.record({
@@ -60,7 +60,7 @@ it('a connection delivers bytes in order, and delivers all of them once the faul
       world.run(0.01);
       client.start();
       world.run(0.05);
-      const cuts: Partition[] = [];
+      const cuts: NetworkPartition[] = [];
       const undo: { undo(): void }[] = [];
       const [left, right] = [[server.machine.stack], [client.machine.stack]];
       for (const [index, { act, waitMs }] of steps.entries()) {

@@ -1,17 +1,17 @@
 /** Finds the process at a `host:port` from an instrumentation event. Host names resolve by the current DNS records. */
 import type { Bytes } from '../../../engine/index.ts';
 import { parseServerName } from '../../client/redisClient.ts';
-import type { Names } from '../../net/names.ts';
+import type { DnsServer } from '../../net/names.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import type { NodeView } from './nodeView.ts';
 import type { SentinelView } from './sentinelView.ts';
 
 export class Places {
-  private readonly names: Names;
+  private readonly names: DnsServer;
   private readonly nodes: readonly NodeView[];
   private readonly sentinels: readonly SentinelView[];
 
-  constructor(names: Names, nodes: readonly NodeView[], sentinels: readonly SentinelView[]) {
+  constructor(names: DnsServer, nodes: readonly NodeView[], sentinels: readonly SentinelView[]) {
     this.names = names;
     this.nodes = nodes;
     this.sentinels = sentinels;
