@@ -4,7 +4,7 @@
  *
  * Invariant: rewording a message affects neither the comparison of failures nor file names derived from `check`.
  */
-import { type Failure, failuresOf, plainFailure } from '../run/failures.ts';
+import { type ClassifiedFailure, failuresOf, plainFailure } from '../run/failures.ts';
 import { FIGURES } from '../outcome/figures.ts';
 import { type FigureName, RELEASED_FIGURES } from '../results/figureName.ts';
 import { PROPERTY_CHECK } from '../run/property.ts';
@@ -147,10 +147,10 @@ export const detailOf = (report: RunReport, wanted: FailureClass): Detail | null
   };
 };
 
-const verdictOf = ({ verdicts }: RunReport, { kind, about }: Failure): VerdictReport | undefined =>
+const verdictOf = ({ verdicts }: RunReport, { kind, about }: ClassifiedFailure): VerdictReport | undefined =>
   kind === 'check' ? verdicts.find(({ name }) => name === about) : undefined;
 
-const classesOf = (report: RunReport, failure: Failure): readonly FailureClass[] => {
+const classesOf = (report: RunReport, failure: ClassifiedFailure): readonly FailureClass[] => {
   const { kind, about, message = about } = failure;
   switch (kind) {
     case 'check':
@@ -185,7 +185,7 @@ const ofLoss = (write: LostWrite): FailureClass => ({
   ...within(lossCauseOf(write), (words) => `bug: ${words}`, 'bug'),
 });
 
-const ofFigure = ({ ledger }: RunReport, { about, figure, isBelow }: Failure): FailureClass => {
+const ofFigure = ({ ledger }: RunReport, { about, figure, isBelow }: ClassifiedFailure): FailureClass => {
   const check = figure === undefined ? about : checkOf(figure);
   const [side, code] = isBelow === true ? ['fewer than expected', 'below'] : ['more than expected', 'above'];
   const [most] = figure !== undefined && LOSS_FIGURES.includes(figure) ? byFrequency(ledger.lostWrites) : [];

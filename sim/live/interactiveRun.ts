@@ -20,7 +20,7 @@ import type { OutsideClient } from '../app/outside/outsideClient.ts';
 import { isAddress } from '../net/netStack.ts';
 import { SAMPLE_MS } from '../outcome/nodeLog.ts';
 import type { RunReport, StrikeReport } from '../report.ts';
-import { type RunOptions, finishInSteps, plantedBugs } from '../run/run.ts';
+import { type RunOptions, finishInSteps, injectedBugs } from '../run/run.ts';
 import { World } from '../run/world.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
 import { unknownName } from '../text/nearest.ts';
@@ -74,7 +74,7 @@ export class InteractiveRun {
   constructor(scenario: ResolvedScenario, seed: number, options: InteractiveOptions = {}) {
     assert(scenario.workload.outside !== undefined, 'an interactive run needs an open scenario');
     const { sink = null, bugs = [], realServers } = options;
-    this.world = new World({ ...scenario, durationMs: DURATION_MS_MAX }, seed, plantedBugs(bugs), sink, {
+    this.world = new World({ ...scenario, durationMs: DURATION_MS_MAX }, seed, injectedBugs(bugs), sink, {
       realServers,
     });
     this.healthySettlingMs = options.healthySettlingMs;

@@ -14,18 +14,22 @@ export interface CompletionTraceDependencies {
   readonly history: History;
   readonly processes: ReadonlyMap<string, SimProcess>;
   /** The faults that affected a client or its server since the call was sent. */
-  silenced(client: SimProcess, invokedAt: number): readonly CauseId[];
+  faultsSince(client: SimProcess, invokedAt: number): readonly CauseId[];
 }
 
-interface Ended {
+interface CompletedCall {
   readonly client: string;
   readonly index: number;
   readonly outcome: Outcome;
   readonly invokedAt: number;
 }
 
-export const traceAnswers = ({ kernel, history, processes, silenced }: CompletionTraceDependencies): void => {
-  const record = (ended: Ended, what: () => string, more: (client: SimProcess) => TraceDetail = () => ({})): void => {
+export const traceCompletions = ({ kernel, history, processes, faultsSince }: CompletionTraceDependencies): void => {
+  const record = (
+    ended: CompletedCall,
+    what: () => string,
+    more: (client: SimProcess) => TraceDetail = () => ({}),
+  ): void => {
     const client = processes.get(ended.client);
     if (client === undefined) throw new InvariantError(`a call from ${ended.client}, which is not a client`);
     const { index, outcome, invokedAt } = ended;
@@ -42,7 +46,7 @@ export const traceAnswers = ({ kernel, history, processes, silenced }: Completio
       operation,
       () => describeOperation(operation),
       (client) => {
-        const because = operation.outcome === 'unknown' ? silenced(client, operation.invokedAt) : [];
+        const because = operation.outcome === 'unknown' ? faultsSince(client, operation.invokedAt) : [];
         return because.length === 0 ? {} : { because };
       },
     ),

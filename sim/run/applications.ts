@@ -50,9 +50,9 @@ export class Applications {
     this.world = world;
     this.options = options;
     const { apps = [], outside = [] } = world.scenario.workload;
-    for (const make of options.workloads ?? []) this.addOwn(make);
+    for (const make of options.workloads ?? []) this.addCustomWorkload(make);
     for (const tape of apps) this.addApp(tape);
-    for (const [place, spec] of outside.entries()) this.addOutside(new OutsideClient(spec, place));
+    for (const [index, spec] of outside.entries()) this.addOutside(new OutsideClient(spec, index));
   }
 
   /**
@@ -97,7 +97,7 @@ export class Applications {
     return recorderOf(scenario, { history, now: () => kernel.now });
   }
 
-  private addOwn(make: WorkloadFactory): void {
+  private addCustomWorkload(make: WorkloadFactory): void {
     const { world, recorder } = this;
     const { scenario, kernel } = world;
     const { always, sometimes } = world.statements;
@@ -151,7 +151,7 @@ export class Applications {
     const run = new AppRun(app, this.recorder, {
       sentinels,
       uses: this.uses,
-      serverAt: (place) => world.observers.places.node(place)?.name ?? null,
+      serverAt: (index) => world.observers.places.node(index)?.name ?? null,
       shards,
       isPrimary: (server) =>
         shards.nodes().length > 0

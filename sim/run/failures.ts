@@ -11,7 +11,7 @@ import { isConsequence } from '../verify/evidence/failedVerdicts.ts';
 import { findingsIn, partOf, plainFinding } from '../verify/evidence/findings.ts';
 import type { RunReport } from '../report.ts';
 
-export interface Failure {
+export interface ClassifiedFailure {
   /** The failure's text, as it appears in the report. */
   readonly text: string;
   readonly kind: 'check' | 'figure' | 'entry' | 'property' | 'other';
@@ -27,16 +27,16 @@ export interface Failure {
 
 type Failed = Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts'>;
 
-export const failuresOf = (report: Failed): readonly Failure[] =>
+export const failuresOf = (report: Failed): readonly ClassifiedFailure[] =>
   report.failures.map((text, index) => {
     const said = report.failurePhrases?.[index];
     return {
       text,
       ...(said === undefined
-        ? ofVersion1(report, text)
+        ? subjectFromVersion1(report, text)
         : typeof said === 'string'
           ? other(text)
-          : ofPhrase(said, text)),
+          : subjectFromPhrase(said, text)),
     };
   });
 
@@ -65,18 +65,18 @@ export const plainFailures = (report: Failed & Pick<RunReport, 'ledger'>): reado
     kind === 'check' && isConsequence(report, about) ? [] : plainFailure(report.failurePhrases?.[index] ?? text),
   );
 
-type Subject = Omit<Failure, 'text'>;
+type Subject = Omit<ClassifiedFailure, 'text'>;
 
 const other = (text: string): Subject => ({ kind: 'other', about: text });
 
 /** Identifies a metric by its label. Stored reports may use the label of an earlier release. */
-const ofFigure = (about: string, isBelow: boolean): Subject => {
+const metricSubject = (about: string, isBelow: boolean): Subject => {
   const figure =
     FIGURES.find(({ what }) => what === about) ?? FIGURES.find(({ name }) => RELEASED_FIGURES[name] === about);
   return { kind: 'figure', about, isBelow, ...(figure === undefined ? {} : { figure: figure.name }) };
 };
 
-const ofPhrase = (message: Phrase, text: string): Subject => {
+const subjectFromPhrase = (message: Phrase, text: string): Subject => {
   const { code, values } = message;
   const value = (name: string): string => String(values[name]);
   switch (code) {
@@ -85,7 +85,7 @@ const ofPhrase = (message: Phrase, text: string): Subject => {
     case 'failure.unserved':
       return { kind: 'check', about: value('check') };
     case 'failure.bound':
-      return ofFigure(value('what'), Number(values['value']) < Number(values['min']));
+      return metricSubject(value('what'), Number(values['value']) < Number(values['min']));
     case 'failure.notExercised':
     case 'failure.refused':
     case 'failure.interrupted':
@@ -100,12 +100,12 @@ const ofPhrase = (message: Phrase, text: string): Subject => {
   }
 };
 
-const ofVersion1 = ({ verdicts }: Failed, text: string): Subject => {
+const subjectFromVersion1 = ({ verdicts }: Failed, text: string): Subject => {
   const check = verdicts.find(({ name, verdict }) => text.startsWith(`${name}: ${verdict}`));
   if (check !== undefined) return { kind: 'check', about: check.name };
   if (text.startsWith(`${PROPERTY_CHECK}: `)) return { kind: 'property', about: text.slice(PROPERTY_CHECK.length + 2) };
   const [, figure, value, min] = /^([^:]+): (\d+), expected (\d+) to /.exec(text) ?? [];
-  if (figure !== undefined) return ofFigure(figure, Number(value) < Number(min));
+  if (figure !== undefined) return metricSubject(figure, Number(value) < Number(min));
   const entry = /^plan entry '([^']+)'/.exec(text)?.[1];
   return entry === undefined ? other(text) : { kind: 'entry', about: entry };
 };

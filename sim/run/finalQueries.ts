@@ -28,7 +28,7 @@ const INSPECTION_MS = 60_000;
 const AGREEMENT_MS = 1000;
 const FINAL_STEP_MS = 50;
 
-export interface LastAnswers {
+export interface FinalQueryResults {
   readonly read: FinalReadResult;
   readonly serving: Serving;
   /** The keys of each primary, or null if no slot was moved. */
@@ -44,7 +44,7 @@ export const isAllServed = (world: World, read: FinalReadResult): boolean => {
 };
 
 /** Sends the requests that follow the final read, and runs the simulation until their replies arrive. */
-export const finalQueries = (world: World, read: FinalReadResult): LastAnswers => {
+export const finalQueries = (world: World, read: FinalReadResult): FinalQueryResults => {
   if (read.isPrimary) recordFinalReads(world.history, world.scenario.workload.clients, read, world.kernel.now);
   const serving = servingAfter(world, read);
   const inspection = isInspected(world) ? takeInspection(world, serving) : null;
@@ -74,7 +74,7 @@ export const readBack = (world: World): FinalReadResult => {
   const isAlone =
     world.servers.some(({ hasRunBinary }) => hasRunBinary) &&
     world.scenario.topology.processes.some((process) => directiveOf(process, 'maxmemory') !== null);
-  const keys = [...world.applications.ownKeys.values(), ...keptKeys(clients), ...placesOfOthers(world)].map((key) =>
+  const keys = [...world.applications.ownKeys.values(), ...keptKeys(clients), ...keysOfUnreadSlots(world)].map((key) =>
     isAlone ? { ...key, isAlone } : key,
   );
   const {
@@ -114,7 +114,7 @@ const primaryOfOutside = ({ applications, history, observers, views }: World, { 
  * In a cluster, returns one key for each slot with writes that are not read back (applications' writes and expiring
  * keys). Reading these keys finds the nodes that should hold the writes.
  */
-const placesOfOthers = ({ history, scenario: { topology, workload } }: World): readonly WantedKey[] => {
+const keysOfUnreadSlots = ({ history, scenario: { topology, workload } }: World): readonly WantedKey[] => {
   if (topology.cluster === undefined) return [];
   const read = new Set(keptKeys(workload.clients).map(({ key }) => key));
   // Include the probes' keys, because outside clients may have written nothing.
@@ -132,16 +132,16 @@ const placesOfOthers = ({ history, scenario: { topology, workload } }: World): r
 /** Returns the primaries that the final read found. A loading node replies to ROLE, but is excluded as unverifiable. */
 const servingAfter = (world: World, { isPrimary, server, servers }: FinalReadResult): Serving => {
   if (!isPrimary) return NOBODY_SERVES;
-  const loadedAt = (place: Bytes): NodeView | null => {
-    const view = world.observers.places.node(place);
+  const loadedAt = (endpoint: Bytes): NodeView | null => {
+    const view = world.observers.places.node(endpoint);
     return view?.id === null ? null : view;
   };
   if (server !== null) return servedByOne(loadedAt(bytes(server)));
-  const owners = [...servers].flatMap(([key, place]) => {
-    const view = loadedAt(place);
+  const owners = [...servers].flatMap(([key, endpoint]) => {
+    const view = loadedAt(endpoint);
     return view === null ? [] : [[key, view] as const];
   });
-  return servedByRanges(new Map(owners), (place) => world.observers.places.node(place));
+  return servedByRanges(new Map(owners), (endpoint) => world.observers.places.node(endpoint));
 };
 
 const directLocator = (server: string, { password }: Locator): Locator =>

@@ -101,13 +101,13 @@ const unpreserved = (world: World): readonly ContentAspect[] => [
 const runningNodes = ({ views }: World): readonly NodeView[] =>
   views.filter(({ process }) => process.state === 'running');
 
-const placeOf = ({ process, port }: NodeView | SentinelView): Bytes => bytes(`${process.machine.address}:${port}`);
+const endpointOf = ({ process, port }: NodeView | SentinelView): Bytes => bytes(`${process.machine.address}:${port}`);
 
 export const passwordsOf = ({ views, sentinels, scenario }: World): ReadonlyMap<string, string | undefined> =>
   new Map(
     [...views, ...sentinels].map((view) => {
       const spec = scenario.topology.processes.find(({ name }) => name === view.name);
-      return [placeOf(view), spec === undefined ? undefined : (passwordOf(spec) ?? undefined)];
+      return [endpointOf(view), spec === undefined ? undefined : (passwordOf(spec) ?? undefined)];
     }),
   );
 
@@ -124,7 +124,7 @@ export const inspectionScripts = (
 
 function* copyAofs(world: World, { aofs }: Inspection): Script<string> {
   for (const view of runningNodes(world)) {
-    const copy = yield* copyAof(view, placeOf(view));
+    const copy = yield* copyAof(view, endpointOf(view));
     if (copy !== null) aofs.push(copy);
   }
   return 'asked';
@@ -136,7 +136,7 @@ function* inspectClients(world: World, { clients }: Inspection): Script<string> 
     nodes: runningNodes(world),
     hasWritableReplicas: ledger.hasWritableReplicas,
     rewindsGroups: maySend(world, /xgroup setid \S+ \S+ [^$]/i),
-    placeOf,
+    placeOf: endpointOf,
     primaryOf: ({ primary }) => (primary === null ? null : places.node(primary)),
   };
   yield* examineClients(seen, waitingClients(world), clients);
@@ -151,7 +151,7 @@ function* inspect(world: World, serving: Serving, inspection: Inspection): Scrip
     const primary = serving.above(replica);
     if (primary === null || primary === replica || replica.sync !== 'connected' || replica.id !== primary.id) continue;
     if (replica.lacksSomething || primary.lacksSomething) continue;
-    const compared = yield* compareReplica(primary, replica, placeOf, unpreserved(world));
+    const compared = yield* compareReplica(primary, replica, endpointOf, unpreserved(world));
     if (compared !== null) inspection.replicas.push(compared);
   }
   // Exclude removed nodes, and nodes that have not finished joining, which the others may not know yet.
@@ -165,13 +165,13 @@ function* inspect(world: World, serving: Serving, inspection: Inspection): Scrip
   if (observers.clusterWatch.views.length > 0)
     inspection.members = yield* compareMembers(
       running.filter(({ name }) => !outside.includes(name)),
-      placeOf,
+      endpointOf,
     );
   inspection.sentinels = yield* compareSentinelLists(
     sentinels.filter(({ process }) => process.state === 'running'),
     running,
     observers.places,
-    placeOf,
+    endpointOf,
   );
   return 'asked';
 }

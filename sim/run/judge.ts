@@ -19,14 +19,14 @@ import type { BoundReport, ClientReport, LedgerReport, RunReport, StrikeReport }
 import type { Bounds, Expectations, LogExpectation, Verdict } from '../scenario.ts';
 
 /** The result of a check with its name. */
-export interface Judged extends Pick<CheckResult, 'verdict' | 'detail' | 'phrase'> {
+export interface JudgedCheck extends Pick<CheckResult, 'verdict' | 'detail' | 'phrase'> {
   readonly name: string;
   readonly isSafety: boolean;
   /** The proof that an outage was unavoidable, if there is one. */
   readonly excuse?: Wording;
 }
 
-type Fates = Pick<LedgerReport, 'acknowledged' | 'unknown'>;
+type WriteCounts = Pick<LedgerReport, 'acknowledged' | 'unknown'>;
 
 /** The check that clients were served before the first fault. */
 export const SERVED_CHECK = 'clients-served';
@@ -40,9 +40,9 @@ export const SAFETY_ONLY: Expectations = { verdicts: { [SERVED_CHECK]: 'any', [S
 
 /** Returns one message for each invariant whose verdict fails the run. */
 export const judge = (
-  results: readonly Judged[],
+  results: readonly JudgedCheck[],
   expected: Expectations['verdicts'],
-  ledger: Fates,
+  ledger: WriteCounts,
 ): readonly Phrase[] =>
   results.flatMap((result) => {
     const { name: check, isSafety, verdict } = result;
@@ -73,8 +73,8 @@ export const judge = (
  * every acknowledged write is unknown.
  */
 const unserved = (
-  { name, detail, phrase: own, excuse }: Judged,
-  { acknowledged, unknown }: Fates,
+  { name, detail, phrase: own, excuse }: JudgedCheck,
+  { acknowledged, unknown }: WriteCounts,
 ): readonly Phrase[] => {
   const isAllUnknown = acknowledged > 0 && unknown === acknowledged;
   if (excuse !== undefined && !isAllUnknown) return [];
@@ -124,7 +124,7 @@ const downtimeFailures = (
     : [phrase('failure.downtimeUnbounded', { downtime: described(downtime, downtimePhrase) })];
 
 /** The final state of a run, for checking the expectations that are not metrics. */
-export interface Ending {
+export interface RunEnding {
   /** The names of the processes that accept writes. */
   readonly primaries: readonly string[];
   /** The primary that each process replicates from, given by name if it has one. */
@@ -138,7 +138,7 @@ export interface Ending {
 
 /** Returns the unmet expectations about the primary, replicas, individual clients, logs and event order. */
 export const endingFailures = (
-  { primaries, follows, clients, order, logged }: Ending,
+  { primaries, follows, clients, order, logged }: RunEnding,
   { primary, follows: leaders = {}, clients: expected = {}, logs = [] }: Expectations,
 ): readonly Wording[] => {
   const outside = (value: number, { min = 0, max }: Bounds): boolean => value < min || value > (max ?? Infinity);
@@ -226,7 +226,7 @@ export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expe
  * failure concerns something that was tested.
  */
 export const untestedOf = (
-  report: Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts' | 'outcome'> & { readonly ledger?: Fates },
+  report: Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts' | 'outcome'> & { readonly ledger?: WriteCounts },
 ): readonly string[] => untestedPhrases(report).map((line) => renderMessage(line));
 
 /** Like `untestedOf`, but returns localisable messages. */

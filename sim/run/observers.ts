@@ -48,13 +48,13 @@ import { withSynchronousMethods } from '../client/synchronous.ts';
 import { EVENTS } from '../fault/eventPatterns.ts';
 
 /** An invariant with its `note` method cached, because the polymorphic lookup costs more than most calls. */
-interface Hearer {
+interface NoteSubscriber {
   readonly check: Check;
   readonly hear: NonNullable<Check['note']>;
 }
 
 /** The parts of the simulation that the observers read. */
-export interface Observed {
+export interface ObservedWorld {
   readonly scenario: ExpandedScenario;
   readonly kernel: Kernel;
   readonly history: History;
@@ -111,9 +111,9 @@ export class Observers {
   private readonly views: readonly NodeView[];
   private readonly hindrances: Hindrances;
   /** The invariants subscribed to each kind of instrumentation event. Most subscribe to only a few kinds. */
-  private readonly hearers: Map<Note['kind'], Hearer[]> = new Map();
-  private readonly streamHearers: readonly Hearer[];
-  private readonly loggedHearers: readonly Hearer[];
+  private readonly subscribers: Map<Note['kind'], NoteSubscriber[]> = new Map();
+  private readonly streamSubscribers: readonly NoteSubscriber[];
+  private readonly loggedSubscribers: readonly NoteSubscriber[];
   /** The hit count of each coverage point, in the order first reached. */
   private readonly reached: Map<string, number> = new Map();
 
@@ -128,7 +128,7 @@ export class Observers {
       hindrances,
       probes,
       statements: { always, sometimes },
-    }: Observed,
+    }: ObservedWorld,
     own: OwnParts,
   ) {
     const now = (): number => kernel.now;
@@ -139,7 +139,13 @@ export class Observers {
     this.defects = defects;
     const places = new Places(names, views, sentinels);
     this.places = places;
-    this.watch = new SentinelWatch({ nodes: views, sentinels, find: (place) => places.node(place), hindrances, now });
+    this.watch = new SentinelWatch({
+      nodes: views,
+      sentinels,
+      find: (endpoint) => places.node(endpoint),
+      hindrances,
+      now,
+    });
     const timeouts = nodeTimeouts(scenario.topology);
     const members = views.flatMap((view) => {
       const timeoutMs = timeouts.get(view.name);
@@ -159,7 +165,7 @@ export class Observers {
     });
     const viewOf = new Map(views.map((view) => [view.process, view]));
     this.chronicle = new Chronicle({
-      find: (place) => places.process(place),
+      find: (endpoint) => places.process(endpoint),
       followed: (process) => viewOf.get(process)?.primary ?? null,
       hindrances,
       clusterProcess: (id) => this.clusterWatch.processCalled(id),
@@ -191,10 +197,10 @@ export class Observers {
       const { note: hear } = check;
       if (hear === undefined) continue;
       for (const kind of check.hears ?? (Object.keys(EVENTS) as Note['kind'][]))
-        this.hearers.set(kind, [...(this.hearers.get(kind) ?? []), { check, hear }]);
+        this.subscribers.set(kind, [...(this.subscribers.get(kind) ?? []), { check, hear }]);
     }
-    this.streamHearers = this.hearers.get('stream') ?? [];
-    this.loggedHearers = this.hearers.get('logged') ?? [];
+    this.streamSubscribers = this.subscribers.get('stream') ?? [];
+    this.loggedSubscribers = this.subscribers.get('logged') ?? [];
   }
 
   /** Returns the hit count of each coverage point, sorted by name. */
@@ -205,19 +211,19 @@ export class Observers {
   dataNote(view: NodeView, note: Note, event: CauseId): void {
     const cause = this.kernel.cause();
     const { kind } = note;
-    let hearers: readonly Hearer[] | undefined;
+    let subscribers: readonly NoteSubscriber[] | undefined;
     if (kind === 'stream') {
       view.streamed(note);
-      hearers = this.streamHearers;
+      subscribers = this.streamSubscribers;
     } else if (kind === 'logged') {
       this.ledger.positions.logged(view, note);
-      hearers = this.loggedHearers;
+      subscribers = this.loggedSubscribers;
     } else {
       if (kind === 'write') this.ledger.executed(view, note, cause, this.kernel.now);
       else this.rareNote(view, note, event, cause);
-      hearers = this.hearers.get(kind);
+      subscribers = this.subscribers.get(kind);
     }
-    if (hearers !== undefined) for (const { check, hear } of hearers) hear.call(check, view, note, cause);
+    if (subscribers !== undefined) for (const { check, hear } of subscribers) hear.call(check, view, note, cause);
   }
 
   /** Handles all instrumentation events except the frequent ones that accompany every write. */

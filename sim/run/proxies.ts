@@ -73,17 +73,17 @@ export class Proxies {
   }
 
   /** Returns the data nodes behind the proxy at this `host:port`, or an empty list if there is no proxy. */
-  nodesBehind(place: string | undefined): readonly NodeView[] {
+  nodesBehind(endpoint: string | undefined): readonly NodeView[] {
     const { scenario, views } = this.world;
-    const proxy = proxyAt(scenario.topology, place);
+    const proxy = proxyAt(scenario.topology, endpoint);
     const servers = proxy === undefined ? [] : serversBehind(scenario.topology, proxy);
     const nodes = servers.flatMap(({ name }) => views.filter((view) => view.name === name));
     return this.lastWriter === null || proxy === undefined ? nodes : [this.lastWriter, ...nodes];
   }
 
   /** Returns the `address:port` of a running primary behind the proxy, preferring the last written to, or null. */
-  primaryBehind(place: string | undefined): string | null {
-    const primary = this.nodesBehind(place).find(({ isAlive, role }) => isAlive && role === 'primary');
+  primaryBehind(endpoint: string | undefined): string | null {
+    const primary = this.nodesBehind(endpoint).find(({ isAlive, role }) => isAlive && role === 'primary');
     return primary === undefined ? null : `${primary.process.machine.address}:${primary.port}`;
   }
 

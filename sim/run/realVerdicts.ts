@@ -24,7 +24,9 @@ const mayEvict = ({ topology, plan }: ExpandedScenario): boolean =>
   JSON.stringify(plan).includes(POLICY);
 
 /** The result, or `not observable` if real servers give no evidence for it. */
-export const ofRealServers = <Result extends CheckResult & { readonly name: string; readonly isSafety: boolean }>(
+export const adjustForRealServers = <
+  Result extends CheckResult & { readonly name: string; readonly isSafety: boolean },
+>(
   scenario: ExpandedScenario,
   result: Result,
 ): CheckResult & Pick<Result, 'name' | 'isSafety'> => {
@@ -40,7 +42,7 @@ export const ofRealServers = <Result extends CheckResult & { readonly name: stri
  * Rebuilds the ledger report from the final read, for a run where that read contradicts the writes' replication
  * offsets. A lost write keeps its cause if the offsets also show it as lost.
  */
-export const ledgerAsRead = (positions: LedgerReport, history: History, read: FinalReadResult): LedgerReport => {
+export const ledgerFromFinalRead = (positions: LedgerReport, history: History, read: FinalReadResult): LedgerReport => {
   const observed = observedLedger(history, read);
   const explained = new Map(positions.lostWrites.map((write) => [write.operation, write]));
   const lostWrites = observed.lostWrites.map((write) => explained.get(write.operation) ?? write);

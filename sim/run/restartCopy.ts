@@ -29,10 +29,10 @@ const OVERRIDES: ProcessSpec['directives'] = [
 const CRASH = /is not true|^Guru Meditation|crashed by signal/;
 const ABOUT_DATA = /\bAOF\b|\bRDB\b|append.only/i;
 
-function* readWhenLoaded(place: Bytes): Script<Dataset | null> {
+function* readWhenLoaded(endpoint: Bytes): Script<Dataset | null> {
   for (let waitedMs = 0; waitedMs < RESTART_MS_MAX; waitedMs += STEP_MS) {
     yield* rest(STEP_MS);
-    if ((yield* readInfo(place)).get('loading') === '0') return yield* readDataset(place);
+    if ((yield* readInfo(endpoint)).get('loading') === '0') return yield* readDataset(endpoint);
   }
   return null;
 }

@@ -88,7 +88,7 @@ export function* runInSteps(
   const scenario = expandScenario(resolved, seed);
   if (options.realServers !== undefined && (options.bugs ?? []).length > 0)
     throw new ScenarioError(said`${scenario.name}: --binary does not support ${said`injected bugs`}`);
-  const world = new World(scenario, seed, plantedBugs(options.bugs ?? []), sinkOf(scenario, seed, options), options);
+  const world = new World(scenario, seed, injectedBugs(options.bugs ?? []), sinkOf(scenario, seed, options), options);
   try {
     world.start();
     return yield* finishInSteps(world, options);
@@ -217,7 +217,7 @@ const sinkOf = (
 };
 
 /** Returns the bug flags with the named bugs enabled. Throws `ScenarioError` for an unknown name. */
-export const plantedBugs = (names: readonly string[]): Bugs => {
+export const injectedBugs = (names: readonly string[]): Bugs => {
   const bugs: Record<keyof Bugs, boolean> = { ...NO_ENGINE_BUGS };
   for (const name of names) {
     if (!Object.hasOwn(bugs, name)) throw new ScenarioError(unknownName(said`bug`, name, Object.keys(bugs)));

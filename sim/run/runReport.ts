@@ -25,7 +25,7 @@ import {
   judge,
   planFailures,
 } from './judge.ts';
-import type { LastAnswers } from './finalQueries.ts';
+import type { FinalQueryResults } from './finalQueries.ts';
 import { unknownName } from '../text/nearest.ts';
 import { outcomeOf } from '../outcome/runOutcome.ts';
 import { unavailableMsOf, withDiscarded, zoneOutages } from '../outcome/releasedFigures.ts';
@@ -65,7 +65,7 @@ interface RunFacts {
 export const reportOf = (
   world: World,
   state: FinalState,
-  answers: LastAnswers,
+  answers: FinalQueryResults,
   { seed, outageEnd, restarted, replay }: RunFacts,
 ): RunReport => {
   const { scenario, kernel, sentinels, observers } = world;
@@ -74,7 +74,7 @@ export const reportOf = (
   const failovers = failoversOf(world);
   const verdicts = verdictReports(world, { results, ledger }, restarted.length > 0 ? kernel.now : outageEnd);
   const addresses = Object.fromEntries(
-    [...world.places].flatMap(([place, name]) => (name === null ? [] : [[place, name]])),
+    [...world.places].flatMap(([endpoint, name]) => (name === null ? [] : [[endpoint, name]])),
   );
   const clients = clientReports(world.history, scenario);
   const endMs = outageEnd / MICROS_PER_MS;

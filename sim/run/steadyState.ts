@@ -49,7 +49,7 @@ export const steadyState = (world: World): (() => boolean) => {
       world.reconciler?.isCalmSince(Math.max(plan.changedAt, observers.changedAt)) !== false &&
       primaries.length === shards &&
       views.every((view) => !view.isAlive || view.role === 'primary' || isInSync(world, view)) &&
-      sentinels.every((view) => !view.isAlive || isContent(world, view)) &&
+      sentinels.every((view) => !view.isAlive || isSentinelSteady(world, view)) &&
       world.probes.every(({ write, read }) => write.successes > 0 && !write.isOpen && !read.isOpen) &&
       (kernel.now > world.scenario.durationMs * MICROS_PER_MS || isNothingLost(world, primaries))
     );
@@ -97,7 +97,7 @@ const isInSync = ({ nodeLog, observers }: World, view: NodeView): boolean =>
  * Whether a sentinel sees healthy primaries and has no failover in progress. It must also agree with the other
  * sentinels on each primary's address, because they are judged as if the run had reached its planned end.
  */
-const isContent = ({ observers, sentinels }: World, { isTilted, watched }: SentinelView): boolean =>
+const isSentinelSteady = ({ observers, sentinels }: World, { isTilted, watched }: SentinelView): boolean =>
   !isTilted &&
   watched.size > 0 &&
   [...watched].every(

@@ -56,9 +56,9 @@ export class Thinning {
     const paced = (users: readonly { readonly name: string }[], sendsEvery: number): readonly [string, Pace][] =>
       users
         .filter(({ name }) => !named.includes(`"${name}"`))
-        .map(({ name }) => [name, new Pace(sendsEvery, () => this.isCalm())]);
+        .map(({ name }) => [name, new Pace(sendsEvery, () => this.isQuiet())]);
     this.paces = new Map(
-      canThin(world.scenario) && !timesShutdown(world.scenario)
+      canThin(world.scenario) && !dependsOnShutdownTiming(world.scenario)
         ? [...paced(workload.clients, CLIENT_SENDS_EVERY), ...paced(workload.probes, PROBE_SENDS_EVERY)]
         : [],
     );
@@ -113,7 +113,7 @@ export class Thinning {
     return [...this.paces.values()].some(({ wasSurprised }) => wasSurprised);
   }
 
-  private isCalm(): boolean {
+  private isQuiet(): boolean {
     const { kernel, observers, plan, views, proxies } = this.world;
     const nowMs = kernel.now / MICROS_PER_MS;
     // A stopping server's hook may pause its clients, and a stopping proxy emits no instrumentation events.
@@ -136,7 +136,7 @@ const hasLostPower = ({ process }: NodeView): boolean => process.lastEnd?.kind =
  * Whether the outcome depends on the timing of a graceful shutdown. A primary may wait a second for its replicas,
  * depending on the latency of its last write. That second does not matter for a rollout of new settings.
  */
-const timesShutdown = ({ plan, topology }: ExpandedScenario): boolean =>
+const dependsOnShutdownTiming = ({ plan, topology }: ExpandedScenario): boolean =>
   plan.some((entry) => ['recreate', 'deletePod', 'rollingUpdate', 'drain'].includes(entry.do)) &&
   topology.processes.every(({ next }) => next === undefined);
 

@@ -14,7 +14,7 @@ import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
 import { NOTHING_MOVED, keysInPlace } from '../verify/ledger/keysInPlace.ts';
 import { probeKey } from '../client/probe.ts';
 import { keptKeys } from '../client/work/keys.ts';
-import { type LastAnswers } from './finalQueries.ts';
+import { type FinalQueryResults } from './finalQueries.ts';
 import { inspectionResults } from './inspection.ts';
 import { EXCUSE_CHECK, SERVED_CHECK, SERVICE_CHECK, firstFaultMs } from './judge.ts';
 import { type SimProcess, endedByPlatform } from '../machine/simProcess.ts';
@@ -22,7 +22,7 @@ import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
 import type { LedgerReport, StrikeReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { wrongWay } from '../topology/serviceWay.ts';
-import { ledgerAsRead, ofRealServers } from './realVerdicts.ts';
+import { adjustForRealServers, ledgerFromFinalRead } from './realVerdicts.ts';
 import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
@@ -34,7 +34,7 @@ export interface Verdicts {
 export const verdictsOf = (
   world: World,
   state: FinalState,
-  { read, inventory, inspection }: LastAnswers,
+  { read, inventory, inspection }: FinalQueryResults,
   strikes: readonly StrikeReport[],
 ): Verdicts => {
   const {
@@ -47,7 +47,7 @@ export const verdictsOf = (
   const surviving = ledger.surviving(state);
   const evicted = ledger.evictions.byLastRead;
   const isReal = world.servers.some(({ hasRunBinary }) => hasRunBinary);
-  const seen = (result: NamedResult): NamedResult => (isReal ? ofRealServers(scenario, result) : result);
+  const seen = (result: NamedResult): NamedResult => (isReal ? adjustForRealServers(scenario, result) : result);
   const checked = checks.map((check) =>
     seen(
       unlessHalfForgotten(
@@ -79,7 +79,7 @@ export const verdictsOf = (
           ledger.moves.moved,
         );
   const placed = ledger.report(state, doubtsOf([...checked, agreement]));
-  const account = isReal && compared.verdict === 'violated' ? ledgerAsRead(placed, history, read) : placed;
+  const account = isReal && compared.verdict === 'violated' ? ledgerFromFinalRead(placed, history, read) : placed;
   // Exclude outside clients, because they may stop at any time.
   const apps = world.applications.apps.filter(({ isOutside }) => !isOutside);
   const asserted = failedAssertions(apps);

@@ -14,18 +14,18 @@ import { passwordOf } from '../topology/topology.ts';
 import type { TraceSink } from '../time/traceEvent.ts';
 import { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { plantedBugs } from './run.ts';
+import { injectedBugs } from './run.ts';
 
 const STEP_MS = 1;
 
 /** A simulation that advances step by step. It cannot rewind: create a new instance to go back. */
-export class Visit {
+export class SteppedRun {
   readonly world: World;
   private hasSettled = false;
 
   /** `sink` gets all records from the first one on. */
   constructor(scenario: ResolvedScenario, seed: number, sink: TraceSink | null = null, bugs: readonly string[] = []) {
-    this.world = new World(scenario, seed, plantedBugs(bugs), sink);
+    this.world = new World(scenario, seed, injectedBugs(bugs), sink);
     this.world.start();
   }
 
@@ -70,7 +70,7 @@ export class Visit {
  * Sends commands to a server from a new client in its zone. There is no reply if the server is dead, paused or busy for
  * longer than `CONSOLE_TIMEOUT_MS` of simulated time. Throws `ScenarioError` for an unknown name.
  */
-export const ask = (world: World, name: string, commands: readonly (readonly string[])[]): ConsoleAnswers => {
+export const queryServer = (world: World, name: string, commands: readonly (readonly string[])[]): ConsoleAnswers => {
   const { topology } = world.scenario;
   const spec = topology.processes.find((process) => process.name === name);
   const machine = topology.machines.find((one) => one.name === spec?.machine);

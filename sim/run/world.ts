@@ -47,7 +47,7 @@ import { Kernel } from '../time/kernel.ts';
 import { isAddress } from '../topology/addresses.ts';
 import { clusterPassword } from '../topology/clusterSetup.ts';
 import { type ProcessSpec, type RestartPolicy, passwordOf } from '../topology/topology.ts';
-import { traceAnswers } from './answers.ts';
+import { traceCompletions } from './answers.ts';
 import type { TraceSink } from '../time/traceEvent.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { allProcesses } from '../topology/proxies.ts';
@@ -163,11 +163,11 @@ export class World {
     this.nodeLog = new NodeLog(scenario.topology, this.views, ({ process: one }, { process: other }) =>
       one.machine.stack.isCutFrom(other.machine.stack),
     );
-    traceAnswers({
+    traceCompletions({
       kernel,
       history: this.history,
       processes: this.processes,
-      silenced: (client, invokedAt) => this.observers.silenced(client, invokedAt),
+      faultsSince: (client, invokedAt) => this.observers.silenced(client, invokedAt),
     });
     for (const process of this.servers) this.watchLog(process, own);
     if (scenario.topology.cluster !== undefined) this.addCreator();
@@ -402,7 +402,7 @@ export class World {
   }
 
   /** Passes an instrumentation event to the plan's triggers and to the check of event order. */
-  private happened(process: SimProcess, note: Note): void {
+  private notifyTriggers(process: SimProcess, note: Note): void {
     this.plan.note(process, note);
     this.order?.happened(this.kernel.now / MICROS_PER_MS, (pattern) => isMeant(pattern, process.name, note));
   }
@@ -425,10 +425,10 @@ export class World {
       note: (_, seen, event) => {
         const note = this.proxies.fromClient(view, seen);
         if (note.kind === 'write') this.probeWrites.executed(view, note);
-        else if (note.kind === 'role') this.addPlace(view);
+        else if (note.kind === 'role') this.recordEndpoint(view);
         this.observers.dataNote(view, note, event);
         this.sized?.note(view, note);
-        this.happened(process, note);
+        this.notifyTriggers(process, note);
       },
     };
   }
@@ -438,16 +438,16 @@ export class World {
     this.viewOf.set(process, view);
     return {
       note: (_, note, event) => {
-        if (note.kind === 'belief') this.addPlace(view);
+        if (note.kind === 'belief') this.recordEndpoint(view);
         this.observers.sentinelNote(view, note, event);
-        this.happened(process, note);
+        this.notifyTriggers(process, note);
       },
     };
   }
 
-  private addPlace({ process: { name, machine }, port }: NodeView | SentinelView): void {
-    const place = `${machine.address}:${port}`;
-    this.places.set(place, this.places.has(place) && this.places.get(place) !== name ? null : name);
+  private recordEndpoint({ process: { name, machine }, port }: NodeView | SentinelView): void {
+    const endpoint = `${machine.address}:${port}`;
+    this.places.set(endpoint, this.places.has(endpoint) && this.places.get(endpoint) !== name ? null : name);
   }
 
   /** Causes are only in the trace, so they are computed only if there is one. */
@@ -528,7 +528,7 @@ export class World {
   }
 
   private clientNote(process: SimProcess, note: Note): void {
-    if (note.kind === 'step') this.happened(process, note);
+    if (note.kind === 'step') this.notifyTriggers(process, note);
     this.observers.clientNote(process, note);
   }
 

@@ -7,7 +7,7 @@ import { clusterTopology, sentinelTopology } from '../../scenarios/authoring/top
 import { wholeScenario } from '../../scenarios/check/caseScenario.ts';
 import { disconnected } from '../../scenarios/check/sizeScenarios.ts';
 import { runScenario } from '../../sim/index.ts';
-import { Visit, ask } from '../../sim/run/visit.ts';
+import { SteppedRun, queryServer } from '../../sim/run/visit.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import type { Speeds } from '../../sim/topology/size.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -71,9 +71,9 @@ testEveryScenario(/^size\//, fewerInCi([1, 2, 3]), rememberedRuns());
 
 test('INFO reports memory, keys and offset growth that match the declared size and write rate', () => {
   const infoAt = (seconds: number) => {
-    const visit = new Visit(planned(deployment()), 1);
+    const visit = new SteppedRun(planned(deployment()), 1);
     visit.advance(seconds * 1e6);
-    const text = JSON.stringify(ask(visit.world, 'n2', [['INFO']]));
+    const text = JSON.stringify(queryServer(visit.world, 'n2', [['INFO']]));
     return (name: string) => Number(new RegExp(`\\\\n${name}[:=](\\d+)`).exec(text)?.[1]);
   };
   const [early, late] = [infoAt(20), infoAt(30)];
@@ -162,7 +162,7 @@ test('a plan that begins before the dataset is stored fails the run', () => {
 
 test('a step-by-step Visit is extended for a large dataset just as a normal run is', () => {
   const scenario = planned(deployment({ replicas: 0 }), kill(at(20_000), 'n1'));
-  const visit = new Visit(scenario, 1);
+  const visit = new SteppedRun(scenario, 1);
   visit.advance(Infinity);
   expect(visit.world.scenario.durationMs).toBe(sizeOf(scenario).durationMs);
   expect(visit.at / 1000).toEqual(near(50));

@@ -11,7 +11,7 @@ import type { Config } from '../../engine/server/config/config.ts';
 import type { ServerState } from '../../engine/server/state/serverState.ts';
 import type { Machine } from '../../sim/machine/machine.ts';
 import type { SimProcess } from '../../sim/machine/simProcess.ts';
-import { Visit } from '../../sim/run/visit.ts';
+import { SteppedRun } from '../../sim/run/visit.ts';
 import type { World } from '../../sim/run/world.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 
@@ -38,7 +38,7 @@ interface LogLine {
 export class LiveNodes {
   readonly world: World;
   readonly log: LogLine[] = [];
-  private readonly visit: Visit;
+  private readonly visit: SteppedRun;
   private readonly inside: WorldInside;
   private readonly sentinels: Map<SimProcess, { readonly sentinel: Sentinel; readonly start: number }> = new Map();
   /** The sentinel that is logging an event. */
@@ -47,7 +47,7 @@ export class LiveNodes {
   private readonly addresses: Map<string, Set<string>> = new Map();
 
   constructor(scenario: ResolvedScenario, seed: number) {
-    this.visit = new Visit(scenario, seed);
+    this.visit = new SteppedRun(scenario, seed);
     this.world = this.visit.world;
     this.inside = this.world as unknown as WorldInside;
     for (const process of [

@@ -5,7 +5,7 @@ import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { consoleProgram, newConsoleAnswers } from '../../sim/client/console.ts';
 import { SimDirectory } from '../../sim/disk/dataDirectory.ts';
 import type { SimProcess } from '../../sim/machine/simProcess.ts';
-import { Visit, ask } from '../../sim/run/visit.ts';
+import { SteppedRun, queryServer } from '../../sim/run/visit.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import { passwordOf } from '../../sim/topology/topology.ts';
 
@@ -31,12 +31,12 @@ export const keysOnDisk = (directory: SimDirectory, file: 'rdb' | 'aof'): string
     plan: [],
     expects: { verdicts: {} },
   };
-  const visit = new Visit({ ...rest, ...times, topology }, 1);
+  const visit = new SteppedRun({ ...rest, ...times, topology }, 1);
   visit.world.process('n')?.directory.copyFrom(directory);
   visit.advance(1e6);
-  const keys = ask(visit.world, 'n', [['KEYS', '*']]).replies[0] as Bytes[];
+  const keys = queryServer(visit.world, 'n', [['KEYS', '*']]).replies[0] as Bytes[];
   return keys
-    .map((key) => `${key} = ${(ask(visit.world, 'n', [['GET', key]]).replies[0] as string).slice(0, 40)}`)
+    .map((key) => `${key} = ${(queryServer(visit.world, 'n', [['GET', key]]).replies[0] as string).slice(0, 40)}`)
     .sort();
 };
 
@@ -59,7 +59,7 @@ export const truthAt = (scenario: ExpandedScenario, seed: number, at: number): S
     { atMicros: at + 1 },
     everyone.map(({ name }) => [name]),
   );
-  const visit = new Visit({ ...scenario, plan: [...plan, cut] }, seed);
+  const visit = new SteppedRun({ ...scenario, plan: [...plan, cut] }, seed);
   const { world } = visit;
   visit.advance(at);
   const nameAt = (place: string) => world.observers.places.node(bytes(place))?.name ?? place;

@@ -8,7 +8,7 @@
  */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { TraceDetail, TraceSink } from '../../sim/time/traceEvent.ts';
-import { Visit } from '../../sim/run/visit.ts';
+import { SteppedRun } from '../../sim/run/visit.ts';
 import type { Recording } from './recording.ts';
 
 /** The maximum number of paused simulations spaced evenly along a run. */
@@ -36,9 +36,9 @@ export class Parking {
   private readonly bugs: readonly string[];
   private readonly recording: Recording;
   /** The paused simulations, sorted by time. */
-  private parked: Visit[] = [];
+  private parked: SteppedRun[] = [];
   /** The simulation that is currently being advanced, and its target time. */
-  private moving: { readonly visit: Visit; readonly to: number } | null = null;
+  private moving: { readonly visit: SteppedRun; readonly to: number } | null = null;
   private ladder: readonly number[] = [];
   private near: readonly number[] = [];
   private details: Map<number, TraceDetail | null> = new Map();
@@ -56,7 +56,7 @@ export class Parking {
   }
 
   /** Returns a simulation advanced past all events at `atMicros`. The caller owns it and may change its state. */
-  take(atMicros: number): Visit {
+  take(atMicros: number): SteppedRun {
     const visit = this.nearest(atMicros) ?? this.begin(UNHEARD);
     visit.advance(atMicros);
     this.wantNear(this.recording.firstAt(atMicros), visit.end);
@@ -106,7 +106,7 @@ export class Parking {
   }
 
   /** Removes and returns the latest simulation at or before `at`, or null if there is none. */
-  private nearest(at: number): Visit | null {
+  private nearest(at: number): SteppedRun | null {
     const { moving } = this;
     const parked = this.parked.findLast((visit) => visit.at <= at);
     if (moving !== null && moving.visit.at <= at && moving.visit.at >= (parked?.at ?? 0)) {
@@ -118,8 +118,8 @@ export class Parking {
   }
 
   /** Starts a new simulation. It needs a trace sink from the start, or it would not track the causes of its records. */
-  private begin(sink: TraceSink): Visit {
-    const visit = new Visit(this.scenario, this.seed, sink, this.bugs);
+  private begin(sink: TraceSink): SteppedRun {
+    const visit = new SteppedRun(this.scenario, this.seed, sink, this.bugs);
     visit.attach(null);
     return visit;
   }
@@ -166,7 +166,7 @@ export class Parking {
    * Stores a simulation at its current time. Other simulations that are not at a target are dropped, except the
    * furthest if the run is not long.
    */
-  private park(visit: Visit): void {
+  private park(visit: SteppedRun): void {
     const places = new Set([...this.near, ...this.ladder]);
     const others = this.parked.filter(({ at }) => at !== visit.at);
     const furthest = this.isLong ? undefined : others.findLast(({ at }) => !places.has(at));

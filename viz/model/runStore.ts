@@ -11,7 +11,7 @@ import type { CauseRecords } from '../../sim/verify/causes/causeRecord.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { validateScenario } from '../../sim/validate/validateScenario.ts';
-import { ask } from '../../sim/run/visit.ts';
+import { queryServer } from '../../sim/run/visit.ts';
 import { type Belief, buildBeliefs } from './beliefs.ts';
 import { type BoardFacts, buildBoard } from './story/boardFacts.ts';
 import { type ConsoleChange, type ConsoleResult, resultOf, withCommand } from './console/consoleFork.ts';
@@ -273,7 +273,7 @@ export class RunStore {
   /** Returns a server's formatted replies to `commands` just after `atMicros`, or the reason for a missing reply. */
   ask(run: number, atMicros: number, name: string, commands: readonly (readonly string[])[]): readonly string[] {
     const { world } = this.worldsOf(this.runnable(run)).take(Math.floor(atMicros));
-    const answers = ask(world, name, commands);
+    const answers = queryServer(world, name, commands);
     return commands.map((_, index) => {
       const reply = answers.replies[index];
       return reply === undefined ? `no reply: ${answers.failure ?? 'connection closed'}` : replyText(reply);

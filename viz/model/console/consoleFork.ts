@@ -7,7 +7,7 @@ import { said } from '../../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Arrival } from '../../../sim/results/recordings.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
-import type { Visit } from '../../../sim/run/visit.ts';
+import type { SteppedRun } from '../../../sim/run/visit.ts';
 import type { StrikeReport } from '../../../sim/report.ts';
 import type { ExpandedScenario, PlanEntry } from '../../../sim/scenario.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
@@ -95,7 +95,7 @@ const beside = (entry: PlanEntry, step: StrikeReport | undefined, machine: strin
 /** Executes the command and returns its result. `visit` is the forked run, stopped just before the command. */
 export const resultOf = (
   { scenario, report }: Played,
-  visit: Visit,
+  visit: SteppedRun,
   { node, at, earlier = [] }: ConsoleChange,
 ): ConsoleResult => {
   const { applications, history } = visit.world;

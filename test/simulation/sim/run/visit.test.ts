@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../../../sim/run/run.ts';
-import { Visit, ask } from '../../../../sim/run/visit.ts';
+import { SteppedRun, queryServer } from '../../../../sim/run/visit.ts';
 import type { World } from '../../../../sim/run/world.ts';
 import { resolvedScenario } from '../../resolved.ts';
 
@@ -20,7 +20,7 @@ describe('inspecting a run at a chosen time with Visit', () => {
           },
         },
       });
-      const visit = new Visit(scenario, 1, { record: (record) => seen.push(key(record)) });
+      const visit = new SteppedRun(scenario, 1, { record: (record) => seen.push(key(record)) });
       // Advance in irregular steps, across the start of the recovery phase, and finally try to go backwards.
       for (let at = 0; at < atMs * 1000; at += 1_234_567) visit.advance(at);
       visit.advance(atMs * 1000);
@@ -32,23 +32,25 @@ describe('inspecting a run at a chosen time with Visit', () => {
   });
 
   const worldAt = (atMicros: number): World => {
-    const visit = new Visit(scenario, 1);
+    const visit = new SteppedRun(scenario, 1);
     visit.advance(atMicros);
     return visit.world;
   };
 
   test('ask sends commands to a node at the visited time and returns its replies', () => {
-    const before = ask(worldAt(15_000_000), 'redis-main', [['ROLE'], ['DBSIZE']]);
+    const before = queryServer(worldAt(15_000_000), 'redis-main', [['ROLE'], ['DBSIZE']]);
     expect(before.failure).toBeNull();
     expect(before.replies[0]).toMatchObject(['master', expect.any(Number), expect.any(Array)]);
     expect(before.replies[1]).toBeGreaterThan(0);
-    const sentinel = ask(worldAt(39_000_000), 'redis-sentinel-1', [['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymain']]);
+    const sentinel = queryServer(worldAt(39_000_000), 'redis-sentinel-1', [
+      ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymain'],
+    ]);
     expect(sentinel.replies[0]).not.toEqual(['10.0.0.1', '6379']);
   });
 
   test('ask reports a failure for a dead node, and throws for an unknown node', () => {
-    const dead = ask(worldAt(25_000_000), 'redis-main', [['PING']]);
+    const dead = queryServer(worldAt(25_000_000), 'redis-main', [['PING']]);
     expect(dead).toMatchObject({ replies: [], failure: expect.any(String) });
-    expect(() => ask(worldAt(1000), 'nobody', [['PING']])).toThrow("no server named 'nobody'");
+    expect(() => queryServer(worldAt(1000), 'nobody', [['PING']])).toThrow("no server named 'nobody'");
   });
 });

@@ -1,6 +1,6 @@
 /** Tests how failures are classified: by their message codes, or by their text in version 1 reports. */
 import { expect, test } from 'vitest';
-import { type Failure, failuresOf } from '../../../../sim/run/failures.ts';
+import { type ClassifiedFailure, failuresOf } from '../../../../sim/run/failures.ts';
 import { untestedOf } from '../../../../sim/run/judge.ts';
 import { type Phrase, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
 import type { VerdictReport } from '../../../../sim/report.ts';
@@ -10,7 +10,7 @@ const verdicts: readonly VerdictReport[] = [
   { name: 'convergence', verdict: 'violated', expected: 'holds', detail: 'apart' },
 ];
 
-const CASES: readonly (readonly [Phrase, Omit<Failure, 'text'>])[] = [
+const CASES: readonly (readonly [Phrase, Omit<ClassifiedFailure, 'text'>])[] = [
   [
     phrase('failure.unexpected', {
       check: 'convergence',

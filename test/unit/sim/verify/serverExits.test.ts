@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { detailOf, failureClasses, sameFailure } from '../../../../sim/explore/failureClass.ts';
 import type { ProcessEnd, SimProcess } from '../../../../sim/machine/simProcess.ts';
 import type { RunReport } from '../../../../sim/report.ts';
-import { type Judged, judge } from '../../../../sim/run/judge.ts';
+import { type JudgedCheck, judge } from '../../../../sim/run/judge.ts';
 import { type Phrase, allOf, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
 import { resultOf } from '../../../../sim/verify/check.ts';
 import { severalFindings } from '../../../../sim/verify/evidence/findings.ts';
@@ -15,7 +15,7 @@ import { reportWith, scenarioWith } from '../explore/reports.ts';
 const READY = 'Ready to accept connections';
 const CORRUPT = 'Unrecoverable error: corrupted cluster config file';
 
-const reportOf = (results: readonly Omit<Judged, 'excuse'>[]): RunReport => {
+const reportOf = (results: readonly Omit<JudgedCheck, 'excuse'>[]): RunReport => {
   const failurePhrases = judge(results, {}, { acknowledged: 0, unknown: 0 });
   const verdicts = results.map((result) => ({ ...result, expected: null }));
   return reportWith(

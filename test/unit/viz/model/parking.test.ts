@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceDetail } from '../../../../sim/time/traceEvent.ts';
-import { Visit, ask } from '../../../../sim/run/visit.ts';
+import { SteppedRun, queryServer } from '../../../../sim/run/visit.ts';
 import { LADDER_MAX, Parking } from '../../../../viz/model/parking.ts';
 import { play } from '../../../../viz/model/play.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
@@ -18,7 +18,7 @@ describe('paused simulations cached along a run', () => {
 
   /** The details of every trace record by row, including those that the recording drops. */
   const whole = new Map<number, TraceDetail | null>();
-  new Visit(scenario, 4, { record: ({ id, detail }) => void whole.set(id - 1, detail) }).advance(Infinity);
+  new SteppedRun(scenario, 4, { record: ({ id, detail }) => void whole.set(id - 1, detail) }).advance(Infinity);
 
   const tendAll = (parking: Parking): number => {
     let times = 0;
@@ -27,11 +27,11 @@ describe('paused simulations cached along a run', () => {
   };
 
   /** Returns a summary of a simulation's state: its time, trace hash, event count, and one node's INFO and DBSIZE. */
-  const stateOf = ({ at, world }: Visit): readonly unknown[] => [
+  const stateOf = ({ at, world }: SteppedRun): readonly unknown[] => [
     at,
     world.kernel.hash,
     world.kernel.events,
-    ask(world, 'redis-replica-1', [['INFO'], ['DBSIZE']]),
+    queryServer(world, 'redis-replica-1', [['INFO'], ['DBSIZE']]),
   ];
 
   test('no simulation is prepared in advance before the first inspection', () => {
@@ -43,7 +43,7 @@ describe('paused simulations cached along a run', () => {
   test('a resumed cached simulation equals a fresh run to the same time, even in the recovery phase', () => {
     const parking = new Parking(scenario, 4, recording);
     for (const at of [3_700_000, 3_699_000, 5_300_000, 4_999_999]) {
-      const fresh = new Visit(scenario, 4);
+      const fresh = new SteppedRun(scenario, 4);
       fresh.advance(at);
       expect(stateOf(parking.take(at))).toEqual(stateOf(fresh));
       tendAll(parking);

@@ -5,7 +5,7 @@ import { readScenario } from '../../../../../scenarios/index.ts';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
 import { type RecordingPart, incrementAfter } from '../../../../../sim/live/increments.ts';
 import { runScenario } from '../../../../../sim/index.ts';
-import { ask } from '../../../../../sim/run/visit.ts';
+import { queryServer } from '../../../../../sim/run/visit.ts';
 import { Mirror } from '../../../../../viz/model/sandbox/mirror.ts';
 import { Sandbox } from '../../../../../viz/model/sandbox/sandbox.ts';
 import { END_MICROS, MOVES_MAX, newScript, onSetup, readScript } from '../../../../../viz/model/sandbox/script.ts';
@@ -154,7 +154,8 @@ describe('a sandbox session', () => {
     const { board, exchanges } = sandbox.frames.scene();
     const drawn = new Board(board).stateAt(sandbox.run.nowMicros).servers.filter(({ kind }) => kind === 'data');
     for (const { name, state, holding } of drawn) {
-      const [role, keys] = ask(sandbox.run.world, name, [['ROLE'], ['KEYS', '*']]).replies as unknown as string[][];
+      const [role, keys] = queryServer(sandbox.run.world, name, [['ROLE'], ['KEYS', '*']])
+        .replies as unknown as string[][];
       const held = exchanges.filter(({ copies }) => copies?.holders.includes(name)).map(({ argv }) => argv[1]);
       expect([state === 'primary', holding?.count, held]).toEqual([role?.[0] === 'master', keys?.length, keys?.sort()]);
     }
