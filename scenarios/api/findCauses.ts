@@ -1,6 +1,6 @@
 /** `findCauses` finds the causes of a run's data loss or downtime by experiment. */
 import { availableParallelism } from 'node:os';
-import { drawnScenario } from '../../sim/fault/expandPlan.ts';
+import { scenarioForSeed } from '../../sim/fault/expandPlan.ts';
 import { redactSecrets, runScenario } from '../../sim/index.ts';
 import { type Described, orNull } from '../../sim/schema/field.ts';
 import { searchCauses } from '../../sim/why/causes.ts';
@@ -54,7 +54,7 @@ export const findCauses = async (
   const { checks = [], workloads = [], bugs = [] } = given;
   const chosen = redactSecrets(scenarioOf('findCauses', source, workloads.length === 0));
   const code = await loadCode(given);
-  const scenario = drawnScenario(withFittedPlan(chosen, code.modules), seed);
+  const scenario = scenarioForSeed(withFittedPlan(chosen, code.modules), seed);
   const run: typeof runScenario = (one, at) => runScenario(one, at, { ...code.parts, bugs });
   const report = run(scenario, seed);
   const setup = { scenario, builtIn: builtInName(source), code, saveTo: saveTo === null ? null : pathOf(saveTo) };

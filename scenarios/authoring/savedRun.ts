@@ -5,7 +5,7 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import type { FailureClass } from '../../sim/explore/failureClass.ts';
-import { withoutSurplus } from '../../sim/fault/checkEntry.ts';
+import { withoutUnusedParameters } from '../../sim/fault/checkEntry.ts';
 import type { PlanEntry, ResolvedScenario, Timers } from '../../sim/scenario.ts';
 import { timersOf, withRecordedTimers } from '../../sim/machine/timers.ts';
 import { validateSaved } from '../../sim/validate/validateScenario.ts';
@@ -213,7 +213,7 @@ export const readSavedRun = (value: unknown, origin: string): SavedRun =>
     const killsLast = saved.killsLast !== undefined;
     if (killsLast && saved.killsLast !== true) throw new ScenarioError(said`killsLast: must be true or omitted`);
     const heard = (entry: PlanEntry): PlanEntry => {
-      const { forMs, ...rest } = withoutSurplus(entry);
+      const { forMs, ...rest } = withoutUnusedParameters(entry);
       return forMs === undefined || (!killsLast && isLastingKill(entry)) ? rest : { ...rest, forMs };
     };
     return { ...saved, scenario: { ...scenario, topology, plan: Array.isArray(plan) ? plan.map(heard) : plan } };

@@ -6,7 +6,7 @@
  * candidates. So neither the number of workers nor an interruption between two rounds changes it.
  */
 import { assert } from '../../engine/core/errors.ts';
-import { drawsDeployment } from '../fault/expandPlan.ts';
+import { generatesDeployment } from '../fault/expandPlan.ts';
 import { RandomStream } from '../random/streams.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import {
@@ -130,7 +130,7 @@ export class Campaign {
     const own = expandedOf(scenario, parent);
     const other = this.parent(stream.pick(OBJECTIVES), stream);
     // If each seed generates its own deployment, borrow no steps: they may name nodes that this deployment lacks.
-    const mutated = drawsDeployment(scenario)
+    const mutated = generatesDeployment(scenario)
       ? mutatePlan(own, own.plan, [], stream)
       : mutatePlan(scenario, own.plan, other === null ? [] : expandedOf(scenario, other).plan, stream);
     return { seed: parent.seed, plan: mutated };

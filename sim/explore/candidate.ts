@@ -4,7 +4,7 @@
  * A scenario's expectations apply to its own plan. If the search mutates an explicit list of steps, only safety is
  * checked. The expectations of a generated plan hold for any plan.
  */
-import { expandScenario, isExpanded, drawnScenario } from '../fault/expandPlan.ts';
+import { expandScenario, isExpanded, scenarioForSeed } from '../fault/expandPlan.ts';
 import { SAFETY_ONLY, SERVED_CHECK } from '../run/judge.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario, PlanEntry, ResolvedScenario } from '../scenario.ts';
@@ -22,7 +22,7 @@ export const scenarioOf = (scenario: ResolvedScenario, { seed, plan }: Candidate
   if (isExpanded(scenario)) return { ...scenario, plan, expects: SAFETY_ONLY };
   // A mutated plan may inject a fault before any client was served, which is not a failure of the deployment.
   const verdicts = { ...scenario.expects.verdicts, [SERVED_CHECK]: 'any' } as const;
-  return { ...drawnScenario(scenario, seed), plan, expects: { ...scenario.expects, verdicts } };
+  return { ...scenarioForSeed(scenario, seed), plan, expects: { ...scenario.expects, verdicts } };
 };
 
 /** Returns the candidate's scenario with its plan expanded to a list of steps, for saving and shrinking. */

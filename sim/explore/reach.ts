@@ -1,5 +1,5 @@
 /** Measures how many of the commands and states that the `random` generator can produce a search has covered. */
-import { shapeOf } from '../fault/generate/ground.ts';
+import { topologyTraitsOf } from '../fault/generate/ground.ts';
 import { statePairsOf } from '../fault/random/stateRows.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import type { Coverage } from './coverage.ts';
@@ -40,6 +40,6 @@ export const reachOf = (
   const changing = Object.keys(changedData).flatMap((name) => [name, name.replace(/ .*/, '')]);
   return {
     ...(serverCommands.length > 0 && { commands: split(namesOf(true), changing), commandsLeftOut: namesOf(false) }),
-    statePairs: split(statePairsOf(shapeOf(topology).deployment), Object.keys(statePairs)),
+    statePairs: split(statePairsOf(topologyTraitsOf(topology).deployment), Object.keys(statePairs)),
   };
 };

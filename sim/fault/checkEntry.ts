@@ -18,14 +18,14 @@ import { checkClusterNode, checkProcess, checkTarget } from './target.ts';
 import type { FaultDependencies } from './worldParts.ts';
 
 /**
- * Validates a step without reference to a deployment, and returns its kind, or null if the kind is unknown. `place` is
+ * Validates a step without reference to a deployment, and returns its kind, or null if the kind is unknown. `stepPath` is
  * the step's path, such as `plan[3]`.
  */
-export const checkForm = (entry: PlanEntry, place: string, problems: Problems): KindRow | null => {
+export const checkForm = (entry: PlanEntry, stepPath: string, problems: Problems): KindRow | null => {
   const row = findKind(entry.do);
   if (row === undefined) {
     problems.add(
-      `${place}.do`,
+      `${stepPath}.do`,
       unknownName(
         said`fault or action`,
         entry.do,
@@ -36,14 +36,14 @@ export const checkForm = (entry: PlanEntry, place: string, problems: Problems): 
   }
   const before = problems.count;
   if (row.needsTarget && entry.target === undefined)
-    problems.add(`${place}.target`, said`'${entry.do}' requires a target`);
-  checkParameters(row, entry, place, problems);
+    problems.add(`${stepPath}.target`, said`'${entry.do}' requires a target`);
+  checkParameters(row, entry, stepPath, problems);
   // Generated steps may have a `forMs` without effect, since there is no author to mislead.
   if (entry.forMs !== undefined && row.isOver !== null && entry.mayMiss !== true) {
-    problems.add(`${place}.forMs`, said`is not supported by '${entry.do}': ${new Said(row.isOver, {})}`);
+    problems.add(`${stepPath}.forMs`, said`is not supported by '${entry.do}': ${new Said(row.isOver, {})}`);
   }
-  if (problems.count === before) placed(place, problems, () => row.check?.(entry));
-  if ('after' in entry.when) checkPattern(entry.when.after, `${place}.when.after`, problems);
+  if (problems.count === before) checkAtPath(stepPath, problems, () => row.check?.(entry));
+  if ('after' in entry.when) checkPattern(entry.when.after, `${stepPath}.when.after`, problems);
   return row;
 };
 
@@ -51,18 +51,18 @@ export const checkForm = (entry: PlanEntry, place: string, problems: Problems): 
 export const checkEntry = (
   parts: FaultDependencies,
   entry: PlanEntry,
-  place: string,
+  stepPath: string,
   problems: Problems,
 ): KindRow | null => {
-  const row = checkForm(entry, place, problems);
+  const row = checkForm(entry, stepPath, problems);
   if (row === null) return null;
   const node = 'after' in entry.when ? entry.when.after.node : undefined;
-  if (node !== undefined) placed(`${place}.when.after.node`, problems, () => checkProcess(parts, node));
+  if (node !== undefined) checkAtPath(`${stepPath}.when.after.node`, problems, () => checkProcess(parts, node));
   for (const [path, target] of targetsOf(row, entry))
-    if (target !== THE_OTHERS) placed(`${place}.${path}`, problems, () => checkTarget(parts, target));
-  for (const [index, word] of wordsOf(entry).entries()) {
+    if (target !== THE_OTHERS) checkAtPath(`${stepPath}.${path}`, problems, () => checkTarget(parts, target));
+  for (const [index, word] of argvOf(entry).entries()) {
     if (isNodeIdOf(word))
-      placed(`${place}.with.argv[${index}].idOf`, problems, () => checkClusterNode(parts, word.idOf));
+      checkAtPath(`${stepPath}.with.argv[${index}].idOf`, problems, () => checkClusterNode(parts, word.idOf));
   }
   return row;
 };
@@ -71,7 +71,7 @@ export const checkEntry = (
  * Returns the step with only the parameters that its kind takes, clamped to their bounds. Old saved runs contain other
  * parameters, which never had any effect.
  */
-export const withoutSurplus = (entry: PlanEntry): PlanEntry => {
+export const withoutUnusedParameters = (entry: PlanEntry): PlanEntry => {
   const row = findKind(entry.do);
   if (row === undefined) return entry;
   const { forMs, with: given, ...rest } = entry;
@@ -90,36 +90,41 @@ export const withoutSurplus = (entry: PlanEntry): PlanEntry => {
  * Whether `value` is a command's argv. API callers may pass a whole script as one argument; scenario files are
  * validated more strictly beforehand.
  */
-const isWords = ({ type }: Parameter, value: unknown): boolean =>
+const isArgv = ({ type }: Parameter, value: unknown): boolean =>
   type === 'command' &&
   Array.isArray(value) &&
   value.length > 0 &&
   value.every((word) => typeof word === 'string' || isNodeIdOf(word));
 
-const checkParameters = ({ takes, parameters }: KindRow, entry: PlanEntry, place: string, problems: Problems): void => {
+const checkParameters = (
+  { takes, parameters }: KindRow,
+  entry: PlanEntry,
+  stepPath: string,
+  problems: Problems,
+): void => {
   const given = entry.with ?? {};
   let isUnknown = false;
   for (const [name, value] of Object.entries(given)) {
     const parameter = Object.hasOwn(takes, name) ? takes[name] : undefined;
     if (parameter === undefined) {
       isUnknown = true;
-      problems.add(`${place}.with`, unknownName(said`parameter of '${entry.do}'`, name, Object.keys(takes)));
+      problems.add(`${stepPath}.with`, unknownName(said`parameter of '${entry.do}'`, name, Object.keys(takes)));
       continue;
     }
-    const wanted = isWords(parameter, value) ? null : misfit(parameter, value);
-    if (wanted !== null) problems.add(`${place}.with.${name}`, said`must be ${wanted}, not ${shownValue(value)}`);
+    const wanted = isArgv(parameter, value) ? null : misfit(parameter, value);
+    if (wanted !== null) problems.add(`${stepPath}.with.${name}`, said`must be ${wanted}, not ${shownValue(value)}`);
   }
   // Do not report missing parameters after an unknown parameter, which may be a misspelling.
   if (isUnknown) return;
   for (const name of parameters) {
     const parameter = takes[name];
     if (given[name] === undefined && parameter !== undefined)
-      problems.add(`${place}.with.${name}`, said`is required and must be ${describeParameter(parameter)}`);
+      problems.add(`${stepPath}.with.${name}`, said`is required and must be ${describeParameter(parameter)}`);
   }
 };
 
 /** Returns the argv of a step's command, or an empty list if it has none. */
-const wordsOf = ({ with: given = {} }: PlanEntry): readonly unknown[] =>
+const argvOf = ({ with: given = {} }: PlanEntry): readonly unknown[] =>
   Array.isArray(given['argv']) ? given['argv'] : [];
 
 /** Returns every name or role in a step, with its path in the step. */
@@ -135,11 +140,11 @@ const targetsOf = (
 ];
 
 /** Runs `check`, and records any `PlanError` that it throws as a problem at the given path in the plan. */
-const placed = (place: string, problems: Problems, check: () => void): void => {
+const checkAtPath = (stepPath: string, problems: Problems, check: () => void): void => {
   try {
     check();
   } catch (error) {
     if (!(error instanceof PlanError)) throw error;
-    problems.add(place, error.reason);
+    problems.add(stepPath, error.reason);
   }
 };

@@ -30,49 +30,49 @@ import type { ActionName } from '../text/kindName.ts';
 const PAUSE_MS_MAX = 600_000;
 const PER_MIGRATE_MAX = 10_000;
 
-const wrong = (entry: PlanEntry, name: string, what: Sentence): PlanError =>
+const parameterError = (entry: PlanEntry, name: string, what: Sentence): PlanError =>
   new PlanError(said`'${entry.do}': with.${name} must be ${what}`);
 
-const whole = (entry: PlanEntry, name: string, min: number, max: number, otherwise: number): number => {
+const integerIn = (entry: PlanEntry, name: string, min: number, max: number, otherwise: number): number => {
   const value = entry.with?.[name] ?? otherwise;
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < min || value > max) {
-    throw wrong(entry, name, said`an integer from ${min} to ${max}`);
+    throw parameterError(entry, name, said`an integer from ${min} to ${max}`);
   }
   return value;
 };
 
 const flag = (entry: PlanEntry, name: string): boolean => {
   const value = entry.with?.[name] ?? false;
-  if (typeof value !== 'boolean') throw wrong(entry, name, said`true or false`);
+  if (typeof value !== 'boolean') throw parameterError(entry, name, said`true or false`);
   return value;
 };
 
 /** Returns the node name or role in a step's parameter, or null if the parameter is absent. */
 const nameIn = (entry: PlanEntry, name: string): string | null => {
   const value = entry.with?.[name] ?? null;
-  if (value !== null && typeof value !== 'string') throw wrong(entry, name, said`a name`);
+  if (value !== null && typeof value !== 'string') throw parameterError(entry, name, said`a name`);
   return value;
 };
 
 const slotsIn = (entry: PlanEntry): Resharding['slots'] => {
   const value = entry.with?.['slots'];
-  if (typeof value === 'number') return whole(entry, 'slots', 1, SLOTS, 0);
+  if (typeof value === 'number') return integerIn(entry, 'slots', 1, SLOTS, 0);
   const [, first = '', last = first] =
     typeof value === 'string' ? (/^(\d{1,5})(?:-(\d{1,5}))?$/.exec(value) ?? []) : [];
   if (first === '' || Number(last) >= SLOTS || Number(first) > Number(last)) {
-    throw wrong(entry, 'slots', said`a count, or a range 'first-last' between 0 and ${SLOTS - 1}`);
+    throw parameterError(entry, 'slots', said`a count, or a range 'first-last' between 0 and ${SLOTS - 1}`);
   }
   return [Number(first), Number(last)];
 };
 
 const optionsIn = (entry: PlanEntry): Omit<MoveOptions, 'password'> => ({
-  pauseMs: whole(entry, 'pauseMs', 0, PAUSE_MS_MAX, 0),
-  perMigrate: whole(entry, 'perMigrate', 1, PER_MIGRATE_MAX, KEYS_PER_MIGRATE),
+  pauseMs: integerIn(entry, 'pauseMs', 0, PAUSE_MS_MAX, 0),
+  perMigrate: integerIn(entry, 'perMigrate', 1, PER_MIGRATE_MAX, KEYS_PER_MIGRATE),
   replaces: flag(entry, 'replace'),
 });
 
 /** `address:port` of a data node. */
-const placeOf = (parts: FaultDependencies, process: SimProcess | null): Bytes | null => {
+const endpointOf = (parts: FaultDependencies, process: SimProcess | null): Bytes | null => {
   const view = parts.views.find((one) => one.process === process);
   return view === undefined ? null : bytes(`${view.process.machine.address}:${view.port}`);
 };
@@ -80,29 +80,29 @@ const placeOf = (parts: FaultDependencies, process: SimProcess | null): Bytes | 
 /** What the cluster admin scripts need to know about the deployment. */
 export interface AdminDependencies {
   /** Returns the `address:port` of the node with this name or role, or null if there is none. */
-  placeCalled(name: string): Bytes | null;
+  resolveEndpoint(name: string): Bytes | null;
   readonly clusterPassword: string | undefined;
 }
 
 const adminDependencies = (parts: FaultDependencies): AdminDependencies => ({
-  placeCalled: (name) => placeOf(parts, resolveProcess(parts, name)),
+  resolveEndpoint: (name) => endpointOf(parts, resolveProcess(parts, name)),
   clusterPassword: parts.clusterPassword,
 });
 
 /** Builds the admin script for a plan step. Returns null if the step names a node that does not exist. */
-type ScriptOf = (
+type AdminScriptFactory = (
   parts: AdminDependencies,
   entry: PlanEntry,
   target: Bytes,
 ) => (() => Script<Wording | AdminFailure>) | null;
 
-const clusterAction = (name: ActionName, scriptOf: ScriptOf, traits: KindTraits): KindRow =>
+const clusterAction = (name: ActionName, scriptOf: AdminScriptFactory, traits: KindTraits): KindRow =>
   action(
     name,
     (parts, entry, report) => {
       const process = resolveProcess(parts, entry.target as string);
-      const place = placeOf(parts, process);
-      const script = place === null ? null : scriptOf(adminDependencies(parts), entry, place);
+      const endpoint = endpointOf(parts, process);
+      const script = endpoint === null ? null : scriptOf(adminDependencies(parts), entry, endpoint);
       if (process === null || script === null) return null;
       const tool = parts.startTool({ name, password: parts.clusterPassword, script, ended: report });
       return { targets: [process.name], outcome: phrase('strike.begun', { tool: tool.name }) };
@@ -122,36 +122,36 @@ const withPassword = (parts: AdminDependencies, entry: PlanEntry): MoveOptions =
   password: parts.clusterPassword,
 });
 
-const moveSlots: ScriptOf = (parts, entry, from) => {
-  const to = parts.placeCalled(nameIn(entry, 'to') ?? '');
+const moveSlots: AdminScriptFactory = (parts, entry, from) => {
+  const to = parts.resolveEndpoint(nameIn(entry, 'to') ?? '');
   const isAtomic = flag(entry, 'atomic');
   return to === null
     ? null
     : () => reshard({ from, to, slots: slotsIn(entry), options: withPassword(parts, entry), isAtomic });
 };
 
-const fix: ScriptOf = (parts, entry, first) => () =>
+const fix: AdminScriptFactory = (parts, entry, first) => () =>
   fixSlots({ first, options: withPassword(parts, entry), withUnreachable: flag(entry, 'withUnreachable') });
 
-const add: ScriptOf = (parts, entry, node) => {
-  const member = parts.placeCalled(nameIn(entry, 'member') ?? '');
+const add: AdminScriptFactory = (parts, entry, node) => {
+  const member = parts.resolveEndpoint(nameIn(entry, 'member') ?? '');
   const primary = nameIn(entry, 'follows');
-  const follows = primary === null ? null : parts.placeCalled(primary);
+  const follows = primary === null ? null : parts.resolveEndpoint(primary);
   return member === null || (primary !== null && follows === null) ? null : () => addNode({ node, member, follows });
 };
 
-const move: ScriptOf = (parts, entry, replica) => {
-  const to = parts.placeCalled(nameIn(entry, 'to') ?? '');
+const move: AdminScriptFactory = (parts, entry, replica) => {
+  const to = parts.resolveEndpoint(nameIn(entry, 'to') ?? '');
   return to === null ? null : () => moveReplica(replica, to);
 };
 
-const remove: ScriptOf = (parts, entry, node) => {
+const remove: AdminScriptFactory = (parts, entry, node) => {
   const name = nameIn(entry, 'to');
-  const to = name === null ? null : parts.placeCalled(name);
+  const to = name === null ? null : parts.resolveEndpoint(name);
   return name !== null && to === null ? null : () => removeNode({ node, to, options: withPassword(parts, entry) });
 };
 
-const SCRIPTS: Readonly<Record<string, ScriptOf>> = {
+const SCRIPTS: Readonly<Record<string, AdminScriptFactory>> = {
   moveSlots,
   fixSlots: fix,
   addNode: add,
@@ -163,8 +163,11 @@ const SCRIPTS: Readonly<Record<string, ScriptOf>> = {
 export const isAdminKind = (kind: string): boolean => Object.hasOwn(SCRIPTS, kind);
 
 /** Returns a step's admin script for the caller to run, or null if the step names a node that does not exist. */
-export const adminScript = (parts: AdminDependencies, entry: PlanEntry, target: Bytes): ReturnType<ScriptOf> =>
-  SCRIPTS[entry.do]?.(parts, entry, target) ?? null;
+export const adminScript = (
+  parts: AdminDependencies,
+  entry: PlanEntry,
+  target: Bytes,
+): ReturnType<AdminScriptFactory> => SCRIPTS[entry.do]?.(parts, entry, target) ?? null;
 
 export const CLUSTER_KINDS: readonly KindRow[] = [
   clusterAction('moveSlots', moveSlots, {

@@ -10,7 +10,16 @@ import { milliseconds, text } from '../schema/parameters.ts';
 import { ClosureEvent } from '../time/simEvent.ts';
 import { KIND } from '../time/kinds.ts';
 import { POD_START_MS } from '../machine/pods.ts';
-import { type ExecutedStep, type KindRow, action, fault, numberOf, onProcess, textOf, together } from './injection.ts';
+import {
+  type ExecutedStep,
+  type KindRow,
+  action,
+  combineStrikes,
+  fault,
+  numberOf,
+  onProcess,
+  textOf,
+} from './injection.ts';
 import { resolveMachine, resolveProcesses } from './target.ts';
 import type { FaultDependencies } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -32,7 +41,7 @@ export const GRACE_MS = 10_000;
 /** Terminates the process like `docker stop` or a rolling update. It restarts once it has exited and the fault ends. */
 const terminate: KindRow['strike'] = (parts, entry, report) => {
   const ends: Wording[] = [];
-  return together(
+  return combineStrikes(
     resolveProcesses(parts, entry.target as string).map((process) => ({
       targets: [process.name],
       ...terminateOne(process, numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), (end) => {
@@ -58,14 +67,14 @@ const terminateOne = (
     else if (end.reason === 'grace') ended(phrase('strike.killed'));
     else if (end.kind === 'exit')
       ended(phrase('strike.endedInTime', { ms: Math.floor((kernel.now - since) / MICROS_PER_MS), status: end.status }));
-    if (isOver) startAgain(process, wasStopped);
+    if (isOver) restartUnlessStopped(process, wasStopped);
   });
   return {
     outcome: phrase(isRunning ? 'strike.terminating' : 'strike.notRunning'),
     reach: { processes: [process], stands: () => process.starts === starts },
     undo: () => {
       isOver = true;
-      if (process.state === 'dead') startAgain(process, wasStopped);
+      if (process.state === 'dead') restartUnlessStopped(process, wasStopped);
     },
   };
 };
@@ -82,7 +91,7 @@ const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
   const servesUntilKilled = proxies.includes(process) || process.wrapper?.onStop === 'ignores';
   let awaited = 2;
   const step = (): void => {
-    if (--awaited === 0) startAgain(process, wasStopped);
+    if (--awaited === 0) restartUnlessStopped(process, wasStopped);
   };
   const removed = (): void => {
     process.replace();
@@ -114,7 +123,7 @@ const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
 });
 
 /** Restarts a dead process, unless it had been stopped manually before the fault or its machine is off. */
-export const startAgain = (process: SimProcess, wasStopped: boolean): void => {
+export const restartUnlessStopped = (process: SimProcess, wasStopped: boolean): void => {
   process.isStoppedByHand = wasStopped;
   if (!wasStopped && process.state === 'dead' && process.machine.isUp) process.start();
 };
@@ -122,7 +131,7 @@ export const startAgain = (process: SimProcess, wasStopped: boolean): void => {
 /** Terminates the container as in a rolling update, and replaces it with another version. */
 const upgrade: KindRow['strike'] = (parts, entry, report) => {
   const to = textOf(entry, 'to') as VersionName;
-  return together(
+  return combineStrikes(
     resolveProcesses(parts, entry.target as string).map((process) => {
       const { starts, isStoppedByHand: wasStopped } = process;
       const isRunning = process.state !== 'dead';
@@ -139,7 +148,7 @@ const upgrade: KindRow['strike'] = (parts, entry, report) => {
       }
       const next = (): void => {
         process.replace();
-        startAgain(process, wasStopped);
+        restartUnlessStopped(process, wasStopped);
         upgraded();
       };
       process.isStoppedByHand = true;
@@ -165,13 +174,13 @@ const newAddress: KindRow['strike'] = (parts, entry, report) => {
     outcome: phrase('strike.newAddress', { address }),
     reach: { machines: [machine], stands: () => !machine.isUp },
     undo: () => {
-      if (!comeBack(parts, machine, address)) report(phrase('strike.sameAddress', { address }));
+      if (!bootAtAddress(parts, machine, address)) report(phrase('strike.sameAddress', { address }));
     },
   };
 };
 
 /** Boots the machine with a new address. Returns false, keeping the old address, if the new one is taken. */
-const comeBack = (parts: FaultDependencies, machine: Machine, address: Bytes): boolean => {
+const bootAtAddress = (parts: FaultDependencies, machine: Machine, address: Bytes): boolean => {
   if (machine.isUp) return true;
   const { network } = parts;
   const isFree = network.stackAt(machine.stack, address) === null;

@@ -10,13 +10,13 @@ import type { KindName } from '../text/kindName.ts';
  * The kind of effect that a step has. `stalls` and `slows` affect a running process; `cuts`, `delays` and `resets`
  * affect links; `lies` and `damages` affect the data on a disk.
  */
-export type Does =
+export type EffectKind =
   | ('stops' | 'stalls' | 'slows' | 'cuts' | 'delays' | 'resets' | 'failsNames' | 'movesClock')
   | ('failsDisk' | 'lies' | 'damages' | 'setsPersistence' | 'limitsWrites' | 'limitsSync' | 'locksOut')
   | ('failsOver' | 'orders' | 'movesSlots' | 'writes' | 'repairs' | 'nothing');
 
 export interface Effect {
-  readonly does: Does;
+  readonly does: EffectKind;
   /** Roughly the longest delay that the step can add to one message. Default: the step's duration. */
   readonly delayMs?: number;
   /** The duration of the effect, for steps that have no end of their own. */
@@ -44,7 +44,7 @@ const retransmissionsMs = (share: number): number => {
 };
 
 /** The effects of commands, by pattern. The first match applies, and unmatched commands count as writes. */
-const COMMANDS: readonly (readonly [RegExp, Does])[] = [
+const COMMANDS: readonly (readonly [RegExp, EffectKind])[] = [
   [/^(?:(?:SENTINEL|CLUSTER) )?FAILOVER\b/, 'failsOver'],
   [/^(?:SHUTDOWN|DEBUG (?:SEGFAULT|PANIC|RESTART|CRASH-AND-RECOVER))\b/, 'stops'],
   [/^(?:DEBUG SLEEP|CLIENT PAUSE|EVAL|EVALSHA|FCALL|SAVE)\b/, 'stalls'],
@@ -67,13 +67,13 @@ const COMMANDS: readonly (readonly [RegExp, Does])[] = [
   ],
 ];
 
-const SETTINGS: readonly Does[] = ['locksOut', 'setsPersistence', 'limitsWrites', 'limitsSync'];
+const SETTINGS: readonly EffectKind[] = ['locksOut', 'setsPersistence', 'limitsWrites', 'limitsSync'];
 
 /**
  * Returns the effect of a `command` step. A stall lasts until the reply, except for DEBUG SLEEP and CLIENT PAUSE, whose
  * arguments give the duration.
  */
-const ofCommand = (entry: PlanEntry): Effect => {
+const commandEffect = (entry: PlanEntry): Effect => {
   const command = commandText(entry.with?.['argv']).toUpperCase();
   const does = COMMANDS.find(([pattern]) => pattern.test(command))?.[1] ?? 'writes';
   const [, seconds, ms] = /^(?:DEBUG SLEEP ([\d.]+)|CLIENT PAUSE (\d+))/.exec(command) ?? [];
@@ -81,7 +81,7 @@ const ofCommand = (entry: PlanEntry): Effect => {
   return SETTINGS.includes(does) ? { does, lastsMs: Infinity } : { does };
 };
 
-const EFFECTS: Readonly<Record<KindName, Does | ((entry: PlanEntry) => Effect)>> = {
+const EFFECTS: Readonly<Record<KindName, EffectKind | ((entry: PlanEntry) => Effect)>> = {
   power: 'stops',
   kill: 'stops',
   recreate: 'stops',
@@ -118,7 +118,7 @@ const EFFECTS: Readonly<Record<KindName, Does | ((entry: PlanEntry) => Effect)>>
   tornWrites: 'damages',
   undoneRename: 'damages',
   bitRot: () => ({ does: 'damages', lastsMs: Infinity }),
-  command: ofCommand,
+  command: commandEffect,
   promote: 'orders',
   follow: 'orders',
   addNode: 'orders',

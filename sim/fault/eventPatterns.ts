@@ -142,22 +142,24 @@ export const EVENT_NAMES: readonly string[] = [
 ];
 
 /** Whether a pattern matches an instrumentation event from the process `node`. */
-export const isMeant = (pattern: EventPattern, node: string, note: Note): boolean => {
+export const matchesEventPattern = (pattern: EventPattern, node: string, note: Note): boolean => {
   const isOfKind = pattern.kind === FAILOVER_EVENT ? isFailover(note) : pattern.kind === `${PREFIX}${note.kind}`;
   if (!isOfKind || (pattern.node !== undefined && pattern.node !== node)) return false;
-  const told = note as unknown as Readonly<Record<string, unknown>>;
-  for (const [name, value] of Object.entries(pattern.fields ?? {})) if (String(told[name]) !== value) return false;
+  const noteFields = note as unknown as Readonly<Record<string, unknown>>;
+  for (const [name, value] of Object.entries(pattern.fields ?? {}))
+    if (String(noteFields[name]) !== value) return false;
   return true;
 };
 
-/** Reports an unknown event or field in a pattern, which could then never match. `place` is its path in the plan. */
-export const checkPattern = ({ kind, fields = {} }: EventPattern, place: string, problems: Problems): void => {
+/** Reports an unknown event or field in a pattern, which could then never match. `path` is its path in the plan. */
+export const checkPattern = ({ kind, fields = {} }: EventPattern, path: string, problems: Problems): void => {
   const found = Object.entries(EVENTS).find(([name]) => `${PREFIX}${name}` === kind);
   if (found === undefined && kind !== FAILOVER_EVENT) {
-    problems.add(`${place}.kind`, unknownName(said`event`, kind, EVENT_NAMES));
+    problems.add(`${path}.kind`, unknownName(said`event`, kind, EVENT_NAMES));
     return;
   }
   const known = Object.keys(found?.[1].fields ?? {});
-  const strange = Object.keys(fields).find((name) => !known.includes(name));
-  if (strange !== undefined) problems.add(`${place}.fields`, unknownName(said`field of ${kind}`, strange, known));
+  const unknownField = Object.keys(fields).find((name) => !known.includes(name));
+  if (unknownField !== undefined)
+    problems.add(`${path}.fields`, unknownName(said`field of ${kind}`, unknownField, known));
 };

@@ -14,8 +14,8 @@ import { withSuccessors } from '../topology/sparePods.ts';
 import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../scenario.ts';
 import { CHAOS_BOUNDS } from './generate/bounds.ts';
 import { CHAOS_ROWS } from './generate/chaosKinds.ts';
-import { drawSteps, incidents, planOf } from './generate/drawPlan.ts';
-import { type ChaosRow, type Ground, groundOf } from './generate/ground.ts';
+import { generateFaults, generateOccurrences, planOf } from './generate/drawPlan.ts';
+import { type ChaosRow, type PlanContext, planContextOf } from './generate/ground.ts';
 import { randomScenario } from './random/randomScenario.ts';
 
 export const isExpanded = (scenario: ResolvedScenario): scenario is ExpandedScenario => Array.isArray(scenario.plan);
@@ -32,7 +32,7 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
     );
   }
   const expanded = isExpanded(scenario)
-    ? shifted(scenario, seed)
+    ? withJitter(scenario, seed)
     : generated(scenario, scenario.plan as PlanGenerator, new Streams(seed));
   const { plan, topology } = expanded;
   // The plan and the duration of an interactive run are not known in advance.
@@ -52,7 +52,7 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
 const MILLION = 1_000_000;
 
 /** Applies the steps' `jitterMs`. Without it, a fault at a round time may always hit the same phase of a timer. */
-const shifted = (scenario: ExpandedScenario, seed: number): ExpandedScenario => {
+const withJitter = (scenario: ExpandedScenario, seed: number): ExpandedScenario => {
   if (scenario.plan.every(({ when }) => !('jitterMs' in when))) return scenario;
   const share = new Streams(seed).named('plan/jitter').below(MILLION) / MILLION;
   const plan = scenario.plan.map((entry): PlanEntry => {
@@ -65,21 +65,21 @@ const shifted = (scenario: ExpandedScenario, seed: number): ExpandedScenario => 
 };
 
 /** Whether each seed generates its own deployment and clients, in addition to its plan. */
-export const drawsDeployment = ({ plan }: Pick<ResolvedScenario, 'plan'>): boolean =>
+export const generatesDeployment = ({ plan }: Pick<ResolvedScenario, 'plan'>): boolean =>
   'generate' in plan && plan.generate === 'random';
 
 /** Adds these application instances to a generated plan's targets, unless the plan already lists applications. */
-export const aimedAt = (scenario: ResolvedScenario, apps: readonly string[]): ResolvedScenario =>
+export const withAppTargets = (scenario: ResolvedScenario, apps: readonly string[]): ResolvedScenario =>
   'generate' in scenario.plan && scenario.plan.apps === undefined && apps.length > 0
     ? { ...scenario, plan: { ...scenario.plan, apps } }
     : scenario;
 
 /** The scenario with the deployment and the clients that it has for this seed. */
-export const drawnScenario = (scenario: ResolvedScenario, seed: number): ResolvedScenario =>
-  drawsDeployment(scenario) ? expandScenario(scenario, seed) : scenario;
+export const scenarioForSeed = (scenario: ResolvedScenario, seed: number): ResolvedScenario =>
+  generatesDeployment(scenario) ? expandScenario(scenario, seed) : scenario;
 
 const generated = (scenario: ResolvedScenario, generator: PlanGenerator, streams: Streams): ExpandedScenario =>
-  drawsDeployment(scenario)
+  generatesDeployment(scenario)
     ? randomScenario(scenario, generator, streams)
     : { ...scenario, plan: chaos(scenario, generator, streams) };
 
@@ -87,25 +87,29 @@ const generated = (scenario: ResolvedScenario, generator: PlanGenerator, streams
 const DENSITIES_PER_MILLION: readonly number[] = [60_000, 120_000, 250_000, 400_000];
 
 const chaos = (scenario: ResolvedScenario, generator: PlanGenerator, streams: Streams): readonly PlanEntry[] => {
-  const ground = groundOf(scenario, streams.named('plan/damage'));
-  const rows = rowsFor(generator, ground, scenario);
+  const planContext = planContextOf(scenario, streams.named('plan/damage'));
+  const rows = rowsFor(generator, planContext, scenario);
   const swarm = streams.named('plan/swarm');
   const density = swarm.pick(DENSITIES_PER_MILLION);
   const fallback = rows[swarm.below(Math.max(1, rows.length))];
-  const drawn = drawSteps(rows, density, ground, streams);
+  const drawn = generateFaults(rows, density, planContext, streams);
   const kept =
     drawn.length > 0 || fallback === undefined
       ? drawn
-      : incidents(fallback, streams.named(`plan/${fallback.name}/alone`), ground);
+      : generateOccurrences(fallback, streams.named(`plan/${fallback.name}/alone`), planContext);
   return planOf(kept, generator.entriesMax ?? CHAOS_BOUNDS.entriesMaxDefault);
 };
 
-const rowsFor = ({ kinds }: PlanGenerator, ground: Ground, { topology }: ResolvedScenario): readonly ChaosRow[] => {
-  const fitting = CHAOS_ROWS.filter((row) => row.fits(ground));
-  const strange = kinds?.find((kind) => !fitting.some(({ name }) => name === kind));
-  if (strange !== undefined) {
+const rowsFor = (
+  { kinds }: PlanGenerator,
+  planContext: PlanContext,
+  { topology }: ResolvedScenario,
+): readonly ChaosRow[] => {
+  const fitting = CHAOS_ROWS.filter((row) => row.fits(planContext));
+  const unsupported = kinds?.find((kind) => !fitting.some(({ name }) => name === kind));
+  if (unsupported !== undefined) {
     throw new ScenarioError(
-      said`plan.kinds: '${strange}' does not apply to ${topology.name}; available: ${fitting.map(({ name }) => name).join(', ')}`,
+      said`plan.kinds: '${unsupported}' does not apply to ${topology.name}; available: ${fitting.map(({ name }) => name).join(', ')}`,
     );
   }
   return kinds === undefined ? fitting : fitting.filter(({ name }) => kinds.includes(name));

@@ -39,7 +39,7 @@ export interface ExecutedStep {
  * Reports the outcome of an action that takes time. `isRefused` means that the reply was an error or never arrived, so
  * the action had no effect.
  */
-export type Report = (outcome: Wording, isRefused?: boolean, reply?: Reply) => void;
+export type OutcomeReporter = (outcome: Wording, isRefused?: boolean, reply?: Reply) => void;
 
 /**
  * The definition of a fault or action, used by plans, the web UI menu, the list of kinds and the reference. Only some
@@ -65,7 +65,7 @@ export interface KindRow {
   readonly example: Omit<PlanEntry, 'when'>;
   /** Validates a step before the run. Throws `PlanError` if its parameters can never work. */
   check?(entry: PlanEntry): void;
-  strike(parts: FaultDependencies, entry: PlanEntry, report: Report): ExecutedStep | null;
+  strike(parts: FaultDependencies, entry: PlanEntry, report: OutcomeReporter): ExecutedStep | null;
 }
 
 /** The target and parameters of a kind. */
@@ -146,9 +146,9 @@ export const numberOf = (entry: PlanEntry, name: string, otherwise: number | nul
 };
 
 /** Whether the step's command is sent by an unauthenticated client (`with.stranger`). */
-export const isStranger = (entry: PlanEntry): boolean => entry.with?.['stranger'] === true;
+export const isUnauthenticated = (entry: PlanEntry): boolean => entry.with?.['stranger'] === true;
 
-export const together = (strikes: readonly ExecutedStep[]): ExecutedStep | null => {
+export const combineStrikes = (strikes: readonly ExecutedStep[]): ExecutedStep | null => {
   const [first] = strikes;
   if (first === undefined || strikes.length === 1) return first ?? null;
   const undos = strikes.flatMap(({ undo }) => (undo === undefined ? [] : [undo]));
@@ -174,7 +174,7 @@ export const onProcess =
     act: (process: SimProcess, entry: PlanEntry, parts: FaultDependencies) => Omit<ExecutedStep, 'targets'>,
   ): KindRow['strike'] =>
   (parts, entry) =>
-    together(
+    combineStrikes(
       resolveProcesses(parts, entry.target as string).map((process) => ({
         targets: [process.name],
         ...act(process, entry, parts),
@@ -186,7 +186,7 @@ export const onMachine =
     act: (machine: Machine, entry: PlanEntry, parts: FaultDependencies) => Omit<ExecutedStep, 'targets'>,
   ): KindRow['strike'] =>
   (parts, entry) =>
-    together(
+    combineStrikes(
       resolveMachines(parts, entry.target as string).map((machine) => ({
         targets: [machine.name],
         ...act(machine, entry, parts),

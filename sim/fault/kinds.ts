@@ -7,19 +7,19 @@ import { phrase } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { type CommandWord, isNodeIdOf, wordsToSend } from '../schema/commandWords.ts';
 import { CLUSTER_KINDS } from './clusterKinds.ts';
-import { CONTAINER_KINDS, startAgain } from './containerKinds.ts';
+import { CONTAINER_KINDS, restartUnlessStopped } from './containerKinds.ts';
 import { DISK_KINDS } from './diskKinds.ts';
 import { LINK_KINDS } from './linkKinds.ts';
-import { NAME_KINDS } from './nameKinds.ts';
+import { DNS_KINDS } from './nameKinds.ts';
 import { command, flag, number, target } from '../schema/parameters.ts';
 import { POD_KINDS } from './podKinds.ts';
 import { PlanError } from './planError.ts';
 import {
   type KindRow,
-  type Report,
+  type OutcomeReporter,
   action,
   fault,
-  isStranger,
+  isUnauthenticated,
   numberOf,
   onMachine,
   onProcess,
@@ -49,7 +49,7 @@ const startAll = (machine: SimProcess['machine']): number => {
 /**
  * A connection that closes after SHUTDOWN counts as success only if the server exited: a kill or a reset closes it too.
  */
-const confirmingExit = (process: SimProcess, report: Report): Report => {
+const confirmingExit = (process: SimProcess, report: OutcomeReporter): OutcomeReporter => {
   const before = process.lastEnd;
   return (outcome, isRefused, reply) => {
     const end = process.lastEnd;
@@ -60,7 +60,7 @@ const confirmingExit = (process: SimProcess, report: Report): Report => {
 };
 
 /** Sends one command to the target as the operator, who knows its password. */
-const sent =
+const sendingCommand =
   (argv: (parts: FaultDependencies, entry: PlanEntry) => readonly string[] | null): KindRow['strike'] =>
   (parts, entry, report) => {
     const process = resolveProcess(parts, entry.target as string);
@@ -71,7 +71,7 @@ const sent =
     const server = {
       address: process.machine.address,
       port: view.port,
-      password: isStranger(entry) ? null : parts.passwordOf(process),
+      password: isUnauthenticated(entry) ? null : parts.passwordOf(process),
     };
     operatorProcess.submit(() =>
       operator.run(
@@ -91,7 +91,7 @@ const sent =
  * Returns the REPLICAOF command of a `follow` step. A generated step never points a server at itself, which Redis would
  * accept, leaving no primary.
  */
-const followWords = (parts: FaultDependencies, entry: PlanEntry): readonly string[] | null => {
+const replicaofArgv = (parts: FaultDependencies, entry: PlanEntry): readonly string[] | null => {
   const primary = resolveProcess(parts, textOf(entry, 'primary'));
   if (entry.mayMiss === true && primary === resolveProcess(parts, entry.target as string)) return null;
   const view = parts.views.find((one: NodeView) => one.process === primary);
@@ -135,7 +135,7 @@ export const KINDS: readonly KindRow[] = [
       return {
         outcome: phrase(state === 'dead' ? 'strike.wasDown' : 'strike.killed'),
         reach: { processes: [process], stands: () => process.starts === starts },
-        ...(isLasting ? { undo: () => startAgain(process, wasStopped) } : {}),
+        ...(isLasting ? { undo: () => restartUnlessStopped(process, wasStopped) } : {}),
       };
     }),
     {
@@ -206,7 +206,7 @@ export const KINDS: readonly KindRow[] = [
     },
   ),
   ...LINK_KINDS,
-  ...NAME_KINDS,
+  ...DNS_KINDS,
   ...DISK_KINDS,
   ...CONTAINER_KINDS,
   ...POD_KINDS,
@@ -240,7 +240,7 @@ export const KINDS: readonly KindRow[] = [
   ),
   action(
     'command',
-    sent((parts, entry) => {
+    sendingCommand((parts, entry) => {
       const argv = entry.with?.['argv'];
       if (
         !Array.isArray(argv) ||
@@ -267,14 +267,14 @@ export const KINDS: readonly KindRow[] = [
   ),
   action(
     'promote',
-    sent(() => ['REPLICAOF', 'NO', 'ONE']),
+    sendingCommand(() => ['REPLICAOF', 'NO', 'ONE']),
     {
       says: 'Promotes the server to primary with REPLICAOF NO ONE.',
       label: 'Promote manually (REPLICAOF NO ONE)',
       example: { target: 'a replica' },
     },
   ),
-  action('follow', sent(followWords), {
+  action('follow', sendingCommand(replicaofArgv), {
     says: 'Makes the server a replica of another one with REPLICAOF.',
     needs: { primary: target('the new primary') },
     example: { target: 'replica 2', with: { primary: 'a replica' } },

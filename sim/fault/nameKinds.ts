@@ -61,7 +61,7 @@ const point: KindRow['strike'] = (parts, entry) => {
   return { targets: [machine.name], outcome };
 };
 
-export const NAME_KINDS: readonly KindRow[] = [
+export const DNS_KINDS: readonly KindRow[] = [
   fault('silentNames', silentNames, { says: 'Makes the DNS server stop responding.', needsTarget: false }),
   fault('slowNames', slowNames, {
     says: 'Delays DNS responses.',

@@ -4,8 +4,8 @@ import { type Sentence, said } from '../../engine/core/said.ts';
 
 export class PlanError extends ScenarioError {
   readonly reason: Sentence;
-  constructor(reason: Sentence, place: string = 'plan') {
-    super(said`${place}: ${reason}`);
+  constructor(reason: Sentence, path: string = 'plan') {
+    super(said`${path}: ${reason}`);
     this.reason = reason;
   }
 }

@@ -12,7 +12,7 @@ import { ClosureEvent } from '../time/simEvent.ts';
 import { checkEntry } from './checkEntry.ts';
 import { causePhrase } from '../text/causeWords.ts';
 import { Problems } from '../schema/problems.ts';
-import { isMeant } from './eventPatterns.ts';
+import { matchesEventPattern } from './eventPatterns.ts';
 import type { Hindrance } from '../verify/causes/hindrances.ts';
 import type { ExecutedStep } from './injection.ts';
 import { HEAL, type KindRow, REPAIR } from './kinds.ts';
@@ -40,9 +40,9 @@ class PlanStep {
   isRefused = false;
   reply: StrikeReport['reply'];
   undo: (() => void) | null = null;
-  hindrance: Hindrance | null = null;
+  disruption: Hindrance | null = null;
   /** The scheduled event that executes the step, or null until its time is known. */
-  striking: ClosureEvent | null = null;
+  scheduledEvent: ClosureEvent | null = null;
 
   constructor(entry: PlanEntry, ordinal: number, row: KindRow) {
     this.entry = entry;
@@ -74,9 +74,9 @@ export class PlanRunner {
    * Appends a step with a time in the future. It has the same effect as if the plan had always ended with it. Throws
    * `ScenarioError` if it is impossible.
    */
-  add(entry: PlanEntry, place: string): void {
+  add(entry: PlanEntry, path: string): void {
     const problems = new Problems();
-    const row = this.check(entry, place, problems);
+    const row = this.check(entry, path, problems);
     problems.throwAll();
     const step = new PlanStep(entry, this.steps.length, row as KindRow);
     this.steps.push(step);
@@ -101,12 +101,12 @@ export class PlanRunner {
   /** Cancels the steps that have not been executed yet. */
   cancel(): void {
     this.awaitedStates.clear();
-    for (const { striking } of this.steps) if (striking !== null) this.parts.kernel.cancel(striking);
+    for (const { scheduledEvent } of this.steps) if (scheduledEvent !== null) this.parts.kernel.cancel(scheduledEvent);
   }
 
   /** Validates a step against this simulation, whether or not it is in the plan. */
-  check(entry: PlanEntry, place: string, problems: Problems): KindRow | null {
-    return checkEntry(this.parts, entry, place, problems);
+  check(entry: PlanEntry, path: string, problems: Problems): KindRow | null {
+    return checkEntry(this.parts, entry, path, problems);
   }
 
   /** Handles an instrumentation event from a process, and schedules the steps that it triggers. */
@@ -114,7 +114,7 @@ export class PlanRunner {
     if (this.waiting.length === 0) return;
     for (const step of this.waiting) {
       const { when } = step.entry;
-      if (!('after' in when) || !isMeant(when.after, process.name, note)) continue;
+      if (!('after' in when) || !matchesEventPattern(when.after, process.name, note)) continue;
       step.awaited--;
       if (step.awaited === 0) {
         this.schedule(step, micros(this.parts.kernel.now + Math.floor((when.delayMs ?? 0) * MICROS_PER_MS)));
@@ -128,9 +128,9 @@ export class PlanRunner {
     this.waiting = [];
     this.awaitedStates.clear();
     for (const step of this.steps)
-      if ('waitsFor' in step.entry.when && step.atMicros === null && step.striking !== null) {
-        this.parts.kernel.cancel(step.striking);
-        step.striking = null;
+      if ('waitsFor' in step.entry.when && step.atMicros === null && step.scheduledEvent !== null) {
+        this.parts.kernel.cancel(step.scheduledEvent);
+        step.scheduledEvent = null;
       }
     for (const step of this.steps) if (step.row.isFault) this.end(step);
   }
@@ -138,17 +138,17 @@ export class PlanRunner {
   /** Whether every step has been taken or no longer can be, every fault has ended, and every action is complete. */
   isOver(): boolean {
     return this.steps.every(
-      ({ atMicros, striking, undo, row, hindrance }) =>
-        (atMicros !== null || (striking === null && this.waiting.length + this.awaitedStates.size === 0)) &&
+      ({ atMicros, scheduledEvent, undo, row, disruption }) =>
+        (atMicros !== null || (scheduledEvent === null && this.waiting.length + this.awaitedStates.size === 0)) &&
         undo === null &&
-        (row.isFault || hindrance?.reach.stands?.() !== true),
+        (row.isFault || disruption?.reach.stands?.() !== true),
     );
   }
 
   /** For each step, whether it is a fault that still has an effect. */
   active(): readonly boolean[] {
-    return this.steps.map(({ row, undo, hindrance, hit }) => {
-      if (row.name !== 'pause') return row.isFault && (hindrance?.reach.stands?.() ?? undo !== null);
+    return this.steps.map(({ row, undo, disruption, hit }) => {
+      if (row.name !== 'pause') return row.isFault && (disruption?.reach.stands?.() ?? undo !== null);
       // A pause ends with its process.
       return undo !== null && (hit?.targets ?? []).some((name) => this.parts.processes.get(name)?.state === 'paused');
     });
@@ -174,7 +174,7 @@ export class PlanRunner {
     }));
   }
 
-  private strike(step: PlanStep): void {
+  private execute(step: PlanStep): void {
     const { kernel } = this.parts;
     step.atMicros = kernel.now;
     const made = step.row.strike(this.parts, step.entry, (outcome, isRefused = false, reply) => {
@@ -203,7 +203,7 @@ export class PlanRunner {
     step.outcome = made.outcome;
     step.undo = made.undo ?? null;
     if (made.reach !== undefined) {
-      step.hindrance = this.parts.hindrances.add(
+      step.disruption = this.parts.hindrances.add(
         event,
         kernel.now,
         causePhrase('struck', { what: step.entry.do, whom: step.resolved ?? '' }),
@@ -243,20 +243,20 @@ export class PlanRunner {
       2,
       kernel.tracing ? { do: step.entry.do, ends: true } : null,
     );
-    if (step.hindrance !== null) this.parts.hindrances.end(step.hindrance, event, kernel.now);
+    if (step.disruption !== null) this.parts.hindrances.end(step.disruption, event, kernel.now);
     undo();
     this.parts.pods.noticeNodes();
   }
 
   private scheduleIfTimed(step: PlanStep): void {
     const { when } = step.entry;
-    const act = (): void => ('waitsFor' in when ? this.awaitState(step, when) : this.strike(step));
+    const act = (): void => ('waitsFor' in when ? this.awaitState(step, when) : this.execute(step));
     if ('atMs' in when) this.schedule(step, micros(Math.floor(when.atMs * MICROS_PER_MS)), act);
     else if ('atMicros' in when) this.schedule(step, micros(when.atMicros));
   }
 
   private awaitState(step: PlanStep, when: StateTime): void {
-    step.striking = null;
+    step.scheduledEvent = null;
     this.awaitedStates.set(step, when);
     this.parts.kernel.afterEvent = (): void => this.checkStates();
   }
@@ -271,8 +271,8 @@ export class PlanRunner {
     if (this.awaitedStates.size === 0) kernel.afterEvent = null;
   }
 
-  private schedule(step: PlanStep, at: Micros, act: () => void = () => this.strike(step)): void {
-    step.striking = new ClosureEvent(KIND.plan, 0, step.ordinal, 0, act);
-    this.parts.kernel.schedulePlan(step.striking, at, step.ordinal);
+  private schedule(step: PlanStep, at: Micros, act: () => void = () => this.execute(step)): void {
+    step.scheduledEvent = new ClosureEvent(KIND.plan, 0, step.ordinal, 0, act);
+    this.parts.kernel.schedulePlan(step.scheduledEvent, at, step.ordinal);
   }
 }

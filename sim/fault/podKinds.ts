@@ -12,7 +12,7 @@ const SCALE_MAX = 256;
 const namesOf = (machines: readonly Machine[]): readonly string[] => machines.map(({ name }) => name);
 
 /** Replaces the targeted pods and returns them. `replaced` is called as each pod comes back. */
-type Way = (
+type PodReplacer = (
   pods: Pods,
   machines: readonly Machine[],
   startMs: number,
@@ -20,14 +20,14 @@ type Way = (
 ) => readonly Machine[];
 
 const replacing =
-  (way: Way): KindRow['strike'] =>
+  (replacePods: PodReplacer): KindRow['strike'] =>
   (parts, entry, report) => {
     const targets = resolveMachines(parts, entry.target as string);
     const [first] = targets;
     if (first === undefined) return null;
     const since = parts.kernel.now;
     const waiting = new Set<Machine>();
-    const pods = way(parts.pods, targets, numberOf(entry, 'startMs', POD_START_MS), (machine) => {
+    const pods = replacePods(parts.pods, targets, numberOf(entry, 'startMs', POD_START_MS), (machine) => {
       waiting.delete(machine);
       const seconds = microsAsSeconds(parts.kernel.now - since, 1);
       report(

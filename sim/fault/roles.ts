@@ -7,13 +7,13 @@
 import { type Role, bytes, keySlot } from '../../engine/index.ts';
 
 /** A data node or a sentinel. */
-export interface Member {
+export interface RosterMember {
   readonly name: string;
   readonly machine: string;
   readonly isAlive: boolean;
 }
 
-export interface DataNode extends Member {
+export interface RosterDataNode extends RosterMember {
   readonly role: Role | null;
   readonly offset: number;
   /** When the node was last promoted, or 0 if never. Absent for real processes. */
@@ -34,10 +34,10 @@ export interface SlotOwners {
 /** What is known about a deployment when a fault is injected. */
 export interface Roster {
   /** The data nodes, sorted by name, as are `sentinels`. */
-  readonly nodes: readonly DataNode[];
-  readonly sentinels: readonly Member[];
+  readonly nodes: readonly RosterDataNode[];
+  readonly sentinels: readonly RosterMember[];
   /** The proxies, in topology order. */
-  readonly proxies?: readonly Member[];
+  readonly proxies?: readonly RosterMember[];
   /** The sentinel that was elected last. */
   readonly leader: string | null;
   /** The `address:port` that a client or sentinel sees as the primary. */
@@ -110,10 +110,10 @@ export const machineNames = (roster: Roster, target: string): Names | null => {
   return processes === null ? null : [...new Set(processes.flatMap((name) => roster.processes.get(name) ?? []))];
 };
 
-const living = (members: readonly (Member | undefined)[]): Names =>
+const living = (members: readonly (RosterMember | undefined)[]): Names =>
   members.flatMap((member) => (member?.isAlive === true ? [member.name] : []));
 
-const deployed = ({ nodes, sentinels, proxies = [] }: Roster): readonly Member[] =>
+const deployed = ({ nodes, sentinels, proxies = [] }: Roster): readonly RosterMember[] =>
   [...nodes, ...sentinels, ...proxies].sort((left, right) => (left.name < right.name ? -1 : 1));
 
 /** Returns the largest minority from the start of `all`, the remaining majority, or everything, as `target` asks. */
@@ -144,11 +144,11 @@ const machineGroup = (roster: Roster, target: string): Names | null => {
     : [...clients.keys()].filter((name) => clients.get(name) === zone);
 };
 
-const currentPrimary = ({ nodes, sentinels, beliefs, slots }: Roster): DataNode | undefined => {
+const currentPrimary = ({ nodes, sentinels, beliefs, slots }: Roster): RosterDataNode | undefined => {
   const primaries = nodes.filter(({ isAlive, role }) => isAlive && role === 'primary');
   const owner = slots?.owner(0) ?? null;
   if (owner !== null) return primaries.find(({ name }) => name === owner);
-  const rank = ({ promotedAt, place }: DataNode): number =>
+  const rank = ({ promotedAt, place }: RosterDataNode): number =>
     promotedAt ?? sentinels.filter(({ name }) => beliefs.get(name) === place).length;
   return primaries.find((node) => primaries.every((other) => rank(other) <= rank(node)));
 };
@@ -206,7 +206,7 @@ const stateRole = (roster: Roster, target: string): Names | null => {
   if (who !== 'the peer of a node') return who === 'a node' ? names.slice(0, 1) : names;
   const node = roster.nodes.find(({ name }) => name === names[0]);
   if (node === undefined) return [];
-  const follows = ({ primary }: DataNode, { name, place }: DataNode): boolean =>
+  const follows = ({ primary }: RosterDataNode, { name, place }: RosterDataNode): boolean =>
     primary === place || primary?.startsWith(`${name}:`) === true;
   const peers = roster.nodes.filter((other) => (node.role === 'replica' ? follows(node, other) : follows(other, node)));
   return living(peers).slice(0, 1);
@@ -220,7 +220,7 @@ const proxyRole = ({ proxies = [] }: Roster, target: string): Names | null => {
 
 const clusterRole = ({ nodes, slots }: Roster, target: string): Names | null => {
   if (slots === null) return null;
-  const nodeCalled = (name: string | null): DataNode | undefined => nodes.find((node) => node.name === name);
+  const nodeCalled = (name: string | null): RosterDataNode | undefined => nodes.find((node) => node.name === name);
   if (PRIMARIES.test(target)) return living(partOf(slots.owners(), target).map(nodeCalled));
   const key = OF_KEY.exec(target)?.[1];
   if (key !== undefined) return living([nodeCalled(slots.owner(keySlot(bytes(key))))]);

@@ -15,11 +15,11 @@ import { CLUSTER_ROWS, GROUP_ROWS, PROXY_ROLES, ROLES, SENTINEL_ROLES } from './
 import type { FaultDependencies } from './worldParts.ts';
 import {
   BELIEF,
-  type Member,
   OF_KEY,
   OF_SLOT,
   PRIMARIES,
   type Roster,
+  type RosterMember,
   ZONE,
   fullRole,
   machineNames,
@@ -32,7 +32,7 @@ const TOOL = /^redis-cli(?:-[1-9][0-9]{0,2})?$/;
 /** Whether this is the name of a redis-cli process that an action has started or may start. */
 export const isTool = (name: string): boolean => TOOL.test(name);
 
-const memberOf = ({ process, isAlive }: NodeView | SentinelView): Member => ({
+const memberOf = ({ process, isAlive }: NodeView | SentinelView): RosterMember => ({
   name: process.name,
   machine: process.machine.name,
   isAlive,

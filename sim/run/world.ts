@@ -15,7 +15,7 @@ import { History } from '../client/history.ts';
 import { Operator } from '../client/operator.ts';
 import { type ProbeRecord, newProbeRecord } from '../client/probe.ts';
 import { type User, creatorOf, usersOf } from '../client/users.ts';
-import { isMeant } from '../fault/eventPatterns.ts';
+import { matchesEventPattern } from '../fault/eventPatterns.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
 import { Hindrances } from '../verify/causes/hindrances.ts';
 import { PlanRunner } from '../fault/planRunner.ts';
@@ -404,7 +404,9 @@ export class World {
   /** Passes an instrumentation event to the plan's triggers and to the check of event order. */
   private notifyTriggers(process: SimProcess, note: Note): void {
     this.plan.note(process, note);
-    this.order?.happened(this.kernel.now / MICROS_PER_MS, (pattern) => isMeant(pattern, process.name, note));
+    this.order?.happened(this.kernel.now / MICROS_PER_MS, (pattern) =>
+      matchesEventPattern(pattern, process.name, note),
+    );
   }
 
   private watchLog(process: SimProcess, { onServerLine }: Pick<RunOptions, 'onServerLine'>): void {

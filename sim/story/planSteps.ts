@@ -1,5 +1,5 @@
 /** Builds the explanation steps for disturbances: the start and end of each plan step, and expired certificates. */
-import { type Does, type Effect, effectOf } from '../fault/effects.ts';
+import { type Effect, type EffectKind, effectOf } from '../fault/effects.ts';
 import { findKind } from '../fault/kinds.ts';
 import { groupBy } from '../groupBy.ts';
 import type { StrikeReport } from '../report.ts';
@@ -216,7 +216,7 @@ const sentence = (
   return { code: isSleep ? 'command.slow' : isStepCode(kind) ? kind : 'injected' };
 };
 
-const NOUNS: Readonly<Partial<Record<Does, `story.fault.${'link' | 'cut' | 'names' | 'clock' | 'disk'}`>>> = {
+const NOUNS: Readonly<Partial<Record<EffectKind, `story.fault.${'link' | 'cut' | 'names' | 'clock' | 'disk'}`>>> = {
   slows: 'story.fault.disk',
   delays: 'story.fault.link',
   cuts: 'story.fault.cut',

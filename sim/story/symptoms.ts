@@ -4,7 +4,7 @@
  * Invariant: a fault is returned only if it was in effect, hit that node or link, has an effect that produces the
  * symptom, and was large enough for it. `test/gate/story` checks that harmless steps change no cause.
  */
-import type { Does, Effect } from '../fault/effects.ts';
+import type { Effect, EffectKind } from '../fault/effects.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import type { Course } from './course.ts';
 import { type Draft, justBefore } from './step.ts';
@@ -21,9 +21,9 @@ export interface Fault extends Effect {
   readonly sides?: readonly (readonly string[])[] | undefined;
 }
 
-const FAILING: readonly Does[] = ['stops', 'stalls', 'cuts'];
-const DEGRADING: readonly Does[] = ['delays', 'slows', 'failsNames', 'movesClock', 'resets', 'locksOut'];
-const ORDERS: readonly Does[] = ['failsOver', 'orders'];
+const FAILING: readonly EffectKind[] = ['stops', 'stalls', 'cuts'];
+const DEGRADING: readonly EffectKind[] = ['delays', 'slows', 'failsNames', 'movesClock', 'resets', 'locksOut'];
+const ORDERS: readonly EffectKind[] = ['failsOver', 'orders'];
 
 type SymptomName =
   | ('down' | 'crashed' | 'unhealthy' | 'silent' | 'unreachable' | 'unserved' | 'unsynced' | 'tilted' | 'refusing')
@@ -43,7 +43,7 @@ type SymptomName =
 /**
  * The effects that can produce each symptom, in tiers. A later tier counts only if no fault matches an earlier tier.
  */
-const CAUSES: Readonly<Record<SymptomName, readonly (readonly Does[])[]>> = {
+const CAUSES: Readonly<Record<SymptomName, readonly (readonly EffectKind[])[]>> = {
   down: [['stops']],
   crashed: [['stops', 'failsDisk']],
   // A server reads its files only when it starts.
@@ -85,7 +85,7 @@ export interface Symptom {
 }
 
 /** The fault effects whose impact depends on how long they delay things. */
-export const HOLDING: readonly Does[] = ['stalls', 'cuts', 'delays', 'slows', 'failsNames', 'movesClock'];
+export const HOLDING: readonly EffectKind[] = ['stalls', 'cuts', 'delays', 'slows', 'failsNames', 'movesClock'];
 
 const hits = ({ nodes: own, sides }: Fault, { nodes, peers = [] }: Symptom): boolean => {
   if (sides === undefined) return [...nodes, ...peers].some((node) => own.includes(node));
@@ -139,7 +139,7 @@ export const withCauses = (steps: readonly (Draft | undefined)[]): ReadonlySet<D
 export const faultsOf = (
   course: Course,
   steps: readonly (Draft | undefined)[],
-  reactions: readonly Does[] = ['orders'],
+  reactions: readonly EffectKind[] = ['orders'],
 ): readonly Fault[] => {
   const found = withCauses(steps);
   const own = course.faults.filter(({ step }) => found.has(step) && step.causes.length === 0);

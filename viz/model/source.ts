@@ -15,7 +15,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor } from '../../scenarios/index.ts';
 import { type SavedExtras, needsBinaries } from '../../scenarios/authoring/savedRun.ts';
-import { drawnScenario } from '../../sim/fault/expandPlan.ts';
+import { scenarioForSeed } from '../../sim/fault/expandPlan.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { withRecordedTimers } from '../../sim/machine/timers.ts';
@@ -125,7 +125,7 @@ const planned = (
 ): ResolvedScenario | null => {
   const known = findScenario(scenario);
   if (known === null) return null;
-  const drawn = drawnScenario(withRecordedGenerator(resolve(known, readText), drawnByVersion), seed);
+  const drawn = scenarioForSeed(withRecordedGenerator(resolve(known, readText), drawnByVersion), seed);
   const resolved = withRecordedTimers(drawn, timers);
   return { ...resolved, plan: validateScenario({ ...resolved, plan }, name).plan };
 };

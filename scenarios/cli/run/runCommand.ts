@@ -7,7 +7,7 @@ import { plainFailures } from '../../../sim/run/failures.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { Tapes } from '../../../sim/app/tapeRecorder.ts';
-import { drawnScenario } from '../../../sim/fault/expandPlan.ts';
+import { scenarioForSeed } from '../../../sim/fault/expandPlan.ts';
 import { expandScenario, verifyScenario } from '../../../sim/index.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { causeLines } from '../output/causesText.ts';
@@ -168,7 +168,7 @@ export const runOnce = async (
 ): Promise<Outcome<RunReport>> => {
   const seed = given.seed ?? options.seed;
   const { input, changes } = await changedInput(
-    { ...given, scenario: drawnScenario(given.scenario, seed) },
+    { ...given, scenario: scenarioForSeed(given.scenario, seed) },
     seed,
     options,
   );

@@ -8,7 +8,7 @@ import { accessSync, constants, readFileSync, statSync } from 'node:fs';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { ConfigError, said } from '../../../engine/index.ts';
 import { VERSION_NAMES, type VersionName } from '../../../engine/versions.ts';
-import { drawsDeployment } from '../../../sim/fault/expandPlan.ts';
+import { generatesDeployment } from '../../../sim/fault/expandPlan.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
@@ -94,7 +94,7 @@ export const checkBinaryNames = (
   { servers }: Binaries,
   { topology, plan = [] }: Pick<ResolvedScenario, 'topology'> & Partial<Pick<ResolvedScenario, 'plan'>>,
 ): void => {
-  const processes = (drawsDeployment({ plan }) ? [] : allProcesses(topology)).filter(
+  const processes = (generatesDeployment({ plan }) ? [] : allProcesses(topology)).filter(
     ({ kind }) => kind === 'redis' || kind === 'sentinel',
   );
   const known = [...processes.map(({ name }) => name), ...VERSION_NAMES];

@@ -1,6 +1,6 @@
 /** Restricts randomly generated deployments to the settings and commands that the user's binaries support. */
 import { VERSION_NAMES, type VersionName, versionOf } from '../../../engine/versions.ts';
-import { drawsDeployment } from '../../../sim/fault/expandPlan.ts';
+import { generatesDeployment } from '../../../sim/fault/expandPlan.ts';
 import type { Software } from '../../../sim/machine/simProcess.ts';
 import type { PlanGenerator, ResolvedScenario } from '../../../sim/scenario.ts';
 import type { Binaries } from './binaries.ts';
@@ -27,7 +27,7 @@ export const versionNameOf = ({ product, number }: Software): VersionName =>
  */
 export const withBinaryVersions = (scenario: ResolvedScenario, binaries: Binaries | undefined): ResolvedScenario => {
   const generator = scenario.plan as PlanGenerator;
-  if (binaries === undefined || !drawsDeployment(scenario)) return scenario;
+  if (binaries === undefined || !generatesDeployment(scenario)) return scenario;
   const first = binaries.servers.find(({ name }) => name === '')?.version;
   const named = VERSION_NAMES.filter((version) => binaries.servers.some(({ name }) => name === version));
   const { versions = [...new Set([...(first === undefined ? [] : [first]), ...named])], generatorVersion = 1 } =

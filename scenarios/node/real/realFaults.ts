@@ -11,7 +11,7 @@ import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
 import { type CommandWord, isNodeIdOf, wordsToSend } from '../../../sim/schema/commandWords.ts';
 import { findKind } from '../../../sim/fault/kinds.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
-import { type Report, isStranger, numberOf } from '../../../sim/fault/injection.ts';
+import { type OutcomeReporter, isUnauthenticated, numberOf } from '../../../sim/fault/injection.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import type { LinkEffect } from './net/linkRules.ts';
@@ -49,7 +49,7 @@ export interface RealFaultDependencies {
   addEffect(from: readonly string[], to: readonly string[], effect: LinkEffect): () => void;
   readonly network: Pick<WorldNetwork, 'names' | 'reset' | 'hasOwnDisks'>;
   /** Sends a command from the operator's client, which authenticates first. `done` receives the outcome. */
-  operate(process: RealProcess, words: readonly string[], password: string | null, done: Report): void;
+  operate(process: RealProcess, words: readonly string[], password: string | null, done: OutcomeReporter): void;
   /** Returns the process's cluster node ID, or null if it has none or has not reported it yet. */
   nodeIdOf(process: RealProcess): string | null;
   /** Starts a redis-cli for a plan step and returns its name. */
@@ -59,7 +59,7 @@ export interface RealFaultDependencies {
   readonly clusterPassword: string | undefined;
 }
 
-type Strike = (parts: RealFaultDependencies, entry: PlanEntry, report: Report) => InjectionResult;
+type Strike = (parts: RealFaultDependencies, entry: PlanEntry, report: OutcomeReporter) => InjectionResult;
 
 /** Returns a handler that skips a fault that cannot be injected in a real run, with the given reason. */
 const unable =
@@ -78,7 +78,9 @@ const UNKNOWN_ROLE = (target: string): NotDone => ({
 });
 
 const onProcesses =
-  (act: (process: LivingProcess, entry: PlanEntry, report: Report) => Omit<RealInjection, 'resolved'>): Strike =>
+  (
+    act: (process: LivingProcess, entry: PlanEntry, report: OutcomeReporter) => Omit<RealInjection, 'resolved'>,
+  ): Strike =>
   (parts, entry, report) => {
     const found = parts.everyProcess(entry.target ?? '');
     if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
@@ -215,7 +217,7 @@ const operated =
     const words = wordsOf(parts, entry);
     if (words === 'nobody' || process === undefined) return 'nobody';
     if (isNotDone(words)) return words;
-    parts.operate(process, words, isStranger(entry) ? null : passwordOf(process.spec), report);
+    parts.operate(process, words, isUnauthenticated(entry) ? null : passwordOf(process.spec), report);
     return { resolved: process.name, outcome: `${words.join(' ')}: no reply yet` };
   };
 
@@ -252,7 +254,11 @@ const clusterAction: Strike = (parts, entry, report) => {
     const called = parts.processes(name)?.[0];
     return called === undefined ? null : bytes(placeOf(called));
   };
-  const script = adminScript({ placeCalled, clusterPassword: parts.clusterPassword }, entry, bytes(placeOf(process)));
+  const script = adminScript(
+    { resolveEndpoint: placeCalled, clusterPassword: parts.clusterPassword },
+    entry,
+    bytes(placeOf(process)),
+  );
   if (script === null) return 'nobody';
   const tool = parts.startTool({ name: entry.do, password: parts.clusterPassword, script, ended: report });
   return { resolved: process.name, outcome: `${tool} started` };
@@ -388,7 +394,7 @@ const FAULTS: Readonly<Record<KindName, Strike>> = {
 };
 
 /** Executes a plan step immediately. */
-export const inject = (parts: RealFaultDependencies, entry: PlanEntry, report: Report): InjectionResult => {
+export const inject = (parts: RealFaultDependencies, entry: PlanEntry, report: OutcomeReporter): InjectionResult => {
   const kind = findKind(entry.do);
   return (kind === undefined ? simulatedOnly : FAULTS[kind.name])(parts, entry, report);
 };

@@ -1,5 +1,5 @@
 /** Adapts a generated plan to the binaries and applications that a run loads. */
-import { aimedAt } from '../../../sim/fault/expandPlan.ts';
+import { withAppTargets } from '../../../sim/fault/expandPlan.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { instanceNames } from '../app/appSpec.ts';
 import { withBinaryVersions } from '../binary/binaryVersions.ts';
@@ -9,4 +9,4 @@ import type { OwnModules } from './ownModules.ts';
 export const withFittedPlan = (
   scenario: ResolvedScenario,
   { binaries, apps = [] }: Pick<OwnModules, 'binaries' | 'apps'>,
-): ResolvedScenario => aimedAt(withBinaryVersions(scenario, binaries), apps.flatMap(instanceNames));
+): ResolvedScenario => withAppTargets(withBinaryVersions(scenario, binaries), apps.flatMap(instanceNames));

@@ -9,7 +9,12 @@ import { said } from '../../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { CHAOS_ROWS } from '../../../sim/fault/generate/chaosKinds.ts';
 import { FAULT_ROWS } from '../../../sim/fault/generate/faultRows.ts';
-import { type ChaosRow, type Ground, groundOf, lengthFrom } from '../../../sim/fault/generate/ground.ts';
+import {
+  type ChaosRow,
+  type PlanContext,
+  planContextOf,
+  randomDurationMs,
+} from '../../../sim/fault/generate/ground.ts';
 import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
 import type { PlanEntry, StrikeReport } from '../../../sim/index.ts';
 import { mapTargets } from '../../../sim/live/steps.ts';
@@ -56,7 +61,7 @@ export class Chaos {
   schedule(count: number, options: ChaosOptions): number {
     const { world } = this.loop.run;
     const { streams } = world.kernel;
-    const base = groundOf(world.scenario, streams.named('chaos/damage'));
+    const base = planContextOf(world.scenario, streams.named('chaos/damage'));
     const fitting = ROWS.filter((row) => row.fits(base));
     const kind = named(
       said`fault or action`,
@@ -68,7 +73,7 @@ export class Chaos {
     const clients = world.applications.outside.map(({ name }) => name);
     // Skip the first machine, which runs the test body.
     const apps = clients.slice(1);
-    const ground: Ground = {
+    const ground: PlanContext = {
       ...base,
       clients,
       apps,
@@ -80,14 +85,14 @@ export class Chaos {
     return Math.max(...Array.from({ length: count }, () => this.scheduleFault(this.drawn++, rows, ground)));
   }
 
-  private scheduleFault(number: number, rows: readonly ChaosRow[], ground: Ground): number {
+  private scheduleFault(number: number, rows: readonly ChaosRow[], ground: PlanContext): number {
     const random = this.loop.run.world.kernel.streams.named(`chaos/${number}`);
     const entries = random.pick(rows).draw(random, ground);
     // Add a random offset: faults at round times would always hit a task's timers in the same phase.
     const shiftMicros = random.below(FIRST_MS * MICROS_PER_MS);
     const ends = entries.map((entry) => {
       const atMs = 'atMs' in entry.when ? entry.when.atMs : 0;
-      const forMs = entry.forMs ?? (entry.do === 'kill' ? lengthFrom(random, DOWN_MS_MIN) : 0);
+      const forMs = entry.forMs ?? (entry.do === 'kill' ? randomDurationMs(random, DOWN_MS_MIN) : 0);
       this.loop.schedule(atMs * MICROS_PER_MS + shiftMicros, () => this.inject(number, entry, forMs));
       return atMs + FIRST_MS + forMs;
     });

@@ -5,7 +5,16 @@
 import type { RandomStream } from '../../random/streams.ts';
 import type { PlanEntry } from '../../scenario.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
-import { type ChaosRow, type Ground, type Shape, anyNode, anybody, entry, lengthFrom, timeIn } from './ground.ts';
+import {
+  type ChaosRow,
+  type PlanContext,
+  type TopologyTraits,
+  anyNode,
+  anyServer,
+  entry,
+  randomDurationMs,
+  randomTimeMs,
+} from './ground.ts';
 
 const MS_UNTIL_POINTED = 1000;
 
@@ -30,9 +39,10 @@ const SETTINGS: readonly (readonly string[])[] = [
 ];
 
 const always = (): boolean => true;
-const isReplication = ({ deployment, replicas }: Shape): boolean => deployment === 'replication' && replicas > 0;
-const isSentinel = ({ deployment }: Shape): boolean => deployment === 'sentinel';
-const isCluster = ({ deployment }: Shape): boolean => deployment === 'cluster';
+const isReplication = ({ deployment, replicas }: TopologyTraits): boolean =>
+  deployment === 'replication' && replicas > 0;
+const isSentinel = ({ deployment }: TopologyTraits): boolean => deployment === 'sentinel';
+const isCluster = ({ deployment }: TopologyTraits): boolean => deployment === 'cluster';
 
 const command = (at: number, target: string, argv: readonly string[]): PlanEntry =>
   entry(at, 'command', { target, with: { argv } });
@@ -40,62 +50,65 @@ const command = (at: number, target: string, argv: readonly string[]): PlanEntry
 const commands = (
   name: string,
   fits: ChaosRow['fits'],
-  draw: (draws: RandomStream, ground: Ground) => [string, readonly string[]],
+  draw: (draws: RandomStream, planContext: PlanContext) => [string, readonly string[]],
 ): ChaosRow => ({
   name,
   fits,
-  draw: (draws, ground) => {
-    const at = timeIn(draws, ground);
-    return [command(at, ...draw(draws, ground))];
+  draw: (draws, planContext) => {
+    const at = randomTimeMs(draws, planContext);
+    return [command(at, ...draw(draws, planContext))];
   },
 });
 
 /** Returns a step that points the clients' DNS name at the new primary, if they connect by a fixed name. */
-const pointed = (at: number, { serverName }: Ground): readonly PlanEntry[] =>
+const dnsUpdateSteps = (at: number, { serverName }: PlanContext): readonly PlanEntry[] =>
   serverName === null ? [] : [entry(at, 'point', { with: { name: serverName, to: 'the primary' } })];
 
 export const ACTION_ROWS: readonly ChaosRow[] = [
-  commands('save', always, (draws, ground) => [anyNode(draws, ground), ['BGSAVE']]),
-  commands('rewrite', always, (draws, ground) => [anyNode(draws, ground), ['BGREWRITEAOF']]),
-  commands('setting', always, (draws, ground) => [anyNode(draws, ground), ['CONFIG', 'SET', ...draws.pick(SETTINGS)]]),
-  commands('sentinelFailover', isSentinel, (draws, ground) => [
-    draws.pick(['a sentinel', 'a voter', ...ground.sentinels]),
-    ['SENTINEL', 'FAILOVER', draws.pick(ground.primaryNames)],
+  commands('save', always, (draws, planContext) => [anyNode(draws, planContext), ['BGSAVE']]),
+  commands('rewrite', always, (draws, planContext) => [anyNode(draws, planContext), ['BGREWRITEAOF']]),
+  commands('setting', always, (draws, planContext) => [
+    anyNode(draws, planContext),
+    ['CONFIG', 'SET', ...draws.pick(SETTINGS)],
   ]),
-  commands('clusterFailover', isCluster, (draws, ground) => [
-    draws.pick(['a replica', ...ground.nodes]),
+  commands('sentinelFailover', isSentinel, (draws, planContext) => [
+    draws.pick(['a sentinel', 'a voter', ...planContext.sentinels]),
+    ['SENTINEL', 'FAILOVER', draws.pick(planContext.primaryNames)],
+  ]),
+  commands('clusterFailover', isCluster, (draws, planContext) => [
+    draws.pick(['a replica', ...planContext.nodes]),
     ['CLUSTER', 'FAILOVER', ...(draws.below(3) === 0 ? ['FORCE'] : [])],
   ]),
   {
     name: 'failover',
     fits: isReplication,
-    draw: (draws, ground) => {
-      const at = timeIn(draws, ground);
+    draw: (draws, planContext) => {
+      const at = randomTimeMs(draws, planContext);
       return [
         command(at, 'the primary', ['FAILOVER', 'TIMEOUT', '1000']),
-        ...pointed(at + 2 * MS_UNTIL_POINTED, ground),
+        ...dnsUpdateSteps(at + 2 * MS_UNTIL_POINTED, planContext),
       ];
     },
   },
   {
     name: 'promote',
     fits: isReplication,
-    draw: (draws, ground) => {
-      const at = timeIn(draws, ground);
+    draw: (draws, planContext) => {
+      const at = randomTimeMs(draws, planContext);
       const target = draws.pick(['the most advanced replica', 'a replica', 'the least advanced replica']);
       return [
-        entry(at, 'power', { target: 'the primary', forMs: lengthFrom(draws, 2000) }),
+        entry(at, 'power', { target: 'the primary', forMs: randomDurationMs(draws, 2000) }),
         entry(at + MS_UNTIL_POINTED, 'promote', { target }),
-        ...pointed(at + MS_UNTIL_POINTED + CHAOS_BOUNDS.gapMsMin, ground),
+        ...dnsUpdateSteps(at + MS_UNTIL_POINTED + CHAOS_BOUNDS.gapMsMin, planContext),
       ];
     },
   },
   {
     name: 'follow',
     fits: isReplication,
-    draw: (draws, ground) => [
-      entry(timeIn(draws, ground), 'follow', {
-        target: draws.pick(['a replica', ...ground.nodes]),
+    draw: (draws, planContext) => [
+      entry(randomTimeMs(draws, planContext), 'follow', {
+        target: draws.pick(['a replica', ...planContext.nodes]),
         with: { primary: 'the primary' },
       }),
     ],
@@ -103,10 +116,10 @@ export const ACTION_ROWS: readonly ChaosRow[] = [
   {
     name: 'stop',
     fits: always,
-    draw: (draws, ground) => {
-      const at = timeIn(draws, ground);
-      const stop = entry(at, 'stop', { target: anybody(draws, ground) });
-      const startAt = at + lengthFrom(draws, 1000);
+    draw: (draws, planContext) => {
+      const at = randomTimeMs(draws, planContext);
+      const stop = entry(at, 'stop', { target: anyServer(draws, planContext) });
+      const startAt = at + randomDurationMs(draws, 1000);
       return draws.below(3) === 0 ? [stop] : [stop, entry(startAt, 'start', { target: 'the dead nodes' })];
     },
   },
@@ -114,14 +127,14 @@ export const ACTION_ROWS: readonly ChaosRow[] = [
     // An operator repairs everything at the end: starts the dead nodes and makes all replicate from one primary.
     name: 'repair',
     fits: isReplication,
-    draw: (_draws, ground) => {
-      const at = ground.lastMs;
+    draw: (_draws, planContext) => {
+      const at = planContext.lastMs;
       return [
         entry(at, 'start', { target: 'the dead nodes' }),
-        ...ground.nodes.map((node) =>
+        ...planContext.nodes.map((node) =>
           entry(at + MS_UNTIL_POINTED, 'follow', { target: node, with: { primary: 'the primary' } }),
         ),
-        ...pointed(at + 2 * MS_UNTIL_POINTED, ground),
+        ...dnsUpdateSteps(at + 2 * MS_UNTIL_POINTED, planContext),
       ];
     },
   },

@@ -2,38 +2,42 @@
 import type { RandomStream, Streams } from '../../random/streams.ts';
 import type { PlanEntry } from '../../scenario.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
-import type { ChaosRow, Ground } from './ground.ts';
+import type { ChaosRow, PlanContext } from './ground.ts';
 
 /** The steps of one generated fault, with a random rank that decides which faults to drop if there are too many. */
-export interface Incident {
+export interface GeneratedFault {
   readonly entries: readonly PlanEntry[];
   readonly rank: number;
 }
 
 /** Generates faults from the rows. Each row is used with the probability `density`, per million. */
-export const drawSteps = (
+export const generateFaults = (
   rows: readonly ChaosRow[],
   density: number,
-  ground: Ground,
+  planContext: PlanContext,
   streams: Streams,
-): readonly Incident[] =>
+): readonly GeneratedFault[] =>
   rows.flatMap((row) => {
     const draws = streams.named(`plan/${row.name}`);
-    return draws.chance(density) ? incidents(row, draws, ground) : [];
+    return draws.chance(density) ? generateOccurrences(row, draws, planContext) : [];
   });
 
-export const planOf = (drawn: readonly Incident[], entriesMax: number): readonly PlanEntry[] =>
-  inOrder(within(drawn, entriesMax));
+export const planOf = (drawn: readonly GeneratedFault[], entriesMax: number): readonly PlanEntry[] =>
+  inOrder(limitSteps(drawn, entriesMax));
 
-export const incidents = (row: ChaosRow, draws: RandomStream, ground: Ground): readonly Incident[] => {
+export const generateOccurrences = (
+  row: ChaosRow,
+  draws: RandomStream,
+  planContext: PlanContext,
+): readonly GeneratedFault[] => {
   const count = 1 + draws.below(CHAOS_BOUNDS.perKindMax);
-  return Array.from({ length: count }, () => ({ rank: draws.integer(), entries: row.draw(draws, ground) }));
+  return Array.from({ length: count }, () => ({ rank: draws.integer(), entries: row.draw(draws, planContext) }));
 };
 
 /** Keeps faults in rank order, up to `entriesMax` steps. The steps of one fault are kept or dropped together. */
-const within = (drawn: readonly Incident[], entriesMax: number): readonly Incident[] => {
+const limitSteps = (drawn: readonly GeneratedFault[], entriesMax: number): readonly GeneratedFault[] => {
   const byRank = [...drawn].sort((left, right) => left.rank - right.rank || drawn.indexOf(left) - drawn.indexOf(right));
-  const kept = new Set<Incident>();
+  const kept = new Set<GeneratedFault>();
   let count = 0;
   for (const incident of byRank) {
     if (count + incident.entries.length > entriesMax) continue;
@@ -44,7 +48,7 @@ const within = (drawn: readonly Incident[], entriesMax: number): readonly Incide
 };
 
 /** Sorts the steps by time, with event-triggered steps last. Ties keep the order in which they were generated. */
-const inOrder = (kept: readonly Incident[]): readonly PlanEntry[] => {
+const inOrder = (kept: readonly GeneratedFault[]): readonly PlanEntry[] => {
   const timeOf = ({ when }: PlanEntry): number => ('atMs' in when ? when.atMs : Number.MAX_SAFE_INTEGER);
   return kept
     .flatMap(({ entries }) => entries)

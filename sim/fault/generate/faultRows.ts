@@ -9,156 +9,171 @@ import { THE_OTHERS } from '../linkKinds.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
 import {
   type ChaosRow,
-  type Ground,
-  type Parts,
-  type Shape,
+  type PlanContext,
+  type StepFields,
+  type TopologyTraits,
   anyApp,
-  anyEnd,
-  anybody,
+  anyLinkEnd,
+  anyServer,
   entry,
-  lengthFrom,
-  timeIn,
+  randomDurationMs,
+  randomTimeMs,
 } from './ground.ts';
 import type { FaultName } from '../../text/kindName.ts';
 
 const always = (): boolean => true;
 
-type Drawing = (name: string) => ChaosRow;
+type RowFactory = (name: string) => ChaosRow;
 
 /** Builds the generator of a fault with a random start time and duration. */
 const lasting =
-  (fits: ChaosRow['fits'], parts: (draws: RandomStream, ground: Ground) => Parts): Drawing =>
+  (fits: ChaosRow['fits'], parts: (draws: RandomStream, planContext: PlanContext) => StepFields): RowFactory =>
   (name) => ({
     name,
     fits,
-    draw: (draws, ground) => {
-      const at = timeIn(draws, ground);
-      const drawn = parts(draws, ground);
-      return [entry(at, name, { forMs: lengthFrom(draws), ...drawn })];
+    draw: (draws, planContext) => {
+      const at = randomTimeMs(draws, planContext);
+      const drawn = parts(draws, planContext);
+      return [entry(at, name, { forMs: randomDurationMs(draws), ...drawn })];
     },
   });
 
 /** Builds the generator of an instantaneous fault at a random time. */
 const momentary =
-  (fits: ChaosRow['fits'], parts: (draws: RandomStream, ground: Ground) => Parts): Drawing =>
-  (name) => ({ name, fits, draw: (draws, ground) => [entry(timeIn(draws, ground), name, parts(draws, ground))] });
+  (fits: ChaosRow['fits'], parts: (draws: RandomStream, planContext: PlanContext) => StepFields): RowFactory =>
+  (name) => ({
+    name,
+    fits,
+    draw: (draws, planContext) => [entry(randomTimeMs(draws, planContext), name, parts(draws, planContext))],
+  });
 
 /** Picks a random target: a machine, a zone or a minority of the machines. */
-const anyMachines = (draws: RandomStream, ground: Ground): string => {
+const anyMachines = (draws: RandomStream, planContext: PlanContext): string => {
   const choice = draws.below(6);
-  if (choice === 0 && ground.zones.length > 1) return `zone ${draws.pick(ground.zones)}`;
-  if (choice === 1 && ground.machines.length > 2) return 'a minority of the machines';
-  return anybody(draws, ground);
+  if (choice === 0 && planContext.zones.length > 1) return `zone ${draws.pick(planContext.zones)}`;
+  if (choice === 1 && planContext.machines.length > 2) return 'a minority of the machines';
+  return anyServer(draws, planContext);
 };
 
 /** Picks the machines to partition from all others, sometimes with clients on their side. */
-const apart = (draws: RandomStream, ground: Ground): readonly string[] => {
-  const app = anyApp(draws, ground.apps);
+const isolatedGroup = (draws: RandomStream, planContext: PlanContext): readonly string[] => {
+  const app = anyApp(draws, planContext.apps);
   if (app !== undefined) return [app];
-  const who = anyMachines(draws, ground);
+  const who = anyMachines(draws, planContext);
   const zone = /^zone (.+)$/.exec(who)?.[1];
   if (zone !== undefined) return [who, `the clients of zone ${zone}`];
-  return ground.clients.length > 0 && draws.below(2) === 0 ? [who, draws.pick(ground.clients)] : [who];
+  return planContext.clients.length > 0 && draws.below(2) === 0 ? [who, draws.pick(planContext.clients)] : [who];
 };
 
-const sides = (draws: RandomStream, ground: Ground): Parts => {
-  const first = apart(draws, ground);
+const sides = (draws: RandomStream, planContext: PlanContext): StepFields => {
+  const first = isolatedGroup(draws, planContext);
   const isOneWay = draws.below(4) === 0;
-  const isThree = !isOneWay && ground.nodes.length > 2 && draws.below(5) === 0;
-  const groups = isThree ? [first, [draws.pick(ground.nodes)], [THE_OTHERS]] : [first, [THE_OTHERS]];
+  const isThree = !isOneWay && planContext.nodes.length > 2 && draws.below(5) === 0;
+  const groups = isThree ? [first, [draws.pick(planContext.nodes)], [THE_OTHERS]] : [first, [THE_OTHERS]];
   return {
     with: isOneWay ? { groups: draws.below(2) === 0 ? groups : [...groups].reverse(), oneWay: true } : { groups },
   };
 };
 
 /** Whether disk faults are allowed. They are safe in a cluster, where a node exits if it cannot save nodes.conf. */
-const hasDisks = ({ hasPlainDisks, deployment }: Shape): boolean => hasPlainDisks || deployment === 'cluster';
+const hasDisks = ({ hasPlainDisks, deployment }: TopologyTraits): boolean => hasPlainDisks || deployment === 'cluster';
 
-const hit = ({ damaged }: Ground): string => damaged.machine;
-const hasNoVotes = ({ hasPlainDisks }: Shape): boolean => hasPlainDisks;
+const damagedMachine = ({ damaged }: PlanContext): string => damaged.machine;
+const hasNoVotes = ({ hasPlainDisks }: TopologyTraits): boolean => hasPlainDisks;
 
 /** Picks the machine of a data node with no sentinel, so that a disk fault cannot lose a Sentinel vote. */
-const nodeDisk = (draws: RandomStream, ground: Ground): string => draws.pick(ground.diskMachines);
+const nodeDisk = (draws: RandomStream, planContext: PlanContext): string => draws.pick(planContext.diskMachines);
 
-const DRAWINGS: Readonly<Record<FaultName, Drawing | null>> = {
-  power: lasting(always, (draws, ground) => ({ target: anyMachines(draws, ground), forMs: lengthFrom(draws, 500) })),
-  kill: momentary(always, (draws, ground) => ({
-    target: anyApp(draws, ground.killableApps) ?? anybody(draws, ground),
+const ROW_FACTORIES: Readonly<Record<FaultName, RowFactory | null>> = {
+  power: lasting(always, (draws, planContext) => ({
+    target: anyMachines(draws, planContext),
+    forMs: randomDurationMs(draws, 500),
   })),
-  pause: lasting(always, (draws, ground) => ({ target: anyApp(draws, ground.apps) ?? anybody(draws, ground) })),
-  slow: lasting(always, (draws, ground) => ({
-    target: anybody(draws, ground),
+  kill: momentary(always, (draws, planContext) => ({
+    target: anyApp(draws, planContext.killableApps) ?? anyServer(draws, planContext),
+  })),
+  pause: lasting(always, (draws, planContext) => ({
+    target: anyApp(draws, planContext.apps) ?? anyServer(draws, planContext),
+  })),
+  slow: lasting(always, (draws, planContext) => ({
+    target: anyServer(draws, planContext),
     with: { times: draws.pick([5, 20, 100]) },
   })),
-  recreate: lasting(always, (draws, ground) => ({ target: anybody(draws, ground), forMs: lengthFrom(draws, 500) })),
+  recreate: lasting(always, (draws, planContext) => ({
+    target: anyServer(draws, planContext),
+    forMs: randomDurationMs(draws, 500),
+  })),
   // If two nodes change their addresses while they cannot reach each other, they never find each other again. Redis 7.0
   // has this flaw.
   newAddress: lasting(
     ({ deployment }) => deployment === 'cluster',
     (draws, { damaged }) => ({
       target: damaged.machine,
-      forMs: lengthFrom(draws, 500),
+      forMs: randomDurationMs(draws, 500),
       with: { address: addressAt(200 + draws.below(50)) },
     }),
   ),
   partition: lasting(always, sides),
-  clog: lasting(always, (draws, ground) => ({
-    target: anyEnd(draws, ground),
+  clog: lasting(always, (draws, planContext) => ({
+    target: anyLinkEnd(draws, planContext),
     with: { delayMs: draws.pick([10, 100, 500, 2000]) },
   })),
-  lossy: lasting(always, (draws, ground) => ({
-    target: anyEnd(draws, ground),
+  lossy: lasting(always, (draws, planContext) => ({
+    target: anyLinkEnd(draws, planContext),
     with: { percent: draws.pick([1, 10, 30, 60]) },
   })),
-  bandwidth: lasting(always, (draws, ground) => ({
-    target: anyEnd(draws, ground),
+  bandwidth: lasting(always, (draws, planContext) => ({
+    target: anyLinkEnd(draws, planContext),
     with: { bytesPerSecond: draws.pick([1000, 10_000, 100_000]) },
   })),
-  reset: momentary(always, (draws, ground) => ({ target: anyEnd(draws, ground) })),
-  clockJump: momentary(always, (draws, ground) => {
+  reset: momentary(always, (draws, planContext) => ({ target: anyLinkEnd(draws, planContext) })),
+  clockJump: momentary(always, (draws, planContext) => {
     const byMs = draws.pick([100, 500, 2000, 10_000, 60_000, CHAOS_BOUNDS.clockJumpMsMax]);
     return {
-      target: anyApp(draws, ground.apps) ?? anybody(draws, ground),
+      target: anyApp(draws, planContext.apps) ?? anyServer(draws, planContext),
       with: { byMs: draws.below(2) === 0 ? byMs : -byMs },
     };
   }),
-  drift: lasting(always, (draws, ground) => {
+  drift: lasting(always, (draws, planContext) => {
     const ppm = draws.pick([100, 1000, 10_000, CHAOS_BOUNDS.driftPpmMax]);
     return {
-      target: anyApp(draws, ground.apps) ?? anybody(draws, ground),
+      target: anyApp(draws, planContext.apps) ?? anyServer(draws, planContext),
       with: { ppm: draws.below(2) === 0 ? ppm : -ppm },
     };
   }),
   silentNames: lasting(always, () => ({})),
   slowNames: lasting(always, (draws) => ({ with: { delayMs: draws.pick([100, 1000, 4000]) } })),
-  wrongName: lasting(always, (draws, ground) => {
-    const name = draws.pick([...ground.nodes, ...ground.sentinels]);
-    return { with: draws.below(2) === 0 ? { name } : { name, to: draws.pick(ground.nodes) } };
+  wrongName: lasting(always, (draws, planContext) => {
+    const name = draws.pick([...planContext.nodes, ...planContext.sentinels]);
+    return { with: draws.below(2) === 0 ? { name } : { name, to: draws.pick(planContext.nodes) } };
   }),
-  slowDisk: lasting(always, (draws, ground) => ({
-    target: anybody(draws, ground),
+  slowDisk: lasting(always, (draws, planContext) => ({
+    target: anyServer(draws, planContext),
     with: { byMs: draws.pick([50, 500, 3000]) },
   })),
-  stuckDisk: lasting(always, (draws, ground) => ({ target: anybody(draws, ground) })),
-  fullDisk: lasting(hasDisks, (draws, ground) => ({
-    target: nodeDisk(draws, ground),
+  stuckDisk: lasting(always, (draws, planContext) => ({ target: anyServer(draws, planContext) })),
+  fullDisk: lasting(hasDisks, (draws, planContext) => ({
+    target: nodeDisk(draws, planContext),
     with: { roomBytes: draws.pick([0, 1000]) },
   })),
-  ioError: lasting(hasNoVotes, (draws, ground) => ({
-    target: nodeDisk(draws, ground),
+  ioError: lasting(hasNoVotes, (draws, planContext) => ({
+    target: nodeDisk(draws, planContext),
     with: { on: draws.pick(['write', 'sync']) },
   })),
-  undoneRename: lasting(hasDisks, (draws, ground) => ({ target: nodeDisk(draws, ground) })),
+  undoneRename: lasting(hasDisks, (draws, planContext) => ({ target: nodeDisk(draws, planContext) })),
   lyingFsync: withPower(hasNoVotes),
   tornWrites: withPower(hasDisks),
   bitRot: (name) => ({
     name,
     fits: ({ hasAof }) => hasAof,
-    draw: (draws, ground) => {
-      const at = timeIn(draws, ground);
+    draw: (draws, planContext) => {
+      const at = randomTimeMs(draws, planContext);
       return [
-        entry(at, 'bitRot', { target: ground.damaged.node, with: { file: 'appendonlydir/appendonly.aof.1.incr.aof' } }),
-        entry(at, 'power', { target: hit(ground), forMs: lengthFrom(draws, 500) }),
+        entry(at, 'bitRot', {
+          target: planContext.damaged.node,
+          with: { file: 'appendonlydir/appendonly.aof.1.incr.aof' },
+        }),
+        entry(at, 'power', { target: damagedMachine(planContext), forMs: randomDurationMs(draws, 500) }),
       ];
     },
   }),
@@ -167,31 +182,37 @@ const DRAWINGS: Readonly<Record<FaultName, Drawing | null>> = {
 };
 
 /** The generators of single faults. Reordering them changes the plans that seeds produce. */
-export const FAULT_ROWS: readonly ChaosRow[] = Object.entries(DRAWINGS).flatMap(([name, row]) => row?.(name) ?? []);
+export const FAULT_ROWS: readonly ChaosRow[] = Object.entries(ROW_FACTORIES).flatMap(
+  ([name, row]) => row?.(name) ?? [],
+);
 
 /** Builds the generator of a disk fault followed by a power loss, without which the fault would go unnoticed. */
-function withPower(fits: ChaosRow['fits']): Drawing {
+function withPower(fits: ChaosRow['fits']): RowFactory {
   return (name) => ({
     name,
     fits,
-    draw: (draws, ground) => {
-      const at = timeIn(draws, ground);
-      const forMs = lengthFrom(draws, 1000);
+    draw: (draws, planContext) => {
+      const at = randomTimeMs(draws, planContext);
+      const forMs = randomDurationMs(draws, 1000);
       const powerAt = at + draws.below(Math.floor(forMs / CHAOS_BOUNDS.gapMsMin)) * CHAOS_BOUNDS.gapMsMin;
       return [
-        entry(at, name, { target: hit(ground), forMs }),
-        entry(powerAt, 'power', { target: hit(ground), forMs: lengthFrom(draws, 500) }),
+        entry(at, name, { target: damagedMachine(planContext), forMs }),
+        entry(powerAt, 'power', { target: damagedMachine(planContext), forMs: randomDurationMs(draws, 500) }),
       ];
     },
   });
 }
 
 /** Generates a random fault with a duration, for use in a pair of faults. */
-export const drawLasting = (draws: RandomStream, ground: Ground, at: number): ReturnType<typeof entry> => {
+export const randomLastingFault = (
+  draws: RandomStream,
+  planContext: PlanContext,
+  at: number,
+): ReturnType<typeof entry> => {
   const kind = draws.pick(['power', 'pause', 'partition', 'clog']);
-  const forMs = lengthFrom(draws, 500);
-  if (kind === 'partition') return entry(at, kind, { forMs, ...sides(draws, ground) });
-  const target = anybody(draws, ground);
+  const forMs = randomDurationMs(draws, 500);
+  if (kind === 'partition') return entry(at, kind, { forMs, ...sides(draws, planContext) });
+  const target = anyServer(draws, planContext);
   return entry(at, kind, {
     target,
     forMs,

@@ -13,10 +13,10 @@ import { CHAOS_BOUNDS } from './bounds.ts';
 import { plainDisksOf } from './diskRules.ts';
 
 /** The kind of deployment, which determines how a dead primary is replaced. */
-export type Deployment = 'replication' | 'sentinel' | 'cluster';
+export type FailoverMode = 'replication' | 'sentinel' | 'cluster';
 
-export interface Ground {
-  readonly deployment: Deployment;
+export interface PlanContext {
+  readonly deployment: FailoverMode;
   /** The process names of the data nodes. */
   readonly nodes: readonly string[];
   readonly sentinels: readonly string[];
@@ -45,15 +45,15 @@ export interface Ground {
 }
 
 /** The traits of a topology that decide which kinds it supports. */
-export type Shape = Pick<
-  Ground,
+export type TopologyTraits = Pick<
+  PlanContext,
   'deployment' | 'nodes' | 'sentinels' | 'zones' | 'replicas' | 'hasAof' | 'hasPlainDisks'
 >;
 
 const isDataNode = ({ kind }: ProcessSpec): boolean => kind === 'redis';
 const follows = (process: ProcessSpec): boolean => directiveOf(process, 'replicaof') !== null;
 
-export const shapeOf = (topology: Topology): Shape => {
+export const topologyTraitsOf = (topology: Topology): TopologyTraits => {
   const { processes, machines, cluster } = topology;
   const nodes = processes.filter(isDataNode);
   const sentinels = processes.filter((process) => !isDataNode(process)).map(({ name }) => name);
@@ -73,10 +73,10 @@ export const shapeOf = (topology: Topology): Shape => {
 };
 
 /** Builds the generators' context for a scenario. `damage` picks the machine whose disk may be damaged. */
-export const groundOf = (scenario: ResolvedScenario, damage: RandomStream): Ground => {
+export const planContextOf = (scenario: ResolvedScenario, damage: RandomStream): PlanContext => {
   const { topology, workload, durationMs, plan } = scenario;
   const apps = ('generate' in plan ? plan.apps : undefined) ?? [];
-  const shape = shapeOf(topology);
+  const shape = topologyTraitsOf(topology);
   const nodes = topology.processes.filter(isDataNode);
   const diskMachines = plainDisksOf(topology);
   const apart = nodes.filter(({ machine }) => diskMachines.includes(machine));
@@ -101,8 +101,10 @@ export const groundOf = (scenario: ResolvedScenario, damage: RandomStream): Grou
   };
 };
 
-export const timeIn = (draws: RandomStream, { firstMs, lastMs }: Pick<Ground, 'firstMs' | 'lastMs'>): number =>
-  firstMs + draws.below(Math.floor((lastMs - firstMs) / CHAOS_BOUNDS.gapMsMin) + 1) * CHAOS_BOUNDS.gapMsMin;
+export const randomTimeMs = (
+  draws: RandomStream,
+  { firstMs, lastMs }: Pick<PlanContext, 'firstMs' | 'lastMs'>,
+): number => firstMs + draws.below(Math.floor((lastMs - firstMs) / CHAOS_BOUNDS.gapMsMin) + 1) * CHAOS_BOUNDS.gapMsMin;
 
 /** The possible durations of a fault, all equally likely. */
 const LENGTHS_MS: readonly number[] = [
@@ -119,19 +121,21 @@ const LENGTHS_MS: readonly number[] = [
   CHAOS_BOUNDS.faultMsMax,
 ];
 
-export const lengthFrom = (draws: RandomStream, minMs: number = 0): number =>
+export const randomDurationMs = (draws: RandomStream, minMs: number = 0): number =>
   draws.pick(LENGTHS_MS.filter((length) => length >= minMs));
 
 /** Picks a random data node as a target, by role or by name. */
-export const anyNode = (draws: RandomStream, { deployment, nodes, replicas }: Ground): string => {
+export const anyNode = (draws: RandomStream, { deployment, nodes, replicas }: PlanContext): string => {
   const roles = deployment === 'cluster' || replicas === 0 ? [] : ['a replica', 'the most advanced replica'];
   // Pick the primary more often, because its failure has the greatest impact.
   return draws.below(2) === 0 ? 'the primary' : draws.pick([...roles, ...nodes]);
 };
 
 /** Picks a random target: a data node, or one or more sentinels if there are any. */
-export const anybody = (draws: RandomStream, ground: Ground): string =>
-  ground.sentinels.length === 0 || draws.below(3) > 0 ? anyNode(draws, ground) : anySentinel(draws, ground);
+export const anyServer = (draws: RandomStream, planContext: PlanContext): string =>
+  planContext.sentinels.length === 0 || draws.below(3) > 0
+    ? anyNode(draws, planContext)
+    : anySentinel(draws, planContext);
 
 /** Picks an application a third of the time. With no applications it uses no randomness, so plans are unaffected. */
 export const anyApp = (draws: RandomStream, apps: readonly string[]): string | undefined =>
@@ -141,13 +145,13 @@ export const anyApp = (draws: RandomStream, apps: readonly string[]): string | u
  * Picks a server or client for a link fault. A probe is replaced by `the clients`, because a fault on its links alone
  * would report a false outage.
  */
-export const anyEnd = (draws: RandomStream, ground: Ground): string => {
-  if (ground.clients.length === 0 || draws.below(4) > 0) return anybody(draws, ground);
-  const client = draws.pick([...ground.clients, 'the clients']);
-  return ground.probes.includes(client) ? 'the clients' : client;
+export const anyLinkEnd = (draws: RandomStream, planContext: PlanContext): string => {
+  if (planContext.clients.length === 0 || draws.below(4) > 0) return anyServer(draws, planContext);
+  const client = draws.pick([...planContext.clients, 'the clients']);
+  return planContext.probes.includes(client) ? 'the clients' : client;
 };
 
-const anySentinel = (draws: RandomStream, { sentinels }: Ground): string =>
+const anySentinel = (draws: RandomStream, { sentinels }: PlanContext): string =>
   draws.pick([
     'the sentinel leader',
     'a voter',
@@ -156,14 +160,14 @@ const anySentinel = (draws: RandomStream, { sentinels }: Ground): string =>
     ...sentinels,
   ]);
 
-export interface Parts {
+export interface StepFields {
   readonly target?: string;
   readonly forMs?: number;
   readonly with?: Readonly<Record<string, PlanValue>>;
 }
 
 /** Builds a plan step with `mayMiss` set, because no node may have the target role when the step runs. */
-export const entry = (when: PlanTime | number, kind: string, parts: Parts = {}): PlanEntry => ({
+export const entry = (when: PlanTime | number, kind: string, parts: StepFields = {}): PlanEntry => ({
   when: typeof when === 'number' ? { atMs: when } : when,
   do: kind,
   ...(parts.target === undefined ? {} : { target: parts.target }),
@@ -176,7 +180,7 @@ export const entry = (when: PlanTime | number, kind: string, parts: Parts = {}):
 export interface ChaosRow {
   readonly name: string;
   /** Whether the deployment supports this kind of fault. */
-  fits(shape: Shape): boolean;
+  fits(shape: TopologyTraits): boolean;
   /** Generates one occurrence: a plan step, or several that belong together. */
-  draw(draws: RandomStream, ground: Ground): readonly PlanEntry[];
+  draw(draws: RandomStream, planContext: PlanContext): readonly PlanEntry[];
 }

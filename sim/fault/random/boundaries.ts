@@ -9,8 +9,8 @@ import { oneIn } from './choices.ts';
 const configured = ({ processes }: Topology, ...names: readonly string[]): readonly number[] => {
   const directives = processes
     .flatMap((process) => process.directives)
-    .filter((words) => words.some((word) => names.includes(word)));
-  return [...new Set(directives.flatMap((words) => words.map(Number).find((value) => value > 0) ?? []))];
+    .filter((directive) => directive.some((word) => names.includes(word)));
+  return [...new Set(directives.flatMap((directive) => directive.map(Number).find((value) => value > 0) ?? []))];
 };
 
 /** A setting's name and its default value. An empty name means that the limit is not configurable. */
@@ -50,7 +50,11 @@ const limitOf = (topology: Topology, [setting, otherwise]: Limit): number =>
   configured(topology, setting)[0] ?? otherwise;
 
 /** Picks two value sizes, one on each side of a limit: either the type's encoding limit or a buffer size. */
-export const drawSizes = (draws: RandomStream, topology: Topology, keyType: string): readonly [number, number] => {
+export const randomBoundarySizes = (
+  draws: RandomStream,
+  topology: Topology,
+  keyType: string,
+): readonly [number, number] => {
   const encoding = VALUE_LIMITS[keyType];
   if (encoding !== undefined && oneIn(draws, 2)) return [limitOf(topology, encoding), limitOf(topology, encoding) + 1];
   const limit = draws.pick([
@@ -61,7 +65,7 @@ export const drawSizes = (draws: RandomStream, topology: Topology, keyType: stri
 };
 
 /** Generates a command that fills a key to about its encoding's entry limit, if its type has such a limit. */
-export const drawFilling = (draws: RandomStream, topology: Topology, keyType: string): readonly string[] => {
+export const randomFillCommand = (draws: RandomStream, topology: Topology, keyType: string): readonly string[] => {
   const row = ENTRY_LIMITS[keyType];
   if (row === undefined) return [];
   const [limit, command, wordsPerEntry] = row;

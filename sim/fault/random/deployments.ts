@@ -9,9 +9,9 @@ import type { RandomStream } from '../../random/streams.ts';
 import { addressAt } from '../../topology/addresses.ts';
 import { SENTINEL_PORT, sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { ClusterPart, ClusterSetup, ProcessSpec, Topology } from '../../topology/topology.ts';
-import type { Deployment } from '../generate/ground.ts';
+import type { FailoverMode } from '../generate/ground.ts';
 import { isAvailable, oneIn, since } from './choices.ts';
-import { drawSettings } from './settings.ts';
+import { generateSettings } from './settings.ts';
 
 type Directives = ProcessSpec['directives'];
 type Server = Pick<ProcessSpec, 'name' | 'directives'> & Partial<ProcessSpec>;
@@ -26,7 +26,7 @@ const PORT = 6379;
 const ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
 
 export interface DeploymentNeeds {
-  readonly deployment: Deployment;
+  readonly deployment: FailoverMode;
   /** The server versions of the run. Servers start with the first. */
   readonly versions: readonly VersionName[];
   readonly needsAof: boolean;
@@ -79,7 +79,7 @@ const replicated = (count: number, settings: Directives, usesNames: boolean, isC
     };
   });
 
-const drawReplication = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
+const generateReplication = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
   const count = draws.pick(needs.needsAof ? [0, 0, 1, 1, 2, 3] : [1, 1, 2, 2, 3]);
   const servers = replicated(count, settings, oneIn(draws, 2), oneIn(draws, 4));
   return topologyOf(
@@ -89,7 +89,7 @@ const drawReplication = (draws: RandomStream, needs: DeploymentNeeds, settings: 
   );
 };
 
-const drawSentinels = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
+const generateSentinels = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
   const usesNames = oneIn(draws, 2);
   const nodes = replicated(draws.pick([1, 1, 2, 2, 3]), settings, usesNames, false);
   const count = draws.pick([1, 3, 3, 3, 4, 5]);
@@ -151,7 +151,7 @@ const CLUSTER_SIZES = {
   },
 } as const;
 
-const drawCluster = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
+const generateCluster = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
   const sizes = CLUSTER_SIZES[needs.isFirstVersion ? 'first' : 'later'];
   const shards = slotsOfShards(draws.pick(sizes.shards), oneIn(draws, 5));
   const [own, others] = [
@@ -186,13 +186,13 @@ const drawCluster = (draws: RandomStream, needs: DeploymentNeeds, settings: Dire
   return topologyOf(draws, needs, servers, { create, replicas: Math.max(own, others), parts, meetsAll: true });
 };
 
-const DRAWINGS = { replication: drawReplication, sentinel: drawSentinels, cluster: drawCluster } as const;
+const GENERATORS = { replication: generateReplication, sentinel: generateSentinels, cluster: generateCluster } as const;
 
-export const drawDeployment = (draws: RandomStream, settingDraws: RandomStream, needs: DeploymentNeeds): Topology =>
-  DRAWINGS[needs.deployment](
+export const generateDeployment = (draws: RandomStream, settingDraws: RandomStream, needs: DeploymentNeeds): Topology =>
+  GENERATORS[needs.deployment](
     draws,
     needs,
-    drawSettings(settingDraws, { ...needs, isCluster: needs.deployment === 'cluster' }),
+    generateSettings(settingDraws, { ...needs, isCluster: needs.deployment === 'cluster' }),
   );
 
 /** The `host:port` that clients use if the deployment has neither sentinels nor a cluster. */

@@ -6,7 +6,7 @@
 import type { RandomStream } from '../../random/streams.ts';
 import type { PlanEntry } from '../../scenario.ts';
 import { CHAOS_BOUNDS } from '../generate/bounds.ts';
-import { type ChaosRow, type Ground, entry } from '../generate/ground.ts';
+import { type ChaosRow, type PlanContext, entry } from '../generate/ground.ts';
 import { THE_OTHERS } from '../linkKinds.ts';
 import type { Burst } from './bursts.ts';
 import { oneIn, someOf } from './choices.ts';
@@ -15,13 +15,13 @@ const STEP_MS = CHAOS_BOUNDS.gapMsMin;
 const CHANGES_WITHIN_MS = 300;
 const EPISODE_MS = 8000;
 
-export type EpisodeKind = Ground['deployment'] | 'persistence';
+export type EpisodeKind = PlanContext['deployment'] | 'persistence';
 
 /**
  * The generator rows for each kind of episode: the changes made while a node is away, and the final steps that depend
  * on those changes.
  */
-const PARTS: Readonly<Record<EpisodeKind, Readonly<Record<'changes' | 'endings', readonly string[]>>>> = {
+const EPISODE_ROWS: Readonly<Record<EpisodeKind, Readonly<Record<'changes' | 'endings', readonly string[]>>>> = {
   persistence: {
     changes: ['rewriteAof', 'slowRewrite', 'slowSave', 'switchAof', 'swapRoles'],
     endings: ['powerCycle', 'powerCycle', 'restart'],
@@ -41,14 +41,19 @@ const PARTS: Readonly<Record<EpisodeKind, Readonly<Record<'changes' | 'endings',
 };
 
 /** Picks the period in which each episode's changes happen. */
-export const drawEpisodeBursts = (draws: RandomStream, fromMs: number): readonly Burst[] =>
+export const generateEpisodeBursts = (draws: RandomStream, fromMs: number): readonly Burst[] =>
   Array.from({ length: draws.pick([1, 1, 2]) }, (_, index) => {
     const firstMs = fromMs + draws.below(10) * STEP_MS + index * EPISODE_MS;
     return { firstMs, lastMs: firstMs + CHANGES_WITHIN_MS };
   });
 
 /** Generates a step that restarts a replica, or partitions it from all nodes or only from the first primary. */
-const drawAbsence = (draws: RandomStream, { nodes }: Ground, atMs: number, forMs: number): readonly PlanEntry[] => {
+const generateAbsence = (
+  draws: RandomStream,
+  { nodes }: PlanContext,
+  atMs: number,
+  forMs: number,
+): readonly PlanEntry[] => {
   const [primary = '', ...others] = nodes;
   if (others.length === 0 || oneIn(draws, 4)) return [];
   const target = draws.pick(others);
@@ -61,21 +66,21 @@ const drawAbsence = (draws: RandomStream, { nodes }: Ground, atMs: number, forMs
  * Generates one episode from `rows`, which must all suit the deployment. Its changes happen between the context's
  * `firstMs` and `lastMs`.
  */
-export const drawEpisode = (
+export const generateEpisode = (
   draws: RandomStream,
   kind: EpisodeKind,
   rows: readonly ChaosRow[],
-  ground: Ground,
+  planContext: PlanContext,
 ): readonly PlanEntry[] => {
   const named = (names: readonly string[]): readonly ChaosRow[] =>
     names.flatMap((name) => rows.filter((row) => row.name === name));
-  const [leavesMs, awayMs] = [ground.firstMs - STEP_MS, draws.pick([1000, 2000, 3000])];
+  const [leavesMs, awayMs] = [planContext.firstMs - STEP_MS, draws.pick([1000, 2000, 3000])];
   const endsMs = leavesMs + awayMs + draws.pick([-200, -200, 300, 2000]);
   return [
-    ...drawAbsence(draws, ground, leavesMs, awayMs),
-    ...someOf(draws, named(PARTS[kind].changes), [1, 1, 2]).flatMap((row) => row.draw(draws, ground)),
-    ...someOf(draws, named(PARTS[kind].endings), [0, 1, 1, 1, 2]).flatMap((row) =>
-      row.draw(draws, { ...ground, firstMs: endsMs, lastMs: endsMs }),
+    ...generateAbsence(draws, planContext, leavesMs, awayMs),
+    ...someOf(draws, named(EPISODE_ROWS[kind].changes), [1, 1, 2]).flatMap((row) => row.draw(draws, planContext)),
+    ...someOf(draws, named(EPISODE_ROWS[kind].endings), [0, 1, 1, 1, 2]).flatMap((row) =>
+      row.draw(draws, { ...planContext, firstMs: endsMs, lastMs: endsMs }),
     ),
   ];
 };

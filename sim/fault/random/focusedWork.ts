@@ -9,12 +9,12 @@ import type { VersionName } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
 import type { ClientWork, ServerCommand } from '../../scenario.ts';
 import type { Topology } from '../../topology/topology.ts';
-import { drawFilling, drawSizes } from './boundaries.ts';
+import { randomBoundarySizes, randomFillCommand } from './boundaries.ts';
 import { isAvailable, oneIn, since, someOf } from './choices.ts';
 import { FAMILIES } from './commands.ts';
 import { FOCUS_TAG } from './deployments.ts';
 
-export type Work = Pick<ClientWork, 'kind'> & Partial<ClientWork>;
+export type GeneratedClientWork = Pick<ClientWork, 'kind'> & Partial<ClientWork>;
 
 export interface FocusNeeds {
   readonly durationMs: number;
@@ -44,7 +44,7 @@ const PREPARATIONS: Readonly<Record<string, string>> = {
 };
 
 /** Picks a key type and commands from those the server describes. Each type is weighted by its number of commands. */
-const drawDerived = (draws: RandomStream, commands: readonly ServerCommand[]): Focus => {
+const pickDerivedCommands = (draws: RandomStream, commands: readonly ServerCommand[]): Focus => {
   const typed = commands.filter((one) => one.keyType !== ANY_TYPE);
   const preferred = typed.filter(({ isPreferred }) => isPreferred === true);
   const { keyType } = draws.pick(preferred.length > 0 && oneIn(draws, 2) ? preferred : typed);
@@ -63,7 +63,7 @@ const drawDerived = (draws: RandomStream, commands: readonly ServerCommand[]): F
   return { keyType, lines: [...lines, ...dumps].map((line) => line.replaceAll(`<${ANY_TYPE}>`, `<${keyType}>`)) };
 };
 
-const drawListed = (draws: RandomStream, versions: readonly VersionName[]): Focus => {
+const pickListedCommands = (draws: RandomStream, versions: readonly VersionName[]): Focus => {
   const { commands } = draws.pick(FAMILIES.filter((family) => isAvailable(family, versions)));
   const [first = '', ...others] = commands;
   const [, keyType = ''] = /<(\w+)>/.exec(first) ?? [];
@@ -74,14 +74,16 @@ const drawListed = (draws: RandomStream, versions: readonly VersionName[]): Focu
 /** Every key makes snapshots and slot migrations longer, so a client uses only about this many. */
 const keysPerClient = ({ cluster }: Topology): number => (cluster === undefined ? 12 : 4);
 
-const drawClient = (draws: RandomStream, topology: Topology, needs: FocusNeeds): Work => {
+const generateClient = (draws: RandomStream, topology: Topology, needs: FocusNeeds): GeneratedClientWork => {
   const derived = needs.serverCommands.filter(({ forms }) => forms.length > 0);
   const isDerived = derived.some(({ keyType }) => keyType !== ANY_TYPE);
-  const { keyType, lines } = isDerived ? drawDerived(draws, derived) : drawListed(draws, needs.versions);
-  const sizes = oneIn(draws, 4) ? drawSizes(draws, topology, keyType).map((size) => `<bytes:${size}>`) : [];
+  const { keyType, lines } = isDerived
+    ? pickDerivedCommands(draws, derived)
+    : pickListedCommands(draws, needs.versions);
+  const sizes = oneIn(draws, 4) ? randomBoundarySizes(draws, topology, keyType).map((size) => `<bytes:${size}>`) : [];
   const values = ['<1|2>', ...(oneIn(draws, 3) ? ['<value>'] : []), ...sizes];
   const members = ['<m0|m1>', ...(keyType.endsWith('set') ? ['<1|m0>', ...sizes] : [])];
-  const filling = oneIn(draws, 6) ? drawFilling(draws, topology, keyType) : [];
+  const filling = oneIn(draws, 6) ? randomFillCommand(draws, topology, keyType) : [];
   // The next command often comes after the key has expired, but before the server has deleted it.
   const expiry = oneIn(draws, 4) ? [`PEXPIRE <${keyType}> <1|20|100|300>`] : [];
   const commands = [...lines, ...filling, ...expiry].map((line) =>
@@ -109,12 +111,12 @@ const BLOCKING: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Generates clients that block on the other clients' keys or on WAIT. `no-stuck-clients` checks them at the end. */
-const drawWaiters = (
+const generateBlockedClients = (
   draws: RandomStream,
   topology: Topology,
   { versions }: FocusNeeds,
-  others: readonly Work[],
-): readonly Work[] => {
+  others: readonly GeneratedClientWork[],
+): readonly GeneratedClientWork[] => {
   const sent = others.flatMap(({ commands = [] }) => commands).join();
   const waits = ['WAIT 1 0', ...(isAvailable(since('redis-7.2'), versions) ? ['WAITAOF 1 0 0', 'WAITAOF 0 1 0'] : [])];
   return [
@@ -133,7 +135,11 @@ const drawWaiters = (
   }));
 };
 
-export const drawFocusedWork = (draws: RandomStream, topology: Topology, needs: FocusNeeds): readonly Work[] => {
-  const clients = Array.from({ length: draws.pick([1, 2, 3]) }, () => drawClient(draws, topology, needs));
-  return [...clients, ...drawWaiters(draws, topology, needs, clients)];
+export const generateFocusedWork = (
+  draws: RandomStream,
+  topology: Topology,
+  needs: FocusNeeds,
+): readonly GeneratedClientWork[] => {
+  const clients = Array.from({ length: draws.pick([1, 2, 3]) }, () => generateClient(draws, topology, needs));
+  return [...clients, ...generateBlockedClients(draws, topology, needs, clients)];
 };

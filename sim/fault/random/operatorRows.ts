@@ -8,13 +8,13 @@ import type { Topology } from '../../topology/topology.ts';
 import { CHAOS_BOUNDS } from '../generate/bounds.ts';
 import {
   type ChaosRow,
-  type Ground,
-  type Shape,
+  type PlanContext,
+  type TopologyTraits,
   anyNode,
-  anybody,
+  anyServer,
   entry,
-  lengthFrom,
-  timeIn,
+  randomDurationMs,
+  randomTimeMs,
 } from '../generate/ground.ts';
 import { isAvailable, oneIn } from './choices.ts';
 import { FOCUS_SLOT } from './deployments.ts';
@@ -29,29 +29,29 @@ const OWNER = `the primary of slot ${FOCUS_SLOT}`;
 const FOLLOWER = `a replica of slot ${FOCUS_SLOT}`;
 
 const always = (): boolean => true;
-const hasReplicas = ({ replicas }: Shape): boolean => replicas > 0;
-const hasAof = (shape: Shape): boolean => shape.hasAof;
-const isReplication = (shape: Shape): boolean => shape.deployment === 'replication' && hasReplicas(shape);
-const isSentinel = ({ deployment }: Shape): boolean => deployment === 'sentinel';
-const isCluster = ({ deployment }: Shape): boolean => deployment === 'cluster';
+const hasReplicas = ({ replicas }: TopologyTraits): boolean => replicas > 0;
+const hasAof = (shape: TopologyTraits): boolean => shape.hasAof;
+const isReplication = (shape: TopologyTraits): boolean => shape.deployment === 'replication' && hasReplicas(shape);
+const isSentinel = ({ deployment }: TopologyTraits): boolean => deployment === 'sentinel';
+const isCluster = ({ deployment }: TopologyTraits): boolean => deployment === 'cluster';
 
 const command = (at: number, target: string, ...argv: readonly CommandWord[]): PlanEntry =>
   entry(at, 'command', { target, with: { argv } });
 
-const anyMember = (draws: RandomStream, ground: Ground): string =>
-  oneIn(draws, 2) ? draws.pick(ground.nodes) : anybody(draws, ground);
+const anyMember = (draws: RandomStream, planContext: PlanContext): string =>
+  oneIn(draws, 2) ? draws.pick(planContext.nodes) : anyServer(draws, planContext);
 
-type Drawing = (at: number, draws: RandomStream, ground: Ground) => PlanEntry | readonly PlanEntry[];
+type StepGenerator = (at: number, draws: RandomStream, planContext: PlanContext) => PlanEntry | readonly PlanEntry[];
 
-const row = (name: string, fits: ChaosRow['fits'], draw: Drawing): ChaosRow => ({
+const row = (name: string, fits: ChaosRow['fits'], draw: StepGenerator): ChaosRow => ({
   name,
   fits,
-  draw: (draws, ground) => [draw(timeIn(draws, ground), draws, ground)].flat(),
+  draw: (draws, planContext) => [draw(randomTimeMs(draws, planContext), draws, planContext)].flat(),
 });
 
 /** Generates one slow save or rewrite. A child keeps the delay that was set at its fork, so later children are fast. */
 const slowChild =
-  (name: string): Drawing =>
+  (name: string): StepGenerator =>
   (at, draws, { nodes }) => {
     const target = draws.pick([nodes[0] ?? '', ...nodes]);
     const delay = (atMs: number, micros: string): PlanEntry =>
@@ -65,11 +65,11 @@ const slowChild =
 
 /** Restarts, power losses and partitions. Most bugs need one, so they are as likely as deployment-specific actions. */
 const BASIC_ROWS: readonly ChaosRow[] = [
-  row('restart', always, (at, draws, ground) =>
-    entry(at, 'terminate', { target: anyMember(draws, ground), forMs: draws.pick([100, 200, 1000, 5000]) }),
+  row('restart', always, (at, draws, planContext) =>
+    entry(at, 'terminate', { target: anyMember(draws, planContext), forMs: draws.pick([100, 200, 1000, 5000]) }),
   ),
-  row('powerCycle', always, (at, draws, ground) =>
-    entry(at, 'power', { target: anyNode(draws, ground), forMs: draws.pick([500, 1000, 5000]) }),
+  row('powerCycle', always, (at, draws, planContext) =>
+    entry(at, 'power', { target: anyNode(draws, planContext), forMs: draws.pick([500, 1000, 5000]) }),
   ),
   row('isolate', hasReplicas, (at, draws, { nodes }) =>
     entry(at, 'partition', {
@@ -81,27 +81,34 @@ const BASIC_ROWS: readonly ChaosRow[] = [
 
 const serverRows = (versions: readonly VersionName[]): readonly ChaosRow[] => [
   row('slowSave', always, slowChild('BGSAVE')),
-  row('pauseClients', always, (at, draws, ground) =>
-    command(at, draws.pick(ground.nodes), 'CLIENT', 'PAUSE', String(lengthFrom(draws)), draws.pick(['WRITE', 'ALL'])),
-  ),
-  row('killClients', always, (at, draws, ground) =>
+  row('pauseClients', always, (at, draws, planContext) =>
     command(
       at,
-      anyNode(draws, ground),
+      draws.pick(planContext.nodes),
+      'CLIENT',
+      'PAUSE',
+      String(randomDurationMs(draws)),
+      draws.pick(['WRITE', 'ALL']),
+    ),
+  ),
+  row('killClients', always, (at, draws, planContext) =>
+    command(
+      at,
+      anyNode(draws, planContext),
       'CLIENT',
       'KILL',
       'TYPE',
       draws.pick(['normal', 'replica', CLIENT_TYPE_PRIMARY]),
     ),
   ),
-  row('switchAof', always, (at, draws, ground) => {
-    const target = anyNode(draws, ground);
-    const [first, second] = ground.hasAof ? ['no', 'yes'] : ['yes', 'no'];
-    const back = command(at + lengthFrom(draws), target, 'CONFIG', 'SET', 'appendonly', second);
+  row('switchAof', always, (at, draws, planContext) => {
+    const target = anyNode(draws, planContext);
+    const [first, second] = planContext.hasAof ? ['no', 'yes'] : ['yes', 'no'];
+    const back = command(at + randomDurationMs(draws), target, 'CONFIG', 'SET', 'appendonly', second);
     return [command(at, target, 'CONFIG', 'SET', 'appendonly', first), ...(oneIn(draws, 3) ? [] : [back])];
   }),
-  row('changeSetting', always, (at, draws, ground) => {
-    const [target, setting] = [anyNode(draws, ground), draws.pick(SETTINGS)];
+  row('changeSetting', always, (at, draws, planContext) => {
+    const [target, setting] = [anyNode(draws, planContext), draws.pick(SETTINGS)];
     const step = command(at, target, 'CONFIG', 'SET', setting.name, draws.pick(setting.values));
     return isAvailable(setting, versions) ? step : [];
   }),
@@ -117,17 +124,19 @@ const serverRows = (versions: readonly VersionName[]): readonly ChaosRow[] => [
       ];
     },
   ),
-  row('rewriteConfig', always, (at, draws, ground) => command(at, anyNode(draws, ground), 'CONFIG', 'REWRITE')),
+  row('rewriteConfig', always, (at, draws, planContext) =>
+    command(at, anyNode(draws, planContext), 'CONFIG', 'REWRITE'),
+  ),
   row(
     'upgrade',
     () => versions.length > 1,
-    (at, draws, ground) =>
-      entry(at, 'upgrade', { target: anybody(draws, ground), with: { to: draws.pick(versions.slice(1)) } }),
+    (at, draws, planContext) =>
+      entry(at, 'upgrade', { target: anyServer(draws, planContext), with: { to: draws.pick(versions.slice(1)) } }),
   ),
 ];
 
 const AOF_ROWS: readonly ChaosRow[] = [
-  row('rewriteAof', hasAof, (at, draws, ground) => command(at, anyNode(draws, ground), 'BGREWRITEAOF')),
+  row('rewriteAof', hasAof, (at, draws, planContext) => command(at, anyNode(draws, planContext), 'BGREWRITEAOF')),
   row('slowRewrite', hasAof, slowChild('BGREWRITEAOF')),
 ];
 
@@ -169,7 +178,7 @@ const SENTINEL_ROWS: readonly ChaosRow[] = [
     entry(at, 'kill', { target: draws.pick(sentinels) }),
   ),
   row('unknownName', isSentinel, (at, draws, { nodes }) =>
-    entry(at, 'wrongName', { forMs: lengthFrom(draws, 3000), with: { name: draws.pick(nodes) } }),
+    entry(at, 'wrongName', { forMs: randomDurationMs(draws, 3000), with: { name: draws.pick(nodes) } }),
   ),
   row('primaryLost', isSentinel, (at) => entry(at, 'stop', { target: 'the primary' })),
 ];
@@ -253,8 +262,10 @@ const clusterRows = ({ cluster, processes }: Topology): readonly ChaosRow[] => {
  * Sometimes bumps the first shard's epoch before the faults. In a new cluster that shard has the oldest epoch, whereas
  * in a long-running cluster any shard may have the newest.
  */
-export const drawPast = (draws: RandomStream, ground: Ground): readonly PlanEntry[] =>
-  isCluster(ground) && oneIn(draws, 3) ? [command(ground.firstMs - PAST_MS, OWNER, 'CLUSTER', 'BUMPEPOCH')] : [];
+export const generateEarlierEpochBump = (draws: RandomStream, planContext: PlanContext): readonly PlanEntry[] =>
+  isCluster(planContext) && oneIn(draws, 3)
+    ? [command(planContext.firstMs - PAST_MS, OWNER, 'CLUSTER', 'BUMPEPOCH')]
+    : [];
 
 /** Returns the action generators: `own` matter most in this kind of deployment, and `general` are the rest. */
 export const operatorRows = (

@@ -16,23 +16,29 @@ import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } fro
 import { VERSION_DEFAULT } from '../../topology/topology.ts';
 import { recoveryMsOf } from '../../verify/invariants/recovery.ts';
 import { CHAOS_ROWS } from '../generate/chaosKinds.ts';
-import { drawSteps, planOf } from '../generate/drawPlan.ts';
-import { type ChaosRow, type Deployment, type Ground, groundOf, shapeOf } from '../generate/ground.ts';
-import { drawBursts, inBursts } from './bursts.ts';
+import { generateFaults, planOf } from '../generate/drawPlan.ts';
+import {
+  type ChaosRow,
+  type FailoverMode,
+  type PlanContext,
+  planContextOf,
+  topologyTraitsOf,
+} from '../generate/ground.ts';
+import { generateBursts, inBursts } from './bursts.ts';
 import { oneIn } from './choices.ts';
-import { drawDeployment } from './deployments.ts';
-import { drawEpisode, drawEpisodeBursts } from './episodes.ts';
-import { operatorRows, drawPast } from './operatorRows.ts';
+import { generateDeployment } from './deployments.ts';
+import { generateEpisode, generateEpisodeBursts } from './episodes.ts';
+import { generateEarlierEpochBump, operatorRows } from './operatorRows.ts';
 import { withFurtherSettings } from './settings.ts';
 import { stateRows } from './stateRows.ts';
-import { drawFocusedWork } from './focusedWork.ts';
+import { generateFocusedWork } from './focusedWork.ts';
 import { nearTimeouts } from './boundaries.ts';
-import { drawWorkload } from './workloads.ts';
+import { generateWorkload } from './workloads.ts';
 
 /**
  * The earliest time for a fault. By then replicas have synced, a cluster has formed and sentinels know the replicas.
  */
-const FIRST_MS: Readonly<Record<Deployment, number>> = { replication: 5000, sentinel: 12_000, cluster: 8000 };
+const FIRST_MS: Readonly<Record<FailoverMode, number>> = { replication: 5000, sentinel: 12_000, cluster: 8000 };
 /** The possible intervals between the end of the last burst and the recovery phase. */
 const TAILS_MS: readonly number[] = [4000, 8000, 20_000];
 const EPISODE_TAIL_MS = 6000;
@@ -55,7 +61,7 @@ const DENSITIES_BESIDE_EPISODES: readonly number[] = [0, 0, 30_000];
 const ENTRIES_MAX = 20;
 
 /** The chaos kind to exclude, because it changes timeouts and so the recovery deadline. `changeSetting` replaces it. */
-const OWN_SETTINGS = 'setting';
+const EXCLUDED_CHAOS_KIND = 'setting';
 
 /** The versions of a run. Servers start as the first, and may be upgraded to the others. */
 const versionsOf = ({ topology }: ResolvedScenario, { versions }: PlanGenerator): readonly VersionName[] =>
@@ -72,29 +78,29 @@ export const randomScenario = (
   generator: PlanGenerator,
   ofSeed: Streams,
 ): ExpandedScenario => {
-  const { deployment, hasAof: needsAof } = shapeOf(given.topology);
+  const { deployment, hasAof: needsAof } = topologyTraitsOf(given.topology);
   const { generatorVersion = 1, commands = [], serverCommands = [] } = generator;
   const isFirstVersion = generatorVersion === 1;
   const streams = isFirstVersion ? ofSeed : ofSeed.scoped(`${deployment}${needsAof ? ' with AOF' : ''}`);
   const versions = versionsOf(given, generator);
   const needs = { deployment, versions, needsAof, isFirstVersion };
   const settingDraws = streams.named('random/settings');
-  const plain = drawDeployment(streams.named('random/deployment'), settingDraws, needs);
+  const plain = generateDeployment(streams.named('random/deployment'), settingDraws, needs);
   const topology = isFirstVersion ? plain : withFurtherSettings(settingDraws, plain, versions);
   const draws = streams.named('random/focus');
   const firstMs = FIRST_MS[deployment];
   const hasEpisodes = !isFirstVersion && oneIn(draws, 2);
-  const bursts = (hasEpisodes ? drawEpisodeBursts : drawBursts)(draws, firstMs);
+  const bursts = (hasEpisodes ? generateEpisodeBursts : generateBursts)(draws, firstMs);
   const lastMs = bursts.at(-1)?.lastMs ?? firstMs;
   const durationMs = lastMs + (hasEpisodes ? EPISODE_TAIL_MS : draws.pick(TAILS_MS));
   const more = isFirstVersion
     ? []
-    : drawFocusedWork(streams.named('random/commands'), topology, { versions, durationMs, serverCommands });
+    : generateFocusedWork(streams.named('random/commands'), topology, { versions, durationMs, serverCommands });
   const scenario = {
     ...given,
     ...(!isFirstVersion && { drawnByVersion: generatorVersion }),
     topology,
-    workload: drawWorkload(streams.named('random/workload'), topology, {
+    workload: generateWorkload(streams.named('random/workload'), topology, {
       versions,
       bursts,
       durationMs,
@@ -104,13 +110,13 @@ export const randomScenario = (
     durationMs,
     settlingMs: recoveryMsOf(topology) + QUIET_MS,
   };
-  const whole = groundOf(scenario, streams.named('plan/damage'));
+  const whole = planContextOf(scenario, streams.named('plan/damage'));
   const shard = whole.nodes.filter((_, index) => {
     const part = topology.cluster?.parts?.[index];
     return topology.cluster === undefined || index === 0 || (part?.kind === 'replica' && part.primary === 0);
   });
   const victim = draws.pick(shard);
-  const ground: Ground = {
+  const planContext: PlanContext = {
     ...whole,
     firstMs,
     lastMs,
@@ -119,19 +125,19 @@ export const randomScenario = (
       : { nodes: shard, damaged: { machine: victim, node: victim } }),
   };
   const { general, own } = operatorRows(topology, versions, needsAof);
-  const stepsOf = (rows: readonly ChaosRow[], densities: readonly number[]): ReturnType<typeof drawSteps> =>
-    drawSteps(
-      rows.filter((row) => row.fits(ground)).map((row) => inBursts(row, bursts)),
+  const stepsOf = (rows: readonly ChaosRow[], densities: readonly number[]): ReturnType<typeof generateFaults> =>
+    generateFaults(
+      rows.filter((row) => row.fits(planContext)).map((row) => inBursts(row, bursts)),
       draws.pick(hasEpisodes ? DENSITIES_BESIDE_EPISODES : densities),
-      ground,
+      planContext,
       streams,
     );
-  const chaos = CHAOS_ROWS.filter(({ name }) => generator.kinds?.includes(name) ?? name !== OWN_SETTINGS);
-  const fitting = [...chaos, ...general, ...own].filter((row) => row.fits(ground));
+  const chaos = CHAOS_ROWS.filter(({ name }) => generator.kinds?.includes(name) ?? name !== EXCLUDED_CHAOS_KIND);
+  const fitting = [...chaos, ...general, ...own].filter((row) => row.fits(planContext));
   const kind = needsAof && deployment === 'replication' ? 'persistence' : deployment;
   const steps = [
     ...(hasEpisodes ? bursts : []).map((burst) => ({
-      entries: drawEpisode(draws, kind, fitting, { ...ground, ...burst }),
+      entries: generateEpisode(draws, kind, fitting, { ...planContext, ...burst }),
       rank: -Infinity,
     })),
     ...stepsOf(chaos, DENSITIES.chaos),
@@ -139,9 +145,9 @@ export const randomScenario = (
     ...stepsOf(own, DENSITIES.own),
     ...(isFirstVersion ? [] : stepsOf(stateRows(deployment, fitting), DENSITIES.states)),
   ];
-  const fallback = draws.pick([...general, ...own].filter((row) => row.fits(ground)));
-  const drawn = steps.length > 0 ? steps : drawSteps([fallback], 1_000_000, ground, streams);
-  const past = { entries: drawPast(draws, ground), rank: -Infinity };
+  const fallback = draws.pick([...general, ...own].filter((row) => row.fits(planContext)));
+  const drawn = steps.length > 0 ? steps : generateFaults([fallback], 1_000_000, planContext, streams);
+  const past = { entries: generateEarlierEpochBump(draws, planContext), rank: -Infinity };
   const kept = planOf([past, ...drawn], generator.entriesMax ?? ENTRIES_MAX);
   const plan = isFirstVersion
     ? kept

@@ -11,15 +11,15 @@ import { type Versioned, isAvailable, oneIn, since, subsetOf } from './choices.t
 
 type Directives = ProcessSpec['directives'];
 
-export interface Setting extends Versioned {
+export interface RandomSetting extends Versioned {
   readonly name: string;
   readonly values: readonly string[];
 }
 
-const setting = (name: string, ...values: readonly string[]): Setting => ({ name, values });
+const setting = (name: string, ...values: readonly string[]): RandomSetting => ({ name, values });
 
 /** The optional settings and their possible values. All can also be changed with CONFIG SET. */
-export const SETTINGS: readonly Setting[] = [
+export const SETTINGS: readonly RandomSetting[] = [
   setting('repl-backlog-size', '16384', '65536', '104857600'),
   setting('repl-backlog-ttl', '1', '5'),
   setting('repl-diskless-sync', 'yes', 'no'),
@@ -52,7 +52,7 @@ export const SETTINGS: readonly Setting[] = [
   { ...setting('dual-channel-replication-enabled', 'yes'), ...since('valkey-8') },
 ];
 
-const CLUSTER_SETTINGS: readonly Setting[] = [
+const CLUSTER_SETTINGS: readonly RandomSetting[] = [
   setting('cluster-require-full-coverage', 'no'),
   setting('cluster-allow-reads-when-down', 'yes'),
   setting('cluster-allow-replica-migration', 'no'),
@@ -72,7 +72,7 @@ export interface SettingNeeds {
   readonly needsAof: boolean;
 }
 
-export const drawSettings = (draws: RandomStream, { versions, isCluster, needsAof }: SettingNeeds): Directives => {
+export const generateSettings = (draws: RandomStream, { versions, isCluster, needsAof }: SettingNeeds): Directives => {
   const hasAof = oneIn(draws, 2) || needsAof;
   const always = [
     ['appendonly', hasAof ? 'yes' : 'no'],
@@ -82,17 +82,21 @@ export const drawSettings = (draws: RandomStream, { versions, isCluster, needsAo
     ['repl-ping-replica-period', draws.pick(['1', '2'])],
     ['repl-diskless-sync-delay', draws.pick(['0', '0', '0', '1', '2'])],
   ];
-  return [...always, ...drawSome(draws, [...SETTINGS, ...(isCluster ? CLUSTER_SETTINGS : [])], versions)];
+  return [...always, ...pickSettings(draws, [...SETTINGS, ...(isCluster ? CLUSTER_SETTINGS : [])], versions)];
 };
 
-const drawSome = (draws: RandomStream, rows: readonly Setting[], versions: readonly VersionName[]): Directives =>
+const pickSettings = (
+  draws: RandomStream,
+  rows: readonly RandomSetting[],
+  versions: readonly VersionName[],
+): Directives =>
   subsetOf(draws, rows)
     .map((row) => [row, draws.pick(row.values)] as const)
     .flatMap(([row, value]) => (isAvailable(row, versions) ? [[row.name, ...value.split(' ')]] : []));
 
 const REDIS_8: Versioned = { versions: ['redis-8.2', 'redis-8.8'] };
 
-const FURTHER_SETTINGS: readonly Setting[] = [
+const FURTHER_SETTINGS: readonly RandomSetting[] = [
   setting('hash-max-ziplist-value', '8'),
   setting('zset-max-ziplist-value', '8'),
   { ...setting('set-max-listpack-value', '8'), ...since('redis-7.2') },
@@ -117,7 +121,7 @@ export const withFurtherSettings = (
   // Skip `min-replicas-to-write` in clusters: a generated shard with no replica would never accept a write.
   const needsReplica = cluster === undefined && processes.length > 1 && oneIn(draws, 8);
   const common = [
-    ...drawSome(draws, FURTHER_SETTINGS, versions),
+    ...pickSettings(draws, FURTHER_SETTINGS, versions),
     ...(needsReplica
       ? [
           ['min-replicas-to-write', '1'],

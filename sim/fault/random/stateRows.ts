@@ -6,7 +6,7 @@ import { CLIENT_TYPE_PRIMARY } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
 import type { AwaitedState, PlanEntry, PlanTime } from '../../scenario.ts';
 import { commandText } from '../../schema/commandWords.ts';
-import { type ChaosRow, type Deployment, type Ground, entry, timeIn } from '../generate/ground.ts';
+import { type ChaosRow, type FailoverMode, type PlanContext, entry, randomTimeMs } from '../generate/ground.ts';
 import { THE_OTHERS } from '../linkKinds.ts';
 import { oneIn } from './choices.ts';
 
@@ -23,7 +23,7 @@ const CAUSES: Readonly<Record<AwaitedState, readonly string[]>> = {
   importing: ['moveSlot'],
 };
 
-const statesOf = (deployment: Deployment): readonly AwaitedState[] => [
+const statesOf = (deployment: FailoverMode): readonly AwaitedState[] => [
   ...(['saving', 'restarted', 'handshake', 'syncing', 'synced', 'promoted'] as const),
   ...(deployment === 'replication' ? [] : (['electing'] as const)),
   ...(deployment === 'cluster' ? (['migrating', 'importing'] as const) : []),
@@ -40,20 +40,20 @@ const COMMANDS: readonly string[] = [
   'CONFIG SET appendonly yes',
   'CONFIG SET appendonly no',
 ];
-const OWN_STEPS: Readonly<Record<Deployment, readonly string[]>> = {
+const OWN_STEPS: Readonly<Record<FailoverMode, readonly string[]>> = {
   replication: ['promote'],
   sentinel: ['stop', 'promote'],
   cluster: ['stop', 'CLUSTER FAILOVER', 'CLUSTER FAILOVER FORCE', 'CLUSTER FAILOVER TAKEOVER', 'CLUSTER BUMPEPOCH'],
 };
 
 /** Returns the step kinds and (in upper case) commands to use in a state. Sentinels support none of the commands. */
-const stepsFor = (deployment: Deployment, state: AwaitedState): readonly string[] =>
+const stepsFor = (deployment: FailoverMode, state: AwaitedState): readonly string[] =>
   deployment === 'sentinel' && state === 'electing' ? FAULTS : [...FAULTS, ...COMMANDS, ...OWN_STEPS[deployment]];
 
 const pairName = (state: AwaitedState, step: string): string => `${state}: ${step}`;
 
 /** Returns the state and step pairs that can be generated for this kind of deployment, such as `syncing: power`. */
-export const statePairsOf = (deployment: Deployment): readonly string[] =>
+export const statePairsOf = (deployment: FailoverMode): readonly string[] =>
   statesOf(deployment).flatMap((state) => stepsFor(deployment, state).map((step) => pairName(state, step)));
 
 /** Returns the `state: step` label of a step that waits for a state and targets it, or null for other steps. */
@@ -80,9 +80,9 @@ const VICTIMS: readonly (readonly string[])[] = [
   ['the peer of a node', 'a node'],
 ];
 
-const drawHits = (
+const generateStateSteps = (
   draws: RandomStream,
-  { deployment }: Ground,
+  { deployment }: PlanContext,
   state: AwaitedState,
   atMs: number,
 ): readonly PlanEntry[] => {
@@ -96,17 +96,17 @@ const drawHits = (
 };
 
 /** Returns one generator per node state. `rows` are all the other generators that suit the deployment. */
-export const stateRows = (deployment: Deployment, rows: readonly ChaosRow[]): readonly ChaosRow[] =>
+export const stateRows = (deployment: FailoverMode, rows: readonly ChaosRow[]): readonly ChaosRow[] =>
   statesOf(deployment).map((state) => {
     const causes = rows.filter(({ name }) => CAUSES[state].includes(name));
     return {
       name: `in state ${state}`,
       fits: ({ replicas }) =>
         causes.length > 0 && (replicas > 0 || !['handshake', 'syncing', 'synced'].includes(state)),
-      draw: (draws, ground) => {
-        const atMs = timeIn(draws, ground);
-        const cause = draws.pick(causes).draw(draws, { ...ground, firstMs: atMs, lastMs: atMs });
-        return [...cause, ...drawHits(draws, ground, state, atMs)];
+      draw: (draws, planContext) => {
+        const atMs = randomTimeMs(draws, planContext);
+        const cause = draws.pick(causes).draw(draws, { ...planContext, firstMs: atMs, lastMs: atMs });
+        return [...cause, ...generateStateSteps(draws, planContext, state, atMs)];
       },
     };
   });

@@ -8,12 +8,12 @@ import type { RandomStream } from '../../random/streams.ts';
 import type { ClientSpec, WorkloadSpec } from '../../scenario.ts';
 import type { Locator } from '../../topology/serviceWay.ts';
 import { type Topology, directiveOf } from '../../topology/topology.ts';
-import { shapeOf, timeIn } from '../generate/ground.ts';
+import { randomTimeMs, topologyTraitsOf } from '../generate/ground.ts';
 import { type Burst } from './bursts.ts';
 import { isAvailable, oneIn, since, subsetOf } from './choices.ts';
 import { BLOCKING, type CommandFamily, FAMILIES, STANDALONE } from './commands.ts';
 import { FOCUS_TAG, SERVICE } from './deployments.ts';
-import type { Work } from './focusedWork.ts';
+import type { GeneratedClientWork } from './focusedWork.ts';
 
 /** The timeout of blocking clients, which is longer than any command in `BLOCKING` blocks. */
 const BLOCKED_MS_MAX = 3000;
@@ -25,10 +25,14 @@ export interface WorkloadNeeds {
   /** Further commands, which every run sends. */
   readonly commands: readonly string[];
   /** Additional clients to include in the workload. */
-  readonly more: readonly Work[];
+  readonly more: readonly GeneratedClientWork[];
 }
 
-const ledgerWork = (draws: RandomStream, topology: Topology, { versions }: WorkloadNeeds): readonly Work[] => {
+const ledgerWork = (
+  draws: RandomStream,
+  topology: Topology,
+  { versions }: WorkloadNeeds,
+): readonly GeneratedClientWork[] => {
   const hasAof = topology.processes.some((process) => directiveOf(process, 'appendonly')?.[0] === 'yes');
   const onDisk = oneIn(draws, 2) && hasAof && isAvailable(since('redis-7.2'), versions);
   const wait = { replicas: draws.pick([1, 1, 2]), timeoutMs: onDisk ? 1500 : 200, ...(onDisk ? { onDisk } : {}) };
@@ -41,7 +45,7 @@ const ledgerWork = (draws: RandomStream, topology: Topology, { versions }: Workl
   ];
 };
 
-const commandWork = (draws: RandomStream, isCluster: boolean, needs: WorkloadNeeds): readonly Work[] => {
+const commandWork = (draws: RandomStream, isCluster: boolean, needs: WorkloadNeeds): readonly GeneratedClientWork[] => {
   const commandsOf = (families: readonly CommandFamily[]): readonly string[] =>
     families.flatMap((one) => (isAvailable(one, needs.versions) ? one.commands : []));
   const blocking = BLOCKING.filter(() => oneIn(draws, 4));
@@ -57,7 +61,7 @@ const commandWork = (draws: RandomStream, isCluster: boolean, needs: WorkloadNee
     ...(commands.length === 0
       ? []
       : [{ ...common, commands, operationsPerSecond, ...(valueBytes === 0 ? {} : { valueBytes }) }]),
-    ...blocking.map(({ waits }): Work => ({
+    ...blocking.map(({ waits }): GeneratedClientWork => ({
       ...common,
       commands: waits.commands,
       loop: 'closed',
@@ -66,12 +70,12 @@ const commandWork = (draws: RandomStream, isCluster: boolean, needs: WorkloadNee
   ];
 };
 
-export const drawWorkload = (draws: RandomStream, topology: Topology, needs: WorkloadNeeds): WorkloadSpec => {
-  const { deployment } = shapeOf(topology);
+export const generateWorkload = (draws: RandomStream, topology: Topology, needs: WorkloadNeeds): WorkloadSpec => {
+  const { deployment } = topologyTraitsOf(topology);
   const locator: Locator = deployment === 'replication' ? { server: SERVICE } : locatorOf(topology);
-  const idleMs = oneIn(draws, 3) ? timeIn(draws, draws.pick(needs.bursts)) : null;
+  const idleMs = oneIn(draws, 3) ? randomTimeMs(draws, draws.pick(needs.bursts)) : null;
   const resumesMs = (idleMs ?? 0) + draws.pick([3000, 10_000, 60_000]);
-  const works: readonly Work[] = [
+  const works: readonly GeneratedClientWork[] = [
     ...[
       ...ledgerWork(draws, topology, needs),
       ...commandWork(draws, deployment === 'cluster', needs),
