@@ -7,7 +7,7 @@ import { NO_BUGS, NO_CLUSTER_BUGS, NO_SENTINEL_BUGS, SLOTS, ScenarioError, micro
 import { said } from '../../engine/core/said.ts';
 import type { DomainEvent } from '../events/domainEvent.ts';
 import type { ClusterView } from '../verify/views/clusterView.ts';
-import { NOBODY_SERVES } from '../verify/views/serving.ts';
+import { NO_SERVING_PRIMARY } from '../verify/views/serving.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { World } from '../run/world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -89,7 +89,7 @@ export const observeCluster = (question: ClusterQuestion, seed: number): Cluster
     sentinels: world.sentinels,
     clusterNodes: views,
     settledFrom: kernel.now,
-    serving: NOBODY_SERVES,
+    serving: NO_SERVING_PRIMARY,
     now: kernel.now,
   };
   return {

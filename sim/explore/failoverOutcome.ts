@@ -8,7 +8,7 @@
  */
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { NOBODY_SERVES } from '../verify/views/serving.ts';
+import { NO_SERVING_PRIMARY } from '../verify/views/serving.ts';
 import type { DomainEvent } from '../events/domainEvent.ts';
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ResolvedScenario } from '../scenario.ts';
@@ -69,7 +69,7 @@ export const observeFailover = ({ scenario, strikeMs, triesMax }: FailoverQuesti
     sentinels: world.sentinels,
     clusterNodes: [],
     settledFrom: kernel.now,
-    serving: NOBODY_SERVES,
+    serving: NO_SERVING_PRIMARY,
     now: kernel.now,
   };
   return {

@@ -10,7 +10,7 @@ import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { type Wording, allOf } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
-import type { Reach } from '../verify/causes/hindrances.ts';
+import type { FaultScope } from '../verify/causes/hindrances.ts';
 import type { Parameters } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
@@ -32,7 +32,7 @@ export interface ExecutedStep {
   /** Ends the fault. Absent if the fault cannot be ended. */
   readonly undo?: () => void;
   /** What the fault affects. Absent if it cannot stop any node from replying. */
-  readonly reach?: Reach;
+  readonly reach?: FaultScope;
 }
 
 /**

@@ -13,7 +13,7 @@ import { checkEntry } from './checkEntry.ts';
 import { causePhrase } from '../text/causeWords.ts';
 import { Problems } from '../schema/problems.ts';
 import { matchesEventPattern } from './eventPatterns.ts';
-import type { Hindrance } from '../verify/causes/hindrances.ts';
+import type { Disruption } from '../verify/causes/hindrances.ts';
 import type { ExecutedStep } from './injection.ts';
 import { HEAL, type KindRow, REPAIR } from './kinds.ts';
 import { nodesInState } from './nodeStates.ts';
@@ -40,7 +40,7 @@ class PlanStep {
   isRefused = false;
   reply: StrikeReport['reply'];
   undo: (() => void) | null = null;
-  disruption: Hindrance | null = null;
+  disruption: Disruption | null = null;
   /** The scheduled event that executes the step, or null until its time is known. */
   scheduledEvent: ClosureEvent | null = null;
 

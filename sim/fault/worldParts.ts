@@ -9,7 +9,7 @@ import type { Machine } from '../machine/machine.ts';
 import type { Pods } from '../machine/pods.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { Kernel } from '../time/kernel.ts';
-import type { Hindrances } from '../verify/causes/hindrances.ts';
+import type { DisruptionLog } from '../verify/causes/hindrances.ts';
 
 export interface FaultDependencies {
   readonly kernel: Kernel;
@@ -29,7 +29,7 @@ export interface FaultDependencies {
   /** The cluster nodes and slot owners. Empty if there is no cluster. */
   readonly cluster: Pick<ClusterWatch, 'nodes' | 'nameOf' | 'owner' | 'owners'>;
   /** Which faults affected which processes. Faults register themselves when injected. */
-  readonly hindrances: Hindrances;
+  readonly hindrances: DisruptionLog;
   readonly pods: Pods;
   readonly proxies?: readonly SimProcess[];
   readonly operator: Operator;

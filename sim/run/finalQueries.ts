@@ -5,12 +5,12 @@
  */
 import { type Bytes, ScenarioError, bytes, keySlot, micros } from '../../engine/index.ts';
 import { recordFinalReads } from '../verify/consistency/keyHistories.ts';
-import { whyNotInStep } from '../verify/invariants/convergence.ts';
-import { lastReader } from '../verify/ledger/clusterFinalRead.ts';
-import { type FinalReadResult, type WantedKey, newFinalRead } from '../verify/ledger/finalRead.ts';
+import { whyNotInSync } from '../verify/invariants/convergence.ts';
+import { finalReaderFor } from '../verify/ledger/clusterFinalRead.ts';
+import { type FinalReadResult, type KeyToRead, newFinalRead } from '../verify/ledger/finalRead.ts';
 import { type Inventory, inventoryTask, newInventory } from '../verify/ledger/keysInPlace.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
-import { NOBODY_SERVES, type Serving, servedByOne, servedByRanges } from '../verify/views/serving.ts';
+import { NO_SERVING_PRIMARY, type Serving, servedByOne, servedByRanges } from '../verify/views/serving.ts';
 import { adminProgram, type AdminTask } from '../client/cluster/clusterAdmin.ts';
 import { keptKeys } from '../client/work/keys.ts';
 import { isWriter } from '../client/workload.ts';
@@ -86,7 +86,7 @@ export const readBack = (world: World): FinalReadResult => {
     .addClientProcess(
       world.freeName('reader'),
       clients[0]?.zone ?? 'reader',
-      lastReader(locator, keys, result, () => kernel.now),
+      finalReaderFor(locator, keys, result, () => kernel.now),
     )
     .start();
   const until = kernel.now + FINAL_READ_MS * MICROS_PER_MS;
@@ -114,7 +114,7 @@ const primaryOfOutside = ({ applications, history, observers, views }: World, { 
  * In a cluster, returns one key for each slot with writes that are not read back (applications' writes and expiring
  * keys). Reading these keys finds the nodes that should hold the writes.
  */
-const keysOfUnreadSlots = ({ history, scenario: { topology, workload } }: World): readonly WantedKey[] => {
+const keysOfUnreadSlots = ({ history, scenario: { topology, workload } }: World): readonly KeyToRead[] => {
   if (topology.cluster === undefined) return [];
   const read = new Set(keptKeys(workload.clients).map(({ key }) => key));
   // Include the probes' keys, because outside clients may have written nothing.
@@ -131,7 +131,7 @@ const keysOfUnreadSlots = ({ history, scenario: { topology, workload } }: World)
 
 /** Returns the primaries that the final read found. A loading node replies to ROLE, but is excluded as unverifiable. */
 const servingAfter = (world: World, { isPrimary, server, servers }: FinalReadResult): Serving => {
-  if (!isPrimary) return NOBODY_SERVES;
+  if (!isPrimary) return NO_SERVING_PRIMARY;
   const loadedAt = (endpoint: Bytes): NodeView | null => {
     const view = world.observers.places.node(endpoint);
     return view?.id === null ? null : view;
@@ -197,7 +197,7 @@ const runTask = (world: World, task: AdminTask, limitMs: number = FINAL_READ_MS)
 const awaitAgreement = (world: World, serving: Serving): void => {
   const { kernel, views } = world;
   const until = kernel.now + AGREEMENT_MS * MICROS_PER_MS;
-  while (kernel.now < until && views.some((view) => whyNotInStep(serving, view) !== null)) {
+  while (kernel.now < until && views.some((view) => whyNotInSync(serving, view) !== null)) {
     kernel.runUntil(micros(kernel.now + FINAL_STEP_MS * MICROS_PER_MS));
   }
 };

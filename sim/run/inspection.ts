@@ -35,7 +35,7 @@ import {
   examineClients,
   noStuckClients,
 } from '../verify/inspection/waitingClients.ts';
-import { NEWS_MS_MAX } from '../verify/invariants/sentinelsAgree.ts';
+import { PROPAGATION_MS_MAX } from '../verify/invariants/sentinelsAgree.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { Serving } from '../verify/views/serving.ts';
@@ -136,7 +136,7 @@ function* inspectClients(world: World, { clients }: Inspection): Script<string> 
     nodes: runningNodes(world),
     hasWritableReplicas: ledger.hasWritableReplicas,
     rewindsGroups: maySend(world, /xgroup setid \S+ \S+ [^$]/i),
-    placeOf: endpointOf,
+    endpointOf,
     primaryOf: ({ primary }) => (primary === null ? null : places.node(primary)),
   };
   yield* examineClients(seen, waitingClients(world), clients);
@@ -194,7 +194,7 @@ export const inspectionResults = (
   inspection: Inspection,
 ): readonly NamedResult[] => {
   const { views, observers, plan } = world;
-  const hadTime = now - plan.changedAt >= NEWS_MS_MAX * MICROS_PER_MS;
+  const hadTime = now - plan.changedAt >= PROPAGATION_MS_MAX * MICROS_PER_MS;
   const listed = (name: string, comparison: ListComparison): NamedResult => ({
     name,
     isSafety: false,

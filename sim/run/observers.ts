@@ -7,11 +7,11 @@ import { type Bytes, type CauseId, type Note, type Obstacle, micros, SENTINEL_EV
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type ProbeRecord } from '../client/probe.ts';
 import { causePhrase } from '../text/causeWords.ts';
-import { Chronicle } from '../verify/causes/chronicle.ts';
+import { DecisionLog } from '../verify/causes/chronicle.ts';
 import type { Check } from '../verify/check.ts';
 import { consistencyChecks } from '../verify/consistency/consistencyChecks.ts';
 import { FreshReads } from '../verify/consistency/staleReads.ts';
-import { Defects } from '../verify/excuses/defects.ts';
+import { DefectTracker } from '../verify/excuses/defects.ts';
 import { AlwaysNoLoss } from '../verify/invariants/alwaysNoLoss.ts';
 import { Convergence } from '../verify/invariants/convergence.ts';
 import { EqualOffsetEqualData } from '../verify/invariants/equalOffsetEqualData.ts';
@@ -26,7 +26,7 @@ import { Ledger } from '../verify/ledger/ledger.ts';
 import type { Statements } from '../verify/statements.ts';
 import { HistoryTree } from '../verify/views/historyTree.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
-import { Places } from '../verify/views/places.ts';
+import { EndpointLookup } from '../verify/views/places.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
 import { ClusterWatch } from '../verify/watch/clusterWatch.ts';
 import { type ConfiguredWorld, configuredChecks } from '../verify/watch/configuredChecks.ts';
@@ -37,7 +37,7 @@ import type { Origin } from '../events/domainEvent.ts';
 import { NoteDecoder } from '../events/noteDecoder.ts';
 import { Copies } from '../story/copies.ts';
 import { MilestoneLog } from '../story/milestones.ts';
-import type { Hindrances } from '../verify/causes/hindrances.ts';
+import type { DisruptionLog } from '../verify/causes/hindrances.ts';
 import type { DnsServer } from '../net/names.ts';
 import { type ProcessEnd, type SimProcess, endedByPlatform } from '../machine/simProcess.ts';
 import type { OwnParts } from './own.ts';
@@ -62,7 +62,7 @@ export interface ObservedWorld {
   readonly views: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
   readonly names: DnsServer;
-  readonly hindrances: Hindrances;
+  readonly hindrances: DisruptionLog;
   readonly probes: readonly ProbeRecord[];
   /** The `always` and `sometimes` assertions for custom invariants. */
   readonly statements: Statements;
@@ -86,8 +86,8 @@ export class Observers {
   readonly tree: HistoryTree = new HistoryTree();
   readonly watch: SentinelWatch;
   readonly clusterWatch: ClusterWatch;
-  readonly places: Places;
-  readonly chronicle: Chronicle;
+  readonly places: EndpointLookup;
+  readonly chronicle: DecisionLog;
   readonly milestones: MilestoneLog = new MilestoneLog();
   readonly events: NoteDecoder = new NoteDecoder(
     (name) => (name.includes(':') ? this.places.process(name) : this.clusterWatch.processCalled(name))?.name ?? null,
@@ -97,7 +97,7 @@ export class Observers {
   readonly readiedMs: (node: string) => readonly number[];
   readonly loads: LoadsOwnPrefix;
   readonly checks: readonly Check[];
-  readonly defects: Defects;
+  readonly defects: DefectTracker;
   readonly exits: ServerExits = new ServerExits();
   readonly syncs: SyncCounts = new SyncCounts();
   /** The `host:port` of the primary that each client uses or each sentinel reports, by process name. */
@@ -109,7 +109,7 @@ export class Observers {
   endedAt = 0;
   private readonly kernel: Kernel;
   private readonly views: readonly NodeView[];
-  private readonly hindrances: Hindrances;
+  private readonly hindrances: DisruptionLog;
   /** The invariants subscribed to each kind of instrumentation event. Most subscribe to only a few kinds. */
   private readonly subscribers: Map<Note['kind'], NoteSubscriber[]> = new Map();
   private readonly streamSubscribers: readonly NoteSubscriber[];
@@ -135,9 +135,9 @@ export class Observers {
     this.kernel = kernel;
     this.views = views;
     this.hindrances = hindrances;
-    const defects = new Defects(scenario.excuses !== false);
+    const defects = new DefectTracker(scenario.excuses !== false);
     this.defects = defects;
-    const places = new Places(names, views, sentinels);
+    const places = new EndpointLookup(names, views, sentinels);
     this.places = places;
     this.watch = new SentinelWatch({
       nodes: views,
@@ -164,7 +164,7 @@ export class Observers {
       this.clusterWatch.failovers.add(event);
     });
     const viewOf = new Map(views.map((view) => [view.process, view]));
-    this.chronicle = new Chronicle({
+    this.chronicle = new DecisionLog({
       find: (endpoint) => places.process(endpoint),
       followed: (process) => viewOf.get(process)?.primary ?? null,
       hindrances,

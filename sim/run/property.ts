@@ -7,7 +7,7 @@
 import { said } from '../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { ConfigError, NO_CAUSE, ScenarioError } from '../../engine/index.ts';
-import { StatementBook, type Statements } from '../verify/statements.ts';
+import { AssertionRecorder, type Statements } from '../verify/statements.ts';
 import type { RunReport, VerdictReport } from '../report.ts';
 import { shownValue } from '../schema/readField.ts';
 import { phrase, renderMessage } from '../text/phrase.ts';
@@ -58,7 +58,7 @@ export function withProperty(
   describe: (error: unknown) => string = thrownText,
 ): RunReport | PromiseLike<RunReport> {
   if (property === null) return report;
-  const book = new StatementBook({ now: report.virtualMs * MICROS_PER_MS, cause: () => NO_CAUSE });
+  const book = new AssertionRecorder({ now: report.virtualMs * MICROS_PER_MS, cause: () => NO_CAUSE });
   const returned = (value: unknown): RunReport => judged(report, book, returnedText(value));
   const thrown = (error: unknown): RunReport => {
     if (error instanceof ScenarioError || error instanceof ConfigError) throw error;
@@ -96,7 +96,7 @@ const returnedText = (value: unknown): string | null => {
   );
 };
 
-const judged = (report: RunReport, book: StatementBook, wrong: string | null): RunReport => {
+const judged = (report: RunReport, book: AssertionRecorder, wrong: string | null): RunReport => {
   const stated = book.results(report.verdicts.map(({ name }) => name));
   const failures = [
     ...stated

@@ -7,7 +7,7 @@
  */
 import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
-import { type SentinelView, believedPrimary } from '../verify/views/sentinelView.ts';
+import { type SentinelView, primaryReportedBy } from '../verify/views/sentinelView.ts';
 import { nodeTimeouts, partsOf } from '../topology/clusterSetup.ts';
 import { maxmemoryOf } from '../topology/memorySizes.ts';
 import { type Topology, directiveOf, downAfterMsOf } from '../topology/topology.ts';
@@ -106,7 +106,7 @@ const isSentinelSteady = ({ observers, sentinels }: World, { isTilted, watched }
       !isFailingOver &&
       primary !== null &&
       primary ===
-        believedPrimary(
+        primaryReportedBy(
           sentinels.filter(({ isAlive }) => isAlive),
           name,
         ) &&

@@ -4,12 +4,12 @@ import type { Operation } from '../client/history.ts';
 import { type CheckResult, type FinalState, resultOf } from '../verify/check.ts';
 import { APPS_CHECK, ASSERTIONS_CHECK, appsServed, failedAssertions } from '../app/appsServed.ts';
 import { clientsServed } from '../verify/evidence/clientsServed.ts';
-import { deadForGood } from '../verify/excuses/deadForGood.ts';
+import { whyPermanentlyDown } from '../verify/excuses/deadForGood.ts';
 import { type NamedResult, withExcuses } from '../verify/excuses/excuses.ts';
 import { refusedFile } from '../verify/excuses/refusedFile.ts';
 import type { StalledWorld } from '../verify/excuses/stalledWorld.ts';
 import { modelAgrees } from '../verify/invariants/modelAgrees.ts';
-import { doubtsOf } from '../verify/ledger/doubt.ts';
+import { disprovedAssumptionsOf } from '../verify/ledger/doubt.ts';
 import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
 import { NOTHING_MOVED, keysInPlace } from '../verify/ledger/keysInPlace.ts';
 import { probeKey } from '../client/probe.ts';
@@ -78,7 +78,7 @@ export const verdictsOf = (
           state.serving,
           ledger.moves.moved,
         );
-  const placed = ledger.report(state, doubtsOf([...checked, agreement]));
+  const placed = ledger.report(state, disprovedAssumptionsOf([...checked, agreement]));
   const account = isReal && compared.verdict === 'violated' ? ledgerFromFinalRead(placed, history, read) : placed;
   // Exclude outside clients, because they may stop at any time.
   const apps = world.applications.apps.filter(({ isOutside }) => !isOutside);
@@ -200,17 +200,17 @@ const stalledWorld = (world: World, strikes: readonly StrikeReport[]): StalledWo
   reconciler: world.reconciler,
   claimants: () => world.observers.clusterWatch.owners(),
   find: (place) => world.observers.places.node(place),
-  deadForGood: (process) =>
+  whyPermanentlyDown: (process) =>
     withReason(
       process,
-      deadForGood(process, world.restarts.stateOf(process), () => {
+      whyPermanentlyDown(process, world.restarts.stateOf(process), () => {
         const view = world.views.find((one) => one.process === process);
         return view === undefined ? null : refusedFile(world.scenario.topology, view);
       }),
     ),
   refusals: () =>
     world.probes.flatMap(({ spec, write }) => (write.isOpen ? [{ key: probeKey(spec), refusal: write.refusal }] : [])),
-  entries: () =>
+  entryNodes: () =>
     world.scenario.workload.clients.flatMap(({ server }) => {
       const view = server === undefined ? null : world.observers.places.node(bytes(server));
       return view === null ? world.proxies.nodesBehind(server) : [view];

@@ -5,7 +5,7 @@ import { type Phrase, type Wording, phrase, phraseOf, renderMessage } from '../t
 import type { Observation } from '../verify/check.ts';
 import { CHECKS } from '../verify/checkRows.ts';
 import { lossEvidence } from '../verify/evidence/lossEvidence.ts';
-import { placeOf, shortId } from '../verify/evidence/observations.ts';
+import { positionPhrase, shortId } from '../verify/evidence/observations.ts';
 import type { NamedResult } from '../verify/excuses/excuses.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
@@ -87,7 +87,7 @@ const finalStateOf = (view: NodeView | SentinelView): readonly Phrase[] => {
     });
   const { id, offset, primary, sync } = view;
   if (id === null) return [phrase('seen.endsLoading', { node })];
-  if (primary === null) return [phrase('seen.endsPrimary', { node, place: placeOf(id, offset) })];
+  if (primary === null) return [phrase('seen.endsPrimary', { node, place: positionPhrase(id, offset) })];
   if (sync !== 'connected') return [phrase('seen.endsUnlinked', { node, primary })];
-  return [phrase('seen.endsReplica', { node, primary, place: placeOf(id, offset) })];
+  return [phrase('seen.endsReplica', { node, primary, place: positionPhrase(id, offset) })];
 };

@@ -6,7 +6,7 @@ import { type Bytes, type Note, ScenarioError, bytes } from '../../engine/index.
 import { said } from '../../engine/core/said.ts';
 import { EventOrder } from '../verify/evidence/eventOrder.ts';
 import type { WaitingClient } from '../verify/inspection/waitingClients.ts';
-import { StatementBook } from '../verify/statements.ts';
+import { AssertionRecorder } from '../verify/statements.ts';
 import { NodeView } from '../verify/views/nodeView.ts';
 import { SentinelView } from '../verify/views/sentinelView.ts';
 import { checkExpected } from './checkExpected.ts';
@@ -17,7 +17,7 @@ import { type ProbeRecord, newProbeRecord } from '../client/probe.ts';
 import { type User, creatorOf, usersOf } from '../client/users.ts';
 import { matchesEventPattern } from '../fault/eventPatterns.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
-import { Hindrances } from '../verify/causes/hindrances.ts';
+import { DisruptionLog } from '../verify/causes/hindrances.ts';
 import { PlanRunner } from '../fault/planRunner.ts';
 import type { FaultDependencies } from '../fault/worldParts.ts';
 import { Network } from '../net/network.ts';
@@ -79,7 +79,7 @@ export class World {
   /** Maps each `address:port` to the name of the server that started there, or to null if several did. */
   readonly places: Map<string, string | null> = new Map();
   /** The `always` and `sometimes` assertions of custom invariants and workloads. */
-  readonly statements: StatementBook;
+  readonly statements: AssertionRecorder;
   readonly plan: PlanRunner;
   readonly restarts: RestartPolicies;
   private readonly pods: Pods;
@@ -125,12 +125,12 @@ export class World {
     const size = runSizeOf(scenario);
     checkExpected(scenario);
     const kernel = new Kernel(seed, scenario.startUnixSeconds);
-    const hindrances = new Hindrances();
+    const hindrances = new DisruptionLog();
     this.scenario = scenario;
     this.kernel = kernel;
     this.bugs = bugs;
     this.binaries = own.realServers?.(scenario) ?? null;
-    this.statements = new StatementBook(kernel);
+    this.statements = new AssertionRecorder(kernel);
     this.order = scenario.expects.order === undefined ? null : new EventOrder(scenario.expects.order);
     kernel.attach(sink);
     this.network = new Network(kernel, scenario.topology, size);
@@ -182,7 +182,7 @@ export class World {
   }
 
   /** Returns the parts of the simulation that plan steps can act on. */
-  private faultDependencies(hindrances: Hindrances): FaultDependencies {
+  private faultDependencies(hindrances: DisruptionLog): FaultDependencies {
     const {
       scenario: { topology, workload },
       observers,

@@ -86,7 +86,7 @@ export interface HistoryCheck extends Check {
 }
 
 /** An assumption that a violated invariant has disproved, and that can no longer explain a loss. See `doubt.ts`. */
-export interface Doubt {
+export interface DisprovedAssumption {
   /** The check that was violated. */
   readonly check: string;
   /** The subject of the disproved assumption. */

@@ -18,16 +18,16 @@ export interface Statements {
 }
 
 /** The result of a user's assertion. Reports list it with the invariants. */
-export interface StatedResult extends CheckResult {
+export interface AssertionResult extends CheckResult {
   readonly name: string;
   readonly isSafety: boolean;
   readonly isSometimes?: true;
 }
 
 /** The maximum number of distinct assertions in a run. Each is kept until the run ends. */
-const STATEMENTS_MAX = 1000;
+const ASSERTIONS_MAX = 1000;
 
-interface Stated {
+interface AssertionState {
   readonly isSometimes: boolean;
   readonly broken: Violations;
   isBroken: boolean;
@@ -42,8 +42,8 @@ interface Clock {
   cause(): CauseId;
 }
 
-export class StatementBook implements Statements {
-  private readonly stated: Map<string, Stated> = new Map();
+export class AssertionRecorder implements Statements {
+  private readonly assertions: Map<string, AssertionState> = new Map();
   private readonly clock: Clock;
   private isJudged = false;
 
@@ -71,11 +71,11 @@ export class StatementBook implements Statements {
   };
 
   /** Returns the assertions' results in order of first use. Throws `ScenarioError` if a name is also in `checks`. */
-  results(checks: readonly string[]): readonly StatedResult[] {
+  results(checks: readonly string[]): readonly AssertionResult[] {
     this.isJudged = true;
-    const taken = checks.find((name) => this.stated.has(name));
+    const taken = checks.find((name) => this.assertions.has(name));
     if (taken !== undefined) throw new ScenarioError(said`an assertion and an invariant are both named '${taken}'`);
-    return [...this.stated].map(([name, { isSometimes, broken, isBroken, made, held }]): StatedResult => {
+    return [...this.assertions].map(([name, { isSometimes, broken, isBroken, made, held }]): AssertionResult => {
       if (!isSometimes)
         return {
           name,
@@ -91,21 +91,21 @@ export class StatementBook implements Statements {
     });
   }
 
-  private of(name: string, isSometimes: boolean): Stated {
+  private of(name: string, isSometimes: boolean): AssertionState {
     if (this.isJudged)
       throw new ScenarioError(
         said`'${name}' was asserted after the verdict of its run; for code that awaits, use simulate() from 'faultline/test'`,
       );
-    const known = this.stated.get(name);
+    const known = this.assertions.get(name);
     if (known?.isSometimes === !isSometimes)
       throw new ScenarioError(said`'${name}' is asserted with both 'always' and 'sometimes'`);
     if (known !== undefined) return known;
-    if (this.stated.size >= STATEMENTS_MAX)
+    if (this.assertions.size >= ASSERTIONS_MAX)
       throw new ScenarioError(
-        said`more than ${STATEMENTS_MAX} distinct assertions: assertion names must not depend on what happens in the run`,
+        said`more than ${ASSERTIONS_MAX} distinct assertions: assertion names must not depend on what happens in the run`,
       );
-    const one: Stated = { isSometimes, broken: new Violations(), isBroken: false, made: 0, held: 0 };
-    this.stated.set(name, one);
+    const one: AssertionState = { isSometimes, broken: new Violations(), isBroken: false, made: 0, held: 0 };
+    this.assertions.set(name, one);
     return one;
   }
 }

@@ -4,13 +4,13 @@
  */
 import { mkdirSync } from 'node:fs';
 import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
-import { lastReader } from '../../../sim/verify/ledger/clusterFinalRead.ts';
+import { finalReaderFor } from '../../../sim/verify/ledger/clusterFinalRead.ts';
 import { recordFinalReads } from '../../../sim/verify/consistency/keyHistories.ts';
 import {
   type FinalReadResult,
-  type WantedKey,
+  type KeyToRead,
   newFinalRead,
-  readingOf,
+  readCommandOf,
   valueOf,
 } from '../../../sim/verify/ledger/finalRead.ts';
 import { observedLedger } from '../../../sim/verify/ledger/observedLedger.ts';
@@ -171,14 +171,14 @@ const readBack = async (world: RealWorld): Promise<FinalReadResult> => {
   const keys = wantedKeys(world);
   await world.run(
     'reader',
-    lastReader(way, keys, result, () => world.now()),
+    finalReaderFor(way, keys, result, () => world.now()),
   );
   const until = performance.now() + FINAL_READ_MS;
   while (!result.done && performance.now() < until) await sleep(STEP_MS);
   return result;
 };
 
-const wantedKeys = (world: RealWorld): readonly WantedKey[] =>
+const wantedKeys = (world: RealWorld): readonly KeyToRead[] =>
   keptKeys(world.scenario.workload.clients.filter(isWriter));
 
 const livingOf = (world: RealWorld, kind: 'redis' | 'sentinel'): readonly RealProcess[] =>
@@ -211,7 +211,7 @@ const differingKeys = async (
   const isCluster = world.scenario.topology.cluster !== undefined;
   const replies = await world.observing.ask(world.placeOf(process), [
     [isCluster ? 'READONLY' : 'PING'],
-    ...keys.map((wanted) => readingOf(wanted)),
+    ...keys.map((wanted) => readCommandOf(wanted)),
   ]);
   if (replies === null) return null;
   return keys.flatMap((wanted, index) => {

@@ -39,10 +39,10 @@ const RANK = { struck: 0, silent: 1, agreed: 2, begun: 3, voted: 4, elected: 5, 
 type Decision = Pick<CauseRecord, 'rank' | 'what' | 'said'>;
 
 /** Maps a cluster node ID to its process name. Any other name is returned unchanged. */
-export type CalledNode = (id: Bytes) => string;
+export type NodeNameResolver = (id: Bytes) => string;
 
 /** Abbreviates a 40-digit node ID to 8 digits, as Redis does in short log messages. */
-export const shortName: CalledNode = (id) => (/^[0-9a-f]{40}$/.test(id) ? id.slice(0, 8) : id);
+export const shortName: NodeNameResolver = (id) => (/^[0-9a-f]{40}$/.test(id) ? id.slice(0, 8) : id);
 
 const worded = (said: Wording, words: CauseWords): Pick<CauseRecord, 'what' | 'said'> => ({
   said,
@@ -53,7 +53,7 @@ const worded = (said: Wording, words: CauseWords): Pick<CauseRecord, 'what' | 's
 export const decisionOf = (
   node: string,
   note: Note,
-  called: CalledNode = shortName,
+  nameOf: NodeNameResolver = shortName,
   words: CauseWords = CAUSE_WORDS,
 ): Decision | null => {
   const decided = (rank: number, word: CauseWord, values: Phrase['values']): Decision => ({
@@ -65,14 +65,14 @@ export const decisionOf = (
       return decided(RANK.agreed, 'odown', { name: note.name, agreeing: note.agreeing, quorum: note.quorum });
     case 'vote':
       return decided(RANK.voted, 'vote', {
-        candidate: called(note.candidate),
+        candidate: nameOf(note.candidate),
         epoch: note.epoch,
-        name: called(note.name),
+        name: nameOf(note.name),
       });
     case 'leader':
       return decided(RANK.elected, note.isForced ? 'forced' : 'elected', {
         epoch: note.epoch,
-        name: called(note.name),
+        name: nameOf(note.name),
         votes: note.votes,
         known: note.known,
       });
@@ -91,9 +91,9 @@ export const decisionOf = (
     case 'replica':
       return note.event === 'dropped' ? decided(RANK.silent, 'lostReplica', { replica: note.replica }) : null;
     case 'cluster':
-      return clusterDecision(note, called, decided);
+      return clusterDecision(note, nameOf, decided);
     case 'slots':
-      return note.owner === null || note.byCommand || called(note.owner) !== node
+      return note.owner === null || note.byCommand || nameOf(note.owner) !== node
         ? null
         : decided(RANK.switched, 'serves', { count: note.slots.length, epoch: note.configEpoch });
     default:
@@ -103,10 +103,10 @@ export const decisionOf = (
 
 const clusterDecision = (
   { event, node: id, detail, epoch, reporters = [], isReplaced }: ClusterNote,
-  called: CalledNode,
+  nameOf: NodeNameResolver,
   decided: (rank: number, word: CauseWord, values: Phrase['values']) => Decision,
 ): Decision | null => {
-  const other = called(id);
+  const other = nameOf(id);
   switch (event) {
     case 'pfail':
       return decided(RANK.silent, 'pfail', { other });
@@ -114,7 +114,7 @@ const clusterDecision = (
       if (isReplaced === true) return decided(RANK.agreed, 'failReplaced', { other });
       return decided(RANK.agreed, 'fail', { other, detail: noteDetail(detail) });
     case 'told':
-      return decided(RANK.agreed, 'told', { other, reporters: reporters.map(called).join(', ') });
+      return decided(RANK.agreed, 'told', { other, reporters: reporters.map(nameOf).join(', ') });
     case 'election':
       return decided(RANK.begun, 'election', { other, epoch, detail: noteDetail(detail) });
     case 'down':
@@ -133,9 +133,9 @@ export const recordsOfTrace = (trace: readonly TraceRecord[], words: CauseWords 
       return note?.kind === 'epoch' ? [[note.name, node] as const] : [];
     }),
   );
-  const called: CalledNode = (id) => (shortName(id) === id ? id : (names.get(id) ?? shortName(id)));
+  const nameOf: NodeNameResolver = (id) => (shortName(id) === id ? id : (names.get(id) ?? shortName(id)));
   for (const record of trace) {
-    const made = ofTraceRecord(record, called, words);
+    const made = ofTraceRecord(record, nameOf, words);
     if (made !== null) index.add(made);
   }
   return index;
@@ -143,13 +143,13 @@ export const recordsOfTrace = (trace: readonly TraceRecord[], words: CauseWords 
 
 const ofTraceRecord = (
   { id, at, parent, kind, node, detail }: TraceRecord,
-  called: CalledNode,
+  nameOf: NodeNameResolver,
   words: CauseWords,
 ): CauseRecord | null => {
   if (detail === null) return null;
   if (kind === 'note') {
     const note = detail['note'] as Note;
-    const decision = decisionOf(node, note, called, words);
+    const decision = decisionOf(node, note, nameOf, words);
     const because = (detail['because'] ?? ('because' in note ? note.because : [])) as readonly number[];
     return decision === null ? null : { id, at, parent, node, because, ...decision };
   }
@@ -178,13 +178,13 @@ export const faultRecord = (
 /** Records by id, and by the event and node that they were made in. */
 export class CauseIndex implements CauseRecords {
   private readonly byId: Map<number, CauseRecord> = new Map();
-  private readonly byPlace: Map<string, CauseRecord[]> = new Map();
+  private readonly byEventAndNode: Map<string, CauseRecord[]> = new Map();
 
   add(record: CauseRecord): void {
     this.byId.set(record.id, record);
-    const place = `${record.parent} ${record.node}`;
-    const known = this.byPlace.get(place);
-    if (known === undefined) this.byPlace.set(place, [record]);
+    const key = `${record.parent} ${record.node}`;
+    const known = this.byEventAndNode.get(key);
+    if (known === undefined) this.byEventAndNode.set(key, [record]);
     else known.push(record);
   }
 
@@ -193,6 +193,6 @@ export class CauseIndex implements CauseRecords {
   }
 
   inside(event: number, node: string): readonly CauseRecord[] {
-    return this.byPlace.get(`${event} ${node}`) ?? [];
+    return this.byEventAndNode.get(`${event} ${node}`) ?? [];
   }
 }

@@ -12,19 +12,19 @@ import { ClusterCauses, type ClusterCausesWorld } from './clusterCauses.ts';
 
 export interface DecisionLogDependencies extends ClusterCausesWorld {
   /** Returns the process at `host:port`, or null if there is none. */
-  find(place: Bytes): SimProcess | null;
+  find(endpoint: Bytes): SimProcess | null;
   /** Returns the `host:port` of the primary that a data node replicates from. */
   followed(process: SimProcess): Bytes | null;
 }
 
 const NOTHING: readonly CauseId[] = [];
 
-export class Chronicle implements CauseRecords {
+export class DecisionLog implements CauseRecords {
   private readonly world: DecisionLogDependencies;
   private readonly index: CauseIndex = new CauseIndex();
   private readonly cluster: ClusterCauses;
   /** The record in which each sentinel marked a primary SDOWN, keyed by primary name and then by sentinel. */
-  private readonly silent: Map<Bytes, Map<SimProcess, CauseId>> = new Map();
+  private readonly sdownRecords: Map<Bytes, Map<SimProcess, CauseId>> = new Map();
   /** The primary's address as each sentinel sees it, keyed by sentinel and then by primary name. */
   private readonly primaries: Map<SimProcess, Map<Bytes, Bytes>> = new Map();
 
@@ -38,15 +38,17 @@ export class Chronicle implements CauseRecords {
     switch (note.kind) {
       case 'sentinel':
         if (note.event === SENTINEL_EVENT.odown && note.name !== null)
-          return this.agreed(process, note.name, note.because);
-        if (note.event === SENTINEL_EVENT.tryFailover) return this.told(process, note.because);
-        return note.event === SENTINEL_EVENT.sdown ? this.silence(process, note.instance, note.because) : NOTHING;
+          return this.quorumCauses(process, note.name, note.because);
+        if (note.event === SENTINEL_EVENT.tryFailover) return this.operatorCause(process, note.because);
+        return note.event === SENTINEL_EVENT.sdown ? this.silenceCauses(process, note.instance, note.because) : NOTHING;
       case 'odown':
-        return this.agreed(process, note.name, note.because);
+        return this.quorumCauses(process, note.name, note.because);
       case 'sync':
-        return note.state === 'connect' ? this.silence(process, this.world.followed(process), note.because) : NOTHING;
+        return note.state === 'connect'
+          ? this.silenceCauses(process, this.world.followed(process), note.because)
+          : NOTHING;
       case 'replica':
-        return note.event === 'dropped' ? this.silence(process, note.replica, note.because) : NOTHING;
+        return note.event === 'dropped' ? this.silenceCauses(process, note.replica, note.because) : NOTHING;
       default:
         return this.cluster.because(process, note);
     }
@@ -72,7 +74,7 @@ export class Chronicle implements CauseRecords {
 
   /** Discards the state kept for a process that has exited. */
   ended(process: SimProcess): void {
-    for (const silent of this.silent.values()) silent.delete(process);
+    for (const silent of this.sdownRecords.values()) silent.delete(process);
     this.primaries.delete(process);
     this.cluster.ended(process);
   }
@@ -87,24 +89,24 @@ export class Chronicle implements CauseRecords {
   }
 
   /** Adds the faults that explain a peer's silence. `because` begins with the last message from that peer. */
-  private silence(process: SimProcess, place: Bytes | null, because: readonly CauseId[]): readonly CauseId[] {
+  private silenceCauses(process: SimProcess, endpoint: Bytes | null, because: readonly CauseId[]): readonly CauseId[] {
     const [last] = because;
-    const other = place === null ? null : this.world.find(place);
+    const other = endpoint === null ? null : this.world.find(endpoint);
     if (last === undefined || other === null) return NOTHING;
     const found = this.world.hindrances.whySilent(process, other, last).map((hindrance) => hindrance.event);
     return found.length === 0 ? NOTHING : [...because, ...found];
   }
 
   /** Attributes a failover with no recorded cause to the operator's last action on the sentinel. */
-  private told(process: SimProcess, because: readonly CauseId[]): readonly CauseId[] {
+  private operatorCause(process: SimProcess, because: readonly CauseId[]): readonly CauseId[] {
     const last = because.some((cause) => cause > 0) ? undefined : this.world.hindrances.lastOn(process);
     return last === undefined ? NOTHING : [last.event];
   }
 
   /** Adds the SDOWN records of the other sentinels that precede the last reply that this sentinel received. */
-  private agreed(process: SimProcess, name: Bytes, because: readonly CauseId[]): readonly CauseId[] {
+  private quorumCauses(process: SimProcess, name: Bytes, because: readonly CauseId[]): readonly CauseId[] {
     const lastWord = Math.max(0, ...because);
-    const others = [...(this.silent.get(name) ?? [])].flatMap(([other, event]) =>
+    const others = [...(this.sdownRecords.get(name) ?? [])].flatMap(([other, event]) =>
       other !== process && event < lastWord ? [event] : [],
     );
     return others.length === 0 ? NOTHING : [...because, ...others];
@@ -114,8 +116,8 @@ export class Chronicle implements CauseRecords {
     // Replicas and other sentinels can be down too; only the primary matters here.
     if (name === null || instance === null || this.primaries.get(process)?.get(name) !== instance) return;
     if (event === SENTINEL_EVENT.sdown) {
-      this.silent.set(name, (this.silent.get(name) ?? new Map<SimProcess, CauseId>()).set(process, id));
+      this.sdownRecords.set(name, (this.sdownRecords.get(name) ?? new Map<SimProcess, CauseId>()).set(process, id));
     } else if (event === SENTINEL_EVENT.noSdown || event === SENTINEL_EVENT.switchPrimary)
-      this.silent.get(name)?.delete(process);
+      this.sdownRecords.get(name)?.delete(process);
   }
 }

@@ -6,7 +6,7 @@
  * Invariant: records are kept by node ID, so they outlive processes; a node's own suspicions end with its process.
  */
 import { type Bytes, CLUSTER_BY_HAND, type CauseId, type ClusterNote, type Note } from '../../../engine/index.ts';
-import type { Hindrances } from './hindrances.ts';
+import type { DisruptionLog } from './hindrances.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 
@@ -15,7 +15,7 @@ export interface ClusterCausesWorld {
   clusterProcess(id: Bytes): SimProcess | null;
   /** Returns the node ID of this process, or `null` if it has none or has not reported it yet. */
   clusterName(process: SimProcess): Bytes | null;
-  readonly hindrances: Hindrances;
+  readonly hindrances: DisruptionLog;
 }
 
 type Records = Map<Bytes, Map<SimProcess, CauseId>>;
@@ -45,14 +45,14 @@ export class ClusterCauses {
       case 'cluster':
         return this.ofClusterNote(process, note);
       case 'vote':
-        return beside(note.because, [this.elections.get(ballot(note.candidate, note.epoch))]);
+        return withFoundCauses(note.because, [this.elections.get(ballot(note.candidate, note.epoch))]);
       case 'leader':
-        if (note.isForced) return this.told(process);
+        if (note.isForced) return this.operatorCause(process);
         if (this.wins.isRepeated(note)) {
           const failure = this.failures.get(note.name)?.get(process);
-          return failure === undefined ? this.told(process) : [failure];
+          return failure === undefined ? this.operatorCause(process) : [failure];
         }
-        return beside(NOTHING, [
+        return withFoundCauses(NOTHING, [
           this.elections.get(ballot(note.leader, note.epoch)),
           ...(this.votes.get(ballot(note.leader, note.epoch)) ?? []),
         ]);
@@ -87,17 +87,17 @@ export class ClusterCauses {
       });
     switch (event) {
       case 'pfail':
-        return this.silence(process, node, because);
+        return this.silenceCauses(process, node, because);
       case 'fail':
-        return beside(NOTHING, [this.suspicions.get(node)?.get(process), ...said(this.suspicions)]);
+        return withFoundCauses(NOTHING, [this.suspicions.get(node)?.get(process), ...said(this.suspicions)]);
       case 'told':
-        return beside(NOTHING, said(this.failures));
+        return withFoundCauses(NOTHING, said(this.failures));
       case 'election':
         return detail === CLUSTER_BY_HAND
-          ? this.told(process)
-          : beside(NOTHING, [this.failures.get(node)?.get(process)]);
+          ? this.operatorCause(process)
+          : withFoundCauses(NOTHING, [this.failures.get(node)?.get(process)]);
       case 'down':
-        return beside(NOTHING, this.missingNodes(process));
+        return withFoundCauses(NOTHING, this.missingNodes(process));
       default:
         return NOTHING;
     }
@@ -122,18 +122,18 @@ export class ClusterCauses {
   }
 
   /** Adds the faults that explain a peer's silence. `because` begins with the last message from that peer. */
-  private silence(process: SimProcess, node: Bytes, because: readonly CauseId[]): readonly CauseId[] {
+  private silenceCauses(process: SimProcess, node: Bytes, because: readonly CauseId[]): readonly CauseId[] {
     const [last] = because;
     const other = this.world.clusterProcess(node);
     if (last === undefined || other === null) return NOTHING;
-    return beside(
+    return withFoundCauses(
       because,
       this.world.hindrances.whySilent(process, other, last).map((hindrance) => hindrance.event),
     );
   }
 
   /** Returns the cause of a manual failover: the last action applied to the process. */
-  private told(process: SimProcess): readonly CauseId[] {
+  private operatorCause(process: SimProcess): readonly CauseId[] {
     const last = this.world.hindrances.lastOn(process);
     return last === undefined ? NOTHING : [last.event];
   }
@@ -142,7 +142,7 @@ export class ClusterCauses {
 const ballot = (candidate: Bytes, epoch: number): string => `${candidate} ${epoch}`;
 
 /** Appends the found causes to `because`. Returns an empty list if none was found, so the event's own causes apply. */
-const beside = (because: readonly CauseId[], found: readonly (CauseId | undefined)[]): readonly CauseId[] => {
+const withFoundCauses = (because: readonly CauseId[], found: readonly (CauseId | undefined)[]): readonly CauseId[] => {
   const known = found.filter((id): id is CauseId => id !== undefined);
   return known.length === 0 ? NOTHING : [...because, ...known];
 };

@@ -26,16 +26,16 @@ export const becauseOf = (
 const chainOf = (records: CauseRecords, id: number): readonly Phrase[] => {
   const first = records.find(id);
   if (first === undefined) return [];
-  const told = new Set<number>();
+  const visited = new Set<number>();
   const lines: Phrase[] = [];
-  const tell = (record: CauseRecord): void => {
-    if (told.has(record.id) || lines.length >= LINES_MAX) return;
-    told.add(record.id);
+  const visit = (record: CauseRecord): void => {
+    if (visited.has(record.id) || lines.length >= LINES_MAX) return;
+    visited.add(record.id);
     const sentence = sentenceOf(records, record);
     lines.push(lines.length === 0 ? sentence : causePhrase('because', { sentence }));
-    for (const cause of causesOf(records, record)) tell(cause);
+    for (const cause of causesOf(records, record)) visit(cause);
   };
-  tell(first);
+  visit(first);
   return lines;
 };
 

@@ -12,7 +12,7 @@ import type { SimProcess } from '../../machine/simProcess.ts';
 import type { Wording } from '../../text/phrase.ts';
 
 /** What a fault or action affects. A machine includes everything that runs on it. */
-export interface Reach {
+export interface FaultScope {
   readonly processes?: readonly SimProcess[];
   readonly machines?: readonly Machine[];
   /** One-way network paths, from the machines in `from` to those in `to`. */
@@ -21,32 +21,32 @@ export interface Reach {
   readonly stands?: () => boolean;
 }
 
-export interface Hindrance {
+export interface Disruption {
   /** The trace record of the injection. */
   readonly event: CauseId;
   readonly at: number;
   /** A description, such as `power: redis-main`. */
   readonly what: Wording;
-  readonly reach: Reach;
+  readonly reach: FaultScope;
   /** Whether it stays active until it is explicitly ended. */
   readonly isLasting: boolean;
   endedAt: number | null;
   endedBy: CauseId | null;
 }
 
-export class Hindrances {
+export class DisruptionLog {
   /** How many times a fault started or ended, and when that last happened. */
   readonly changes: { count: number; lastAt: number } = { count: 0, lastAt: 0 };
-  private readonly entries: Hindrance[] = [];
+  private readonly entries: Disruption[] = [];
 
-  add(event: CauseId, at: number, what: Wording, reach: Reach, isLasting: boolean): Hindrance {
-    const entry: Hindrance = { event, at, what, reach, isLasting, endedAt: null, endedBy: null };
+  add(event: CauseId, at: number, what: Wording, reach: FaultScope, isLasting: boolean): Disruption {
+    const entry: Disruption = { event, at, what, reach, isLasting, endedAt: null, endedBy: null };
     this.entries.push(entry);
     this.changed(at);
     return entry;
   }
 
-  end(entry: Hindrance, event: CauseId, at: number): void {
+  end(entry: Disruption, event: CauseId, at: number): void {
     entry.endedAt = at;
     entry.endedBy = event;
     this.changed(at);
@@ -62,7 +62,7 @@ export class Hindrances {
     return this.entries.findLast((entry) => entry.at < at)?.event ?? NO_CAUSE;
   }
 
-  find(event: CauseId): Hindrance | undefined {
+  find(event: CauseId): Disruption | undefined {
     return this.entries.find((entry) => entry.event === event);
   }
 
@@ -71,14 +71,14 @@ export class Hindrances {
    * between them that was injected after that record, is still active, or ended after it. Packets in flight still
    * arrive after an injection, so a fault injected before `since` can be the cause.
    */
-  whySilent(observer: SimProcess, observed: SimProcess, since: CauseId): readonly Hindrance[] {
+  whySilent(observer: SimProcess, observed: SimProcess, since: CauseId): readonly Disruption[] {
     return this.entries.filter(
       (entry) => isRelevant(entry, since) && affectsPathBetween(entry.reach, observer, observed),
     );
   }
 
   /** Returns the last fault or action applied to the process itself. */
-  lastOn(process: SimProcess): Hindrance | undefined {
+  lastOn(process: SimProcess): Disruption | undefined {
     return this.entries.findLast(({ reach }) => reach.processes?.includes(process) ?? false);
   }
 
@@ -93,13 +93,13 @@ export class Hindrances {
   }
 }
 
-const isRelevant = ({ event, reach, isLasting, endedAt, endedBy }: Hindrance, since: CauseId): boolean => {
+const isRelevant = ({ event, reach, isLasting, endedAt, endedBy }: Disruption, since: CauseId): boolean => {
   if (event > since) return true;
   if (isLasting && endedAt === null) return reach.stands?.() ?? true;
   return isLasting ? (endedBy ?? 0) > since : (reach.stands?.() ?? false);
 };
 
-const affectsPathBetween = (reach: Reach, observer: SimProcess, observed: SimProcess): boolean => {
+const affectsPathBetween = (reach: FaultScope, observer: SimProcess, observed: SimProcess): boolean => {
   if (touches(reach, observed) || touches(reach, observer)) return true;
   const here = observer.machine.stack;
   const there = observed.machine.stack;
@@ -108,8 +108,8 @@ const affectsPathBetween = (reach: Reach, observer: SimProcess, observed: SimPro
   );
 };
 
-const touches = ({ processes, machines }: Reach, process: SimProcess): boolean =>
+const touches = ({ processes, machines }: FaultScope, process: SimProcess): boolean =>
   (processes?.includes(process) ?? false) || (machines?.includes(process.machine) ?? false);
 
-const hasLinkOf = ({ paths }: Reach, stack: NetStack): boolean =>
+const hasLinkOf = ({ paths }: FaultScope, stack: NetStack): boolean =>
   (paths ?? []).some(({ from, to }) => from.includes(stack) || to.includes(stack));

@@ -2,7 +2,7 @@
 import type { Wording } from '../../text/phrase.ts';
 import { CAUSE_WORDS, type CauseWord, causePhrase } from '../../text/causeWords.ts';
 
-const PLACE = /\{(\w+)\}/g;
+const PLACEHOLDER = /\{(\w+)\}/g;
 
 const FORMS: readonly (readonly [word: CauseWord, names: readonly string[], form: RegExp])[] = Object.entries(
   CAUSE_WORDS,
@@ -10,8 +10,8 @@ const FORMS: readonly (readonly [word: CauseWord, names: readonly string[], form
   .filter(([word]) => word.startsWith('detail.'))
   .map(([word, words]) => [
     word as CauseWord,
-    [...words.matchAll(PLACE)].map(([, name = '']) => name),
-    new RegExp(`^${words.replace(PLACE, '(\\w+)')}$`),
+    [...words.matchAll(PLACEHOLDER)].map(([, name = '']) => name),
+    new RegExp(`^${words.replace(PLACEHOLDER, '(\\w+)')}$`),
   ]);
 
 /** Returns the message for a known detail. Other text, such as a socket error or an address, is returned unchanged. */

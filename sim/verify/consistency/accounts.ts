@@ -15,7 +15,7 @@ import { type Call, type DataModel, describeResult } from '../../client/call.ts'
 import type { History } from '../../client/history.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import { type CheckResult, type HistoryCheck, resultOf } from '../check.ts';
-import { Findings } from './findings.ts';
+import { ConsistencyFindings } from './findings.ts';
 import { FINAL_READER, type KeyHistory, keyHistories } from './keyHistories.ts';
 import { grouped, isOk, isOpen } from './model.ts';
 import { itemsOf } from './models.ts';
@@ -25,7 +25,7 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 const SHOWN_MAX = 4;
 
 /** Checks one key's history. Returns the number of comparisons, or null if the final read of the key failed. */
-type Account = (history: KeyHistory, findings: Findings) => number | null;
+type Account = (history: KeyHistory, findings: ConsistencyFindings) => number | null;
 
 class AccountCheck implements HistoryCheck {
   readonly name: string;
@@ -44,7 +44,7 @@ class AccountCheck implements HistoryCheck {
   }
 
   finish(): CheckResult {
-    const findings = new Findings();
+    const findings = new ConsistencyFindings();
     const unread: string[] = [];
     let compared = 0;
     for (const history of keyHistories(this.history).filter(({ model }) => model === this.model)) {

@@ -48,7 +48,7 @@ export const decideQueue = (calls: readonly Call[]): readonly Call[] | null => {
   if (impossible !== null) return impossible;
   const elements = elementsOf(pushes, takers, last);
   const taken = elements.filter(({ taker }) => taker !== null);
-  const crossed = crossing(taken);
+  const crossed = findReordering(taken);
   if (crossed !== null) return crossed;
   const open = calls.filter((call) => call.what === 'pop' && isOpen(call)).sort(byInvocation);
   const assigned = assign(elements, taken, open, last);
@@ -81,14 +81,15 @@ const takenWrongly = (
     const [taker] = takers.get(element) ?? [];
     if (last !== undefined && (push === undefined || left.has(element)))
       return push === undefined ? [last] : [push, last];
-    if (last !== undefined && push !== undefined && taker !== undefined) return [push, taker, about(last, [element])];
+    if (last !== undefined && push !== undefined && taker !== undefined)
+      return [push, taker, restrictRead(last, [element])];
     left.add(element);
   }
   return null;
 };
 
 /** Returns a copy of the read with its result restricted to `elements`. */
-const about = (read: Call, elements: readonly (Bytes | null)[]): Call => ({
+const restrictRead = (read: Call, elements: readonly (Bytes | null)[]): Call => ({
   ...read,
   result: itemsOf(read.result).filter((item) => elements.includes(item)),
 });
@@ -98,13 +99,13 @@ const elementsOf = (
   takers: ReadonlyMap<Bytes, readonly Call[]>,
   last: Call | undefined,
 ): readonly Element[] => {
-  const places = new Map(itemsOf(last?.result ?? null).map((item, place) => [item, IN_THE_END + place]));
+  const places = new Map(itemsOf(last?.result ?? null).map((item, index) => [item, IN_THE_END + index]));
   return [...pushes].flatMap(([element, [push]]): readonly Element[] => {
     if (push === undefined) return [];
     const [taker] = takers.get(element) ?? [];
     if (taker !== undefined) return [{ push, taker, takenFrom: taker.invokedAt, takenTo: endOf(taker) }];
-    const place = places.get(element);
-    if (place !== undefined && last !== undefined) return [{ push, taker: last, takenFrom: place, takenTo: place }];
+    const index = places.get(element);
+    if (index !== undefined && last !== undefined) return [{ push, taker: last, takenFrom: index, takenTo: index }];
     return [{ push, taker: null, takenFrom: Infinity, takenTo: Infinity }];
   });
 };
@@ -114,7 +115,7 @@ const callsOf = (...elements: readonly Element[]): readonly Call[] => {
   const reads = elements
     .filter(({ taker }) => taker?.what === 'read')
     .slice(0, 1)
-    .map(({ taker }) => about(taker as Call, items));
+    .map(({ taker }) => restrictRead(taker as Call, items));
   return [
     ...elements.map(({ push }) => push),
     ...elements.flatMap(({ taker }) => (taker === null || taker.what === 'read' ? [] : [taker])),
@@ -140,7 +141,7 @@ const visitInOrder = (
 };
 
 /** Returns the calls of two elements that were popped in the opposite order to their pushes, or null. */
-const crossing = (taken: readonly Element[]): readonly Call[] | null => {
+const findReordering = (taken: readonly Element[]): readonly Call[] | null => {
   let latest: Element | null = null;
   let found: readonly Call[] | null = null;
   visitInOrder(
@@ -165,17 +166,17 @@ const assign = (
 ): { readonly elements: readonly Element[] } | { readonly refutation: readonly Call[] } => {
   const deadlines = deadlinesOf(elements, taken, last);
   const pops = new Map<Element, Call>();
-  for (const [place, { element, before }] of deadlines.entries()) {
-    const pop = open[place];
+  for (const [index, { element, before }] of deadlines.entries()) {
+    const pop = open[index];
     if (pop === undefined || pop.invokedAt > before) {
-      const tight = deadlines.slice(0, place + 1);
+      const tight = deadlines.slice(0, index + 1);
       const read = last !== undefined && tight.some(({ by }) => by === null) ? [last] : [];
       const those = [...new Set(tight.flatMap((one) => (one.by === null ? [one.element] : [one.element, one.by])))];
       return {
         refutation: [
           ...callsOf(...those).filter((call) => read.length === 0 || call.what !== 'read'),
           ...read.map((call) =>
-            about(
+            restrictRead(
               call,
               those.map(({ push }) => push.argument),
             ),

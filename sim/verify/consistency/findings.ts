@@ -9,7 +9,7 @@ import { observeCall } from '../evidence/observations.ts';
 /** The maximum number of calls that a report shows as evidence. */
 const EVIDENCE_MAX = 16;
 
-export class Findings {
+export class ConsistencyFindings {
   private first: {
     readonly detail: Wording;
     readonly evidence: readonly Call[];

@@ -24,12 +24,12 @@ export const decideSet = (calls: readonly Call[]): readonly Call[] | null => {
   let level = 0;
   let last: ReadonlySet<Bytes> = new Set();
   const blocks = new Map<Call, number>();
-  for (const [place, read] of reads.entries()) {
+  for (const [index, read] of reads.entries()) {
     const found = new Set(itemsOf(read.result));
     if (found.size > last.size) level += 2;
     for (const member of last) {
       if (!found.has(member))
-        return about(reads.slice(place - 1, place + 1), [member, ...firstBeyond(found, last)], adds);
+        return restrictToMembers(reads.slice(index - 1, index + 1), [member, ...firstBeyond(found, last)], adds);
     }
     for (const member of found) {
       if (!adds.has(member)) return [read];
@@ -49,7 +49,7 @@ const firstBeyond = (one: ReadonlySet<Bytes>, other: ReadonlySet<Bytes>): readon
 };
 
 /** Returns the calls with their results restricted to `members`, plus the calls that added those members. */
-const about = (
+const restrictToMembers = (
   calls: readonly Call[],
   members: readonly Bytes[],
   adds: ReadonlyMap<Bytes, readonly Call[]>,
@@ -71,21 +71,21 @@ const outOfOrder = (
   const blockOf = (call: Call): number => blocks.get(call) ?? 0;
   let begun: Call | null = null;
   const sorted = [...calls].sort((left, right) => blockOf(left) - blockOf(right));
-  for (let place = 0; place < sorted.length;) {
-    const block = blockOf(sorted[place] as Call);
-    const from = place;
-    for (; place < sorted.length && blockOf(sorted[place] as Call) === block; place++) {
-      const call = sorted[place] as Call;
+  for (let index = 0; index < sorted.length;) {
+    const block = blockOf(sorted[index] as Call);
+    const from = index;
+    for (; index < sorted.length && blockOf(sorted[index] as Call) === block; index++) {
+      const call = sorted[index] as Call;
       if (begun !== null && endOf(call) < begun.invokedAt) {
         const earlier = begun;
         const between = reads.filter((read) => blockOf(read) >= blockOf(earlier) && blockOf(read) <= block);
         const shown = [...new Set([earlier, call, ...between.slice(0, 1), ...between.slice(-1)])];
         const [first, last] = [between[0], between.at(-1)].map((read) => new Set(itemsOf(read?.result ?? null)));
         const members = [earlier.argument, call.argument, ...firstBeyond(last ?? new Set(), first ?? new Set())];
-        return about(shown, [...new Set(members.filter((member) => member !== null))], adds);
+        return restrictToMembers(shown, [...new Set(members.filter((member) => member !== null))], adds);
       }
     }
-    for (let at = from; at < place; at++) {
+    for (let at = from; at < index; at++) {
       const call = sorted[at] as Call;
       if (begun === null || call.invokedAt > begun.invokedAt) begun = call;
     }

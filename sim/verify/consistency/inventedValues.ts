@@ -8,7 +8,7 @@ import type { History } from '../../client/history.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import { FINAL_READER } from './keyHistories.ts';
 import { grouped } from './model.ts';
-import { elementOf, itemsOf, madeValue } from './models.ts';
+import { elementOf, itemsOf, valueWritten } from './models.ts';
 
 /**
  * Returns the first value that no client wrote (`problem`) and the number of keys checked (`compared`). Skips keys that
@@ -36,13 +36,13 @@ export const inventedValues = (
 const problemOf = ({ key, model, result }: Call, calls: readonly Call[]): Phrase | null => {
   switch (model) {
     case 'register':
-      return result === null || calls.some((call) => madeValue(call) === result)
+      return result === null || calls.some((call) => valueWritten(call) === result)
         ? null
         : phrase('values.nobodyWrote', { key, value: String(result) });
     case 'queue': {
       const pushed = new Set(calls.filter(({ what }) => what === 'push').map(elementOf));
-      const stranger = itemsOf(result).find((item) => !pushed.has(item));
-      return stranger === undefined ? null : phrase('values.nobodyPushed', { key, element: stranger });
+      const unknownElement = itemsOf(result).find((item) => !pushed.has(item));
+      return unknownElement === undefined ? null : phrase('values.nobodyPushed', { key, element: unknownElement });
     }
     case 'counter': {
       const most = calls.reduce((sum, { what, argument }) => sum + (what === 'increment' ? Number(argument) : 0), 0);

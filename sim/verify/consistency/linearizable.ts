@@ -6,7 +6,7 @@ import { type Call, describeCall, describeResult } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
-import { Findings } from './findings.ts';
+import { ConsistencyFindings } from './findings.ts';
 import { type KeyHistory, keyHistories } from './keyHistories.ts';
 import { judge } from './linearizability.ts';
 import { isOk } from './model.ts';
@@ -26,7 +26,7 @@ export class Linearizable implements Check {
   }
 
   finish(): CheckResult {
-    const findings = new Findings();
+    const findings = new ConsistencyFindings();
     const undecided: string[] = [];
     let judged = 0;
     let steps = 0;

@@ -20,7 +20,7 @@ export interface Model {
    * Returns a key shared by unanswered calls with the same effect, so that only one order of them is tried. Returns
    * null if the call has no equivalent.
    */
-  alike(call: Call): string | null;
+  equivalenceKey(call: Call): string | null;
   /** Returns a test of whether later replies prove that one completed call followed another, or null if they cannot. */
   order(calls: readonly Call[]): ((later: Call, earlier: Call) => boolean) | null;
   /**

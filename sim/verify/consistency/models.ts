@@ -14,7 +14,7 @@ const NONE = '';
 const LINE = '\n';
 
 /** The default implementations of a model's optional search hints. */
-const plain = { alike: () => null, order: () => null, weaker: () => null } as const satisfies Partial<Model>;
+const plain = { equivalenceKey: () => null, order: () => null, weaker: () => null } as const satisfies Partial<Model>;
 
 const textOf = (result: CallResult): string => (typeof result === 'string' ? result : NONE);
 
@@ -26,19 +26,19 @@ export const itemsOf = (result: CallResult): readonly Bytes[] =>
 const mayMatter = (call: Call): boolean => isOk(call) || (isOpen(call) && call.what !== 'read');
 
 /** Returns the value that a register call read, or undefined if it reads nothing. */
-export const sawValue = ({ what, result }: Call): string | undefined =>
+export const valueRead = ({ what, result }: Call): string | undefined =>
   what === 'read' || what === 'cas' ? textOf(result) : undefined;
-export const madeValue = ({ what, argument }: Call): string | undefined =>
+export const valueWritten = ({ what, argument }: Call): string | undefined =>
   (what === 'write' || what === 'cas') && argument !== null ? argument : undefined;
 
 /** Returns the calls that satisfy `isKept`, plus the calls that wrote the values they read. */
-const withMakers = (calls: readonly Call[], isKept: (call: Call) => boolean): readonly Call[] => {
+const withWriters = (calls: readonly Call[], isKept: (call: Call) => boolean): readonly Call[] => {
   const kept = new Set(calls.filter(isKept));
-  const makers = grouped(calls, madeValue);
+  const writers = grouped(calls, valueWritten);
   for (const call of kept) {
-    const saw = sawValue(call);
+    const saw = valueRead(call);
     // The loop also visits the calls that it adds here.
-    if (saw !== undefined && saw !== NONE) for (const maker of makers.get(saw) ?? []) kept.add(maker);
+    if (saw !== undefined && saw !== NONE) for (const maker of writers.get(saw) ?? []) kept.add(maker);
   }
   return calls.filter((call) => kept.has(call));
 };
@@ -53,8 +53,8 @@ export const registerModel: Model = {
     return what === 'cas' ? (argument ?? NONE) : state;
   },
   // An unanswered write can be dropped if no call read its value.
-  essential: (calls) => withMakers(calls.filter(mayMatter), isOk),
-  without: (calls, victims) => withMakers(calls, (call) => !victims.has(call)),
+  essential: (calls) => withWriters(calls.filter(mayMatter), isOk),
+  without: (calls, victims) => withWriters(calls, (call) => !victims.has(call)),
 };
 
 const linesOf = (state: string): string[] => (state === NONE ? [] : state.slice(0, -1).split(LINE));
@@ -129,7 +129,7 @@ export const queueModel: Model = {
     );
     return matter.filter((call) => isOk(call) || call.what === 'pop' || seen.has(call.argument));
   },
-  alike: ({ what }) => (what === 'pop' ? 'pop' : null),
+  equivalenceKey: ({ what }) => (what === 'pop' ? 'pop' : null),
   order: (calls) => {
     const left = leftAt(calls);
     return (later, earlier) => {
@@ -160,8 +160,8 @@ const leftAt = (calls: readonly Call[]): ((push: Call) => Span | null) => {
   const isAnyOpen = calls.some((call) => call.what === 'pop' && isOpen(call));
   // Ignore the final read if a pop is unanswered, because that pop may have taken any element that the read saw.
   const last = isAnyOpen ? undefined : calls.findLast((call) => call.what === 'read' && isOk(call));
-  itemsOf(last?.result ?? null).forEach((item, place) =>
-    spans.set(item, { start: IN_THE_END + place, end: IN_THE_END + place }),
+  itemsOf(last?.result ?? null).forEach((item, index) =>
+    spans.set(item, { start: IN_THE_END + index, end: IN_THE_END + index }),
   );
   for (const call of calls) {
     const element = call.what === 'pop' && isOk(call) ? elementOf(call) : null;
@@ -199,7 +199,7 @@ export const counterModel: Model = {
     const after = String(Number(state) + numberOf(call.argument));
     return isOpen(call) || numberOf(call.result) === Number(after) ? after : null;
   },
-  alike: ({ argument }) => `by ${argument ?? NONE}`,
+  equivalenceKey: ({ argument }) => `by ${argument ?? NONE}`,
   weaker: (calls) =>
     calls.every(({ what, argument }) => what !== 'increment' || numberOf(argument) >= 0) ? risingModel : null,
   without: (calls, victims) => calls.filter((call) => !victims.has(call) || call.what !== 'read'),

@@ -48,12 +48,12 @@ class Refutation {
     let high = ends.length - 1;
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
-      if (this.isIllegal(beginning(this.part, ends[middle] as Micros), this.model)) high = middle;
+      if (this.isIllegal(prefixUntil(this.part, ends[middle] as Micros), this.model)) high = middle;
       else low = middle + 1;
     }
     const cut = ends[low];
     if (cut === undefined) return;
-    const begun = this.model.essential(beginning(this.part, cut));
+    const begun = this.model.essential(prefixUntil(this.part, cut));
     if (this.isIllegal(begun, this.model)) this.part = begun;
   }
 
@@ -76,7 +76,7 @@ class Refutation {
 }
 
 /** Returns the prefix of the history up to time `at`. Calls that completed later become unanswered. */
-const beginning = (calls: readonly Call[], at: number): readonly Call[] =>
+const prefixUntil = (calls: readonly Call[], at: number): readonly Call[] =>
   calls.flatMap((call): readonly Call[] => {
     if (call.invokedAt > at) return [];
     if (!isOk(call) || (call.completedAt ?? Infinity) <= at) return [call];

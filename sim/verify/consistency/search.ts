@@ -50,8 +50,8 @@ class Search {
   private readonly calls: readonly Call[];
   private readonly ends: readonly number[];
   /** The number of finished calls. */
-  private readonly over: number;
-  private readonly isDone: boolean[];
+  private readonly completedCount: number;
+  private readonly isApplied: boolean[];
   /** For each unanswered call, the index of the previous call with the same effect, or -1 if there is none. */
   private readonly before: readonly number[];
   /** The index of the first completed call that the search has not applied yet. */
@@ -67,8 +67,8 @@ class Search {
     const open = sorted.filter(isOpen);
     this.calls = [...over, ...open];
     this.ends = this.calls.map(endOf);
-    this.over = over.length;
-    this.isDone = this.calls.map(() => false);
+    this.completedCount = over.length;
+    this.isApplied = this.calls.map(() => false);
     this.before = beforeOf(model, this.calls, over.length);
     this.follows = model.order(this.calls);
   }
@@ -78,12 +78,12 @@ class Search {
     let state = this.model.initial;
     let from = 0;
     for (;;) {
-      if (this.low === this.over) return this.result('ok');
+      if (this.low === this.completedCount) return this.result('ok');
       const found = this.next(state, from);
       if (this.steps > this.budget.steps || this.seen.size > this.budget.states) return this.result('unknown');
       if (found !== null) {
         const { place, state: after } = found;
-        stack.push({ place, state, isCertain: place < this.over && after === state });
+        stack.push({ place, state, isCertain: place < this.completedCount && after === state });
         state = after;
         from = 0;
         continue;
@@ -110,19 +110,19 @@ class Search {
     for (let place = from; place < this.calls.length; place++) {
       const call = this.calls[place] as Call;
       if (call.invokedAt > limit) {
-        if (place >= this.over) return null;
-        place = this.over - 1;
+        if (place >= this.completedCount) return null;
+        place = this.completedCount - 1;
         continue;
       }
-      if (this.isDone[place] === true || place < this.low) continue;
+      if (this.isApplied[place] === true || place < this.low) continue;
       const before = this.before[place] as number;
-      if (before >= 0 && this.isDone[before] === false) continue;
+      if (before >= 0 && this.isApplied[before] === false) continue;
       this.steps++;
       if (this.mustWait(call, place, limit)) continue;
       const after = this.model.step(state, call);
-      if (after === null || (place >= this.over && after === state)) continue;
-      this.do(place);
-      const name = this.name(after);
+      if (after === null || (place >= this.completedCount && after === state)) continue;
+      this.apply(place);
+      const name = this.stateKey(after);
       if (!this.seen.has(name)) {
         this.seen.add(name);
         return { place, state: after };
@@ -135,9 +135,9 @@ class Search {
   /** Returns the earliest reply time of the unapplied calls. No call invoked after that time can be applied yet. */
   private limit(): number {
     let limit = Infinity;
-    for (let place = this.low; place < this.over; place++) {
+    for (let place = this.low; place < this.completedCount; place++) {
       if ((this.calls[place] as Call).invokedAt > limit) break;
-      if (this.isDone[place] === false) limit = Math.min(limit, this.ends[place] as number);
+      if (this.isApplied[place] === false) limit = Math.min(limit, this.ends[place] as number);
     }
     return limit;
   }
@@ -145,33 +145,34 @@ class Search {
   /** Whether another unapplied call must precede this call. */
   private mustWait(call: Call, place: number, limit: number): boolean {
     const { follows, calls } = this;
-    if (follows === null || place >= this.over) return false;
-    for (let other = this.low; other < this.over; other++) {
+    if (follows === null || place >= this.completedCount) return false;
+    for (let other = this.low; other < this.completedCount; other++) {
       const earlier = calls[other] as Call;
       if (earlier.invokedAt > limit) return false;
-      if (other !== place && this.isDone[other] === false && follows(call, earlier)) return true;
+      if (other !== place && this.isApplied[other] === false && follows(call, earlier)) return true;
     }
     return false;
   }
 
-  private do(place: number): void {
-    this.isDone[place] = true;
-    while (this.low < this.over && this.isDone[this.low] === true) this.low++;
+  private apply(place: number): void {
+    this.isApplied[place] = true;
+    while (this.low < this.completedCount && this.isApplied[this.low] === true) this.low++;
   }
 
   private undo(place: number): void {
-    this.isDone[place] = false;
+    this.isApplied[place] = false;
     if (place < this.low) this.low = place;
   }
 
-  private name(state: string): string {
-    const { low, over, calls, isDone } = this;
+  private stateKey(state: string): string {
+    const { low, completedCount, calls, isApplied } = this;
     let name = `${low}`;
     const end = this.ends[low] ?? Infinity;
-    for (let place = low + 1; place < over && (calls[place] as Call).invokedAt <= end; place++) {
-      if (isDone[place] === true) name += `,${place - low}`;
+    for (let place = low + 1; place < completedCount && (calls[place] as Call).invokedAt <= end; place++) {
+      if (isApplied[place] === true) name += `,${place - low}`;
     }
-    for (let place = over; place < calls.length; place++) if (isDone[place] === true) name += `;${place - over}`;
+    for (let place = completedCount; place < calls.length; place++)
+      if (isApplied[place] === true) name += `;${place - completedCount}`;
     return `${name}|${state}`;
   }
 }
@@ -179,7 +180,7 @@ class Search {
 const beforeOf = (model: Model, calls: readonly Call[], over: number): readonly number[] => {
   const last = new Map<string, number>();
   return calls.map((call, place) => {
-    const alike = place < over ? null : model.alike(call);
+    const alike = place < over ? null : model.equivalenceKey(call);
     if (alike === null) return -1;
     const before = last.get(alike) ?? -1;
     last.set(alike, place);

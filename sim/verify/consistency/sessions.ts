@@ -16,10 +16,10 @@ import { type Call, describeResult } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';
 import { phrase } from '../../text/phrase.ts';
 import type { Check, CheckResult } from '../check.ts';
-import { Findings } from './findings.ts';
+import { ConsistencyFindings } from './findings.ts';
 import { type KeyHistory, keyHistories } from './keyHistories.ts';
 import { endOf, grouped, isOk } from './model.ts';
-import { madeValue, sawValue } from './models.ts';
+import { valueRead, valueWritten } from './models.ts';
 
 export const GUARANTEES = ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads'] as const;
 
@@ -36,7 +36,7 @@ export class SessionGuarantee implements Check {
   }
 
   finish(): CheckResult {
-    const findings = new Findings();
+    const findings = new ConsistencyFindings();
     let compared = 0;
     for (const history of keyHistories(this.history)) {
       const key =
@@ -52,7 +52,7 @@ export class SessionGuarantee implements Check {
 }
 
 /** A write that a client has seen, and the call by which it saw it. */
-interface Known {
+interface SeenWrite {
   readonly write: Call;
   readonly by: Call;
 }
@@ -74,19 +74,19 @@ const sawSomething = ({ what }: Call): boolean => what === 'read' || what === 'c
 
 class RegisterKey {
   private readonly calls: readonly Call[];
-  private readonly makers: Map<string, Call> = new Map();
+  private readonly writeByValue: Map<string, Call> = new Map();
   /** For each write: the newest value that its writer had read before. */
-  private readonly newestReads: Map<Call, Known> = new Map();
+  private readonly newestReads: Map<Call, SeenWrite> = new Map();
 
   constructor({ calls }: KeyHistory) {
     this.calls = calls;
     for (const call of calls) {
-      const made = madeValue(call);
-      if (made !== undefined && call.outcome !== 'failed') this.makers.set(made, call);
+      const made = valueWritten(call);
+      if (made !== undefined && call.outcome !== 'failed') this.writeByValue.set(made, call);
     }
   }
 
-  judge(guarantee: Guarantee, findings: Findings): number {
+  judge(guarantee: Guarantee, findings: ConsistencyFindings): number {
     let compared = 0;
     if (guarantee === 'writes-follow-reads') this.findNewestReads();
     for (const own of grouped(this.calls, ({ client }) => client).values())
@@ -94,13 +94,13 @@ class RegisterKey {
     return compared;
   }
 
-  private session(guarantee: Guarantee, own: readonly Call[], findings: Findings): number {
+  private session(guarantee: Guarantee, own: readonly Call[], findings: ConsistencyFindings): number {
     /** The newest value seen so far, by writer; under one key if the guarantee is not about single writers. */
-    const newest = new Map<string, Known>();
+    const newest = new Map<string, SeenWrite>();
     let compared = 0;
     const learn = (call: Call): void => {
       const write =
-        guarantee === 'read-your-writes' ? (madeValue(call) === undefined ? null : call) : this.sawWrite(call);
+        guarantee === 'read-your-writes' ? (valueWritten(call) === undefined ? null : call) : this.sawWrite(call);
       if (write === null) return;
       const known = guarantee === 'writes-follow-reads' ? this.newestReads.get(write) : { write, by: call };
       if (known === undefined) return;
@@ -132,24 +132,24 @@ class RegisterKey {
 
   /** Returns the write whose value a call read, or null if it read the initial value, an unknown value or nothing. */
   private sawWrite(call: Call): Call | null {
-    const value = sawValue(call);
-    return value === undefined ? null : (this.makers.get(value) ?? null);
+    const value = valueRead(call);
+    return value === undefined ? null : (this.writeByValue.get(value) ?? null);
   }
 
   private isOlder(read: Call, saw: Call | null, than: Call): boolean {
-    if (saw === null) return sawValue(read) === '';
+    if (saw === null) return valueRead(read) === '';
     return endOf(saw) < than.invokedAt;
   }
 
   private findNewestReads(): void {
     for (const own of grouped(this.calls, ({ client }) => client).values()) {
       const writes = own
-        .filter((call) => madeValue(call) !== undefined && call.outcome !== 'failed')
+        .filter((call) => valueWritten(call) !== undefined && call.outcome !== 'failed')
         .sort((left, right) => left.invokedAt - right.invokedAt);
       const reads = own
         .filter((call) => isOk(call) && this.sawWrite(call) !== null)
         .sort((left, right) => endOf(left) - endOf(right));
-      let newest: Known | null = null;
+      let newest: SeenWrite | null = null;
       let next = 0;
       for (const write of writes) {
         for (; next < reads.length && endOf(reads[next] as Call) < write.invokedAt; next++) {
@@ -171,7 +171,7 @@ class CounterKey {
     this.calls = calls;
   }
 
-  judge(guarantee: Guarantee, findings: Findings): number {
+  judge(guarantee: Guarantee, findings: ConsistencyFindings): number {
     const isGrowing = this.calls.every(({ what, argument }) => what !== 'increment' || Number(argument) >= 0);
     if (!isGrowing || guarantee === 'monotonic-writes' || guarantee === 'writes-follow-reads') return 0;
     const learnsFrom = guarantee === 'read-your-writes' ? 'increment' : 'read';

@@ -28,21 +28,21 @@ export interface JudgedRead {
 /** The writes of one register, oldest first. */
 class Register {
   readonly writes: Operation[] = [];
-  private readonly places: Map<Bytes, number> = new Map();
+  private readonly indexByValue: Map<Bytes, number> = new Map();
   /** For each index, the earliest acknowledgement of a write at or after that index. Computed lazily. */
   private firstFrom: readonly number[] | null = null;
 
   add(write: Operation): void {
-    this.places.set(write.token, this.writes.length);
+    this.indexByValue.set(write.token, this.writes.length);
     this.writes.push(write);
   }
 
   /** Returns when a newer write than `value` was first acknowledged: Infinity if never, null for an unknown value. */
   replacedAt(value: Bytes | null): number | null {
-    const place = value === null ? -1 : this.places.get(value);
-    if (place === undefined) return null;
+    const index = value === null ? -1 : this.indexByValue.get(value);
+    if (index === undefined) return null;
     this.firstFrom ??= firstAcknowledgedFrom(this.writes);
-    return this.firstFrom[place + 1] ?? Infinity;
+    return this.firstFrom[index + 1] ?? Infinity;
   }
 }
 
@@ -58,7 +58,7 @@ const firstAcknowledgedFrom = (writes: readonly Pick<Operation, 'outcome' | 'com
 
 /** The writes of a register with several writers, by time of invocation. */
 class SharedRegister {
-  private readonly makers: ReadonlyMap<Bytes, Call>;
+  private readonly writeByValue: ReadonlyMap<Bytes, Call>;
   private readonly writes: readonly Call[];
   private readonly firstFrom: readonly number[];
 
@@ -66,7 +66,7 @@ class SharedRegister {
     this.writes = calls
       .filter(({ what, outcome }) => (what === 'write' || what === 'cas') && outcome !== 'failed')
       .sort(byInvocation);
-    this.makers = new Map(
+    this.writeByValue = new Map(
       this.writes.flatMap((write) => (write.argument === null ? [] : [[write.argument, write] as const])),
     );
     this.firstFrom = firstAcknowledgedFrom(this.writes);
@@ -74,7 +74,7 @@ class SharedRegister {
 
   /** Returns when a newer write than `value` was first acknowledged: Infinity if never, null for an unknown value. */
   replacedAt(value: Bytes | null): number | null {
-    const maker = value === null ? null : this.makers.get(value);
+    const maker = value === null ? null : this.writeByValue.get(value);
     if (maker === undefined) return null;
     const over = maker === null ? -Infinity : endOf(maker);
     let low = 0;

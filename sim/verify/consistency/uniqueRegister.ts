@@ -10,7 +10,7 @@
 import type { Bytes } from '../../../engine/index.ts';
 import type { Call } from '../../client/call.ts';
 import { endOf, grouped } from './model.ts';
-import { madeValue, sawValue } from './models.ts';
+import { valueRead, valueWritten } from './models.ts';
 
 const INITIAL = '';
 
@@ -19,79 +19,79 @@ interface Chain {
   /** The call that wrote each value, or null for the initial value. */
   readonly makers: readonly (Call | null)[];
   /** The chain's first call to complete, with the index of its value. `begun` is the last call to be invoked. */
-  readonly over: Placed | null;
-  readonly begun: Placed | null;
+  readonly over: IndexedCall | null;
+  readonly begun: IndexedCall | null;
 }
 
-interface Placed {
+interface IndexedCall {
   readonly call: Call;
   readonly place: number;
 }
 
-const overAt = ({ makers, over }: Chain): number =>
+const firstCompletedAt = ({ makers, over }: Chain): number =>
   makers[0] === null || over === null ? -Infinity : endOf(over.call);
-const begunAt = ({ begun }: Chain): number => begun?.call.invokedAt ?? -Infinity;
+const lastInvokedAt = ({ begun }: Chain): number => begun?.call.invokedAt ?? -Infinity;
 
 /**
  * Returns a counterexample, or an empty list if the register's history is linearizable. Returns null if a value was
  * written twice, which needs a search.
  */
 export const decideRegister = (calls: readonly Call[]): readonly Call[] | null => {
-  const makers = grouped(calls, madeValue);
+  const makers = grouped(calls, valueWritten);
   for (const sameValue of makers.values()) if (sameValue.length > 1) return null;
   return new Register(calls, makers).decide();
 };
 
 class Register {
-  private readonly makers: ReadonlyMap<string, readonly Call[]>;
+  private readonly writers: ReadonlyMap<string, readonly Call[]>;
   private readonly reads: ReadonlyMap<string, readonly Call[]>;
   private readonly replacers: ReadonlyMap<string, readonly Call[]>;
 
   constructor(calls: readonly Call[], makers: ReadonlyMap<Bytes | string, readonly Call[]>) {
-    this.makers = makers;
-    this.reads = grouped(calls, (call) => (call.what === 'read' ? sawValue(call) : undefined));
-    this.replacers = grouped(calls, (call) => (call.what === 'cas' ? sawValue(call) : undefined));
+    this.writers = makers;
+    this.reads = grouped(calls, (call) => (call.what === 'read' ? valueRead(call) : undefined));
+    this.replacers = grouped(calls, (call) => (call.what === 'cas' ? valueRead(call) : undefined));
   }
 
   decide(): readonly Call[] {
-    return this.closed(this.refutation());
+    return this.selfContained(this.refutation());
   }
 
   /** Makes a counterexample self-contained: a compare-and-set becomes a plain write if its predecessor was omitted. */
-  private closed(calls: readonly Call[]): readonly Call[] {
-    const made = new Set(calls.map(madeValue));
+  private selfContained(calls: readonly Call[]): readonly Call[] {
+    const made = new Set(calls.map(valueWritten));
     return calls.map((call): Call => {
-      const value = call.what === 'cas' ? (sawValue(call) ?? INITIAL) : INITIAL;
-      return value === INITIAL || made.has(value) || !this.makers.has(value)
+      const value = call.what === 'cas' ? (valueRead(call) ?? INITIAL) : INITIAL;
+      return value === INITIAL || made.has(value) || !this.writers.has(value)
         ? call
         : { ...call, what: 'write', result: null };
     });
   }
 
   private refutation(): readonly Call[] {
-    const strange = this.strange();
+    const strange = this.impossibleValue();
     if (strange !== null) return strange;
     const reached = new Set<string>();
     const chains: Chain[] = [];
-    const starts = [...this.makers.values()].flatMap(([maker]) => (maker?.what === 'write' ? [maker] : []));
+    const starts = [...this.writers.values()].flatMap(([maker]) => (maker?.what === 'write' ? [maker] : []));
     for (const start of [null, ...starts]) {
       const chain = this.chainFrom(start, reached);
       if ('refutation' in chain) return chain.refutation;
       chains.push(chain);
     }
-    for (const [value, [maker]] of this.makers)
-      if (maker !== undefined && !reached.has(value)) return this.circle(maker);
+    for (const [value, [maker]] of this.writers)
+      if (maker !== undefined && !reached.has(value)) return this.casCycle(maker);
     const pair = conflict(chains);
     return pair === null ? [] : [...new Set(pair.flatMap(boundaryCalls))];
   }
 
   /** Returns a counterexample if a value was read but never written, or was replaced twice. */
-  private strange(): readonly Call[] | null {
+  private impossibleValue(): readonly Call[] | null {
     for (const [value, readers] of this.reads)
-      if (value !== INITIAL && !this.makers.has(value)) return readers.slice(0, 1);
+      if (value !== INITIAL && !this.writers.has(value)) return readers.slice(0, 1);
     for (const [value, replacers] of this.replacers) {
-      if (value !== INITIAL && !this.makers.has(value)) return this.withReaders(replacers.slice(0, 1));
-      if (replacers.length > 1) return this.withReaders([...(this.makers.get(value) ?? []), ...replacers]);
+      if (value !== INITIAL && !this.writers.has(value)) return this.withReaders(replacers.slice(0, 1));
+      if (replacers.length > 1) return this.withReaders([...(this.writers.get(value) ?? []), ...replacers]);
     }
     return null;
   }
@@ -101,7 +101,7 @@ class Register {
     const all = new Set(calls);
     for (const call of all) {
       if (call.outcome === 'ok') continue;
-      const value = madeValue(call) ?? INITIAL;
+      const value = valueWritten(call) ?? INITIAL;
       const witness = this.reads.get(value)?.[0] ?? this.replacers.get(value)?.[0];
       if (witness !== undefined) all.add(witness);
     }
@@ -109,23 +109,23 @@ class Register {
   }
 
   /** Returns the compare-and-sets that replace each other's values in a cycle. */
-  private circle(first: Call): readonly Call[] {
+  private casCycle(first: Call): readonly Call[] {
     const found = new Set<Call>();
     for (let maker: Call | undefined = first; maker !== undefined && !found.has(maker);) {
       found.add(maker);
-      maker = this.makers.get(sawValue(maker) ?? INITIAL)?.[0];
+      maker = this.writers.get(valueRead(maker) ?? INITIAL)?.[0];
     }
     return this.withReaders([...found]);
   }
 
   private chainFrom(start: Call | null, reached: Set<string>): Chain | { readonly refutation: readonly Call[] } {
     const makers: (Call | null)[] = [];
-    let over: Placed | null = null;
-    let begun: Placed | null = null;
+    let over: IndexedCall | null = null;
+    let begun: IndexedCall | null = null;
     for (let maker: Call | null | undefined = start; maker !== undefined;) {
-      const value: string = maker === null ? INITIAL : (madeValue(maker) ?? INITIAL);
+      const value: string = maker === null ? INITIAL : (valueWritten(maker) ?? INITIAL);
       const place = makers.length;
-      const earlier: Placed | null = begun;
+      const earlier: IndexedCall | null = begun;
       makers.push(maker);
       reached.add(value);
       for (const call of [...(maker === null ? [] : [maker]), ...(this.reads.get(value) ?? [])]) {
@@ -157,20 +157,25 @@ const boundaryCalls = ({ makers, over, begun }: Chain): readonly Call[] => [
  */
 const conflict = (chains: readonly Chain[]): readonly [Chain, Chain] | null => {
   const spans = chains
-    .filter((chain) => overAt(chain) < begunAt(chain))
-    .sort((left, right) => overAt(left) - overAt(right));
+    .filter((chain) => firstCompletedAt(chain) < lastInvokedAt(chain))
+    .sort((left, right) => firstCompletedAt(left) - firstCompletedAt(right));
   // For each prefix of the sorted spans, the span that ends last.
   const furthest: Chain[] = [];
   for (const [place, span] of spans.entries()) {
     const last = furthest[place - 1];
-    if (last !== undefined && overAt(span) < begunAt(last) && overAt(last) < begunAt(span)) return [last, span];
-    furthest.push(last === undefined || begunAt(span) > begunAt(last) ? span : last);
+    if (
+      last !== undefined &&
+      firstCompletedAt(span) < lastInvokedAt(last) &&
+      firstCompletedAt(last) < lastInvokedAt(span)
+    )
+      return [last, span];
+    furthest.push(last === undefined || lastInvokedAt(span) > lastInvokedAt(last) ? span : last);
   }
   for (const chain of chains) {
-    if (overAt(chain) < begunAt(chain)) continue;
+    if (firstCompletedAt(chain) < lastInvokedAt(chain)) continue;
     // Look for a span that starts before this chain's last invocation and ends after its first reply.
-    const span = furthest[countBelow(spans, begunAt(chain)) - 1];
-    if (span !== undefined && overAt(chain) < begunAt(span)) return [span, chain];
+    const span = furthest[countBelow(spans, lastInvokedAt(chain)) - 1];
+    if (span !== undefined && firstCompletedAt(chain) < lastInvokedAt(span)) return [span, chain];
   }
   return null;
 };
@@ -181,7 +186,7 @@ const countBelow = (spans: readonly Chain[], time: number): number => {
   let high = spans.length;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if (overAt(spans[middle] as Chain) < time) low = middle + 1;
+    if (firstCompletedAt(spans[middle] as Chain) < time) low = middle + 1;
     else high = middle;
   }
   return low;

@@ -11,13 +11,18 @@ import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 type Requests = Pick<History, 'operations' | 'reads' | 'calls' | 'finalReads' | 'clients'> &
   Partial<Pick<History, 'unknownCommands'>>;
 
-interface Asked {
+interface ClientRequestOutcome {
   readonly client: string;
   readonly outcome: Outcome;
   readonly completedAt: Micros | null;
 }
 
-const requestsOf = ({ operations, reads, calls, finalReads }: Requests): readonly (readonly Asked[])[] => [
+const requestsOf = ({
+  operations,
+  reads,
+  calls,
+  finalReads,
+}: Requests): readonly (readonly ClientRequestOutcome[])[] => [
   operations,
   calls.filter((call) => !finalReads.has(call)),
   reads,

@@ -22,30 +22,30 @@ export class EventOrder {
     this.expected = expected;
   }
 
-  /** Records an event. `isMeant` returns whether a pattern matches it. */
-  happened(atMs: number, isMeant: (pattern: EventPattern) => boolean): void {
+  /** Records an event. `matches` returns whether a pattern matches it. */
+  happened(atMs: number, matches: (pattern: EventPattern) => boolean): void {
     const { expected, cameMs, earlyMs } = this;
     const next = expected[cameMs.length];
     if (next === undefined) return;
-    if (isMeant(next)) {
+    if (matches(next)) {
       cameMs.push(atMs);
       return;
     }
-    for (let place = cameMs.length + 1; place < expected.length; place++)
-      if (isMeant(expected[place] as EventPattern)) earlyMs.set(place, atMs);
+    for (let index = cameMs.length + 1; index < expected.length; index++)
+      if (matches(expected[index] as EventPattern)) earlyMs.set(index, atMs);
   }
 
   /** Describes the first expected event that did not occur in order, or returns null if all did. */
   failure(): Phrase | null {
     const { expected, cameMs, earlyMs } = this;
-    const place = cameMs.length;
-    const missing = expected[place];
+    const index = cameMs.length;
+    const missing = expected[index];
     if (missing === undefined) return null;
     const event = eventText(missing);
-    const before = expected[place - 1];
+    const before = expected[index - 1];
     if (before === undefined) return phrase('failure.orderNever', { event });
-    const behind = { event, before: eventText(before), beforeMs: Math.floor(cameMs[place - 1] ?? 0) };
-    const early = earlyMs.get(place);
+    const behind = { event, before: eventText(before), beforeMs: Math.floor(cameMs[index - 1] ?? 0) };
+    const early = earlyMs.get(index);
     return early === undefined
       ? phrase('failure.orderMissing', behind)
       : phrase('failure.orderEarly', { ...behind, atMs: Math.floor(early) });

@@ -11,7 +11,7 @@ const eventOf = (atMs: number, node: string, event: number, what: Phrase): Evide
   phrase: what,
 });
 
-const fateOf = ({
+const eventsOfLostCopy = ({
   atMs,
   node,
   event,
@@ -42,7 +42,7 @@ export const lossEvidence = (write: LostWrite): ViolationReport => {
     server === undefined
       ? phrase('seen.neverExecuted', { node: client, command })
       : phrase('seen.acknowledged', { node: client, server, command });
-  const events = [eventOf(acknowledgedMs, client, acknowledgedEvent, reply), ...chain.flatMap(fateOf)];
+  const events = [eventOf(acknowledgedMs, client, acknowledgedEvent, reply), ...chain.flatMap(eventsOfLostCopy)];
   if (server !== undefined && execution !== undefined) {
     const executes =
       copies.length === 0

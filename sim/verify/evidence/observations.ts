@@ -18,7 +18,7 @@ interface Server {
 
 export const shortId = (id: string): string => id.slice(0, 8);
 
-export const placeOf = (id: string, offset: number): Phrase => phrase('seen.place', { id: shortId(id), offset });
+export const positionPhrase = (id: string, offset: number): Phrase => phrase('seen.place', { id: shortId(id), offset });
 
 /** Creates an observation at a server, at the current time. */
 export const observe = ({ name, process }: Server, what: Phrase, event: number = 0): Observation => ({
@@ -39,21 +39,25 @@ export const observeWin = (server: Server, { epoch, votes, known, quorum }: Lead
 export const observeStart = (server: Server, { parent, parentOffset }: HistoryNote, event: number): Observation => {
   const node = server.name;
   if (parent === null) return observe(server, phrase('seen.startsEmpty', { node }), event);
-  return observe(server, phrase('seen.loads', { node, place: placeOf(parent, parentOffset) }), event);
+  return observe(server, phrase('seen.loads', { node, place: positionPhrase(parent, parentOffset) }), event);
 };
 
 const WORDS_MAX = 3;
 
 export const observeExecution = (server: Server, { argv, id, offset }: WriteNote, event: number): Observation => {
   const command = commandText(argv.slice(0, WORDS_MAX).map((word) => shownToken(word)));
-  return observe(server, phrase('seen.executes', { node: server.name, command, place: placeOf(id, offset) }), event);
+  return observe(
+    server,
+    phrase('seen.executes', { node: server.name, command, place: positionPhrase(id, offset) }),
+    event,
+  );
 };
 
 /** The execution of an acknowledged write, and its reply. */
 export const observeWrite = (write: WriteRecord): readonly Observation[] => {
   const { operation, executedAt, executedIn, id, offset } = write;
   const [server, command] = [write.executedBy.name, operationText(describeOperation(operation))];
-  const executes = phrase('seen.executes', { node: server, command, place: placeOf(id, offset) });
+  const executes = phrase('seen.executes', { node: server, command, place: positionPhrase(id, offset) });
   return [
     { at: executedAt, node: server, event: executedIn, what: executes },
     {

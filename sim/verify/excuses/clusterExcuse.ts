@@ -14,13 +14,13 @@ import { type Bytes, keySlot } from '../../../engine/index.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import { nodeTimeouts } from '../../topology/clusterSetup.ts';
-import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
+import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { directiveOf } from '../../topology/topology.ts';
-import { whyNotInStep } from '../invariants/convergence.ts';
+import { whyNotInSync } from '../invariants/convergence.ts';
 import { forcedSlotExcuse } from './forcedSlots.ts';
 import { neededReplicas } from './missingReplicas.ts';
-import { refusing } from './refusing.ts';
+import { refusingPrimaries } from './refusing.ts';
 import { type StalledWorld, clockWentBack } from './stalledWorld.ts';
 import { newerSnapshots } from './versionExcuse.ts';
 import { dataAgeLimitMs } from '../watch/configuredChecks.ts';
@@ -63,7 +63,7 @@ const ownersOf = (clusterNodes: readonly ClusterView[]): readonly ClusterView[] 
 
 const noMajority = (world: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
   const owners = ownersOf(clusterNodes);
-  const dead = owners.flatMap(({ node }) => world.deadForGood(node.process) ?? []);
+  const dead = owners.flatMap(({ node }) => world.whyPermanentlyDown(node.process) ?? []);
   const needed = Math.floor(owners.length / 2) + 1;
   const left = owners.length - dead.length;
   return owners.length === 0 || left >= needed
@@ -73,12 +73,12 @@ const noMajority = (world: StalledWorld, { clusterNodes }: FinalState): Wording 
 
 const uncovered = (world: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
   const proofs = ownersOf(clusterNodes).map((owner) => {
-    const dead = world.deadForGood(owner.node.process);
+    const dead = world.whyPermanentlyDown(owner.node.process);
     if (dead === null) return null;
     const replicas = clusterNodes.filter((view) => view !== owner && isReplicaOf(world, view, owner));
     const gone = replicas.map(
       ({ node }) =>
-        world.deadForGood(node.process) ??
+        world.whyPermanentlyDown(node.process) ??
         neverConnected(world, node) ??
         mayNotBeElected(world, node) ??
         tooOld(world, node) ??
@@ -103,9 +103,9 @@ const outdatedWin = (world: StalledWorld, { clusterNodes }: FinalState): Wording
   )) {
     const slot = view.owners.indexOf(view.id);
     for (const { owners } of clusterNodes) {
-      const owner = clusterNodeCalled(clusterNodes, owners[slot] ?? null);
+      const owner = clusterNodeById(clusterNodes, owners[slot] ?? null);
       const why =
-        owner === null || owner.configEpoch <= view.configEpoch ? null : world.deadForGood(owner.node.process);
+        owner === null || owner.configEpoch <= view.configEpoch ? null : world.whyPermanentlyDown(owner.node.process);
       if (owner !== null && why !== null)
         return world.defects.excuse(
           'votesReused',
@@ -147,7 +147,7 @@ const unclaimed = ({ clusterNodes }: FinalState): Phrase | null => {
   const living = clusterNodes.filter(({ isAlive }) => isAlive);
   for (const view of living) {
     for (const slot of view.commanded) {
-      const taker = clusterNodeCalled(living, view.owners[slot] ?? null);
+      const taker = clusterNodeById(living, view.owners[slot] ?? null);
       if (taker === null || taker === view || living.some(({ id, owners }) => id !== null && owners[slot] === id))
         continue;
       return phrase('stall.unclaimed', { slot, node: view.name, taker: taker.name });
@@ -159,11 +159,11 @@ const unclaimed = ({ clusterNodes }: FinalState): Phrase | null => {
 /** Explains replicas that keep waiting for a dead primary without slots, which the cluster never fails over. */
 const withoutSlots = (world: StalledWorld, { clusterNodes, serving }: FinalState): Wording | null => {
   const owners = ownersOf(clusterNodes);
-  const waiting = clusterNodes.filter(({ node }) => whyNotInStep(serving, node) !== null);
+  const waiting = clusterNodes.filter(({ node }) => whyNotInSync(serving, node) !== null);
   const proofs = waiting.flatMap((view) => {
-    const primary = placeOf(world, view);
+    const primary = primaryOf(world, view);
     if (primary === null || owners.some(({ node }) => node === primary)) return [];
-    const why = world.deadForGood(primary.process);
+    const why = world.whyPermanentlyDown(primary.process);
     return why === null ? [] : [phrase('stall.withoutSlots', { node: view.name, primary: primary.name, why })];
   });
   return proofs.length > 0 && proofs.length === waiting.length ? allOf(proofs) : null;
@@ -207,11 +207,11 @@ const rejoinsLate = (world: StalledWorld, { clusterNodes }: FinalState): Wording
 const withoutReplicas = (world: StalledWorld, state: FinalState): Wording | null => {
   const { clusterNodes } = state;
   const replicasOf = (primary: NodeView): readonly ClusterView[] =>
-    clusterNodes.filter((view) => placeOf(world, view) === primary);
+    clusterNodes.filter((view) => primaryOf(world, view) === primary);
   const unable = ({ node }: ClusterView): Phrase | null =>
-    world.deadForGood(node.process) ?? newerSnapshots(world, node);
+    world.whyPermanentlyDown(node.process) ?? newerSnapshots(world, node);
   if (clusterNodes.some(({ node }) => replicasOf(node).filter(({ isAlive }) => isAlive).length > 1)) return null;
-  const proofs = refusing(world, state, 'NOREPLICAS').map((primary) => {
+  const proofs = refusingPrimaries(world, state, 'NOREPLICAS').map((primary) => {
     const replicas = replicasOf(primary);
     const needed = neededReplicas(world, primary);
     // A promoted node may have no replicas yet, so consider all nodes, including the primary that it replaced.
@@ -279,10 +279,10 @@ const oldAddress = ({ strikes, find, defects }: StalledWorld, { views }: FinalSt
 
 /** Whether `view` replicates from `owner`. For a dead node, its last primary counts. */
 const isReplicaOf = (world: StalledWorld, view: ClusterView, owner: ClusterView): boolean =>
-  placeOf(world, view) === owner.node;
+  primaryOf(world, view) === owner.node;
 
 /** Returns the node's primary, or null if the node is itself a primary or no node has its primary's address. */
-const placeOf = (world: StalledWorld, view: ClusterView): NodeView | null => {
-  const place: Bytes | null = view.isAlive ? view.node.primary : view.lastPrimary;
-  return place === null ? null : world.find(place);
+const primaryOf = (world: StalledWorld, view: ClusterView): NodeView | null => {
+  const endpoint: Bytes | null = view.isAlive ? view.node.primary : view.lastPrimary;
+  return endpoint === null ? null : world.find(endpoint);
 };

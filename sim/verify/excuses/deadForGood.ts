@@ -10,7 +10,7 @@ import type { SimProcess } from '../../machine/simProcess.ts';
  * Returns why the process is permanently down, or null if it is running or should be. `refused` returns why it cannot
  * start with its files.
  */
-export const deadForGood = (
+export const whyPermanentlyDown = (
   process: SimProcess,
   { policy, restarts, restartsMax }: RestartState,
   refused: () => Phrase | null,

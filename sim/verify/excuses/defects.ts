@@ -53,7 +53,7 @@ export const defectPhrase = (name: DefectName): Phrase =>
   phrase('defect', { issue: DEFECTS[name].issue ?? phrase('defectUnreported'), what: phrase(`defect.${name}`) });
 
 /** Tracks the known server defects that occurred in one run. */
-export class Defects {
+export class DefectTracker {
   private readonly isExcusing: boolean;
   private readonly used: Map<DefectName, Set<string>> = new Map();
 

@@ -23,7 +23,7 @@ export const whyNotEligible = (
   name: Bytes,
   view: NodeView,
 ): Phrase | null =>
-  world.deadForGood(view.process) ??
+  world.whyPermanentlyDown(view.process) ??
   priorityZero(world, view) ??
   staleData(world, sentinels, name, view) ??
   unknownAddress(world, sentinels, name, view);
@@ -65,7 +65,9 @@ const unknownAddress = (
   name: Bytes,
   view: NodeView,
 ): Phrase | null => {
-  const isKnown = sentinels.some((sentinel) => knownReplicas(sentinel, name).some((place) => find(place) === view));
+  const isKnown = sentinels.some((sentinel) =>
+    knownReplicas(sentinel, name).some((endpoint) => find(endpoint) === view),
+  );
   return isKnown ? null : phrase('stall.unknownAddress', { node: view.name, address: view.process.machine.address });
 };
 
@@ -82,7 +84,7 @@ export const forgottenByReset = (
   for (const sentinel of sentinels.filter(({ name }) => reset.includes(name)))
     for (const { name, primary } of sentinel.watched.values()) {
       // A reset does not rewrite sentinel.conf, so the file may still list a former primary.
-      const replicas = knownReplicas(sentinel, name).map((place) => world.find(place));
+      const replicas = knownReplicas(sentinel, name).map((endpoint) => world.find(endpoint));
       const known = [world.find(primary ?? bytes('')), ...replicas.filter((view) => view?.role === 'replica')];
       const node = views.find((view) => view.isAlive && !known.includes(view));
       if (node !== undefined) return phrase('stall.forgotten', { node: node.name, sentinel: sentinel.name });

@@ -13,21 +13,21 @@ import type { SimProcess } from '../../machine/simProcess.ts';
 import type { ExcusableResult } from '../evidence/defectViolations.ts';
 import { clusterExcuse } from './clusterExcuse.ts';
 import { LISTS_CHECK, MEMBERS_CHECK } from '../checkRows.ts';
-import { whyNotInStep } from '../invariants/convergence.ts';
+import { whyNotInSync } from '../invariants/convergence.ts';
 import { IN_TIME_CHECK, SYNCS_CHECK } from '../invariants/recovery.ts';
 import { forgottenByReset } from './eligible.ts';
 import { memoryExcuse } from './memoryExcuse.ts';
-import { missingReplicas, replicasLeftAway } from './missingReplicas.ts';
-import { refusing } from './refusing.ts';
+import { missingReplicas, missingReplicasWithoutSentinel } from './missingReplicas.ts';
+import { refusingPrimaries } from './refusing.ts';
 import { sizeExcuse } from './sizeExcuse.ts';
-import { misledByName, sentinelExcuse } from './sentinelExcuse.ts';
+import { misledByDns, sentinelExcuse } from './sentinelExcuse.ts';
 import {
   type StalledWorld,
   clockWentBack,
-  humanRoles,
   lineage,
-  refusesAfterFailedSync,
+  manualRoleReason,
   pointedAtReplica,
+  refusesAfterFailedSync,
 } from './stalledWorld.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { versionExcuse } from './versionExcuse.ts';
@@ -78,7 +78,7 @@ export const withExcuses = (
   const failing = new Map(found.flatMap(({ failingStarts = [] }) => [...failingStarts]));
   const world: StalledWorld = {
     ...given,
-    deadForGood: (process) => given.deadForGood(process) ?? failing.get(process) ?? null,
+    whyPermanentlyDown: (process) => given.whyPermanentlyDown(process) ?? failing.get(process) ?? null,
   };
   const results = found.map((result) => withKnownDefect(result, world));
   const stalls = results.filter(({ name, verdict }) => verdict === 'violated' && STALLS.includes(name));
@@ -136,11 +136,12 @@ const excuse = (check: string, world: StalledWorld, state: FinalState): Wording 
 /** Explains a violation by a crash-looping server that happens to be starting when the run ends. It counts as down. */
 const restartExcuse = (stall: NamedResult, world: StalledWorld, state: FinalState): Wording | null => {
   if (stall.name !== 'convergence' && stall.phrase?.code !== 'primary.notFollowed') return null;
-  const whyDown = ({ isAlive, process }: NodeView): Phrase | null => (isAlive ? world.deadForGood(process) : null);
+  const whyDown = ({ isAlive, process }: NodeView): Phrase | null =>
+    isAlive ? world.whyPermanentlyDown(process) : null;
   const reasons = state.views.flatMap((view) => whyDown(view) ?? []);
   if (reasons.length === 0 || state.serving.primaries.length === 0) return null;
   const views = state.views.filter((view) => whyDown(view) === null);
-  if (views.every((view) => whyNotInStep(state.serving, view) === null)) return allOf(reasons);
+  if (views.every((view) => whyNotInSync(state.serving, view) === null)) return allOf(reasons);
   const ofOthers = excuse(stall.name, world, { ...state, views });
   return ofOthers === null ? null : allOf([...reasons, ofOthers]);
 };
@@ -179,7 +180,8 @@ const saveExcuse = (check: string, world: StalledWorld, state: FinalState): Phra
     world.strikes.some(
       ({ entry, targets = [] }) => ['fullDisk', 'ioError'].includes(entry.do) && targets.includes(process.machine.name),
     );
-  const primaries = check === 'service-restored' || check === 'convergence' ? refusing(world, state, 'MISCONF') : [];
+  const primaries =
+    check === 'service-restored' || check === 'convergence' ? refusingPrimaries(world, state, 'MISCONF') : [];
   const [first] = primaries;
   return first !== undefined && primaries.every((view) => hadDiskFault(view) && !view.hasFailedSync)
     ? phrase('stall.failedSave', { node: first.name })
@@ -206,8 +208,8 @@ const slowSaveExcuse = (check: string, { strikes }: StalledWorld, { views }: Fin
 };
 
 /** Explains an outage in which all proxies are permanently down, since their clients have no other route. */
-const proxyExcuse = (check: string, { proxies = [], deadForGood }: StalledWorld): Wording | null => {
-  const dead = proxies.filter(({ starts }) => starts > 0).map(deadForGood);
+const proxyExcuse = (check: string, { proxies = [], whyPermanentlyDown }: StalledWorld): Wording | null => {
+  const dead = proxies.filter(({ starts }) => starts > 0).map(whyPermanentlyDown);
   return check !== 'service-restored' || dead.length === 0 || dead.includes(null)
     ? null
     : allOf(dead.filter((why) => why !== null));
@@ -226,7 +228,7 @@ const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): W
       sentinelExcuse(check, world, state) ??
       missingReplicas(check, world, state) ??
       (check === 'sentinels-agree' || check === LISTS_CHECK ? null : forgottenByReset(world, state)) ??
-      (check === 'sentinels-agree' ? null : misledByName(check, world, state))
+      (check === 'sentinels-agree' ? null : misledByDns(check, world, state))
     );
   return manualExcuse(check, world, state);
 };
@@ -238,7 +240,7 @@ const manualExcuse = (check: string, world: StalledWorld, state: FinalState): Wo
   if (check !== 'convergence') return null;
   if (state.serving.primaries.length === 0) return noServiceAt(world, state);
   const reasons = state.views
-    .filter((view) => whyNotInStep(state.serving, view) !== null)
+    .filter((view) => whyNotInSync(state.serving, view) !== null)
     .map((view) => whyNotFollowing(world, view));
   return reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
 };
@@ -246,18 +248,18 @@ const manualExcuse = (check: string, world: StalledWorld, state: FinalState): Wo
 /** Explains repeated syncs by a replication cycle. Its replicas get no pings, so their links keep timing out. */
 const inCycle = (world: StalledWorld, { views }: FinalState): Phrase | null => {
   const view = views.find((one) => one.primary !== null && lineage(world, one).every(({ role }) => role === 'replica'));
-  return view === undefined ? null : humanRoles(world, view);
+  return view === undefined ? null : manualRoleReason(world, view);
 };
 
 /** Returns why the node that clients connect to accepts no writes, or null if no reason is proven. */
 const noServiceAt = (world: StalledWorld, state: FinalState): Phrase | null => {
-  const [entry] = world.entries();
+  const [entry] = world.entryNodes();
   if (entry === undefined) return null;
-  const dead = world.deadForGood(entry.process);
+  const dead = world.whyPermanentlyDown(entry.process);
   if (dead !== null) return phrase('stall.nobodyReplaces', { why: dead });
   return entry.isAlive && entry.role === 'replica'
-    ? (humanRoles(world, entry) ?? pointedAtReplica(world, entry))
-    : (refusesAfterFailedSync(entry) ?? replicasLeftAway(world, state, entry));
+    ? (manualRoleReason(world, entry) ?? pointedAtReplica(world, entry))
+    : (refusesAfterFailedSync(entry) ?? missingReplicasWithoutSentinel(world, state, entry));
 };
 
 /** Returns why a node does not replicate from the serving primary, or null if no reason is proven. */
@@ -265,11 +267,11 @@ const whyNotFollowing = (world: StalledWorld, view: NodeView): Phrase | null => 
   const chain = lineage(world, view);
   const top = chain.at(-1);
   // A node without a primary is not waiting for one, so only a manual role change can explain it.
-  if (top === undefined || top === view) return humanRoles(world, view);
-  const dead = world.deadForGood(top.process) ?? refusesAfterFailedSync(top);
+  if (top === undefined || top === view) return manualRoleReason(world, view);
+  const dead = world.whyPermanentlyDown(top.process) ?? refusesAfterFailedSync(top);
   if (dead !== null) return phrase('stall.follows', { node: view.name, primary: top.name, why: dead });
   const late = view.sync === 'connected' ? null : clockWentBack(world, top);
   return late === null
-    ? humanRoles(world, view)
+    ? manualRoleReason(world, view)
     : phrase('stall.waitsFor', { node: view.name, primary: top.name, why: late });
 };

@@ -2,20 +2,20 @@
 import { promotesWhenFull } from '../../../engine/index.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
-import { whyNotInStep } from '../invariants/convergence.ts';
+import { whyNotInSync } from '../invariants/convergence.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { refusing } from './refusing.ts';
+import { refusingPrimaries } from './refusing.ts';
 import type { StalledWorld } from './stalledWorld.ts';
 import { versionOf } from './versionExcuse.ts';
 
 export const memoryExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (check === 'service-restored') {
-    const full = refusing(world, state, 'OOM');
+    const full = refusingPrimaries(world, state, 'OOM');
     return full.length === 0 ? null : allOf(full.map(({ name }) => phrase('stall.outOfMemory', { node: name })));
   }
   if ((check !== 'convergence' && check !== 'one-writable-primary') || state.sentinels.length === 0) return null;
   const reasons = state.views
-    .filter((view) => whyNotInStep(state.serving, view) !== null)
+    .filter((view) => whyNotInSync(state.serving, view) !== null)
     .map((view) => notDemoted(world, view));
   return reasons.length === 0 || reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
 };

@@ -10,8 +10,8 @@ import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import { directiveOf, sentinelTimeoutOf } from '../../topology/topology.ts';
 import type { FinalState } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { believedPrimary, watchedNames } from '../views/sentinelView.ts';
-import { type StalledWorld, humanRoles } from './stalledWorld.ts';
+import { primaryReportedBy, watchedNames } from '../views/sentinelView.ts';
+import { type StalledWorld, manualRoleReason } from './stalledWorld.ts';
 import { newerSnapshots } from './versionExcuse.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
@@ -19,14 +19,15 @@ export const missingReplicas = (check: string, world: StalledWorld, state: Final
   const [name, ...others] = watchedNames(state.sentinels);
   // With several monitored primaries, it is unknown which one a node should replicate from.
   if (name === undefined || others.length > 0) return null;
-  const place = believedPrimary(state.sentinels, name);
-  const primary = place === null ? null : world.find(place);
+  const endpoint = primaryReportedBy(state.sentinels, name);
+  const primary = endpoint === null ? null : world.find(endpoint);
   if (primary === null || primary.role !== 'primary') return null;
   const away = awayFrom(world, state, primary);
   const reasons = away.map((view) =>
     view.isAlive
-      ? ((follows(world, view, primary) ? null : leftAlone(world, state, name, view)) ?? newerSnapshots(world, view))
-      : world.deadForGood(view.process),
+      ? ((follows(world, view, primary) ? null : awaitsReconfiguration(world, state, name, view)) ??
+        newerSnapshots(world, view))
+      : world.whyPermanentlyDown(view.process),
   );
   const known = reasons.filter((reason) => reason !== null);
   if (check === 'service-restored') return tooFew(world, state, primary, known);
@@ -36,9 +37,15 @@ export const missingReplicas = (check: string, world: StalledWorld, state: Final
 };
 
 /** Explains why a primary lacks `min-replicas-to-write` replicas when there are no sentinels to reconfigure them. */
-export const replicasLeftAway = (world: StalledWorld, state: FinalState, primary: NodeView): Phrase | null => {
+export const missingReplicasWithoutSentinel = (
+  world: StalledWorld,
+  state: FinalState,
+  primary: NodeView,
+): Phrase | null => {
   const reasons = awayFrom(world, state, primary).map((view) =>
-    view.isAlive ? (newerSnapshots(world, view) ?? humanRoles(world, view)) : world.deadForGood(view.process),
+    view.isAlive
+      ? (newerSnapshots(world, view) ?? manualRoleReason(world, view))
+      : world.whyPermanentlyDown(view.process),
   );
   return tooFew(
     world,
@@ -68,7 +75,7 @@ const tooFew = (
 };
 
 /** Returns a reason if the replica has another primary, and sentinels still wait for `failover-timeout` to fix that. */
-const leftAlone = (
+const awaitsReconfiguration = (
   { topology, nowMs }: StalledWorld,
   { sentinels }: FinalState,
   name: Bytes,

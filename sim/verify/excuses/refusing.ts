@@ -1,7 +1,7 @@
 /** Finds the primaries that reject the probes' writes. Their error code is the evidence for the cause. */
 import { keySlot } from '../../../engine/index.ts';
 import type { FinalState } from '../check.ts';
-import { clusterNodeCalled } from '../views/clusterView.ts';
+import { clusterNodeById } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { StalledWorld } from './stalledWorld.ts';
 
@@ -9,7 +9,7 @@ import type { StalledWorld } from './stalledWorld.ts';
  * Returns the primaries that reply with the error `code`. The list is empty if any write fails for another reason, or
  * if the replying node is unknown.
  */
-export const refusing = (
+export const refusingPrimaries = (
   world: StalledWorld,
   { serving, clusterNodes }: FinalState,
   code: string,
@@ -20,7 +20,7 @@ export const refusing = (
     const slot = keySlot(key);
     const owner =
       living.find(({ owners }) => owners[slot] !== null && owners[slot] !== undefined)?.owners[slot] ?? null;
-    return serving.of(key) ?? clusterNodeCalled(living, owner)?.node ?? null;
+    return serving.of(key) ?? clusterNodeById(living, owner)?.node ?? null;
   });
   return primaries.includes(null) ? [] : [...new Set(primaries.filter((primary) => primary !== null))];
 };

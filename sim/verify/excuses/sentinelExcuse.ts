@@ -12,9 +12,9 @@ import type { Topology } from '../../topology/topology.ts';
 import type { FinalState } from '../check.ts';
 import { sentinelTimeoutOf } from '../../topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { type SentinelView, believedPrimary, watchedNames } from '../views/sentinelView.ts';
+import { type SentinelView, primaryReportedBy, watchedNames } from '../views/sentinelView.ts';
 import { LISTS_CHECK } from '../checkRows.ts';
-import { whyNotInStep } from '../invariants/convergence.ts';
+import { whyNotInSync } from '../invariants/convergence.ts';
 import { whyNotEligible } from './eligible.ts';
 import { type StalledWorld, clockWentBack } from './stalledWorld.ts';
 import { versionOf } from './versionExcuse.ts';
@@ -52,13 +52,13 @@ const resetAsLeader = ({ sentinels }: FinalState): Phrase | null => {
  * Explains a node that sentinels lost through a wrong DNS answer. A sentinel resolves a name when it adds the node, and
  * keeps the address while it responds. It then monitors the wrong node, and misses the right one and its replicas.
  */
-export const misledByName = (
+export const misledByDns = (
   check: string,
   { strikes }: StalledWorld,
   { views, serving }: FinalState,
 ): Wording | null => {
   const isOfLists = check === LISTS_CHECK;
-  const strays = isOfLists ? views : views.filter((view) => whyNotInStep(serving, view) !== null);
+  const strays = isOfLists ? views : views.filter((view) => whyNotInSync(serving, view) !== null);
   const proofs = strays.flatMap(({ name: node }) => {
     const lie = strikes.find(
       ({ entry, targets = [] }) =>
@@ -104,23 +104,23 @@ const dividedEpoch = ({ defects }: StalledWorld, { sentinels }: FinalState): Wor
 
 /** Returns proof that a monitored primary is permanently gone and cannot be replaced, or null if there is none. */
 const lostPrimary = (world: StalledWorld, state: FinalState, name: Bytes, few: Wording | null): Wording | null => {
-  const place = believedPrimary(state.sentinels, name);
+  const place = primaryReportedBy(state.sentinels, name);
   if (place === null) return null;
   const primary = world.find(place);
-  const gone = primary === null ? phrase('stall.nobodyThere', { place, name }) : goneForGood(world, primary);
+  const gone = primary === null ? phrase('stall.nobodyThere', { place, name }) : whyPermanentlyGone(world, primary);
   if (gone === null) return null;
   const because =
     few ??
     tilted(world, state) ??
-    nobodyEligible(world, state, name, primary) ??
+    noEligibleReplica(world, state, name, primary) ??
     tooFull(world, state) ??
     triedBefore(world, state, name) ??
     stillFailingOver(world, state, name);
   return because === null ? null : allOf([gone, because]);
 };
 
-const goneForGood = (world: StalledWorld, primary: NodeView): Phrase | null => {
-  const dead = world.deadForGood(primary.process);
+const whyPermanentlyGone = (world: StalledWorld, primary: NodeView): Phrase | null => {
+  const dead = world.whyPermanentlyDown(primary.process);
   if (dead !== null) return dead;
   return primary.isAlive && primary.role === 'replica' ? phrase('stall.isReplica', { node: primary.name }) : null;
 };
@@ -133,7 +133,7 @@ const quorumOf = ({ processes }: Topology): number => {
 };
 
 const tooFew = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {
-  const dead = sentinels.flatMap((view) => world.deadForGood(view.process) ?? []);
+  const dead = sentinels.flatMap((view) => world.whyPermanentlyDown(view.process) ?? []);
   return tooFewLeft(sentinels, sentinels.length - dead.length, dead, world);
 };
 
@@ -182,7 +182,7 @@ const tilted = (world: StalledWorld, { sentinels }: FinalState): Phrase | null =
   const able = sentinels.filter((view) => view.isAlive && idle(view) === null);
   const why = sentinels
     .filter((view) => !able.includes(view))
-    .map((view) => world.deadForGood(view.process) ?? idle(view));
+    .map((view) => world.whyPermanentlyDown(view.process) ?? idle(view));
   return why.includes(null)
     ? null
     : tooFewLeft(
@@ -193,7 +193,7 @@ const tilted = (world: StalledWorld, { sentinels }: FinalState): Phrase | null =
       );
 };
 
-const nobodyEligible = (
+const noEligibleReplica = (
   world: StalledWorld,
   { views, sentinels }: FinalState,
   name: Bytes,
@@ -239,7 +239,7 @@ const triedBefore = ({ topology, nowMs }: StalledWorld, { sentinels }: FinalStat
  * Returns a reason if the leader is still waiting for its promoted replica, and so neither starts a failover nor votes.
  */
 const stillFailingOver = ({ defects }: StalledWorld, { sentinels }: FinalState, name: Bytes): Wording | null => {
-  const place = believedPrimary(sentinels, name);
+  const place = primaryReportedBy(sentinels, name);
   const leader = sentinels.find(({ watched }) => {
     const { isFailingOver = false, ledEpoch, configEpoch, primary } = watched.get(name) ?? {};
     return isFailingOver && ledEpoch === configEpoch && primary === place;

@@ -2,7 +2,7 @@
 import { type Wording, allOf } from '../../text/phrase.ts';
 import { loopPhrase } from '../../results/outcomeText.ts';
 import type { FinalState } from '../check.ts';
-import { whyNotInStep } from '../invariants/convergence.ts';
+import { whyNotInSync } from '../invariants/convergence.ts';
 import { neededReplicas } from './missingReplicas.ts';
 import type { StalledWorld } from './stalledWorld.ts';
 
@@ -15,6 +15,6 @@ export const sizeExcuse = (check: string, world: StalledWorld, { views, serving 
   const isExplained =
     check === 'service-restored' || serving.primaries.length === 0
       ? others.every((view) => view.role !== 'primary' || neededReplicas(world, view) > replicas)
-      : others.every((view) => whyNotInStep(serving, view) === null);
+      : others.every((view) => whyNotInSync(serving, view) === null);
   return isExplained ? allOf(loops.map(loopPhrase)) : null;
 };

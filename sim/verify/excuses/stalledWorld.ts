@@ -10,18 +10,18 @@ import { type ProcessSpec, type Topology, directiveOf } from '../../topology/top
 import { type ClusterView } from '../views/clusterView.ts';
 import type { FindNode } from '../views/namedNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { type Defects } from './defects.ts';
+import { type DefectTracker } from './defects.ts';
 
 export interface StalledWorld {
   readonly topology: Topology;
   readonly strikes: readonly StrikeReport[];
-  readonly defects: Defects;
+  readonly defects: DefectTracker;
   /** Returns why the process will stay down until it is started manually, or null if it will not. */
-  deadForGood(process: SimProcess): Phrase | null;
+  whyPermanentlyDown(process: SimProcess): Phrase | null;
   /** Returns the key of each probe whose writes still fail, with its last error code (null if it got no reply). */
   refusals(): readonly { readonly key: Bytes; readonly refusal: string | null }[];
   /** The data nodes that clients with a fixed server connect to. */
-  entries(): readonly NodeView[];
+  entryNodes(): readonly NodeView[];
   /** The proxies through which clients connect. */
   readonly proxies?: readonly SimProcess[];
   /** The Kubernetes operator, if there is one. */
@@ -82,7 +82,7 @@ const setsRoles = ({ entry }: StrikeReport): boolean => {
  * Attributes the node's role to a manual change, or to its configuration at a restart. Returns null if the plan never
  * changed a role.
  */
-export const humanRoles = ({ strikes, topology }: StalledWorld, view: NodeView): Phrase | null => {
+export const manualRoleReason = ({ strikes, topology }: StalledWorld, view: NodeView): Phrase | null => {
   const last = strikes
     .filter((step) => step.resolved !== null && step.refused !== true && setsRoles(step))
     .sort((left, right) => (left.atMs ?? 0) - (right.atMs ?? 0))

@@ -2,7 +2,7 @@
 import { type VersionName, readsSnapshotsOf } from '../../../engine/index.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
-import { whyNotInStep } from '../invariants/convergence.ts';
+import { whyNotInSync } from '../invariants/convergence.ts';
 import { SYNCS_CHECK } from '../invariants/recovery.ts';
 import { VERSION_DEFAULT } from '../../topology/topology.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -18,7 +18,7 @@ export const versionExcuse = (check: string, world: StalledWorld, state: FinalSt
   const isBehind = (view: NodeView): boolean =>
     check === SYNCS_CHECK && state.serving.primaries.length === 0
       ? view.role === 'replica' && view.sync !== 'connected'
-      : whyNotInStep(state.serving, view) !== null;
+      : whyNotInSync(state.serving, view) !== null;
   const reasons = state.views.filter(isBehind).map((view) => newerSnapshots(world, view));
   return reasons.length === 0 || reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
 };

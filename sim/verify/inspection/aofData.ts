@@ -9,10 +9,17 @@ import type { Bytes } from '../../../engine/index.ts';
 import { type Script, rest } from '../../client/cluster/clusterAdmin.ts';
 import { SimDirectory } from '../../disk/dataDirectory.ts';
 import { allOf, phrase } from '../../text/phrase.ts';
-import type { DefectName, Defects } from '../excuses/defects.ts';
+import type { DefectName, DefectTracker } from '../excuses/defects.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { type Difference, type Finding, comparisonResult, differencesOf, findingOf, keyOf } from './differences.ts';
+import {
+  type DatasetFinding,
+  type Difference,
+  comparisonResult,
+  differencesOf,
+  findingOf,
+  keyOf,
+} from './differences.ts';
 import type { ContentAspect } from './readContent.ts';
 import { type Dataset, hasCompleteAof, readDataset, readInfo } from './readDataset.ts';
 
@@ -33,21 +40,21 @@ export type Restarted = Dataset | { readonly line: string };
 
 export interface ComparedAof {
   readonly keys: number;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly DatasetFinding[];
 }
 
 /** Copies a server's data and files. Returns null if it has no complete AOF, or the AOF kept changing. */
-export function* copyAof(view: NodeView, place: Bytes): Script<AofCopy | null> {
+export function* copyAof(view: NodeView, endpoint: Bytes): Script<AofCopy | null> {
   const { process } = view;
   if (process.machine.disk.isDamaged || view.wasReset) return null;
   for (let reads = 0; reads < READS_MAX; reads++) {
-    const before = yield* readInfo(place);
+    const before = yield* readInfo(endpoint);
     if (!hasCompleteAof(before)) return null;
-    const data = yield* readDataset(place);
+    const data = yield* readDataset(endpoint);
     if (data === null) return null;
     const files = new SimDirectory(process.directoryName);
     files.copyFrom(process.directory);
-    const after = yield* readInfo(place);
+    const after = yield* readInfo(endpoint);
     if (hasCompleteAof(after) && ['run_id', 'aof_current_size'].every((name) => before.get(name) === after.get(name)))
       return { view, data, files };
     yield* rest(NEXT_READ_MS);
@@ -81,7 +88,7 @@ export const compareAof = (
 export const aofDataMatches = (
   compared: readonly ComparedAof[],
   nodes: readonly NodeView[],
-  defects: Defects,
+  defects: DefectTracker,
 ): NamedResult => ({
   name: AOF_DATA_CHECK,
   isSafety: true,

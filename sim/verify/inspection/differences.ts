@@ -9,7 +9,7 @@ import type { SimProcess } from '../../machine/simProcess.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import { comparedAll, resultOf } from '../check.ts';
 import { severalFindings } from '../evidence/findings.ts';
-import { type DefectName, type Defects, defectPhrase, hasDefect } from '../excuses/defects.ts';
+import { type DefectName, type DefectTracker, defectPhrase, hasDefect } from '../excuses/defects.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { CONTENT_ASPECTS, type ContentAspect, type HashField, KNOWN_TYPES } from './readContent.ts';
@@ -108,7 +108,7 @@ const differencePhrase = (difference: Difference): Phrase => {
   return phrase(aspect === 'extra' ? 'differs.unserved.extra' : 'differs.unserved.missing');
 };
 
-export interface Finding {
+export interface DatasetFinding {
   readonly detail: Wording;
   /** The finding with the lowest rank comes first, and decides the run's group. */
   readonly rank: number;
@@ -123,7 +123,7 @@ export const findingOf = (
   difference: Difference,
   defect: DefectName | null,
   statement: (difference: Phrase) => Phrase,
-): Finding => {
+): DatasetFinding => {
   const first = statement(differencePhrase(difference));
   const stored = keyOf(difference);
   if (stored === undefined) return { detail: first, rank: KNOWN_TYPES.length, defect };
@@ -136,9 +136,9 @@ export const findingOf = (
 
 /** Builds the result of a dataset comparison. Known defects of the servers in `processes` can explain a finding. */
 export const comparisonResult = (
-  findings: readonly Finding[],
+  findings: readonly DatasetFinding[],
   { keys, what }: { readonly keys: number; readonly what: Phrase },
-  defects: Defects,
+  defects: DefectTracker,
   processes: readonly SimProcess[],
 ): Omit<NamedResult, 'name' | 'isSafety'> => {
   const found: Wording[] = [];

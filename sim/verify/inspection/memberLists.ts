@@ -13,7 +13,7 @@ import { type ClusterMember, readMembers } from '../../client/cluster/clusterMem
 import { type Phrase, type Wording, phrase } from '../../text/phrase.ts';
 import { type CheckResult, comparedAll, resultOf, violated } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import type { Places } from '../views/places.ts';
+import type { EndpointLookup } from '../views/places.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import { fieldsOf, listOf } from './readContent.ts';
 
@@ -27,13 +27,13 @@ export interface ListComparison {
  */
 export function* compareMembers(
   views: readonly NodeView[],
-  placeOf: (view: NodeView) => Bytes,
+  endpointOf: (view: NodeView) => Bytes,
 ): Script<ListComparison> {
   const lists: { readonly name: string; readonly own: ClusterMember; readonly members: readonly ClusterMember[] }[] =
     [];
   for (const view of views) {
-    const [reply] = (yield* askAll(placeOf(view), [['CLUSTER', 'NODES']])) ?? [];
-    const members = typeof reply === 'string' ? readMembers(reply, placeOf(view)) : [];
+    const [reply] = (yield* askAll(endpointOf(view), [['CLUSTER', 'NODES']])) ?? [];
+    const members = typeof reply === 'string' ? readMembers(reply, endpointOf(view)) : [];
     const own = members.find(({ isMyself }) => isMyself);
     // A node that knows only itself was never added, or has lost its nodes.conf.
     if (own !== undefined && members.length > 1) lists.push({ name: view.name, own, members });
@@ -61,15 +61,15 @@ export function* compareMembers(
 export function* compareSentinelLists(
   sentinels: readonly SentinelView[],
   nodes: readonly NodeView[],
-  places: Places,
-  placeOf: (view: SentinelView) => Bytes,
+  places: EndpointLookup,
+  endpointOf: (view: SentinelView) => Bytes,
 ): Script<ListComparison> {
   const differences: Phrase[] = [];
   let compared = 0;
   for (const sentinel of sentinels) {
-    for (const { name, primary: place } of sentinel.watched.values()) {
-      const primary = place === null ? null : places.node(place);
-      const lists = yield* askAll(placeOf(sentinel), [
+    for (const { name, primary: endpoint } of sentinel.watched.values()) {
+      const primary = endpoint === null ? null : places.node(endpoint);
+      const lists = yield* askAll(endpointOf(sentinel), [
         ['SENTINEL', 'SENTINELS', name],
         ['SENTINEL', 'REPLICAS', name],
       ]);
@@ -83,7 +83,7 @@ export function* compareSentinelLists(
           places.process(bytes(`${textOf(fields.get('ip') ?? null)}:${textOf(fields.get('port') ?? null)}`)),
         );
       const expected = [
-        ...sentinels.filter((other) => other !== sentinel && other.watched.get(name)?.primary === place),
+        ...sentinels.filter((other) => other !== sentinel && other.watched.get(name)?.primary === endpoint),
         ...nodes.filter(
           (node) => node.sync === 'connected' && node.primary !== null && places.node(node.primary) === primary,
         ),

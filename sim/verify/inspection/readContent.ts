@@ -39,12 +39,12 @@ export interface Content extends Readonly<Partial<Record<ContentAspect, string |
   readonly fields?: ReadonlyMap<string, HashField>;
 }
 
-export type Words = readonly (string | number)[];
+export type InspectionCommand = readonly (string | number)[];
 
 export interface ContentReader {
-  read(key: Bytes): Words;
+  read(key: Bytes): InspectionCommand;
   /** Returns follow-up commands, which may depend on the reply to the `read` command. */
-  details?(key: Bytes, reply: Reply): readonly Words[];
+  details?(key: Bytes, reply: Reply): readonly InspectionCommand[];
   content(reply: Reply, details: readonly Reply[]): Content;
 }
 

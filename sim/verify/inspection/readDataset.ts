@@ -1,7 +1,7 @@
 /** Reads all data of one server with ordinary commands: the keys of every database, and the function libraries. */
 import { type Bytes, ErrorReply, type Reply } from '../../../engine/index.ts';
 import { type Script, askAll, textOf } from '../../client/cluster/clusterAdmin.ts';
-import { type Content, type Words, fieldsOf, listOf, readerOf } from './readContent.ts';
+import { type Content, type InspectionCommand, fieldsOf, listOf, readerOf } from './readContent.ts';
 
 /** The compared properties of a key. Only its name is known if the server lists it but does not serve its slot. */
 export interface StoredKey extends Content {
@@ -41,7 +41,10 @@ const clockOf = (reply: Reply | undefined): number => {
 };
 
 /** Sends all commands together, and returns their replies in the same groups. */
-function* askGroups(node: Bytes, groups: readonly (readonly Words[])[]): Script<readonly (readonly Reply[])[] | null> {
+function* askGroups(
+  node: Bytes,
+  groups: readonly (readonly InspectionCommand[])[],
+): Script<readonly (readonly Reply[])[] | null> {
   const replies = yield* askAll(node, groups.flat());
   let end = 0;
   return replies === null ? null : groups.map(({ length }) => replies.slice(end, (end += length)));

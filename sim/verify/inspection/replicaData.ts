@@ -8,7 +8,7 @@
 import { type Bytes, keySlot } from '../../../engine/index.ts';
 import { type Script, rest } from '../../client/cluster/clusterAdmin.ts';
 import { phrase } from '../../text/phrase.ts';
-import type { DefectName, Defects } from '../excuses/defects.ts';
+import type { DefectName, DefectTracker } from '../excuses/defects.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { type Difference, comparisonResult, differencesOf, findingOf, keyOf } from './differences.ts';
@@ -31,15 +31,15 @@ export interface ComparedReplica {
 export function* compareReplica(
   primary: NodeView,
   replica: NodeView,
-  placeOf: (view: NodeView) => Bytes,
+  endpointOf: (view: NodeView) => Bytes,
   ignored: readonly ContentAspect[],
 ): Script<ComparedReplica | null> {
   const importing = primary.process.server?.importingSlots() ?? [];
   const counts = ({ own, copy }: Difference): boolean =>
     own === undefined || copy !== undefined || !importing.includes(keySlot(own.key));
   function* read(): Script<ComparedReplica | null> {
-    const own = yield* readDataset(placeOf(primary));
-    const copy = yield* readDataset(placeOf(replica));
+    const own = yield* readDataset(endpointOf(primary));
+    const copy = yield* readDataset(endpointOf(replica));
     if (own === null || copy === null) return null;
     const differences = differencesOf(own, copy, [primary, replica], ignored).filter(counts);
     return { primary, replica, keys: own.keys.size, differences };
@@ -65,7 +65,7 @@ const defectOf = ({ primary, replica }: ComparedReplica, { aspect }: Difference)
 export const replicaDataMatches = (
   compared: readonly ComparedReplica[],
   nodes: readonly NodeView[],
-  defects: Defects,
+  defects: DefectTracker,
 ): NamedResult => {
   const findings = compared.flatMap((pair) =>
     pair.differences.map((one) =>

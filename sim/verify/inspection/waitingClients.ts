@@ -36,7 +36,7 @@ export interface WaitingWorld {
   readonly hasWritableReplicas: boolean;
   /** Whether the run may use XGROUP SETID, which can give a group unread entries without waking its readers. */
   readonly rewindsGroups: boolean;
-  placeOf(view: NodeView): Bytes;
+  endpointOf(view: NodeView): Bytes;
   primaryOf(view: NodeView): NodeView | null;
 }
 
@@ -57,14 +57,14 @@ function* blockedOn(
   view: NodeView,
   clients: readonly WaitingClient[],
 ): Script<readonly Blocked[]> {
-  const place = world.placeOf(view);
+  const endpoint = world.endpointOf(view);
   const connections = clients.flatMap((client) =>
     [...client.process.machine.stack.sockets]
-      .filter(({ isOpen, remoteAddress, remotePort }) => isOpen && `${remoteAddress}:${remotePort}` === place)
+      .filter(({ isOpen, remoteAddress, remotePort }) => isOpen && `${remoteAddress}:${remotePort}` === endpoint)
       .map(({ localAddress, localPort }) => ({ client, field: ` addr=${localAddress}:${localPort} ` })),
   );
   if (connections.length === 0) return [];
-  const [list = null] = (yield* askAll(place, [['CLIENT', 'LIST']])) ?? [];
+  const [list = null] = (yield* askAll(endpoint, [['CLIENT', 'LIST']])) ?? [];
   const lines = textOf(list).split('\n');
   return connections.flatMap(({ client, field }) => {
     const line = lines.find((one) => one.includes(field)) ?? '';
@@ -77,13 +77,13 @@ function* blockedOn(
 }
 
 function* keyReason(world: WaitingWorld, { view, database }: Blocked, wait: KeyWait): Script<Phrase | null> {
-  const [node, place] = [view.name, world.placeOf(view)];
+  const [node, endpoint] = [view.name, world.endpointOf(view)];
   const { type, keys, ids = [], group } = wait;
   // Redis 6.2 leaves the readers of a deleted stream blocked.
   const endsWithGroup = view.process.software?.number.startsWith('6.') === false;
   for (const [index, key] of keys.entries()) {
     const [, found = null] =
-      (yield* askAll(place, [
+      (yield* askAll(endpoint, [
         ['SELECT', database],
         ['TYPE', key],
       ])) ?? [];
@@ -99,7 +99,7 @@ function* keyReason(world: WaitingWorld, { view, database }: Blocked, wait: KeyW
     if (type !== 'stream') return phrase('waiting.hasData', { node, type });
     let id: string = ids[index] ?? '$';
     if (group !== undefined) {
-      const [groups] = (yield* askAll(place, [['XINFO', 'GROUPS', key]])) ?? [];
+      const [groups] = (yield* askAll(endpoint, [['XINFO', 'GROUPS', key]])) ?? [];
       const own = listOf(groups)
         .map(fieldsOf)
         .find((one) => one.get('name') === group);
@@ -108,33 +108,33 @@ function* keyReason(world: WaitingWorld, { view, database }: Blocked, wait: KeyW
       id = textOf(own.get('last-delivered-id') ?? null);
     }
     if (!/^\d/.test(id)) continue;
-    const [entries] = (yield* askAll(place, [['XREAD', 'COUNT', 1, 'STREAMS', key, id]])) ?? [];
+    const [entries] = (yield* askAll(endpoint, [['XREAD', 'COUNT', 1, 'STREAMS', key, id]])) ?? [];
     if (listOf(entries).length > 0) return phrase('waiting.hasData', { node, type });
   }
   return null;
 }
 
 /** Whether the server fsyncs all its writes to the AOF within a second. */
-function* syncsAof(place: Bytes, info: ReadonlyMap<string, string>): Script<boolean> {
+function* syncsAof(endpoint: Bytes, info: ReadonlyMap<string, string>): Script<boolean> {
   if (!hasCompleteAof(info) || info.get('rdb_bgsave_in_progress') !== '0') return false;
-  const [setting] = (yield* askAll(place, [['CONFIG', 'GET', 'appendfsync']])) ?? [];
+  const [setting] = (yield* askAll(endpoint, [['CONFIG', 'GET', 'appendfsync']])) ?? [];
   return ['always', 'everysec'].includes(textOf(listOf(setting)[1] ?? null));
 }
 
 function* replicaReason(world: WaitingWorld, { view }: Blocked, wait: ReplicaWait): Script<Phrase | null> {
-  const info = yield* readInfo(world.placeOf(view));
-  if (info.size === 0 || (wait.needsOwnAof && !(yield* syncsAof(world.placeOf(view), info)))) return null;
+  const info = yield* readInfo(world.endpointOf(view));
+  if (info.size === 0 || (wait.needsOwnAof && !(yield* syncsAof(world.endpointOf(view), info)))) return null;
   const links = [...info.values()].filter((value) => /^ip=.*,state=/.test(value));
   const areHeard = links.length >= wait.replicas && links.every((link) => /,state=online,.*,lag=[01]\b/.test(link));
   let count = 0;
   for (const replica of areHeard ? world.nodes.filter((one) => world.primaryOf(one) === view) : []) {
-    const own = yield* readInfo(world.placeOf(replica));
+    const own = yield* readInfo(world.endpointOf(replica));
     const hasAll =
       Number(own.get(INFO_REPLICATION.replicationOffset)) >= Number(info.get(INFO_REPLICATION.replicationOffset));
     if (replica.sync !== 'connected' || !hasAll) continue;
     // An older replica may not report what it has synced.
     const isSameRelease = replica.process.software?.number === view.process.software?.number;
-    if (wait.type === 'replicas' || (isSameRelease && (yield* syncsAof(world.placeOf(replica), own)))) count++;
+    if (wait.type === 'replicas' || (isSameRelease && (yield* syncsAof(world.endpointOf(replica), own)))) count++;
   }
   if (count < wait.replicas) return null;
   return phrase(wait.type === 'replicas' ? 'waiting.replicated' : 'waiting.synced', { node: view.name });
@@ -146,7 +146,7 @@ function* reasonOf(world: WaitingWorld, blocked: Blocked): Script<Phrase | null>
   const node = view.name;
   const wait = waitOf(argv);
   if (wait === null) {
-    const [rows] = (yield* askAll(world.placeOf(view), [['COMMAND', 'INFO', argv[0] ?? '']])) ?? [];
+    const [rows] = (yield* askAll(world.endpointOf(view), [['COMMAND', 'INFO', argv[0] ?? '']])) ?? [];
     const flags = listOf(listOf(listOf(rows)[0])[2]).map(textOf);
     const mayBlock = flags.length === 0 || flags.some((flag) => ['blocking', 'module', 'admin'].includes(flag));
     return mayBlock ? null : phrase('waiting.unpaused', { node });
@@ -162,20 +162,21 @@ function* reasonOf(world: WaitingWorld, blocked: Blocked): Script<Phrase | null>
 /**
  * Tests that the server is not paused by sending PUBLISH, which every kind of pause blocks and which changes no data.
  */
-function* isUnpaused(place: Bytes): Script<boolean> {
-  const [receivers] = (yield* askAll(place, [['PUBLISH', 'faultline:inspection', '']])) ?? [];
+function* isUnpaused(endpoint: Bytes): Script<boolean> {
+  const [receivers] = (yield* askAll(endpoint, [['PUBLISH', 'faultline:inspection', '']])) ?? [];
   return typeof receivers === 'number';
 }
 
 function* lastingReason(world: WaitingWorld, blocked: Blocked): Script<Phrase | null> {
   const { view, open, argv } = blocked;
   const reason = yield* reasonOf(world, blocked);
-  if (reason === null || !(yield* isUnpaused(world.placeOf(view)))) return null;
+  if (reason === null || !(yield* isUnpaused(world.endpointOf(view)))) return null;
   // A pause or the network may have delayed the start of the timeout until now.
   const graceMs = GRACE_MS + (reason.code === 'waiting.timedOut' ? (waitOf(argv)?.timeoutMs ?? 0) : 0);
   for (let waitedMs = 0; waitedMs < graceMs && open.unanswered.includes(argv); waitedMs += STEP_MS)
     yield* rest(STEP_MS);
-  if ((yield* reasonOf(world, blocked))?.code !== reason.code || !(yield* isUnpaused(world.placeOf(view)))) return null;
+  if ((yield* reasonOf(world, blocked))?.code !== reason.code || !(yield* isUnpaused(world.endpointOf(view))))
+    return null;
   return (yield* blockedOn(world, view, [blocked])).some((one) => one.argv === argv) ? reason : null;
 }
 

@@ -12,9 +12,9 @@ import { DefectViolations, ifSaveUndone } from '../evidence/defectViolations.ts'
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { observe, observeStart, observeWrite, placeOf } from '../evidence/observations.ts';
+import { observe, observeStart, observeWrite, positionPhrase } from '../evidence/observations.ts';
 
-interface Owing {
+interface DurabilityState {
   policy: LoggedNote['policy'];
   isOff: boolean;
   /** When `policy` or `isOff` last changed, in microseconds. */
@@ -44,7 +44,7 @@ export class AlwaysNoLoss implements Check {
   readonly hears: readonly Note['kind'][] = ['logged', 'history'];
   private readonly ledger: Ledger;
   private readonly tree: HistoryTree;
-  private readonly promises: Map<NodeView, Owing> = new Map();
+  private readonly durability: Map<NodeView, DurabilityState> = new Map();
   private readonly violations: DefectViolations = new DefectViolations('renameNotSynced');
   private compared = 0;
 
@@ -55,11 +55,11 @@ export class AlwaysNoLoss implements Check {
   }
 
   note(view: NodeView, note: Note, cause: CauseId): void {
-    const promise = this.promises.get(view);
+    const state = this.durability.get(view);
     if (note.kind === 'logged') {
       const isOff = note.state === 'stopped' || note.isSuspended;
       const { now } = view.process.kernel;
-      const next = promise ?? {
+      const next = state ?? {
         policy: note.policy,
         isOff,
         changedAt: now,
@@ -74,18 +74,18 @@ export class AlwaysNoLoss implements Check {
         next.syncedId = note.id;
         next.syncedOffset = note.offset;
       }
-      if (promise === undefined) this.promises.set(view, next);
-    } else if (note.kind === 'history' && promise !== undefined) {
-      if (note.reason === 'load' || note.reason === 'start') this.started(view, promise, note, cause);
+      if (state === undefined) this.durability.set(view, next);
+    } else if (note.kind === 'history' && state !== undefined) {
+      if (note.reason === 'load' || note.reason === 'start') this.started(view, state, note, cause);
       // A full sync replaces the node's data, so its earlier writes need not survive.
-      if (note.reason === 'full-sync' || note.reason === 'emptied') promise.owed = null;
+      if (note.reason === 'full-sync' || note.reason === 'emptied') state.owed = null;
     }
   }
 
   ended(view: NodeView, { kind }: ProcessEnd): void {
-    const promise = this.promises.get(view);
-    if (promise !== undefined)
-      promise.end ??= observe(view, phrase('seen.fate', { node: view.name, what: phrase(`step.${kind}`) }));
+    const state = this.durability.get(view);
+    if (state !== undefined)
+      state.end ??= observe(view, phrase('seen.fate', { node: view.name, what: phrase(`step.${kind}`) }));
   }
 
   finish(): CheckResult {
@@ -94,12 +94,12 @@ export class AlwaysNoLoss implements Check {
 
   private acknowledged(operation: Operation): void {
     const write = operation.outcome === 'ok' ? this.ledger.write(operation) : undefined;
-    const promise = write === undefined ? undefined : this.promises.get(write.executedBy);
-    if (write === undefined || promise === undefined || promise.policy !== 'always' || promise.isOff) return;
+    const state = write === undefined ? undefined : this.durability.get(write.executedBy);
+    if (write === undefined || state === undefined || state.policy !== 'always' || state.isOff) return;
     this.compared++;
-    if (!this.tree.contains(promise.syncedId, promise.syncedOffset, write.id, write.offset)) {
+    if (!this.tree.contains(state.syncedId, state.syncedOffset, write.id, write.offset)) {
       // The write may have been executed under the previous `appendfsync` setting.
-      if (operation.invokedAt < promise.changedAt) return;
+      if (operation.invokedAt < state.changedAt) return;
       this.violations.add(
         phrase('disk.notSynced', { node: write.executedBy.name, place: `${write.id.slice(0, 8)}:${write.offset}` }),
         operation.completedBy,
@@ -109,7 +109,7 @@ export class AlwaysNoLoss implements Check {
             write.executedBy,
             phrase('seen.synced', {
               node: write.executedBy.name,
-              place: placeOf(promise.syncedId, promise.syncedOffset),
+              place: positionPhrase(state.syncedId, state.syncedOffset),
             }),
           ),
         ],
@@ -117,21 +117,21 @@ export class AlwaysNoLoss implements Check {
       );
       return;
     }
-    const { owed } = promise;
-    if (owed === null || this.tree.contains(write.id, write.offset, owed.id, owed.offset)) promise.owed = write;
+    const { owed } = state;
+    if (owed === null || this.tree.contains(write.id, write.offset, owed.id, owed.offset)) state.owed = write;
   }
 
-  private started(view: NodeView, promise: Owing, note: HistoryNote, cause: CauseId): void {
-    const { owed } = promise;
-    this.promises.delete(view);
+  private started(view: NodeView, state: DurabilityState, note: HistoryNote, cause: CauseId): void {
+    const { owed } = state;
+    this.durability.delete(view);
     if (owed === null || !keptItsAof(view)) return;
     this.compared++;
     if (!this.tree.contains(note.id, note.offset, owed.id, owed.offset)) {
       this.violations.add(
         phrase('disk.cameBackWithout', { node: view.name, place: `${owed.id.slice(0, 8)}:${owed.offset}` }),
         cause,
-        [...observeWrite(owed), ...(promise.end === undefined ? [] : [promise.end]), observeStart(view, note, cause)],
-        ifSaveUndone(view.process, promise.changedAt),
+        [...observeWrite(owed), ...(state.end === undefined ? [] : [state.end]), observeStart(view, note, cause)],
+        ifSaveUndone(view.process, state.changedAt),
       );
     }
   }

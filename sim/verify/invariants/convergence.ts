@@ -22,7 +22,7 @@ const disagreement = (serving: NodeView, view: NodeView): Phrase | null => {
 };
 
 /** Returns why a node is not in sync with its primary, or null if it is in sync or down. */
-export const whyNotInStep = (serving: Serving, view: NodeView): Phrase | null => {
+export const whyNotInSync = (serving: Serving, view: NodeView): Phrase | null => {
   const above = serving.above(view);
   if (above !== null) return disagreement(above, view);
   return view.isAlive ? phrase('primary.followsNobody', { node: view.name }) : null;
@@ -34,7 +34,7 @@ export class Convergence implements Check {
 
   finish({ serving, views, steadyUntil }: FinalState): CheckResult {
     if (serving.primaries.length === 0) return resultOf('violated', phrase('primary.none'));
-    const problems = views.map((view) => whyNotInStep(serving, view)).filter((problem) => problem !== null);
+    const problems = views.map((view) => whyNotInSync(serving, view)).filter((problem) => problem !== null);
     const [first] = problems;
     // A run that has ended early may have left a paused replica no time to catch up.
     if (

@@ -9,7 +9,7 @@ import type { CauseId, LeaderNote, Note } from '../../../engine/index.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
-import { type Defects } from '../excuses/defects.ts';
+import { type DefectTracker } from '../excuses/defects.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { observe, observeVote, observeWin } from '../evidence/observations.ts';
@@ -30,10 +30,10 @@ export class ElectedByMajority implements Check {
   private readonly lastWins: Map<NodeView, Observation> = new Map();
   private readonly wins: ElectionWins = new ElectionWins();
   private readonly violations: Violations = new Violations();
-  private readonly defects: Defects;
+  private readonly defects: DefectTracker;
   private compared = 0;
 
-  constructor(defects: Defects) {
+  constructor(defects: DefectTracker) {
     this.defects = defects;
   }
 

@@ -15,10 +15,10 @@ import {
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { observe, placeOf, shortId, streamText } from '../evidence/observations.ts';
+import { observe, positionPhrase, shortId, streamText } from '../evidence/observations.ts';
 
 /** The minimum number of digests to keep per replication ID. Older digests are discarded. */
-const KEPT_PLACES_MIN = 262_144;
+const KEPT_DIGESTS_MIN = 262_144;
 
 const digestText = (lo: number, hi: number): string => shortId(lanesHex({ lo, hi }));
 
@@ -50,14 +50,14 @@ class Digests {
     this.lo.push(lo);
     this.hi.push(hi);
     this.times.push(this.leader.process.kernel.now);
-    if (this.offsets.length >= KEPT_PLACES_MIN * 2) this.forgetOld();
+    if (this.offsets.length >= KEPT_DIGESTS_MIN * 2) this.forgetOld();
   }
 
   private forgetOld(): void {
-    this.offsets = this.offsets.slice(-KEPT_PLACES_MIN);
-    this.lo = this.lo.slice(-KEPT_PLACES_MIN);
-    this.hi = this.hi.slice(-KEPT_PLACES_MIN);
-    this.times = this.times.slice(-KEPT_PLACES_MIN);
+    this.offsets = this.offsets.slice(-KEPT_DIGESTS_MIN);
+    this.lo = this.lo.slice(-KEPT_DIGESTS_MIN);
+    this.hi = this.hi.slice(-KEPT_DIGESTS_MIN);
+    this.times = this.times.slice(-KEPT_DIGESTS_MIN);
   }
 
   /** Returns the primary's digest at `offset` as evidence. That digest must have been recorded. */
@@ -67,7 +67,7 @@ class Digests {
     return {
       at: this.times[index] as number,
       node,
-      what: phrase('seen.digest', { node, place: placeOf(id, offset), digest }),
+      what: phrase('seen.digest', { node, place: positionPhrase(id, offset), digest }),
     };
   }
 
@@ -93,7 +93,7 @@ class Digests {
 }
 
 /** Whether the node joins an existing history: by a sync, or by loading a snapshot and keeping its ID. */
-const takesOver = (note: HistoryNote): boolean =>
+const joinsHistory = (note: HistoryNote): boolean =>
   note.reason === 'full-sync' || note.reason === 'partial-sync' || note.parent === note.id;
 
 /**
@@ -116,7 +116,7 @@ export class EqualOffsetEqualData implements Check {
    * The histories whose nodes may legitimately differ. Either the primary deleted a lost slot's keys and its replicas
    * kept them, or it skipped writes as a replica that the others may have.
    */
-  private readonly parted: Set<Bytes> = new Set();
+  private readonly divergedIds: Set<Bytes> = new Set();
   private readonly histories: Map<Bytes, Digests> = new Map();
   private readonly violations: Violations = new Violations();
   private readonly loadedAt: Map<NodeView, number> = new Map();
@@ -125,14 +125,15 @@ export class EqualOffsetEqualData implements Check {
   private compared = 0;
 
   note(view: NodeView, note: Note, cause: CauseId): void {
-    if (note.kind === 'moved' && note.stage === 'dropped') this.parted.add(note.id);
+    if (note.kind === 'moved' && note.stage === 'dropped') this.divergedIds.add(note.id);
     if ((note.kind !== 'stream' && note.kind !== 'history') || (note.kind === 'history' && note.reason === 'emptied'))
       return;
-    if (note.kind === 'history' && note.parent !== null && this.parted.has(note.parent)) this.parted.add(note.id);
-    if (this.parted.has(note.id)) return;
-    const leads = note.kind === 'stream' ? note.role === 'primary' : !takesOver(note);
+    if (note.kind === 'history' && note.parent !== null && this.divergedIds.has(note.parent))
+      this.divergedIds.add(note.id);
+    if (this.divergedIds.has(note.id)) return;
+    const leads = note.kind === 'stream' ? note.role === 'primary' : !joinsHistory(note);
     if (view.lacksSomething) {
-      if (leads) this.parted.add(note.id);
+      if (leads) this.divergedIds.add(note.id);
       return;
     }
     // A primary drops expired keys while loading, and only afterwards replicates their deletions one by one.
@@ -186,7 +187,11 @@ export class EqualOffsetEqualData implements Check {
     { id, offset }: { readonly id: Bytes; readonly offset: number },
     cause: CauseId,
   ): readonly Observation[] {
-    const values = { node: view.name, place: placeOf(id, offset), digest: digestText(note.digestLo, note.digestHi) };
+    const values = {
+      node: view.name,
+      place: positionPhrase(id, offset),
+      digest: digestText(note.digestLo, note.digestHi),
+    };
     const own =
       note.kind === 'stream'
         ? phrase('seen.digestAfter', { ...values, command: streamText(note.chunk) })
@@ -196,7 +201,7 @@ export class EqualOffsetEqualData implements Check {
 
   /** Whether the given digest differs from the one recorded at this ID and offset, or null if that is unknown. */
   differs(id: Bytes, offset: number, lo: number, hi: number): boolean | null {
-    return this.parted.has(id) ? null : (this.histories.get(id)?.differs(offset, lo, hi) ?? null);
+    return this.divergedIds.has(id) ? null : (this.histories.get(id)?.differs(offset, lo, hi) ?? null);
   }
 
   finish(): CheckResult {

@@ -10,7 +10,7 @@ import type { SentinelView } from '../views/sentinelView.ts';
 import { observe, observeVote, observeWin } from '../evidence/observations.ts';
 
 /** What one sentinel knows of one primary. */
-interface Finding {
+interface OdownState {
   /**
    * The old primary in the sentinel's first switch since ODOWN. A switch to an unresolvable name is logged but fails.
    */
@@ -25,14 +25,14 @@ interface Finding {
 export class FailoverNeedsQuorum implements Check {
   readonly name = 'failover-needs-quorum-and-majority';
   readonly isSafety = true;
-  private readonly findings: Map<SentinelView, Map<Bytes, Finding>> = new Map();
+  private readonly odownStates: Map<SentinelView, Map<Bytes, OdownState>> = new Map();
   /** The votes, by name, epoch and candidate. */
   private readonly voters: Map<string, readonly Observation[]> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
   sentinelNote(view: SentinelView, note: Note, cause: CauseId): void {
-    if (note.kind === 'odown') this.finding(view, note.name).agreeing = note.agreeing;
+    if (note.kind === 'odown') this.odownStateOf(view, note.name).agreeing = note.agreeing;
     else if (note.kind === 'sentinel' && note.name !== null) this.event(view, note.name, note);
     else if (note.kind === 'vote') {
       const key = ballot(note.name, note.epoch, note.candidate);
@@ -49,15 +49,15 @@ export class FailoverNeedsQuorum implements Check {
     name: Bytes,
     { event, instance }: { readonly event: string; readonly instance: Bytes | null },
   ): void {
-    const finding = this.finding(view, name);
-    if (event === SENTINEL_EVENT.noOdown) finding.agreeing = null;
-    else if (event === SENTINEL_EVENT.odown) finding.left = undefined;
-    else if (event === SENTINEL_EVENT.switchPrimary) finding.left ??= instance;
+    const state = this.odownStateOf(view, name);
+    if (event === SENTINEL_EVENT.noOdown) state.agreeing = null;
+    else if (event === SENTINEL_EVENT.odown) state.left = undefined;
+    else if (event === SENTINEL_EVENT.switchPrimary) state.left ??= instance;
     else if (event === SENTINEL_EVENT.tryFailover) {
-      const hasSwitched = finding.left !== undefined && (instance === null || finding.left !== instance);
-      finding.atStart = hasSwitched ? null : finding.agreeing;
-      const [node, count] = [view.name, finding.atStart];
-      finding.start = observe(
+      const hasSwitched = state.left !== undefined && (instance === null || state.left !== instance);
+      state.atStart = hasSwitched ? null : state.agreeing;
+      const [node, count] = [view.name, state.atStart];
+      state.start = observe(
         view,
         count === null ? phrase('seen.notAgreed', { node }) : phrase('seen.agreed', { node, count }),
       );
@@ -70,7 +70,7 @@ export class FailoverNeedsQuorum implements Check {
     const needed = Math.max(Math.floor(known / 2) + 1, quorum);
     const voters = [epoch, countedEpoch].flatMap((one) => this.voters.get(ballot(name, one, leader)) ?? []);
     const given = new Set(voters.map(({ node }) => node)).size;
-    const { atStart, start } = this.finding(view, name);
+    const { atStart, start } = this.odownStateOf(view, name);
     const seen = [...(start === undefined ? [] : [start]), ...new Set(voters), observeWin(view, note, cause)];
     const leads = phrase('election.leads', { node: view.name, name, epoch });
     if (votes < needed) this.violations.add(phrase('election.fewVotes', { leads, votes, needed }), cause, seen);
@@ -81,12 +81,12 @@ export class FailoverNeedsQuorum implements Check {
       this.violations.add(phrase('election.noQuorum', { leads, agreed: atStart, quorum }), cause, seen);
   }
 
-  private finding(view: SentinelView, name: Bytes): Finding {
-    const names = this.findings.get(view) ?? new Map<Bytes, Finding>();
-    this.findings.set(view, names);
-    const finding = names.get(name) ?? { agreeing: null, atStart: null };
-    names.set(name, finding);
-    return finding;
+  private odownStateOf(view: SentinelView, name: Bytes): OdownState {
+    const names = this.odownStates.get(view) ?? new Map<Bytes, OdownState>();
+    this.odownStates.set(view, names);
+    const state = names.get(name) ?? { agreeing: null, atStart: null };
+    names.set(name, state);
+    return state;
   }
 }
 

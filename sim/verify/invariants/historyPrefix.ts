@@ -17,7 +17,7 @@ import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { observe, placeOf, shortId, streamText } from '../evidence/observations.ts';
+import { observe, positionPhrase, shortId, streamText } from '../evidence/observations.ts';
 
 /** Bytes of a stream to keep; older bytes are not compared. */
 const KEPT_BYTES_MAX = 16 * 1024 * 1024;
@@ -56,7 +56,7 @@ export class HistoryPrefix implements Check {
     const what =
       parent === null
         ? phrase('seen.begins', values)
-        : phrase('seen.forks', { ...values, place: placeOf(parent, parentOffset) });
+        : phrase('seen.forks', { ...values, place: positionPhrase(parent, parentOffset) });
     this.origins.set(id, observe(view, what));
   }
 
@@ -77,7 +77,7 @@ export class HistoryPrefix implements Check {
     const end = this.streams.get(id)?.end ?? this.tree.branch(id)?.start ?? 0;
     const what =
       expected === null
-        ? phrase('seen.producedUpTo', { node, place: placeOf(id, end) })
+        ? phrase('seen.producedUpTo', { node, place: positionPhrase(id, end) })
         : phrase('seen.produced', { node, command: streamText(expected), from, to });
     return [{ at: applied.at, node, what }, applied];
   }
@@ -119,7 +119,7 @@ export class HistoryPrefix implements Check {
     if (formerId === null) return;
     this.compared++;
     if (!this.tree.contains(note.id, note.offset, formerId, formerOffset)) {
-      const values = { node: view.name, place: placeOf(formerId, formerOffset), id: shortId(note.id) };
+      const values = { node: view.name, place: positionPhrase(formerId, formerOffset), id: shortId(note.id) };
       this.violations.add(
         phrase('replication.otherHistory', {
           node: view.name,

@@ -9,17 +9,17 @@ import { bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import type { EqualOffsetEqualData } from './equalOffsetEqualData.ts';
-import type { Defects } from '../excuses/defects.ts';
+import type { DefectTracker } from '../excuses/defects.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { observe, observeStart, placeOf } from '../evidence/observations.ts';
+import { observe, observeStart, positionPhrase } from '../evidence/observations.ts';
 
 interface ReachedPosition {
   readonly id: Bytes;
   readonly offset: number;
 }
 
-interface NodeHistory {
+interface NodePositions {
   /** The positions at which the node entered and left each replication history. */
   readonly places: ReachedPosition[];
   /** Whether the file that the node wrote last is an AOF rather than a snapshot. */
@@ -32,14 +32,14 @@ export class LoadsOwnPrefix implements Check {
   readonly hears: readonly Note['kind'][] = ['sync', 'history', 'logged', 'saved'];
   private readonly tree: HistoryTree;
   private readonly data: EqualOffsetEqualData;
-  private readonly defects: Defects;
-  private readonly histories: Map<NodeView, NodeHistory> = new Map();
+  private readonly defects: DefectTracker;
+  private readonly histories: Map<NodeView, NodePositions> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
   /** Describes the first load of corrupt data, after which the node's ID and offset no longer identify its data. */
   damagedLoad: Phrase | null = null;
 
-  constructor(tree: HistoryTree, data: EqualOffsetEqualData, defects: Defects) {
+  constructor(tree: HistoryTree, data: EqualOffsetEqualData, defects: DefectTracker) {
     this.defects = defects;
     this.tree = tree;
     this.data = data;
@@ -62,7 +62,7 @@ export class LoadsOwnPrefix implements Check {
     return this.violations.result(this.compared, phrase('compared.loads'));
   }
 
-  private loaded(view: NodeView, history: NodeHistory, note: HistoryNote, cause: CauseId): void {
+  private loaded(view: NodeView, history: NodePositions, note: HistoryNote, cause: CauseId): void {
     const { parent, parentOffset } = note;
     if (parent === null) return;
     const [former] = [...this.histories].filter(([one]) => one.process === view.process.predecessor);
@@ -87,7 +87,7 @@ export class LoadsOwnPrefix implements Check {
       const reached = history.places
         .slice(-1)
         .map(({ id, offset }) =>
-          observe(view, phrase('seen.reached', { node: view.name, place: placeOf(id, offset) })),
+          observe(view, phrase('seen.reached', { node: view.name, place: positionPhrase(id, offset) })),
         );
       this.violations.add(phrase('disk.neverThere', where), cause, [...reached, observeStart(view, note, cause)]);
       return;
@@ -109,7 +109,7 @@ export class LoadsOwnPrefix implements Check {
     }
   }
 
-  private history(view: NodeView): NodeHistory {
+  private history(view: NodeView): NodePositions {
     let history = this.histories.get(view);
     if (history === undefined) {
       history = { places: [], hasAof: false };

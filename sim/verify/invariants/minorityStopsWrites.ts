@@ -10,10 +10,10 @@
  * clusterCron, clusterLoadConfig and clusterUpdateState in cluster.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, lower } from '../../../engine/index.ts';
-import type { Hindrances } from '../causes/hindrances.ts';
+import type { DisruptionLog } from '../causes/hindrances.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
-import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
+import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { observeExecution } from '../evidence/observations.ts';
@@ -26,7 +26,7 @@ const WITHOUT_SLOT: readonly string[] = ['function', 'flushall', 'flushdb'];
 
 export interface MinorityDependencies {
   readonly views: readonly ClusterView[];
-  readonly hindrances: Pick<Hindrances, 'changes'>;
+  readonly hindrances: Pick<DisruptionLog, 'changes'>;
   nodeTimeoutMs(view: NodeView): number;
   /** Whether the node can be checked: it was neither paused nor slowed, and its clock was not changed. */
   isJudged(view: NodeView): boolean;
@@ -46,7 +46,7 @@ export class MinorityStopsWrites implements Check {
   /** When each primary lost contact with the majority. */
   private readonly cutOffSince: Map<NodeView, number> = new Map();
   /** The primaries in a minority that could still receive packets from a node that they could not reach. */
-  private readonly stillHearing: Set<NodeView> = new Set();
+  private readonly stillReceiving: Set<NodeView> = new Set();
   /** The count of fault changes when reachability was last computed. */
   private seen = 0;
   private judged = 0;
@@ -60,16 +60,16 @@ export class MinorityStopsWrites implements Check {
 
   note(view: NodeView, note: Note, cause: CauseId): void {
     // A node that has started and loaded its data can restore a majority without any fault ending.
-    if (note.kind === 'history') this.look(true);
+    if (note.kind === 'history') this.updateReachability(true);
     if (note.kind !== 'write' || WITHOUT_SLOT.includes(lower(note.argv[0] as Bytes))) return;
-    this.look();
+    this.updateReachability();
     const since = this.cutOffSince.get(view);
     if (!this.parts.isJudged(view)) return;
     // Recheck the majority: another node may have restarted, or this node may have started in a minority.
     const own = this.parts.views.find((one) => one.node === view);
     if (own === undefined || this.hasMajority(own)) {
       this.cutOffSince.delete(view);
-      this.stillHearing.delete(view);
+      this.stillReceiving.delete(view);
       return;
     }
     if (since === undefined) {
@@ -77,7 +77,7 @@ export class MinorityStopsWrites implements Check {
       return;
     }
     this.judged++;
-    const limitMs = this.parts.nodeTimeoutMs(view) * (this.stillHearing.has(view) ? 2.5 : 1.5) + TICKS_MS + GRACE_MS;
+    const limitMs = this.parts.nodeTimeoutMs(view) * (this.stillReceiving.has(view) ? 2.5 : 1.5) + TICKS_MS + GRACE_MS;
     const starts = this.parts.views
       .filter(({ node }) => node === view || this.parts.canTalk(view, node))
       .map(({ node }) => node.process.startedAt);
@@ -91,11 +91,11 @@ export class MinorityStopsWrites implements Check {
   }
 
   ended(): void {
-    this.look(true);
+    this.updateReachability(true);
   }
 
   finish(): CheckResult {
-    this.look();
+    this.updateReachability();
     const { afterMs, limitMs } = this.worst;
     return this.violations.result(
       this.judged,
@@ -106,7 +106,7 @@ export class MinorityStopsWrites implements Check {
   }
 
   /** Updates which nodes are in a minority. This changes only with faults and when processes start or exit. */
-  private look(isForced: boolean = false): void {
+  private updateReachability(isForced: boolean = false): void {
     const {
       hindrances: { changes },
       views,
@@ -119,11 +119,11 @@ export class MinorityStopsWrites implements Check {
       // Dead nodes are not judged.
       if (!view.isAlive || this.hasMajority(view)) {
         this.cutOffSince.delete(view.node);
-        this.stillHearing.delete(view.node);
+        this.stillReceiving.delete(view.node);
         continue;
       }
       if (!this.cutOffSince.has(view.node)) this.cutOffSince.set(view.node, at);
-      if (views.some(({ node }) => this.parts.isOneWay?.(node, view.node))) this.stillHearing.add(view.node);
+      if (views.some(({ node }) => this.parts.isOneWay?.(node, view.node))) this.stillReceiving.add(view.node);
     }
   }
 
@@ -131,7 +131,7 @@ export class MinorityStopsWrites implements Check {
     const { views, canTalk } = this.parts;
     let reached = 0;
     for (const id of view.slotOwners.keys()) {
-      const owner = clusterNodeCalled(views, id);
+      const owner = clusterNodeById(views, id);
       if (owner !== null && (owner === view || canTalk(view.node, owner.node))) reached++;
     }
     return reached >= Math.floor(view.slotOwners.size / 2) + 1;

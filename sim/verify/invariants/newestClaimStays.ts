@@ -12,7 +12,7 @@
 import { type Bytes, type CauseId, type Note, SLOTS } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
-import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
+import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { observe } from '../evidence/observations.ts';
 
@@ -82,7 +82,7 @@ export class NewestClaimStays implements Check {
         const claim = this.claims[slot];
         if ((view.owners[slot] ?? null) !== id) {
           id = view.owners[slot] ?? null;
-          owner = clusterNodeCalled(this.views, id);
+          owner = clusterNodeById(this.views, id);
         }
         if (claim === undefined || owner === null || owner.configEpoch >= claim.epoch || importing.includes(slot))
           continue;

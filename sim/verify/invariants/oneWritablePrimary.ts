@@ -6,9 +6,9 @@
 import type { Bytes, Note } from '../../../engine/index.ts';
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
-import type { FindNode, NamedNodes } from '../views/namedNodes.ts';
+import type { FindNode, MonitoredNodes } from '../views/namedNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { type SentinelView, believedPrimary } from '../views/sentinelView.ts';
+import { type SentinelView, primaryReportedBy } from '../views/sentinelView.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
@@ -16,10 +16,10 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
  * 8 s before a stale primary is demoted, and then the sync. It does not cover a new failover, which may start up to
  * twice `failover-timeout` (3 minutes each) after the last.
  */
-export const RIGHT_MS_MAX = 60_000;
+export const ROLE_CORRECTION_MS_MAX = 60_000;
 
 export interface WritablePrimaryDependencies {
-  readonly nodes: NamedNodes;
+  readonly nodes: MonitoredNodes;
   readonly find: FindNode;
   /** The data nodes, sorted by name. */
   readonly views: readonly NodeView[];
@@ -32,13 +32,13 @@ export class OneWritablePrimary implements Check {
   readonly name = 'one-writable-primary';
   readonly isSafety = false;
   readonly hears: readonly Note['kind'][] = ['role', 'sync'];
-  private readonly nodes: NamedNodes;
+  private readonly nodes: MonitoredNodes;
   private readonly find: FindNode;
   private readonly views: readonly NodeView[];
   private readonly sentinels: readonly SentinelView[];
   private readonly now: () => number;
   /** For each monitored name, the time since which its nodes' roles have been correct, or null while they are wrong. */
-  private readonly rightSince: Map<Bytes, number | null> = new Map();
+  private readonly correctSince: Map<Bytes, number | null> = new Map();
 
   constructor({ nodes, find, views, sentinels, now }: WritablePrimaryDependencies) {
     this.nodes = nodes;
@@ -49,28 +49,29 @@ export class OneWritablePrimary implements Check {
   }
 
   note(): void {
-    this.look();
+    this.updateCorrectSince();
   }
 
   ended(): void {
-    this.look();
+    this.updateCorrectSince();
   }
 
   sentinelNote(_view: SentinelView, note: Note): void {
-    if (note.kind === 'belief') this.look();
+    if (note.kind === 'belief') this.updateCorrectSince();
   }
 
   finish({ settledFrom }: FinalState): CheckResult {
-    this.look();
+    this.updateCorrectSince();
     const { names } = this.nodes;
     if (names.length === 0 || this.sentinels.every((view) => !view.isAlive)) {
       return resultOf('not exercised', phrase('primary.notWatched'), 0);
     }
     const problems = names.flatMap((name) => this.problem(name) ?? []);
     if (problems.length > 0) return resultOf('violated', allOf(problems));
-    const latest = Math.max(...names.map((name) => this.rightSince.get(name) ?? 0));
+    const latest = Math.max(...names.map((name) => this.correctSince.get(name) ?? 0));
     const afterMs = Math.max(0, Math.ceil((latest - settledFrom) / MICROS_PER_MS));
-    if (afterMs > RIGHT_MS_MAX) return resultOf('violated', phrase('primary.late', { afterMs, limitMs: RIGHT_MS_MAX }));
+    if (afterMs > ROLE_CORRECTION_MS_MAX)
+      return resultOf('violated', phrase('primary.late', { afterMs, limitMs: ROLE_CORRECTION_MS_MAX }));
     const isOne = names.length === 1;
     const found =
       afterMs === 0
@@ -79,12 +80,12 @@ export class OneWritablePrimary implements Check {
     return resultOf('holds', found, names.length);
   }
 
-  private look(): void {
+  private updateCorrectSince(): void {
     for (const name of this.nodes.names) {
       const isRight = this.problem(name) === null;
-      const since = this.rightSince.get(name) ?? null;
-      if (!isRight) this.rightSince.set(name, null);
-      else if (since === null) this.rightSince.set(name, this.now());
+      const since = this.correctSince.get(name) ?? null;
+      if (!isRight) this.correctSince.set(name, null);
+      else if (since === null) this.correctSince.set(name, this.now());
     }
   }
 
@@ -96,7 +97,7 @@ export class OneWritablePrimary implements Check {
     if (primary === undefined) return phrase('primary.noneOf', { name });
     if (primaries.length > 1)
       return phrase('primary.severalOf', { name, nodes: primaries.map((view) => view.name).join(', ') });
-    const believed = believedPrimary(this.sentinels, name);
+    const believed = primaryReportedBy(this.sentinels, name);
     if (believed === null || this.find(believed) !== primary) {
       return phrase('primary.notBelieved', { node: primary.name, name, believed: believed ?? phrase('found.nobody') });
     }

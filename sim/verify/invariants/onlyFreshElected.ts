@@ -39,8 +39,8 @@ export class OnlyFreshElected implements Check {
   note(view: NodeView, note: Note, cause: CauseId): void {
     if (note.kind === 'sync') {
       if (note.state === 'connected') this.downSince.delete(view);
-      else this.isDown(view);
-    } else if (note.kind === 'history') this.isDownSinceItsStart(view, note.reason);
+      else this.markLinkDown(view);
+    } else if (note.kind === 'history') this.markDownAtStart(view, note.reason);
     else if (note.kind === 'cluster' && note.event === 'election' && note.detail !== CLUSTER_BY_HAND)
       this.judge(view, cause);
   }
@@ -53,12 +53,12 @@ export class OnlyFreshElected implements Check {
     return this.violations.result(this.compared, phrase('compared.ages'));
   }
 
-  private isDown(view: NodeView): void {
+  private markLinkDown(view: NodeView): void {
     if (!this.downSince.has(view)) this.downSince.set(view, this.parts.now());
   }
 
-  private isDownSinceItsStart(view: NodeView, reason: string): void {
-    if (reason === 'start' || reason === 'load') this.isDown(view);
+  private markDownAtStart(view: NodeView, reason: string): void {
+    if (reason === 'start' || reason === 'load') this.markLinkDown(view);
   }
 
   private judge(view: NodeView, cause: CauseId): void {

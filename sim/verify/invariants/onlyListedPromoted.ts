@@ -5,7 +5,7 @@
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
-import type { FindNode, NamedNodes } from '../views/namedNodes.ts';
+import type { FindNode, MonitoredNodes } from '../views/namedNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import { observe } from '../evidence/observations.ts';
@@ -13,14 +13,14 @@ import { observe } from '../evidence/observations.ts';
 export class OnlyListedPromoted implements Check {
   readonly name = 'only-listed-replicas-promoted';
   readonly isSafety = true;
-  private readonly nodes: NamedNodes;
+  private readonly nodes: MonitoredNodes;
   private readonly find: FindNode;
   /** The node that was at an address when a sentinel last mentioned it: its pod may have been replaced since. */
   private readonly known: Map<Bytes, NodeView> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
-  constructor(nodes: NamedNodes, find: FindNode) {
+  constructor(nodes: MonitoredNodes, find: FindNode) {
     this.nodes = nodes;
     this.find = find;
   }

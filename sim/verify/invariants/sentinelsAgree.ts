@@ -5,14 +5,14 @@
 import type { Bytes, Note } from '../../../engine/index.ts';
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
-import { type SentinelView, believedPrimary, watchedNames } from '../views/sentinelView.ts';
+import { type SentinelView, primaryReportedBy, watchedNames } from '../views/sentinelView.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
  * The time that a sentinel may need to learn of a change: 15 s to drop a dead connection, 1 s until it reconnects and 2
  * s until the next hello, and the same again for the other sentinel.
  */
-export const NEWS_MS_MAX = 40_000;
+export const PROPAGATION_MS_MAX = 40_000;
 
 export class SentinelsAgree implements Check {
   readonly name = 'sentinels-agree';
@@ -35,9 +35,13 @@ export class SentinelsAgree implements Check {
 
   finish({ sentinels, now, steadyUntil = now }: FinalState): CheckResult {
     const living = sentinels.filter((view) => view.isAlive);
-    const judged = living.filter((view) => this.couldHaveHeard(view, steadyUntil));
+    const judged = living.filter((view) => this.hadTimeToLearn(view, steadyUntil));
     if (judged.length < 2) {
-      return resultOf('not exercised', phrase('sentinels.fewUnhindered', { count: judged.length, ms: NEWS_MS_MAX }), 0);
+      return resultOf(
+        'not exercised',
+        phrase('sentinels.fewUnhindered', { count: judged.length, ms: PROPAGATION_MS_MAX }),
+        0,
+      );
     }
     const names = watchedNames(judged);
     const problems = names.flatMap((name) => this.disagreement(name, living, judged));
@@ -46,7 +50,7 @@ export class SentinelsAgree implements Check {
     const left = living.filter((view) => !judged.includes(view)).map((view) => view.name);
     const primaries = allOf(
       names.map((name) =>
-        phrase('sentinels.primary', { name, primary: believedPrimary(living, name) ?? phrase('sentinels.nowhere') }),
+        phrase('sentinels.primary', { name, primary: primaryReportedBy(living, name) ?? phrase('sentinels.nowhere') }),
       ),
       'list',
     );
@@ -60,13 +64,13 @@ export class SentinelsAgree implements Check {
     );
   }
 
-  private couldHaveHeard(view: SentinelView, now: number): boolean {
+  private hadTimeToLearn(view: SentinelView, now: number): boolean {
     const since = Math.max(this.upSince.get(view)?.at ?? now, this.lastHindered(view) ?? 0);
-    return view.process.state === 'running' && now - since >= NEWS_MS_MAX * MICROS_PER_MS;
+    return view.process.state === 'running' && now - since >= PROPAGATION_MS_MAX * MICROS_PER_MS;
   }
 
   private disagreement(name: Bytes, living: readonly SentinelView[], judged: readonly SentinelView[]): Phrase[] {
-    const right = believedPrimary(living, name);
+    const right = primaryReportedBy(living, name);
     return judged.flatMap((view) => {
       const watched = view.watched.get(name);
       if (watched === undefined || watched.primary === right) return [];

@@ -5,7 +5,7 @@
 import { SLOTS } from '../../../engine/index.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
-import { type ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
+import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';
 
 export class SlotMapsAgree implements Check {
   readonly name = 'slot-maps-agree';
@@ -40,7 +40,7 @@ export class SlotMapsAgree implements Check {
     }
     for (let slot = 0; slot < SLOTS; slot++) {
       if (slot > 0 && first.owners[slot] === first.owners[slot - 1]) continue;
-      const owner = clusterNodeCalled(this.views, first.owners[slot] ?? null);
+      const owner = clusterNodeById(this.views, first.owners[slot] ?? null);
       if (owner === null) return resultOf('violated', phrase('slots.unowned', { slot }));
       if (!owner.isAlive || owner.node.role !== 'primary') {
         return resultOf(
@@ -54,7 +54,7 @@ export class SlotMapsAgree implements Check {
 
   private named(view: ClusterView, slot: number): Wording {
     const id = view.owners[slot] ?? null;
-    return clusterNodeCalled(this.views, id)?.name ?? id?.slice(0, 8) ?? phrase('found.nobody');
+    return clusterNodeById(this.views, id)?.name ?? id?.slice(0, 8) ?? phrase('found.nobody');
   }
 }
 

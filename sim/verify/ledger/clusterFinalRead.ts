@@ -7,11 +7,11 @@ import { ClusterClient } from '../../client/cluster/clusterClient.ts';
 import type { ClusterService, Locator } from '../../topology/serviceWay.ts';
 import {
   type FinalReadResult,
-  type WantedKey,
-  askInTurn,
+  type KeyToRead,
   finalReader,
   isAnswer,
-  readingOf,
+  readCommandOf,
+  sendReads,
   valueOf,
 } from './finalRead.ts';
 
@@ -21,22 +21,22 @@ const RETRY_MS = 500;
 const ROUNDS_MAX = 5;
 
 /** Returns the final read's client program, for a cluster or a single primary as the locator specifies. */
-export const lastReader = (
-  way: Locator,
-  keys: readonly WantedKey[],
+export const finalReaderFor = (
+  locator: Locator,
+  keys: readonly KeyToRead[],
   result: FinalReadResult,
   now: () => number,
 ): ((host: Host) => void) =>
-  way.cluster === undefined
-    ? finalReader(way, keys, result, now)
-    : clusterFinalReader(way.cluster, way.password, keys, result, now);
+  locator.cluster === undefined
+    ? finalReader(locator, keys, result, now)
+    : clusterFinalReader(locator.cluster, locator.password, keys, result, now);
 
 /** A program for the Host that reads each of `keys` once. */
 const clusterFinalReader =
   (
     { nodes }: ClusterService,
     password: string | undefined,
-    keys: readonly WantedKey[],
+    keys: readonly KeyToRead[],
     result: FinalReadResult,
     now: () => number,
   ) =>
@@ -47,10 +47,10 @@ const clusterFinalReader =
         if (!result.done) result.refusal = reason;
       },
     });
-    const read = (wanted: readonly WantedKey[], round: number): void => {
+    const read = (wanted: readonly KeyToRead[], round: number): void => {
       // Keep the first round's time, since writes executed between rounds may or may not be read.
       if (round === 1) result.askedAt = now();
-      const missing: WantedKey[] = [];
+      const missing: KeyToRead[] = [];
       // Count each pending reply, plus one that is released when all requests have been sent.
       let open = wanted.length + 1;
       const answered = (): void => {
@@ -63,13 +63,13 @@ const clusterFinalReader =
         result.done = true;
         client.end('read');
       };
-      const ask = (want: WantedKey, next: () => void): void =>
-        client.send(readingOf(want), (reply) => {
-          if (!take(client, result, want, reply)) missing.push(want);
+      const ask = (want: KeyToRead, next: () => void): void =>
+        client.send(readCommandOf(want), (reply) => {
+          if (!recordReply(client, result, want, reply)) missing.push(want);
           answered();
           next();
         });
-      askInTurn(wanted, ask, answered);
+      sendReads(wanted, ask, answered);
     };
     client.open();
   };
@@ -78,7 +78,12 @@ const clusterFinalReader =
  * Records a key's value and the node that served it: the slot's owner, or the ASK target during a migration. Returns
  * false if the reply is missing or an error.
  */
-const take = (client: ClusterClient, result: FinalReadResult, want: WantedKey, reply: Reply | undefined): boolean => {
+const recordReply = (
+  client: ClusterClient,
+  result: FinalReadResult,
+  want: KeyToRead,
+  reply: Reply | undefined,
+): boolean => {
   if (reply === undefined) return false;
   if (reply instanceof ErrorReply && !isAnswer(reply)) {
     result.refusal = reply.text;

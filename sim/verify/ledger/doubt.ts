@@ -11,14 +11,14 @@
  */
 import { isWaited } from '../../client/history.ts';
 import { phrase } from '../../text/phrase.ts';
-import type { CheckResult, Doubt } from '../check.ts';
+import type { CheckResult, DisprovedAssumption } from '../check.ts';
 import type { WriteRecord } from './ledger.ts';
-import { type Explanation, isReplacement } from './lossExplanation.ts';
+import { type LossExplanation, isReplacement } from './lossExplanation.ts';
 
-type About = Doubt['about'];
+type AssumptionKind = DisprovedAssumption['about'];
 
 /** The safety checks that explanations depend on. */
-const ABOUT: Readonly<Record<string, About>> = {
+const ASSUMPTION_OF_CHECK: Readonly<Record<string, AssumptionKind>> = {
   'history-prefix': 'positions',
   'equal-offset-equal-data': 'positions',
   'loads-own-prefix': 'positions',
@@ -47,16 +47,22 @@ const ABOUT: Readonly<Record<string, About>> = {
 /**
  * Returns the assumptions that the violated invariants disprove. A violation without an event affects the whole run.
  */
-export const doubtsOf = (results: readonly (CheckResult & { readonly name: string })[]): readonly Doubt[] =>
+export const disprovedAssumptionsOf = (
+  results: readonly (CheckResult & { readonly name: string })[],
+): readonly DisprovedAssumption[] =>
   results.flatMap(({ name, verdict, event = 0, events = NO_EVENTS }) => {
-    const about = ABOUT[name];
+    const about = ASSUMPTION_OF_CHECK[name];
     return verdict === 'violated' && about !== undefined ? [{ check: name, since: event, events, about }] : [];
   });
 
 const NO_EVENTS: ReadonlySet<number> = new Set();
 
 /** Returns the loss's explanation, reclassified as a bug if it relies on a disproved assumption. */
-export const doubted = (explanation: Explanation, write: WriteRecord, doubts: readonly Doubt[]): Explanation => {
+export const unlessDisproved = (
+  explanation: LossExplanation,
+  write: WriteRecord,
+  doubts: readonly DisprovedAssumption[],
+): LossExplanation => {
   if (!explanation.permitted) return explanation;
   const doubt = doubts.find((one) => restsOn(one, explanation, write));
   return doubt === undefined
@@ -64,7 +70,11 @@ export const doubted = (explanation: Explanation, write: WriteRecord, doubts: re
     : { ...explanation, permitted: false, cause: phrase(`doubt.${doubt.about}`, { check: doubt.check }) };
 };
 
-const restsOn = ({ about, since, events }: Doubt, { chain }: Explanation, write: WriteRecord): boolean => {
+const restsOn = (
+  { about, since, events }: DisprovedAssumption,
+  { chain }: LossExplanation,
+  write: WriteRecord,
+): boolean => {
   // A step without an event is about the end of the run.
   const steps = chain.filter(({ event }) => event === 0 || event >= since);
   switch (about) {

@@ -72,7 +72,7 @@ export class Evictions {
     for (const part of this.tree.parts(id, offset, since)) {
       const known = histories.get(part.id);
       if (known === undefined) continue;
-      const eviction = known[firstBehind(known, part.after)];
+      const eviction = known[firstAfter(known, part.after)];
       // The history's segments come newest first, so the last match is the earliest eviction.
       if (eviction !== undefined && eviction.offset <= part.upTo) first = eviction;
     }
@@ -81,7 +81,7 @@ export class Evictions {
 }
 
 /** Returns the index of the first eviction after `offset`, by binary search. */
-const firstBehind = (evictions: readonly Eviction[], offset: number): number => {
+const firstAfter = (evictions: readonly Eviction[], offset: number): number => {
   let low = 0;
   let high = evictions.length;
   while (low < high) {

@@ -11,7 +11,7 @@ import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
 /** One lifetime of a key, from its creation until it expires or is replaced. */
-interface Life {
+interface KeyLifetime {
   /** The expiry time, in simulated microseconds. */
   expiresAt: number;
   /** The replication ID of the key's last write, which is at `offset`. */
@@ -59,9 +59,9 @@ const expiryOf = (options: readonly string[], { process }: NodeView, now: number
 export class Expiries {
   private readonly tree: HistoryTree;
   /** The latest lifetime of each key in each replication history, keyed by database and key. */
-  private readonly keys: Map<string, readonly Life[]> = new Map();
+  private readonly keys: Map<string, readonly KeyLifetime[]> = new Map();
   /** The key lifetimes that each operation wrote to, or null if it used a command with an unknown effect on expiry. */
-  private readonly written: Map<Operation, Life[] | null> = new Map();
+  private readonly written: Map<Operation, KeyLifetime[] | null> = new Map();
 
   constructor(tree: HistoryTree) {
     this.tree = tree;
@@ -97,7 +97,7 @@ export class Expiries {
     { id, offset }: WriteNote,
     { name, options, expiresAt }: { name: string; options: readonly string[]; expiresAt: number },
     now: number,
-  ): Life {
+  ): KeyLifetime {
     const lives = this.keys.get(key) ?? [];
     const last = lives.findLast((one) => this.tree.contains(id, offset, one.id, one.offset));
     const replaces = REPLACING.test(name) && !options.includes('keepttl');

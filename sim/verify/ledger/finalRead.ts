@@ -38,7 +38,7 @@ export interface FinalReadResult {
 }
 
 /** A key to be read back. */
-export interface WantedKey {
+export interface KeyToRead {
   readonly key: Bytes;
   readonly isSet: boolean;
   readonly isList?: boolean;
@@ -49,22 +49,22 @@ export interface WantedKey {
 }
 
 /** Sends each key's request, and then calls `sent`. `ask` calls `answered` unless the connection is lost. */
-export const askInTurn = (
-  keys: readonly WantedKey[],
-  ask: (wanted: WantedKey, answered: () => void) => void,
+export const sendReads = (
+  keys: readonly KeyToRead[],
+  ask: (wanted: KeyToRead, answered: () => void) => void,
   sent: () => void,
   from: number = 0,
 ): void => {
   for (let index = from; index < keys.length; index++) {
-    const wanted = keys[index] as WantedKey;
-    if (wanted.isAlone === true) return ask(wanted, () => askInTurn(keys, ask, sent, index + 1));
+    const wanted = keys[index] as KeyToRead;
+    if (wanted.isAlone === true) return ask(wanted, () => sendReads(keys, ask, sent, index + 1));
     ask(wanted, () => undefined);
   }
   sent();
 };
 
 /** The request that reads the whole key. */
-export const readingOf = ({ key, isSet, isList = false, isPlaceOnly = false }: WantedKey): readonly Bytes[] => {
+export const readCommandOf = ({ key, isSet, isList = false, isPlaceOnly = false }: KeyToRead): readonly Bytes[] => {
   if (isPlaceOnly) return [bytes('EXISTS'), key];
   if (isList) return [bytes('LRANGE'), key, bytes('0'), bytes('-1')];
   return [bytes(isSet ? 'SMEMBERS' : 'GET'), key];
@@ -82,7 +82,7 @@ export const newFinalRead = (): FinalReadResult => ({
 
 /** Returns a client program that reads each of `keys`, and retries until it has all their values. */
 export const finalReader =
-  (locator: Locator, keys: readonly WantedKey[], result: FinalReadResult, now: () => number) =>
+  (locator: Locator, keys: readonly KeyToRead[], result: FinalReadResult, now: () => number) =>
   (host: Host): void => {
     // An ACL may forbid ROLE. The fallback is HELLO, which reports the role to any user.
     let mayAskRole = true;
@@ -96,14 +96,14 @@ export const finalReader =
         if (mayAskRole && reply instanceof ErrorReply && /^(?:NOPERM|ERR unknown command)/.test(reply.text))
           mayAskRole = isWhole = false;
       });
-      const ask = (wanted: WantedKey, answered: () => void): void =>
-        client.send(readingOf(wanted), (reply) => {
+      const ask = (wanted: KeyToRead, answered: () => void): void =>
+        client.send(readCommandOf(wanted), (reply) => {
           if (reply instanceof ErrorReply) result.refusal = reply.text;
           if (reply !== undefined && isAnswer(reply)) result.values.set(wanted.key, valueOf(reply, wanted));
           else isWhole = false;
           if (reply !== undefined) answered();
         });
-      askInTurn(keys, ask, () =>
+      sendReads(keys, ask, () =>
         client.send([bytes('PING')], (reply) => {
           if (reply === undefined) return;
           result.done = isWhole && isAnswer(reply);
@@ -130,7 +130,7 @@ export const isAnswer = (reply: Reply | undefined): boolean =>
 /** Converts a reply to the value format of `FinalReadResult`. */
 export const valueOf = (
   reply: Reply,
-  { isList = false }: WantedKey,
+  { isList = false }: KeyToRead,
 ): ReadonlySet<Bytes> | readonly Bytes[] | Bytes | null => {
   if (typeof reply === 'string') return reply;
   const items = reply instanceof SetReply ? reply.items : Array.isArray(reply) ? (reply as readonly Reply[]) : null;

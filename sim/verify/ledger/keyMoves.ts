@@ -30,7 +30,7 @@ interface MovePosition {
 }
 
 /** The version of a key that one MIGRATE read from the source. */
-export interface Sending extends MovePosition {
+export interface SentKey extends MovePosition {
   readonly by: NodeView;
   readonly checksum: Bytes;
 }
@@ -43,7 +43,7 @@ export interface KeyEdge extends MovePosition {
   readonly event: CauseId;
   readonly at: Micros;
   /** The MIGRATE that brought or removed the key, or null if no matching MIGRATE is known. */
-  readonly sending: Sending | null;
+  readonly sending: SentKey | null;
   /** For an arrival, whether RESTORE had the REPLACE option. */
   readonly replaces: boolean;
   /** For an arrival, the nodes that held the key when the source deleted it. */
@@ -51,12 +51,12 @@ export interface KeyEdge extends MovePosition {
 }
 
 /** A write to a key, with the replication position at which it was executed or restored. */
-export interface KeyedPlace extends MovePosition {
+export interface KeyedPosition extends MovePosition {
   readonly operation: { readonly key: Bytes };
 }
 
 /** How a node got a write: the number of moves, and the replication ID whose history brought it. */
-export interface Way {
+export interface WriteRoute {
   readonly moves: number;
   readonly id: Bytes;
 }
@@ -72,10 +72,10 @@ const NO_EDGES: readonly KeyEdge[] = [];
 export class KeyMoves {
   private readonly tree: HistoryTree;
   private readonly edges: Map<Bytes, KeyEdge[]> = new Map();
-  private readonly sendings: Map<Bytes, Sending[]> = new Map();
+  private readonly sendings: Map<Bytes, SentKey[]> = new Map();
   private readonly evictions: Evictions;
   /** The deletions of lost slots that were not replicated. */
-  private readonly untold: { readonly keepers: Set<NodeView>; readonly spares: Bytes[] }[] = [];
+  private readonly unreplicatedDrops: { readonly keepers: Set<NodeView>; readonly spares: Bytes[] }[] = [];
   private movedCount = 0;
 
   constructor(tree: HistoryTree, evictions: Evictions) {
@@ -101,7 +101,7 @@ export class KeyMoves {
     );
     const { software } = node.process;
     if (stage === 'dropped' && note.keys.length > 0 && software !== null && hasDefect('lostSlotKept', software))
-      this.untold.push({ keepers: new Set(views.filter((view) => view !== node)), spares });
+      this.unreplicatedDrops.push({ keepers: new Set(views.filter((view) => view !== node)), spares });
     for (const [index, key] of note.keys.entries()) {
       if (stage === 'sent') {
         listOf(this.sendings, key).push({ by: node, id, offset, checksum: note.checksums[index] as Bytes });
@@ -139,7 +139,7 @@ export class KeyMoves {
    * Called when a node begins a history. It keeps keys whose deletion was not replicated, until its data is replaced.
    */
   historyBegan(node: NodeView, { reason, id, parent }: HistoryNote): void {
-    for (const { keepers, spares } of this.untold)
+    for (const { keepers, spares } of this.unreplicatedDrops)
       if (reason === 'full-sync' || reason === 'emptied') keepers.delete(node);
       else if (reason !== 'partial-sync' && parent !== id && keepers.has(node)) spares.push(id);
   }
@@ -158,7 +158,7 @@ export class KeyMoves {
   }
 
   /** Whether a node at (`id`, `offset`) has this write. */
-  holds(id: Bytes, offset: number, write: KeyedPlace): boolean {
+  holds(id: Bytes, offset: number, write: KeyedPosition): boolean {
     const { key } = write.operation;
     return this.edges.size === 0 || !this.edges.has(key)
       ? this.follows(id, offset, write) && this.evictions.first(key, write, { id, offset }) === null
@@ -166,13 +166,13 @@ export class KeyMoves {
   }
 
   /** Returns how a node at (`id`, `offset`) got this write, or null if it does not have it. */
-  way(id: Bytes, offset: number, write: KeyedPlace): Way | null {
+  way(id: Bytes, offset: number, write: KeyedPosition): WriteRoute | null {
     const { key } = write.operation;
     const edges = this.edgesOf(key);
     let at: MovePosition = { id, offset };
     for (let moves = 0; moves < MOVES_MAX; moves++) {
       const edge = this.lastEdge(at, edges);
-      if (this.follows(at.id, at.offset, write) && (edge === null || !this.isBehind(edge, write))) {
+      if (this.follows(at.id, at.offset, write) && (edge === null || !this.isAfter(edge, write))) {
         return this.evictions.first(key, write, at) === null ? { moves, id: at.id } : null;
       }
       if (
@@ -188,11 +188,11 @@ export class KeyMoves {
   }
 
   /** Returns the migration event that removed this write from the history of any of the given positions, or null. */
-  endOf(write: KeyedPlace, places: readonly MovePosition[]): KeyEdge | null {
+  endOf(write: KeyedPosition, positions: readonly MovePosition[]): KeyEdge | null {
     return (
       this.edgesOf(write.operation.key).findLast(
         (edge) =>
-          places.some(({ id, offset }) => this.follows(id, offset, edge)) &&
+          positions.some(({ id, offset }) => this.follows(id, offset, edge)) &&
           (this.holds(edge.id, edge.offset - 1, write) || this.dropsFirst(edge, write)) &&
           !this.holds(edge.id, edge.offset, write),
       ) ?? null
@@ -200,12 +200,12 @@ export class KeyMoves {
   }
 
   /** Whether the history up to (`id`, `offset`) contains the write or a RESTORE of it, even if it was later deleted. */
-  passes(id: Bytes, offset: number, write: KeyedPlace): boolean {
+  passes(id: Bytes, offset: number, write: KeyedPosition): boolean {
     return this.follows(id, offset, write) || this.arrivalsOf(write).some((edge) => this.follows(id, offset, edge));
   }
 
   /** The RESTOREs that brought this write to another shard. */
-  arrivalsOf(write: KeyedPlace): readonly KeyEdge[] {
+  arrivalsOf(write: KeyedPosition): readonly KeyEdge[] {
     return this.edgesOf(write.operation.key).filter(
       (edge) => edge.kind === 'arrived' && this.holds(edge.id, edge.offset, write),
     );
@@ -215,9 +215,9 @@ export class KeyMoves {
    * Whether `edge` is the first event after the write and drops its slot. Such a deletion is not in the replication
    * stream, so it may have the same offset as the write.
    */
-  private dropsFirst(edge: KeyEdge, write: KeyedPlace): boolean {
+  private dropsFirst(edge: KeyEdge, write: KeyedPosition): boolean {
     const first = this.edgesOf(write.operation.key).find(
-      (one) => this.follows(edge.id, edge.offset, one) && this.isBehind(one, write),
+      (one) => this.follows(edge.id, edge.offset, one) && this.isAfter(one, write),
     );
     return edge.kind === 'dropped' && first === edge;
   }
@@ -232,16 +232,16 @@ export class KeyMoves {
   }
 
   /** Whether `edge` comes after the write at this position. It does not if the edge itself brought the write. */
-  private isBehind(edge: KeyEdge, { id, offset }: MovePosition): boolean {
+  private isAfter(edge: KeyEdge, { id, offset }: MovePosition): boolean {
     return (
       (edge.id !== id || edge.offset !== offset || edge.kind === 'dropped') &&
       this.follows(edge.id, edge.offset, { id, offset })
     );
   }
 
-  private follows(id: Bytes, offset: number, place: MovePosition): boolean {
-    if (place.spares?.some((spared) => this.tree.path(id).includes(spared)) === true) return false;
-    return this.tree.contains(id, offset, place.id, place.offset);
+  private follows(id: Bytes, offset: number, position: MovePosition): boolean {
+    if (position.spares?.some((spared) => this.tree.path(id).includes(spared)) === true) return false;
+    return this.tree.contains(id, offset, position.id, position.offset);
   }
 }
 

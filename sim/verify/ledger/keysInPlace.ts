@@ -30,18 +30,18 @@ export const newInventory = (): Inventory => ({ held: new Map(), done: false });
 
 /** Asks each of these primaries for its keys and slots. */
 export const inventoryTask = (
-  places: ReadonlyMap<NodeView, Bytes>,
+  endpoints: ReadonlyMap<NodeView, Bytes>,
   password: string | undefined,
   inventory: Inventory,
 ): AdminTask => ({
   name: 'inventory',
   password,
   *script() {
-    for (const [view, place] of places) {
-      const keys = yield* ask(place, 'KEYS', '*');
-      const nodes = yield* ask(place, 'CLUSTER', 'NODES');
+    for (const [view, endpoint] of endpoints) {
+      const keys = yield* ask(endpoint, 'KEYS', '*');
+      const nodes = yield* ask(endpoint, 'CLUSTER', 'NODES');
       if (keys instanceof AdminFailure || nodes instanceof AdminFailure || !Array.isArray(keys)) continue;
-      const myself = readMembers(textOf(nodes), place).find(({ isMyself }) => isMyself);
+      const myself = readMembers(textOf(nodes), endpoint).find(({ isMyself }) => isMyself);
       if (myself === undefined) continue;
       inventory.held.set(view, {
         keys: new Set(keys as readonly Bytes[]),

@@ -11,15 +11,15 @@ import { lower } from '../../../engine/index.ts';
 import { type History, type Operation, describeOperation, isWaited } from '../../client/history.ts';
 import type { LedgerReport, LostWrite } from '../../report.ts';
 import { phrase } from '../../text/phrase.ts';
-import type { Doubt, FinalState } from '../check.ts';
-import { doubted } from './doubt.ts';
+import type { DisprovedAssumption, FinalState } from '../check.ts';
+import { unlessDisproved } from './doubt.ts';
 import { type Eviction, Evictions } from './evictions.ts';
 import { Expiries } from './expiries.ts';
-import { type Defects } from '../excuses/defects.ts';
+import { type DefectTracker } from '../excuses/defects.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
-import { KeyMoves, type Way } from './keyMoves.ts';
+import { KeyMoves, type WriteRoute } from './keyMoves.ts';
 import { Loss } from './loss.ts';
-import { type Explanation, explainLoss, reportLoss } from './lossExplanation.ts';
+import { type LossExplanation, explainLoss, reportLoss } from './lossExplanation.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { type PlanCommand, PlanCommands, type Removal, removedBy } from './planCommands.ts';
 import { PositionLog } from './positionLog.ts';
@@ -55,7 +55,7 @@ class DepthsOfPaths {
     this.tree = tree;
   }
 
-  of(way: Way, id: Bytes): number {
+  of(way: WriteRoute, id: Bytes): number {
     let depths = this.depths.get(way.id);
     if (depths === undefined) {
       depths = new Map(this.tree.path(way.id).map((one, index) => [one, index]));
@@ -76,7 +76,7 @@ export class Ledger {
   /** The writes that `report` would have counted as lost, had their keys not expired first. */
   readonly expired: Set<Operation> = new Set();
   private readonly expiries: Expiries;
-  private readonly defects: Defects;
+  private readonly defects: DefectTracker;
   private readonly history: History;
   private readonly tree: HistoryTree;
   private readonly views: readonly NodeView[];
@@ -90,7 +90,7 @@ export class Ledger {
     history: History,
     tree: HistoryTree,
     views: readonly NodeView[],
-    defects: Defects,
+    defects: DefectTracker,
     hasWritableReplicas = false,
   ) {
     this.defects = defects;
@@ -175,7 +175,7 @@ export class Ledger {
   }
 
   /** Classifies every write. A loss counts as a bug if its explanation relies on a disproved assumption in `doubts`. */
-  report(state: FinalState, doubts: readonly Doubt[]): LedgerReport {
+  report(state: FinalState, doubts: readonly DisprovedAssumption[]): LedgerReport {
     const { surviving, removed } = this.inHistories(state);
     const survivors = new Set(surviving.map((write) => write.operation));
     const current = new Set(lastOfEachRegister(surviving).values());
@@ -330,13 +330,13 @@ export class Ledger {
     operation: Operation,
     removal: PlanCommand | undefined,
     state: FinalState,
-    doubts: readonly Doubt[],
+    doubts: readonly DisprovedAssumption[],
   ): LostWrite {
     const write = this.write(operation);
-    const explanation: Explanation =
+    const explanation: LossExplanation =
       write === undefined
         ? { permitted: this.hasWritableReplicas, cause: phrase('cause.neverExecuted'), chain: [] }
-        : doubted(this.explain(write, removal, state), write, doubts);
+        : unlessDisproved(this.explain(write, removal, state), write, doubts);
     return {
       client: operation.client,
       operation: describeOperation(operation),
@@ -359,7 +359,7 @@ export class Ledger {
     };
   }
 
-  private explain(write: WriteRecord, removal: PlanCommand | undefined, state: FinalState): Explanation {
+  private explain(write: WriteRecord, removal: PlanCommand | undefined, state: FinalState): LossExplanation {
     const command = removal ?? this.commands.deleterOn(state.views, write);
     return command !== undefined
       ? removedBy(command)
@@ -381,7 +381,7 @@ export class Ledger {
   /** Records an executed write. Callers that know the event's kind use this instead of `note`. */
   executed(view: NodeView, note: WriteNote, cause: CauseId, now: Micros): void {
     const { id, offset } = note;
-    const operation = this.ofApplication(note, cause) ?? this.byToken(view, note, cause, now);
+    const operation = this.applicationOperationOf(note, cause) ?? this.byToken(view, note, cause, now);
     // A built-in client's write has a time to live only if it has options.
     const mayExpire =
       operation === null ? note.address === this.commands.sender : operation.kind === 'command' || note.argv.length > 3;
@@ -400,7 +400,7 @@ export class Ledger {
       executedBy: view,
       executedIn: cause,
       executedAt: now,
-      holders: this.group([view]),
+      holders: this.internHolders([view]),
     };
     if (known === undefined) {
       this.writes[operation.index] = write;
@@ -413,7 +413,7 @@ export class Ledger {
     if (isAnswering) this.writes[operation.index] = write;
   }
 
-  private ofApplication({ address, port, request, argv }: WriteNote, cause: CauseId): Operation | null {
+  private applicationOperationOf({ address, port, request, argv }: WriteNote, cause: CauseId): Operation | null {
     const { requests } = this.history;
     return requests.size === 0 ? null : (requests.get(address)?.executed(port, request, argv, cause) ?? null);
   }
@@ -431,13 +431,13 @@ export class Ledger {
     const write = this.writes[operation.index];
     if (write === undefined) return;
     const { holders } = write;
-    write.holders = this.group(this.views.filter((view) => holders.includes(view) || this.holds(view, write)));
+    write.holders = this.internHolders(this.views.filter((view) => holders.includes(view) || this.holds(view, write)));
   }
 
   /** Interns a list of nodes, because there are many writes but few distinct sets of holders. */
-  private group(members: readonly NodeView[]): readonly NodeView[] {
+  private internHolders(members: readonly NodeView[]): readonly NodeView[] {
     for (const group of this.groups) {
-      if (group.length === members.length && group.every((view, place) => view === members[place])) return group;
+      if (group.length === members.length && group.every((view, index) => view === members[index])) return group;
     }
     this.groups.push(members);
     return members;

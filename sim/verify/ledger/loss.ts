@@ -8,21 +8,21 @@ import type { CauseStep, CopyFate } from '../../report.ts';
 import type { LossRule } from '../../text/lossPhrases.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
-import { type Defects } from '../excuses/defects.ts';
+import { type DefectTracker } from '../excuses/defects.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { Evictions } from './evictions.ts';
 import type { KeyMoves } from './keyMoves.ts';
 import type { WriteRecord } from './ledger.ts';
-import type { Ended, PositionChange, PositionLog } from './positionLog.ts';
+import type { PositionChange, PositionLog, ProcessEndChange } from './positionLog.ts';
 
 /** The records that explanations are made from. */
-export interface Evidence {
+export interface LossRecords {
   readonly positions: PositionLog;
   readonly tree: HistoryTree;
   readonly moves: KeyMoves;
   readonly evictions: Evictions;
-  readonly defects: Defects;
+  readonly defects: DefectTracker;
 }
 
 /**
@@ -41,17 +41,17 @@ export interface LossStep {
 
 export class Loss {
   readonly write: WriteRecord;
-  readonly evidence: Evidence;
+  readonly evidence: LossRecords;
   readonly state: FinalState;
 
-  constructor(write: WriteRecord, evidence: Evidence, state: FinalState) {
+  constructor(write: WriteRecord, evidence: LossRecords, state: FinalState) {
     this.write = write;
     this.evidence = evidence;
     this.state = state;
   }
 
   /** Returns a `Loss` for the same write at another position, such as where it was restored after a migration. */
-  as(write: WriteRecord): Loss {
+  withWrite(write: WriteRecord): Loss {
     return new Loss(write, this.evidence, this.state);
   }
 
@@ -73,7 +73,7 @@ export class Loss {
   }
 
   /** Whether a rolling update started the node's successor during the life of the process that ended in `end`. */
-  wasSucceeded(view: NodeView, end: { readonly event: number; readonly at: Micros }): boolean {
+  hadSuccessor(view: NodeView, end: { readonly event: number; readonly at: Micros }): boolean {
     const { successions } = view.process;
     if (successions.length === 0) return false;
     const before = this.changesOf(view).findLast(({ event, what }) => what.kind === 'ended' && event < end.event);
@@ -224,7 +224,7 @@ export class Loss {
 }
 
 /** How a process ended, as a step of an explanation. */
-export const endStep = ({ how, why }: Ended): Phrase =>
+export const endStep = ({ how, why }: ProcessEndChange): Phrase =>
   why === undefined ? phrase(`step.${how}`) : phrase(how === 'kill' ? 'step.killedFor' : 'step.terminatedFor', { why });
 
 export const stepOf = (

@@ -4,7 +4,7 @@ import type { Loss, LossStep } from './loss.ts';
 import type { LostCopy } from './lostCopy.ts';
 
 /** The other steps of a loss, besides the copies' outcomes. Each is null if it did not happen. */
-interface Others {
+interface OtherLossSteps {
   readonly promotion: LossStep | null;
   /** The step in which a replica that got the write after its acknowledgement discarded it. */
   readonly laterDiscard: LossStep | null;
@@ -16,7 +16,7 @@ interface Others {
 export const causeOf = (
   loss: Loss,
   copies: readonly LostCopy[],
-  { promotion, laterDiscard, leftOut }: Others,
+  { promotion, laterDiscard, leftOut }: OtherLossSteps,
 ): { readonly cause: Phrase; readonly decidedAt?: number } => {
   if (leftOut !== null) return { cause: phrase('cause.leftOut'), decidedAt: leftOut.at };
   const own = ownCopy(loss, copies);
@@ -82,7 +82,7 @@ const byCopies = (
   const own = ownCopy(loss, copies);
   const others = copies.filter((copy) => copy !== own);
   if (own?.fate === 'died') {
-    if (others.length === 0 && loss.wasSucceeded(loss.write.executedBy, own)) return phrase('cause.succeeded');
+    if (others.length === 0 && loss.hadSuccessor(loss.write.executedBy, own)) return phrase('cause.succeeded');
     if (isDiscardedLater || others.some(({ fate }) => fate === 'discarded'))
       return phrase(others.some(({ fate }) => fate === 'kept') ? 'cause.notServing' : 'cause.discarded');
     if (others.length === 0) return phrase('cause.died');

@@ -12,7 +12,7 @@ import { causeOf } from './lossCause.ts';
 import { type LostCopy, lostCopy } from './lostCopy.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
-export interface Explanation {
+export interface LossExplanation {
   readonly permitted: boolean;
   /** The class of the loss. */
   readonly cause: Phrase;
@@ -23,7 +23,7 @@ export interface Explanation {
 const MOVES_EXPLAINED_MAX = 64;
 
 /** The loss rules that apply because the node with the copy was replaced by another node. */
-const OF_REPLACEMENT: readonly (LossRule | null)[] = [
+const REPLACEMENT_RULES: readonly (LossRule | null)[] = [
   'rule.resynchronised',
   'rule.notServing',
   'rule.notResynchronised',
@@ -34,10 +34,10 @@ const OF_REPLACEMENT: readonly (LossRule | null)[] = [
   'rule.moveForgotten',
 ];
 
-export const isReplacement = ({ rule }: LossStep): boolean => OF_REPLACEMENT.includes(rule);
+export const isReplacement = ({ rule }: LossStep): boolean => REPLACEMENT_RULES.includes(rule);
 
 /** Explains a lost write by the outcomes of its copies. A copy that MIGRATE moved is followed to its destination. */
-export const explainLoss = (loss: Loss, movesLeft: number = MOVES_EXPLAINED_MAX): Explanation => {
+export const explainLoss = (loss: Loss, movesLeft: number = MOVES_EXPLAINED_MAX): LossExplanation => {
   const copies = loss.write.holders.map((holder) => lostCopy(loss, holder));
   const arrivals = [...new Set(copies.flatMap(({ arrival }) => (arrival === undefined ? [] : [arrival])))];
   if (arrivals.length === 0 || movesLeft === 0) return explainHere(loss, copies);
@@ -45,13 +45,13 @@ export const explainLoss = (loss: Loss, movesLeft: number = MOVES_EXPLAINED_MAX)
   const parts = [
     ...(here.length === 0 ? [] : [explainHere(loss, here)]),
     ...arrivals.map((arrival) => {
-      const explanation = explainLoss(loss.as(arrivedWrite(loss.write, arrival)), movesLeft - 1);
+      const explanation = explainLoss(loss.withWrite(arrivedWrite(loss.write, arrival)), movesLeft - 1);
       return { ...explanation, cause: phrase('cause.migrated', { cause: explanation.cause }) };
     }),
   ];
   return {
     permitted: parts.every(({ permitted }) => permitted),
-    cause: (parts.find(({ permitted }) => !permitted) ?? (parts.at(-1) as Explanation)).cause,
+    cause: (parts.find(({ permitted }) => !permitted) ?? (parts.at(-1) as LossExplanation)).cause,
     chain: [...copies.filter(({ fate }) => fate === 'moved'), ...parts.flatMap(({ chain }) => chain)],
   };
 };
@@ -67,7 +67,7 @@ const arrivedWrite = (write: WriteRecord, { id, offset, node, event, at, holders
   holders,
 });
 
-const explainHere = (loss: Loss, acknowledged: readonly LostCopy[]): Explanation => {
+const explainHere = (loss: Loss, acknowledged: readonly LostCopy[]): LossExplanation => {
   const promotion = loss.promotion();
   const leftOut = loss.leftOut();
   const hasDied = acknowledged.some(({ fate, node }) => fate === 'died' && node === loss.write.executedBy.name);
@@ -124,7 +124,7 @@ export const reportLoss = ({
   permitted,
   cause,
   chain,
-}: Explanation): Pick<LostWrite, 'permitted' | 'cause' | 'phrase' | 'chain'> => ({
+}: LossExplanation): Pick<LostWrite, 'permitted' | 'cause' | 'phrase' | 'chain'> => ({
   permitted,
   cause: renderMessage(cause),
   phrase: cause,

@@ -7,7 +7,7 @@ import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { KeyEdge } from './keyMoves.ts';
 import { type Loss, type LossStep, endStep, stepOf } from './loss.ts';
-import type { AofPosition, Ended, PositionChange } from './positionLog.ts';
+import type { AofPosition, PositionChange, ProcessEndChange } from './positionLog.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export interface LostCopy extends LossStep {
@@ -39,10 +39,10 @@ class CopySearch {
     if (gone.what.kind === 'ended') return this.ended(gone, gone.what);
     const { reason } = gone.what;
     const what = phrase('step.historyReplaced', { reason });
-    if (reason === 'emptied') return this.is('discarded', gone, phrase('step.emptied'), 'rule.emptied');
+    if (reason === 'emptied') return this.outcome('discarded', gone, phrase('step.emptied'), 'rule.emptied');
     return reason === 'full-sync'
-      ? this.is('discarded', gone, what, 'rule.resynchronised')
-      : this.is('unexplained', gone, what, null);
+      ? this.outcome('discarded', gone, what, 'rule.resynchronised')
+      : this.outcome('unexplained', gone, what, null);
   }
 
   /** Whether a node at this replication position has the write, including through a migration of its key. */
@@ -79,10 +79,10 @@ class CopySearch {
     const eviction = id === null ? null : evictions.first(write.operation.key, write, { id, offset });
     if (eviction === null) return null;
     const by = eviction.node.name;
-    return { ...this.is('evicted', eviction, phrase('step.evicted', { node: by }), 'rule.evicted'), by };
+    return { ...this.outcome('evicted', eviction, phrase('step.evicted', { node: by }), 'rule.evicted'), by };
   }
 
-  private is(fate: CopyFate, when: Parameters<typeof stepOf>[1], what: Phrase, rule: LossRule | null): LostCopy {
+  private outcome(fate: CopyFate, when: Parameters<typeof stepOf>[1], what: Phrase, rule: LossRule | null): LostCopy {
     return stepOf(this.holder, when, fate, what, rule);
   }
 
@@ -98,9 +98,9 @@ class CopySearch {
       },
     } = this;
     const atEnd = { event: 0, at: now };
-    if (this.loss.leftOut() !== null) return this.is('kept', atEnd, phrase('step.stillHeld'), 'rule.notServing');
+    if (this.loss.leftOut() !== null) return this.outcome('kept', atEnd, phrase('step.stillHeld'), 'rule.notServing');
     if (holder.role === 'replica' && holder.sync === 'connected' && holder.id === serving?.id) {
-      return this.is('unexplained', atEnd, phrase('step.followsWithout'), null);
+      return this.outcome('unexplained', atEnd, phrase('step.followsWithout'), null);
     }
     const arrival = moves
       .edgesOf(write.operation.key)
@@ -109,8 +109,8 @@ class CopySearch {
           kind === 'arrived' && holder.id !== null && tree.contains(holder.id, holder.offset, id, offset),
       );
     if (arrival !== undefined && !this.mayForget(arrival))
-      return this.is('unexplained', atEnd, phrase('step.migrationForgotten'), null);
-    return this.is(
+      return this.outcome('unexplained', atEnd, phrase('step.migrationForgotten'), null);
+    return this.outcome(
       'kept',
       atEnd,
       phrase('step.stillHeld'),
@@ -149,23 +149,23 @@ class CopySearch {
       },
     } = this;
     const before = this.loss.changesOf(holder).map(({ fromId, fromOffset }) => ({ id: fromId, offset: fromOffset }));
-    const places = [holder, ...before].flatMap(({ id, offset }) => (id === null ? [] : [{ id, offset }]));
-    for (const place of places) {
-      const evicted = this.evictedAt(place);
+    const positions = [holder, ...before].flatMap(({ id, offset }) => (id === null ? [] : [{ id, offset }]));
+    for (const position of positions) {
+      const evicted = this.evictedAt(position);
       if (evicted !== null) return evicted;
     }
-    const edge = moves.endOf(write, places);
-    if (edge === null) return this.is('unexplained', { event: 0, at: now }, phrase('step.noEvent'), null);
+    const edge = moves.endOf(write, positions);
+    if (edge === null) return this.outcome('unexplained', { event: 0, at: now }, phrase('step.noEvent'), null);
     const node = edge.node.name;
     if (edge.kind === 'dropped') {
       return this.keepsDropped(edge)
-        ? this.is('kept', { event: 0, at: now }, phrase('step.stillHeld'), 'rule.notServing')
-        : this.is('taken', edge, phrase('step.slotDropped', { node }), 'rule.slotTaken');
+        ? this.outcome('kept', { event: 0, at: now }, phrase('step.stillHeld'), 'rule.notServing')
+        : this.outcome('taken', edge, phrase('step.slotDropped', { node }), 'rule.slotTaken');
     }
     if (edge.kind === 'arrived') {
       return edge.replaces
-        ? this.is('taken', edge, phrase('step.restored'), 'rule.overwritten')
-        : this.is('unexplained', edge, phrase('step.restored'), null);
+        ? this.outcome('taken', edge, phrase('step.restored'), 'rule.overwritten')
+        : this.outcome('unexplained', edge, phrase('step.restored'), null);
     }
     const arrival =
       edge.sending === null
@@ -175,9 +175,9 @@ class CopySearch {
             .find(({ kind, sending }) => kind === 'arrived' && sending === edge.sending);
     // An atomic migration deletes the key some time after it last sent it. Nothing may be written in between.
     return arrival === undefined || (edge.sending !== null && !this.has(edge.sending))
-      ? this.is('unexplained', edge, phrase('step.movedNowhere'), null)
+      ? this.outcome('unexplained', edge, phrase('step.movedNowhere'), null)
       : {
-          ...this.is('moved', edge, phrase('step.moved', { node, taker: arrival.node.name }), 'rule.migrated'),
+          ...this.outcome('moved', edge, phrase('step.moved', { node, taker: arrival.node.name }), 'rule.migrated'),
           arrival,
         };
   }
@@ -193,24 +193,24 @@ class CopySearch {
   }
 
   /** Explains a copy whose process ended with the write in memory, so that only the disk could have kept it. */
-  private ended(end: PositionChange, ended: Ended): LostCopy {
+  private ended(end: PositionChange, ended: ProcessEndChange): LostCopy {
     const { process } = this.holder;
     const { how, aof } = ended;
     const what = endStep(ended);
-    if (process.keepsData && this.loss.wasSucceeded(this.holder, end))
-      return this.is('died', end, what, 'rule.volumeShared');
+    if (process.keepsData && this.loss.hadSuccessor(this.holder, end))
+      return this.outcome('died', end, what, 'rule.volumeShared');
     if (this.isBeforeStart(process.erasures, end)) {
-      return this.is('died', end, phrase('step.containerReplaced', { end: what }), 'rule.containerReplaced');
+      return this.outcome('died', end, phrase('step.containerReplaced', { end: what }), 'rule.containerReplaced');
     }
-    if (aof === null) return this.leftToSnapshot(end, what, 'rule.memoryOnly');
-    if (process.startsWithAof === false) return this.leftToSnapshot(end, what, 'rule.aofNotRead');
+    if (aof === null) return this.explainBySnapshot(end, what, 'rule.memoryOnly');
+    if (process.startsWithAof === false) return this.explainBySnapshot(end, what, 'rule.aofNotRead');
     if (this.isBeforeStart(process.aofLayout.ignoredAt, end, true))
-      return this.is('died', end, what, 'rule.aofOfOtherVersion');
-    if (aof.isStopped && !this.hasResynced(end)) return this.leftToSnapshot(end, what, 'rule.aofStopped');
-    if (how === 'power') return this.leftToAof(end, what, aof, true);
+      return this.outcome('died', end, what, 'rule.aofOfOtherVersion');
+    if (aof.isStopped && !this.hasResynced(end)) return this.explainBySnapshot(end, what, 'rule.aofStopped');
+    if (how === 'power') return this.explainByAof(end, what, aof, true);
     return this.isBeforeStart(process.machine.powerLosses, end)
-      ? this.leftToAof(end, phrase('step.powerAfter', { end: what }), aof, true)
-      : this.leftToAof(end, what, aof, false);
+      ? this.explainByAof(end, phrase('step.powerAfter', { end: what }), aof, true)
+      : this.explainByAof(end, what, aof, false);
   }
 
   /** Whether the process that ends here got its data by a full sync, which stops the AOF for a while. */
@@ -233,14 +233,15 @@ class CopySearch {
     return times.some((at) => at >= end.at && (next === undefined || at < next.at || (orAtStart && at === next.at)));
   }
 
-  private leftToSnapshot(end: PositionChange, what: Phrase, rule: LossRule): LostCopy {
+  private explainBySnapshot(end: PositionChange, what: Phrase, rule: LossRule): LostCopy {
     // There is one snapshot file, and each save replaces it.
     const onDisk = this.loss.evidence.positions.saved(this.holder).findLast(({ event }) => event < end.event);
-    if (onDisk === undefined || !this.has(onDisk)) return this.is('died', end, what, rule);
+    if (onDisk === undefined || !this.has(onDisk)) return this.outcome('died', end, what, rule);
     const { isAlive, process } = this.holder;
-    if (process.syncFileRemovals.some((at) => at >= onDisk.at && at <= end.at)) return this.is('died', end, what, rule);
+    if (process.syncFileRemovals.some((at) => at >= onDisk.at && at <= end.at))
+      return this.outcome('died', end, what, rule);
     const held = phrase('step.snapshotHeld', { end: what });
-    if (isAlive && process.startsWithAof === true) return this.is('died', end, held, 'rule.snapshotNotRead');
+    if (isAlive && process.startsWithAof === true) return this.outcome('died', end, held, 'rule.snapshotNotRead');
     // The directory is fsynced only after the rename, so a power loss in between can undo the save.
     const wasSyncing =
       process.directory.hasLostRename &&
@@ -249,7 +250,7 @@ class CopySearch {
   }
 
   /** Explains a copy that depended on the AOF. A server with an AOF does not load its snapshot. */
-  private leftToAof(end: PositionChange, what: Phrase, aof: AofPosition, hasLostPower: boolean): LostCopy {
+  private explainByAof(end: PositionChange, what: Phrase, aof: AofPosition, hasLostPower: boolean): LostCopy {
     const onDisk = hasLostPower ? aof.synced : aof.written;
     const held = phrase('step.aofHeld', { end: what });
     const isInTransaction = (this.holder.process.transactionOpenSince ?? Infinity) < end.at;
@@ -277,13 +278,13 @@ class CopySearch {
   }
 
   private diedBy(rule: LossRule | null, end: PositionChange, what: Phrase): LostCopy {
-    if (rule !== null) return this.is('died', end, what, rule);
+    if (rule !== null) return this.outcome('died', end, what, rule);
     const [start, aof] = [this.startAfter(end), end.what.kind === 'ended' ? end.what.aof : null];
     const disk = {
       ...(start && { restartedMs: start.at / MICROS_PER_MS }),
       ...(aof && { aof: { policy: aof.policy, isSynced: aof.synced !== null && this.has(aof.synced) } }),
     };
-    return { ...this.is('unexplained', end, what, null), disk };
+    return { ...this.outcome('unexplained', end, what, null), disk };
   }
 }
 

@@ -16,7 +16,7 @@ import type { FinalReadResult } from './finalRead.ts';
 import { reportLoss } from './lossExplanation.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
-type Fate = 'survived' | 'superseded' | 'lost' | 'unknown';
+type ObservedWriteOutcome = 'survived' | 'superseded' | 'lost' | 'unknown';
 
 export const observedLedger = (history: History, read: Pick<FinalReadResult, 'values' | 'isPrimary'>): LedgerReport => {
   const counts = {
@@ -31,7 +31,7 @@ export const observedLedger = (history: History, read: Pick<FinalReadResult, 'va
   const waited = { acknowledged: 0, lost: 0 };
   const lostWrites: LostWrite[] = [];
   for (const operation of history.operations) {
-    const fate = fateOf(history, read, operation);
+    const fate = outcomeOf(history, read, operation);
     if (operation.outcome !== 'ok') {
       counts.unacknowledged++;
       if (fate === 'survived') counts.unacknowledgedEffective++;
@@ -47,11 +47,11 @@ export const observedLedger = (history: History, read: Pick<FinalReadResult, 'va
   return { ...counts, permitted: counts.lost, bugs: 0, waited, lostWrites };
 };
 
-const fateOf = (
+const outcomeOf = (
   history: History,
   { values, isPrimary }: Pick<FinalReadResult, 'values' | 'isPrimary'>,
   operation: Operation,
-): Fate => {
+): ObservedWriteOutcome => {
   const value = values.get(operation.key);
   if (!isPrimary || value === undefined) return 'unknown';
   if (value instanceof Set) return value.has(operation.token) ? 'survived' : 'lost';

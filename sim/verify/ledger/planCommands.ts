@@ -23,7 +23,7 @@ import type { FinalReadResult } from './finalRead.ts';
 import type { KeyMoves } from './keyMoves.ts';
 import type { WriteRecord } from './ledger.ts';
 import { stepOf } from './loss.ts';
-import type { Explanation } from './lossExplanation.ts';
+import type { LossExplanation } from './lossExplanation.ts';
 
 /** A write command from the plan, with the replication position at which it was executed. */
 export interface PlanCommand extends Pick<WriteNote, 'id' | 'offset'> {
@@ -86,7 +86,7 @@ export class PlanCommands {
 
   /** Whether a command may have put a value into this key that the ledger cannot predict. */
   hasChanged(key: Bytes): boolean {
-    return this.commands.some((command) => !DELETING.includes(command.name) && names(command, key));
+    return this.commands.some((command) => !DELETING.includes(command.name) && affectsKey(command, key));
   }
 
   /** Returns the writes that plan commands removed from `primary`. `writes` are those in its history, oldest first. */
@@ -102,7 +102,7 @@ export class PlanCommands {
       const removal =
         next === undefined
           ? this.remover(write, later)
-          : (later.find((command) => deletes(command, write) && !this.finds(command, next)) ??
+          : (later.find((command) => deletes(command, write) && !this.comesAfter(command, next)) ??
             (removals.has(next) ? 'replaced' : undefined));
       if (removal !== undefined) removals.set(write, removal);
       if (kind === 'register') newer.set(key, write);
@@ -136,19 +136,19 @@ export class PlanCommands {
       ? []
       : this.commands.filter(
           (command) =>
-            names(command, operation.key) &&
-            this.finds(command, write) &&
+            affectsKey(command, operation.key) &&
+            this.comesAfter(command, write) &&
             this.moves.holds(id, offset, { id: command.id, offset: command.offset, operation }),
         );
   }
 
   /** Whether the write was in the history before the command. */
-  private finds({ before }: PlanCommand, write: WriteRecord): boolean {
+  private comesAfter({ before }: PlanCommand, write: WriteRecord): boolean {
     return this.moves.holds(before.id, before.offset, write);
   }
 }
 
-const names = ({ name, words }: PlanCommand, key: Bytes): boolean => {
+const affectsKey = ({ name, words }: PlanCommand, key: Bytes): boolean => {
   if (name === 'swapdb') return words.some((word) => Number(word) === 0) && words[0] !== words[1];
   return OF_ALL_KEYS.includes(name) || words.includes(key);
 };
@@ -161,7 +161,7 @@ const movesAway = ({ name, words }: PlanCommand, key: Bytes): boolean =>
   MOVING.includes(name) && (name === 'swapdb' || words[0] === key);
 
 /** The explanation of a write that this command removed. */
-export const removedBy = (removal: PlanCommand): Explanation => {
+export const removedBy = (removal: PlanCommand): LossExplanation => {
   const command = removal.name.toUpperCase();
   return {
     permitted: true,

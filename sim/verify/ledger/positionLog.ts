@@ -29,7 +29,7 @@ export interface PositionChange {
 }
 
 /** The details of a position change caused by the end of a process. */
-export type Ended = Extract<PositionChange['what'], { readonly kind: 'ended' }>;
+export type ProcessEndChange = Extract<PositionChange['what'], { readonly kind: 'ended' }>;
 
 export interface SavedPosition {
   readonly event: CauseId;
@@ -112,7 +112,7 @@ export class PositionLog {
     const since = view.process.syncHungSince;
     if (since !== null && log.beforeHungSync?.since !== since)
       log.beforeHungSync = { since, synced: log.aof?.synced ? { ...log.aof.synced } : null };
-    reached(log, note);
+    updateAof(log, note);
   }
 
   /** Records the end of a process. Must be called before `view` is updated. */
@@ -143,7 +143,7 @@ export class PositionLog {
   }
 }
 
-const reached = (log: NodeLog, note: LoggedNote): void => {
+const updateAof = (log: NodeLog, note: LoggedNote): void => {
   const { id, offset, state } = note;
   const aof = (log.aof ??= {
     policy: note.policy,

@@ -146,5 +146,5 @@ export class ClusterView {
 }
 
 /** The node with this ID. */
-export const clusterNodeCalled = (views: readonly ClusterView[], id: Bytes | null): ClusterView | null =>
+export const clusterNodeById = (views: readonly ClusterView[], id: Bytes | null): ClusterView | null =>
   id === null ? null : (views.find((view) => view.id === id) ?? null);

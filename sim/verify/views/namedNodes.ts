@@ -7,12 +7,12 @@ import type { Bytes, Note } from '../../../engine/index.ts';
 import type { NodeView } from './nodeView.ts';
 
 /** Returns the data node at `host:port`, where the host may be a name, or null if there is none. */
-export type FindNode = (place: Bytes) => NodeView | null;
+export type FindNode = (endpoint: Bytes) => NodeView | null;
 
 /** Matches a server's error reply, as opposed to a connection error. */
 const REFUSAL = /^-?[A-Z]{3,} /;
 
-export class NamedNodes {
+export class MonitoredNodes {
   private readonly find: FindNode;
   private readonly primaries: Map<Bytes, Set<NodeView>> = new Map();
   /** For each replica, every primary that has ever listed it. */

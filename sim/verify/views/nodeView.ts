@@ -20,7 +20,7 @@ interface ReplicationPosition {
  * Records that a node skipped a unit of the replication stream for lack of memory, or deleted a key that its primary
  * still has.
  */
-export interface LeftOut extends ReplicationPosition {
+export interface SkippedData extends ReplicationPosition {
   readonly event: CauseId;
   readonly at: number;
   /** The deleted key, or `null` if the node skipped the unit that ends at this position. */
@@ -35,7 +35,7 @@ interface KeyedWrite extends ReplicationPosition {
 
 const FLUSHALL = /\$8\r\nflushall\r\n/i;
 
-const placeOf = ({ id, offset }: ReplicationPosition): string => `${id}:${offset}`;
+const positionKey = ({ id, offset }: ReplicationPosition): string => `${id}:${offset}`;
 
 export class NodeView {
   readonly process: SimProcess;
@@ -100,7 +100,7 @@ export class NodeView {
    * What the node's data lacks from the history up to its position, keyed by the end of each skipped unit or by the
    * deleted key.
    */
-  private lacking: Map<string, LeftOut> = new Map();
+  private lacking: Map<string, SkippedData> = new Map();
 
   constructor(process: SimProcess, port: number) {
     this.process = process;
@@ -119,9 +119,9 @@ export class NodeView {
    * Returns when this node, or the node it copied its data from, skipped this write or deleted its key. Returns `null`
    * if nothing of the write is missing up to the node's position.
    */
-  leftOut(write: KeyedWrite): LeftOut | null {
+  leftOut(write: KeyedWrite): SkippedData | null {
     if (this.lacking.size === 0) return null;
-    const unit = this.lacking.get(placeOf(write));
+    const unit = this.lacking.get(positionKey(write));
     if (unit !== undefined) return unit;
     const deleted = this.lacking.get(write.operation.key);
     if (deleted === undefined) return null;
@@ -135,8 +135,8 @@ export class NodeView {
   }
 
   /** Records that the node skipped part of the replication stream, or evicted a key, for lack of memory. */
-  leaveOut(unit: LeftOut): void {
-    this.lacking.set(unit.key ?? placeOf(unit), unit);
+  leaveOut(unit: SkippedData): void {
+    this.lacking.set(unit.key ?? positionKey(unit), unit);
   }
 
   /**
@@ -155,7 +155,7 @@ export class NodeView {
         this.streamed(note);
         break;
       case 'history':
-        this.take(note);
+        this.enterHistory(note);
         break;
       case 'saved':
         this.snapshot = { id: note.id, offset: note.offset, isBeforeFlush: null };
@@ -206,18 +206,18 @@ export class NodeView {
     this.linkLostAt = null;
     this.hasFailedSync = false;
     this.isFull = false;
-    this.leave();
+    this.leaveHistory();
     this.id = null;
     this.offset = 0;
   }
 
-  private leave(): void {
+  private leaveHistory(): void {
     if (this.id === null) return;
     this.formerId = this.id;
     this.formerOffset = this.offset;
   }
 
-  private take(note: HistoryNote): void {
+  private enterHistory(note: HistoryNote): void {
     const { snapshot } = this;
     if (note.reason === 'load') {
       const isFlushed =
@@ -226,7 +226,7 @@ export class NodeView {
     } else if (note.reason === 'start' || note.reason === 'full-sync' || note.reason === 'emptied')
       this.flushedAt = null;
     this.hasRefusedFile = false;
-    this.leave();
+    this.leaveHistory();
     this.id = note.id;
     this.offset = note.offset;
     this.digestLo = note.digestLo;

@@ -6,7 +6,7 @@ import type { SimProcess } from '../../machine/simProcess.ts';
 import type { NodeView } from './nodeView.ts';
 import type { SentinelView } from './sentinelView.ts';
 
-export class Places {
+export class EndpointLookup {
   private readonly names: DnsServer;
   private readonly nodes: readonly NodeView[];
   private readonly sentinels: readonly SentinelView[];
@@ -17,16 +17,16 @@ export class Places {
     this.sentinels = sentinels;
   }
 
-  node(place: Bytes): NodeView | null {
-    return this.find(this.nodes, place);
+  node(endpoint: Bytes): NodeView | null {
+    return this.find(this.nodes, endpoint);
   }
 
-  process(place: Bytes): SimProcess | null {
-    return (this.find(this.nodes, place) ?? this.find(this.sentinels, place))?.process ?? null;
+  process(endpoint: Bytes): SimProcess | null {
+    return (this.find(this.nodes, endpoint) ?? this.find(this.sentinels, endpoint))?.process ?? null;
   }
 
-  private find<View extends NodeView | SentinelView>(views: readonly View[], place: Bytes): View | null {
-    const { host, port } = parseServerName(place);
+  private find<View extends NodeView | SentinelView>(views: readonly View[], endpoint: Bytes): View | null {
+    const { host, port } = parseServerName(endpoint);
     const addresses = this.names.find(host)?.addresses ?? [host];
     return views.find((view) => view.port === port && addresses.includes(view.process.machine.address)) ?? null;
   }

@@ -6,7 +6,7 @@ import { type Bytes, type Note, SENTINEL_EVENT } from '../../../engine/index.ts'
 import type { SimProcess } from '../../machine/simProcess.ts';
 
 /** What one sentinel knows about one monitored primary. */
-export interface Watched {
+export interface MonitoredPrimary {
   readonly name: Bytes;
   /** The primary's `address:port`, as this sentinel reports it. */
   primary: Bytes | null;
@@ -60,7 +60,7 @@ export class SentinelView {
   /** The number of the process start that emitted the last instrumentation event. */
   private start = 0;
   /** The monitored primaries by name, in order of appearance. Empty while the process is down. */
-  readonly watched: Map<Bytes, Watched> = new Map();
+  readonly watched: Map<Bytes, MonitoredPrimary> = new Map();
 
   constructor(process: SimProcess, port: number) {
     this.process = process;
@@ -82,7 +82,7 @@ export class SentinelView {
     this.start = starts;
     switch (note.kind) {
       case 'belief':
-        if (note.name !== undefined) this.believe(note.name, note.primary);
+        if (note.name !== undefined) this.setPrimary(note.name, note.primary);
         break;
       case 'epoch': {
         const watched = this.of(note.name);
@@ -112,7 +112,7 @@ export class SentinelView {
     this.isTilted = false;
   }
 
-  private believe(name: Bytes, primary: Bytes | null): void {
+  private setPrimary(name: Bytes, primary: Bytes | null): void {
     const watched = this.of(name);
     if (watched.primary === primary) return;
     watched.primary = primary;
@@ -145,7 +145,7 @@ export class SentinelView {
     else if (event === SENTINEL_EVENT.noOdown) watched.isOdown = false;
   }
 
-  private of(name: Bytes): Watched {
+  private of(name: Bytes): MonitoredPrimary {
     let watched = this.watched.get(name);
     if (watched === undefined) {
       watched = {
@@ -172,15 +172,15 @@ export class SentinelView {
   }
 }
 
-type Belief = Watched & { readonly primary: Bytes };
+type KnownPrimaryView = MonitoredPrimary & { readonly primary: Bytes };
 
 /**
  * Returns the primary of `name` in the newest configuration of any running sentinel. Ties go to the address that most
  * sentinels report, then to the first sentinel. Returns null if no running sentinel monitors the name.
  */
-export const believedPrimary = (sentinels: readonly SentinelView[], name: Bytes): Bytes | null => {
+export const primaryReportedBy = (sentinels: readonly SentinelView[], name: Bytes): Bytes | null => {
   let best: { readonly primary: Bytes; readonly epoch: number; readonly believers: number } | null = null;
-  const beliefs = livingBeliefs(sentinels, name);
+  const beliefs = runningPrimaryViews(sentinels, name);
   for (const { primary, configEpoch } of beliefs) {
     let believers = 0;
     for (const other of beliefs) if (other.primary === primary && other.configEpoch === configEpoch) believers++;
@@ -196,11 +196,11 @@ export const watchedNames = (sentinels: readonly SentinelView[]): readonly Bytes
   ...new Set(sentinels.flatMap((view) => [...view.watched.keys()])),
 ];
 
-const livingBeliefs = (sentinels: readonly SentinelView[], name: Bytes): readonly Belief[] => {
-  const beliefs: Belief[] = [];
+const runningPrimaryViews = (sentinels: readonly SentinelView[], name: Bytes): readonly KnownPrimaryView[] => {
+  const beliefs: KnownPrimaryView[] = [];
   for (const view of sentinels) {
     const watched = view.isAlive ? view.watched.get(name) : undefined;
-    if (watched !== undefined && watched.primary !== null) beliefs.push(watched as Belief);
+    if (watched !== undefined && watched.primary !== null) beliefs.push(watched as KnownPrimaryView);
   }
   return beliefs;
 };

@@ -19,7 +19,7 @@ export interface Serving {
   above(view: NodeView): NodeView | null;
 }
 
-export const NOBODY_SERVES: Serving = Object.freeze({
+export const NO_SERVING_PRIMARY: Serving = Object.freeze({
   primaries: Object.freeze([]),
   of: () => null,
   above: () => null,
@@ -27,7 +27,7 @@ export const NOBODY_SERVES: Serving = Object.freeze({
 
 /** Returns the `Serving` of a deployment in which one primary has all keys. */
 export const servedByOne = (primary: NodeView | null): Serving =>
-  primary === null ? NOBODY_SERVES : { primaries: [primary], of: () => primary, above: () => primary };
+  primary === null ? NO_SERVING_PRIMARY : { primaries: [primary], of: () => primary, above: () => primary };
 
 /** The maximum length of a replica chain to follow. */
 const CHAIN_MAX = 64;
@@ -38,7 +38,7 @@ const CHAIN_MAX = 64;
  */
 export const servedByRanges = (
   owners: ReadonlyMap<Bytes, NodeView>,
-  find: (place: Bytes) => NodeView | null,
+  find: (endpoint: Bytes) => NodeView | null,
 ): Serving => {
   const ofSlots = new Map([...owners].map(([key, owner]) => [keySlot(key), owner] as const));
   return {

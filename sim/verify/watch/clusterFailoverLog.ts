@@ -40,12 +40,12 @@ interface Attempt {
 }
 
 /** When each observer marked a node PFAIL or FAIL, keyed by that node's ID and then by observer. */
-type Since = Map<string, Map<string, number>>;
+type MarkTimes = Map<string, Map<string, number>>;
 
 export class ClusterFailoverLog {
   private readonly attempts: Attempt[] = [];
-  private readonly silent: Since = new Map();
-  private readonly failed: Since = new Map();
+  private readonly silent: MarkTimes = new Map();
+  private readonly failed: MarkTimes = new Map();
   private readonly memberNamed: (node: string) => Member | undefined;
 
   constructor(memberNamed: (node: string) => Member | undefined) {
@@ -93,7 +93,7 @@ export class ClusterFailoverLog {
         silentMs,
         failedMs,
         switchedMs,
-        gapMs: silentMs === null || switchedMs === null ? null : toMicros(switchedMs - silentMs),
+        gapMs: silentMs === null || switchedMs === null ? null : roundToMicros(switchedMs - silentMs),
         outcome,
         ...(attempt.reusesVotes ? { reusesVotes: true, steppedDownMs: attempt.steppedDownMs } : {}),
         ...becauseOf(records, event as CauseId),
@@ -172,17 +172,17 @@ export class ClusterFailoverLog {
   }
 }
 
-const put = (since: Since, { address, node, atMs }: EventOf<'suspected' | 'failed' | 'toldFailed'>): void => {
+const put = (since: MarkTimes, { address, node, atMs }: EventOf<'suspected' | 'failed' | 'toldFailed'>): void => {
   since.set(address, (since.get(address) ?? new Map<string, number>()).set(node, atMs));
 };
 
-const earliest = (since: Since, id: string): number | null => {
+const earliest = (since: MarkTimes, id: string): number | null => {
   const times = [...(since.get(id)?.values() ?? [])];
   return times.length === 0 ? null : Math.min(...times);
 };
 
 /** Rounds a time in ms to whole microseconds, to remove floating-point error. */
-const toMicros = (timeMs: number): number => Math.floor(timeMs * MICROS_PER_MS + 0.5) / MICROS_PER_MS;
+const roundToMicros = (timeMs: number): number => Math.floor(timeMs * MICROS_PER_MS + 0.5) / MICROS_PER_MS;
 
 /** Slots as ranges, both ends included. */
 const rangesOf = (slots: readonly number[]): readonly (readonly [number, number])[] => {

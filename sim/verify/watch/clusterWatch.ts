@@ -3,12 +3,12 @@
  * Deployments without a cluster have none of these invariants.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
-import type { Hindrances } from '../causes/hindrances.ts';
+import type { DisruptionLog } from '../causes/hindrances.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import type { Check } from '../check.ts';
 import { ClusterFailoverLog } from './clusterFailoverLog.ts';
-import { type Defects } from '../excuses/defects.ts';
-import { ClusterView, clusterNodeCalled } from '../views/clusterView.ts';
+import { type DefectTracker } from '../excuses/defects.ts';
+import { ClusterView, clusterNodeById } from '../views/clusterView.ts';
 import { ConfigEpochsUnique } from '../invariants/configEpochsUnique.ts';
 import { ElectedByMajority } from '../invariants/electedByMajority.ts';
 import { MinorityStopsWrites } from '../invariants/minorityStopsWrites.ts';
@@ -25,8 +25,8 @@ import { SlotMapsAgree } from '../invariants/slotMapsAgree.ts';
 export interface ClusteredWorld {
   /** The cluster nodes in name order, each with its `cluster-node-timeout`. */
   readonly nodes: ReadonlyMap<NodeView, number>;
-  readonly hindrances: Hindrances;
-  readonly defects: Defects;
+  readonly hindrances: DisruptionLog;
+  readonly defects: DefectTracker;
   /** The slots that the plan assigns without a migration. */
   readonly forced: ReadonlySet<number>;
   /** The simulated time, in microseconds. */
@@ -131,7 +131,7 @@ export class ClusterWatch {
 
   /** Returns the process of the node with this ID, or `null` if there is none. */
   processCalled(id: Bytes): SimProcess | null {
-    return clusterNodeCalled(this.views, id)?.node.process ?? null;
+    return clusterNodeById(this.views, id)?.node.process ?? null;
   }
 
   /** Returns the node ID of this process, or `null` if it has none or has not reported it yet. */

@@ -3,19 +3,19 @@
  * and creates the Sentinel invariants. Deployments without sentinels have none of these invariants.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
-import type { Hindrances } from '../causes/hindrances.ts';
+import type { DisruptionLog } from '../causes/hindrances.ts';
 import type { Check } from '../check.ts';
 import { EpochsNeverGoBack } from '../invariants/epochsNeverGoBack.ts';
 import { FailoverLog } from './failoverLog.ts';
 import { FailoverNeedsQuorum } from '../invariants/failoverNeedsQuorum.ts';
-import { type FindNode, NamedNodes } from '../views/namedNodes.ts';
+import { type FindNode, MonitoredNodes } from '../views/namedNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { OneLeaderPerEpoch } from '../invariants/oneLeaderPerEpoch.ts';
 import { OneVotePerEpoch } from '../invariants/oneVotePerEpoch.ts';
 import { OneWritablePrimary } from '../invariants/oneWritablePrimary.ts';
 import { OnlyListedPromoted } from '../invariants/onlyListedPromoted.ts';
 import { PriorityZero } from '../invariants/priorityZero.ts';
-import { type SentinelView, believedPrimary, watchedNames } from '../views/sentinelView.ts';
+import { type SentinelView, primaryReportedBy, watchedNames } from '../views/sentinelView.ts';
 import { SentinelsAgree } from '../invariants/sentinelsAgree.ts';
 
 export interface WatchedWorld {
@@ -23,13 +23,13 @@ export interface WatchedWorld {
   readonly nodes: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
   readonly find: FindNode;
-  readonly hindrances: Hindrances;
+  readonly hindrances: DisruptionLog;
   /** The simulated time, in microseconds. */
   now(): number;
 }
 
 export class SentinelWatch {
-  readonly nodes: NamedNodes;
+  readonly nodes: MonitoredNodes;
   readonly failovers: FailoverLog = new FailoverLog();
   readonly checks: readonly Check[];
   /** The sentinel that was most recently elected or ordered to fail over, or null if there is none yet. */
@@ -40,7 +40,7 @@ export class SentinelWatch {
     const { nodes, sentinels, find, hindrances } = world;
     const now = (): number => world.now();
     this.world = world;
-    this.nodes = new NamedNodes(find);
+    this.nodes = new MonitoredNodes(find);
     this.checks =
       sentinels.length === 0
         ? []
@@ -69,6 +69,6 @@ export class SentinelWatch {
     const { sentinels } = this.world;
     const names = watchedNames(sentinels.filter((view) => view.isAlive));
     const wanted = name === undefined ? names[0] : names.find((one) => one === name);
-    return wanted === undefined ? null : believedPrimary(sentinels, wanted);
+    return wanted === undefined ? null : primaryReportedBy(sentinels, wanted);
   }
 }

@@ -61,7 +61,7 @@ interface Exit {
 }
 
 /** What a process has logged since its start. */
-interface Life {
+interface StartLog {
   /** The version that a plan step has switched the process to, if any. */
   readonly version: SimProcess['version'];
   isReady: boolean;
@@ -73,7 +73,7 @@ interface Life {
 }
 
 export class ServerExits {
-  private readonly lives: Map<SimProcess, Life> = new Map();
+  private readonly lives: Map<SimProcess, StartLog> = new Map();
   /** The version of each process when it last became ready, which is the version that wrote its files. */
   private readonly writers: Map<SimProcess, Pick<SimProcess, 'version' | 'software'>> = new Map();
   private readonly crashes: Exit[] = [];
@@ -162,7 +162,7 @@ export class ServerExits {
    * Whether the server must accept its files. A release must read its own files and older releases' data, but need not
    * know their directives.
    */
-  private mustRead(process: SimProcess, { version, rejection }: Life): boolean {
+  private mustRead(process: SimProcess, { version, rejection }: StartLog): boolean {
     const writer = this.writers.get(process);
     if (version === null || version === writer?.version) return process.starts > 1;
     const [now, then] = [process.software, writer?.software ?? null];
@@ -176,7 +176,7 @@ export class ServerExits {
     return isStarting && ranMsOf(process) <= 2 * ranMs + START_SLACK_MS;
   }
 
-  private lifeOf(process: SimProcess): Life {
+  private lifeOf(process: SimProcess): StartLog {
     const known = this.lives.get(process);
     if (known !== undefined) return known;
     const { version } = process;

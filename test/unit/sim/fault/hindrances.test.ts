@@ -1,7 +1,7 @@
 /** Tests which faults can explain why one process receives nothing from another, by their time, reach and duration. */
 import { describe, expect, test } from 'vitest';
 import { causeId } from '../../../../engine/index.ts';
-import { Hindrances, type Reach } from '../../../../sim/verify/causes/hindrances.ts';
+import { DisruptionLog, type FaultScope } from '../../../../sim/verify/causes/hindrances.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 
 const process = (name: string): SimProcess => ({ name, machine: { name, stack: { name } } }) as unknown as SimProcess;
@@ -14,8 +14,8 @@ const stack = ({ machine }: SimProcess): SimProcess['machine']['stack'] => machi
  * Adds a fault at event 10, and returns whether it explains why `here` has had no message from `there` since the event
  * `since`.
  */
-const silenced = (reach: Reach, since: number, isLasting = false, endedBy?: number): boolean => {
-  const hindrances = new Hindrances();
+const silenced = (reach: FaultScope, since: number, isLasting = false, endedBy?: number): boolean => {
+  const hindrances = new DisruptionLog();
   const entry = hindrances.add(causeId(10), 1000, 'it', reach, isLasting);
   if (endedBy !== undefined) hindrances.end(entry, causeId(endedBy), 2000);
   return hindrances.whySilent(here, there, causeId(since)).length === 1;
@@ -40,14 +40,14 @@ describe('the reach of a fault', () => {
       false,
     ],
     ['nobody', {}, false],
-  ] as readonly (readonly [string, Reach, boolean])[])(
+  ] as readonly (readonly [string, FaultScope, boolean])[])(
     'whySilent blames a fault only if it affects either peer or their link: %s',
     (_, reach, expected) => expect(silenced(reach, 5)).toBe(expected),
   );
 });
 
 describe('the time of a fault', () => {
-  const reach: Reach = { processes: [there] };
+  const reach: FaultScope = { processes: [there] };
   test("an instantaneous fault explains a peer's silence only if it came after the last message", () => {
     expect(silenced(reach, 9)).toBe(true);
     expect(silenced(reach, 11)).toBe(false);
@@ -69,7 +69,7 @@ describe('the time of a fault', () => {
 
 describe('lookups of recorded faults', () => {
   test('recorded faults can be looked up by time, by ID and by the process that they affected', () => {
-    const hindrances = new Hindrances();
+    const hindrances = new DisruptionLog();
     expect(hindrances.lastBefore(5000)).toBe(0);
     expect(hindrances.lastAt(here, 9000)).toBeNull();
     hindrances.add(causeId(10), 1000, 'first', { processes: [here] }, false);

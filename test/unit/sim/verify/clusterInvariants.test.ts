@@ -11,7 +11,7 @@ import type { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { OneClusterVotePerEpoch } from '../../../../sim/verify/invariants/oneClusterVotePerEpoch.ts';
 import { OneElectedPerEpoch } from '../../../../sim/verify/invariants/oneElectedPerEpoch.ts';
 import { OneOwnerPerSlotEpoch } from '../../../../sim/verify/invariants/oneOwnerPerSlotEpoch.ts';
-import { NOBODY_SERVES } from '../../../../sim/verify/views/serving.ts';
+import { NO_SERVING_PRIMARY } from '../../../../sim/verify/views/serving.ts';
 import { SlotEpochsNeverGoBack } from '../../../../sim/verify/invariants/slotEpochsNeverGoBack.ts';
 import { SlotMapsAgree } from '../../../../sim/verify/invariants/slotMapsAgree.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
@@ -32,7 +32,7 @@ const state: FinalState = {
   views: [],
   sentinels: [],
   clusterNodes: [],
-  serving: NOBODY_SERVES,
+  serving: NO_SERVING_PRIMARY,
   settledFrom: micros(0),
   now: micros(0),
 };

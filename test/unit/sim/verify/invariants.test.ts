@@ -10,7 +10,7 @@ import { HistoryPrefix } from '../../../../sim/verify/invariants/historyPrefix.t
 import { MinReplicasStopWrites } from '../../../../sim/verify/invariants/minReplicasStopWrites.ts';
 import { HistoryTree } from '../../../../sim/verify/views/historyTree.ts';
 import type { NodeView } from '../../../../sim/verify/views/nodeView.ts';
-import { NOBODY_SERVES } from '../../../../sim/verify/views/serving.ts';
+import { NO_SERVING_PRIMARY } from '../../../../sim/verify/views/serving.ts';
 import { A, B, history, stream, view } from './fixtures.ts';
 
 const primary = view('primary');
@@ -36,7 +36,7 @@ const verdict = (
   return check.finish({
     tree,
     views: [primary, replica],
-    serving: NOBODY_SERVES,
+    serving: NO_SERVING_PRIMARY,
     clusterNodes: [],
     sentinels: [],
     settledFrom: 0 as never,

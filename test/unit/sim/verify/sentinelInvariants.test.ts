@@ -4,7 +4,7 @@ import { type Bytes, type Note, SENTINEL_EVENT, bytes, causeId } from '../../../
 import type { Check, FinalState } from '../../../../sim/verify/check.ts';
 import { EpochsNeverGoBack } from '../../../../sim/verify/invariants/epochsNeverGoBack.ts';
 import { FailoverNeedsQuorum } from '../../../../sim/verify/invariants/failoverNeedsQuorum.ts';
-import { NamedNodes } from '../../../../sim/verify/views/namedNodes.ts';
+import { MonitoredNodes } from '../../../../sim/verify/views/namedNodes.ts';
 import { OneLeaderPerEpoch } from '../../../../sim/verify/invariants/oneLeaderPerEpoch.ts';
 import { OneVotePerEpoch } from '../../../../sim/verify/invariants/oneVotePerEpoch.ts';
 import { OnlyListedPromoted } from '../../../../sim/verify/invariants/onlyListedPromoted.ts';
@@ -319,7 +319,7 @@ describe('only-listed-replicas-promoted', () => {
 
   /** Returns the verdict for the events of s1. r1 replicates from r0, the monitored primary, and `below` from r1. */
   const chosen = (...notes: readonly Note[]): readonly [string, string, number?] => {
-    const named = new NamedNodes(find);
+    const named = new MonitoredNodes(find);
     for (const [node, primary] of [
       [nodes['2'], '10.0.0.1:6379'],
       [nodes['3'], '10.0.0.2:6379'],
@@ -361,7 +361,7 @@ describe('only-listed-replicas-promoted', () => {
   });
 
   test('a replica does not count as listed by its primary if its only PSYNC was refused', () => {
-    const named = new NamedNodes(find);
+    const named = new MonitoredNodes(find);
     const asked = nodes['3'];
     asked.primary = bytes('10.0.0.1:6379');
     named.sentinelNote(say.belief('10.0.0.1:6379'));
@@ -381,7 +381,7 @@ describe('only-listed-replicas-promoted', () => {
   });
 
   test('a replica that once waited for a snapshot counts as listed, even if it is refused later', () => {
-    const named = new NamedNodes(find);
+    const named = new MonitoredNodes(find);
     const asked = nodes['3'];
     asked.primary = bytes('10.0.0.1:6379');
     named.sentinelNote(say.belief('10.0.0.1:6379'));

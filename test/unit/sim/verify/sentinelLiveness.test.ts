@@ -6,12 +6,12 @@ import { describe, expect, test } from 'vitest';
 import { type Bytes, SENTINEL_EVENT, bytes, micros } from '../../../../engine/index.ts';
 import type { FinalState } from '../../../../sim/verify/check.ts';
 import { HistoryTree } from '../../../../sim/verify/views/historyTree.ts';
-import { NamedNodes } from '../../../../sim/verify/views/namedNodes.ts';
+import { MonitoredNodes } from '../../../../sim/verify/views/namedNodes.ts';
 import type { NodeView } from '../../../../sim/verify/views/nodeView.ts';
-import { OneWritablePrimary, RIGHT_MS_MAX } from '../../../../sim/verify/invariants/oneWritablePrimary.ts';
-import { type SentinelView, believedPrimary, watchedNames } from '../../../../sim/verify/views/sentinelView.ts';
-import { NEWS_MS_MAX, SentinelsAgree } from '../../../../sim/verify/invariants/sentinelsAgree.ts';
-import { NOBODY_SERVES } from '../../../../sim/verify/views/serving.ts';
+import { OneWritablePrimary, ROLE_CORRECTION_MS_MAX } from '../../../../sim/verify/invariants/oneWritablePrimary.ts';
+import { type SentinelView, primaryReportedBy, watchedNames } from '../../../../sim/verify/views/sentinelView.ts';
+import { PROPAGATION_MS_MAX, SentinelsAgree } from '../../../../sim/verify/invariants/sentinelsAgree.ts';
+import { NO_SERVING_PRIMARY } from '../../../../sim/verify/views/serving.ts';
 import { NAME, say, sentinel, view } from './fixtures.ts';
 
 const R0 = '10.0.0.1:6379';
@@ -22,7 +22,7 @@ const state = (over: Partial<FinalState>): FinalState => ({
   views: [],
   sentinels: [],
   clusterNodes: [],
-  serving: NOBODY_SERVES,
+  serving: NO_SERVING_PRIMARY,
   settledFrom: micros(0),
   now: micros(0),
   ...over,
@@ -32,15 +32,15 @@ describe('views of sentinels', () => {
   test("the sentinels' primary is the one with the highest config epoch, then with most sentinels", () => {
     const all = [sentinel('s1'), sentinel('s2'), sentinel('s3'), sentinel('s4', 'dead')];
     for (const one of all) one.note(say.belief(R0));
-    expect(believedPrimary(all, NAME)).toBe(R0);
+    expect(primaryReportedBy(all, NAME)).toBe(R0);
     (all[2] as SentinelView).note(say.belief(R1));
-    expect(believedPrimary(all, NAME)).toBe(R0);
+    expect(primaryReportedBy(all, NAME)).toBe(R0);
     (all[2] as SentinelView).note(say.epoch(1, 1));
-    expect(believedPrimary(all, NAME)).toBe(R1);
+    expect(primaryReportedBy(all, NAME)).toBe(R1);
     // A dead sentinel is ignored, even if it had the highest epoch.
     (all[3] as SentinelView).note(say.epoch(2, 2));
-    expect(believedPrimary(all, NAME)).toBe(R1);
-    expect(believedPrimary(all, bytes('another'))).toBeNull();
+    expect(primaryReportedBy(all, NAME)).toBe(R1);
+    expect(primaryReportedBy(all, bytes('another'))).toBeNull();
     expect(watchedNames(all)).toEqual([NAME]);
   });
 
@@ -112,7 +112,7 @@ describe('sentinels-agree', () => {
   });
 
   test('a sentinel that had no time to catch up is not judged, but its configuration counts if newest', () => {
-    const late = 100_000 - NEWS_MS_MAX + 1;
+    const late = 100_000 - PROPAGATION_MS_MAX + 1;
     expect(
       verdict(
         [
@@ -201,7 +201,7 @@ describe('one-writable-primary', () => {
     const r0 = view('r0');
     const r1 = view('r1');
     const find = (place: Bytes): NodeView | null => (place === R0 ? r0 : place === R1 ? r1 : null);
-    const nodes = new NamedNodes(find);
+    const nodes = new MonitoredNodes(find);
     const one = sentinel('s1');
     const parts = {
       r0,
@@ -258,8 +258,8 @@ describe('one-writable-primary', () => {
 
   test('one-writable-primary holds only if replication is restored within the time limit', () => {
     for (const [afterMs, verdict] of [
-      [RIGHT_MS_MAX, 'holds'],
-      [RIGHT_MS_MAX + 1, 'violated'],
+      [ROLE_CORRECTION_MS_MAX, 'holds'],
+      [ROLE_CORRECTION_MS_MAX + 1, 'violated'],
     ] as const) {
       const parts = world();
       Object.assign(parts.r1, { sync: 'connect' });

@@ -6,7 +6,7 @@ import { sentinelChaos } from '../../../../../scenarios/catalog/sentinel/chaos.t
 import { clusterChaos } from '../../../../../scenarios/catalog/cluster/chaos.ts';
 import type { PlanEntry, RunReport, Scenario, Topology, VerdictReport } from '../../../../../sim/index.ts';
 import type { FinalState } from '../../../../../sim/verify/check.ts';
-import { Defects } from '../../../../../sim/verify/excuses/defects.ts';
+import { DefectTracker } from '../../../../../sim/verify/excuses/defects.ts';
 import { sentinelExcuse } from '../../../../../sim/verify/excuses/sentinelExcuse.ts';
 import { SentinelView } from '../../../../../sim/verify/views/sentinelView.ts';
 import type { StalledWorld } from '../../../../../sim/verify/excuses/stalledWorld.ts';
@@ -223,7 +223,7 @@ describe('sentinels that disagree', () => {
     });
     const excuse = sentinelExcuse(
       'sentinels-agree',
-      { defects: new Defects(true) } as StalledWorld,
+      { defects: new DefectTracker(true) } as StalledWorld,
       { sentinels } as unknown as FinalState,
     );
     return excuse === null ? null : renderMessage(excuse);

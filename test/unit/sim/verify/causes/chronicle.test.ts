@@ -12,9 +12,9 @@ import {
   causeId,
 } from '../../../../../engine/index.ts';
 import { recordsOfTrace } from '../../../../../sim/verify/causes/causeRecord.ts';
-import { Chronicle } from '../../../../../sim/verify/causes/chronicle.ts';
+import { DecisionLog } from '../../../../../sim/verify/causes/chronicle.ts';
 import { explain } from '../../../../../sim/verify/causes/explain.ts';
-import { Hindrances } from '../../../../../sim/verify/causes/hindrances.ts';
+import { DisruptionLog } from '../../../../../sim/verify/causes/hindrances.ts';
 import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
 import type { TraceRecord } from '../../../../../sim/time/traceEvent.ts';
 import { A, B, C, say } from '../fixtures.ts';
@@ -22,16 +22,16 @@ import { A, B, C, say } from '../fixtures.ts';
 const R0 = '10.0.0.1:6379';
 const process = (name: string): SimProcess => ({ name, machine: { name, stack: { name } } }) as unknown as SimProcess;
 
-/** A fixture that records the same instrumentation events in a `Chronicle` and in a trace. */
+/** A fixture that records the same instrumentation events in a `DecisionLog` and in a trace. */
 class Told {
   readonly r0 = process('r0');
   readonly s1 = process('s1');
   readonly s2 = process('s2');
-  readonly hindrances = new Hindrances();
+  readonly hindrances = new DisruptionLog();
   /** The processes by cluster node ID. */
   readonly nodes: Map<Bytes, SimProcess> = new Map();
   readonly trace: TraceRecord[] = [];
-  readonly chronicle = new Chronicle({
+  readonly chronicle = new DecisionLog({
     find: (place: Bytes) => (place === R0 ? this.r0 : null),
     followed: () => bytes(R0),
     hindrances: this.hindrances,

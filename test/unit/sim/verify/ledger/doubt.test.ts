@@ -4,10 +4,10 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type CauseId, micros } from '../../../../../engine/index.ts';
-import { doubted, doubtsOf } from '../../../../../sim/verify/ledger/doubt.ts';
+import { disprovedAssumptionsOf, unlessDisproved } from '../../../../../sim/verify/ledger/doubt.ts';
 import type { WriteRecord } from '../../../../../sim/verify/ledger/ledger.ts';
 import type { LossStep } from '../../../../../sim/verify/ledger/loss.ts';
-import { type Explanation, isReplacement } from '../../../../../sim/verify/ledger/lossExplanation.ts';
+import { type LossExplanation, isReplacement } from '../../../../../sim/verify/ledger/lossExplanation.ts';
 import type { LossRule } from '../../../../../sim/text/lossPhrases.ts';
 import { phrase } from '../../../../../sim/text/phrase.ts';
 
@@ -22,7 +22,11 @@ const step = (event: number, rule: LossRule): LossStep => ({
   what: phrase('step.kill'),
   rule,
 });
-const explanation = (...chain: LossStep[]): Explanation => ({ permitted: true, cause: phrase('cause.died'), chain });
+const explanation = (...chain: LossStep[]): LossExplanation => ({
+  permitted: true,
+  cause: phrase('cause.died'),
+  chain,
+});
 const replaced = explanation(step(50, DIED), step(60, ASYNCHRONOUS));
 const died = explanation(step(50, DIED));
 
@@ -33,11 +37,11 @@ const write = (waitedFor = 0): WriteRecord =>
     operation: { waitReplicas: waitedFor, acknowledgedBy: waitedFor },
   }) as unknown as WriteRecord;
 
-const violated = (name: string, event: number): Parameters<typeof doubtsOf>[0] => [
+const violated = (name: string, event: number): Parameters<typeof disprovedAssumptionsOf>[0] => [
   { name, verdict: 'violated', detail: 'x', event: event as CauseId, events: new Set([event as CauseId]) },
 ];
-const permitted = (name: string, event: number, given: Explanation, of: WriteRecord = write()): boolean =>
-  doubted(given, of, doubtsOf(violated(name, event))).permitted;
+const permitted = (name: string, event: number, given: LossExplanation, of: WriteRecord = write()): boolean =>
+  unlessDisproved(given, of, disprovedAssumptionsOf(violated(name, event))).permitted;
 
 test('only the second step of the example loss counts as the replacement of a primary', () => {
   expect(replaced.chain.map(isReplacement)).toEqual([false, true]);
@@ -91,14 +95,14 @@ test('every built-in safety invariant invalidates some explanations of loss when
       return text.includes('readonly isSafety = true') ? [/readonly name = '([a-z-]+)'/.exec(text)?.[1] ?? file] : [];
     });
   expect(names.length).toBeGreaterThan(15);
-  expect(names.filter((name) => doubtsOf(violated(name, 1)).length === 0)).toEqual([]);
+  expect(names.filter((name) => disprovedAssumptionsOf(violated(name, 1)).length === 0)).toEqual([]);
 });
 
 describe('verdicts that affect no explanation', () => {
   test('a loss is unaffected by custom or holding invariants, or if it already counts as a bug', () => {
     expect(permitted('our-own-rule', 1, replaced)).toBe(true);
-    expect(doubtsOf([{ name: 'history-prefix', verdict: 'holds', detail: 'x' }])).toEqual([]);
+    expect(disprovedAssumptionsOf([{ name: 'history-prefix', verdict: 'holds', detail: 'x' }])).toEqual([]);
     const bug = { ...died, permitted: false };
-    expect(doubted(bug, write(), doubtsOf(violated('history-prefix', 1)))).toBe(bug);
+    expect(unlessDisproved(bug, write(), disprovedAssumptionsOf(violated('history-prefix', 1)))).toBe(bug);
   });
 });

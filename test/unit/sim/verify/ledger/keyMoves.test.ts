@@ -10,7 +10,7 @@ import {
   replOffset,
 } from '../../../../../engine/index.ts';
 import type { FinalState } from '../../../../../sim/verify/check.ts';
-import { Defects } from '../../../../../sim/verify/excuses/defects.ts';
+import { DefectTracker } from '../../../../../sim/verify/excuses/defects.ts';
 import { HistoryTree } from '../../../../../sim/verify/views/historyTree.ts';
 import { Ledger } from '../../../../../sim/verify/ledger/ledger.ts';
 import type { NodeView } from '../../../../../sim/verify/views/nodeView.ts';
@@ -38,7 +38,7 @@ class Story {
   };
   private readonly tree = new HistoryTree();
   private readonly clients = new History();
-  private readonly ledger = new Ledger(this.clients, this.tree, Object.values(this.views), new Defects(true));
+  private readonly ledger = new Ledger(this.clients, this.tree, Object.values(this.views), new DefectTracker(true));
   private event = 0;
   private written = 0;
 

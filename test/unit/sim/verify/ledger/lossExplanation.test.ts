@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Bytes, causeId, micros, replOffset, bytes } from '../../../../../engine/index.ts';
 import type { FinalState } from '../../../../../sim/verify/check.ts';
-import { Defects } from '../../../../../sim/verify/excuses/defects.ts';
+import { DefectTracker } from '../../../../../sim/verify/excuses/defects.ts';
 import { HistoryTree } from '../../../../../sim/verify/views/historyTree.ts';
 import { Evictions } from '../../../../../sim/verify/ledger/evictions.ts';
 import { KeyMoves } from '../../../../../sim/verify/ledger/keyMoves.ts';
@@ -88,7 +88,13 @@ class Story {
       explainLoss(
         new Loss(
           write,
-          { positions: this.log, tree, moves: new KeyMoves(tree, evictions), evictions, defects: new Defects(true) },
+          {
+            positions: this.log,
+            tree,
+            moves: new KeyMoves(tree, evictions),
+            evictions,
+            defects: new DefectTracker(true),
+          },
           state,
         ),
       ),

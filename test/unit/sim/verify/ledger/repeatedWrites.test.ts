@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { type Bytes, bytes, causeId, micros, replOffset } from '../../../../../engine/index.ts';
 import type { FinalState } from '../../../../../sim/verify/check.ts';
-import { Defects } from '../../../../../sim/verify/excuses/defects.ts';
+import { DefectTracker } from '../../../../../sim/verify/excuses/defects.ts';
 import { Ledger } from '../../../../../sim/verify/ledger/ledger.ts';
 import { HistoryTree } from '../../../../../sim/verify/views/historyTree.ts';
 import { servedByOne } from '../../../../../sim/verify/views/serving.ts';
@@ -16,7 +16,7 @@ const KEY = bytes('register');
 const tree = new HistoryTree();
 const clients = new History();
 const views = [view('first'), view('second')] as const;
-const ledger = new Ledger(clients, tree, views, new Defects(true));
+const ledger = new Ledger(clients, tree, views, new DefectTracker(true));
 let event = 0;
 
 const executed = (node: 0 | 1, id: Bytes, offset: number, token: Bytes): void => {

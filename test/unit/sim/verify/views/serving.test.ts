@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../../engine/index.ts';
 import type { NodeView } from '../../../../../sim/verify/views/nodeView.ts';
-import { NOBODY_SERVES, servedByOne, servedByRanges } from '../../../../../sim/verify/views/serving.ts';
+import { NO_SERVING_PRIMARY, servedByOne, servedByRanges } from '../../../../../sim/verify/views/serving.ts';
 import { view } from '../fixtures.ts';
 
 const node = (name: string, role: 'primary' | 'replica', primary: string | null = null): NodeView => {
@@ -27,7 +27,7 @@ describe('serving', () => {
   );
 
   test('without a serving primary, no key is served', () => {
-    expect(NOBODY_SERVES.primaries).toEqual([]);
+    expect(NO_SERVING_PRIMARY.primaries).toEqual([]);
     expect(servedByOne(null).of(bytes('k'))).toBeNull();
   });
 
