@@ -22,7 +22,7 @@ import { type DowntimeCategory, rowFiguresOf } from '../../sim/outcome/releasedF
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import { statusOf } from '../../sim/text/planPhrases.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { listed } from '../../sim/text/wording.ts';
+import { listPhrase } from '../../sim/text/wording.ts';
 import { APPS_CHECK, ASSERTIONS_CHECK } from '../../sim/app/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
 import type { Statement } from '../../sim/results/outcome.ts';
@@ -329,9 +329,9 @@ const unformedIn = ({ nodes, sentinels = [], verdicts, outcome }: RunReport): Pi
     ({ name, verdict }) => verdict === 'violated' && ['convergence', 'sentinels-agree'].includes(name),
   );
   const why = stall && (stall.excusePhrase ?? stall.phrase ?? stall.detail);
-  if (dead.length > 0) return { unformed: statement(said`${listed(dead)} exited`) };
+  if (dead.length > 0) return { unformed: statement(said`${listPhrase(dead)} exited`) };
   if (missing.length === 0) return why === undefined ? {} : { unformed: statement(said`${why}`) };
-  const unsynced = said`${listed(missing)} never got in sync`;
+  const unsynced = said`${listPhrase(missing)} never got in sync`;
   return { unformed: statement(why === undefined ? unsynced : said`${unsynced}: ${why}`) };
 };
 

@@ -18,7 +18,7 @@ import {
   statement,
 } from '../../sim/results/outcome.ts';
 import { type Severity, compareSeverity, downtimeSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
-import { listed } from '../../sim/text/wording.ts';
+import { listPhrase } from '../../sim/text/wording.ts';
 import { downtimePhrase, extentPhrase } from '../../sim/results/outcomeText.ts';
 import { type Phrase, phrase, renderMessage } from '../../sim/text/phrase.ts';
 import type { Omission, OmissionName } from '../../sim/topology/topology.ts';
@@ -135,7 +135,7 @@ export const judgeRequirements = (
       : [
           ...(wanted.length === 0 ? [phrase('require.noFault')] : []),
           ...groupBy(breaches, ({ reason }) => reason.code).map((same) =>
-            phrase('require.breach', { faults: listed(same.map(({ cell }) => cell)), reason: same[0].reason }),
+            phrase('require.breach', { faults: listPhrase(same.map(({ cell }) => cell)), reason: same[0].reason }),
           ),
           ...(unfinished.length === 0 ? [] : [phrase('require.notRun', { count: unfinished.length })]),
           ...omitted.filter((name) => !accepted.includes(name)).map((name) => phrase('require.omitted', { name })),

@@ -1,7 +1,7 @@
 /** Checks that each application completed commands and kept working after errors. Otherwise the run did not test it. */
 import type { AppRun } from './appRun.ts';
 import { instant } from '../text/wording.ts';
-import { type Phrase, allOf, phrase } from '../text/phrase.ts';
+import { type Phrase, joinMessages, phrase } from '../text/phrase.ts';
 import { type CheckResult, resultOf } from '../verify/check.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
@@ -19,7 +19,7 @@ export const appsServed = (apps: readonly AppRun[], nowMs: number): CheckResult 
     if (what === null) return [];
     return [app.lastError === null ? what : phrase('app.printed', { what, line: app.lastError })];
   });
-  if (problems.length > 0) return resultOf('violated', allOf(problems));
+  if (problems.length > 0) return resultOf('violated', joinMessages(problems));
   const unseen = apps
     .filter((app) => app.isRecordingOver || app.activity().lastServedMs === null)
     .map(({ name }) => name);
@@ -40,7 +40,7 @@ export const failedAssertions = (apps: readonly AppRun[]): CheckResult | null =>
   return {
     ...resultOf(
       'violated',
-      allOf(
+      joinMessages(
         failed.map(({ node, atMs, text }) => phrase('app.assertion', { app: node, at: instant(atMs), error: text })),
       ),
     ),

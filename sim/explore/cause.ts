@@ -7,7 +7,7 @@ import { kindOf, plainFinding } from '../verify/evidence/findings.ts';
 import { lossClass } from '../verify/ledger/lossExplanation.ts';
 import { type Phrase, type Wording, renderMessage } from '../text/phrase.ts';
 import type { LostWrite, RunReport } from '../report.ts';
-import { RELEASED_WORDS } from '../text/releasedWords.ts';
+import { RELEASED_TEMPLATES } from '../text/releasedWords.ts';
 
 export interface Cause {
   /** An English pattern, such as `* voted in epoch * for * and for *`. Identifies the cause when there is no `code`. */
@@ -83,7 +83,7 @@ export const lossKeyOf = ({ cause, phrase }: LostWrite): string =>
 const releasedText = (message: Wording | number, later: (message: Phrase) => string = renderMessage): string => {
   if (typeof message !== 'object') return String(message);
   return (
-    RELEASED_WORDS[message.code]?.replace(PLACES, (place, name: string) =>
+    RELEASED_TEMPLATES[message.code]?.replace(PLACES, (place, name: string) =>
       releasedText(message.values[name] ?? place, later),
     ) ?? later(message)
   );
@@ -100,7 +100,7 @@ const codeOf = (
 ): string => {
   if (typeof message === 'number') return '';
   if (typeof message === 'string') return mask(message).replace(/^\*$/, '');
-  const released = RELEASED_WORDS[message.code];
+  const released = RELEASED_TEMPLATES[message.code];
   const template = released === undefined ? null : part(released);
   const names =
     template === null
@@ -113,7 +113,7 @@ const codeOf = (
   // A message that only wraps or joins other messages contributes no code of its own.
   if (template !== null && /^\{\w+\}(?:, \{\w+\})?$/.test(template)) return values;
   // Messages whose templates differ only outside the selected part share one code.
-  const code = Object.entries(RELEASED_WORDS).find(([, other]) => part(other) === template)?.[0] ?? message.code;
+  const code = Object.entries(RELEASED_TEMPLATES).find(([, other]) => part(other) === template)?.[0] ?? message.code;
   return values === '' ? code : `${code}(${values})`;
 };
 

@@ -2,7 +2,7 @@
  * The summary that a campaign keeps of each run: a few metrics, its failures and its coverage. Workers send it instead
  * of the report, which can be a thousand times as large.
  */
-import { allOf, renderMessage } from '../text/phrase.ts';
+import { joinMessages, renderMessage } from '../text/phrase.ts';
 import { type DowntimeLengths, downtimeLengths } from '../outcome/availability.ts';
 import { type Caveat, caveatsOf } from '../outcome/caveats.ts';
 import type { RunReport } from '../report.ts';
@@ -52,7 +52,7 @@ export interface RunSummary extends Detail, Partial<DowntimeLengths> {
 export const excusesOf = (report: RunReport): readonly Excuse[] =>
   report.verdicts.flatMap(({ name, detail, phrase = detail, excuse, excusePhrase = excuse }): readonly Excuse[] => {
     if (excuse === undefined || excusePhrase === undefined) return [];
-    const detailPhrase = detail.includes(excuse) ? phrase : allOf([phrase, excusePhrase]);
+    const detailPhrase = detail.includes(excuse) ? phrase : joinMessages([phrase, excusePhrase]);
     return [{ check: name, ...causeOf(excusePhrase, report), detail: renderMessage(detailPhrase), detailPhrase }];
   });
 

@@ -5,7 +5,7 @@
 import { type Bytes, VERSION_NAMES, type VersionName, bytes, micros } from '../../engine/index.ts';
 import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
-import { type Wording, allOf, phrase } from '../text/phrase.ts';
+import { type Wording, joinMessages, phrase } from '../text/phrase.ts';
 import { milliseconds, text } from '../schema/parameters.ts';
 import { ClosureEvent } from '../time/simEvent.ts';
 import { KIND } from '../time/kinds.ts';
@@ -46,7 +46,7 @@ const terminate: KindRow['strike'] = (parts, entry, report) => {
       targets: [process.name],
       ...terminateOne(process, numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), (end) => {
         ends.push(end);
-        report(allOf(ends));
+        report(joinMessages(ends));
       }),
     })),
   );

@@ -4,7 +4,7 @@
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { commandText } from '../schema/commandWords.ts';
-import type { KindName } from '../text/kindName.ts';
+import type { StepKindName } from '../text/kindName.ts';
 
 /**
  * The kind of effect that a step has. `stalls` and `slows` affect a running process; `cuts`, `delays` and `resets`
@@ -81,7 +81,7 @@ const commandEffect = (entry: PlanEntry): Effect => {
   return SETTINGS.includes(does) ? { does, lastsMs: Infinity } : { does };
 };
 
-const EFFECTS: Readonly<Record<KindName, EffectKind | ((entry: PlanEntry) => Effect)>> = {
+const EFFECTS: Readonly<Record<StepKindName, EffectKind | ((entry: PlanEntry) => Effect)>> = {
   power: 'stops',
   kill: 'stops',
   recreate: 'stops',
@@ -133,6 +133,6 @@ const EFFECTS: Readonly<Record<KindName, EffectKind | ((entry: PlanEntry) => Eff
 };
 
 export const effectOf = (entry: PlanEntry): Effect => {
-  const row = Object.hasOwn(EFFECTS, entry.do) ? EFFECTS[entry.do as KindName] : 'nothing';
+  const row = Object.hasOwn(EFFECTS, entry.do) ? EFFECTS[entry.do as StepKindName] : 'nothing';
   return typeof row === 'string' ? { does: row } : row(entry);
 };

@@ -8,14 +8,14 @@ import type { Reply } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
-import { type Wording, allOf } from '../text/phrase.ts';
+import { type Wording, joinMessages } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
 import type { FaultScope } from '../verify/causes/hindrances.ts';
 import type { Parameters } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
 import type { FaultDependencies } from './worldParts.ts';
-import type { ActionName, FaultName, KindName } from '../text/kindName.ts';
+import type { ActionName, FaultName, StepKindName } from '../text/kindName.ts';
 
 /**
  * The result of injecting a fault or performing an action. `null` instead means that the target matched nothing, so
@@ -46,7 +46,7 @@ export type OutcomeReporter = (outcome: Wording, isRefused?: boolean, reply?: Re
  * kinds are supported with real processes.
  */
 export interface KindRow {
-  readonly name: KindName;
+  readonly name: StepKindName;
   /** A one-sentence description. */
   readonly says: string;
   readonly isFault: boolean;
@@ -98,7 +98,7 @@ const exampleOf = (
   };
 };
 
-const kind = (name: KindName, isFault: boolean, step: KindRow['strike'], traits: KindTraits): KindRow => {
+const kind = (name: StepKindName, isFault: boolean, step: KindRow['strike'], traits: KindTraits): KindRow => {
   const {
     says,
     needs = {},
@@ -155,7 +155,7 @@ export const combineStrikes = (strikes: readonly ExecutedStep[]): ExecutedStep |
   const reaches = strikes.flatMap(({ reach }) => (reach === undefined ? [] : [reach]));
   return {
     targets: strikes.flatMap(({ targets }) => targets),
-    outcome: allOf(strikes.map(({ outcome }) => outcome)),
+    outcome: joinMessages(strikes.map(({ outcome }) => outcome)),
     ...(undos.length === 0 ? {} : { undo: (): void => undos.forEach((undo) => undo()) }),
     ...(reaches.length === 0
       ? {}

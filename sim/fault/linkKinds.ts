@@ -7,7 +7,7 @@ import { said } from '../../engine/core/said.ts';
 import type { LinkChange } from '../net/link.ts';
 import type { NetStack } from '../net/netStack.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
-import { listed, rateText } from '../text/wording.ts';
+import { listPhrase, rateText } from '../text/wording.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { type Parameters, type PlanValue, flag, groups, milliseconds, number, target } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
@@ -114,14 +114,14 @@ const linkChange =
     const sides = sidesOf(parts, entry);
     if (sides === null) return null;
     const { source, targets, isBothWays } = sides;
-    const to = entry.with?.['to'] === undefined ? phrase('strike.everyone') : listed(namesOf(targets));
+    const to = entry.with?.['to'] === undefined ? phrase('strike.everyone') : listPhrase(namesOf(targets));
     const undos = [parts.network.changeLinks(source, targets, change(entry))];
     if (isBothWays) undos.push(parts.network.changeLinks(targets, source, change(entry)));
     return {
       ...endsOf(entry, sides),
       outcome: describe(
         entry,
-        phrase(isBothWays ? 'strike.between' : 'strike.fromTo', { from: listed(namesOf(source)), to }),
+        phrase(isBothWays ? 'strike.between' : 'strike.fromTo', { from: listPhrase(namesOf(source)), to }),
       ),
       undo: () => undos.forEach((one) => one.undo()),
       reach: { paths: [{ from: source, to: targets }, ...(isBothWays ? [{ from: targets, to: source }] : [])] },

@@ -4,7 +4,7 @@ import { ConfigError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import { groupBy } from '../groupBy.ts';
 import { type Statement, statement } from '../results/outcome.ts';
-import { duration, listed } from '../text/wording.ts';
+import { duration, listPhrase } from '../text/wording.ts';
 import { LATE_MS, episodesOf } from './incidents/episodes.ts';
 import { summaryOf } from './incidents/summary.ts';
 import type { Findings, Incident, LogTopic } from './incidents/finding.ts';
@@ -78,14 +78,14 @@ const notesOf = (collector: LogCollector, history: LogHistory, hasIncidents: boo
     ...(mixed.length === 0
       ? []
       : [
-          said`Warning: several servers wrote the lines of ${listed(mixed)}, and cannot be told apart. Export the lines with the name of their pod or host, or in a file for each server.`,
+          said`Warning: several servers wrote the lines of ${listPhrase(mixed)}, and cannot be told apart. Export the lines with the name of their pod or host, or in a file for each server.`,
         ]),
     ...history.jumps.map(
       ({ file, line }) =>
         said`The clock was set back at ${file}:${line}. The later times of that server are only estimated.`,
     ),
     ...groupBy(shifted, ([, { aheadMs }]) => Math.floor(aheadMs / 100 + 0.5)).map((same) => {
-      const [names, aheadMs] = [listed(same.map(([{ name }]) => name)), same[0][1].aheadMs];
+      const [names, aheadMs] = [listPhrase(same.map(([{ name }]) => name)), same[0][1].aheadMs];
       return aheadMs > 0
         ? said`The times of ${names} were ${duration(aheadMs)} ahead of the others, and are corrected.`
         : said`The times of ${names} were ${duration(-aheadMs)} behind the others, and are corrected.`;
@@ -93,7 +93,7 @@ const notesOf = (collector: LogCollector, history: LogHistory, hasIncidents: boo
     ...(apart.length === 0 || !hasIncidents
       ? []
       : [
-          said`The times of ${listed(apart.flat().map(([{ name }]) => name))} could not be compared with the others, and are assumed to agree.`,
+          said`The times of ${listPhrase(apart.flat().map(([{ name }]) => name))} could not be compared with the others, and are assumed to agree.`,
         ]),
     ...[...aliases.assumed].map(
       (address) => said`${address} is assumed to be ${aliases.name(address)}, the only primary in these logs.`,

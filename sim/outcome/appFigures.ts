@@ -4,7 +4,7 @@
  * Invariant: a metric that could not be counted is `UNKNOWN`, and so is any total that includes it.
  */
 import type { AppJobsReport, AppReport } from '../report.ts';
-import { type Phrase, type PhraseCode, type Wording, allOf, phrase } from '../text/phrase.ts';
+import { type Phrase, type PhraseCode, type Wording, joinMessages, phrase } from '../text/phrase.ts';
 
 /** The value of a metric that applies but was not measured. */
 export const UNKNOWN = 'not measured';
@@ -205,5 +205,5 @@ export const describeHarms = (harms: Harms): Wording => {
     ...harmPhrases(harms),
     ...(unknown.length === 0 ? [] : [phrase('harm.unknown', { names: unknown.join(', ') })]),
   ];
-  return parts.length === 0 ? phrase('harm.none') : allOf(parts, 'list');
+  return parts.length === 0 ? phrase('harm.none') : joinMessages(parts, 'list');
 };

@@ -12,7 +12,7 @@ import { type DataLoss, type Measurement, measured, notMeasured } from '../resul
 import { type Partition, separates, sideOf } from './partitions.ts';
 import { lossSeverity, worstOf } from './severity.ts';
 import { LATE_MS } from './spans.ts';
-import { listed } from '../text/wording.ts';
+import { listPhrase } from '../text/wording.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import { savePointsOf } from '../topology/savePoints.ts';
 
@@ -71,13 +71,13 @@ export const dataLossOf = (evidence: LossEvidence): Measurement<DataLoss> => {
     loading = [],
   } = evidence;
   if (unknown > 0 && lost === 0 && loading.length > 0)
-    return notMeasured(phrase('unmeasured.loading', { count: unknown, nodes: listed(loading) }));
+    return notMeasured(phrase('unmeasured.loading', { count: unknown, nodes: listPhrase(loading) }));
   if (unknown > 0)
     return notMeasured(
       phrase(lost === 0 ? 'unmeasured.unread' : 'unmeasured.unreadAndLost', { count: unknown, acknowledged, lost }),
     );
   if (lost === 0 && unfollowed.length > 0)
-    return notMeasured(phrase('unmeasured.unfollowed', { clients: listed(unfollowed) }));
+    return notMeasured(phrase('unmeasured.unfollowed', { clients: listPhrase(unfollowed) }));
   if (acknowledged === 0) return notMeasured(phrase('unmeasured.noWrites'));
   if (lost === 0) return measured(NOTHING_LOST);
   const shards = groupBy(writes, ({ shard }) => shard);

@@ -11,7 +11,7 @@ import type { Failure } from '../app/failures.ts';
 import type { DeclaredWork } from '../app/works.ts';
 import { groupBy } from '../groupBy.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
-import { instant, listed } from '../text/wording.ts';
+import { instant, listPhrase } from '../text/wording.ts';
 import type { Ended } from './evidence.ts';
 import type { Span } from '../results/outcome.ts';
 import { LATE_MS, endOf } from './spans.ts';
@@ -44,7 +44,7 @@ export const whyUnmatched = (ended: Ended, app: AppRun): Phrase | null => {
   const sent = [...new Set(apps.flatMap(({ works }) => works.shapes.map(({ title }) => title)))];
   const why = phrase(sent.length === 0 ? 'unmeasured.unmatched' : 'unmeasured.unmatchedAmong', {
     pattern: work.title,
-    sent: listed(sent, SUGGESTED_MAX),
+    sent: listPhrase(sent, SUGGESTED_MAX),
   });
   const hasBegun = (one: AppRun): boolean => (one.activity().firstServedMs ?? Infinity) < ended.firstStepMs - LATE_MS;
   if (apps.some((one) => one.isOutside || one.isRecordingOver) || !apps.some(hasBegun)) return why;

@@ -7,7 +7,7 @@
  */
 import { keySlot } from '../../engine/index.ts';
 import { describeOperation } from '../client/history.ts';
-import type { KindName } from '../text/kindName.ts';
+import type { StepKindName } from '../text/kindName.ts';
 import type { LedgerReport, StrikeReport } from '../report.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { availabilityOf } from './availability.ts';
@@ -25,7 +25,7 @@ const ENDING: readonly string[] = [
   'newAddress',
   'stop',
   'deletePod',
-] satisfies readonly KindName[];
+] satisfies readonly StepKindName[];
 
 export interface Observed extends Pick<Witness, 'history' | 'probes'> {
   readonly ledger: LedgerReport;

@@ -2,7 +2,7 @@
  * The summary of a run, one line for each topic: what was injected, what was lost, for how long, and what the
  * result assumes. `sim/story/accounts.ts` adds the causes.
  */
-import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../text/phrase.ts';
 import type { RunReport } from '../report.ts';
 import { groupBy } from '../groupBy.ts';
 import {
@@ -17,7 +17,7 @@ import {
 import { compareSeverity, downtimeSeverity } from './severity.ts';
 import { probesLostMs } from './availability.ts';
 import { LATE_MS } from './spans.ts';
-import { duration, instant, listed } from '../text/wording.ts';
+import { duration, instant, listPhrase } from '../text/wording.ts';
 import {
   described,
   downtimePhrase,
@@ -80,12 +80,12 @@ export const summarise = (facts: Facts, events: Events, servers: Servers): reado
           line(
             'redundancy',
             'warning',
-            phrase(isInteractive ? 'summary.stillDown' : 'summary.unrestarted', { nodes: listed(unrestarted) }),
+            phrase(isInteractive ? 'summary.stillDown' : 'summary.unrestarted', { nodes: listPhrase(unrestarted) }),
           ),
         ]),
     ...(failed.length === 0
       ? []
-      : [line('redundancy', 'warning', phrase('summary.exited', { nodes: listed(failed) }))]),
+      : [line('redundancy', 'warning', phrase('summary.exited', { nodes: listPhrase(failed) }))]),
     ...(facts.size === undefined ? [] : [sizeLine(facts.size)]),
     line(
       'scope',
@@ -123,14 +123,14 @@ export const sizeFacts = (size: SizeOutcome): Wording => {
     ...passing.map(([{ node, atMs, cause }]) =>
       phrase('size.interrupted', { node, at: instant(atMs), cause: phrase(`size.${cause}`) }),
     ),
-    ...(unfinished.length === 0 ? [] : [phrase('size.unfinished', { nodes: listed(unfinished) })]),
+    ...(unfinished.length === 0 ? [] : [phrase('size.unfinished', { nodes: listPhrase(unfinished) })]),
     ...(longestSyncMs === null ? [] : [phrase('size.synced', { time: duration(longestSyncMs) })]),
     ...(longestSyncMs !== null || fullSyncs === 0 || loops.length > 0
       ? []
       : [phrase('size.noneSynced', { count: fullSyncs })]),
     ...(longestLoadMs === null ? [] : [phrase('size.loaded', { time: duration(longestLoadMs) })]),
   ];
-  return facts.length === 0 ? phrase('size.noWork') : allOf(facts);
+  return facts.length === 0 ? phrase('size.noWork') : joinMessages(facts);
 };
 
 /** Describes the injected faults. Steps of the same kind at the same time are named once. */
@@ -146,9 +146,9 @@ const faultsOf = ({ strikes }: Events): Phrase => {
     );
     return names.length === 0
       ? phrase('summary.untargeted', { what, at })
-      : phrase('summary.step', { what, targets: listed([...new Set(names)]), at });
+      : phrase('summary.step', { what, targets: listPhrase([...new Set(names)]), at });
   });
-  return steps.length === 0 ? phrase('summary.noFaults') : phrase('summary.faults', { steps: listed(steps, 2) });
+  return steps.length === 0 ? phrase('summary.noFaults') : phrase('summary.faults', { steps: listPhrase(steps, 2) });
 };
 
 const dataLine = ({ data, restarted, availability }: Facts, { ledger: { acknowledged } }: Events): Line => {
@@ -167,7 +167,9 @@ const dataLine = ({ data, restarted, availability }: Facts, { ledger: { acknowle
         }),
   );
   const told =
-    restarted.length === 0 || !data.measured ? loss : phrase('loss.afterRestart', { loss, nodes: listed(restarted) });
+    restarted.length === 0 || !data.measured
+      ? loss
+      : phrase('loss.afterRestart', { loss, nodes: listPhrase(restarted) });
   return line(
     'data',
     data.measured && data.value.extent !== 'none' ? 'bad' : data.measured && probedMs === 0 ? 'good' : 'warning',
@@ -190,7 +192,7 @@ const appLines = ({ apps = [] }: Events): readonly Line[] => {
     line(
       'applications',
       isClean && count === 0 ? 'good' : 'warning',
-      phrase('summary.apps', { harms: allOf(parts, 'list') }),
+      phrase('summary.apps', { harms: joinMessages(parts, 'list') }),
     ),
   ];
 };
@@ -226,7 +228,7 @@ const progressLines = ({ groups }: Availability, { apps = [], strikes }: Events)
       : [{ name, pattern, code: downtime.measured ? ('summary.observed' as const) : ('summary.undeclared' as const) }];
   });
   return groupBy(strikes.every(({ resolved }) => resolved === null) ? [] : open, ({ code }) => code).map((same) => {
-    const values = { apps: listed(same.map(({ name }) => name)), pattern: quoteArgument(same[0].pattern) };
+    const values = { apps: listPhrase(same.map(({ name }) => name)), pattern: quoteArgument(same[0].pattern) };
     return line('applications', 'neutral', phrase(same[0].code, values));
   });
 };
@@ -255,14 +257,17 @@ export const downtimeLine = (
     const told =
       first.discarded.length === 0 || !first.downtime.measured ? time : phrase('downtime.discarded', { time });
     if (alike.length === 1 || !first.downtime.measured) return told;
-    return phrase('downtime.ofGroups', { time: told, groups: listed(same.map(groupName)) });
+    return phrase('downtime.ofGroups', { time: told, groups: listPhrase(same.map(groupName)) });
   });
   const [worst] = sorted;
   const [rank, amount] = downtimeSeverity(worst?.downtime ?? downtime);
   const shown =
     parts.length === 0
       ? described(downtime, downtimePhrase)
-      : allOf([...parts.slice(0, GROUPS_MAX), ...(parts.length > GROUPS_MAX ? [phrase('downtime.others')] : [])]);
+      : joinMessages([
+          ...parts.slice(0, GROUPS_MAX),
+          ...(parts.length > GROUPS_MAX ? [phrase('downtime.others')] : []),
+        ]);
   return line(
     'downtime',
     rank > 1 ? 'bad' : rank === 1 || amount > 0 ? 'warning' : 'good',

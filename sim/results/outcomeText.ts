@@ -1,8 +1,8 @@
 /** Describes the parts of a run's outcome as localisable messages. */
-import { type Phrase, allOf, phrase } from '../text/phrase.ts';
+import { type Phrase, joinMessages, phrase } from '../text/phrase.ts';
 import type { DataLoss, Downtime, Measurement, Redundancy, Scope, SyncLoop } from './outcome.ts';
 import { said } from '../../engine/core/said.ts';
-import { amountText, duration, instant, listed, rateText } from '../text/wording.ts';
+import { amountText, duration, instant, listPhrase, rateText } from '../text/wording.ts';
 
 export const loopPhrase = ({ node, cause, attempts }: SyncLoop): Phrase =>
   phrase('size.loop', { node, cause: phrase(`size.${cause}`), attempts });
@@ -13,7 +13,7 @@ export const described = <Value>(measurement: Measurement<Value>, describe: (val
 
 /** Describes the extent of a data loss as a noun phrase, such as `the whole dataset`. */
 export const extentPhrase = ({ extent, spanMs, rpoMs, node, clients, atSize }: DataLoss): Phrase => {
-  const values = { time: duration(rpoMs ?? spanMs), node: node ?? '?', clients: listed(clients) };
+  const values = { time: duration(rpoMs ?? spanMs), node: node ?? '?', clients: listPhrase(clients) };
   const unbounded = extent === 'isolated' ? 'isolatedThroughout' : extent === 'snapshot' ? 'overdue' : extent;
   const told = phrase(`extent.${rpoMs === null ? unbounded : extent}`, values);
   if (atSize === undefined) return told;
@@ -47,7 +47,7 @@ export const redundancyPhrase = (redundancy: Redundancy): Phrase => {
       const { inSync, replicas, missing } = redundancy;
       const counted = phrase('redundancy.degraded', { inSync, replicas });
       const code = missing.length > replicas - inSync ? 'redundancy.noPrimary' : 'redundancy.missing';
-      return missing.length === 0 ? counted : phrase(code, { counted, nodes: listed(missing) });
+      return missing.length === 0 ? counted : phrase(code, { counted, nodes: listPhrase(missing) });
     }
   }
 };
@@ -80,7 +80,7 @@ export const scopePhrase = (
   { versions, operationsPerSecond, isOutsideOnly, size, ...scope }: Scope,
   placement: Phrase = placementPhrase(scope),
 ): Phrase => {
-  const software = allOf([...versions, ...chartPhrases(scope)], 'list');
+  const software = joinMessages([...versions, ...chartPhrases(scope)], 'list');
   if (size === undefined && isOutsideOnly === true) return phrase('scope.outside', { software, placement });
   if (size === undefined) return phrase('scope', { software, placement, rate: operationsPerSecond });
   const { data, keys, writeRate } = size;

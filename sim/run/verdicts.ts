@@ -18,7 +18,7 @@ import { type FinalQueryResults } from './finalQueries.ts';
 import { inspectionResults } from './inspection.ts';
 import { EXCUSE_CHECK, SERVED_CHECK, SERVICE_CHECK, firstFaultMs } from './judge.ts';
 import { type SimProcess, endedByPlatform } from '../machine/simProcess.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../text/phrase.ts';
 import type { LedgerReport, StrikeReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { wrongWay } from '../topology/serviceWay.ts';
@@ -154,7 +154,7 @@ const judgedByOthers = ({ workload }: ExpandedScenario): ReadonlySet<Bytes> =>
 const unlessDamaged = (result: CheckResult, damagedLoad: Phrase | null): CheckResult & Pick<NamedResult, 'excuse'> =>
   result.verdict !== 'violated' || damagedLoad === null
     ? result
-    : { ...resultOf('unknown', allOf([damagedLoad, result.phrase ?? result.detail])), excuse: damagedLoad };
+    : { ...resultOf('unknown', joinMessages([damagedLoad, result.phrase ?? result.detail])), excuse: damagedLoad };
 
 /** Changes a violation of the two digest invariants to `unknown` if digests can differ for a documented reason. */
 const unlessMayDiffer = ({ scenario, observers }: World, result: NamedResult): NamedResult => {

@@ -8,7 +8,7 @@ import { groupBy } from '../groupBy.ts';
 import { type RunOutcome, statement } from '../results/outcome.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import { ownViolations } from '../outcome/violations.ts';
-import { type Phrase, allOf, phrase } from '../text/phrase.ts';
+import { type Phrase, joinMessages, phrase } from '../text/phrase.ts';
 import { type Course, isOneOf } from './course.ts';
 import type { Harms } from './harms.ts';
 import type { AccountEvent, HarmName, RunAccount } from '../results/explanation.ts';
@@ -96,7 +96,9 @@ const setupOf = (course: Course, outcome: RunOutcome | undefined): Phrase => {
   ];
   return {
     code: '{parts}',
-    values: { parts: allOf([allOf(servers, 'list'), ...(load.length === 0 ? [] : [allOf(load, 'list')])]) },
+    values: {
+      parts: joinMessages([joinMessages(servers, 'list'), ...(load.length === 0 ? [] : [joinMessages(load, 'list')])]),
+    },
   };
 };
 

@@ -8,7 +8,7 @@ import { LATE_MS } from '../outcome/spans.ts';
 import { sentinelFailovers } from '../report.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { phrase } from '../text/phrase.ts';
-import { duration, listed } from '../text/wording.ts';
+import { duration, listPhrase } from '../text/wording.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { type Course, isOneOf } from './course.ts';
 import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
@@ -70,7 +70,7 @@ export const addFailoverSteps = (course: Course): void => {
         const faults = nodes.flatMap((replica) =>
           stepsBehind(course, { is: 'silent', nodes: [replica], peers: [node, other], atMs }),
         );
-        const values = { node, other, reasons: listed(reasons) };
+        const values = { node, other, reasons: listPhrase(reasons) };
         block(course, abort, 'noGoodReplica.unfit', values, [gaveUp(abort), ...facts], election, ...faults);
       }
     }

@@ -2,7 +2,7 @@
  * Renders an explanation step as messages: a title, a detail or reason, and for a fault, a clause that names it as a
  * cause.
  */
-import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../text/phrase.ts';
 import { duration } from '../text/wording.ts';
 import { plainReason } from './plainReason.ts';
 import type { ExplanationStep, StepValue } from '../results/explanation.ts';
@@ -43,8 +43,11 @@ export const namesPhrase = (names: readonly Wording[], max: number = NAMES_MAX):
   const last = names.at(-1) ?? '';
   const listed =
     names.length > max
-      ? phrase('list.more', { names: allOf(names.slice(0, NAMES_SHOWN), 'list'), count: names.length - NAMES_SHOWN })
-      : phrase('story.and', { names: allOf(names.slice(0, -1), 'list'), last });
+      ? phrase('list.more', {
+          names: joinMessages(names.slice(0, NAMES_SHOWN), 'list'),
+          count: names.length - NAMES_SHOWN,
+        })
+      : phrase('story.and', { names: joinMessages(names.slice(0, -1), 'list'), last });
   return { code: '{names}', values: { names: names.length < 2 ? last : listed, count: names.length } };
 };
 

@@ -15,7 +15,7 @@ export type ActionName =
   | ('deletePod' | 'rollingUpdate' | 'drain' | 'scale')
   | ('moveSlots' | 'fixSlots' | 'addNode' | 'moveReplica' | 'removeNode');
 
-export type KindName = FaultName | ActionName;
+export type StepKindName = FaultName | ActionName;
 
 /** Evaluates to `Keys`, but compiles only if they include all of `_Needed`. For tables that also have other keys. */
 export type Covering<Keys, _Needed extends Keys> = Keys;

@@ -64,20 +64,22 @@ export type PhraseCode = keyof Phrases;
 export type { Phrase, PhraseTable, Wording };
 
 /** The names of the `{placeholders}` in a template. */
-type Places<Template extends string> = Template extends `${string}{${infer Name}}${infer Rest}`
-  ? ValueOf<Name> | Places<Rest>
+type PlaceholderNames<Template extends string> = Template extends `${string}{${infer Name}}${infer Rest}`
+  ? PlaceholderName<Name> | PlaceholderNames<Rest>
   : never;
-type ValueOf<Place extends string> = Place extends `${infer Name}|${string}`
+type PlaceholderName<Place extends string> = Place extends `${infer Name}|${string}`
   ? Name
   : Place extends `${infer Name},`
     ? Name
     : Place;
-type PlacesOf<Code extends PhraseCode> = Places<Phrases[Code]>;
+type PlaceholdersOf<Code extends PhraseCode> = PlaceholderNames<Phrases[Code]>;
 
 /** Creates a message from a code and a value for each placeholder, as in `phrase('cause.migrated', { cause })`. */
 export const phrase = <Code extends PhraseCode>(
   code: Code,
-  ...[values]: [PlacesOf<Code>] extends [never] ? [] : [Readonly<Record<PlacesOf<Code>, string | number | Phrase>>]
+  ...[values]: [PlaceholdersOf<Code>] extends [never]
+    ? []
+    : [Readonly<Record<PlaceholdersOf<Code>, string | number | Phrase>>]
 ): Phrase => ({ code, values: values ?? {} });
 
 const IN_ENGLISH: PhraseTable = { ...ENGLISH, ...causeTable(CAUSE_WORDS) };
@@ -87,7 +89,7 @@ export const renderMessage = (message: Wording, table: PhraseTable = IN_ENGLISH)
   render(message, table, IN_ENGLISH);
 
 /** Joins messages without duplicates. The separator is a semicolon, or a comma if `join` is `list`. */
-export const allOf = (said: readonly Wording[], join: 'both' | 'list' = 'both'): Wording => {
+export const joinMessages = (said: readonly Wording[], join: 'both' | 'list' = 'both'): Wording => {
   const [first = '', ...others] = new Map(said.map((one) => [renderMessage(one), one])).values();
   return others.reduce((before, next) => phrase(join, { first: before, second: next }), first);
 };

@@ -6,7 +6,7 @@
  */
 
 /** The released template of every message that can be part of a failure's cause, by code. */
-export const RELEASED_WORDS: Readonly<Record<string, string>> = {
+export const RELEASED_TEMPLATES: Readonly<Record<string, string>> = {
   both: '{first}; {second}',
   list: '{first}, {second}',
   'compared.pieces': 'pieces of replicated history compared',

@@ -3,7 +3,7 @@
  * detail or reason. The code of a plan step is the name of its kind. `sim/story/plainReason.ts` replaces the details
  * that quote another message, if `plainPhrases.ts` has a sentence for that message.
  */
-import type { Covering, KindName } from './kindName.ts';
+import type { Covering, StepKindName } from './kindName.ts';
 
 export const STEPS = {
   'story.begins': '{primaries} is the primary.',
@@ -447,6 +447,6 @@ export const STEPS = {
 type CodeOf<Key> = Key extends `story.${infer Code}.why` ? Code : never;
 
 /** The code of a step in an explanation. Every kind of plan step must have a code of the same name. */
-export type StepCode = Covering<CodeOf<keyof typeof STEPS>, KindName>;
+export type StepCode = Covering<CodeOf<keyof typeof STEPS>, StepKindName>;
 
 export const isStepCode = (code: string): code is StepCode => Object.hasOwn(STEPS, `story.${code}.why`);

@@ -1,5 +1,5 @@
 /** Formats the times, sizes and other quantities of a run's outcome as messages. */
-import { type Phrase, type Wording, allOf, phrase } from './phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from './phrase.ts';
 import { msAsSeconds } from '../../engine/core/units.ts';
 
 /** The shortest duration shown in seconds. Shorter durations are shown in ms, so that they do not read as zero. */
@@ -24,7 +24,7 @@ export const amountText = (bytes: number): string => {
 export const rateText = (bytesPerSecond: number): string => `${amountText(bytesPerSecond)}/s`;
 
 /** Formats a list of at most `max` names, such as `a, b, c and 2 more`. */
-export const listed = (names: readonly Wording[], max: number = NAMES_MAX): Wording =>
+export const listPhrase = (names: readonly Wording[], max: number = NAMES_MAX): Wording =>
   names.length <= max
-    ? allOf(names, 'list')
-    : phrase('list.more', { names: allOf(names.slice(0, max), 'list'), count: names.length - max });
+    ? joinMessages(names, 'list')
+    : phrase('list.more', { names: joinMessages(names.slice(0, max), 'list'), count: names.length - max });

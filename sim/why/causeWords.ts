@@ -1,8 +1,8 @@
 /** Describes the experiments of `--why` in sentences. Every number comes from a run with the original seed. */
 import { said } from '../../engine/core/said.ts';
 import { type Statement, statement } from '../results/outcome.ts';
-import { type Phrase, type Wording, allOf } from '../text/phrase.ts';
-import { duration, listed } from '../text/wording.ts';
+import { type Phrase, type Wording, joinMessages } from '../text/phrase.ts';
+import { duration, listPhrase } from '../text/wording.ts';
 import type { Change } from './change.ts';
 import { amountOf } from './observation.ts';
 import type { Harm, RunObservation } from '../results/experiments.ts';
@@ -51,7 +51,7 @@ const effectOn = (harm: Harm, before: RunObservation, after: RunObservation): Ph
 };
 
 const together = (parts: readonly Wording[]): Wording =>
-  parts.length < 2 ? (parts[0] ?? '') : said`${allOf(parts.slice(0, -1), 'list')}, and ${parts.at(-1) ?? ''}`;
+  parts.length < 2 ? (parts[0] ?? '') : said`${joinMessages(parts.slice(0, -1), 'list')}, and ${parts.at(-1) ?? ''}`;
 
 /** Describes an experiment: `Without X on n2 (redis.conf:14), writes return after 4.2 s instead of never.` */
 export const describeExperiment = (
@@ -64,10 +64,10 @@ export const describeExperiment = (
   const labels = changes.map(({ label, fallback }, index): Wording => {
     const { places = [] } = located[index] ?? {};
     const notes = [
-      ...(places.length === 0 ? [] : [listed(places, PLACES_MAX)]),
+      ...(places.length === 0 ? [] : [listPhrase(places, PLACES_MAX)]),
       ...(fallback === undefined ? [] : [said`default: ${fallback}`]),
     ];
-    return notes.length === 0 ? label : said`${label} (${allOf(notes)})`;
+    return notes.length === 0 ? label : said`${label} (${joinMessages(notes)})`;
   });
   const conditions = labels.reduce((others, label) => said`${others} and also ${label}`);
   const { text, phrase } = statement(

@@ -3,7 +3,7 @@ import type { Sentence } from '../../engine/core/said.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import type { Wording } from '../text/phrase.ts';
-import { listed } from '../text/wording.ts';
+import { listPhrase } from '../text/wording.ts';
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
 import type { ChangeKind, Harm } from '../results/experiments.ts';
 import type { Words } from '../topology/editProcess.ts';
@@ -50,7 +50,7 @@ export interface Evidence {
   tells(code: RegExp): boolean;
 }
 
-export const namesOf = (processes: readonly ProcessSpec[]): Wording => listed(processes.map(({ name }) => name));
+export const namesOf = (processes: readonly ProcessSpec[]): Wording => listPhrase(processes.map(({ name }) => name));
 
 export const editTopology =
   (edit: (topology: Topology) => Topology): Change['apply'] =>

@@ -8,7 +8,7 @@ import { compareSeverity, downtimeSeverity } from '../../sim/outcome/severity.ts
 import { LATE_MS } from '../../sim/outcome/spans.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { Wording } from '../../sim/text/phrase.ts';
-import { listed } from '../../sim/text/wording.ts';
+import { listPhrase } from '../../sim/text/wording.ts';
 
 export type Grouped = Pick<RunReport, 'outcome' | 'clients' | 'apps'>;
 
@@ -49,16 +49,16 @@ export const cohortsOf = ({ outcome }: Grouped): readonly Cohort[] => {
 /** Returns a phrase that lists the clients among `members`, or else the zones of the availability probes. */
 export const membersPhrase = ({ outcome, clients = [], apps = [] }: Grouped, members: readonly string[]): Wording => {
   const names = [...clients, ...apps].map(({ name }) => name).filter((name) => members.includes(name));
-  if (names.length > 0) return listed(names, NAMES_MAX);
+  if (names.length > 0) return listPhrase(names, NAMES_MAX);
   const zones = (outcome?.availability.groups ?? []).filter(
     (group) => group.kind === 'zone' && group.members.some((member) => members.includes(member)),
   );
   return zones.length === 0
-    ? listed(members, NAMES_MAX)
+    ? listPhrase(members, NAMES_MAX)
     : {
         code: 'bands.probes',
         values: {
-          name: listed(
+          name: listPhrase(
             zones.map(({ name }) => name),
             NAMES_MAX,
           ),

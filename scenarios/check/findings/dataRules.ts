@@ -25,9 +25,9 @@ import {
 import { HARM, downtimeHarm, lossHarm } from '../summary/harms.ts';
 import { isLostAtRestart, isSplitBrain } from './harm.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';
-import { listed } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/wording.ts';
 import { isUpkeep } from '../failures.ts';
-import { allOf } from '../../../sim/text/phrase.ts';
+import { joinMessages } from '../../../sim/text/phrase.ts';
 
 const losesMuch = (run: CaseOutcome): boolean => lossHarm(run) > HARM.small;
 const showsEmptied = ({ before: { acknowledged, lost } }: CaseOutcome): Said =>
@@ -239,7 +239,7 @@ const noRestartPolicy: FindingRule = {
       says: isUnsupervised
         ? said`unless a supervisor restarts it, a server that exits stays down`
         : primary.restart !== 'no'
-          ? said`without a restart policy, ${listed(stopped.map(({ name }) => name))} will not start after a reboot`
+          ? said`without a restart policy, ${listPhrase(stopped.map(({ name }) => name))} will not start after a reboot`
           : failsOver(topology)
             ? said`there is no restart policy, so nothing starts after a reboot`
             : said`there is no restart policy, so a server that exits stays down`,
@@ -270,7 +270,7 @@ const noExec: FindingRule = {
       ...(isUnnoticed ? [said`no restart policy notices its crash`] : []),
     ];
     return {
-      says: said`the server is not process 1 of its container: ${allOf(effects)}`,
+      says: said`the server is not process 1 of its container: ${joinMessages(effects)}`,
       where: originsOf(nodes),
       mayCause: ({ row, faultCase }) =>
         row.fault === 'kill' ? isUnnoticed : onStop !== 'forwards' && faultCase.failures.some(isUpkeep),

@@ -8,7 +8,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { statement } from '../../../sim/results/outcome.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
-import { listed } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/wording.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { rankedRows } from '../summary/harms.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
@@ -130,7 +130,7 @@ const withTable = async (finding: Finding, mend: Mend, after: CheckReport, table
     if (worst === undefined) return said`it makes none of ${count} {0|fault|faults} worse`;
     return more.length === 0
       ? said`it ${worst.phrase}`
-      : said`it ${worst.phrase}, and also makes ${listed(more, NAMED_MAX)} worse`;
+      : said`it ${worst.phrase}, and also makes ${listPhrase(more, NAMED_MAX)} worse`;
   };
   const reason = left === 0 ? said`${result()}` : said`${result()}; time ran out before ${left} more were run with it`;
   const kind = grave !== undefined ? 'rejected' : worst !== undefined || left > 0 ? 'trade-off' : 'recommended';

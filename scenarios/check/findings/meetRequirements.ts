@@ -8,8 +8,8 @@ import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
 import { type Statement, statement } from '../../../sim/results/outcome.ts';
-import { allOf } from '../../../sim/text/phrase.ts';
-import { listed } from '../../../sim/text/wording.ts';
+import { joinMessages } from '../../../sim/text/phrase.ts';
+import { listPhrase } from '../../../sim/text/wording.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type Breach, type Requirements, breachesOf } from '../requirements.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
@@ -46,7 +46,7 @@ const keyOf = ({ cell, about }: Breach): string => `${cell} ${about}`;
 /** Whether a breach is only potential: the runs stayed within the loss limit, but the configuration allows more. */
 const isOnlyAllowed = ({ reason }: Breach): boolean => reason.code === 'require.rpoAllowed';
 
-const describe = (remedy: Remedy): Said => said`${allOf(remedy.map(describeFix), 'list')}`;
+const describe = (remedy: Remedy): Said => said`${joinMessages(remedy.map(describeFix), 'list')}`;
 
 /** Returns the files with the settings that help, these settings, and what to report. */
 export const meetRequirements = async (
@@ -80,7 +80,7 @@ export const meetRequirements = async (
     const report = await tools.tableOf(loaded.topology);
     const fresh = breachesIn(report).filter((one) => !breaches.map(keyOf).includes(keyOf(one)));
     if (fresh.length > 0)
-      tried.set(key, said`helps, but breaks the requirements in ${listed(fresh.map(({ cell }) => cell))}`);
+      tried.set(key, said`helps, but breaks the requirements in ${listPhrase(fresh.map(({ cell }) => cell))}`);
     else if (loaded.isManual) tried.set(key, said`helps, but must be set by hand`);
     else if (!(await tools.canRollOut([...kept.flat(), ...remedy])))
       tried.set(key, said`helps, but has no safe rollout; --migrate includes it`);
@@ -95,7 +95,7 @@ export const meetRequirements = async (
       told: triedFor(breach, remediesOf(breach, current), tried),
     })),
     ({ told }) => String(told),
-  ).map((same) => statement(said`${listed([...new Set(same.map(({ cell }) => cell))])}: ${same[0].told}`));
+  ).map((same) => statement(said`${listPhrase([...new Set(same.map(({ cell }) => cell))])}: ${same[0].told}`));
   const added = kept.map((remedy) =>
     statement(said`${describe(remedy)}. Cost: ${remedy.map(costOfFix).reduce((all, one) => said`${all} ${one}`)}`),
   );
@@ -121,5 +121,5 @@ const triedFor = (breach: RowBreach, remedies: readonly Remedy[], tried: Readonl
     why === null
       ? said`no setting was found that meets ${what}`
       : said`no setting was found that meets ${what}: ${why}`;
-  return results.length === 0 ? lead : said`${lead}. Tried: ${allOf(results)}`;
+  return results.length === 0 ? lead : said`${lead}. Tried: ${joinMessages(results)}`;
 };

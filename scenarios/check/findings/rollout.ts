@@ -12,7 +12,7 @@ import { passwordlessClients } from '../../../sim/importers/fix/passwordlessClie
 import { type DataLoss, measured } from '../../../sim/results/outcome.ts';
 import { compareSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
 import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
-import { duration, listed } from '../../../sim/text/wording.ts';
+import { duration, listPhrase } from '../../../sim/text/wording.ts';
 import { extentPhrase } from '../../../sim/results/outcomeText.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
@@ -217,7 +217,7 @@ const evidenceOf = ({ before }: Change, procedure: Procedure, outcomes: readonly
     .map(({ name }) => name)
     .filter((name) => outcomes.some(({ primaries }) => !primaries.includes(name)));
   const hasFailedOver = outcomes.some(({ switches }) => switches > 0);
-  return former.length === 0 || !hasFailedOver ? result : said`${result}; ${listed(former)} may end as a replica`;
+  return former.length === 0 || !hasFailedOver ? result : said`${result}; ${listPhrase(former)} may end as a replica`;
 };
 
 const rolloutOf = (

@@ -25,7 +25,7 @@ import {
   redundancySeverity,
   worstOf,
 } from '../../../sim/outcome/severity.ts';
-import { duration, listed } from '../../../sim/text/wording.ts';
+import { duration, listPhrase } from '../../../sim/text/wording.ts';
 import {
   described,
   downtimePhrase,
@@ -34,7 +34,7 @@ import {
   speedPhrases,
   unmodelledPhrases,
 } from '../../../sim/results/outcomeText.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../../sim/text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../../sim/text/phrase.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { wholeScenario } from '../caseScenario.ts';
 import { sharedHosts } from '../components.ts';
@@ -102,7 +102,7 @@ type Line = SummaryLine<CheckTopic>;
 const EXTENTS_MAX = 3;
 
 const line = (topic: CheckTopic, tone: Line['tone'], message: Phrase): Line => ({ topic, tone, ...statement(message) });
-const namesOf = (rows: readonly CheckRow[]): Wording => listed(rows.map(({ cell }) => cell));
+const namesOf = (rows: readonly CheckRow[]): Wording => listPhrase(rows.map(({ cell }) => cell));
 
 export const checkOutcomeOf = (facts: CheckFacts): CheckOutcome => {
   const { topology, rows, coverage, unserved } = facts;
@@ -175,7 +175,7 @@ const coverageLines = ({
     ...(partlyRun.length === 0 ? [] : [phrase('gate.partlyRun', { count: partlyRun.length })]),
     ...(unfinishedFindings.length === 0
       ? []
-      : [phrase('gate.unfinishedFindings', { names: listed(unfinishedFindings) })]),
+      : [phrase('gate.unfinishedFindings', { names: listPhrase(unfinishedFindings) })]),
   ].map((message) => line('coverage', 'warning', message));
 
 const omissionLines = ({ omissions }: Scope): readonly Line[] =>
@@ -249,7 +249,7 @@ const availabilityLines = ({ rows, withinMs }: CheckFacts): readonly Line[] => {
             'availability',
             'warning',
             phrase('gate.stranded', {
-              clients: listed([...new Set(stranded.flatMap(({ outcome }) => outcome.stranded))]),
+              clients: listPhrase([...new Set(stranded.flatMap(({ outcome }) => outcome.stranded))]),
               faults: namesOf(stranded),
             }),
           ),
@@ -305,7 +305,7 @@ const dataLines = ({ rows }: CheckFacts): readonly Line[] => {
             'bad',
             extents.length === 0
               ? phrase('gate.losesSome', counts)
-              : phrase('gate.loses', { ...counts, extents: allOf(extents) }),
+              : phrase('gate.loses', { ...counts, extents: joinMessages(extents) }),
           ),
         ]),
     ...unknown
@@ -337,7 +337,7 @@ const appLines = ({ rows }: CheckFacts): readonly Line[] => {
   });
   const unknown = HARM_NAMES.filter((name) => worst[name] === null);
   const parts = [...occurred, ...(unknown.length === 0 ? [] : [phrase('harm.unknown', { names: unknown.join(', ') })])];
-  const harms = parts.length === 0 ? phrase('harm.none') : allOf(parts);
+  const harms = parts.length === 0 ? phrase('harm.none') : joinMessages(parts);
   return [line('applications', parts.length === 0 ? 'good' : 'warning', phrase('gate.apps', { harms }))];
 };
 

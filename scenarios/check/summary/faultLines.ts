@@ -4,7 +4,7 @@
  */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
-import { type Wording, allOf } from '../../../sim/text/phrase.ts';
+import { type Wording, joinMessages } from '../../../sim/text/phrase.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { HARM, downtimeHarm, isUnmeasured, lossHarm, rankedRows } from './harms.ts';
@@ -85,7 +85,7 @@ export const closingWords = (quiet: readonly CheckRow[], report: CheckReport, to
       : quiet.length === 0 || isAlone
         ? []
         : [said`Writes survive ${which}.`]),
-    ...(inherent.length === 0 ? [] : [said`Inherent here: ${allOf(inherent)}.`]),
+    ...(inherent.length === 0 ? [] : [said`Inherent here: ${joinMessages(inherent)}.`]),
   ];
 };
 

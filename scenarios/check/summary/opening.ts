@@ -7,8 +7,8 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type DataLoss, type Statement, type SummaryLine, statement } from '../../../sim/results/outcome.ts';
 import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
-import { type Phrase, type Wording, allOf } from '../../../sim/text/phrase.ts';
-import { amountText, duration, listed } from '../../../sim/text/wording.ts';
+import { type Phrase, type Wording, joinMessages } from '../../../sim/text/phrase.ts';
+import { amountText, duration, listPhrase } from '../../../sim/text/wording.ts';
 import { chartPhrases, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
@@ -100,11 +100,11 @@ const readLine = ({ topology, report }: OpeningFacts): OpeningLine => {
     ...substituted.map(({ image, version }) => said`${image}, simulated as ${version}`),
     ...scope.versions.filter((name) => substituted.every(({ version }) => version !== name)),
   ];
-  const software = allOf([...versions, ...chartPhrases(scope)], 'list');
+  const software = joinMessages([...versions, ...chartPhrases(scope)], 'list');
   const data = scope.size === undefined ? said`a tiny dataset` : said`${amountText(scope.size.data)} of data`;
   const more = (report.files ?? 1) - 1;
   const name = more === 0 ? report.topology : said`${report.topology} and ${more} more {1|file|files}`;
-  return line('read', 'neutral', said`Read ${name}: ${allOf(servers, 'list')}; ${software}; ${data}.`);
+  return line('read', 'neutral', said`Read ${name}: ${joinMessages(servers, 'list')}; ${software}; ${data}.`);
 };
 
 const because = (harm: Said, cause: Statement | undefined): Said =>
@@ -121,11 +121,11 @@ const withUnknown = (
   const { notRun, partlyRun, only } = outcome.coverage;
   const open = [...notRun, ...partlyRun];
   if (open.length > 0)
-    return known === null ? said`not known, because time ran out before ${listed(open, 2)}` : said`so far ${known}`;
+    return known === null ? said`not known, because time ran out before ${listPhrase(open, 2)}` : said`so far ${known}`;
   const unknown = rows.flatMap(({ cell, outcome: { [of]: value } }) => (value.measured ? [] : [{ cell, ...value }]));
   const [first] = unknown;
   if (first === undefined) return known ?? (only === null ? said`none` : said`none in the selected faults`);
-  const names = listed(
+  const names = listPhrase(
     unknown.map(({ cell }) => cell),
     1,
   );
@@ -273,7 +273,7 @@ const limitLines = ({ unserved, outcome: { coverage, scope } }: CheckReport): re
     ...(unfinished === 0 ? [] : [said`INCOMPLETE, ${unfinished} of ${selected} faults {0|was|were} not run in full`]),
     ...(omitted.length === 0 ? [] : [said`not modelled: ${omitted.join(', ')}`]),
     ...(only === null ? [] : [said`--only selects ${selected} of ${all} faults`]),
-    ...(unfinishedFindings.length === 0 ? [] : [said`undecided findings: ${listed(unfinishedFindings)}`]),
+    ...(unfinishedFindings.length === 0 ? [] : [said`undecided findings: ${listPhrase(unfinishedFindings)}`]),
   ];
-  return limits.length === 0 ? [] : [line('limits', 'warning', said`Limits: ${allOf(limits)}.`)];
+  return limits.length === 0 ? [] : [line('limits', 'warning', said`Limits: ${joinMessages(limits)}.`)];
 };

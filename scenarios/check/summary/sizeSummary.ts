@@ -2,13 +2,13 @@
 import { groupBy } from '../../../sim/groupBy.ts';
 import type { Measurement, SizeCause, SizeOutcome } from '../../../sim/results/outcome.ts';
 import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
-import { listed } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/wording.ts';
 import { type Headroom, headroomPhrases } from '../headroom.ts';
 import type { CheckRow } from '../table.ts';
 
 type Message = readonly [tone: 'neutral' | 'warning' | 'bad', Phrase];
 
-const namesOf = (rows: readonly CheckRow[]): Wording => listed(rows.map(({ cell }) => cell));
+const namesOf = (rows: readonly CheckRow[]): Wording => listPhrase(rows.map(({ cell }) => cell));
 
 /** Returns summary messages about sync loops, killed servers, marginal results and headroom, if there are any. */
 export const sizeMessages = (rows: readonly CheckRow[], headroom?: Measurement<Headroom>): readonly Message[] => {

@@ -13,7 +13,7 @@ import { findingText, findingsText } from './findingsText.ts';
 import { fixedText } from './fixedText.ts';
 import type { CheckResults } from '../documents/jsonDocuments.ts';
 import { shortReport } from './shortReport.ts';
-import { listed } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/wording.ts';
 import { byHarm } from '../../check/summary/harms.ts';
 import type { Printed } from '../ci/printed.ts';
 
@@ -105,7 +105,7 @@ const partsOf = (style: Style, result: Printed, detail: Detail): readonly string
 
 const inherentText = (style: Style, { inherent = [] }: CheckReport): string =>
   inherent
-    .map(({ phrase, faults }) => `${localize(phrase)} (${localize(listed(faults))})`)
+    .map(({ phrase, faults }) => `${localize(phrase)} (${localize(listPhrase(faults))})`)
     .map((harm) => wrap(style, translate`Inherent here: ${harm}.`, 2))
     .join('\n');
 

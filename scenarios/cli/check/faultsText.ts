@@ -15,7 +15,7 @@ import { type CheckReport, type CheckRow, runsIn } from '../../check/table.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { harmPhrases } from '../../../sim/outcome/appFigures.ts';
-import { allOf } from '../../../sim/text/phrase.ts';
+import { joinMessages } from '../../../sim/text/phrase.ts';
 import { byHarm } from '../../check/summary/harms.ts';
 
 export const verdictText = (colours: Colours, row: Pick<CheckRow, 'verdict' | 'outcome'>): string => {
@@ -125,7 +125,7 @@ const section = (style: Style, title: string, rows: readonly CheckRow[], order: 
 /** Returns a line with the effects on the application that the table has no column for, if there are any. */
 const harmLines = (style: Style, { cell, app }: CheckRow): readonly string[] => {
   const harms = harmPhrases({ ...app?.harms, duplicates: 0 });
-  return harms.length === 0 ? [] : [indent(wrap(style, `${cell}: ${localize(allOf(harms, 'list'))}`, 2))];
+  return harms.length === 0 ? [] : [indent(wrap(style, `${cell}: ${localize(joinMessages(harms, 'list'))}`, 2))];
 };
 
 const appTexts = ({ app }: Pick<CheckRow, 'app'>): readonly string[] => {

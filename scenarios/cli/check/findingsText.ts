@@ -4,7 +4,7 @@ import { type FixWords, fixWords, severityLabel } from '../../check/findings/fix
 import { inTheirWords, localize, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
 import type { Location } from '../ci/locations.ts';
-import { listed } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/wording.ts';
 import type { Locate } from '../ci/printed.ts';
 
 const FAULTS_MAX = 8;
@@ -47,7 +47,7 @@ export const findingText = (style: Style, finding: Finding, locate: Locate): str
       words(says),
       translate`Location: ${placesText(locate(finding))}`,
       translate`Evidence: ${words(proof.failure)}, seed ${proof.seed}: ${words(proof.evidence)} (${proof.bad} of ${proof.runs} {4|run|runs})`,
-      ...(finding.covers === undefined ? [] : [translate`Faults: ${localize(listed(finding.covers, FAULTS_MAX))}`]),
+      ...(finding.covers === undefined ? [] : [translate`Faults: ${localize(listPhrase(finding.covers, FAULTS_MAX))}`]),
     ].map((line) => indented(style, line, 4)),
     fixText(style, fixWords(finding), 4),
     ...diff.map((line) => `      ${diffLine(colours, line)}`.trimEnd()),

@@ -7,7 +7,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { type Scope, statement } from '../../../sim/results/outcome.ts';
-import { amountText, duration, listed, rateText } from '../../../sim/text/wording.ts';
+import { amountText, duration, listPhrase, rateText } from '../../../sim/text/wording.ts';
 import { SPEED_NAMES } from '../../../sim/topology/size.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import type { Finding } from '../../check/findings/finding.ts';
@@ -34,7 +34,7 @@ type Part = Pick<Comparison, 'regressions' | 'improvements' | 'gaps'>;
 const change = (kind: Change['kind'], subject: string, says: Said): Change => ({ kind, subject, ...statement(says) });
 
 const gap = (kind: Gap['kind'], names: readonly string[], why: Said): readonly Gap[] =>
-  names.length === 0 ? [] : [{ kind, names, ...statement(said`${why}: ${listed(names)}`) }];
+  names.length === 0 ? [] : [{ kind, names, ...statement(said`${why}: ${listPhrase(names)}`) }];
 
 /** Compares the present check with the baseline. */
 export const compareChecks = (baseline: Baseline, present: Present): Comparison => {

@@ -7,7 +7,7 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type Statement, statement } from '../../../sim/results/outcome.ts';
-import { listed } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/wording.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type Finding, type FindingSeverity, urgencyOf } from '../../check/findings/finding.ts';
 import { FINDING_RULES, isAdvisory } from '../../check/findings/findingRules.ts';
@@ -104,7 +104,7 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
     ...(regressions === 0 ? [] : [said`${regressions} {0|regression|regressions}`]),
     ...(failsRequirements ? [said`the requirements are not met`] : []),
     ...(failing.length === 0 ? [] : [said`findings that are not accepted: ${failing.join(', ')}`]),
-    ...(violating.length === 0 ? [] : [said`an invariant is violated in ${listed(violating)}`]),
+    ...(violating.length === 0 ? [] : [said`an invariant is violated in ${listPhrase(violating)}`]),
     ...missing,
   ];
   return {

@@ -1,6 +1,6 @@
 /** Builds the opening summary of a report, with the CI gate's pass or fail decision as its verdict. */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { allOf } from '../../../sim/text/phrase.ts';
+import { joinMessages } from '../../../sim/text/phrase.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type OpeningFacts, type OpeningLine, openingOf } from '../../check/summary/opening.ts';
 import type { Gate } from './gate.ts';
@@ -16,7 +16,7 @@ export const gateOpening = (result: DeploymentCheck, gate: Gate, require: string
 
 const decisionOf = (gate: Gate, require: string | undefined): OpeningFacts['decision'] => {
   const { ok, reasons, comparison, failOn, isUnmetAsBefore } = gate;
-  if (!ok) return { ok, why: allOf(reasons.map(({ phrase }) => phrase)) };
+  if (!ok) return { ok, why: joinMessages(reasons.map(({ phrase }) => phrase)) };
   const passed = [
     ...(require === undefined
       ? []
@@ -24,7 +24,7 @@ const decisionOf = (gate: Gate, require: string | undefined): OpeningFacts['deci
     ...(comparison === null ? [] : [said`no regression was found`]),
     ...(failOn === null || comparison !== null ? [] : [said`no finding fails --fail-on ${failOn}`]),
   ];
-  return passed.length === 0 ? undefined : { ok, why: allOf(passed) };
+  return passed.length === 0 ? undefined : { ok, why: joinMessages(passed) };
 };
 
 const otherwiseOf = ({ required, requirementSearch, fixed }: DeploymentCheck): Said | undefined => {

@@ -2,7 +2,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
 import type { Statement } from '../../../sim/results/outcome.ts';
-import { allOf } from '../../../sim/text/phrase.ts';
+import { joinMessages } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
@@ -20,7 +20,7 @@ export const comparedSentence = ({ file, compared, tolerance }: Comparison): Sai
 
 /** Returns the sentence that states whether the check passed, and why. */
 const verdictSentence = ({ ok, reasons, comparison, failOn }: Gate): Said => {
-  if (!ok) return said`Failed: ${allOf(reasons.map(({ phrase }) => phrase))}`;
+  if (!ok) return said`Failed: ${joinMessages(reasons.map(({ phrase }) => phrase))}`;
   if (comparison !== null)
     return comparison.gaps.length === 0
       ? said`Passed: no regressions against the baseline`

@@ -9,11 +9,11 @@ import { overflowScenario } from '../../../sim/logs/scenario/overflowScenario.ts
 import type { LogAnalysis } from '../../../sim/logs/logReport.ts';
 
 import { hasScenario, unsimulated } from '../../../sim/logs/scenario/unsimulated.ts';
-import { listed } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/wording.ts';
 import { reproduce } from '../../../sim/logs/scenario/reproduction.ts';
 import { statement } from '../../../sim/results/outcome.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { allOf } from '../../../sim/text/phrase.ts';
+import { joinMessages } from '../../../sim/text/phrase.ts';
 import { readScenario } from '../../index.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { writeTextFile } from '../../node/io/outputs.ts';
@@ -59,7 +59,7 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
   const faults = analysis.primaries.filter(hasScenario).flatMap((one) => unsimulated(one) ?? []);
   if (inferred === null && faults.length > 0)
     throw new ConfigError(
-      said`--scenario: a scenario cannot simulate ${allOf(faults, 'list')}; run explain without --scenario for the report`,
+      said`--scenario: a scenario cannot simulate ${joinMessages(faults, 'list')}; run explain without --scenario for the report`,
     );
   if (inferred === null)
     throw new ConfigError(
@@ -83,9 +83,9 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
   const lines = [
     ...(leftOut.length === 0
       ? []
-      : [translate`It leaves out ${leftOut.length} {0|incident|incidents}: ${listed(leftOut)}.`]),
-    ...(faults.length === 0 ? [] : [translate`It cannot simulate ${allOf(faults, 'list')}.`]),
-    ...(assumptions.length === 0 ? [] : [translate`The scenario assumes: ${allOf(assumptions, 'list')}.`]),
+      : [translate`It leaves out ${leftOut.length} {0|incident|incidents}: ${listPhrase(leftOut)}.`]),
+    ...(faults.length === 0 ? [] : [translate`It cannot simulate ${joinMessages(faults, 'list')}.`]),
+    ...(assumptions.length === 0 ? [] : [translate`The scenario assumes: ${joinMessages(assumptions, 'list')}.`]),
     translate`Settings that the scenario does not list have their defaults.`,
     localize(result.phrase),
     ...(isReproduced

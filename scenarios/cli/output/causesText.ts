@@ -3,7 +3,7 @@
  * that repeat them.
  */
 import type { RunReport } from '../../../sim/report.ts';
-import { duration, listed } from '../../../sim/text/wording.ts';
+import { duration, listPhrase } from '../../../sim/text/wording.ts';
 import { capitalised } from '../../../sim/why/causeWords.ts';
 import type { Causes, ChangeReport, Experiment, RunObservation } from '../../../sim/results/experiments.ts';
 import { worsened } from '../../../sim/why/observation.ts';
@@ -21,7 +21,7 @@ const rowOf = (changes: readonly ChangeReport[], run: RunObservation, price: str
   changes
     .map(
       ({ label, text, places }) =>
-        `${localize(label, text).replaceAll('`', '')}${places.length === 0 ? '' : ` (${localize(listed(places, 1))})`}`,
+        `${localize(label, text).replaceAll('`', '')}${places.length === 0 ? '' : ` (${localize(listPhrase(places, 1))})`}`,
     )
     .join(', ') || translate`as it ran`,
   run.acknowledged === 0

@@ -6,7 +6,7 @@ import type { RunOutcome } from '../../../sim/results/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
-import { allOf, phrase } from '../../../sim/text/phrase.ts';
+import { joinMessages, phrase } from '../../../sim/text/phrase.ts';
 import { amountText } from '../../../sim/text/wording.ts';
 import { chartPhrases } from '../../../sim/results/outcomeText.ts';
 import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
@@ -84,7 +84,7 @@ const simulatedText = ({ outcome, seed }: RunReport): string => {
       : isOutsideOnly === true
         ? translate`the clients' data`
         : translate`a tiny dataset`;
-  const software = localize(allOf([...versions.map(productOf), ...chartPhrases(outcome.scope)], 'list'));
+  const software = localize(joinMessages([...versions.map(productOf), ...chartPhrases(outcome.scope)], 'list'));
   const omitted = [...new Set(omissions.map(({ name }) => name))].join(', ');
   return `${translate`Simulated: ${software}, ${data}, seed ${seed}.`} ${omitted === '' ? '' : translate`Not modelled: ${omitted}.`}`;
 };

@@ -1,6 +1,6 @@
 /** The faults of the scenario language as methods, for `simulate` and `up`. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import type { KindName } from '../../../sim/text/kindName.ts';
+import type { StepKindName } from '../../../sim/text/kindName.ts';
 import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
 import type { InteractiveRun, Step, StrikeReport } from '../../../sim/index.ts';
 import { mapTargets } from '../../../sim/live/steps.ts';
@@ -12,25 +12,25 @@ export type FaultTarget = 'primary' | 'replica' | 'sentinel' | Target;
 
 /** A plan step whose `do` is checked by the compiler if it is a string literal. */
 export type NamedStep<Name extends string> = Step & {
-  readonly do: string extends Name ? Name : Name extends KindName ? Name : KindName;
+  readonly do: string extends Name ? Name : Name extends StepKindName ? Name : StepKindName;
 };
 
 type OptionsOf<Entry> = Pick<Entry, 'forMs' & keyof Entry> &
   ('with' extends keyof Entry ? Omit<NonNullable<Entry['with']>, 'from' | 'groups'> : unknown);
 
 /** The parameters of a fault, and `forMs` if it has a duration. Without `forMs`, it lasts until `heal`. */
-export type FaultOptions<Name extends KindName> = OptionsOf<Extract<Strike, { readonly do: Name }>>;
+export type FaultOptions<Name extends StepKindName> = OptionsOf<Extract<Strike, { readonly do: Name }>>;
 
 type OptionalIfEmpty<Options> = Partial<Options> extends Options ? [options?: Options] : [options: Options];
 
 /** Injects a fault, and resolves when it has begun. Rejects if its target matches nothing. */
-export type Fault<Name extends KindName> = (
+export type Fault<Name extends StepKindName> = (
   target: FaultTarget,
   ...options: OptionalIfEmpty<FaultOptions<Name>>
 ) => Promise<StrikeReport>;
 
 /** Injects a DNS fault, which takes no target. */
-export type DnsFault<Name extends KindName> = (
+export type DnsFault<Name extends StepKindName> = (
   ...options: OptionalIfEmpty<FaultOptions<Name>>
 ) => Promise<StrikeReport>;
 
@@ -40,7 +40,7 @@ export const withCurrentPrimary = ({ world }: InteractiveRun, step: Step): Step 
     ? mapTargets(step, (target) => (target === 'primary' ? CURRENT_PRIMARY : target))
     : step;
 
-const stepOf = (name: KindName, target: string | undefined, options: unknown = {}): Step => {
+const stepOf = (name: StepKindName, target: string | undefined, options: unknown = {}): Step => {
   if (!isObject(options)) throw new ScenarioError(`${name}: the options must be an object, such as { forMs: 5000 }`);
   const { forMs, ...rest } = options;
   const parameters = Object.entries(rest).filter(([, value]) => value !== undefined);
@@ -130,7 +130,7 @@ export class Faults {
     this.injectStep = inject;
   }
 
-  private fault(name: KindName): (target: string | undefined, options?: unknown) => Promise<StrikeReport> {
+  private fault(name: StepKindName): (target: string | undefined, options?: unknown) => Promise<StrikeReport> {
     return async (target, options) => this.injectStep(stepOf(name, target, options));
   }
 }

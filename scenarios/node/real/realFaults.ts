@@ -19,7 +19,7 @@ import type { RealMachineState } from './realMachines.ts';
 import type { LivingProcess } from './livingProcess.ts';
 import type { RealProcess } from './realProcess.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
-import type { KindName } from '../../../sim/text/kindName.ts';
+import type { StepKindName } from '../../../sim/text/kindName.ts';
 
 /** The result of an executed plan step. */
 export interface RealInjection {
@@ -296,7 +296,7 @@ const fullDisk: Strike = onMachines((machine, entry) => {
 
 const IPV4 = /^[0-9]{1,3}(?:\.[0-9]{1,3}){3}$/;
 
-const FAULTS: Readonly<Record<KindName, Strike>> = {
+const FAULTS: Readonly<Record<StepKindName, Strike>> = {
   power: onMachines((machine) => {
     machine.losePower();
     return { outcome: 'power lost', undo: () => machine.powerOn('by itself') };

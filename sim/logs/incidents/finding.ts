@@ -7,7 +7,7 @@
 import type { Phrase, Wording } from '../../../engine/core/message.ts';
 import { allOf, said } from '../../../engine/core/said.ts';
 import { type Statement, statement } from '../../results/outcome.ts';
-import { listed } from '../../text/wording.ts';
+import { listPhrase } from '../../text/wording.ts';
 import type { LogLocation, Setting } from '../read/givenSettings.ts';
 import type { LogEvent } from '../history/logEvent.ts';
 import type { Absence } from '../history/logHistory.ts';
@@ -115,8 +115,8 @@ export const assumptionPhrase = (names: readonly Assumption[]): Phrase => {
 export const namesPhrase = (all: readonly string[]): Wording => {
   const names = [...new Set(all)].sort();
   return names.length < 2 || names.length > 3
-    ? listed(names, 2)
-    : said`${listed(names.slice(0, -1))} and ${names.at(-1) ?? ''}`;
+    ? listPhrase(names, 2)
+    : said`${listPhrase(names.slice(0, -1))} and ${names.at(-1) ?? ''}`;
 };
 
 const citationsOf = (evidence: Evidence): readonly Citation[] => {

@@ -12,7 +12,7 @@ import { type Statement, statement } from '../../results/outcome.ts';
 import type { RunReport } from '../../report.ts';
 import { runScenario } from '../../run/run.ts';
 import type { ResolvedScenario } from '../../scenario.ts';
-import { allOf } from '../../text/phrase.ts';
+import { joinMessages } from '../../text/phrase.ts';
 import { LogCollector } from '../read/logCollector.ts';
 import type { LogEvent } from '../history/logEvent.ts';
 import { type LogAnalysis, analyseLogs } from '../logReport.ts';
@@ -201,7 +201,8 @@ const analysedRun = (scenario: ResolvedScenario, seed: number): readonly [LogAna
 };
 
 const resultOf = (logged: readonly Stage[], simulated: readonly Stage[], common: number, seed: number): Phrase => {
-  const words = (stages: readonly Stage[]): ReturnType<typeof allOf> => allOf(stages.map(stagePhrase), 'list');
+  const words = (stages: readonly Stage[]): ReturnType<typeof joinMessages> =>
+    joinMessages(stages.map(stagePhrase), 'list');
   const [wanted, got] = [logged[common], simulated[common]];
   if (logged.length === 0) return said`The logs show no stage that a run could be compared with.`;
   if (wanted === undefined) return said`With seed ${seed} it reproduces the logged sequence: ${words(logged)}.`;

@@ -1,5 +1,5 @@
 /** What a violated invariant has found: its separate findings, and what identifies each across runs and builds. */
-import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 
 /** A result names at most this many kinds of findings. */
@@ -93,7 +93,7 @@ export const plainFinding = (finding: Wording): Wording => {
   const first = partOf(finding, 'first');
   if (finding.code === 'found.more' && typeof first !== 'string' && first.code === 'exit.rejected') return first;
   const stalls = stallsIn(finding);
-  return stalls.length === 0 ? finding : phrase('stall.noRecovery', { detail: allOf(stalls) });
+  return stalls.length === 0 ? finding : phrase('stall.noRecovery', { detail: joinMessages(stalls) });
 };
 
 const stallsIn = (message: Wording): readonly Wording[] => {

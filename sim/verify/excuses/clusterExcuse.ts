@@ -11,7 +11,7 @@
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { type Bytes, keySlot } from '../../../engine/index.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import { nodeTimeouts } from '../../topology/clusterSetup.ts';
 import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';
@@ -68,7 +68,7 @@ const noMajority = (world: StalledWorld, { clusterNodes }: FinalState): Wording 
   const left = owners.length - dead.length;
   return owners.length === 0 || left >= needed
     ? null
-    : phrase('stall.fewPrimaries', { left, all: owners.length, needed, why: allOf(dead, 'list') });
+    : phrase('stall.fewPrimaries', { left, all: owners.length, needed, why: joinMessages(dead, 'list') });
 };
 
 const uncovered = (world: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
@@ -87,10 +87,10 @@ const uncovered = (world: StalledWorld, { clusterNodes }: FinalState): Wording |
     const proven = gone.filter((one) => one !== null);
     return proven.length < gone.length
       ? null
-      : allOf([phrase('stall.slotsOf', { node: owner.name, why: dead }), ...proven], 'list');
+      : joinMessages([phrase('stall.slotsOf', { node: owner.name, why: dead }), ...proven], 'list');
   });
   const known = proofs.filter((proof) => proof !== null);
-  return known.length === 0 ? null : allOf(known);
+  return known.length === 0 ? null : joinMessages(known);
 };
 
 /**
@@ -166,7 +166,7 @@ const withoutSlots = (world: StalledWorld, { clusterNodes, serving }: FinalState
     const why = world.whyPermanentlyDown(primary.process);
     return why === null ? [] : [phrase('stall.withoutSlots', { node: view.name, primary: primary.name, why })];
   });
-  return proofs.length > 0 && proofs.length === waiting.length ? allOf(proofs) : null;
+  return proofs.length > 0 && proofs.length === waiting.length ? joinMessages(proofs) : null;
 };
 
 /** Explains an outage after a failed migration: source and target redirect to each other until the slot is fixed. */
@@ -197,7 +197,7 @@ const rejoinsLate = (world: StalledWorld, { clusterNodes }: FinalState): Wording
     .filter(({ isAlive, isOk }) => isAlive && !isOk)
     .map(({ node }) => clockWentBack(world, node));
   const proven = waiting.filter((one) => one !== null);
-  return proven.length === 0 ? null : allOf(proven);
+  return proven.length === 0 ? null : joinMessages(proven);
 };
 
 /**
@@ -218,9 +218,9 @@ const withoutReplicas = (world: StalledWorld, state: FinalState): Wording | null
     const why = (replicas.length > 0 ? replicas : clusterNodes).map(unable).filter((reason) => reason !== null);
     return why.length === 0 || replicas.length - why.length >= needed
       ? null
-      : phrase('stall.minReplicas', { node: primary.name, needed, why: allOf(why, 'list') });
+      : phrase('stall.minReplicas', { node: primary.name, needed, why: joinMessages(why, 'list') });
   });
-  return proofs.length === 0 || proofs.includes(null) ? null : allOf(proofs.filter((proof) => proof !== null));
+  return proofs.length === 0 || proofs.includes(null) ? null : joinMessages(proofs.filter((proof) => proof !== null));
 };
 
 /** Returns a reason if `cluster-replica-no-failover` keeps the replica from being elected. */

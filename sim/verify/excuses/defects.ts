@@ -6,7 +6,7 @@
  * Source: the pull requests, and the first tags that contain them.
  */
 import type { SimProcess, Software } from '../../machine/simProcess.ts';
-import { type Phrase, type PhraseCode, type Wording, allOf, phrase, renderMessage } from '../../text/phrase.ts';
+import { type Phrase, type PhraseCode, type Wording, joinMessages, phrase, renderMessage } from '../../text/phrase.ts';
 import { compareReleases } from '../views/releases.ts';
 import type { ExcusedDefect } from '../../report.ts';
 
@@ -79,7 +79,7 @@ export class DefectTracker {
 
   /** Returns an outage's explanation followed by the defect's description, or null if the defect is not tolerated. */
   excuse(name: DefectName, process: Pick<SimProcess, 'name' | 'software'>, proof: Wording): Wording | null {
-    return this.excuses(name, process) ? allOf([proof, defectPhrase(name)]) : null;
+    return this.excuses(name, process) ? joinMessages([proof, defectPhrase(name)]) : null;
   }
 
   report(): readonly ExcusedDefect[] {

@@ -7,7 +7,7 @@
  */
 import { commandText } from '../../schema/commandWords.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import { type Check, type FinalState, resultOf } from '../check.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import type { ExcusableResult } from '../evidence/defectViolations.ts';
@@ -99,11 +99,15 @@ export const withExcuses = (
     open.length > 0
       ? resultOf(
           'violated',
-          allOf(open.map((one) => phrase('stall.unproven', { check: one.name, detail: one.phrase ?? one.detail }))),
+          joinMessages(
+            open.map((one) => phrase('stall.unproven', { check: one.name, detail: one.phrase ?? one.detail })),
+          ),
         )
       : resultOf(
           'holds',
-          stalls.length === 0 ? phrase('stall.none') : allOf([...proofs.values()].filter((proof) => proof !== null)),
+          stalls.length === 0
+            ? phrase('stall.none')
+            : joinMessages([...proofs.values()].filter((proof) => proof !== null)),
         );
   const shown = results.map((one): NamedResult => {
     const proof = proofs.get(one) ?? null;
@@ -141,9 +145,9 @@ const restartExcuse = (stall: NamedResult, world: StalledWorld, state: FinalStat
   const reasons = state.views.flatMap((view) => whyDown(view) ?? []);
   if (reasons.length === 0 || state.serving.primaries.length === 0) return null;
   const views = state.views.filter((view) => whyDown(view) === null);
-  if (views.every((view) => whyNotInSync(state.serving, view) === null)) return allOf(reasons);
+  if (views.every((view) => whyNotInSync(state.serving, view) === null)) return joinMessages(reasons);
   const ofOthers = excuse(stall.name, world, { ...state, views });
-  return ofOthers === null ? null : allOf([...reasons, ofOthers]);
+  return ofOthers === null ? null : joinMessages([...reasons, ofOthers]);
 };
 
 /** Whether the deployment did recover, but after the deadline. */
@@ -212,7 +216,7 @@ const proxyExcuse = (check: string, { proxies = [], whyPermanentlyDown }: Stalle
   const dead = proxies.filter(({ starts }) => starts > 0).map(whyPermanentlyDown);
   return check !== 'service-restored' || dead.length === 0 || dead.includes(null)
     ? null
-    : allOf(dead.filter((why) => why !== null));
+    : joinMessages(dead.filter((why) => why !== null));
 };
 
 /**
@@ -242,7 +246,7 @@ const manualExcuse = (check: string, world: StalledWorld, state: FinalState): Wo
   const reasons = state.views
     .filter((view) => whyNotInSync(state.serving, view) !== null)
     .map((view) => whyNotFollowing(world, view));
-  return reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
+  return reasons.includes(null) ? null : joinMessages(reasons.filter((reason) => reason !== null));
 };
 
 /** Explains repeated syncs by a replication cycle. Its replicas get no pings, so their links keep timing out. */

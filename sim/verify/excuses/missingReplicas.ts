@@ -6,7 +6,7 @@
  * Source: sentinelRefreshInstanceInfo in sentinel.c of Redis 7.0.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import { directiveOf, sentinelTimeoutOf } from '../../topology/topology.ts';
 import type { FinalState } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -33,7 +33,7 @@ export const missingReplicas = (check: string, world: StalledWorld, state: Final
   if (check === 'service-restored') return tooFew(world, state, primary, known);
   const isExplained =
     check === 'one-writable-primary' && away.every((view, index) => !view.isAlive || reasons[index] !== null);
-  return isExplained && away.some(({ isAlive }) => isAlive) ? allOf(known, 'list') : null;
+  return isExplained && away.some(({ isAlive }) => isAlive) ? joinMessages(known, 'list') : null;
 };
 
 /** Explains why a primary lacks `min-replicas-to-write` replicas when there are no sentinels to reconfigure them. */
@@ -71,7 +71,7 @@ const tooFew = (
   const needed = neededReplicas(world, primary);
   return views.length - 1 - away.length >= needed
     ? null
-    : phrase('stall.minReplicas', { node: primary.name, needed, why: allOf(away, 'list') });
+    : phrase('stall.minReplicas', { node: primary.name, needed, why: joinMessages(away, 'list') });
 };
 
 /** Returns a reason if the replica has another primary, and sentinels still wait for `failover-timeout` to fix that. */

@@ -7,7 +7,7 @@
  * failover needs.
  */
 import { type Bytes, promotesWhenFull, said } from '../../../engine/index.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import type { Topology } from '../../topology/topology.ts';
 import type { FinalState } from '../check.ts';
 import { sentinelTimeoutOf } from '../../topology/topology.ts';
@@ -33,7 +33,7 @@ export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalS
   const names = watchedNames(state.sentinels);
   if (names.length === 0) return few;
   const proofs = names.map((name) => lostPrimary(world, state, name, few)).filter((proof) => proof !== null);
-  return proofs.length === 0 ? null : allOf(proofs);
+  return proofs.length === 0 ? null : joinMessages(proofs);
 };
 
 /**
@@ -66,7 +66,7 @@ export const misledByDns = (
     );
     return lie === undefined ? [] : [phrase('stall.misled', { node, other: lie.resolved ?? '' })];
   });
-  return proofs.length > 0 && (isOfLists || proofs.length === strays.length) ? allOf(proofs) : null;
+  return proofs.length > 0 && (isOfLists || proofs.length === strays.length) ? joinMessages(proofs) : null;
 };
 
 /**
@@ -116,7 +116,7 @@ const lostPrimary = (world: StalledWorld, state: FinalState, name: Bytes, few: W
     tooFull(world, state) ??
     triedBefore(world, state, name) ??
     stillFailingOver(world, state, name);
-  return because === null ? null : allOf([gone, because]);
+  return because === null ? null : joinMessages([gone, because]);
 };
 
 const whyPermanentlyGone = (world: StalledWorld, primary: NodeView): Phrase | null => {
@@ -152,7 +152,9 @@ const tooFewLeft = (
   const needed = Math.max(Math.floor(all / 2) + 1, quorumOf(topology));
   const reasons =
     absent === 0 ? why : [...why, said`${absent} known {0|sentinel no longer exists|sentinels no longer exist}`];
-  return able >= needed ? null : phrase('stall.fewSentinels', { left: able, all, needed, why: allOf(reasons, 'list') });
+  return able >= needed
+    ? null
+    : phrase('stall.fewSentinels', { left: able, all, needed, why: joinMessages(reasons, 'list') });
 };
 
 /**
@@ -205,7 +207,7 @@ const noEligibleReplica = (
   return why.length === 0
     ? phrase('stall.noReplica')
     : phrase('stall.noneEligible', {
-        why: allOf(
+        why: joinMessages(
           why.filter((one) => one !== null),
           'list',
         ),

@@ -1,5 +1,5 @@
 /** Explains a failure to recover at a declared dataset size, where every sync or load is interrupted. */
-import { type Wording, allOf } from '../../text/phrase.ts';
+import { type Wording, joinMessages } from '../../text/phrase.ts';
 import { loopPhrase } from '../../results/outcomeText.ts';
 import type { FinalState } from '../check.ts';
 import { whyNotInSync } from '../invariants/convergence.ts';
@@ -16,5 +16,5 @@ export const sizeExcuse = (check: string, world: StalledWorld, { views, serving 
     check === 'service-restored' || serving.primaries.length === 0
       ? others.every((view) => view.role !== 'primary' || neededReplicas(world, view) > replicas)
       : others.every((view) => whyNotInSync(serving, view) === null);
-  return isExplained ? allOf(loops.map(loopPhrase)) : null;
+  return isExplained ? joinMessages(loops.map(loopPhrase)) : null;
 };

@@ -1,6 +1,6 @@
 /** Explains a replica that can never sync, because its primary runs a newer version whose snapshots it cannot read. */
 import { type VersionName, readsSnapshotsOf } from '../../../engine/index.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
 import { whyNotInSync } from '../invariants/convergence.ts';
 import { SYNCS_CHECK } from '../invariants/recovery.ts';
@@ -20,7 +20,9 @@ export const versionExcuse = (check: string, world: StalledWorld, state: FinalSt
       ? view.role === 'replica' && view.sync !== 'connected'
       : whyNotInSync(state.serving, view) !== null;
   const reasons = state.views.filter(isBehind).map((view) => newerSnapshots(world, view));
-  return reasons.length === 0 || reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
+  return reasons.length === 0 || reasons.includes(null)
+    ? null
+    : joinMessages(reasons.filter((reason) => reason !== null));
 };
 
 /** Returns a reason if the node is a replica that cannot read its primary's snapshots; otherwise null. */

@@ -8,7 +8,7 @@
 import type { Bytes } from '../../../engine/index.ts';
 import { type Script, rest } from '../../client/cluster/clusterAdmin.ts';
 import { SimDirectory } from '../../disk/dataDirectory.ts';
-import { allOf, phrase } from '../../text/phrase.ts';
+import { joinMessages, phrase } from '../../text/phrase.ts';
 import type { DefectName, DefectTracker } from '../excuses/defects.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -74,7 +74,7 @@ export const compareAof = (
 ): ComparedAof => {
   const node = view.name;
   if ('line' in restarted) {
-    const detail = allOf([phrase('dataset.notLoaded', { node }), phrase('dataset.logged', restarted)]);
+    const detail = joinMessages([phrase('dataset.notLoaded', { node }), phrase('dataset.logged', restarted)]);
     return { keys: 0, findings: [{ detail, rank: -1, defect: null }] };
   }
   const findings = differencesOf(data, restarted, [view], ignored)

@@ -6,7 +6,7 @@
  */
 import { shownToken } from '../../client/history.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import { comparedAll, resultOf } from '../check.ts';
 import { severalFindings } from '../evidence/findings.ts';
 import { type DefectName, type DefectTracker, defectPhrase, hasDefect } from '../excuses/defects.ts';
@@ -131,7 +131,7 @@ export const findingOf = (
   const key = shownToken(stored.key);
   const place = database === 0 ? phrase('dataset.key', { key }) : phrase('dataset.keyInDatabase', { key, database });
   const rank = KNOWN_TYPES.includes(type) ? KNOWN_TYPES.indexOf(type) : KNOWN_TYPES.length;
-  return { detail: allOf([first, place]), rank, defect };
+  return { detail: joinMessages([first, place]), rank, defect };
 };
 
 /** Builds the result of a dataset comparison. Known defects of the servers in `processes` can explain a finding. */
@@ -152,6 +152,6 @@ export const comparisonResult = (
   // A known defect must not hide another difference.
   if (found.length + known.length > 0) return severalFindings([...found, ...known], keys);
   const [, excuse] = excuses;
-  if (excuse !== undefined) return { excuse, ...resultOf('holds', allOf(excuses), 0) };
+  if (excuse !== undefined) return { excuse, ...resultOf('holds', joinMessages(excuses), 0) };
   return { ...comparedAll(keys, what), verdict: 'holds' };
 };

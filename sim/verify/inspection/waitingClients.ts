@@ -11,7 +11,7 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { type Script, askAll, rest, textOf } from '../../client/cluster/clusterAdmin.ts';
 import { type OpenCommands, shownToken } from '../../client/history.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
-import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import { comparedAll, violated } from '../check.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -192,7 +192,7 @@ export function* examineClients(
       const reason = yield* lastingReason(world, blocked);
       if (reason === null) continue;
       const command = blocked.argv.map(shownToken).join(' ');
-      examined.stuck = allOf([reason, phrase('waiting.client', { client: blocked.process.name, command })]);
+      examined.stuck = joinMessages([reason, phrase('waiting.client', { client: blocked.process.name, command })]);
       return;
     }
   }

@@ -1,5 +1,5 @@
 /** Liveness invariant: at the end a primary is serving, and every running node has its primary's history and data. */
-import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
+import { type Phrase, joinMessages, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { Serving } from '../views/serving.ts';
@@ -43,7 +43,7 @@ export class Convergence implements Check {
       problems.every(({ code }) => code === 'primary.otherOffset')
     )
       return resultOf('unknown', phrase('list.tooEarly', { first }), 0);
-    if (problems.length > 0) return resultOf('violated', allOf(problems));
+    if (problems.length > 0) return resultOf('violated', joinMessages(problems));
     const living = views.filter((view) => view.isAlive);
     const dead = views.filter((view) => !view.isAlive).map((view) => view.name);
     if (living.length < 2) return resultOf('not exercised', phrase('primary.fewNodes'), 0);

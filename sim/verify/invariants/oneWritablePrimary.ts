@@ -4,7 +4,7 @@
  * end of the run if that is sooner.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
-import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
+import { type Phrase, joinMessages, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import type { FindNode, MonitoredNodes } from '../views/namedNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -67,7 +67,7 @@ export class OneWritablePrimary implements Check {
       return resultOf('not exercised', phrase('primary.notWatched'), 0);
     }
     const problems = names.flatMap((name) => this.problem(name) ?? []);
-    if (problems.length > 0) return resultOf('violated', allOf(problems));
+    if (problems.length > 0) return resultOf('violated', joinMessages(problems));
     const latest = Math.max(...names.map((name) => this.correctSince.get(name) ?? 0));
     const afterMs = Math.max(0, Math.ceil((latest - settledFrom) / MICROS_PER_MS));
     if (afterMs > ROLE_CORRECTION_MS_MAX)

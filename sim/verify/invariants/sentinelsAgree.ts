@@ -3,7 +3,7 @@
  * configuration. Sentinels that were partitioned, paused or started too recently to learn of it are not checked.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
-import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
+import { type Phrase, joinMessages, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import { type SentinelView, primaryReportedBy, watchedNames } from '../views/sentinelView.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -45,10 +45,10 @@ export class SentinelsAgree implements Check {
     }
     const names = watchedNames(judged);
     const problems = names.flatMap((name) => this.disagreement(name, living, judged));
-    if (problems.length > 0) return resultOf('violated', allOf(problems));
+    if (problems.length > 0) return resultOf('violated', joinMessages(problems));
     if (names.length === 0) return resultOf('not exercised', phrase('sentinels.nothingWatched'), 0);
     const left = living.filter((view) => !judged.includes(view)).map((view) => view.name);
-    const primaries = allOf(
+    const primaries = joinMessages(
       names.map((name) =>
         phrase('sentinels.primary', { name, primary: primaryReportedBy(living, name) ?? phrase('sentinels.nowhere') }),
       ),

@@ -5,7 +5,7 @@
  * Nodes that had the write and later lost it still count, because WAIT makes no promise about the future.
  */
 import type { History, Operation } from '../../client/history.ts';
-import { allOf, phrase } from '../../text/phrase.ts';
+import { joinMessages, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';
@@ -41,7 +41,7 @@ export class WaitCountsReplicas implements Check {
     const had = this.views.filter((view) => view !== write.executedBy && this.hadIt(view, write));
     if (had.length >= answered) return;
     const waited = { answered, place: `${write.id.slice(0, 8)}:${write.offset}` };
-    const nodes = allOf(
+    const nodes = joinMessages(
       had.map(({ name }) => phrase('replication.only', { node: name })),
       'list',
     );

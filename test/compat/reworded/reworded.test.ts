@@ -10,7 +10,7 @@ import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import type { CampaignSetup } from '../../../sim/explore/campaign.ts';
 import type { CampaignState } from '../../../sim/explore/campaignState.ts';
 import type { FailureClass } from '../../../sim/explore/failureClass.ts';
-import { RELEASED_WORDS } from '../../../sim/text/releasedWords.ts';
+import { RELEASED_TEMPLATES } from '../../../sim/text/releasedWords.ts';
 import { ENGLISH } from '../../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { CORPUS, GENERATIONS } from '../generations.ts';
@@ -249,7 +249,7 @@ test('a cluster that is never created fails as release fa176cb described it', ()
 test('every released message still exists, with the values that its released English needs', () => {
   const english: Readonly<Record<string, string | undefined>> = ENGLISH;
   const placesIn = (template: string): readonly string[] => template.match(/(?<=\{)\w+/g) ?? [];
-  const lacking = Object.entries(RELEASED_WORDS).filter(([code, template]) => {
+  const lacking = Object.entries(RELEASED_TEMPLATES).filter(([code, template]) => {
     const now = english[code];
     // An entry that only passes a value on has no released English.
     if (now === undefined) return !/^\{\w+\}$/.test(template);

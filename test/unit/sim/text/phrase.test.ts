@@ -1,6 +1,6 @@
 /** Tests phrases, which are message codes with values, and how they are rendered as text. */
 import { expect, test } from 'vitest';
-import { allOf, phrase, phraseOf, renderMessage } from '../../../../sim/text/phrase.ts';
+import { joinMessages, phrase, phraseOf, renderMessage } from '../../../../sim/text/phrase.ts';
 
 const votes = phrase('found', { count: 3, what: phrase('compared.votes') });
 
@@ -21,10 +21,10 @@ test("a phrase's values are inserted literally, even if they contain braces", ()
 
 test('allOf joins several phrases in order, without duplicates', () => {
   const gone = phrase('primary.none');
-  expect(renderMessage(allOf([gone, votes, gone]))).toBe('clients find no primary; 3 votes');
-  expect(renderMessage(allOf([gone, 'OK'], 'list'))).toBe('clients find no primary, OK');
-  expect(allOf([gone])).toBe(gone);
-  expect(allOf([])).toBe('');
+  expect(renderMessage(joinMessages([gone, votes, gone]))).toBe('clients find no primary; 3 votes');
+  expect(renderMessage(joinMessages([gone, 'OK'], 'list'))).toBe('clients find no primary, OK');
+  expect(joinMessages([gone])).toBe(gone);
+  expect(joinMessages([])).toBe('');
 });
 
 test('phraseOf adds a phrase field for a phrase, but not for plain text', () => {

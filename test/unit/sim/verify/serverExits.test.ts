@@ -6,7 +6,7 @@ import { detailOf, failureClasses, sameFailure } from '../../../../sim/explore/f
 import type { ProcessEnd, SimProcess } from '../../../../sim/machine/simProcess.ts';
 import type { RunReport } from '../../../../sim/report.ts';
 import { type JudgedCheck, judge } from '../../../../sim/run/judge.ts';
-import { type Phrase, allOf, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
+import { type Phrase, joinMessages, phrase, renderMessage } from '../../../../sim/text/phrase.ts';
 import { resultOf } from '../../../../sim/verify/check.ts';
 import { severalFindings } from '../../../../sim/verify/evidence/findings.ts';
 import { ServerExits } from '../../../../sim/verify/watch/serverExits.ts';
@@ -123,7 +123,7 @@ test('replica data differences are classified by their kind and key type, not by
 
 test('findings without a key are classified by the message codes of their first statement', () => {
   const lists = (node: string, listed: Phrase) =>
-    allOf([phrase('list.otherRole', { node, other: 'n3', listed, role: 'down' }), node]);
+    joinMessages([phrase('list.otherRole', { node, other: 'n3', listed, role: 'down' }), node]);
   const [primary, replica] = [phrase('stall.aPrimary'), phrase('stall.replicaOf', { primary: 'n1' })];
   const result = severalFindings([lists('n1', primary), lists('n2', primary), lists('n2', replica)], 3);
   expect(sentencesOf(reportOf([{ name: 'members-agree', isSafety: true, ...result }]))).toEqual([
@@ -133,7 +133,7 @@ test('findings without a key are classified by the message codes of their first 
 });
 
 test('a failure to recover is described in one sentence, without the names of invariants', () => {
-  const detail = allOf([
+  const detail = joinMessages([
     phrase('stall.unproven', { check: 'convergence', detail: phrase('primary.none') }),
     phrase('stall.unproven', { check: 'slot-maps-agree', detail: phrase('slots.unowned', { slot: 7 }) }),
   ]);
