@@ -15,7 +15,7 @@ const UNCOUNTED_PERIOD = 50;
 
 export class AppliedStream {
   private readonly services: Pick<ReplicationServices, 'bugs' | 'history' | 'host'>;
-  private readonly pass: (chunk: Bytes) => void;
+  private readonly forward: (chunk: Bytes) => void;
   /** The commands received inside an open MULTI, which are not yet counted in the offset. */
   private uncounted: Bytes[] = [];
   /** The bytes of a command that is postponed until a client pause ends. */
@@ -26,7 +26,7 @@ export class AppliedStream {
 
   constructor(services: AppliedStream['services'], pass: (chunk: Bytes) => void) {
     this.services = services;
-    this.pass = pass;
+    this.forward = pass;
   }
 
   /** The size of the commands that have been decoded but not yet counted in the offset. */
@@ -69,7 +69,7 @@ export class AppliedStream {
         offset: replOffset(history.position + sizeOf(unit, host.ballast !== undefined)),
       });
     this.leavesOut = false;
-    this.pass(unit);
+    this.forward(unit);
   }
 
   /** Resets the state when the stream ends. Returns whether it ended inside an open MULTI. */

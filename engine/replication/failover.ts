@@ -17,9 +17,9 @@ import { type ReplicaLink, linkAddress } from './replicaLink.ts';
 import type { PrimaryAddress } from './primaryConnection.ts';
 import type { ReplicaSide } from './replicaSide.ts';
 
-export type FailoverState = 'no-failover' | 'waiting-for-sync' | 'failover-in-progress';
+export type CoordinatedFailoverState = 'no-failover' | 'waiting-for-sync' | 'failover-in-progress';
 
-const NEXT: Transitions<FailoverState> = {
+const NEXT: Transitions<CoordinatedFailoverState> = {
   'no-failover': ['waiting-for-sync'],
   'waiting-for-sync': ['failover-in-progress', 'no-failover'],
   'failover-in-progress': ['no-failover'],
@@ -35,7 +35,7 @@ export interface FailoverRequest {
 }
 
 export class Failover {
-  state: FailoverState = 'no-failover';
+  state: CoordinatedFailoverState = 'no-failover';
   private target: PrimaryAddress | null = null;
   private deadlineMs = 0;
   private force = false;
@@ -85,7 +85,7 @@ export class Failover {
   }
 
   /** FAILOVER ABORT. Returns the error text, or null. */
-  abortByHand(): string | null {
+  abortManually(): string | null {
     if (this.state === 'no-failover') return 'No failover in progress.';
     this.abort('Failover manually aborted');
     return null;
@@ -137,7 +137,7 @@ export class Failover {
     if (handingOver) this.replicaSide.promote();
   }
 
-  private enter(state: FailoverState): void {
+  private enter(state: CoordinatedFailoverState): void {
     assertTransition(NEXT, this.state, state);
     this.state = state;
   }

@@ -97,7 +97,7 @@ export class FileIntake implements SnapshotIntake {
     services.stopSaving('a file');
     const problem = this.transfer.finish(path, settings.version.behaviour.syncsSnapshotName);
     if (problem !== null) {
-      if (!settings.version.behaviour.storesBeforeEmptying) this.emptyInVain();
+      if (!settings.version.behaviour.storesBeforeEmptying) this.flushDespiteFailure();
       host.log('warning', problem);
       owner.failed('the snapshot cannot be kept');
       return;
@@ -115,7 +115,7 @@ export class FileIntake implements SnapshotIntake {
   }
 
   /** Flushes the data although the snapshot could not be stored, as older versions flush before they find that out. */
-  private emptyInVain(): void {
+  private flushDespiteFailure(): void {
     const {
       services: { host, keyspace, settings },
       owner,

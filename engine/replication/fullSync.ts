@@ -47,7 +47,7 @@ export class FullSync {
   }
 
   /** Arranges a snapshot for a replica: it joins the running save to disk, starts a new save, or waits for the cron. */
-  consider(link: ReplicaLink): void {
+  arrangeSnapshot(link: ReplicaLink): void {
     const { saver, settings, history } = this.services;
     if (saver.activeKind === 'disk') {
       // A normal replica cannot copy an RDB-only client's buffer, which lacks the writes since the save began.
@@ -161,7 +161,7 @@ export class FullSync {
     link.snapshotOffset = offset;
     link.ackUnixSeconds = Math.floor(host.wallMs() / 1000);
     link.client.held = true;
-    if (link.mainId !== null) this.streamBeside(link.mainId, offset);
+    if (link.mainId !== null) this.startMainChannelStream(link.mainId, offset);
     if (link.isDualChannel) {
       this.awaited.add(link.client, offset);
       link.client.connection.write(bytes(`$ENDOFF:${offset} ${history.id} 0 ${link.client.id}\r\n`));
@@ -177,7 +177,7 @@ export class FullSync {
   }
 
   /** Starts streaming from `offset` on the replica's main connection, while its RDB channel receives the snapshot. */
-  private streamBeside(mainId: number, offset: number): void {
+  private startMainChannelStream(mainId: number, offset: number): void {
     const main = this.inState('waitChannel').find(({ client }) => client.id === mainId);
     if (main === undefined) return;
     enter(main, 'sendBoth');
@@ -186,7 +186,7 @@ export class FullSync {
   }
 
   /** Called on the first ACK from a replica that received the stream while loading. Marks the replica online. */
-  loadedBeside(link: ReplicaLink): void {
+  onLoadedOverRdbChannel(link: ReplicaLink): void {
     enter(link, 'online');
     this.cameOnline();
     this.online(link);

@@ -11,7 +11,7 @@ import { ErrorReply, type Reply, Status } from '../protocol/reply.ts';
 import { NO_PRIMARY_LINK } from '../protocol/wireNames.ts';
 
 /** The PSYNC command that requests a full sync. */
-export const PSYNC_ANYTHING: readonly Bytes[] = [bytes('PSYNC'), bytes('?'), bytes('-1')];
+export const PSYNC_FULL: readonly Bytes[] = [bytes('PSYNC'), bytes('?'), bytes('-1')];
 
 /** The REPLCONF capability of a replica that can receive its snapshot on a separate connection. */
 export const SNAPSHOT_CHANNEL: Bytes = bytes('rdb-channel-repl');
@@ -22,7 +22,7 @@ export const DUAL_CHANNEL: Bytes = bytes('dual-channel');
 export type HandshakeStep = 'ping' | 'introduce' | 'psync';
 
 /** A handshake command, and how to handle an error reply. */
-export interface Question {
+export interface HandshakeCommand {
   readonly argv: readonly Bytes[];
   /**
    * How to treat an error reply. `fatal` ends the attempt, `auth` ends it for wrong credentials, `ping` tolerates
@@ -31,9 +31,9 @@ export interface Question {
   readonly onError: 'fatal' | 'ignored' | 'ping' | 'auth';
 }
 
-export const pingQuestions = (): readonly Question[] => [{ argv: [bytes('PING')], onError: 'ping' }];
+export const pingCommands = (): readonly HandshakeCommand[] => [{ argv: [bytes('PING')], onError: 'ping' }];
 
-export const authQuestions = (settings: Settings): readonly Question[] => {
+export const authCommands = (settings: Settings): readonly HandshakeCommand[] => {
   const user = settings.text('masteruser');
   const password = settings.text('masterauth');
   if (password === EMPTY) return [];
@@ -52,17 +52,17 @@ export const opensSnapshotChannel = (settings: Settings): boolean =>
 export const opensDualChannel = (settings: Settings): boolean =>
   settings.version.behaviour.hasDualChannel && settings.flag('dual-channel-replication-enabled');
 
-const replconf = (onError: Question['onError'], ...words: readonly string[]): Question => ({
+const replconf = (onError: HandshakeCommand['onError'], ...words: readonly string[]): HandshakeCommand => ({
   argv: ['REPLCONF', ...words].map((word) => bytes(word)),
   onError,
 });
 
 /** Returns the command with which a Valkey replica's main connection names its RDB connection before PSYNC. */
-export const rejoinQuestions = (id: Bytes): readonly Question[] => [replconf('fatal', 'set-rdb-client-id', id)];
+export const rejoinCommands = (id: Bytes): readonly HandshakeCommand[] => [replconf('fatal', 'set-rdb-client-id', id)];
 
 /** Returns the handshake of the snapshot connection. `id` is the main connection's client ID, or null in Valkey. */
-export const channelQuestions = (settings: Settings, id: Bytes | null): readonly Question[] => [
-  ...authQuestions(settings),
+export const channelCommands = (settings: Settings, id: Bytes | null): readonly HandshakeCommand[] => [
+  ...authCommands(settings),
   replconf(
     'fatal',
     ...['capa', 'eof', 'rdb-only', '1', 'rdb-channel', '1'],
@@ -75,15 +75,15 @@ export const channelQuestions = (settings: Settings, id: Bytes | null): readonly
   ),
 ];
 
-export const introduceQuestions = (settings: Settings, nodeId: Bytes | null = null): readonly Question[] => {
+export const introductionCommands = (settings: Settings, nodeId: Bytes | null = null): readonly HandshakeCommand[] => {
   const { behaviour, number } = settings.version;
-  const questions: Question[] = [...authQuestions(settings)];
-  questions.push({ argv: [bytes('REPLCONF'), bytes('listening-port'), ownPort(settings)], onError: 'ignored' });
+  const commands: HandshakeCommand[] = [...authCommands(settings)];
+  commands.push({ argv: [bytes('REPLCONF'), bytes('listening-port'), ownPort(settings)], onError: 'ignored' });
   const announcedAddress = settings.text('replica-announce-ip');
   if (announcedAddress !== EMPTY) {
-    questions.push({ argv: [bytes('REPLCONF'), bytes('ip-address'), announcedAddress], onError: 'ignored' });
+    commands.push({ argv: [bytes('REPLCONF'), bytes('ip-address'), announcedAddress], onError: 'ignored' });
   }
-  questions.push({
+  commands.push({
     argv: [
       bytes('REPLCONF'),
       bytes('capa'),
@@ -96,19 +96,19 @@ export const introduceQuestions = (settings: Settings, nodeId: Bytes | null = nu
     onError: 'ignored',
   });
   if (behaviour.saysItsVersion)
-    questions.push({ argv: [bytes('REPLCONF'), bytes('version'), bytes(number)], onError: 'ignored' });
+    commands.push({ argv: [bytes('REPLCONF'), bytes('version'), bytes(number)], onError: 'ignored' });
   if (behaviour.failsOverAtShutdown && nodeId !== null)
-    questions.push({ argv: [bytes('REPLCONF'), bytes('SET-CLUSTER-NODE-ID'), nodeId], onError: 'ignored' });
-  return questions;
+    commands.push({ argv: [bytes('REPLCONF'), bytes('SET-CLUSTER-NODE-ID'), nodeId], onError: 'ignored' });
+  return commands;
 };
 
 /** Returns why this reply ends the handshake, or null if the handshake continues. */
-export const handshakeProblem = (question: Question, answer: Reply): string | null => {
-  if (!(answer instanceof ErrorReply)) return null;
-  const text = answer.text;
-  if (question.onError === 'ignored') return null;
-  if (question.onError === 'auth') return `Unable to AUTH to MASTER: -${text}`;
-  if (question.onError === 'ping') {
+export const handshakeProblem = (command: HandshakeCommand, reply: Reply): string | null => {
+  if (!(reply instanceof ErrorReply)) return null;
+  const text = reply.text;
+  if (command.onError === 'ignored') return null;
+  if (command.onError === 'auth') return `Unable to AUTH to MASTER: -${text}`;
+  if (command.onError === 'ping') {
     const known =
       text.startsWith('NOAUTH') || text.startsWith('NOPERM') || text.startsWith('ERR operation not permitted');
     return known ? null : `Error reply to PING from master: '-${text}'`;
@@ -116,7 +116,7 @@ export const handshakeProblem = (question: Question, answer: Reply): string | nu
   return text;
 };
 
-export type PsyncAnswer =
+export type PsyncReply =
   /** A full sync. In Valkey, `channelId` identifies the snapshot connection, which the main connection must name. */
   | { readonly kind: 'full'; readonly id: Bytes; readonly offset: number; readonly channelId?: Bytes }
   /** A partial resync. `id` is null if the primary sent no replication ID (no psync2). */
@@ -127,20 +127,20 @@ export type PsyncAnswer =
   | { readonly kind: 'later'; readonly reason: string }
   | { readonly kind: 'refused'; readonly reason: string };
 
-export const readPsyncAnswer = (answer: Reply): PsyncAnswer => {
-  if (answer instanceof ErrorReply) {
-    const later = answer.text.startsWith(NO_PRIMARY_LINK) || answer.text.startsWith('LOADING');
-    return { kind: later ? 'later' : 'refused', reason: `-${answer.text}` };
+export const parsePsyncReply = (reply: Reply): PsyncReply => {
+  if (reply instanceof ErrorReply) {
+    const later = reply.text.startsWith(NO_PRIMARY_LINK) || reply.text.startsWith('LOADING');
+    return { kind: later ? 'later' : 'refused', reason: `-${reply.text}` };
   }
-  if (!(answer instanceof Status)) return { kind: 'refused', reason: 'no status' };
-  const words = answer.text.split(' ');
+  if (!(reply instanceof Status)) return { kind: 'refused', reason: 'no status' };
+  const words = reply.text.split(' ');
   if (words[0] === 'CONTINUE') {
     const id = words[1];
     return { kind: 'continue', id: id !== undefined && id.length === 40 ? bytes(id) : null };
   }
   if (words[0] === 'RDBCHANNELSYNC' && words[1] !== undefined) return { kind: 'channel', id: bytes(words[1]) };
   if (words[0] === 'DUALCHANNELSYNC') return { kind: 'channel', id: null };
-  const [, end, history, channelId] = /^ENDOFF:([0-9]{1,15}) (\S{40}) -?[0-9]+ ([0-9]+)$/.exec(answer.text) ?? [];
+  const [, end, history, channelId] = /^ENDOFF:([0-9]{1,15}) (\S{40}) -?[0-9]+ ([0-9]+)$/.exec(reply.text) ?? [];
   if (history !== undefined && channelId !== undefined)
     return { kind: 'full', id: bytes(history), offset: Number(end), channelId: bytes(channelId) };
   const [word, id, offset] = words;
@@ -153,5 +153,5 @@ export const readPsyncAnswer = (answer: Reply): PsyncAnswer => {
   ) {
     return { kind: 'full', id: bytes(id), offset: Number(offset) };
   }
-  return { kind: 'refused', reason: `+${answer.text}` };
+  return { kind: 'refused', reason: `+${reply.text}` };
 };

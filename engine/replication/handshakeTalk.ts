@@ -10,13 +10,13 @@ import { encodeCommand } from '../protocol/encode.ts';
 import { ErrorReply } from '../protocol/reply.ts';
 import { ReplyDecoder } from '../protocol/replyDecoder.ts';
 import {
+  type HandshakeCommand,
   type HandshakeStep,
-  type PsyncAnswer,
-  type Question,
+  type PsyncReply,
   handshakeProblem,
-  introduceQuestions,
-  pingQuestions,
-  readPsyncAnswer,
+  introductionCommands,
+  parsePsyncReply,
+  pingCommands,
 } from './handshake.ts';
 
 export interface HandshakeDependencies {
@@ -24,7 +24,7 @@ export interface HandshakeDependencies {
   readonly settings: Settings;
   readonly connection: Connection;
   /** The commands to send before PSYNC, in place of the default steps. */
-  readonly introduction?: readonly Question[];
+  readonly introduction?: readonly HandshakeCommand[];
   /** Our cluster node ID, if we have one. */
   readonly nodeId?: Bytes | null;
   /** Returns the PSYNC command. Called just before it is sent. */
@@ -39,13 +39,13 @@ export interface HandshakeDependencies {
 export type HandshakeResult =
   | { readonly kind: 'more' }
   | { readonly kind: 'problem'; readonly reason: string }
-  | { readonly kind: 'psync'; readonly answer: PsyncAnswer; readonly rest: Bytes };
+  | { readonly kind: 'psync'; readonly answer: PsyncReply; readonly rest: Bytes };
 
-export class HandshakeTalk {
+export class HandshakeSession {
   private readonly parts: HandshakeDependencies;
   private readonly decoder: ReplyDecoder = new ReplyDecoder();
   private step: HandshakeStep = 'ping';
-  private questions: readonly Question[] = [];
+  private commands: readonly HandshakeCommand[] = [];
   private answered = 0;
 
   constructor(parts: HandshakeDependencies) {
@@ -53,7 +53,7 @@ export class HandshakeTalk {
   }
 
   begin(): void {
-    this.ask(this.parts.introduction === undefined ? 'ping' : 'introduce');
+    this.sendStep(this.parts.introduction === undefined ? 'ping' : 'introduce');
   }
 
   receive(chunk: Bytes): HandshakeResult {
@@ -65,35 +65,35 @@ export class HandshakeTalk {
     for (;;) {
       const answer = decoder.next();
       if (answer === undefined) return { kind: 'more' };
-      if (this.step === 'psync') return { kind: 'psync', answer: readPsyncAnswer(answer), rest: decoder.takeRest() };
-      const question = this.questions[this.answered] as Question;
-      const reason = handshakeProblem(question, answer);
+      if (this.step === 'psync') return { kind: 'psync', answer: parsePsyncReply(answer), rest: decoder.takeRest() };
+      const command = this.commands[this.answered] as HandshakeCommand;
+      const reason = handshakeProblem(command, answer);
       if (reason !== null) {
         this.parts.host.log('warning', reason);
         return { kind: 'problem', reason };
       }
-      if (question.onError === 'ignored' && answer instanceof ErrorReply) {
+      if (command.onError === 'ignored' && answer instanceof ErrorReply) {
         this.parts.host.log(
           'notice',
           '(Non critical) Master does not understand ' +
-            `${question.argv[0] as Bytes} ${question.argv[1] as Bytes}: -${answer.text}`,
+            `${command.argv[0] as Bytes} ${command.argv[1] as Bytes}: -${answer.text}`,
         );
       }
       this.answered++;
-      if (this.answered < this.questions.length) continue;
+      if (this.answered < this.commands.length) continue;
       if (this.step === 'ping') this.parts.host.log('notice', 'Master replied to PING, replication can continue...');
-      this.ask(this.step === 'ping' ? 'introduce' : 'psync');
+      this.sendStep(this.step === 'ping' ? 'introduce' : 'psync');
     }
   }
 
-  private ask(step: HandshakeStep): void {
+  private sendStep(step: HandshakeStep): void {
     const { introduction, connection, settings, nodeId = null } = this.parts;
     this.step = step;
     this.answered = 0;
-    if (step === 'ping') this.questions = pingQuestions();
-    else if (step === 'introduce') this.questions = introduction ?? introduceQuestions(settings, nodeId);
-    else this.questions = [{ argv: this.parts.psync(), onError: 'fatal' }];
+    if (step === 'ping') this.commands = pingCommands();
+    else if (step === 'introduce') this.commands = introduction ?? introductionCommands(settings, nodeId);
+    else this.commands = [{ argv: this.parts.psync(), onError: 'fatal' }];
     this.parts.entered(step);
-    connection.write(bytes(this.questions.map((question) => encodeCommand(question.argv)).join('')));
+    connection.write(bytes(this.commands.map((command) => encodeCommand(command.argv)).join('')));
   }
 }

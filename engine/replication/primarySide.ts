@@ -34,7 +34,7 @@ const PING: Bytes = encodeCommand([bytes('PING')]);
 const NEWLINE: Bytes = bytes('\n');
 
 /** Whether this node has fsynced its AOF up to some offset, and how many replicas have. */
-export interface DisksAt {
+export interface FsyncedCopies {
   readonly own: boolean | null;
   readonly replicas: number;
 }
@@ -265,7 +265,7 @@ export class PrimarySide {
       link.client.connection.write(bytes(`+RDBCHANNELSYNC ${link.client.id}\r\n`));
       return NO_REPLY;
     }
-    this.fullSync.consider(link);
+    this.fullSync.arrangeSnapshot(link);
     return NO_REPLY;
   }
 
@@ -296,7 +296,7 @@ export class PrimarySide {
   }
 
   /** Records that a replica is alive. A loading replica sends newlines for this purpose. */
-  heard(replica: Client): void {
+  markAlive(replica: Client): void {
     const link = this.links.get(replica);
     if (link !== undefined) link.ackUnixSeconds = this.unixSeconds();
   }
@@ -314,7 +314,7 @@ export class PrimarySide {
    * Returns whether this node has fsynced its AOF up to `logOffset` (null if it has no AOF), and how many replicas have
    * fsynced theirs up to `offset`.
    */
-  disksAt(offset: number, logOffset: number): DisksAt {
+  fsyncedAt(offset: number, logOffset: number): FsyncedCopies {
     const own = this.services.offsetOnDisk();
     let replicas = 0;
     for (const link of this.links.values()) if (link.state === 'online' && link.diskOffset >= offset) replicas++;
@@ -538,7 +538,7 @@ export class PrimarySide {
     link.ackCause = this.services.host.cause();
     this.acknowledged = true;
     if (link.state === 'sendBoth') {
-      this.fullSync.loadedBeside(link);
+      this.fullSync.onLoadedOverRdbChannel(link);
       this.countGoodReplicas();
     }
     if (link.startStreamOnAck && link.state === 'online') {

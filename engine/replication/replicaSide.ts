@@ -23,8 +23,8 @@ import type { Client } from '../commands/client.ts';
 import { AppliedStream } from './appliedStream.ts';
 import { catchUp } from './catchUp.ts';
 import { FileIntake } from './fileIntake.ts';
-import { PSYNC_ANYTHING, type PsyncAnswer } from './handshake.ts';
-import { HandshakeTalk } from './handshakeTalk.ts';
+import { PSYNC_FULL, type PsyncReply } from './handshake.ts';
+import { HandshakeSession } from './handshakeTalk.ts';
 import { type LinkState, NEXT_LINK_STATE } from './linkState.ts';
 import { netErrorText } from './netErrorText.ts';
 import { type PrimaryAddress, addressFor, connectToPrimary } from './primaryConnection.ts';
@@ -52,7 +52,7 @@ export class ReplicaSide {
   private stoppedInDatabase = 0;
   private lastInputUnixSeconds = 0;
   private lastInputCause: CauseId = NO_CAUSE;
-  readonly counted: AppliedStream;
+  readonly appliedStream: AppliedStream;
   /** When the last keepalive newline was sent to the primary. */
   private newlineUnixSeconds = 0;
   private readonly services: ReplicationServices;
@@ -67,7 +67,7 @@ export class ReplicaSide {
   constructor(services: ReplicationServices, primarySide: PrimarySide) {
     this.services = services;
     this.primarySide = primarySide;
-    this.counted = new AppliedStream(services, (chunk) => primarySide.feedBytes(chunk, 'replica'));
+    this.appliedStream = new AppliedStream(services, (chunk) => primarySide.feedBytes(chunk, 'replica'));
   }
 
   get state(): SyncState {
@@ -93,7 +93,7 @@ export class ReplicaSide {
       services: { history },
     } = this;
     if (client === null) return history.offset;
-    return history.offset + client.decoder.buffered + this.counted.waitingLength;
+    return history.offset + client.decoder.buffered + this.appliedStream.waitingLength;
   }
 
   /** The simulated data volume that a running full sync holds in memory, in addition to the dataset. */
@@ -141,10 +141,10 @@ export class ReplicaSide {
       this.stoppedInDatabase = database;
     } else if (!keepHistory) this.canContinue = false;
     // Our own replicas stay connected until we know whether we keep our history.
-    this.services.follows();
+    this.services.onNewPrimary();
     this.noteRole();
     this.services.host.log('notice', `Connecting to MASTER ${address.host}:${address.port}`);
-    this.to({ state: 'connect' }, 'REPLICAOF');
+    this.enter({ state: 'connect' }, 'REPLICAOF');
     this.connect();
   }
 
@@ -155,7 +155,7 @@ export class ReplicaSide {
     if (this.link.state !== 'connected') mark(host, 'promotedWithoutLink');
     this.cutLink('promotion');
     this.primary = null;
-    this.to({ state: 'none' }, 'promotion');
+    this.enter({ state: 'none' }, 'promotion');
     const parent = history.isEmptied ? null : history.id;
     const parentOffset = history.position;
     history.shiftId();
@@ -183,7 +183,7 @@ export class ReplicaSide {
     if (this.primary === null) return;
     const silent = this.unixSeconds() - this.lastInputUnixSeconds > settings.number('repl-timeout');
     const link = this.link;
-    if (link.state === 'transfer' && link.intake.hasAll) this.showLife(link.connection);
+    if (link.state === 'transfer' && link.intake.hasAll) this.sendKeepalive(link.connection);
     else if (link.state === 'connect') {
       host.log('notice', `Connecting to MASTER ${this.primary.host}:${this.primary.port}`);
       this.connect();
@@ -206,7 +206,7 @@ export class ReplicaSide {
   }
 
   /** Loading may take longer than the primary's timeout, so we send it a newline, at most once a second. */
-  private showLife(connection: Connection): void {
+  private sendKeepalive(connection: Connection): void {
     const second = this.unixSeconds();
     if (second === this.newlineUnixSeconds) return;
     this.newlineUnixSeconds = second;
@@ -233,16 +233,16 @@ export class ReplicaSide {
 
   /** Called when a client pause postpones a command. Saves its bytes, `frame`, if it came from the primary. */
   holdBack(client: Client, frame: Bytes): void {
-    if (this.client === client) this.counted.holdBack(frame);
+    if (this.client === client) this.appliedStream.holdBack(frame);
   }
 
   /** Called when a command has been applied. Counts it in the offset if it came from the primary. */
   applied(client: Client, frame: Bytes): void {
-    if (this.client === client) this.counted.applied(frame, client.transaction !== null);
+    if (this.client === client) this.appliedStream.applied(frame, client.transaction !== null);
   }
 
   /** Records the time and trace event of the latest input from the primary. */
-  heard(): void {
+  recordInput(): void {
     this.lastInputUnixSeconds = this.unixSeconds();
     this.lastInputCause = this.services.host.cause();
   }
@@ -261,7 +261,7 @@ export class ReplicaSide {
     const attempt = connectToPrimary(host, addressFor(settings, primary), this.handlers, (result) =>
       this.opened(primary, result),
     );
-    this.to({ state: 'connecting', cancel: attempt.cancel }, `${primary.host}:${primary.port}`);
+    this.enter({ state: 'connecting', cancel: attempt.cancel }, `${primary.host}:${primary.port}`);
     attempt.begin();
   }
 
@@ -269,23 +269,23 @@ export class ReplicaSide {
     const { host } = this.services;
     if (result === 'unknownName') {
       host.log('warning', `Unable to connect to MASTER: cannot resolve ${primary.host}`);
-      this.to({ state: 'connect' }, 'name not found');
+      this.enter({ state: 'connect' }, 'name not found');
       return;
     }
     if (typeof result === 'string') {
       host.log('warning', `Error condition on socket for SYNC: ${netErrorText(result)}`);
-      this.to({ state: 'connect' }, result);
+      this.enter({ state: 'connect' }, result);
       return;
     }
     host.log('notice', 'Non blocking connect for SYNC fired the event.');
-    this.heard();
-    const talk = new HandshakeTalk({
+    this.recordInput();
+    const talk = new HandshakeSession({
       nodeId: this.services.clusterNodeId(),
       host,
       settings: this.services.settings,
       connection: result,
       psync: () => this.psyncRequest(),
-      entered: (step) => this.to({ state: 'handshake', connection: result, talk, channel: null }, step),
+      entered: (step) => this.enter({ state: 'handshake', connection: result, talk, channel: null }, step),
     });
     talk.begin();
   }
@@ -300,15 +300,16 @@ export class ReplicaSide {
         ? `Trying a partial resynchronization (request ${history.id}:${wanted}).`
         : 'Partial resynchronization not possible (no cached master)',
     );
-    const argv = this.canContinue ? [bytes('PSYNC'), history.id, bytes(String(wanted))] : PSYNC_ANYTHING;
-    return this.services.handsOver() ? [...argv, bytes('FAILOVER')] : argv;
+    const argv = this.canContinue ? [bytes('PSYNC'), history.id, bytes(String(wanted))] : PSYNC_FULL;
+    return this.services.isFailingOver() ? [...argv, bytes('FAILOVER')] : argv;
   }
 
   /** Handles bytes from the connection in any state of the link. */
   private received(chunk: Bytes): void {
-    this.heard();
+    this.recordInput();
     const link = this.link;
-    if ((link.state === 'handshake' || link.state === 'transfer') && link.channel !== null) link.channel.keep(chunk);
+    if ((link.state === 'handshake' || link.state === 'transfer') && link.channel !== null)
+      link.channel.bufferStream(chunk);
     else if (link.state === 'handshake') this.receivedAnswer(link, chunk);
     else if (link.state === 'transfer') link.intake.receive(chunk);
     else if (link.state === 'connected') this.services.receive(link.client, chunk);
@@ -338,9 +339,9 @@ export class ReplicaSide {
     else if (result.kind === 'psync') this.receivedPsync(link.connection, result.answer, result.rest);
   }
 
-  private receivedPsync(connection: Connection, answer: PsyncAnswer, rest: Bytes): void {
+  private receivedPsync(connection: Connection, answer: PsyncReply, rest: Bytes): void {
     const { host } = this.services;
-    if (this.services.handsOver()) {
+    if (this.services.isFailingOver()) {
       const { link } = this;
       this.services.psyncAnswered(answer.kind === 'continue' || answer.kind === 'full');
       if (this.link !== link) return;
@@ -385,13 +386,13 @@ export class ReplicaSide {
       main: connection,
       id: mainId,
       streamBytesMax: this.services.replicaBufferBytesMax(),
-      heard: () => this.heard(),
+      onInput: () => this.recordInput(),
       begun: (from, id, offset, more) => this.startTransfer(connection, id, offset, more, channel, from),
       received: (chunk) => intake()?.receive(chunk),
       failed: (reason) => (intake()?.hasAll === true ? undefined : this.lost(reason, true)),
     });
-    this.to({ ...link, channel }, 'a connection for the snapshot');
-    if (rest.length > 0) channel.keep(rest);
+    this.enter({ ...link, channel }, 'a connection for the snapshot');
+    if (rest.length > 0) channel.bufferStream(rest);
     channel.open();
   }
 
@@ -408,7 +409,7 @@ export class ReplicaSide {
     const { host, history } = services;
     if (!services.settings.version.behaviour.keepsHistoryInTransfer) this.discardHistory();
     const owner = {
-      progress: (): void => this.showLife(connection),
+      progress: (): void => this.sendKeepalive(connection),
       discardHistory: (): void => this.discardHistory(),
       emptied: (): void => {
         history.isEmptied = true;
@@ -428,7 +429,7 @@ export class ReplicaSide {
       this.lost('the snapshot cannot be written');
       return;
     }
-    this.to(
+    this.enter(
       { state: 'transfer', connection, intake, channel, isClosed: false, primary: this.primary },
       `${id}:${offset}`,
     );
@@ -502,21 +503,21 @@ export class ReplicaSide {
     this.canContinue = true;
     this.downSinceUnixSeconds = -1;
     this.lastInputUnixSeconds = this.unixSeconds();
-    this.to({ state: 'connected', client }, `${this.services.history.id}:${this.services.history.offset}`);
+    this.enter({ state: 'connected', client }, `${this.services.history.id}:${this.services.history.offset}`);
     if (rest.length > 0) catchUp(this.services, client, rest);
   }
 
   /**
-   * Handles a failed link. Reconnects immediately if the link had been up or `isHasty` is set (as in Redis after a
+   * Handles a failed link. Reconnects immediately if the link had been up or `retryImmediately` is set (as in Redis after a
    * broken transfer), and otherwise at the next cron.
    */
-  private lost(reason: string, isHasty = false): void {
+  private lost(reason: string, retryImmediately = false): void {
     const { host } = this.services;
     const wasUp = this.link.state === 'connected';
     this.cutLink(reason);
     if (this.primary === null) return;
-    this.to({ state: 'connect' }, reason);
-    if (!wasUp && !isHasty) return;
+    this.enter({ state: 'connect' }, reason);
+    if (!wasUp && !retryImmediately) return;
     host.log(
       'notice',
       `Reconnecting to MASTER ${this.primary.host}:${this.primary.port}${wasUp ? '' : ' after failure'}`,
@@ -527,7 +528,7 @@ export class ReplicaSide {
   private cutLink(reason: string): void {
     const link = this.link;
     this.link = { state: 'none' };
-    if (this.counted.end()) mark(this.services.host, 'streamCutInsideTransaction');
+    if (this.appliedStream.end()) mark(this.services.host, 'streamCutInsideTransaction');
     if (link.state === 'connecting') link.cancel();
     else if (link.state === 'handshake' || link.state === 'transfer') {
       link.connection.close();
@@ -548,7 +549,7 @@ export class ReplicaSide {
     this.services.drop(client, reason);
   }
 
-  private to(link: LinkState, detail: string): void {
+  private enter(link: LinkState, detail: string): void {
     assertTransition(NEXT_LINK_STATE, this.link.state, link.state);
     this.link = link;
     this.services.host.note({ kind: 'sync', state: link.state, detail, because: this.because() });
@@ -556,11 +557,11 @@ export class ReplicaSide {
 
   private noteRole(): void {
     const { primary } = this;
-    const place = primary === null ? null : bytes(`${primary.host}:${primary.port}`);
+    const endpoint = primary === null ? null : bytes(`${primary.host}:${primary.port}`);
     this.services.host.note({
       kind: 'role',
       role: primary === null ? 'primary' : 'replica',
-      primary: place,
+      primary: endpoint,
       because: this.because(),
     });
   }

@@ -113,7 +113,7 @@ const promoteByRequest = (
 const failoverCommand = ({ failover }: ReplicationCommandDependencies, argv: readonly Bytes[]): Reply => {
   const request = parseFailover(argv);
   const problem =
-    request === 'abort' ? failover.abortByHand() : typeof request === 'string' ? request : failover.start(request);
+    request === 'abort' ? failover.abortManually() : typeof request === 'string' ? request : failover.start(request);
   return problem === null ? OK : error(`ERR ${problem}`);
 };
 

@@ -29,9 +29,9 @@ export interface ReplicationServices {
   /** The client as CLIENT LIST shows it, for the log. */
   describe(client: Client): string;
   /** Called when the node becomes a replica or changes its primary. Releases the blocked clients. */
-  follows(): void;
+  onNewPrimary(): void;
   /** Whether a FAILOVER is in progress, so that PSYNC must ask the target to become the primary. */
-  handsOver(): boolean;
+  isFailingOver(): boolean;
   /** Called when the target of a FAILOVER replies to PSYNC. */
   psyncAnswered(accepted: boolean): void;
   /**
@@ -66,9 +66,9 @@ export interface ReplicationServices {
 /** A read that blocks the process: only data of its connection reach the program. */
 export interface BlockingRead {
   /** Resets the read's timeout, because data has arrived or has been processed. */
-  heard(): void;
+  resetTimeout(): void;
   /** Calls `read` in another turn. */
-  goOn(read: () => void): void;
+  continueNextTurn(read: () => void): void;
   /** Calls `read` after the other clients have been served once, or for `forMs`. */
   serveOthers(read: () => void, forMs?: number): void;
   end(): void;

@@ -17,14 +17,14 @@ import { sizeOf } from '../core/ballast.ts';
 import type { Connection, ConnectionHandlers, Host, NetError } from '../host.ts';
 import { type Bytes, EMPTY, bytes, join } from '../core/bytes.ts';
 import type { Settings } from '../commands/settings.ts';
-import { PSYNC_ANYTHING, channelQuestions, rejoinQuestions } from './handshake.ts';
-import { HandshakeTalk } from './handshakeTalk.ts';
+import { PSYNC_FULL, channelCommands, rejoinCommands } from './handshake.ts';
+import { HandshakeSession } from './handshakeTalk.ts';
 import { netErrorText } from './netErrorText.ts';
 import { type PrimaryAddress, connectToPrimary } from './primaryConnection.ts';
 
 /** The state of a Valkey sync whose snapshot is buffered until the main connection has requested the stream. */
 interface Rejoining {
-  readonly talk: HandshakeTalk;
+  readonly talk: HandshakeSession;
   readonly id: Bytes;
   readonly offset: number;
   readonly snapshot: Bytes[];
@@ -45,7 +45,7 @@ export interface SnapshotChannelDependencies {
   begun(connection: Connection, id: Bytes, offset: number, rest: Bytes): void;
   received(chunk: Bytes): void;
   /** Called whenever data arrives from the primary, which shows that it is alive. */
-  heard(): void;
+  onInput(): void;
   failed(reason: string): void;
 }
 
@@ -55,7 +55,7 @@ export class SnapshotChannel {
   /** The size of `stream`. */
   streamBytes = 0;
   private connection: Connection | null = null;
-  private talk: HandshakeTalk | null = null;
+  private session: HandshakeSession | null = null;
   private rejoining: Rejoining | null = null;
   private cancel: () => void = () => {};
   private isOver = false;
@@ -81,7 +81,7 @@ export class SnapshotChannel {
   }
 
   /** Buffers stream data from the main connection until the snapshot is loaded. */
-  keep(chunk: Bytes): void {
+  bufferStream(chunk: Bytes): void {
     if (this.rejoining !== null) return this.rejoined(this.rejoining, chunk);
     this.stream.push(chunk);
     this.streamBytes += sizeOf(chunk, this.parts.host.ballast !== undefined);
@@ -109,28 +109,28 @@ export class SnapshotChannel {
       return;
     }
     this.connection = result;
-    this.talk = new HandshakeTalk({
+    this.session = new HandshakeSession({
       host,
       settings,
       connection: result,
-      introduction: channelQuestions(settings, id),
-      psync: () => (id === null ? [bytes('SYNC')] : PSYNC_ANYTHING),
+      introduction: channelCommands(settings, id),
+      psync: () => (id === null ? [bytes('SYNC')] : PSYNC_FULL),
       entered: () => {},
     });
-    this.talk.begin();
+    this.session.begin();
   }
 
   private received(chunk: Bytes): void {
-    this.parts.heard();
-    if (this.talk === null) {
+    this.parts.onInput();
+    if (this.session === null) {
       if (this.rejoining === null) this.parts.received(chunk);
       else this.rejoining.snapshot.push(chunk);
       return;
     }
-    const result = this.talk.receive(chunk);
+    const result = this.session.receive(chunk);
     if (result.kind === 'problem') this.end(result.reason);
     if (result.kind !== 'psync' || this.connection === null) return;
-    this.talk = null;
+    this.session = null;
     const { answer } = result;
     if (answer.kind !== 'full') this.end('reason' in answer ? answer.reason : 'no snapshot was offered');
     else if (answer.channelId === undefined) this.parts.begun(this.connection, answer.id, answer.offset, result.rest);
@@ -139,11 +139,11 @@ export class SnapshotChannel {
 
   private rejoin(channelId: Bytes, id: Bytes, offset: number, rest: Bytes): void {
     const { host, settings, main } = this.parts;
-    const talk = new HandshakeTalk({
+    const talk = new HandshakeSession({
       host,
       settings,
       connection: main,
-      introduction: rejoinQuestions(channelId),
+      introduction: rejoinCommands(channelId),
       psync: () => [bytes('PSYNC'), id, bytes(String(offset + 1))],
       entered: () => {},
     });
@@ -158,7 +158,7 @@ export class SnapshotChannel {
     if (result.kind !== 'psync' || this.connection === null) return;
     if (result.answer.kind !== 'continue') return this.end('the primary does not continue after its snapshot');
     this.rejoining = null;
-    if (result.rest.length > 0) this.keep(result.rest);
+    if (result.rest.length > 0) this.bufferStream(result.rest);
     this.connection.resume();
     this.parts.begun(this.connection, id, offset, join(snapshot));
     if (closed !== null) this.end(closed);

@@ -95,7 +95,7 @@ export class SocketIntake implements SnapshotIntake {
       this.end = this.reader.size - result.excess;
       this.parts.connection.pause();
     }
-    this.reading?.heard();
+    this.reading?.resetTimeout();
     if (!this.isBusy) this.slice();
   }
 
@@ -159,12 +159,12 @@ export class SocketIntake implements SnapshotIntake {
       return;
     }
     services.host.cost('keyLoaded', slice.keys);
-    this.reading?.heard();
+    this.reading?.resetTimeout();
     if (slice.state === 'done') this.contents = slice.contents;
     const waitMs = services.host.ballast?.begin('parse', this.target.ballastBytes - ballastBytes) ?? 0;
     if (slice.state === 'more' || waitMs > 0) {
       connection.pause();
-      this.readOn(waitMs);
+      this.scheduleNextSlice(waitMs);
       return;
     }
     if (this.hasAll) this.finish();
@@ -174,13 +174,13 @@ export class SocketIntake implements SnapshotIntake {
   }
 
   /** Schedules the next slice. `waitMs` is the remaining simulated time of the previous slice. */
-  private readOn(waitMs: number): void {
+  private scheduleNextSlice(waitMs: number): void {
     const read = (): void => {
       this.isBusy = false;
       this.slice();
     };
     this.isBusy = true;
-    if (this.reader.position < this.servesAt && waitMs === 0) this.reading?.goOn(read);
+    if (this.reader.position < this.servesAt && waitMs === 0) this.reading?.continueNextTurn(read);
     else {
       this.parts.owner.progress();
       while (this.servesAt <= this.reader.position) this.servesAt += this.interval();

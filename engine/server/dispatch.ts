@@ -382,7 +382,7 @@ export class Dispatch {
         : this.admission.refusalByState(client, command, effects));
     if (refusal !== null) {
       command.rejected++;
-      if (wrong === null && client.kind === 'primary') this.parts.replicaSide.counted.leaveOut();
+      if (wrong === null && client.kind === 'primary') this.parts.replicaSide.appliedStream.leaveOut();
       return this.reject(client, command, refusal);
     }
     if (client.kind === 'primary' && !this.admission.mayWriteStream(command)) return NO_REPLY;

@@ -28,11 +28,11 @@ export class HeldRead implements BlockingRead {
     this.watchSilence(this.timeoutMs);
   }
 
-  heard(): void {
+  resetTimeout(): void {
     this.heardMicros = this.host.monotonicMicros();
   }
 
-  goOn(read: () => void): void {
+  continueNextTurn(read: () => void): void {
     this.soon(read);
   }
 

@@ -133,7 +133,7 @@ class Server implements DataServerHandle {
     const saver = new SnapshotSaver(host, this.keyspace, config, () => this.snapshotPosition());
     this.state = new ServerState(runId, history, saver, host.wallMs(), options.configFile ?? EMPTY);
     this.networking = new Networking(host, config, this.state, {
-      heard: (replica) => this.primarySide.heard(replica),
+      heard: (replica) => this.primarySide.markAlive(replica),
       handle: (client, argv) => this.dispatch.handle(client, argv),
       handled: (client) => this.handled(client),
       writable: (client) => this.primarySide.onWritable(client),
@@ -154,7 +154,7 @@ class Server implements DataServerHandle {
       retry: (client, blocking, argv, key) => this.dispatch.retry(client, blocking, argv, key),
       released: (client) => this.end.release(client),
       replicasAt: (offset) => this.primarySide.replicasAt(offset),
-      disksAt: (offset, logOffset) => this.primarySide.disksAt(offset, logOffset),
+      disksAt: (offset, logOffset) => this.primarySide.fsyncedAt(offset, logOffset),
       waitTimedOut: () => mark(host, 'waitTimedOut'),
       isHeldBack: () => this.state.loading && !this.state.asyncLoading,
     });
@@ -261,8 +261,8 @@ class Server implements DataServerHandle {
       startLoading: (isAsync) => this.persistence.startLoading(isAsync),
       abortLoading: () => this.persistence.abortLoading(),
       finishLoading: (loaded, adopt) => this.persistence.finishLoading(loaded, adopt),
-      follows: () => this.endWaits(),
-      handsOver: () => this.failover.state === 'failover-in-progress',
+      onNewPrimary: () => this.endWaits(),
+      isFailingOver: () => this.failover.state === 'failover-in-progress',
       psyncAnswered: (accepted) => this.failover.answered(accepted),
     };
   }

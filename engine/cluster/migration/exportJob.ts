@@ -21,7 +21,7 @@ import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
 import { NO_EXPIRY } from '../../keyspace/entry.ts';
 import { dumpPayload } from '../../persistence/dumpCommands.ts';
 import { ErrorReply, type Reply } from '../../protocol/reply.ts';
-import { authQuestions } from '../../replication/handshake.ts';
+import { authCommands } from '../../replication/handshake.ts';
 import { addressFor } from '../../replication/primaryConnection.ts';
 import type { ClusterNode } from '../clusterNode.ts';
 import { type SlotRange, keySlot } from '../slots.ts';
@@ -168,7 +168,7 @@ export class ExportJob extends Job<ExportState> {
     if (event.kind === 'reply') this.received(event.reply);
     else if (event.kind === 'refused') this.fail(`Unable to connect to target node: ${event.reason}`);
     else if (event.kind === 'opened') {
-      const [auth] = authQuestions(this.parts.cluster.services.settings);
+      const [auth] = authCommands(this.parts.cluster.services.settings);
       this.link.send(auth?.argv ?? this.establishCommand());
       this.to(auth === undefined ? 'reading-establish-response' : 'reading-auth-response');
       // After the grant the target may own the slots, so writes stay paused.

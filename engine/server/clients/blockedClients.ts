@@ -12,7 +12,7 @@ import { ListValue } from '../../keyspace/listValue.ts';
 import { SortedSetValue } from '../../keyspace/sortedSetValue.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
 import { type ErrorReply, type Reply, error } from '../../protocol/reply.ts';
-import type { DisksAt } from '../../replication/primarySide.ts';
+import type { FsyncedCopies } from '../../replication/primarySide.ts';
 
 /** The server callbacks that `BlockedClients` needs. */
 export interface BlockedEvents {
@@ -23,7 +23,7 @@ export interface BlockedEvents {
   /** Counts the replicas that have acknowledged an offset. */
   replicasAt(offset: number): number;
   /** Returns whether the local AOF is fsynced up to the given offsets, and on how many replicas it is. */
-  disksAt(offset: number, logOffset: number): DisksAt;
+  disksAt(offset: number, logOffset: number): FsyncedCopies;
   /** Called when a WAIT times out. */
   waitTimedOut(): void;
   /** Returns whether clients must stay blocked even if their keys are ready, because data is being loaded. */
@@ -40,7 +40,7 @@ type BlockedOnDisks = Extract<BlockedOn, { readonly kind: 'disks' }>;
 export type TimedBlock = Extract<BlockedOn, { readonly deadlineMs: number }>;
 
 export const NO_FILE: ErrorReply = error('ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.');
-export const disksReply = ({ own, replicas }: DisksAt): Reply => [own === true ? 1 : 0, replicas];
+export const disksReply = ({ own, replicas }: FsyncedCopies): Reply => [own === true ? 1 : 0, replicas];
 
 export class BlockedClients {
   private readonly events: BlockedEvents;

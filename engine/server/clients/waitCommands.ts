@@ -63,7 +63,7 @@ const waitForDisks = (
   const timeout = readTimeout(argv[3] as Bytes);
   if (typeof timeout !== 'number') return timeout;
   if (replicaSide.primary !== null) return NO_DISKS_ON_REPLICA;
-  const reached = primarySide.disksAt(call.client.writeOffset, call.client.writeLogOffset);
+  const reached = primarySide.fsyncedAt(call.client.writeOffset, call.client.writeLogOffset);
   if (own === 1 && reached.own === null) return NO_FILE;
   if ((reached.replicas >= count && (own === 0 || reached.own === true)) || call.denyBlocking)
     return disksReply(reached);

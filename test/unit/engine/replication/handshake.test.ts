@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { PONG, type Reply, Status, error } from '../../../../engine/protocol/reply.ts';
 import {
-  type Question,
+  type HandshakeCommand,
   handshakeProblem,
-  introduceQuestions,
-  pingQuestions,
-  readPsyncAnswer,
+  introductionCommands,
+  parsePsyncReply,
+  pingCommands,
 } from '../../../../engine/replication/handshake.ts';
 import { Config } from '../../../../engine/server/config/config.ts';
 
@@ -18,22 +18,22 @@ const settings = (values: Readonly<Record<string, string>>): Config => {
   expect(config.set(pairs)).toBeNull();
   return config;
 };
-const words = (questions: readonly Question[]): string[] => questions.map(({ argv }) => argv.join(' '));
+const words = (questions: readonly HandshakeCommand[]): string[] => questions.map(({ argv }) => argv.join(' '));
 
 describe('handshake commands', () => {
   test("by default, a replica's handshake sends PING, its listening port and its capabilities", () => {
-    expect(words(pingQuestions())).toEqual(['PING']);
-    expect(words(introduceQuestions(settings({})))).toEqual([
+    expect(words(pingCommands())).toEqual(['PING']);
+    expect(words(introductionCommands(settings({})))).toEqual([
       'REPLCONF listening-port 6379',
       'REPLCONF capa eof capa psync2',
     ]);
   });
 
   test("a replica's handshake includes the configured credentials and announced address", () => {
-    expect(words(introduceQuestions(settings({ masterauth: 'secret' })))[0]).toBe('AUTH secret');
+    expect(words(introductionCommands(settings({ masterauth: 'secret' })))[0]).toBe('AUTH secret');
     expect(
       words(
-        introduceQuestions(
+        introductionCommands(
           settings({
             masterauth: 'secret',
             masteruser: 'joe',
@@ -52,7 +52,7 @@ describe('handshake commands', () => {
 });
 
 describe('handshake replies', () => {
-  const ask = (onError: Question['onError'], answer: Reply): string | null =>
+  const ask = (onError: HandshakeCommand['onError'], answer: Reply): string | null =>
     handshakeProblem({ argv: [] as Bytes[], onError }, answer);
 
   test("a replica's handshake continues after a reply that is not an error", () =>
@@ -71,7 +71,7 @@ describe('handshake replies', () => {
 });
 
 describe('the reply to PSYNC', () => {
-  test.each<[Reply, ReturnType<typeof readPsyncAnswer>]>([
+  test.each<[Reply, ReturnType<typeof parsePsyncReply>]>([
     [new Status(`FULLRESYNC ${ID} 0`), { kind: 'full', id: bytes(ID), offset: 0 }],
     [new Status(`FULLRESYNC ${ID} 123456789012345`), { kind: 'full', id: bytes(ID), offset: 123456789012345 }],
     [new Status(`CONTINUE ${ID}`), { kind: 'continue', id: bytes(ID) }],
@@ -92,6 +92,6 @@ describe('the reply to PSYNC', () => {
     [new Status('OK'), { kind: 'refused', reason: '+OK' }],
     [5, { kind: 'refused', reason: 'no status' }],
   ])('readPsyncAnswer classifies the PSYNC reply %j', (answer, meaning) =>
-    expect(readPsyncAnswer(answer)).toEqual(meaning),
+    expect(parsePsyncReply(answer)).toEqual(meaning),
   );
 });
