@@ -13,7 +13,7 @@ import type { Sentinel } from './sentinel.ts';
 
 const NO_VOTE: Vote = { leader: null, epoch: 0 };
 /** The placeholder run ID. In a request it means that no vote is wanted, and in a reply that none was cast. */
-const NOBODY = bytes('*');
+const NO_RUN_ID = bytes('*');
 
 /**
  * Handles IS-MASTER-DOWN-BY-ADDR ip port epoch candidate, and replies [down, leader, leader epoch]. In TILT mode the
@@ -27,11 +27,11 @@ export const isDownByAddress = (sentinel: Sentinel, argv: readonly Bytes[]): Rep
   if (port === null || epoch === null) return NOT_AN_INTEGER;
   const primary = primaryAt(sentinel, hostname, Number(port));
   const isDown = !sentinel.isTilted && primary !== null && primary.isSdown;
-  const wantsVote = primary !== null && candidate !== NOBODY;
+  const wantsVote = primary !== null && candidate !== NO_RUN_ID;
   const isEpoch = epoch >= 0n && epoch <= BigInt(Number.MAX_SAFE_INTEGER);
   if (wantsVote && !isEpoch) sentinel.host.log('verbose', `A request for a vote was ignored: ${epoch} is no epoch`);
   const given = wantsVote && isEpoch ? voteOf(sentinel, primary, Number(epoch), candidate) : NO_VOTE;
-  return [isDown ? 1 : 0, given.leader ?? NOBODY, given.epoch];
+  return [isDown ? 1 : 0, given.leader ?? NO_RUN_ID, given.epoch];
 };
 
 const voteOf = (sentinel: Sentinel, primary: WatchedPrimary, epoch: number, candidate: Bytes): Vote => {

@@ -31,7 +31,14 @@ export const askForHandover = (
   const commands: readonly (readonly Bytes[])[] = [
     [name('MULTI')],
     [name('CLIENT'), bytes('PAUSE'), within, bytes('WRITE')],
-    [name('FAILOVER'), bytes('TO'), sentinel.shown(address), bytes(String(address.port)), bytes('TIMEOUT'), within],
+    [
+      name('FAILOVER'),
+      bytes('TO'),
+      sentinel.announcedHost(address),
+      bytes(String(address.port)),
+      bytes('TIMEOUT'),
+      within,
+    ],
     [name('EXEC')],
   ];
   return commands.every((argv) => send(primary, argv, () => {}));

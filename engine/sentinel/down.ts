@@ -68,7 +68,7 @@ const closeStaleLinks = (sentinel: Sentinel, { link, downAfterMs }: Instance, no
 export const checkObjectivelyDown = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   if (!primary.isSdown && !primary.isOdown) return;
   const { quorum } = primary.options;
-  const agreeing = [...primary.sentinels.values()].filter((peer) => peer.saysDown);
+  const agreeing = [...primary.sentinels.values()].filter((peer) => peer.reportsDown);
   const count = primary.isSdown ? agreeing.length + 1 : 0;
   const isDown = primary.isSdown && count >= quorum;
   if (isDown === primary.isOdown) return;
@@ -96,7 +96,7 @@ export const askOthers = (sentinel: Sentinel, primary: WatchedPrimary, isForced:
   for (const peer of primary.sentinels.values()) {
     const elapsedMs = now - peer.lastDownReplyMs;
     if (elapsedMs > ask * ANSWER_ASK_PERIODS) {
-      peer.saysDown = false;
+      peer.reportsDown = false;
       peer.leader = null;
     }
     if (!primary.isSdown || peer.link.isDisconnected || (!isForced && elapsedMs < ask)) continue;
@@ -106,7 +106,7 @@ export const askOthers = (sentinel: Sentinel, primary: WatchedPrimary, isForced:
       [
         sentinel.command(primary, 'SENTINEL'),
         bytes(SENTINEL_COMMAND.isPrimaryDown),
-        sentinel.shown(address),
+        sentinel.announcedHost(address),
         bytes(String(address.port)),
         bytes(String(sentinel.currentEpoch)),
         candidate,
@@ -122,7 +122,7 @@ const readAnswer = (sentinel: Sentinel, peer: PeerSentinel, reply: Reply): void 
   const [isDown, leader, epoch] = reply as readonly Reply[];
   if (typeof isDown !== 'number' || typeof leader !== 'string' || typeof epoch !== 'number') return;
   peer.lastDownReplyMs = sentinel.nowMs;
-  peer.saysDown = isDown === 1;
+  peer.reportsDown = isDown === 1;
   peer.downReplyCause = sentinel.host.cause();
   if (leader === '*') return;
   if (peer.leaderEpoch !== epoch) sentinel.host.log('warning', `${peer.name} voted for ${leader} ${epoch}`);

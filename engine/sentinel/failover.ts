@@ -1,5 +1,5 @@
 /**
- * A failover, from start to switch. Each tick advances it by at most one state (see `FailoverState`).
+ * A failover, from start to switch. Each tick advances it by at most one state (see `SentinelFailoverState`).
  *
  *     state                 leaves when                                       aborts when
  *     wait-start            elected, or forced                                not elected in min(10 s, failover-timeout)
@@ -20,7 +20,7 @@ import { type Transitions, assertTransition } from '../core/transitions.ts';
 import { SENTINEL_EVENT } from '../protocol/sentinelNames.ts';
 import { askForHandover, endHandover, handoverMs } from './coordinatedFailover.ts';
 import { leaderOf } from './election.ts';
-import type { FailoverState, WatchedPrimary, WatchedReplica } from './instance.ts';
+import type { SentinelFailoverState, WatchedPrimary, WatchedReplica } from './instance.ts';
 import { sendReplicaof } from './reconfigure.ts';
 import { selectReplica } from './replicaSelection.ts';
 import { switchAddress } from './reset.ts';
@@ -86,7 +86,7 @@ export const step = (sentinel: Sentinel, primary: WatchedPrimary): void => {
 };
 
 /** The allowed failover transitions. A reset or a switch also ends a failover from any state (`resetPrimary`). */
-const NEXT: Transitions<FailoverState> = {
+const NEXT: Transitions<SentinelFailoverState> = {
   none: ['wait-start'],
   'wait-start': ['select-replica', 'none'],
   'select-replica': ['send-replicaof-noone', 'none'],
@@ -96,7 +96,7 @@ const NEXT: Transitions<FailoverState> = {
   'update-config': [],
 };
 
-const enter = (sentinel: Sentinel, primary: WatchedPrimary, state: FailoverState): void => {
+const enter = (sentinel: Sentinel, primary: WatchedPrimary, state: SentinelFailoverState): void => {
   assertTransition(NEXT, primary.failoverState, state);
   primary.failoverState = state;
   primary.failoverStateChangedMs = sentinel.nowMs;
@@ -174,7 +174,7 @@ const select = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   sentinel.host.note({
     kind: 'selected',
     name: primary.name,
-    replica: sentinel.place(replica.address),
+    replica: sentinel.formatEndpoint(replica.address),
     priority: replica.priority,
     replOffset: replica.replOffset,
     runId: replica.runId ?? sentinel.id,
@@ -227,7 +227,7 @@ export const followUpPromotion = (sentinel: Sentinel, primary: WatchedPrimary, p
   }
   if (primary.isCoordinated) endHandover(sentinel, primary, promoted);
   sentinel.event('warning', SENTINEL_EVENT.stateReconfReplicas, primary);
-  sentinel.noteBelief(primary);
+  sentinel.notePrimaryView(primary);
 };
 
 /** Points the other replicas at the new primary, `parallel-syncs` at a time. */
@@ -289,7 +289,7 @@ export const switchToPromoted = (sentinel: Sentinel, primary: WatchedPrimary): v
     'warning',
     SENTINEL_EVENT.switchPrimary,
     primary,
-    `${primary.name} ${sentinel.shown(from)} ${from.port} ${sentinel.shown(to)} ${to.port}`,
+    `${primary.name} ${sentinel.announcedHost(from)} ${from.port} ${sentinel.announcedHost(to)} ${to.port}`,
     [primary.promoted?.infoCause ?? primary.infoCause],
   );
   switchAddress(sentinel, primary, to.hostname, to.port);

@@ -35,7 +35,7 @@ export const sendHello = (sentinel: Sentinel, instance: Instance): void => {
   const at = primary.currentAddress;
   const payload = bytes(
     `${ip},${port},${sentinel.id},${sentinel.currentEpoch},` +
-      `${primary.name},${sentinel.shown(at)},${at.port},${primary.configEpoch}`,
+      `${primary.name},${sentinel.announcedHost(at)},${at.port},${primary.configEpoch}`,
   );
   send(instance, [sentinel.command(primary, 'PUBLISH'), HELLO_CHANNEL, payload], (reply: Reply) => {
     if (!(reply instanceof ErrorReply)) instance.lastPublishMs = sentinel.nowMs;
@@ -203,7 +203,7 @@ const adopt = (sentinel: Sentinel, primary: WatchedPrimary, peer: PeerSentinel, 
   const because = [sentinel.host.cause()];
   mark(sentinel.host, primary.isFailingOver ? 'sentinelFailoverOvertaken' : 'sentinelConfigAdopted');
   sentinel.event('warning', SENTINEL_EVENT.configUpdateFrom, peer, '', because);
-  const from = `${primary.name} ${sentinel.shown(old)} ${old.port}`;
+  const from = `${primary.name} ${sentinel.announcedHost(old)} ${old.port}`;
   sentinel.plainEvent(
     'warning',
     SENTINEL_EVENT.switchPrimary,

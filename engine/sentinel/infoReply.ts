@@ -65,7 +65,7 @@ export const refreshInfo = (sentinel: Sentinel, instance: WatchedPrimary | Watch
   takeRole(sentinel, instance, role);
   if (!sentinel.isTilted && instance.kind === 'replica') {
     if (role === 'primary') handlePrimaryClaim(sentinel, instance);
-    else if (role === 'replica') follows(sentinel, instance);
+    else if (role === 'replica') handleReplicaRole(sentinel, instance);
   }
 };
 
@@ -176,7 +176,7 @@ const handlePrimaryClaim = (sentinel: Sentinel, replica: WatchedReplica): void =
   sentinel.event('notice', SENTINEL_EVENT.convertToReplica, replica, '', [replica.infoCause, primary.infoCause]);
 };
 
-const follows = (sentinel: Sentinel, replica: WatchedReplica): void => {
+const handleReplicaRole = (sentinel: Sentinel, replica: WatchedReplica): void => {
   const { primary } = replica;
   const now = sentinel.nowMs;
   const host = replica.primaryHost;

@@ -70,7 +70,7 @@ abstract class InstanceBase {
  *       --sent--> wait-promotion --INFO says primary--> reconf-replicas --all done, or timeout--> update-config --> none
  *     each of the first four aborts to none
  */
-export type FailoverState =
+export type SentinelFailoverState =
   | 'none'
   | 'wait-start'
   | 'select-replica'
@@ -114,7 +114,7 @@ export class WatchedPrimary extends InstanceBase {
   leader: Bytes | null = null;
   leaderEpoch = 0;
   voteCause: CauseId = NO_CAUSE;
-  failoverState: FailoverState = 'none';
+  failoverState: SentinelFailoverState = 'none';
   failoverEpoch = 0;
   isForced = false;
   /** Whether the failover is coordinated, so that the primary hands over its role itself. */
@@ -207,7 +207,7 @@ export class PeerSentinel extends InstanceBase {
   readonly kind = 'sentinel' as const;
   readonly primary: WatchedPrimary;
   /** Whether this peer's last reply reported the primary as down. */
-  saysDown = false;
+  reportsDown = false;
   lastDownReplyMs: number;
   downReplyCause: CauseId = NO_CAUSE;
   leader: Bytes | null = null;

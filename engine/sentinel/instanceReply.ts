@@ -28,7 +28,7 @@ const commonFields = (sentinel: Sentinel, instance: Instance, now: number): read
   const { link, address } = instance;
   const fields: Field[] = [
     ['name', instance.name],
-    ['ip', sentinel.shown(address)],
+    ['ip', sentinel.announcedHost(address)],
     ['port', address.port],
     ['runid', instance.runId ?? EMPTY],
     ['flags', flagsOf(instance).join(',')],
@@ -89,7 +89,7 @@ const flagsOf = (instance: Instance): readonly string[] => {
     [INSTANCE_WORD[instance.kind], true],
     ['disconnected', instance.link.isDisconnected],
   ];
-  if (instance.kind === 'sentinel') flags.push([SENTINEL_FIELD.primaryDownFlag, instance.saysDown]);
+  if (instance.kind === 'sentinel') flags.push([SENTINEL_FIELD.primaryDownFlag, instance.reportsDown]);
   if (instance.kind === 'primary') {
     flags.push(
       ['failover_in_progress', instance.isFailingOver],

@@ -83,7 +83,7 @@ export const reset = (sentinel: Sentinel, pattern: Bytes): Reply => {
     resetPrimary(sentinel, primary, true);
     sentinel.event('warning', SENTINEL_EVENT.resetPrimary, primary);
     // A reset during a failover makes the leader report the old primary again, instead of the promoted replica.
-    if (primary.currentAddress !== reported) sentinel.noteBelief(primary);
+    if (primary.currentAddress !== reported) sentinel.notePrimaryView(primary);
   }
   return matching.length;
 };

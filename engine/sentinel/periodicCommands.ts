@@ -77,12 +77,12 @@ const openPubsub = (sentinel: Sentinel, instance: WatchedPrimary | WatchedReplic
     // The node may refuse SUBSCRIBE, for example because it requires a password.
     link.isSubscribeRefused = reply instanceof ErrorReply;
     if (link.isSubscribeRefused) link.closePubsub();
-    else heard(sentinel, reply);
+    else onHelloMessage(sentinel, reply);
   });
 };
 
 /** Handles a message on the hello channel, ignoring this sentinel's own hellos. */
-const heard = (sentinel: Sentinel, reply: Reply): void => {
+const onHelloMessage = (sentinel: Sentinel, reply: Reply): void => {
   const items = reply instanceof PushReply ? reply.items : reply;
   if (!Array.isArray(items) || items.length !== 3 || items[0] !== 'message') return;
   const text = items[2] as Reply;
@@ -196,7 +196,7 @@ const pingAnswered = (sentinel: Sentinel, instance: Instance, reply: Reply): voi
     if (!VALID_REPLY.test(reply.text) && instance.kind !== 'sentinel')
       sentinel.host.obstacle?.({
         kind: 'pingRefused',
-        instance: sentinel.place(instance.address),
+        instance: sentinel.formatEndpoint(instance.address),
         error: errorKind(reply.text),
       });
   }

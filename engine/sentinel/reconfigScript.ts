@@ -20,9 +20,9 @@ export const callReconfigScript = (
     primary.name,
     bytes(role),
     bytes('start'),
-    sentinel.shown(from),
+    sentinel.announcedHost(from),
     bytes(String(from.port)),
-    sentinel.shown(to),
+    sentinel.announcedHost(to),
     bytes(String(to.port)),
   ]);
 };

@@ -17,7 +17,7 @@ import type { Sentinel } from './sentinel.ts';
 export const sendReplicaof = (sentinel: Sentinel, replica: WatchedReplica, to: InstanceAddress | null): boolean => {
   const { primary } = replica;
   const name = (word: string): Bytes => sentinel.command(primary, word);
-  const target = to === null ? [bytes('NO'), bytes('ONE')] : [sentinel.shown(to), bytes(String(to.port))];
+  const target = to === null ? [bytes('NO'), bytes('ONE')] : [sentinel.announcedHost(to), bytes(String(to.port))];
   const endsFailover =
     replica.reportsFailover === true && sentinel.services.settings.version.behaviour.coordinatesFailovers;
   const commandsOf = (called: typeof name): readonly (readonly Bytes[])[] => [
@@ -36,7 +36,7 @@ export const sendReplicaof = (sentinel: Sentinel, replica: WatchedReplica, to: I
     // If MULTI was rejected, each command still runs individually.
     const hasFailed = first?.command !== 'MULTI' || errors.some((one) => one.command === COMMAND_SLAVEOF.toUpperCase());
     if (command === 'EXEC' && first !== undefined && hasFailed)
-      sentinel.host.obstacle?.({ kind: 'orderRefused', instance: sentinel.place(replica.address), ...first });
+      sentinel.host.obstacle?.({ kind: 'orderRefused', instance: sentinel.formatEndpoint(replica.address), ...first });
   };
   return commandsOf(name).every((argv, index) => send(replica, argv, (reply) => replied(standard[index] ?? '', reply)));
 };

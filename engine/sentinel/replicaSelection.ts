@@ -23,7 +23,7 @@ export const selectReplica = (sentinel: Sentinel, primary: WatchedPrimary): Watc
   const candidates = replicas.filter((replica) => unfitnessOf(sentinel, primary, replica) === null);
   for (const replica of candidates.length === 0 ? replicas : []) {
     const reason = unfitnessOf(sentinel, primary, replica) as Unfitness;
-    sentinel.host.obstacle?.({ kind: 'unfit', instance: sentinel.place(replica.address), reason });
+    sentinel.host.obstacle?.({ kind: 'unfit', instance: sentinel.formatEndpoint(replica.address), reason });
   }
   return candidates.sort(byPreference)[0] ?? null;
 };

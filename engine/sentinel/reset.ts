@@ -64,6 +64,6 @@ export const switchAddress = (sentinel: Sentinel, primary: WatchedPrimary, hostn
     const replica = sentinel.addReplica(primary, name, at);
     if (replica !== null) sentinel.event('notice', SENTINEL_EVENT.replica, replica);
   }
-  sentinel.noteBelief(primary);
+  sentinel.notePrimaryView(primary);
   sentinel.services.saveConfig();
 };

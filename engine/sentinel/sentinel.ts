@@ -125,13 +125,13 @@ export class Sentinel {
   }
 
   /** Returns the hostname if `announce-hostnames` is on, otherwise the IP address. */
-  shown(address: InstanceAddress): Bytes {
+  announcedHost(address: InstanceAddress): Bytes {
     return this.announceHostnames ? address.hostname : address.ip;
   }
 
   /** Returns `address:port`, which is used as a replica's name and in instrumentation events. */
-  place(address: InstanceAddress): Bytes {
-    return `${this.shown(address)}:${address.port}` as Bytes;
+  formatEndpoint(address: InstanceAddress): Bytes {
+    return `${this.announcedHost(address)}:${address.port}` as Bytes;
   }
 
   /**
@@ -157,12 +157,12 @@ export class Sentinel {
     }
     this.host.resolve(hostname, (addresses) => {
       const ip = addresses[0];
-      if (ip === undefined) this.notFound(hostname);
+      if (ip === undefined) this.logResolveFailure(hostname);
       else {
         this.knownNames.set(lower(hostname), ip);
         if (instance.address.hostname === hostname && instance.address.ip !== ip) {
           instance.address = { hostname, ip, port };
-          if (instance.kind === 'primary') this.noteBelief(instance);
+          if (instance.kind === 'primary') this.notePrimaryView(instance);
         }
       }
       done();
@@ -177,7 +177,7 @@ export class Sentinel {
     if (hostname === EMPTY) return;
     if (this.services.resolvesOnce === true && this.knownNames.has(lower(hostname))) return done?.(true);
     this.host.resolve(hostname, ([ip]) => {
-      if (ip === undefined) this.notFound(hostname);
+      if (ip === undefined) this.logResolveFailure(hostname);
       else {
         if (this.knownNames.size >= KNOWN_NAMES_MAX) this.knownNames.clear();
         this.knownNames.set(lower(hostname), ip);
@@ -186,7 +186,7 @@ export class Sentinel {
     });
   }
 
-  private notFound(hostname: Bytes): void {
+  private logResolveFailure(hostname: Bytes): void {
     this.host.log('warning', `Failed to resolve hostname '${hostname}'`);
   }
 
@@ -246,7 +246,7 @@ export class Sentinel {
       event,
       detail: message,
       name: primary?.name ?? null,
-      instance: instance === null ? null : this.place(instance.address),
+      instance: instance === null ? null : this.formatEndpoint(instance.address),
       because,
       ...tallyOf(this, event, instance),
     });
@@ -256,10 +256,10 @@ export class Sentinel {
 
   private describe(instance: Instance): string {
     const { address } = instance;
-    const itself = `${INSTANCE_WORD[instance.kind]} ${instance.name} ${this.shown(address)} ${address.port}`;
+    const itself = `${INSTANCE_WORD[instance.kind]} ${instance.name} ${this.announcedHost(address)} ${address.port}`;
     if (instance.kind === 'primary') return itself;
     const { primary } = instance;
-    return `${itself} @ ${primary.name} ${this.shown(primary.address)} ${primary.address.port}`;
+    return `${itself} @ ${primary.name} ${this.announcedHost(primary.address)} ${primary.address.port}`;
   }
 
   addPrimary(name: Bytes, address: InstanceAddress, options: PrimaryOptions): WatchedPrimary {
@@ -272,7 +272,7 @@ export class Sentinel {
       this.nowMs,
     );
     this.primaries.set(name, primary);
-    this.noteBelief(primary);
+    this.notePrimaryView(primary);
     return primary;
   }
 
@@ -281,7 +281,7 @@ export class Sentinel {
     if (this.resolveHostnames && numericAddress(hostname) === null) this.lookUp(hostname);
     const address = this.address(hostname, port);
     if (address === null) return null;
-    const name = this.place(address);
+    const name = this.formatEndpoint(address);
     if (primary.replicas.has(name)) return null;
     const replica = new WatchedReplica(name, address, this.newLink(), primary, this.nowMs);
     primary.replicas.set(name, replica);
@@ -315,8 +315,8 @@ export class Sentinel {
     return this.services.random.below(DESYNC_MS);
   }
 
-  noteBelief(primary: WatchedPrimary): void {
-    this.host.note({ kind: 'belief', name: primary.name, primary: this.place(primary.currentAddress) });
+  notePrimaryView(primary: WatchedPrimary): void {
+    this.host.note({ kind: 'belief', name: primary.name, primary: this.formatEndpoint(primary.currentAddress) });
   }
 
   noteEpochs(primary: WatchedPrimary): void {

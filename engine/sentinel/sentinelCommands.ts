@@ -19,8 +19,8 @@ import type { Sentinel } from './sentinel.ts';
 import { helpRow } from '../commands/help.ts';
 
 export const sentinelCommands = (sentinel: Sentinel): readonly CommandRow[] => [
-  ...lookingCommands(sentinel),
-  ...changingCommands(sentinel),
+  ...queryCommands(sentinel),
+  ...mutatingCommands(sentinel),
   helpRow('sentinel', '6.2.0'),
   {
     name: 'publish',
@@ -63,7 +63,7 @@ const rowOfPrimary = (
 ): CommandRow => row(name, 3, since, (argv) => withPrimary(sentinel, argv[2] as Bytes, answer));
 
 /** Returns the SENTINEL subcommands that query state, including Valkey's aliases. */
-const lookingCommands = (sentinel: Sentinel): readonly CommandRow[] => {
+const queryCommands = (sentinel: Sentinel): readonly CommandRow[] => {
   const show = (instance: Instance): Reply => instanceReply(sentinel, instance);
   const primaries = (): Reply => [...sentinel.primaries.values()].map(show);
   const address = (argv: readonly Bytes[]): Reply => addressOf(sentinel, argv[2] as Bytes);
@@ -90,7 +90,7 @@ const lookingCommands = (sentinel: Sentinel): readonly CommandRow[] => {
   ];
 };
 
-const changingCommands = (sentinel: Sentinel): readonly CommandRow[] => [
+const mutatingCommands = (sentinel: Sentinel): readonly CommandRow[] => [
   row('monitor', 6, '2.8.4', (argv, { client }) => monitor(sentinel, client, argv)),
   row('remove', 3, '2.8.4', (argv) => remove(sentinel, argv[2] as Bytes)),
   row('reset', 3, '2.8.4', (argv) => reset(sentinel, argv[2] as Bytes)),
@@ -108,7 +108,7 @@ const addressOf = (sentinel: Sentinel, name: Bytes): Reply => {
   const primary = sentinel.primaries.get(name);
   if (primary === undefined) return NULL_ARRAY;
   const { currentAddress } = primary;
-  return [sentinel.shown(currentAddress), bytes(String(currentAddress.port))];
+  return [sentinel.announcedHost(currentAddress), bytes(String(currentAddress.port))];
 };
 
 /** A sentinel accepts hellos of other sentinels by PUBLISH, but does not pass them on. */

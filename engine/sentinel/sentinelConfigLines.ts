@@ -16,7 +16,7 @@ import { yesOrNoText } from './yesOrNo.ts';
 const SENTINEL = 'sentinel';
 
 /** A directive and its values, without the word `sentinel`. */
-type Words = readonly [directive: string, ...values: readonly (string | number)[]];
+type DirectiveLine = readonly [directive: string, ...values: readonly (string | number)[]];
 
 /**
  * Returns one entry per `sentinel` line, in the order in which new lines are appended. An empty entry for every
@@ -70,20 +70,20 @@ const DIRECTIVES: readonly string[] = [
 ];
 
 /** Builds the entry for one line. Unless `isForced`, the line is written only if the file already sets the option. */
-const option = (words: Words, isForced = true): RewrittenOption => ({
+const option = (words: DirectiveLine, isForced = true): RewrittenOption => ({
   name: `${SENTINEL} ${words[0]}`,
   lines: [{ text: bytes(`${SENTINEL} ${words.join(' ')}`), isForced }],
 });
 
-const primaryLines = (sentinel: Sentinel, primary: WatchedPrimary): readonly Words[] => {
+const primaryLines = (sentinel: Sentinel, primary: WatchedPrimary): readonly DirectiveLine[] => {
   const { name, options, currentAddress: at, downAfterMs } = primary;
   const { periods } = sentinel;
-  const given = (directive: string, value: Bytes | null): readonly Words[] =>
+  const given = (directive: string, value: Bytes | null): readonly DirectiveLine[] =>
     value === null ? [] : [[directive, name, value]];
-  const unless = (directive: string, value: number, usual: number): readonly Words[] =>
+  const unless = (directive: string, value: number, usual: number): readonly DirectiveLine[] =>
     value === usual ? [] : [[directive, name, value]];
   return [
-    ['monitor', name, written(sentinel, at), at.port, options.quorum],
+    ['monitor', name, hostForConfigFile(sentinel, at), at.port, options.quorum],
     ...unless('down-after-milliseconds', downAfterMs, periods.defaultDownAfter),
     ...unless('failover-timeout', options.failoverTimeoutMs, periods.defaultFailoverTimeout),
     ...unless('parallel-syncs', options.parallelSyncs, 1),
@@ -94,19 +94,19 @@ const primaryLines = (sentinel: Sentinel, primary: WatchedPrimary): readonly Wor
     ...unless(SENTINEL_DIRECTIVE.rebootPeriod, options.rebootDownAfterMs, 0),
     ['config-epoch', name, primary.configEpoch],
     ['leader-epoch', name, primary.leaderEpoch],
-    ...[...primary.replicas.values()].map(({ address }): Words => {
+    ...[...primary.replicas.values()].map(({ address }): DirectiveLine => {
       // The promoted replica is written as the primary, and the old primary in its place as a replica.
       const shown = sameAddress(address, at) ? primary.address : address;
-      return [SENTINEL_DIRECTIVE.knownReplica, name, written(sentinel, shown), shown.port];
+      return [SENTINEL_DIRECTIVE.knownReplica, name, hostForConfigFile(sentinel, shown), shown.port];
     }),
-    ...[...primary.sentinels.values()].map(({ address, name: runId }): Words => [
+    ...[...primary.sentinels.values()].map(({ address, name: runId }): DirectiveLine => [
       'known-sentinel',
       name,
-      written(sentinel, address),
+      hostForConfigFile(sentinel, address),
       address.port,
       runId,
     ]),
-    ...[...options.renamedCommands.values()].map(({ from, to }): Words => ['rename-command', name, from, to]),
+    ...[...options.renamedCommands.values()].map(({ from, to }): DirectiveLine => ['rename-command', name, from, to]),
   ];
 };
 
@@ -114,12 +114,12 @@ const primaryLines = (sentinel: Sentinel, primary: WatchedPrimary): readonly Wor
  * Returns the host to write to the file. An unresolved hostname is written as it is, because an empty address could not
  * be read back.
  */
-const written = (sentinel: Sentinel, address: InstanceAddress): Bytes =>
-  address.ip === EMPTY ? address.hostname : sentinel.shown(address);
+const hostForConfigFile = (sentinel: Sentinel, address: InstanceAddress): Bytes =>
+  address.ip === EMPTY ? address.hostname : sentinel.announcedHost(address);
 
-const globalLines = (sentinel: Sentinel): readonly Words[] => {
+const globalLines = (sentinel: Sentinel): readonly DirectiveLine[] => {
   const { announceIp, announcePort, sentinelUser, sentinelPass } = sentinel;
-  const given = (directive: string, value: Bytes, text: string): readonly Words[] =>
+  const given = (directive: string, value: Bytes, text: string): readonly DirectiveLine[] =>
     value === EMPTY ? [] : [[directive, text]];
   return [
     ['current-epoch', sentinel.currentEpoch],

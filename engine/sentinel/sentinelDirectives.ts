@@ -13,7 +13,7 @@ import { leadingEpoch, leadingInt } from './leadingInteger.ts';
 import { ID_LENGTH, type Sentinel } from './sentinel.ts';
 import { yesOrNo } from './yesOrNo.ts';
 
-export interface PlacedDirective {
+export interface LocatedSentinelDirective {
   readonly name: Bytes;
   /** The arguments after `sentinel`. */
   readonly values: readonly Bytes[];
@@ -21,44 +21,47 @@ export interface PlacedDirective {
 }
 
 /** The error message, or null if the directive was applied. */
-type Outcome = string | null;
+type DirectiveResult = string | null;
 
-interface Rule {
+interface DirectiveRule {
   /** The allowed argument counts. */
   readonly words: readonly number[];
-  apply(sentinel: Sentinel, words: readonly Bytes[]): Outcome;
+  apply(sentinel: Sentinel, words: readonly Bytes[]): DirectiveResult;
 }
 
-/** Applies the directives. Throws the error that `complain` creates for the first invalid directive. */
+/** Applies the directives. Throws the error that `createError` creates for the first invalid directive. */
 export const applySentinelDirectives = (
   sentinel: Sentinel,
-  directives: readonly PlacedDirective[],
-  complain: (directive: PlacedDirective, reason: string) => Error,
+  directives: readonly LocatedSentinelDirective[],
+  createError: (directive: LocatedSentinelDirective, reason: string) => Error,
 ): void => {
-  const isMonitor = (directive: PlacedDirective): boolean => word(directive) === MONITOR;
-  const isGlobal = (directive: PlacedDirective): boolean => GLOBAL_RULES.has(word(directive));
+  const isMonitor = (directive: LocatedSentinelDirective): boolean => directiveName(directive) === MONITOR;
+  const isGlobal = (directive: LocatedSentinelDirective): boolean => GLOBAL_RULES.has(directiveName(directive));
   const rest = directives.filter((directive) => !isMonitor(directive) && !isGlobal(directive));
   for (const directive of [...directives.filter(isGlobal), ...directives.filter(isMonitor), ...rest]) {
     // `sentinel` without a directive has no effect.
     if (directive.values.length === 0) continue;
     const problem = applyOne(sentinel, directive);
-    if (problem !== null) throw complain(directive, problem);
+    if (problem !== null) throw createError(directive, problem);
   }
 };
 
-const word = ({ values }: PlacedDirective): Bytes => lower(values[0] ?? EMPTY);
+const directiveName = ({ values }: LocatedSentinelDirective): Bytes => lower(values[0] ?? EMPTY);
 
-const applyOne = (sentinel: Sentinel, directive: PlacedDirective): Outcome => {
-  const rule = GLOBAL_RULES.get(word(directive)) ?? PRIMARY_RULES.get(word(directive));
+const applyOne = (sentinel: Sentinel, directive: LocatedSentinelDirective): DirectiveResult => {
+  const rule = GLOBAL_RULES.get(directiveName(directive)) ?? PRIMARY_RULES.get(directiveName(directive));
   const words = directive.values.slice(1);
-  if (rule === undefined || !sentinel.knowsOption(word(directive)) || !rule.words.includes(words.length))
+  if (rule === undefined || !sentinel.knowsOption(directiveName(directive)) || !rule.words.includes(words.length))
     return 'Unrecognized sentinel configuration statement.';
   return rule.apply(sentinel, words);
 };
 
 const MONITOR = 'monitor';
 
-const global = (name: string, apply: (sentinel: Sentinel, value: Bytes) => Outcome | void): readonly [string, Rule] => [
+const global = (
+  name: string,
+  apply: (sentinel: Sentinel, value: Bytes) => DirectiveResult | void,
+): readonly [string, DirectiveRule] => [
   name,
   { words: [1], apply: (sentinel, [value]) => apply(sentinel, value as Bytes) ?? null },
 ];
@@ -67,7 +70,7 @@ const flag = (
   name: string,
   plural: string,
   apply: (sentinel: Sentinel, value: boolean) => void,
-): readonly [string, Rule] =>
+): readonly [string, DirectiveRule] =>
   global(name, (sentinel, value) => {
     const isOn = yesOrNo(value);
     if (isOn === null) return `Please specify yes or no for the ${name} option${plural}.`;
@@ -75,7 +78,7 @@ const flag = (
     return null;
   });
 
-const GLOBAL_RULES: ReadonlyMap<string, Rule> = new Map([
+const GLOBAL_RULES: ReadonlyMap<string, DirectiveRule> = new Map([
   flag('deny-scripts-reconfig', 's', (sentinel, value) => {
     sentinel.denyScriptsReconfig = value;
   }),
@@ -112,11 +115,11 @@ const GLOBAL_RULES: ReadonlyMap<string, Rule> = new Map([
 ]);
 
 /** Creates the rule for a directive that takes a primary's name followed by `count` arguments. */
-const about = (
+const primaryRule = (
   name: string,
   count: number,
-  apply: (sentinel: Sentinel, primary: WatchedPrimary, values: readonly Bytes[]) => Outcome | void,
-): readonly [string, Rule] => [
+  apply: (sentinel: Sentinel, primary: WatchedPrimary, values: readonly Bytes[]) => DirectiveResult | void,
+): readonly [string, DirectiveRule] => [
   name,
   {
     words: [count + 1],
@@ -127,31 +130,32 @@ const about = (
   },
 ];
 
-const aboutOne = (
+const singleValueRule = (
   name: string,
-  apply: (primary: WatchedPrimary, value: Bytes, sentinel: Sentinel) => Outcome | void,
-): readonly [string, Rule] => about(name, 1, (sentinel, primary, [value]) => apply(primary, value as Bytes, sentinel));
+  apply: (primary: WatchedPrimary, value: Bytes, sentinel: Sentinel) => DirectiveResult | void,
+): readonly [string, DirectiveRule] =>
+  primaryRule(name, 1, (sentinel, primary, [value]) => apply(primary, value as Bytes, sentinel));
 
 const duration = (
   name: string,
   apply: (primary: WatchedPrimary, durationMs: number) => void,
-): readonly [string, Rule] =>
-  aboutOne(name, (primary, value) => {
+): readonly [string, DirectiveRule] =>
+  singleValueRule(name, (primary, value) => {
     const durationMs = leadingInt(value);
     if (durationMs <= 0) return 'negative or zero time parameter.';
     apply(primary, durationMs);
     return null;
   });
 
-const knownReplica = (name: string): readonly [string, Rule] =>
-  about(name, 2, (sentinel, primary, values) => {
+const knownReplica = (name: string): readonly [string, DirectiveRule] =>
+  primaryRule(name, 2, (sentinel, primary, values) => {
     const [hostname, port] = values as readonly [Bytes, Bytes];
     const replica = createReplica(sentinel, primary, hostname, leadingInt(port));
     return typeof replica === 'string' ? replica : null;
   });
 
 /** The `known-sentinel` directive. Very old files have no run ID; that peer is skipped until its next hello. */
-const knownSentinel: Rule = {
+const knownSentinel: DirectiveRule = {
   words: [3, 4],
   apply: (sentinel, words) => {
     const [of, hostname, port, runId] = words as readonly [Bytes, Bytes, Bytes, Bytes | undefined];
@@ -163,7 +167,7 @@ const knownSentinel: Rule = {
   },
 };
 
-const monitor: Rule = {
+const monitor: DirectiveRule = {
   words: [4],
   apply: (sentinel, words) => {
     const [name, hostname, port, quorumText] = words as readonly [Bytes, Bytes, Bytes, Bytes];
@@ -178,20 +182,20 @@ const script = (
   name: string,
   title: string,
   apply: (primary: WatchedPrimary, path: Bytes) => void,
-): readonly [string, Rule] =>
-  aboutOne(name, (primary, path, sentinel) => {
+): readonly [string, DirectiveRule] =>
+  singleValueRule(name, (primary, path, sentinel) => {
     if (!sentinel.host.scripts.isExecutable(path)) return `${title} script seems non existing or non executable.`;
     apply(primary, path);
     return null;
   });
 
-const PRIMARY_RULES: ReadonlyMap<string, Rule> = new Map([
+const PRIMARY_RULES: ReadonlyMap<string, DirectiveRule> = new Map([
   [MONITOR, monitor],
   duration('down-after-milliseconds', setDownAfter),
   duration('failover-timeout', ({ options }, durationMs) => {
     options.failoverTimeoutMs = durationMs;
   }),
-  aboutOne('parallel-syncs', ({ options }, value) => {
+  singleValueRule('parallel-syncs', ({ options }, value) => {
     options.parallelSyncs = leadingInt(value);
   }),
   script('notification-script', 'Notification', ({ options }, path) => {
@@ -200,32 +204,32 @@ const PRIMARY_RULES: ReadonlyMap<string, Rule> = new Map([
   script('client-reconfig-script', 'Client reconfiguration', ({ options }, path) => {
     options.clientReconfigScript = path;
   }),
-  aboutOne('auth-pass', ({ options }, value) => {
+  singleValueRule('auth-pass', ({ options }, value) => {
     options.authPass = value;
   }),
-  aboutOne('auth-user', ({ options }, value) => {
+  singleValueRule('auth-user', ({ options }, value) => {
     options.authUser = value;
   }),
   ...[SENTINEL_DIRECTIVE.rebootPeriod, SENTINEL_DIRECTIVE.rebootPeriodNew].map((name) =>
-    aboutOne(name, ({ options }, value) => {
+    singleValueRule(name, ({ options }, value) => {
       const durationMs = leadingInt(value);
       if (durationMs < 0) return 'negative time parameter.';
       options.rebootDownAfterMs = durationMs;
       return null;
     }),
   ),
-  aboutOne('config-epoch', (primary, value, sentinel) => {
+  singleValueRule('config-epoch', (primary, value, sentinel) => {
     if (sentinel.services.bugs.forgetsEpochs) return;
     primary.configEpoch = leadingEpoch(value);
     sentinel.currentEpoch = Math.max(sentinel.currentEpoch, primary.configEpoch);
   }),
-  aboutOne('leader-epoch', (primary, value, sentinel) => {
+  singleValueRule('leader-epoch', (primary, value, sentinel) => {
     if (!sentinel.services.bugs.forgetsEpochs) primary.leaderEpoch = leadingEpoch(value);
   }),
   knownReplica(SENTINEL_DIRECTIVE.knownReplica),
   knownReplica(SENTINEL_DIRECTIVE.knownReplicaOld),
   ['known-sentinel', knownSentinel],
-  about('rename-command', 2, (_sentinel, { options }, values) => {
+  primaryRule('rename-command', 2, (_sentinel, { options }, values) => {
     const [from, to] = values as readonly [Bytes, Bytes];
     if (options.renamedCommands.has(lower(from))) return 'Same command renamed multiple times with rename-command.';
     options.renamedCommands.set(lower(from), { from, to });

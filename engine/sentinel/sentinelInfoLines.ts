@@ -31,7 +31,7 @@ export const sentinelInfoLines = (sentinel: Sentinel): readonly InfoLine[] => {
 const summary = (sentinel: Sentinel, primary: WatchedPrimary): string => {
   const status = primary.isOdown ? 'odown' : primary.isSdown ? 'sdown' : 'ok';
   return (
-    `name=${primary.name},status=${status},address=${sentinel.place(primary.address)},` +
+    `name=${primary.name},status=${status},address=${sentinel.formatEndpoint(primary.address)},` +
     `${INFO_SENTINEL.replicas}=${primary.replicas.size},sentinels=${primary.sentinels.size + 1}`
   );
 };

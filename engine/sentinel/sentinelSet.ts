@@ -12,13 +12,13 @@ import type { WatchedPrimary } from './instance.ts';
 import type { Sentinel } from './sentinel.ts';
 
 /** The result of setting an option: null on success, otherwise the invalid argument or an error reply. */
-type Outcome = null | Bytes | ErrorReply;
+type SetOptionResult = null | Bytes | ErrorReply;
 
 interface Option {
   readonly values: 1 | 2;
   /** Whether the value is masked in the `+set` event. */
   readonly isSecret?: true;
-  apply(primary: WatchedPrimary, values: readonly Bytes[], sentinel: Sentinel): Outcome;
+  apply(primary: WatchedPrimary, values: readonly Bytes[], sentinel: Sentinel): SetOptionResult;
 }
 
 const SECRET = bytes('******');
@@ -32,12 +32,12 @@ export const sentinelSet = (sentinel: Sentinel, argv: readonly Bytes[]): Reply =
       const option = sentinel.knowsOption(lower(name)) ? OPTIONS.get(lower(name)) : undefined;
       const values = option === undefined ? [] : argv.slice(at + 1, at + 1 + option.values).map(detach);
       if (option === undefined || values.length < option.values) {
-        return failed(sentinel, at, error(`ERR Unknown option or number of arguments for SENTINEL SET '${name}'`));
+        return saveAndFail(sentinel, at, error(`ERR Unknown option or number of arguments for SENTINEL SET '${name}'`));
       }
       const outcome = option.apply(primary, values, sentinel);
-      if (outcome instanceof ErrorReply) return failed(sentinel, at, outcome);
+      if (outcome instanceof ErrorReply) return saveAndFail(sentinel, at, outcome);
       if (outcome !== null)
-        return failed(sentinel, at, error(`ERR Invalid argument '${outcome}' for SENTINEL SET '${name}'`));
+        return saveAndFail(sentinel, at, error(`ERR Invalid argument '${outcome}' for SENTINEL SET '${name}'`));
       const shown = option.isSecret === true ? SECRET : values.join(' ');
       sentinel.event('warning', SENTINEL_EVENT.set, primary, ` ${name} ${shown}`);
       at += 1 + option.values;
@@ -46,7 +46,7 @@ export const sentinelSet = (sentinel: Sentinel, argv: readonly Bytes[]): Reply =
   });
 
 /** Saves the changes made before the invalid option at index `at`, and returns the error reply. */
-const failed = (sentinel: Sentinel, at: number, reply: ErrorReply): Reply => {
+const saveAndFail = (sentinel: Sentinel, at: number, reply: ErrorReply): Reply => {
   if (at > 3) sentinel.services.saveConfig();
   return reply;
 };
