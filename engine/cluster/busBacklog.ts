@@ -51,18 +51,18 @@ class WaitingConnection implements ConnectionHandlers {
   }
 
   onData(chunk: Bytes): void {
-    this.tell((handlers) => handlers.onData(chunk));
+    this.dispatch((handlers) => handlers.onData(chunk));
   }
 
   onWritable(): void {
-    this.tell((handlers) => handlers.onWritable());
+    this.dispatch((handlers) => handlers.onWritable());
   }
 
   onClose(error: NetError | null): void {
-    this.tell((handlers) => handlers.onClose(error));
+    this.dispatch((handlers) => handlers.onClose(error));
   }
 
-  private tell(what: (handlers: ConnectionHandlers) => void): void {
+  private dispatch(what: (handlers: ConnectionHandlers) => void): void {
     if (this.handlers === null) this.missed.push(what);
     else what(this.handlers);
   }

@@ -26,13 +26,15 @@ const HOSTNAME_FORM = /^[-.0-9A-Za-z]*$/;
 const NAME_FORM = /^[0-9a-f]{40}$/;
 
 /** Encodes the extensions in wire format, one string per extension. */
-export const extensionsWire = ({ hostname, shard, forgotten = [] }: Extensions): readonly string[] => [
-  ...(hostname === null ? [] : [wire(TYPE.hostname, padded(hostname, Math.ceil((hostname.length + 1) / 8) * 8))]),
-  ...forgotten.map(({ name, seconds }) => wire(TYPE.forgotten, name + u64(seconds))),
-  ...(shard === undefined ? [] : [wire(TYPE.shard, shard)]),
+export const encodeExtensions = ({ hostname, shard, forgotten = [] }: Extensions): readonly string[] => [
+  ...(hostname === null
+    ? []
+    : [encodeExtension(TYPE.hostname, padded(hostname, Math.ceil((hostname.length + 1) / 8) * 8))]),
+  ...forgotten.map(({ name, seconds }) => encodeExtension(TYPE.forgotten, name + u64(seconds))),
+  ...(shard === undefined ? [] : [encodeExtension(TYPE.shard, shard)]),
 ];
 
-const wire = (type: number, content: string): string =>
+const encodeExtension = (type: number, content: string): string =>
   u32(HEADER_BYTES + content.length) + u16(type) + u16(0) + content;
 
 /**
@@ -49,10 +51,10 @@ export const readExtensions = (text: Bytes, from: number, count: number): Extens
     if (length < HEADER_BYTES || length % 8 !== 0 || at + length > text.length) return WRONG_LENGTH;
     const type = readU16(text, at + 4);
     const content = at + HEADER_BYTES;
-    const room = length - HEADER_BYTES;
-    if (type === TYPE.hostname) hostname = readText(text, content, room);
-    else if (type === TYPE.shard && room >= NODE_NAME_LENGTH) shard = detach(readName(text, content));
-    else if (type === TYPE.forgotten && room >= NODE_NAME_LENGTH + 8) {
+    const payloadBytes = length - HEADER_BYTES;
+    if (type === TYPE.hostname) hostname = readText(text, content, payloadBytes);
+    else if (type === TYPE.shard && payloadBytes >= NODE_NAME_LENGTH) shard = detach(readName(text, content));
+    else if (type === TYPE.forgotten && payloadBytes >= NODE_NAME_LENGTH + 8) {
       forgotten.push({ name: detach(readName(text, content)), seconds: readU64(text, content + NODE_NAME_LENGTH) });
     }
     at += length;

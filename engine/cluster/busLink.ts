@@ -11,7 +11,7 @@ import { type Bytes, EMPTY, slice } from '../core/bytes.ts';
 import { messageLength } from './busMessage.ts';
 import type { ClusterNode } from './clusterNode.ts';
 
-export interface BusLinkUser {
+export interface BusLinkListener {
   /** Called for each complete message. */
   received(link: BusLink, message: Bytes): void;
   /** Called when the connection is lost or its input is not the bus protocol. The link cannot be used again. */
@@ -23,7 +23,7 @@ export class BusLink {
   node: ClusterNode | null;
   readonly isInbound: boolean;
   readonly createdMs: number;
-  private readonly user: BusLinkUser;
+  private readonly listener: BusLinkListener;
   private connection: Connection | null = null;
   private waiting: Bytes[] = [];
   private waitingBytes = 0;
@@ -36,11 +36,11 @@ export class BusLink {
   private input: Bytes[] | null = null;
   private inputBytes = 0;
   /** The number of bytes that must be buffered before parsing is tried again. */
-  private wanted = 0;
+  private neededBytes = 0;
   private isClosed = false;
 
-  constructor(user: BusLinkUser, node: ClusterNode | null, isInbound: boolean, nowMs: number) {
-    this.user = user;
+  constructor(user: BusLinkListener, node: ClusterNode | null, isInbound: boolean, nowMs: number) {
+    this.listener = user;
     this.node = node;
     this.isInbound = isInbound;
     this.createdMs = nowMs;
@@ -121,21 +121,21 @@ export class BusLink {
     if (this.isClosed) return;
     this.isClosed = true;
     this.connection?.close();
-    this.user.lost(this, reason);
+    this.listener.lost(this, reason);
   }
 
   private receive(chunk: Bytes): void {
     this.inputBytes += chunk.length;
-    if (this.input === null) this.take(chunk);
+    if (this.input === null) this.deliverMessages(chunk);
     else {
       this.input ??= [];
       this.input.push(chunk);
-      if (this.inputBytes >= this.wanted) this.take(this.input.join('') as Bytes);
+      if (this.inputBytes >= this.neededBytes) this.deliverMessages(this.input.join('') as Bytes);
     }
   }
 
   /** Delivers the complete messages in `input`, and buffers the remainder. */
-  private take(input: Bytes): void {
+  private deliverMessages(input: Bytes): void {
     let rest = input;
     while (!this.isClosed && rest.length > 0) {
       const length = messageLength(rest);
@@ -143,11 +143,11 @@ export class BusLink {
         this.fail(length);
         return;
       }
-      this.wanted = length ?? 0;
+      this.neededBytes = length ?? 0;
       if (length === null || rest.length < length) break;
       const message = length === rest.length ? rest : slice(rest, 0, length);
       rest = length === rest.length ? EMPTY : slice(rest, length);
-      this.user.received(this, message);
+      this.listener.received(this, message);
     }
     this.inputBytes = rest.length;
     this.input = rest.length === 0 ? null : [rest];

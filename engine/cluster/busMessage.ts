@@ -8,7 +8,7 @@
  * Source: cluster.h of Redis 7.0 (clusterMsg and its members), version 1.
  */
 import { type Bytes, bytes, detach, slice } from '../core/bytes.ts';
-import { type Extensions, WRONG_LENGTH, extensionsWire, readExtensions } from './busExtensions.ts';
+import { type Extensions, WRONG_LENGTH, encodeExtensions, readExtensions } from './busExtensions.ts';
 import {
   IP_BYTES,
   NODE_NAME_LENGTH,
@@ -22,7 +22,7 @@ import {
   u32,
   u64,
 } from './busWire.ts';
-import { GOSSIP_BYTES, isAddress, isName, isPossibleGossip } from './gossip.ts';
+import { GOSSIP_BYTES, isAddress, isName, isValidGossip } from './gossip.ts';
 import { BITMAP_BYTES } from './slots.ts';
 
 export const MESSAGE_TYPES = [
@@ -84,7 +84,7 @@ export interface Header {
   readonly currentEpoch: number;
   readonly configEpoch: number;
   readonly offset: number;
-  /** The result of `identityWire` for this header, if the sender has cached it. */
+  /** The result of `encodeIdentity` for this header, if the sender has cached it. */
   readonly identity?: string;
 }
 
@@ -112,7 +112,7 @@ const NONE: readonly string[] = [];
 export const encodeMessage = (header: Header, body: MessageBody): Bytes => {
   const count = body.kind === 'gossip' ? body.entries.length / GOSSIP_BYTES : 0;
   const extensions =
-    body.kind === 'gossip' && (body.hostname !== null || body.shard !== undefined) ? extensionsWire(body) : NONE;
+    body.kind === 'gossip' && (body.hostname !== null || body.shard !== undefined) ? encodeExtensions(body) : NONE;
   const data = extensions.length === 0 ? encodeBody(body) : encodeBody(body) + extensions.join('');
   const messageFlags = header.messageFlags | (extensions.length > 0 ? MESSAGE_FLAG.hasExtensions : 0);
   return bytes(
@@ -125,7 +125,7 @@ export const encodeMessage = (header: Header, body: MessageBody): Bytes => {
       u64(header.currentEpoch) +
       u64(header.configEpoch) +
       u64(header.offset) +
-      (header.identity ?? identityWire(header)) +
+      (header.identity ?? encodeIdentity(header)) +
       u16(extensions.length) +
       UNUSED +
       u16(header.busPort) +
@@ -136,7 +136,7 @@ export const encodeMessage = (header: Header, body: MessageBody): Bytes => {
 };
 
 /** Encodes the sender's name, slots, primary and IP address. These fields fill most of the header and rarely change. */
-export const identityWire = ({
+export const encodeIdentity = ({
   sender,
   slots,
   primary,
@@ -249,7 +249,7 @@ const decodeGossip = (text: Bytes, header: Header): MessageBody | string => {
   const end = HEADER_BYTES + count * GOSSIP_BYTES;
   if (end > text.length) return WRONG_LENGTH;
   const entries = slice(text, HEADER_BYTES, end);
-  if (!isPossibleGossip(entries)) return 'impossible name or address';
+  if (!isValidGossip(entries)) return 'impossible name or address';
   if ((header.messageFlags & MESSAGE_FLAG.hasExtensions) === 0) {
     return end === text.length ? { kind: 'gossip', entries, hostname: null } : WRONG_LENGTH;
   }

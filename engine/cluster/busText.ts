@@ -38,8 +38,8 @@ export const busType = (message: string): string => {
   return type === undefined ? `bus type=${number}` : (names[type] ?? type.toUpperCase());
 };
 
-/** Formats a bus message as one line. `shown` formats user data: the channel and payload of a PUBLISH. */
-export const busText = (message: string, shown: (words: readonly string[]) => string): string => {
+/** Formats a bus message as one line. `formatUserData` formats user data: the channel and payload of a PUBLISH. */
+export const busText = (message: string, formatUserData: (words: readonly string[]) => string): string => {
   const decoded = decodeMessage(message as Bytes);
   if (typeof decoded === 'string') return busType(message);
   const { header, body } = decoded;
@@ -52,7 +52,7 @@ export const busText = (message: string, shown: (words: readonly string[]) => st
     case 'update':
       return `${start} owner=${body.name} config-epoch=${body.configEpoch}`;
     case 'publish':
-      return `${start} ${shown([body.channel, body.message])}`;
+      return `${start} ${formatUserData([body.channel, body.message])}`;
     case 'none':
       return start;
   }

@@ -26,7 +26,7 @@ import { broadcastPong, sendPing } from './messenger.ts';
 import { CHECK_AT, NODE_TIMES } from './nodeTimes.ts';
 import { loadNodesConf, nodesConfText, ownName } from './nodesConf.ts';
 import { receive } from './receive.ts';
-import { migrateToOrphan, replicasOfOrphans } from './replicaMigration.ts';
+import { donorReplicaCount, migrateToOrphan } from './replicaMigration.ts';
 import { noteEpochs } from './slotConfiguration.ts';
 import { noteMovedSlots } from './slotNotes.ts';
 
@@ -35,13 +35,13 @@ const HANDSHAKE_MS_MIN = 1000;
 const CONNECTS_PER_TIMEOUT = 10;
 /** The ticks between pings to a random node, and the sample size. The sampled node with the oldest pong is pinged. */
 const RANDOM_PING_TICKS = 10;
-const RANDOM_PING_DRAWS = 5;
+const RANDOM_PING_SAMPLES = 5;
 
 export class Cluster {
   readonly state: ClusterState;
   private readonly services: ClusterServices;
   private readonly health: Health = new Health();
-  private readonly backlog: BusBacklog = new BusBacklog((connection) => this.takeUp(connection));
+  private readonly backlog: BusBacklog = new BusBacklog((connection) => this.createInboundLink(connection));
   private ticks = 0;
   /** `cluster-announce-ip` as it was last applied. */
   private lastAnnouncedIp: Bytes = EMPTY;
@@ -49,7 +49,7 @@ export class Cluster {
   private checkedTimeoutMs = 0;
   /** The message type that DEBUG DROP-CLUSTER-PACKET-FILTER drops, or -1 for none. */
   dropFilter = -1;
-  private readonly user = {
+  private readonly linkListener = {
     received: (link: BusLink, message: Bytes): void => this.received(link, message),
     lost: (link: BusLink, reason: string): void => this.lost(link, reason),
   };
@@ -95,8 +95,8 @@ export class Cluster {
     return this.backlog.accept(connection);
   }
 
-  private takeUp(connection: Connection): ConnectionHandlers {
-    const link = new BusLink(this.user, null, true, this.state.nowMs);
+  private createInboundLink(connection: Connection): ConnectionHandlers {
+    const link = new BusLink(this.linkListener, null, true, this.state.nowMs);
     link.opened(connection);
     return link.handlers;
   }
@@ -199,9 +199,9 @@ export class Cluster {
     closeFullLinks(state);
     if (state.nodeTimeoutMs !== this.checkedTimeoutMs || state.manualFailover !== null) this.checkAll();
     this.reconnectAll(now);
-    if (this.ticks % RANDOM_PING_TICKS === 0) this.pingSomebody();
+    if (this.ticks % RANDOM_PING_TICKS === 0) this.pingRandomNode();
     const hasNewFailure = this.checkNodes();
-    const replicasMax = replicasOfOrphans(state);
+    const replicasMax = donorReplicaCount(state);
     this.followPrimary();
     checkManualFailoverTimeout(state);
     if (!myself.isPrimary) {
@@ -256,7 +256,7 @@ export class Cluster {
     const isTooSoon = now - node.connectMs < state.nodeTimeoutMs / CONNECTS_PER_TIMEOUT;
     if (state.behaviour.throttlesReconnects && node.inboundLink === null && isTooSoon) return;
     node.connectMs = now;
-    const link = new BusLink(this.user, node, false, now);
+    const link = new BusLink(this.linkListener, node, false, now);
     node.link = link;
     const bind = settings.text('bind-source-addr');
     const options = { keepAliveMs: ms(0), bind: bind === EMPTY ? null : bind, isTls: settings.flag('tls-cluster') };
@@ -282,11 +282,11 @@ export class Cluster {
     node.needsMeet = false;
   }
 
-  private pingSomebody(): void {
+  private pingRandomNode(): void {
     const { state } = this;
     const all = state.allNodes;
     let oldest: ClusterNode | null = null;
-    for (let draw = 0; draw < RANDOM_PING_DRAWS; draw++) {
+    for (let draw = 0; draw < RANDOM_PING_SAMPLES; draw++) {
       const node = all[this.services.random.below(all.length)] as ClusterNode;
       if (node.link === null || node.pingSentMs !== 0 || node.isMyself || node.isHandshake) continue;
       if (oldest === null || oldest.pongReceivedMs > node.pongReceivedMs) oldest = node;
@@ -305,7 +305,7 @@ export class Cluster {
       const node = allNodes[index] as ClusterNode;
       if (node.isMyself || node.hasNoAddress || node.isHandshake) continue;
       if (this.checkNode(node, nowMs, nodeTimeoutMs)) hasNewFailure = true;
-      node.checked(nodeTimeoutMs);
+      node.scheduleNextCheck(nodeTimeoutMs);
     }
     return hasNewFailure;
   }
@@ -343,7 +343,7 @@ export class Cluster {
       node: node.name,
       detail: '',
       epoch: state.currentEpoch,
-      because: [node.heardCause],
+      because: [node.lastMessageCause],
     });
     countOwnReport(state, node);
     return true;

@@ -36,7 +36,7 @@ const OPEN: readonly CommandFlag[] = ['stale'];
 const ADMIN: readonly CommandFlag[] = ['admin', 'stale'];
 const CHANGES: readonly CommandFlag[] = ['admin', 'stale', 'no_async_loading'];
 
-type Answer = (state: ClusterState, argv: readonly Bytes[], call: Call) => Reply;
+type SubcommandHandler = (state: ClusterState, argv: readonly Bytes[], call: Call) => Reply;
 
 export const clusterCommands = (cluster: Cluster | null): readonly CommandRow[] => {
   const row = (
@@ -44,7 +44,7 @@ export const clusterCommands = (cluster: Cluster | null): readonly CommandRow[] 
     arity: number,
     since: string,
     flags: readonly CommandFlag[],
-    answer: Answer,
+    answer: SubcommandHandler,
   ): CommandRow => ({
     name: `cluster|${name}`,
     arity,
@@ -53,7 +53,7 @@ export const clusterCommands = (cluster: Cluster | null): readonly CommandRow[] 
     since,
     handler: (call, argv) => (cluster === null ? NO_CLUSTER : answer(cluster.state, argv, call)),
   });
-  const listReplicas: Answer = (state, argv) => replicas(state, argv[2] as Bytes);
+  const listReplicas: SubcommandHandler = (state, argv) => replicas(state, argv[2] as Bytes);
   return [
     row('info', 2, '3.0.0', OPEN, clusterInfo),
     row('nodes', 2, '3.0.0', OPEN, (state) => asText(describeNodes(state))),

@@ -10,10 +10,10 @@ import type { Cluster } from './cluster.ts';
 
 const NO_CLUSTER = error('ERR Debug option only available for cluster mode enabled setup!');
 
-/** Handles `DEBUG CLUSTERLINK KILL <to|from|all> <node>`. `words` starts at KILL. */
-export const killClusterLink = (cluster: Cluster | null, words: readonly Bytes[]): Reply => {
-  const [action, direction, name] = words;
-  if (!isWord(action, 'kill') || direction === undefined || name === undefined || words.length !== 3) {
+/** Handles `DEBUG CLUSTERLINK KILL <to|from|all> <node>`. `args` starts at KILL. */
+export const killClusterLink = (cluster: Cluster | null, args: readonly Bytes[]): Reply => {
+  const [action, direction, name] = args;
+  if (!isWord(action, 'kill') || direction === undefined || name === undefined || args.length !== 3) {
     return error("ERR unknown subcommand or wrong number of arguments for 'clusterlink'. Try DEBUG HELP.");
   }
   if (cluster === null) return NO_CLUSTER;

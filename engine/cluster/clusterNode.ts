@@ -6,8 +6,8 @@ import { type Bytes, EMPTY } from '../core/bytes.ts';
 import { type CauseId, NO_CAUSE } from '../core/units.ts';
 import type { BusLink } from './busLink.ts';
 import { NODE_FLAG } from './busMessage.ts';
-import { gossipPlace, gossipTimes } from './gossip.ts';
-import { CHECK_AT, DATA_RECEIVED, NODE_TIMES, PING_SENT, PONG_RECEIVED, timesOf } from './nodeTimes.ts';
+import { encodeGossipAddress, encodeGossipTimes } from './gossip.ts';
+import { CHECK_AT, DATA_RECEIVED, NODE_TIMES, PING_SENT, PONG_RECEIVED, createTimesTable } from './nodeTimes.ts';
 import { SlotSet } from './slots.ts';
 
 export interface FailReport {
@@ -53,27 +53,27 @@ export class ClusterNode {
   offset = 0;
   offsetMs = 0;
   orphanedMs = 0;
-  private ownLink: BusLink | null = null;
+  private outboundLink: BusLink | null = null;
   inboundLink: BusLink | null = null;
   /** The failure reports about this node, by reporter. Null until first needed. */
   private reports: Map<ClusterNode, FailReport> | null = null;
   /** The events in which the node's last message arrived, it was marked PFAIL, and it was marked FAIL. */
-  heardCause: CauseId = NO_CAUSE;
+  lastMessageCause: CauseId = NO_CAUSE;
   suspectCause: CauseId = NO_CAUSE;
   failCause: CauseId = NO_CAUSE;
   /** The table that holds the node's timestamps. It is private to the node until `moveTimes` is called. */
-  private times: Float64Array = timesOf(1);
+  private times: Float64Array = createTimesTable(1);
   private timesAt = 0;
   /** The cached gossip entry, followed by the values from which it was encoded. */
-  private told = '';
-  private toldPingSeconds = 0;
-  private toldPongSeconds = 0;
-  private toldPlace = '';
-  private toldName: Bytes = EMPTY;
-  private toldIp: Bytes = EMPTY;
-  private toldPort = 0;
-  private toldBusPort = 0;
-  private toldFlags = -1;
+  private cachedGossip = '';
+  private cachedPingSeconds = 0;
+  private cachedPongSeconds = 0;
+  private cachedAddressAndFlags = '';
+  private cachedName: Bytes = EMPTY;
+  private cachedIp: Bytes = EMPTY;
+  private cachedPort = 0;
+  private cachedBusPort = 0;
+  private cachedFlags = -1;
 
   constructor(name: Bytes, nowMs: number) {
     this.name = name;
@@ -104,26 +104,27 @@ export class ClusterNode {
     const { flags } = this;
     const pingSentSeconds = Math.floor(this.pingSentMs / 1000);
     const pongReceivedSeconds = Math.floor(this.pongReceivedMs / 1000);
-    const isSamePlace =
-      this.toldFlags === flags &&
-      this.toldIp === this.ip &&
-      this.toldPort === this.port &&
-      this.toldBusPort === this.busPort &&
-      this.toldName === this.name;
-    if (isSamePlace && this.toldPongSeconds === pongReceivedSeconds && this.toldPingSeconds === pingSentSeconds)
-      return this.told;
-    if (!isSamePlace) {
-      this.toldFlags = flags;
-      this.toldIp = this.ip;
-      this.toldPort = this.port;
-      this.toldBusPort = this.busPort;
-      this.toldName = this.name;
-      this.toldPlace = gossipPlace(this);
+    const isSameIdentity =
+      this.cachedFlags === flags &&
+      this.cachedIp === this.ip &&
+      this.cachedPort === this.port &&
+      this.cachedBusPort === this.busPort &&
+      this.cachedName === this.name;
+    if (isSameIdentity && this.cachedPongSeconds === pongReceivedSeconds && this.cachedPingSeconds === pingSentSeconds)
+      return this.cachedGossip;
+    if (!isSameIdentity) {
+      this.cachedFlags = flags;
+      this.cachedIp = this.ip;
+      this.cachedPort = this.port;
+      this.cachedBusPort = this.busPort;
+      this.cachedName = this.name;
+      this.cachedAddressAndFlags = encodeGossipAddress(this);
     }
-    this.toldPingSeconds = pingSentSeconds;
-    this.toldPongSeconds = pongReceivedSeconds;
-    this.told = this.name + gossipTimes(pingSentSeconds, pongReceivedSeconds) + this.toldPlace;
-    return this.told;
+    this.cachedPingSeconds = pingSentSeconds;
+    this.cachedPongSeconds = pongReceivedSeconds;
+    this.cachedGossip =
+      this.name + encodeGossipTimes(pingSentSeconds, pongReceivedSeconds) + this.cachedAddressAndFlags;
+    return this.cachedGossip;
   }
 
   /** Moves the node's timestamps into a table shared with other nodes, at index `at`. */
@@ -162,11 +163,11 @@ export class ClusterNode {
   }
 
   get link(): BusLink | null {
-    return this.ownLink;
+    return this.outboundLink;
   }
 
   set link(link: BusLink | null) {
-    this.ownLink = link;
+    this.outboundLink = link;
     this.times[this.timesAt + CHECK_AT] = 0;
   }
 
@@ -183,8 +184,8 @@ export class ClusterNode {
    * Schedules the timer's next check of this node. A healthy, connected node is due half a node timeout after its
    * pending ping or last pong, when it may need a new link or a ping. Any other node is checked at every tick.
    */
-  checked(timeoutMs: number): void {
-    const isOrdinary = this.ownLink !== null && !this.isHandshake && !this.isPfail && !this.hasNoAddress;
+  scheduleNextCheck(timeoutMs: number): void {
+    const isOrdinary = this.outboundLink !== null && !this.isHandshake && !this.isPfail && !this.hasNoAddress;
     const from = this.pingSentMs === 0 ? this.pongReceivedMs : this.pingSentMs;
     this.times[this.timesAt + CHECK_AT] = isOrdinary ? from + timeoutMs / 2 : 0;
   }

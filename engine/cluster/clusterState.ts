@@ -20,9 +20,9 @@ import type { Reply } from '../protocol/reply.ts';
 import type { Behaviour } from '../versions.ts';
 import { ClusterNode } from './clusterNode.ts';
 import { resetManualFailover } from './manualFailover.ts';
-import { NODE_TIMES, timesOf } from './nodeTimes.ts';
+import { NODE_TIMES, createTimesTable } from './nodeTimes.ts';
 import { SLOTS, SlotSet, slotsOf } from './slots.ts';
-import type { Standstill } from './standstill.ts';
+import type { CantFailoverReason } from './standstill.ts';
 
 /** Bugs that can be injected into the cluster implementation, to verify that the invariants detect them. */
 export interface ClusterBugs {
@@ -87,7 +87,7 @@ export interface ManualFailover {
 }
 
 /** The header fields that identify a message's sender and its slots, with their cached encoding. */
-export type Speaker = Pick<Header, 'sender' | 'slots' | 'primary' | 'ip'> & { readonly identity: string };
+export type SenderIdentity = Pick<Header, 'sender' | 'slots' | 'primary' | 'ip'> & { readonly identity: string };
 
 export interface OwnedRange {
   readonly first: number;
@@ -117,9 +117,9 @@ export class ClusterState {
   /** The values of `nodes`, cached because ticks and gossip iterate over them. Null after a change. */
   private nodeList: readonly ClusterNode[] | null = null;
   /** The timestamps of all nodes, in the order of `nodeList`. */
-  private times: Float64Array = timesOf(0);
+  private times: Float64Array = createTimesTable(0);
   /** The nodes, keyed by a hash of the start of their ID. On a collision, the node added last wins. */
-  private readonly byHead: Map<number, ClusterNode> = new Map();
+  private readonly byPrefixHash: Map<number, ClusterNode> = new Map();
   /** The nodes removed by CLUSTER FORGET, each with the time until which gossip cannot add it again. */
   readonly forgotten: Map<Bytes, number> = new Map();
   readonly owners: (ClusterNode | null)[] = new Array<ClusterNode | null>(SLOTS).fill(null);
@@ -147,9 +147,12 @@ export class ClusterState {
   readonly election: Election = { timeMs: 0, votes: 0, wasSent: false, rank: 0, shardRank: 0, epoch: 0 };
   manualFailover: ManualFailover | null = null;
   /** The most recent reason why this replica could not fail over, and when a reason was last logged. */
-  readonly standstill: { reason: Standstill | null; loggedSeconds: number } = { reason: null, loggedSeconds: 0 };
+  readonly cantFailover: { reason: CantFailoverReason | null; loggedSeconds: number } = {
+    reason: null,
+    loggedSeconds: 0,
+  };
   /** The sender fields of the last header sent, cached with their encoding. */
-  speaker: Speaker | null = null;
+  senderIdentity: SenderIdentity | null = null;
   readonly sent: number[] = MESSAGE_TYPES.map(() => 0);
   readonly received: number[] = MESSAGE_TYPES.map(() => 0);
   /** The number of invalid packets that were dropped. */
@@ -214,7 +217,7 @@ export class ClusterState {
   private listNodes(): readonly ClusterNode[] {
     const list = [...this.nodes.values()];
     this.nodeList = list;
-    this.times = timesOf(list.length);
+    this.times = createTimesTable(list.length);
     for (const [index, node] of list.entries()) node.moveTimes(this.times, index * NODE_TIMES);
     return list;
   }
@@ -223,14 +226,14 @@ export class ClusterState {
    * Returns the node whose ID is at offset `at` of `text`, or null. Avoids slicing out each of the many IDs in gossip.
    */
   nodeNamed(text: Bytes, at: number): ClusterNode | null {
-    const node = this.byHead.get(headOf(text, at));
+    const node = this.byPrefixHash.get(prefixHash(text, at));
     if (node !== undefined && text.startsWith(node.name, at)) return node;
     return this.nodes.get(slice(text, at, at + NODE_NAME_LENGTH)) ?? null;
   }
 
   addNode(node: ClusterNode): void {
     this.nodes.set(node.name, node);
-    this.byHead.set(headOf(node.name, 0), node);
+    this.byPrefixHash.set(prefixHash(node.name, 0), node);
     this.nodeList = null;
   }
 
@@ -257,8 +260,8 @@ export class ClusterState {
 
   private forgetName(node: ClusterNode): void {
     this.nodes.delete(node.name);
-    const head = headOf(node.name, 0);
-    if (this.byHead.get(head) === node) this.byHead.delete(head);
+    const head = prefixHash(node.name, 0);
+    if (this.byPrefixHash.get(head) === node) this.byPrefixHash.delete(head);
     this.nodeList = null;
   }
 
@@ -429,7 +432,7 @@ const rangesOf = (owners: readonly (ClusterNode | null)[]): readonly OwnedRange[
 const BUS_PORT_OFFSET = 10_000;
 
 /** Returns a hash of the first eight digits of the node ID at offset `at`. */
-const headOf = (text: Bytes, at: number): number =>
+const prefixHash = (text: Bytes, at: number): number =>
   (readU32(text, at) ^ Math.imul(readU32(text, at + 4), 0x9e3779b1)) | 0;
 
 const removeReplica = (primary: ClusterNode, replica: ClusterNode): void => {

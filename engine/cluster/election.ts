@@ -14,9 +14,9 @@ import { isBestReplica, rescheduleElection, scheduleElection } from './electionD
 import { adoptLoadedSlots } from './loadedSlots.ts';
 import { resetManualFailover } from './manualFailover.ts';
 import { broadcastAuthRequest, broadcastPong, sendUpdate, sendVote } from './messenger.ts';
-import { claimsAreNewest, noteEpochs } from './slotConfiguration.ts';
+import { firstStaleClaim, noteEpochs } from './slotConfiguration.ts';
 import { slotsOf } from './slots.ts';
-import { logStandstill } from './standstill.ts';
+import { logCantFailover } from './standstill.ts';
 
 const AUTH_TIMEOUTS = 2;
 const AUTH_MS_MIN = 2000;
@@ -41,11 +41,11 @@ export const handleReplicaFailover = (state: ClusterState): void => {
     (!primary.isFail && !manual) ||
     (settings.flag('cluster-replica-no-failover') && !manual)
   ) {
-    state.standstill.reason = null;
+    state.cantFailover.reason = null;
     return;
   }
   if (!manual && isDataTooOld(state)) {
-    logStandstill(state, 'data too old');
+    logCantFailover(state, 'data too old');
     return;
   }
   const windowMs = Math.max(state.nodeTimeoutMs * AUTH_TIMEOUTS, AUTH_MS_MIN);
@@ -55,20 +55,20 @@ export const handleReplicaFailover = (state: ClusterState): void => {
     if (election.wasSent && election.votes < state.neededQuorum) mark(host, 'clusterElectionLost');
     scheduleElection(state);
     // Valkey requests votes in the same turn. Otherwise the request would wait for the next event.
-    if (state.behaviour.restartsManualElection && election.timeMs === now) ask(state, primary);
+    if (state.behaviour.restartsManualElection && election.timeMs === now) requestVotes(state, primary);
     return;
   }
   if (!election.wasSent && state.manualFailover === null) rescheduleElection(state);
   if (state.nowMs < election.timeMs || ageMs > windowMs) {
-    logStandstill(state, state.nowMs < election.timeMs ? 'waits to start' : 'expired');
+    logCantFailover(state, state.nowMs < election.timeMs ? 'waits to start' : 'expired');
     return;
   }
   if (!election.wasSent) {
-    ask(state, primary);
+    requestVotes(state, primary);
     return;
   }
   if (election.votes < (bugs.electsWithOneVote ? 1 : state.neededQuorum)) {
-    logStandstill(state, 'waits for votes');
+    logCantFailover(state, 'waits for votes');
     return;
   }
   host.log('warning', "Failover election won: I'm the new master.");
@@ -103,7 +103,7 @@ const isDataTooOld = (state: ClusterState): boolean => {
   return isTooOld;
 };
 
-const ask = (state: ClusterState, primary: ClusterNode): void => {
+const requestVotes = (state: ClusterState, primary: ClusterNode): void => {
   const {
     election,
     services: { host },
@@ -162,7 +162,7 @@ export const abandonLostElection = (state: ClusterState, configEpoch: number): v
 };
 
 /** Handles a replica's vote request, and grants the vote if every condition is met. */
-export const voteIfDeserved = (state: ClusterState, candidate: ClusterNode, { header }: BusMessage): void => {
+export const handleVoteRequest = (state: ClusterState, candidate: ClusterNode, { header }: BusMessage): void => {
   const {
     myself,
     behaviour,
@@ -191,7 +191,7 @@ export const voteIfDeserved = (state: ClusterState, candidate: ClusterNode, { he
       'clusterVoteRefusedTooSoon',
     );
   } else {
-    const newer = claimsAreNewest(state, header.slots, header.configEpoch);
+    const newer = firstStaleClaim(state, header.slots, header.configEpoch);
     if (newer !== null) {
       deny(
         `slot ${newer} epoch (${state.owners[newer]?.configEpoch ?? 0}) > reqEpoch (${header.configEpoch})`,

@@ -2,7 +2,7 @@
  * The wire format of gossip: consecutive entries of 104 bytes, one per node. Entries are read in place, because in a
  * large cluster most contain nothing new and only a few of their fields are needed.
  *
- * Invariant: entries that pass `isPossibleGossip` contain only names and addresses that nodes.conf can store. A slice
+ * Invariant: entries that pass `isValidGossip` contain only names and addresses that nodes.conf can store. A slice
  * of an entry keeps the whole message in memory: call `detach` before storing it.
  * Source: clusterMsgDataGossip in cluster.h of Redis 7.0.
  */
@@ -40,11 +40,11 @@ export interface GossipEntry {
 }
 
 /** Encodes the ping and pong times of a gossip entry, which come between the name and the address. */
-export const gossipTimes = (pingSentSeconds: number, pongReceivedSeconds: number): string =>
+export const encodeGossipTimes = (pingSentSeconds: number, pongReceivedSeconds: number): string =>
   u32Pair(pingSentSeconds, pongReceivedSeconds);
 
 /** Encodes the address and flags of a gossip entry, which rarely change. */
-export const gossipPlace = ({
+export const encodeGossipAddress = ({
   ip,
   port,
   busPort,
@@ -68,7 +68,7 @@ export const readPongSeconds = (entries: Bytes, at: number): number => readU32(e
 export const readFlags = (entries: Bytes, at: number): number => readU16(entries, at + FLAGS_AT);
 
 /** Whether all entries have valid names and addresses. Invalid values would make nodes.conf unreadable. */
-export const isPossibleGossip = (entries: Bytes): boolean => {
+export const isValidGossip = (entries: Bytes): boolean => {
   for (let at = 0; at < entries.length; at += GOSSIP_BYTES) {
     if (!isName(entries, at) || !isAddress(entries, at + IP_AT)) return false;
   }

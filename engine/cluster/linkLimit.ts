@@ -12,13 +12,13 @@ export const closeFullLinks = (state: ClusterState): void => {
   const limit = state.services.settings.number('cluster-link-sendbuf-limit');
   if (limit === 0) return;
   for (const node of state.nodes.values()) {
-    if (isOver(state, node, node.link, limit)) node.link = null;
-    if (isOver(state, node, node.inboundLink, limit)) node.inboundLink = null;
+    if (closeIfOverLimit(state, node, node.link, limit)) node.link = null;
+    if (closeIfOverLimit(state, node, node.inboundLink, limit)) node.inboundLink = null;
   }
 };
 
 /** Closes the link if its send buffer exceeds the limit. Returns true if it was closed. */
-const isOver = (state: ClusterState, node: ClusterNode, link: BusLink | null, limit: number): boolean => {
+const closeIfOverLimit = (state: ClusterState, node: ClusterNode, link: BusLink | null, limit: number): boolean => {
   if (link === null || link.queuedBytes <= limit) return false;
   state.services.host.log(
     'warning',

@@ -13,25 +13,25 @@ import {
   type MessageBody,
   type MessageType,
   NODE_FLAG,
+  encodeIdentity,
   encodeMessage,
-  identityWire,
 } from './busMessage.ts';
 import type { ClusterNode } from './clusterNode.ts';
-import type { ClusterState, Speaker } from './clusterState.ts';
-import { toldExtensions } from './shards.ts';
+import type { ClusterState, SenderIdentity } from './clusterState.ts';
+import { outgoingExtensions } from './shards.ts';
 
-/** Each message gossips about one node in `GOSSIP_SHARE`, but at least `GOSSIP_MIN` nodes. */
-const GOSSIP_SHARE = 10;
+/** Each message gossips about one node in `GOSSIP_DIVISOR`, but at least `GOSSIP_MIN` nodes. */
+const GOSSIP_DIVISOR = 10;
 const GOSSIP_MIN = 3;
 /** The maximum number of random picks per required gossip entry. */
-const GOSSIP_DRAWS = 3;
+const GOSSIP_ATTEMPTS = 3;
 
 /** Builds a header that describes this node. A replica sends its primary's slots and config epoch. */
 const header = (state: ClusterState, type: MessageType, messageFlags: number): Header => {
   const { myself } = state;
   const owner = !myself.isPrimary && myself.primary !== null ? myself.primary : myself;
   const paused = myself.isPrimary && state.manualFailover !== null ? MESSAGE_FLAG.paused : 0;
-  const speaker = speakerOf(state, owner);
+  const speaker = senderIdentityOf(state, owner);
   return {
     type,
     sender: speaker.sender,
@@ -51,25 +51,25 @@ const header = (state: ClusterState, type: MessageType, messageFlags: number): H
 };
 
 /** Returns the sender fields of a header, and re-encodes them only if they have changed. */
-const speakerOf = (state: ClusterState, owner: ClusterNode): Speaker => {
+const senderIdentityOf = (state: ClusterState, owner: ClusterNode): SenderIdentity => {
   const {
     myself: { name: sender, primary: followed },
     announcedIp: ip,
-    speaker,
+    senderIdentity,
   } = state;
   const slots = owner.slots.bitmap;
   const primary = followed?.name ?? null;
   if (
-    speaker !== null &&
-    speaker.slots === slots &&
-    speaker.primary === primary &&
-    speaker.ip === ip &&
-    speaker.sender === sender
+    senderIdentity !== null &&
+    senderIdentity.slots === slots &&
+    senderIdentity.primary === primary &&
+    senderIdentity.ip === ip &&
+    senderIdentity.sender === sender
   ) {
-    return speaker;
+    return senderIdentity;
   }
-  state.speaker = { sender, slots, primary, ip, identity: identityWire({ sender, slots, primary, ip }) };
-  return state.speaker;
+  state.senderIdentity = { sender, slots, primary, ip, identity: encodeIdentity({ sender, slots, primary, ip }) };
+  return state.senderIdentity;
 };
 
 const NOTHING: MessageBody = { kind: 'none' };
@@ -95,7 +95,7 @@ const NO_EXTENSIONS: Extensions = { hostname: null };
 /** Sends a PING, PONG or MEET with gossip. Records the time of a PING until the reply arrives. */
 export const sendPing = (state: ClusterState, link: BusLink, type: 'ping' | 'pong' | 'meet'): void => {
   if (link.node !== null && !link.isInbound && type === 'ping') link.node.pingSentMs = state.nowMs;
-  send(state, link, type, { kind: 'gossip', entries: gossip(state), ...(toldExtensions(state) ?? NO_EXTENSIONS) });
+  send(state, link, type, { kind: 'gossip', entries: gossip(state), ...(outgoingExtensions(state) ?? NO_EXTENSIONS) });
 };
 
 const gossip = (state: ClusterState): Bytes => {
@@ -104,9 +104,13 @@ const gossip = (state: ClusterState): Bytes => {
     services: { random },
   } = state;
   let fresh = all.length - 2;
-  const wanted = Math.min(fresh, Math.max(GOSSIP_MIN, Math.floor(all.length / GOSSIP_SHARE)));
+  const wanted = Math.min(fresh, Math.max(GOSSIP_MIN, Math.floor(all.length / GOSSIP_DIVISOR)));
   const chosen: ClusterNode[] = [];
-  for (let draws = wanted * GOSSIP_DRAWS; fresh > 0 && chosen.length < wanted && draws > 0; draws--) {
+  for (
+    let attemptsLeft = wanted * GOSSIP_ATTEMPTS;
+    fresh > 0 && chosen.length < wanted && attemptsLeft > 0;
+    attemptsLeft--
+  ) {
     const node = all[random.below(all.length)] as ClusterNode;
     if (node.isMyself || node.isPfail) continue;
     if (node.isHandshake || node.hasNoAddress || (node.link === null && node.slots.count === 0)) {

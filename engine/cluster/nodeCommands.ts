@@ -28,7 +28,7 @@ const INT_BITS = 32;
 const unknownNode = (name: Bytes): ErrorReply => error(`ERR Unknown node ${name}`);
 
 /** Returns the error for surplus arguments that the command table's arity check allows. */
-const tooManyWords = (argv: readonly Bytes[]): ErrorReply =>
+const tooManyArguments = (argv: readonly Bytes[]): ErrorReply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${argv[1] as Bytes}'. Try CLUSTER HELP.`);
 
 /** Parses a port as Redis does: as a 64-bit integer, truncated to a C int. */
@@ -45,7 +45,7 @@ const strictAddress = (text: Bytes): Bytes | null => {
 
 /** Handles CLUSTER MEET, which starts a handshake with an address. The node's ID is learnt from its reply. */
 export const meet = (state: ClusterState, argv: readonly Bytes[]): Reply => {
-  if (argv.length > 5) return tooManyWords(argv);
+  if (argv.length > 5) return tooManyArguments(argv);
   const [, , host, portText, busPortText] = argv as readonly [Bytes, Bytes, Bytes, Bytes, Bytes?];
   const port = readPort(portText);
   if (port === null) return error(`ERR Invalid TCP base port specified: ${portText}`);
@@ -117,7 +117,7 @@ export const failover = (state: ClusterState, argv: readonly Bytes[], call: Call
   // A primary that shuts down sends this to all its replicas, and names the one that is to take over.
   const isHandover = state.behaviour.failsOverAtShutdown && call.fromStream && isWord(argv[3], 'replicaid');
   if (isHandover && argv[4] !== myself.name) return OK;
-  if (argv.length > 3 && !isHandover) return tooManyWords(argv);
+  if (argv.length > 3 && !isHandover) return tooManyArguments(argv);
   const takesOver = isWord(argv[2], 'takeover');
   const isForced = takesOver || isWord(argv[2], 'force');
   if (argv.length === 3 && !isForced) return SYNTAX_ERROR;
@@ -174,7 +174,7 @@ export const bump = (state: ClusterState): Reply => {
 /** Handles CLUSTER RESET, which forgets all slots and other nodes. HARD also picks a new ID and resets the epochs. */
 export const reset = (state: ClusterState, argv: readonly Bytes[], keyspace: Keyspace): Reply => {
   const { myself, services } = state;
-  if (argv.length > 3) return tooManyWords(argv);
+  if (argv.length > 3) return tooManyArguments(argv);
   const isHard = isWord(argv[2], 'hard');
   if (argv.length === 3 && !isHard && !isWord(argv[2], 'soft')) return SYNTAX_ERROR;
   if (myself.isPrimary && keyspace.database(0).size > 0) return error(CLUSTER_TEXT.resetWithKeys);

@@ -12,4 +12,4 @@ export const CHECK_AT = 3;
 export const NODE_TIMES = 4;
 
 /** Allocates a timestamp table for the given number of nodes. */
-export const timesOf = (nodes: number): Float64Array => new Float64Array(nodes * NODE_TIMES);
+export const createTimesTable = (nodes: number): Float64Array => new Float64Array(nodes * NODE_TIMES);

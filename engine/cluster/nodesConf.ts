@@ -21,8 +21,8 @@ export const describeNode = (state: ClusterState, node: ClusterNode, isForFile =
   const link = node.link !== null || node.isMyself ? 'connected' : 'disconnected';
   const words = [
     node.name,
-    `${node.ip}:${node.port}@${node.busPort}${isForFile ? moreOf(state, node) : node.hostname === EMPTY ? '' : `,${node.hostname}`}`,
-    flagWords(node),
+    `${node.ip}:${node.port}@${node.busPort}${isForFile ? addressSuffix(state, node) : node.hostname === EMPTY ? '' : `,${node.hostname}`}`,
+    formatFlags(node),
     node.primary?.name ?? '-',
     String(node.pingSentMs),
     String(node.pongReceivedMs),
@@ -40,7 +40,7 @@ export const describeNode = (state: ClusterState, node: ClusterNode, isForFile =
 };
 
 /** Returns the fields that follow a node's address in nodes.conf: its hostname, TLS port and shard ID. */
-const moreOf = ({ knowsShards }: ClusterState, { hostname, shard }: ClusterNode): string => {
+const addressSuffix = ({ knowsShards }: ClusterState, { hostname, shard }: ClusterNode): string => {
   if (!knowsShards) return hostname === EMPTY ? '' : `,${hostname}`;
   return `,${hostname},tls-port=0${shard === EMPTY ? '' : `,${SHARD_FIELD}${shard}`}`;
 };
@@ -52,7 +52,7 @@ const epochOf = (node: ClusterNode): number =>
   !node.isPrimary && node.primary !== null ? node.primary.configEpoch : node.configEpoch;
 
 /** Returns a node's flags in the order that Redis writes them, such as `myself,master`. */
-const flagWords = (node: ClusterNode): string => {
+const formatFlags = (node: ClusterNode): string => {
   const words: string[] = [];
   if (node.isMyself) words.push('myself');
   // A node's role is unknown until its handshake completes.
@@ -83,7 +83,7 @@ export const ownName = (text: Bytes, file: string): Bytes => {
     if (words[0] === 'vars') continue;
     if ((words[2] ?? '').split(',').includes('myself')) return nameOf(words[0] as Bytes, place);
   }
-  throw damaged(`all of ${file}`, 'nobody is called myself');
+  throw corruptionError(`all of ${file}`, 'nobody is called myself');
 };
 
 interface Line {
@@ -100,23 +100,24 @@ function* linesOf(text: Bytes, file: string): Generator<Line, void> {
   }
 }
 
-const damaged = (place: string, why: string): ConfigError =>
-  new ConfigError(`Unrecoverable error: corrupted cluster config file, ${place}: ${why}`);
+const corruptionError = (location: string, why: string): ConfigError =>
+  new ConfigError(`Unrecoverable error: corrupted cluster config file, ${location}: ${why}`);
 
-const nameOf = (word: Bytes, place: string): Bytes => {
-  if (word.length !== NODE_NAME_LENGTH || !/^[0-9a-f]+$/.test(word)) throw damaged(place, `'${word}' is no node name`);
+const nameOf = (word: Bytes, location: string): Bytes => {
+  if (word.length !== NODE_NAME_LENGTH || !/^[0-9a-f]+$/.test(word))
+    throw corruptionError(location, `'${word}' is no node name`);
   return word;
 };
 
-const numberOf = (word: string | undefined, place: string): number => {
+const numberOf = (word: string | undefined, location: string): number => {
   const value = parseSafeInteger(bytes(word ?? ''));
-  if (value === null || value < 0) throw damaged(place, `'${word ?? ''}' is no number`);
+  if (value === null || value < 0) throw corruptionError(location, `'${word ?? ''}' is no number`);
   return value;
 };
 
 /** Loads nodes.conf into a new state, which must have the file's `myself` ID. Throws `ConfigError` for a bad line. */
 export const loadNodesConf = (state: ClusterState, text: Bytes, file: string): void => {
-  if (text !== EMPTY && !text.endsWith('\n')) throw damaged(`the end of ${file}`, 'the last line is cut off');
+  if (text !== EMPTY && !text.endsWith('\n')) throw corruptionError(`the end of ${file}`, 'the last line is cut off');
   for (const { words, place } of linesOf(text, file)) {
     if (words[0] === 'vars') loadVars(state, words, place);
     else loadNode(state, words, place);
@@ -125,19 +126,19 @@ export const loadNodesConf = (state: ClusterState, text: Bytes, file: string): v
   for (const node of state.nodes.values()) state.currentEpoch = Math.max(state.currentEpoch, node.configEpoch);
 };
 
-const loadVars = (state: ClusterState, words: readonly Bytes[], place: string): void => {
-  if (words.length % 2 === 0) throw damaged(place, 'a variable without a value');
+const loadVars = (state: ClusterState, words: readonly Bytes[], location: string): void => {
+  if (words.length % 2 === 0) throw corruptionError(location, 'a variable without a value');
   for (let index = 1; index < words.length; index += 2) {
-    const value = numberOf(words[index + 1], place);
+    const value = numberOf(words[index + 1], location);
     if (words[index] === 'currentEpoch') state.currentEpoch = value;
     else if (words[index] === 'lastVoteEpoch') state.lastVoteEpoch = value;
   }
 };
 
-const WORDS_MIN = 8;
+const FIELDS_MIN = 8;
 
-const loadNode = (state: ClusterState, words: readonly Bytes[], place: string): void => {
-  if (words.length < WORDS_MIN) throw damaged(place, 'too few words');
+const loadNode = (state: ClusterState, words: readonly Bytes[], location: string): void => {
+  if (words.length < FIELDS_MIN) throw corruptionError(location, 'too few words');
   const [name, address, flags, primary, pingSent, pongReceived, configEpoch] = words as readonly [
     Bytes,
     Bytes,
@@ -147,26 +148,26 @@ const loadNode = (state: ClusterState, words: readonly Bytes[], place: string): 
     Bytes,
     Bytes,
   ];
-  const node = nodeCalled(state, nameOf(name, place));
+  const node = getOrAddNode(state, nameOf(name, location));
   const match = /^([^@,]*):([0-9]+)(?:@([0-9]+))?(?:,([^,]*))?/.exec(address);
-  if (match === null) throw damaged(place, `'${address}' is no address`);
+  if (match === null) throw corruptionError(location, `'${address}' is no address`);
   node.ip = bytes(match[1] as string);
-  node.port = numberOf(match[2], place);
-  node.busPort = match[3] === undefined ? node.port + 10_000 : numberOf(match[3], place);
+  node.port = numberOf(match[2], location);
+  node.busPort = match[3] === undefined ? node.port + 10_000 : numberOf(match[3], location);
   node.hostname = bytes(match[4] ?? '');
   const shard = address.split(',').find((field) => field.startsWith(SHARD_FIELD));
-  if (shard !== undefined) node.shard = nameOf(bytes(shard.slice(SHARD_FIELD.length)), place);
-  loadFlags(state, node, flags, place);
-  if (primary !== '-') state.setPrimaryOf(node, nodeCalled(state, nameOf(primary, place)));
-  if (numberOf(pingSent, place) > 0) node.pingSentMs = state.nowMs;
-  if (numberOf(pongReceived, place) > 0) node.pongReceivedMs = state.nowMs;
-  const epoch = numberOf(configEpoch, place);
+  if (shard !== undefined) node.shard = nameOf(bytes(shard.slice(SHARD_FIELD.length)), location);
+  loadFlags(state, node, flags, location);
+  if (primary !== '-') state.setPrimaryOf(node, getOrAddNode(state, nameOf(primary, location)));
+  if (numberOf(pingSent, location) > 0) node.pingSentMs = state.nowMs;
+  if (numberOf(pongReceived, location) > 0) node.pongReceivedMs = state.nowMs;
+  const epoch = numberOf(configEpoch, location);
   // A replica's line shows its primary's epoch. The replica gets its own epoch only when it is promoted.
   node.configEpoch = node.isPrimary || node.primary === null ? epoch : 0;
-  for (const word of words.slice(WORDS_MIN)) loadSlots(state, node, word, place);
+  for (const word of words.slice(FIELDS_MIN)) loadSlots(state, node, word, location);
 };
 
-const nodeCalled = (state: ClusterState, name: Bytes): ClusterNode => {
+const getOrAddNode = (state: ClusterState, name: Bytes): ClusterNode => {
   const known = state.nodes.get(name);
   if (known !== undefined) return known;
   const node = new ClusterNode(name, state.nowMs);
@@ -174,11 +175,11 @@ const nodeCalled = (state: ClusterState, name: Bytes): ClusterNode => {
   return node;
 };
 
-const loadFlags = (state: ClusterState, node: ClusterNode, flags: Bytes, place: string): void => {
+const loadFlags = (state: ClusterState, node: ClusterNode, flags: Bytes, location: string): void => {
   for (const flag of flags.split(',')) {
     switch (flag) {
       case 'myself':
-        if (node !== state.myself) throw damaged(place, 'two nodes are called myself');
+        if (node !== state.myself) throw corruptionError(location, 'two nodes are called myself');
         break;
       case roleWord('primary'):
         node.role = 'primary';
@@ -205,29 +206,29 @@ const loadFlags = (state: ClusterState, node: ClusterNode, flags: Bytes, place: 
       case 'noflags':
         break;
       default:
-        throw damaged(place, `unknown flag '${flag}'`);
+        throw corruptionError(location, `unknown flag '${flag}'`);
     }
   }
 };
 
 /** Loads one slot field of a node's line: `5`, `0-5460`, `[77->-name]` or `[77-<-name]`. */
-const loadSlots = (state: ClusterState, node: ClusterNode, word: Bytes, place: string): void => {
+const loadSlots = (state: ClusterState, node: ClusterNode, word: Bytes, location: string): void => {
   const moving = /^\[([0-9]+)-([<>])-([0-9a-f]{40})\]$/.exec(word);
   if (moving !== null) {
-    const slot = slotOf(moving[1], place);
-    const other = nodeCalled(state, bytes(moving[3] as string));
+    const slot = slotOf(moving[1], location);
+    const other = getOrAddNode(state, bytes(moving[3] as string));
     (moving[2] === '>' ? state.migratingTo : state.importingFrom).set(slot, other);
     return;
   }
   const range = /^([0-9]+)(?:-([0-9]+))?$/.exec(word);
-  if (range === null) throw damaged(place, `'${word}' is no slot`);
-  const first = slotOf(range[1], place);
-  const last = range[2] === undefined ? first : slotOf(range[2], place);
+  if (range === null) throw corruptionError(location, `'${word}' is no slot`);
+  const first = slotOf(range[1], location);
+  const last = range[2] === undefined ? first : slotOf(range[2], location);
   for (let slot = first; slot <= last; slot++) state.assignSlot(slot, node);
 };
 
-const slotOf = (word: string | undefined, place: string): number => {
-  const slot = numberOf(word, place);
-  if (slot >= SLOTS) throw damaged(place, `there is no slot ${slot}`);
+const slotOf = (word: string | undefined, location: string): number => {
+  const slot = numberOf(word, location);
+  if (slot >= SLOTS) throw corruptionError(location, `there is no slot ${slot}`);
   return slot;
 };

@@ -11,7 +11,7 @@ import type { BusLink } from './busLink.ts';
 import { type BusMessage, type GossipBody, type Header, MESSAGE_FLAG, NODE_FLAG } from './busMessage.ts';
 import { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
-import { abandonLostElection, voteIfDeserved } from './election.ts';
+import { abandonLostElection, handleVoteRequest } from './election.ts';
 import {
   addReport,
   clearFail,
@@ -24,9 +24,9 @@ import {
 import { GOSSIP_BYTES, type GossipEntry, readEntry, readFlags, readPongSeconds } from './gossip.ts';
 import { acceptManualFailover } from './manualFailover.ts';
 import { sendPing } from './messenger.ts';
-import { takeRole } from './roles.ts';
-import { isUnreadable, takeExtensions } from './shards.ts';
-import { correctStaleClaims, noteEpochs, resolveCollision, takeClaims } from './slotConfiguration.ts';
+import { applyRole } from './roles.ts';
+import { applyExtensions, isUnreadable } from './shards.ts';
+import { applySlotClaims, correctStaleClaims, noteEpochs, resolveCollision } from './slotConfiguration.ts';
 
 /** How far a gossiped pong time may be ahead of the local clock. */
 const CLOCK_TOLERANCE_MS = 500;
@@ -37,15 +37,15 @@ export const receive = (state: ClusterState, link: BusLink, message: BusMessage)
   const sender = link.node !== null && !link.node.isHandshake ? link.node : (state.nodes.get(header.sender) ?? null);
   if (sender !== null) {
     sender.dataReceivedMs = state.nowMs;
-    sender.heardCause = state.services.host.cause();
-    if (!sender.isHandshake && !sender.isMyself) takeEpochs(state, sender, header);
+    sender.lastMessageCause = state.services.host.cause();
+    if (!sender.isHandshake && !sender.isMyself) applyEpochs(state, sender, header);
   }
   switch (body.kind) {
     case 'gossip':
-      takeGossipMessage(state, link, sender, message, body);
+      handleGossipMessage(state, link, sender, message, body);
       return;
     case 'fail':
-      if (sender !== null) takeFail(state, sender, body.name);
+      if (sender !== null) handleFail(state, sender, body.name);
       else
         state.services.host.log(
           'notice',
@@ -56,14 +56,14 @@ export const receive = (state: ClusterState, link: BusLink, message: BusMessage)
       if (sender !== null) state.services.publish(body.channel, body.message, header.type === 'publishshard');
       return;
     case 'update':
-      if (sender !== null) takeUpdate(state, body.name, body.configEpoch, body.slots);
+      if (sender !== null) handleUpdate(state, body.name, body.configEpoch, body.slots);
       return;
     case 'none':
-      if (sender !== null) takePlain(state, link, sender, message);
+      if (sender !== null) handleHeaderOnly(state, link, sender, message);
   }
 };
 
-const takeEpochs = (state: ClusterState, sender: ClusterNode, header: Header): void => {
+const applyEpochs = (state: ClusterState, sender: ClusterNode, header: Header): void => {
   if (header.currentEpoch > state.currentEpoch) {
     state.currentEpoch = header.currentEpoch;
     noteEpochs(state);
@@ -94,9 +94,9 @@ const takeEpochs = (state: ClusterState, sender: ClusterNode, header: Header): v
   }
 };
 
-const takePlain = (state: ClusterState, link: BusLink, sender: ClusterNode, message: BusMessage): void => {
+const handleHeaderOnly = (state: ClusterState, link: BusLink, sender: ClusterNode, message: BusMessage): void => {
   const { type, currentEpoch } = message.header;
-  if (type === 'auth-req') voteIfDeserved(state, sender, message);
+  if (type === 'auth-req') handleVoteRequest(state, sender, message);
   else if (type === 'auth-ack') {
     if (!sender.isVoter || currentEpoch < state.election.epoch) return;
     state.election.votes++;
@@ -105,7 +105,7 @@ const takePlain = (state: ClusterState, link: BusLink, sender: ClusterNode, mess
   } else if (type === 'mfstart' && sender.primary === state.myself) acceptManualFailover(state, sender, link);
 };
 
-const takeFail = (state: ClusterState, sender: ClusterNode, name: Bytes): void => {
+const handleFail = (state: ClusterState, sender: ClusterNode, name: Bytes): void => {
   const failing = state.nodes.get(name);
   if (failing === undefined || failing.isFail || failing.isMyself) return;
   state.services.host.log('notice', `FAIL message received from ${sender.name} about ${name}`);
@@ -122,17 +122,17 @@ const takeFail = (state: ClusterState, sender: ClusterNode, name: Bytes): void =
   });
 };
 
-const takeUpdate = (state: ClusterState, name: Bytes, configEpoch: number, slots: Bytes): void => {
+const handleUpdate = (state: ClusterState, name: Bytes, configEpoch: number, slots: Bytes): void => {
   const node = state.nodes.get(name);
   if (node === undefined || node.configEpoch >= configEpoch) return;
   state.setAsPrimary(node);
   node.configEpoch = configEpoch;
   state.saveDurably();
-  takeClaims(state, node, configEpoch, slots);
+  applySlotClaims(state, node, configEpoch, slots);
 };
 
 /** Handles a PING, PONG or MEET. */
-const takeGossipMessage = (
+const handleGossipMessage = (
   state: ClusterState,
   link: BusLink,
   sender: ClusterNode | null,
@@ -141,28 +141,28 @@ const takeGossipMessage = (
 ): void => {
   const { header } = message;
   const { entries, hostname } = body;
-  if (header.type !== 'pong') answer(state, link, sender, header, entries);
+  if (header.type !== 'pong') replyToPing(state, link, sender, header, entries);
   if (!link.isInbound && !completeHandshake(state, link, sender, header)) return;
   // Stop if the sender is unknown or has this node's ID, as when a node meets itself.
   if (sender === null || sender.isMyself) return;
   sender.neverFailsOver = (header.flags & NODE_FLAG.noFailover) !== 0;
   if (header.type === 'ping' && !sender.isHandshake) updateAddress(state, sender, link, header);
-  if (!link.isInbound && header.type === 'pong') takePong(state, link.node as ClusterNode);
+  if (!link.isInbound && header.type === 'pong') handlePong(state, link.node as ClusterNode);
   const wasReplica = !sender.isPrimary;
-  if (!takeRole(state, sender, header)) return;
+  if (!applyRole(state, sender, header)) return;
   const owner = sender.isPrimary ? sender : sender.primary;
   const differs = owner !== null && owner.slots.bitmap !== header.slots;
   // A promoted node without slots claims nothing, but the rest of its shard must follow it.
   const isPromoted = wasReplica && state.behaviour.failsOverEmptyShard;
-  if (sender.isPrimary && (differs || isPromoted)) takeClaims(state, sender, header.configEpoch, header.slots);
+  if (sender.isPrimary && (differs || isPromoted)) applySlotClaims(state, sender, header.configEpoch, header.slots);
   if (differs) correctStaleClaims(state, sender, header.configEpoch, header.slots);
   if (header.configEpoch === state.myself.configEpoch) resolveCollision(state, sender);
-  takeGossip(state, sender, entries);
-  if (state.services.settings.version.behaviour.knowsHostnames) takeHostname(state, sender, hostname);
-  if (state.knowsShards) takeExtensions(state, sender, body);
+  processGossip(state, sender, entries);
+  if (state.services.settings.version.behaviour.knowsHostnames) applyHostname(state, sender, hostname);
+  if (state.knowsShards) applyExtensions(state, sender, body);
 };
 
-const takeHostname = (state: ClusterState, sender: ClusterNode, hostname: Bytes | null): void => {
+const applyHostname = (state: ClusterState, sender: ClusterNode, hostname: Bytes | null): void => {
   const name = hostname ?? EMPTY;
   if (sender.hostname === name) return;
   sender.hostname = detach(name);
@@ -170,7 +170,7 @@ const takeHostname = (state: ClusterState, sender: ClusterNode, hostname: Bytes 
 };
 
 /** Replies to a PING or MEET. Either may reveal this node's own address, and a MEET adds an unknown sender. */
-const answer = (
+const replyToPing = (
   state: ClusterState,
   link: BusLink,
   sender: ClusterNode | null,
@@ -197,7 +197,7 @@ const answer = (
     node.busPort = header.busPort;
     state.addNode(node);
     state.mustSave = true;
-    takeGossip(state, null, entries);
+    processGossip(state, null, entries);
   }
   sendPing(state, link, 'pong');
 };
@@ -235,7 +235,7 @@ const completeHandshake = (state: ClusterState, link: BusLink, sender: ClusterNo
     failReplaced(state, node);
     return false;
   }
-  if (header.type === 'pong' && sender === null) takePong(state, node);
+  if (header.type === 'pong' && sender === null) handlePong(state, node);
   return true;
 };
 
@@ -258,7 +258,7 @@ const updateAddress = (state: ClusterState, node: ClusterNode, link: BusLink, he
   state.mustUpdate = true;
 };
 
-const takePong = (state: ClusterState, node: ClusterNode): void => {
+const handlePong = (state: ClusterState, node: ClusterNode): void => {
   node.pongReceivedMs = state.nowMs;
   node.pingSentMs = 0;
   if (node.isPfail) {
@@ -278,12 +278,12 @@ const takePong = (state: ClusterState, node: ClusterNode): void => {
 };
 
 /** Processes the gossip entries of a message. */
-const takeGossip = (state: ClusterState, sender: ClusterNode | null, entries: Bytes): void => {
+const processGossip = (state: ClusterState, sender: ClusterNode | null, entries: Bytes): void => {
   for (let at = 0; at < entries.length; at += GOSSIP_BYTES) {
     const node = state.nodeNamed(entries, at);
-    if (node === null) takeUnknown(state, sender, readEntry(entries, at));
-    else if (isNothingNew(node, readFlags(entries, at))) takePongTime(state, node, readPongSeconds(entries, at));
-    else takeEntry(state, sender, node, readEntry(entries, at));
+    if (node === null) addGossipedNode(state, sender, readEntry(entries, at));
+    else if (isNothingNew(node, readFlags(entries, at))) applyPongTime(state, node, readPongSeconds(entries, at));
+    else processGossipEntry(state, sender, node, readEntry(entries, at));
   }
 };
 
@@ -291,13 +291,13 @@ const takeGossip = (state: ClusterState, sender: ClusterNode | null, entries: By
 const isNothingNew = (node: ClusterNode, flags: number): boolean =>
   (flags & (NODE_FLAG.fail | NODE_FLAG.pfail)) === 0 && !node.isPfail && !node.isFail && !node.hasFailReports;
 
-const takePongTime = (state: ClusterState, node: ClusterNode, pongReceivedSeconds: number): void => {
+const applyPongTime = (state: ClusterState, node: ClusterNode, pongReceivedSeconds: number): void => {
   const pongMs = pongReceivedSeconds * 1000;
   if (pongMs <= node.pongReceivedMs || node.pingSentMs !== 0) return;
   if (pongMs <= state.nowMs + CLOCK_TOLERANCE_MS) node.pongReceivedMs = pongMs;
 };
 
-const takeUnknown = (state: ClusterState, sender: ClusterNode | null, entry: GossipEntry): void => {
+const addGossipedNode = (state: ClusterState, sender: ClusterNode | null, entry: GossipEntry): void => {
   if (
     sender === null ||
     (entry.flags & (NODE_FLAG.noAddress | NODE_FLAG.handshake)) !== 0 ||
@@ -320,7 +320,12 @@ const setAddress = (node: ClusterNode, entry: GossipEntry): void => {
   node.busPort = entry.busPort;
 };
 
-const takeEntry = (state: ClusterState, sender: ClusterNode | null, node: ClusterNode, entry: GossipEntry): void => {
+const processGossipEntry = (
+  state: ClusterState,
+  sender: ClusterNode | null,
+  node: ClusterNode,
+  entry: GossipEntry,
+): void => {
   const { host } = state.services;
   const isFailing = (entry.flags & (NODE_FLAG.fail | NODE_FLAG.pfail)) !== 0;
   if (sender !== null && mayReport(state, sender) && !node.isMyself) {
@@ -333,7 +338,7 @@ const takeEntry = (state: ClusterState, sender: ClusterNode | null, node: Cluste
     }
   }
   if (!isFailing && node.pingSentMs === 0 && reportCount(state, node) === 0)
-    takePongTime(state, node, entry.pongReceivedSeconds);
+    applyPongTime(state, node, entry.pongReceivedSeconds);
   const hasMoved = node.ip !== entry.ip || node.port !== entry.port || node.busPort !== entry.busPort;
   if ((node.isFail || node.isPfail) && !isFailing && (entry.flags & NODE_FLAG.noAddress) === 0 && hasMoved) {
     node.link?.close();

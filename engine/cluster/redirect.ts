@@ -35,7 +35,7 @@ export const CLUSTER_READ_ONLY: ErrorReply = error('CLUSTERDOWN The cluster is d
 export const SLOT_NOT_SERVED: ErrorReply = error('CLUSTERDOWN Hash slot not served');
 
 /** The fast path of `redirection`: whether this node owns the key's slot, no slot is moving, and the cluster is up. */
-export const isPlainlyHere = (state: ClusterState, key: Bytes): boolean =>
+export const isServedLocally = (state: ClusterState, key: Bytes): boolean =>
   state.isOk &&
   state.migratingTo.size === 0 &&
   state.importingFrom.size === 0 &&
@@ -125,7 +125,7 @@ export const preferredEndpoint = ({ services: { settings } }: ClusterState, node
 };
 
 /** Returns the redirection or error with which to unblock a client blocked on `key`, or null if it may keep waiting. */
-export const redirectionOfWaiting = (state: ClusterState, key: Bytes, mayRead: boolean): ErrorReply | null => {
+export const blockedClientRedirection = (state: ClusterState, key: Bytes, mayRead: boolean): ErrorReply | null => {
   if (!state.isOk) return CLUSTER_DOWN;
   const slot = keySlot(key);
   const owner = state.owners[slot] ?? null;

@@ -13,15 +13,15 @@ const MIGRATION_DELAY_MS = 5000;
  * Returns the number of healthy replicas of this node's primary, if it has at least two, no primary has more, and some
  * primary is orphaned. Otherwise returns 0, and this node does not migrate.
  */
-export const replicasOfOrphans = (state: ClusterState): number => {
+export const donorReplicaCount = (state: ClusterState): number => {
   const { myself } = state;
   const own = myself.primary;
-  if (myself.isPrimary || own === null || !isGiver(own)) return 0;
+  if (myself.isPrimary || own === null || !isLivePrimary(own)) return 0;
   const ownReplicas = own.healthyReplicas;
   if (ownReplicas < 2) return 0;
   let hasOrphans = false;
   for (const node of state.allNodes) {
-    if (!isGiver(node)) continue;
+    if (!isLivePrimary(node)) continue;
     const replicas = node.healthyReplicas;
     if (replicas > ownReplicas) return 0;
     if (replicas === 0 && node.slots.count > 0 && node.mayGetReplicas) hasOrphans = true;
@@ -30,7 +30,7 @@ export const replicasOfOrphans = (state: ClusterState): number => {
 };
 
 /** Whether the node is another primary with a known address that is not marked FAIL. */
-const isGiver = (node: ClusterNode): boolean =>
+const isLivePrimary = (node: ClusterNode): boolean =>
   !node.isMyself && !node.hasNoAddress && !node.isHandshake && node.isPrimary && !node.isFail;
 
 export const migrateToOrphan = (state: ClusterState, replicasMax: number): void => {

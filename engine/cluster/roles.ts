@@ -10,7 +10,7 @@ import { leaveDemotedPrimary } from './slotConfiguration.ts';
 import { slotsOf } from './slots.ts';
 
 /** Applies the role that the sender announces. Returns false if the message is stale and the rest must be ignored. */
-export const takeRole = (state: ClusterState, sender: ClusterNode, header: Header): boolean => {
+export const applyRole = (state: ClusterState, sender: ClusterNode, header: Header): boolean => {
   if (header.primary === null) {
     state.setAsPrimary(sender);
     return true;
@@ -20,7 +20,7 @@ export const takeRole = (state: ClusterState, sender: ClusterNode, header: Heade
   if (sender.isPrimary) {
     if (!behaviour.infersFailover || primary === undefined || primary.isMyself || !primary.sharesShardWith(sender))
       state.dropSlotsOf(sender);
-    else if (sender.configEpoch <= header.configEpoch) takeSuccessor(state, sender, primary, header.configEpoch);
+    else if (sender.configEpoch <= header.configEpoch) recordFailover(state, sender, primary, header.configEpoch);
     else {
       state.services.host.log(
         'notice',
@@ -42,7 +42,7 @@ export const takeRole = (state: ClusterState, sender: ClusterNode, header: Heade
 };
 
 /** Records a failover, inferred because the former primary `old` now replicates from a node of its own shard. */
-const takeSuccessor = (state: ClusterState, old: ClusterNode, successor: ClusterNode, configEpoch: number): void => {
+const recordFailover = (state: ClusterState, old: ClusterNode, successor: ClusterNode, configEpoch: number): void => {
   state.services.host.log(
     'notice',
     `A failover occurred in shard ${old.shard}; node ${old.name} failed over to node ${successor.name} ` +

@@ -28,13 +28,13 @@ export const setSlot = (state: ClusterState, argv: readonly Bytes[], call: Call)
     return error(CLUSTER_TEXT.setSlotNeedsPrimary);
   const step = readStep(state, argv);
   if (step instanceof ErrorReply) return step;
-  if (!replicatesSetSlot || !state.myself.isPrimary) return take(state, step);
+  if (!replicatesSetSlot || !state.myself.isPrimary) return applyStep(state, step);
   const timeoutMs = readTimeout(argv.slice(4));
   if (timeoutMs instanceof ErrorReply) return timeoutMs;
   return state.services.applyAfterReplicas(call, timeoutMs, () => {
     // Owners and roles may have changed during the wait.
     const again = readStep(state, argv);
-    return again instanceof ErrorReply ? again : take(state, again);
+    return again instanceof ErrorReply ? again : applyStep(state, again);
   });
 };
 
@@ -70,7 +70,7 @@ const readStep = (state: ClusterState, argv: readonly Bytes[]): Step | ErrorRepl
   return { slot, action, node };
 };
 
-const take = (state: ClusterState, step: Step): Reply => {
+const applyStep = (state: ClusterState, step: Step): Reply => {
   if (step.action === 'stable') {
     state.importingFrom.delete(step.slot);
     state.migratingTo.delete(step.slot);

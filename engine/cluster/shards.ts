@@ -10,7 +10,7 @@ import type { ClusterState } from './clusterState.ts';
 import { MS_PER_SECOND } from '../core/units.ts';
 
 /** Returns the extensions to send after the gossip section, or null if there are none. */
-export const toldExtensions = (state: ClusterState): Extensions | null => {
+export const outgoingExtensions = (state: ClusterState): Extensions | null => {
   const {
     myself: { hostname, shard },
     knowsShards,
@@ -30,17 +30,17 @@ const stillForgotten = (state: ClusterState): readonly ForgottenNode[] =>
   );
 
 /** Applies the shard ID and forgotten nodes that a known node has sent. */
-export const takeExtensions = (
+export const applyExtensions = (
   state: ClusterState,
   sender: ClusterNode,
   { shard, forgotten = [] }: Extensions,
 ): void => {
-  if (state.spreadsForget) for (const one of forgotten) takeForgotten(state, one);
+  if (state.spreadsForget) for (const one of forgotten) applyForgotten(state, one);
   // Older versions send no shard ID.
   if (state.knowsShards) setShard(state, sender, shard ?? sender.primary?.shard ?? sender.shard);
 };
 
-const takeForgotten = (state: ClusterState, { name, seconds }: ForgottenNode): void => {
+const applyForgotten = (state: ClusterState, { name, seconds }: ForgottenNode): void => {
   const { myself } = state;
   const node = state.nodes.get(name);
   if (node === undefined || node === myself || node === myself.primary) return;

@@ -13,7 +13,12 @@ import { hasSlot, nextSlot, slotsOf } from './slots.ts';
 /**
  * Applies the slot claims of `sender`. If this shard loses its last slot, this node may become the sender's replica.
  */
-export const takeClaims = (state: ClusterState, sender: ClusterNode, configEpoch: number, claimed: Bytes): void => {
+export const applySlotClaims = (
+  state: ClusterState,
+  sender: ClusterNode,
+  configEpoch: number,
+  claimed: Bytes,
+): void => {
   const { myself, services, behaviour } = state;
   if (sender === myself) {
     services.host.log('warning', 'Discarding UPDATE message about myself.');
@@ -155,7 +160,7 @@ export const noteEpochs = (state: ClusterState): void => {
 };
 
 /** Returns the first slot in `claimed` whose owner has a higher config epoch, or null if there is none. */
-export const claimsAreNewest = (state: ClusterState, claimed: Bytes, configEpoch: number): number | null => {
+export const firstStaleClaim = (state: ClusterState, claimed: Bytes, configEpoch: number): number | null => {
   for (let slot = nextSlot(claimed, 0); slot >= 0; slot = nextSlot(claimed, slot + 1)) {
     const owner = state.claimantOf(slot);
     if (owner !== null && owner.configEpoch > configEpoch) return slot;

@@ -63,7 +63,7 @@ export type SlotRange = readonly [first: number, last: number];
 export class SlotSet {
   private readonly bits: Uint8Array = new Uint8Array(BITMAP_BYTES);
   private wire: Bytes | null = null;
-  private known: readonly SlotRange[] | null = null;
+  private cachedRanges: readonly SlotRange[] | null = null;
   private size = 0;
 
   get count(): number {
@@ -79,7 +79,7 @@ export class SlotSet {
     this.bits[slot >> 3] = (this.bits[slot >> 3] as number) | (1 << (slot & 7));
     this.size++;
     this.wire = null;
-    this.known = null;
+    this.cachedRanges = null;
   }
 
   delete(slot: number): void {
@@ -87,7 +87,7 @@ export class SlotSet {
     this.bits[slot >> 3] = (this.bits[slot >> 3] as number) & ~(1 << (slot & 7));
     this.size--;
     this.wire = null;
-    this.known = null;
+    this.cachedRanges = null;
   }
 
   clear(): void {
@@ -95,7 +95,7 @@ export class SlotSet {
     this.bits.fill(0);
     this.size = 0;
     this.wire = null;
-    this.known = null;
+    this.cachedRanges = null;
   }
 
   /** The bitmap as 2048 bytes. Slot 0 is the lowest bit of the first byte. */
@@ -112,8 +112,8 @@ export class SlotSet {
 
   /** Returns the inclusive ranges of consecutive slots. Cached, because each save of nodes.conf reads every node's. */
   ranges(): readonly SlotRange[] {
-    this.known ??= this.findRanges();
-    return this.known;
+    this.cachedRanges ??= this.findRanges();
+    return this.cachedRanges;
   }
 
   private findRanges(): readonly SlotRange[] {

@@ -5,10 +5,10 @@
  */
 import type { ClusterState } from './clusterState.ts';
 
-export type Standstill = 'data too old' | 'waits to start' | 'expired' | 'waits for votes';
+export type CantFailoverReason = 'data too old' | 'waits to start' | 'expired' | 'waits for votes';
 
 /** The exact log texts of Redis, which operators and tools search for. */
-const TEXTS: Readonly<Record<Standstill, string>> = {
+const TEXTS: Readonly<Record<CantFailoverReason, string>> = {
   'data too old':
     "Disconnected from master for longer than allowed. Please check the 'cluster-replica-validity-factor' configuration option.",
   'waits to start': 'Waiting the delay before I can start a new failover.',
@@ -20,17 +20,17 @@ const REPEAT_SECONDS = 5 * 60;
 /** The time, in addition to the node timeout, within which a normal election finishes. */
 const ORDINARY_MS = 5000;
 
-export const logStandstill = (state: ClusterState, reason: Standstill): void => {
+export const logCantFailover = (state: ClusterState, reason: CantFailoverReason): void => {
   const {
-    standstill,
+    cantFailover,
     nowMs,
     myself: { primary },
     services: { host },
   } = state;
   const seconds = Math.floor(nowMs / 1000);
-  if (reason === standstill.reason && seconds - standstill.loggedSeconds < REPEAT_SECONDS) return;
-  standstill.reason = reason;
+  if (reason === cantFailover.reason && seconds - cantFailover.loggedSeconds < REPEAT_SECONDS) return;
+  cantFailover.reason = reason;
   if (primary?.isFail === true && nowMs - primary.failMs < state.nodeTimeoutMs + ORDINARY_MS) return;
-  standstill.loggedSeconds = seconds;
+  cantFailover.loggedSeconds = seconds;
   host.log('warning', `Currently unable to failover: ${TEXTS[reason]}`);
 };

@@ -121,7 +121,7 @@ export class ExportJob extends Job<ExportState> {
   finish(state: FinalState): void {
     this.pauseEndMs = null;
     this.link.close();
-    this.to(state);
+    this.transitionTo(state);
   }
 
   protected override waitingBytes(): number {
@@ -129,8 +129,8 @@ export class ExportJob extends Job<ExportState> {
   }
 
   /** Changes the state, and emits an instrumentation event so that plan steps can wait for that state. */
-  protected override to(state: ExportState | FinalState): void {
-    super.to(state);
+  protected override transitionTo(state: ExportState | FinalState): void {
+    super.transitionTo(state);
     const { myself, services } = this.parts.cluster;
     services.host.note({
       kind: 'step',
@@ -151,13 +151,13 @@ export class ExportJob extends Job<ExportState> {
     const { cluster, services, prevented } = this.parts;
     const { settings } = cluster.services;
     if (this.state === 'waiting-to-snapshot' && !services.hasChild()) this.sendSnapshot();
-    if (this.state === 'snapshotting' && link.waiting.snapshot === 0) this.to('replicating');
+    if (this.state === 'snapshotting' && link.waiting.snapshot === 0) this.transitionTo('replicating');
     if (this.state === 'waiting-to-pause' && !prevented.pause) {
       const bytesMax = settings.number('slot-migration-max-failover-repl-bytes');
       if (bytesMax < 0 || link.waiting.stream <= bytesMax) {
         this.pauseEndMs = cluster.nowMs + PAUSE_FACTOR * settings.number('cluster-manual-failover-timeout');
         link.send(syncSlots('PAUSED'));
-        this.to('failover-paused');
+        this.transitionTo('failover-paused');
       }
     }
     const isEstablished = this.state !== 'connecting' && !this.state.startsWith('reading');
@@ -170,7 +170,7 @@ export class ExportJob extends Job<ExportState> {
     else if (event.kind === 'opened') {
       const [auth] = authCommands(this.parts.cluster.services.settings);
       this.link.send(auth?.argv ?? this.establishCommand());
-      this.to(auth === undefined ? 'reading-establish-response' : 'reading-auth-response');
+      this.transitionTo(auth === undefined ? 'reading-establish-response' : 'reading-auth-response');
       // After the grant the target may own the slots, so writes stay paused.
     } else if (this.state !== 'failover-granted') this.fail(LOST_MESSAGE);
   }
@@ -179,17 +179,17 @@ export class ExportJob extends Job<ExportState> {
     if (this.state === 'reading-auth-response') {
       if (reply instanceof ErrorReply) return this.fail(`Failed to AUTH to target node: -${reply.text}`);
       this.link.send(this.establishCommand());
-      return this.to('reading-establish-response');
+      return this.transitionTo('reading-establish-response');
     }
     if (this.state === 'reading-establish-response') {
       if (reply instanceof ErrorReply)
         return this.fail(`Received error during handshake to target: -${reply.text}\r\n`);
       this.link.send(syncSlots('ACK'));
-      return this.to('waiting-to-snapshot');
+      return this.transitionTo('waiting-to-snapshot');
     }
     const word = Array.isArray(reply) ? (reply as readonly Reply[])[2] : EMPTY;
     if (word === 'ACK') this.ackReceivedSeconds = this.seconds;
-    else if (word === 'REQUEST-PAUSE' && STREAMING.includes(this.state)) this.to('waiting-to-pause');
+    else if (word === 'REQUEST-PAUSE' && STREAMING.includes(this.state)) this.transitionTo('waiting-to-pause');
     else if (word === 'REQUEST-FAILOVER' && this.state === 'failover-paused') this.grant();
     else this.fail(UNEXPECTED_MESSAGE);
   }
@@ -198,7 +198,7 @@ export class ExportJob extends Job<ExportState> {
     if (!this.isPaused) return this.fail('Unpaused before failover completed');
     this.pauseEndMs = Math.max(this.pauseEndMs ?? 0, this.parts.cluster.nowMs + CLAIM_MS);
     this.link.send(syncSlots('FAILOVER-GRANTED'));
-    this.to('failover-granted');
+    this.transitionTo('failover-granted');
   }
 
   /** Sends all keys of the slots. Valkey forks here; encoding the keys immediately yields the same data. */
@@ -219,6 +219,6 @@ export class ExportJob extends Job<ExportState> {
       keys,
       keys.map(() => this.nextCommandId()),
     );
-    this.to('snapshotting');
+    this.transitionTo('snapshotting');
   }
 }

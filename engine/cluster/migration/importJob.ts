@@ -41,14 +41,14 @@ type ImportState =
   | 'occurring-on-primary';
 
 /** The states that an active import enters after a failure or a demotion. */
-const ASIDE = ['cleaning-up', 'occurring-on-primary'] as const;
+const INTERRUPTED_STATES = ['cleaning-up', 'occurring-on-primary'] as const;
 
 const NEXT: Transitions<ImportState> = {
-  'waiting-for-ack': ['receiving-snapshot', ...ASIDE],
-  'receiving-snapshot': ['waiting-for-paused', ...ASIDE],
-  'waiting-for-paused': ['failover-requested', ...ASIDE],
-  'failover-requested': ['failover-granted', ...ASIDE],
-  'failover-granted': ASIDE,
+  'waiting-for-ack': ['receiving-snapshot', ...INTERRUPTED_STATES],
+  'receiving-snapshot': ['waiting-for-paused', ...INTERRUPTED_STATES],
+  'waiting-for-paused': ['failover-requested', ...INTERRUPTED_STATES],
+  'failover-requested': ['failover-granted', ...INTERRUPTED_STATES],
+  'failover-granted': INTERRUPTED_STATES,
   'cleaning-up': ['occurring-on-primary'],
   'occurring-on-primary': ['cleaning-up'],
 };
@@ -86,13 +86,13 @@ export class ImportJob extends Job<ImportState> {
   received(word: string): void {
     if (word === 'ack') {
       this.ackReceivedSeconds = this.seconds;
-      if (this.state === 'waiting-for-ack') this.to('receiving-snapshot');
+      if (this.state === 'waiting-for-ack') this.transitionTo('receiving-snapshot');
       return;
     }
     const [expected, next, answer] = TRANSITIONS.get(word) ?? [];
     if (next === undefined || this.state !== expected) return this.fail(UNEXPECTED_MESSAGE);
     if (answer !== undefined) this.send(answer);
-    this.to(next);
+    this.transitionTo(next);
   }
 
   step(): void {
@@ -109,13 +109,13 @@ export class ImportJob extends Job<ImportState> {
     if (!myself.isPrimary || services.isLoading()) return this.finish('failed', message);
     this.message = message;
     this.disconnect();
-    this.to('cleaning-up');
+    this.transitionTo('cleaning-up');
   }
 
   finish(state: FinalState, message: string): void {
     this.message = message;
     this.disconnect();
-    this.to(state);
+    this.transitionTo(state);
   }
 
   /** Switches to tracking the primary's import. A demoted node must not delete the keys: its new primary does. */
@@ -124,7 +124,7 @@ export class ImportJob extends Job<ImportState> {
     if (this.state === 'occurring-on-primary') return;
     this.disconnect();
     this.ends = null;
-    this.to('occurring-on-primary');
+    this.transitionTo('occurring-on-primary');
   }
 
   private proceed(client: Client): void {

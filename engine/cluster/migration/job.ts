@@ -43,7 +43,7 @@ export interface JobDependencies {
 }
 
 /** The node IDs of a migration's source and target. */
-export interface Ends {
+export interface MigrationEnds {
   readonly source: Bytes;
   readonly target: Bytes;
 }
@@ -71,7 +71,7 @@ export abstract class Job<State extends string = string> {
   protected abstract readonly next: Transitions<State>;
   protected readonly parts: JobDependencies;
   /** The source and target, or null on a node that only tracks its primary's import. */
-  protected ends: Ends | null;
+  protected ends: MigrationEnds | null;
   protected message = '';
   protected ackReceivedSeconds: number;
   private readonly createdSeconds: number;
@@ -80,7 +80,13 @@ export abstract class Job<State extends string = string> {
   private commands = 0;
   private knownOwner: { readonly map: unknown; readonly owner: ClusterNode | null } | null = null;
 
-  constructor(parts: JobDependencies, name: Bytes, ranges: readonly SlotRange[], ends: Ends | null, state: State) {
+  constructor(
+    parts: JobDependencies,
+    name: Bytes,
+    ranges: readonly SlotRange[],
+    ends: MigrationEnds | null,
+    state: State,
+  ) {
     this.parts = parts;
     this.name = name;
     this.ranges = ranges;
@@ -163,7 +169,7 @@ export abstract class Job<State extends string = string> {
     return this.seconds - seconds > this.parts.cluster.services.settings.number('repl-timeout');
   }
 
-  protected to(state: State | FinalState): void {
+  protected transitionTo(state: State | FinalState): void {
     assert(!this.isFinished, 'a finished migration must not change its state');
     if (!FINAL_STATES.includes(state)) assertTransition(this.next, this.state as State, state as State);
     const { host } = this.parts.cluster.services;

@@ -18,9 +18,9 @@ import { ImportJob } from './importJob.ts';
 import { slotsIn } from './job.ts';
 import type { SlotMigrations } from './slotMigrations.ts';
 
-type Answer = (migrations: SlotMigrations, argv: readonly Bytes[], call: Call) => Reply;
+type MigrationHandler = (migrations: SlotMigrations, argv: readonly Bytes[], call: Call) => Reply;
 
-interface Slots {
+interface ParsedSlotRanges {
   readonly ranges: readonly SlotRange[];
   readonly owner: ClusterNode | null;
   /** The index of the first argument after the slot ranges. */
@@ -42,7 +42,11 @@ const shareSlots = (some: readonly SlotRange[], others: readonly SlotRange[]): b
   some.some((one) => others.some((other) => overlaps(one, other)));
 
 /** Parses slot ranges up to the first non-numeric argument. If `cluster` is given, all slots must have one owner. */
-const readRanges = (argv: readonly Bytes[], from: number, cluster: ClusterState | null): Slots | ErrorReply => {
+const readRanges = (
+  argv: readonly Bytes[],
+  from: number,
+  cluster: ClusterState | null,
+): ParsedSlotRanges | ErrorReply => {
   const ranges: SlotRange[] = [];
   let owner: ClusterNode | null = null;
   let next = from;
@@ -73,11 +77,11 @@ const whyNotReady = ({ myself, importingFrom, migratingTo }: ClusterState): Erro
 };
 
 /** Handles CLUSTER MIGRATESLOTS, with one or more `SLOTSRANGE first last … NODE id`. All migrations start, or none. */
-const migrateSlots: Answer = (migrations, argv) => {
+const migrateSlots: MigrationHandler = (migrations, argv) => {
   const { cluster, exports } = migrations;
   const refusal = whyNotReady(cluster);
   if (refusal !== null) return refusal;
-  const wanted: { readonly ranges: readonly SlotRange[]; readonly target: ClusterNode }[] = [];
+  const requested: { readonly ranges: readonly SlotRange[]; readonly target: ClusterNode }[] = [];
   for (let at = 2; at < argv.length;) {
     if (!isWord(argv[at], 'slotsrange')) return SYNTAX_ERROR;
     const slots = readRanges(argv, at + 1, cluster);
@@ -86,21 +90,22 @@ const migrateSlots: Answer = (migrations, argv) => {
     if (owner !== cluster.myself) return error('ERR Slots are not served by this node.');
     const busy = slotsIn(ranges).find((slot) => exports.some((job) => job.has(slot)));
     if (busy !== undefined) return error(`ERR I am already migrating slot ${busy}.`);
-    if (wanted.some((other) => shareSlots(other.ranges, ranges))) return error('ERR Slot ranges in migrations overlap');
+    if (requested.some((other) => shareSlots(other.ranges, ranges)))
+      return error('ERR Slot ranges in migrations overlap');
     const name = argv[next + 1];
     if (name === undefined || !isWord(argv[next], 'node')) return SYNTAX_ERROR;
     if (name.length !== NODE_NAME_LENGTH) return error(`ERR Invalid node name: ${name}`);
     const target = cluster.nodes.get(name);
     if (target === undefined) return error(`ERR Unknown node name: ${name}`);
     if (target.isMyself) return error('ERR Target node can not be this node.');
-    wanted.unshift({ ranges, target });
+    requested.unshift({ ranges, target });
     at = next + 2;
   }
-  for (const { ranges, target } of wanted) migrations.add(new ExportJob(migrations, ranges, target));
+  for (const { ranges, target } of requested) migrations.add(new ExportJob(migrations, ranges, target));
   return OK;
 };
 
-const cancel: Answer = (migrations) => {
+const cancel: MigrationHandler = (migrations) => {
   const { exports } = migrations;
   if (exports.length === 0) return error('ERR No migrations ongoing');
   for (const job of exports) job.finish('cancelled');
@@ -109,7 +114,7 @@ const cancel: Answer = (migrations) => {
 };
 
 /** Handles `ESTABLISH SOURCE id NAME name SLOTSRANGE first last …`, sent by the source or by this node's primary. */
-const establish: Answer = (migrations, argv, call) => {
+const establish: MigrationHandler = (migrations, argv, call) => {
   const { cluster } = migrations;
   const { client } = call;
   const isTracked = client.kind === 'primary';
@@ -140,7 +145,7 @@ const establish: Answer = (migrations, argv, call) => {
 };
 
 /** Handles `FINISH STATE state NAME name [MESSAGE text]`, sent by this node's primary. */
-const finish: Answer = (migrations, argv, call) => {
+const finish: MigrationHandler = (migrations, argv, call) => {
   const [, , , , state, , name = EMPTY, , message = EMPTY] = argv;
   if (!isWord(argv[3], 'state') || !isWord(argv[5], 'name') || name.length !== NODE_NAME_LENGTH) return SYNTAX_ERROR;
   if (call.client.kind !== 'primary') return error('ERR No such slot migration job');
@@ -151,7 +156,7 @@ const finish: Answer = (migrations, argv, call) => {
   return OK;
 };
 
-const syncSlots: Answer = (migrations, argv, call) => {
+const syncSlots: MigrationHandler = (migrations, argv, call) => {
   const word = lower(argv[2] as Bytes);
   if (word === 'establish') return establish(migrations, argv, call);
   if (word === 'finish') return finish(migrations, argv, call);
@@ -169,7 +174,7 @@ export const withSlotMigrations = (
   migrations: SlotMigrations | null,
   rows: readonly CommandRow[],
 ): readonly CommandRow[] => {
-  const row = (name: string, arity: number, answer: Answer): CommandRow => ({
+  const row = (name: string, arity: number, answer: MigrationHandler): CommandRow => ({
     name: `cluster|${name}`,
     arity,
     flags: ['admin', 'stale', 'no_async_loading'],

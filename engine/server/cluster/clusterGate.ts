@@ -7,7 +7,7 @@ import type { Bytes } from '../../core/bytes.ts';
 import { InvariantError } from '../../core/errors.ts';
 import type { Client } from '../../commands/client.ts';
 import type { ClusterState } from '../../cluster/clusterState.ts';
-import { isPlainlyHere, redirection, redirectionOfWaiting } from '../../cluster/redirect.ts';
+import { blockedClientRedirection, isServedLocally, redirection } from '../../cluster/redirect.ts';
 import { NO_EXPIRY } from '../../keyspace/entry.ts';
 import type { Keyspace } from '../../keyspace/keyspace.ts';
 import type { ErrorReply } from '../../protocol/reply.ts';
@@ -42,7 +42,7 @@ export class ClusterGate {
     const queued = command.name === 'exec' ? client.transaction : null;
     const keys =
       queued === null ? keysOf(command, argv) : queued.queue.flatMap((words) => keysOf(this.command(words), words));
-    if (keys.length === 0 || (keys.length === 1 && isPlainlyHere(this.state, keys[0] as Bytes))) return null;
+    if (keys.length === 0 || (keys.length === 1 && isServedLocally(this.state, keys[0] as Bytes))) return null;
     return redirection(
       this.state,
       {
@@ -63,7 +63,7 @@ export class ClusterGate {
     const { blocked } = client;
     if (blocked?.kind !== 'keys') return null;
     const mayRead = client.isReadOnly && !this.command(blocked.argv).isWrite;
-    return redirectionOfWaiting(this.state, blocked.blocking.keys[0] as Bytes, mayRead);
+    return blockedClientRedirection(this.state, blocked.blocking.keys[0] as Bytes, mayRead);
   }
 
   private command(argv: readonly Bytes[]): Command {

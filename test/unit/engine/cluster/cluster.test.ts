@@ -8,7 +8,7 @@ import { ClusterNode } from '../../../../engine/cluster/clusterNode.ts';
 import type { ClusterState } from '../../../../engine/cluster/clusterState.ts';
 import { forget, reset } from '../../../../engine/cluster/nodeCommands.ts';
 import { assignSlots } from '../../../../engine/cluster/slotCommands.ts';
-import { bumpEpoch, takeClaims } from '../../../../engine/cluster/slotConfiguration.ts';
+import { applySlotClaims, bumpEpoch } from '../../../../engine/cluster/slotConfiguration.ts';
 import { FakeClusterServices } from '../../../support/fakeClusterServices.ts';
 
 /** Returns a fake connection that records its writes, closes and resets in `done`. */
@@ -108,7 +108,7 @@ describe('the durability of nodes.conf', () => {
     const { state, keyspace, turn } = setUp();
     bumpEpoch(state);
     expect(turn()).toEqual(DURABLE);
-    takeClaims(state, [...state.nodes.values()][1] as ClusterNode, 9, bytes(`\u0001${'\0'.repeat(2047)}`));
+    applySlotClaims(state, [...state.nodes.values()][1] as ClusterNode, 9, bytes(`\u0001${'\0'.repeat(2047)}`));
     expect(turn()).toEqual(DURABLE);
     reset(state, words('CLUSTER', 'RESET'), keyspace);
     expect(turn()).toEqual(DURABLE);

@@ -32,7 +32,7 @@ test('the cluster cron never skips a node that is due for a ping or a timeout ch
         else if (what === 'pong') node.pongReceivedMs = at;
         else if (what === 'lost') node.link = null;
         else if (what === 'linked') node.link = linkTo(node);
-        else if (what === 'checked') node.checked(TIMEOUT_MS);
+        else if (what === 'checked') node.scheduleNextCheck(TIMEOUT_MS);
         else {
           node.pongReceivedMs = at;
           node.pingSentMs = 0;
@@ -51,10 +51,10 @@ test('the cron skips a healthy node for half a timeout after its pong, but never
   const node = nodeOf(state, 'a');
   node.link = linkTo(node);
   node.pongReceivedMs = 5000;
-  node.checked(TIMEOUT_MS);
+  node.scheduleNextCheck(TIMEOUT_MS);
   expect(checkAt(state, node)).toBe(6000);
   node.isPfail = true;
-  node.checked(TIMEOUT_MS);
+  node.scheduleNextCheck(TIMEOUT_MS);
   expect(checkAt(state, node)).toBe(0);
 });
 

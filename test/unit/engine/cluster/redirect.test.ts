@@ -9,9 +9,9 @@ import {
   SLOT_NOT_SERVED,
   type SlotRequest,
   TRY_AGAIN,
-  isPlainlyHere,
+  blockedClientRedirection,
+  isServedLocally,
   redirection,
-  redirectionOfWaiting,
 } from '../../../../engine/cluster/redirect.ts';
 import { Random } from '../../../../engine/core/random.ts';
 import { keySlot } from '../../../../engine/cluster/slots.ts';
@@ -97,7 +97,7 @@ describe('redirection', () => {
         if (moving === 'out') state.migratingTo.set(keySlot(OURS), other);
         if (moving === 'in') state.importingFrom.set(keySlot(OTHERS), other);
         for (const key of [OURS, OTHERS, NOBODYS]) {
-          const isPlain = isPlainlyHere(state, key);
+          const isPlain = isServedLocally(state, key);
           expect(isPlain).toBe(key === OURS && isOk && moving === 'none');
           if (isPlain) expect(redirection(state, request([key], { isWrite: true }), none)).toBe(null);
         }
@@ -166,12 +166,12 @@ describe('redirection', () => {
 
   it("a blocked client gets an error when its key's slot has moved or is not served", () => {
     const { state, other } = bench();
-    expect(redirectionOfWaiting(state, OURS, false)).toBe(null);
-    expect(text(redirectionOfWaiting(state, OTHERS, false))).toBe('MOVED 15495 10.0.0.2:7002');
-    expect(redirectionOfWaiting(state, NOBODYS, false)).toBe(SLOT_NOT_SERVED);
+    expect(blockedClientRedirection(state, OURS, false)).toBe(null);
+    expect(text(blockedClientRedirection(state, OTHERS, false))).toBe('MOVED 15495 10.0.0.2:7002');
+    expect(blockedClientRedirection(state, NOBODYS, false)).toBe(SLOT_NOT_SERVED);
     state.importingFrom.set(keySlot(OTHERS), other);
-    expect(redirectionOfWaiting(state, OTHERS, false)).toBe(null);
+    expect(blockedClientRedirection(state, OTHERS, false)).toBe(null);
     state.isOk = false;
-    expect(redirectionOfWaiting(state, OURS, false)).toBe(CLUSTER_DOWN);
+    expect(blockedClientRedirection(state, OURS, false)).toBe(CLUSTER_DOWN);
   });
 });

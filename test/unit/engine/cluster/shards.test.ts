@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { forget, reset } from '../../../../engine/cluster/nodeCommands.ts';
-import { takeExtensions, toldExtensions } from '../../../../engine/cluster/shards.ts';
+import { applyExtensions, outgoingExtensions } from '../../../../engine/cluster/shards.ts';
 import { fakeCluster, fakeClusterOf, nameOf, nodeOf } from '../../../support/fakeClusterServices.ts';
 
 const MINUTE = 60;
@@ -10,22 +10,22 @@ const MINUTE = 60;
 test('after CLUSTER FORGET, Redis 7.2 gossips the forgotten node for a minute', () => {
   const { state, services } = fakeClusterOf('redis-7.2', 'a', 'b');
   state.myself.shard = nameOf('5');
-  expect(toldExtensions(state)).toEqual({ hostname: null, shard: nameOf('5') });
+  expect(outgoingExtensions(state)).toEqual({ hostname: null, shard: nameOf('5') });
   forget(state, nameOf('a'));
   services.host.advance(1000);
-  expect(toldExtensions(state)).toEqual({
+  expect(outgoingExtensions(state)).toEqual({
     hostname: null,
     shard: nameOf('5'),
     forgotten: [{ name: nameOf('a'), seconds: MINUTE - 1 }],
   });
   services.host.advance(MINUTE * 1000);
-  expect(toldExtensions(state)).toEqual({ hostname: null, shard: nameOf('5'), forgotten: [] });
+  expect(outgoingExtensions(state)).toEqual({ hostname: null, shard: nameOf('5'), forgotten: [] });
 });
 
 test('Redis 7.0 does not gossip forgotten nodes', () => {
   const { state } = fakeCluster('a');
   forget(state, nameOf('a'));
-  expect(toldExtensions(state)).toBeNull();
+  expect(outgoingExtensions(state)).toBeNull();
   expect(forget(state, nameOf('a'))).toMatchObject({ text: `ERR Unknown node ${nameOf('a')}` });
 });
 
@@ -33,7 +33,7 @@ test('a node forgets the nodes that are gossiped as forgotten, except itself and
   const { state } = fakeClusterOf('valkey-9', 'a', 'b', 'p');
   state.becomeReplicaOf(nodeOf(state, 'p'));
   const forgotten = ['a', 'm', 'p', 'x'].map((letter) => ({ name: nameOf(letter), seconds: 30 }));
-  takeExtensions(state, nodeOf(state, 'b'), { hostname: null, forgotten });
+  applyExtensions(state, nodeOf(state, 'b'), { hostname: null, forgotten });
   expect([...state.nodes.keys()].sort()).toEqual(['b', 'm', 'p'].map(nameOf));
   expect(state.isForgotten(nameOf('a'))).toBe(true);
   // The operator's CLUSTER FORGET still succeeds if it arrives after the gossip.
@@ -46,10 +46,10 @@ test('a replica adopts the shard ID that it receives from its primary', () => {
   state.setPrimaryOf(nodeOf(state, 'r'), nodeOf(state, 'p'));
   state.becomeReplicaOf(nodeOf(state, 'p'));
   expect(state.myself.shard).toBe(nameOf('1'));
-  takeExtensions(state, nodeOf(state, 'p'), { hostname: null, shard: nameOf('2') });
+  applyExtensions(state, nodeOf(state, 'p'), { hostname: null, shard: nameOf('2') });
   expect(state.myself.shard).toBe(nameOf('2'));
   // A replica of an older version sends no shard ID.
-  takeExtensions(state, nodeOf(state, 'r'), { hostname: null });
+  applyExtensions(state, nodeOf(state, 'r'), { hostname: null });
   expect(nodeOf(state, 'r').shard).toBe(nameOf('2'));
 });
 
