@@ -5,7 +5,7 @@
 import type { Bytes } from '../core/bytes.ts';
 import { parseInt64 } from '../core/integers.ts';
 import { numericAddress } from '../core/numericAddress.ts';
-import { isWord, readInt64 } from '../commands/arguments.ts';
+import { isKeyword, readInt64 } from '../commands/arguments.ts';
 import type { Call } from '../commands/command.ts';
 import type { Keyspace } from '../keyspace/keyspace.ts';
 import { ErrorReply, OK, type Reply, SYNTAX_ERROR, Status, error } from '../protocol/reply.ts';
@@ -115,11 +115,11 @@ export const failover = (state: ClusterState, argv: readonly Bytes[], call: Call
     services: { host },
   } = state;
   // A primary that shuts down sends this to all its replicas, and names the one that is to take over.
-  const isHandover = state.behaviour.failsOverAtShutdown && call.fromStream && isWord(argv[3], 'replicaid');
+  const isHandover = state.behaviour.failsOverAtShutdown && call.fromStream && isKeyword(argv[3], 'replicaid');
   if (isHandover && argv[4] !== myself.name) return OK;
   if (argv.length > 3 && !isHandover) return tooManyArguments(argv);
-  const takesOver = isWord(argv[2], 'takeover');
-  const isForced = takesOver || isWord(argv[2], 'force');
+  const takesOver = isKeyword(argv[2], 'takeover');
+  const isForced = takesOver || isKeyword(argv[2], 'force');
   if (argv.length === 3 && !isForced) return SYNTAX_ERROR;
   if (myself.isPrimary) return error('ERR You should send CLUSTER FAILOVER to a replica');
   const { primary } = myself;
@@ -175,8 +175,8 @@ export const bump = (state: ClusterState): Reply => {
 export const reset = (state: ClusterState, argv: readonly Bytes[], keyspace: Keyspace): Reply => {
   const { myself, services } = state;
   if (argv.length > 3) return tooManyArguments(argv);
-  const isHard = isWord(argv[2], 'hard');
-  if (argv.length === 3 && !isHard && !isWord(argv[2], 'soft')) return SYNTAX_ERROR;
+  const isHard = isKeyword(argv[2], 'hard');
+  if (argv.length === 3 && !isHard && !isKeyword(argv[2], 'soft')) return SYNTAX_ERROR;
   if (myself.isPrimary && keyspace.database(0).size > 0) return error(CLUSTER_TEXT.resetWithKeys);
   if (!myself.isPrimary) {
     state.setAsPrimary(myself);

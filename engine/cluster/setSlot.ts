@@ -5,7 +5,7 @@
  */
 import { type Bytes, lower } from '../core/bytes.ts';
 import { parseSafeInteger } from '../core/integers.ts';
-import { isWord } from '../commands/arguments.ts';
+import { isKeyword } from '../commands/arguments.ts';
 import type { Call } from '../commands/command.ts';
 import { ErrorReply, type Reply, error } from '../protocol/reply.ts';
 import { CLUSTER_TEXT } from '../protocol/wireNames.ts';
@@ -39,7 +39,7 @@ export const setSlot = (state: ClusterState, argv: readonly Bytes[], call: Call)
 };
 
 const readTimeout = (words: readonly Bytes[]): number | ErrorReply => {
-  const at = words.findLastIndex((word) => isWord(word, 'timeout'));
+  const at = words.findLastIndex((word) => isKeyword(word, 'timeout'));
   if (at < 0) return REPLICAS_TIMEOUT_MS;
   const word = words[at + 1];
   if (word === undefined) return error('ERR Missing timeout value');

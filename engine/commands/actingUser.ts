@@ -8,7 +8,7 @@ export interface FlaggedKey {
 }
 
 /** A command whose permissions are being checked. */
-export interface AskedCommand {
+export interface RequestedCommand {
   readonly name: string;
   readonly argv: readonly Bytes[];
   /** Whether the command is always allowed. */
@@ -21,5 +21,5 @@ export interface ActingUser {
   /** Whether the user has no restrictions. */
   readonly isUnrestricted: boolean;
   /** Returns whether the command may run with permissions that include reading all keys. */
-  mayReadEveryKey(asked: AskedCommand): boolean;
+  mayReadEveryKey(command: RequestedCommand): boolean;
 }

@@ -14,7 +14,7 @@ import { type ErrorReply, NOT_AN_INTEGER, WRONG_TYPE, error } from '../protocol/
 import type { Call } from './command.ts';
 
 /** Whether an argument is a keyword. `word` must be in lower case; the argument may be in any case. */
-export const isWord = (argument: Bytes | undefined, word: string): boolean =>
+export const isKeyword = (argument: Bytes | undefined, word: string): boolean =>
   argument !== undefined && argument.length === word.length && lower(argument) === word;
 
 /** Parses a signed 64-bit integer. */
@@ -68,13 +68,13 @@ export const readString = (call: Call, key: Bytes): Bytes | undefined | ErrorRep
 };
 
 /** The class of a collection type. */
-export type Kind<Type extends Collection> = new () => Type;
+export type CollectionClass<Type extends Collection> = new () => Type;
 
 /** The collection at a key; undefined if there is none. Counts as an access. Do not change it. */
-export const readKind = <Type extends Collection>(
+export const readCollection = <Type extends Collection>(
   call: Call,
   key: Bytes,
-  kind: Kind<Type>,
+  kind: CollectionClass<Type>,
 ): Readonly<Type> | undefined | ErrorReply => {
   const entry = call.db.lookupRead(key);
   if (entry === undefined) return undefined;
@@ -83,7 +83,7 @@ export const readKind = <Type extends Collection>(
 
 /** The set at a key; undefined if there is none. Counts as an access. Do not change it. */
 export const readSet = (call: Call, key: Bytes): Readonly<SetValue> | undefined | ErrorReply =>
-  readKind(call, key, SetValue);
+  readCollection(call, key, SetValue);
 
 /** A collection that may be modified in place, with its keyspace entry. */
 export interface Writable<Type extends Collection> {
@@ -92,10 +92,10 @@ export interface Writable<Type extends Collection> {
 }
 
 /** Returns the collection at a key for modification, or undefined if there is none. Call `finishChange` afterwards. */
-export const writeKind = <Type extends Collection>(
+export const writeCollection = <Type extends Collection>(
   call: Call,
   key: Bytes,
-  kind: Kind<Type>,
+  kind: CollectionClass<Type>,
 ): Writable<Type> | undefined | ErrorReply => {
   const entry = call.db.lookupWrite(key);
   if (entry === undefined) return undefined;
@@ -119,7 +119,7 @@ export const finishChange = (
 };
 
 /** Returns a key's entry without updating its access time, or undefined if there is none. */
-export const glance = (call: Call, key: Bytes): Readonly<Entry> | undefined => {
+export const peekEntry = (call: Call, key: Bytes): Readonly<Entry> | undefined => {
   const isThere = call.db.has(key);
   call.db.countRead(key, isThere);
   return isThere ? call.db.peek(key) : undefined;

@@ -26,25 +26,25 @@ export const globMatch = (pattern: Bytes, text: Bytes, ignoreCase = false): bool
 const match = (pattern: Bytes, text: Bytes): boolean => {
   if (text.length === 0) return pattern.length === 0;
   let at = 0;
-  let place = 0;
+  let textAt = 0;
   /** The pattern index after the last `*`, and the text index from which matching is retried. */
   let starNext = -1;
-  let starPlace = 0;
+  let starTextAt = 0;
   for (;;) {
     if (at < pattern.length && pattern.charCodeAt(at) === STAR) {
       starNext = ++at;
-      starPlace = place;
+      starTextAt = textAt;
       if (at === pattern.length) return true;
       continue;
     }
-    if (place === text.length) return at === pattern.length;
-    const next = at < pattern.length ? step(pattern, at, text.charCodeAt(place)) : -1;
+    if (textAt === text.length) return at === pattern.length;
+    const next = at < pattern.length ? step(pattern, at, text.charCodeAt(textAt)) : -1;
     if (next >= 0) {
       at = next;
-      place++;
+      textAt++;
     } else if (starNext >= 0) {
       at = starNext;
-      place = ++starPlace;
+      textAt = ++starTextAt;
     } else {
       return false;
     }

@@ -155,7 +155,7 @@ const HELP: Readonly<Record<string, Help>> = {
   },
 };
 
-const withItself = (help: Help): readonly (readonly [syntax: string, summary: string])[] => [
+const withHelpEntry = (help: Help): readonly (readonly [syntax: string, summary: string])[] => [
   ...Object.entries(help),
   ['HELP', 'Lists the subcommands.'],
 ];
@@ -163,7 +163,7 @@ const withItself = (help: Help): readonly (readonly [syntax: string, summary: st
 export const helpReply = (container: string, help: Help): Reply =>
   [
     `${container.toUpperCase()} <subcommand> [<arg> ...], where <subcommand> is one of:`,
-    ...withItself(help).flatMap(([syntax, summary]) => [syntax, `    ${summary}`]),
+    ...withHelpEntry(help).flatMap(([syntax, summary]) => [syntax, `    ${summary}`]),
   ].map((line) => new Status(line));
 
 export const helpRow = (container: string, since: string): CommandRow => ({
@@ -179,5 +179,5 @@ export const helpRow = (container: string, since: string): CommandRow => ({
 export const subcommandSummary = (name: string): string | undefined => {
   const [container = '', subcommand] = name.split('|');
   const help = HELP[container];
-  return help && withItself(help).find(([syntax]) => syntax.split(' ')[0]?.toLowerCase() === subcommand)?.[1];
+  return help && withHelpEntry(help).find(([syntax]) => syntax.split(' ')[0]?.toLowerCase() === subcommand)?.[1];
 };

@@ -7,7 +7,7 @@
 import type { Bytes } from '../core/bytes.ts';
 import { INT64_MAX } from '../core/integers.ts';
 import { ErrorReply, SYNTAX_ERROR, error } from '../protocol/reply.ts';
-import { isWord, readAtLeastOne } from './arguments.ts';
+import { isKeyword, readAtLeastOne } from './arguments.ts';
 import type { Call } from './command.ts';
 import { parseLongDouble } from './longDouble.ts';
 
@@ -57,7 +57,7 @@ export const readMultiPop = <End extends string>(
   let count = -1;
   for (let index = endAt + 1; index < argv.length; index += 2) {
     const value = argv[index + 1];
-    if (count !== -1 || value === undefined || !isWord(argv[index], 'count')) return SYNTAX_ERROR;
+    if (count !== -1 || value === undefined || !isKeyword(argv[index], 'count')) return SYNTAX_ERROR;
     const given = readAtLeastOne(value, 'ERR count should be greater than 0');
     if (given instanceof ErrorReply) return given;
     count = given;

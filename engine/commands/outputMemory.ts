@@ -49,7 +49,7 @@ export class OutputMemory {
   /** The maximum node size. Only the replication stream has a limit. */
   nodeBytesMax: number = Infinity;
   /** Free space in the buffer or the last node. */
-  private room: number = BUFFER_BYTES_MAX;
+  private freeBytes: number = BUFFER_BYTES_MAX;
   private peakResetMs = 0;
 
   /** Accounts for `size` more bytes of output. Returns true if a list node was allocated. */
@@ -58,8 +58,8 @@ export class OutputMemory {
       this.buffered = Math.min(this.bufferBytes, this.buffered + size);
       if (this.buffered > this.peak) this.peak = this.buffered;
     }
-    this.room -= size;
-    if (this.room >= 0) return false;
+    this.freeBytes -= size;
+    if (this.freeBytes >= 0) return false;
     this.addNodes(reply);
     return true;
   }
@@ -68,11 +68,11 @@ export class OutputMemory {
    * Allocates nodes for the overflow. Redis appends an aggregate reply element by element, which limits the node size.
    */
   private addNodes(reply: Reply): void {
-    const isInPieces = -this.room > BUFFER_BYTES_MAX && elementsOf(reply) !== null;
+    const isInPieces = -this.freeBytes > BUFFER_BYTES_MAX && elementsOf(reply) !== null;
     const bytesMax = isInPieces ? Math.max(longestString(reply), BUFFER_BYTES_MAX) : this.nodeBytesMax;
-    while (this.room < 0) {
-      const node = usableBytes(Math.min(Math.max(-this.room, BUFFER_BYTES_MAX), bytesMax), NODE_HEADER_BYTES);
-      this.room += node;
+    while (this.freeBytes < 0) {
+      const node = usableBytes(Math.min(Math.max(-this.freeBytes, BUFFER_BYTES_MAX), bytesMax), NODE_HEADER_BYTES);
+      this.freeBytes += node;
       this.bytes += node + NODE_EXTRA_BYTES;
       this.nodes++;
     }
@@ -82,10 +82,10 @@ export class OutputMemory {
   sent(left: number): void {
     this.buffered = 0;
     if (left > 0) {
-      this.bytes = Math.min(this.bytes, left + this.room);
+      this.bytes = Math.min(this.bytes, left + this.freeBytes);
       return;
     }
-    this.room = this.bufferBytes;
+    this.freeBytes = this.bufferBytes;
     this.bytes = 0;
     this.nodes = 0;
   }
@@ -102,7 +102,7 @@ export class OutputMemory {
       size = usableBytes(Math.min(BUFFER_BYTES_MAX, bufferBytes * 2), 0);
       resizing.grown++;
     }
-    if (this.nodes === 0) this.room += size - bufferBytes;
+    if (this.nodes === 0) this.freeBytes += size - bufferBytes;
     this.bufferBytes = size;
     if (resizing.peakResetMs < 0 || nowMs - this.peakResetMs <= resizing.peakResetMs) return;
     this.peak = this.buffered;

@@ -6,31 +6,31 @@ export const REPEATED_MEMBERS_MAX: number = 1 << 24;
 /** The exclusive limit (2^62) on the count when random members are returned with their values or scores. */
 export const PAIRS_COUNT_END = 4611686018427387904;
 /** If more than 1 in this many members is requested, indexes are shuffled instead of picked until all differ. */
-const DRAW_RATIO = 3;
+const SHUFFLE_RATIO = 3;
 
 /** Returns `count` distinct random indexes below `size`, or all indexes in order if `count` is at least `size`. */
-export const distinctPlaces = (size: number, count: number, random: Random): number[] => {
+export const distinctIndexes = (size: number, count: number, random: Random): number[] => {
   if (count >= size) return Array.from({ length: size }, (_, place) => place);
-  if (count * DRAW_RATIO <= size) {
+  if (count * SHUFFLE_RATIO <= size) {
     const picked = new Set<number>();
     while (picked.size < count) picked.add(random.below(size));
     return [...picked];
   }
-  const places = Array.from({ length: size }, (_, place) => place);
+  const indexes = Array.from({ length: size }, (_, place) => place);
   for (let index = 0; index < count; index++) {
     const other = index + random.below(size - index);
-    const place = places[other] as number;
-    places[other] = places[index] as number;
-    places[index] = place;
+    const place = indexes[other] as number;
+    indexes[other] = indexes[index] as number;
+    indexes[index] = place;
   }
-  places.length = count;
-  return places;
+  indexes.length = count;
+  return indexes;
 };
 
 /** `count` random indexes from 0 to `size` - 1, possibly with repetitions. */
-export const repeatedPlaces = (size: number, count: number, random: Random): number[] =>
+export const repeatedIndexes = (size: number, count: number, random: Random): number[] =>
   Array.from({ length: Math.min(count, REPEATED_MEMBERS_MAX) }, () => random.below(size));
 
 /** Picks random indexes for HRANDFIELD and similar commands. A negative count allows repetitions. */
-export const randomPlaces = (size: number, count: number, random: Random): number[] =>
-  count < 0 ? repeatedPlaces(size, -count, random) : distinctPlaces(size, count, random);
+export const randomIndexes = (size: number, count: number, random: Random): number[] =>
+  count < 0 ? repeatedIndexes(size, -count, random) : distinctIndexes(size, count, random);

@@ -5,7 +5,7 @@ import type { SetValue } from '../keyspace/setValue.ts';
 import type { SortedSetValue } from '../keyspace/sortedSetValue.ts';
 import { ErrorReply } from '../protocol/reply.ts';
 import type { EventClass } from '../keyspace/keyEvents.ts';
-import { type Kind, type Writable, finishChange, writeKind } from './arguments.ts';
+import { type CollectionClass, type Writable, finishChange, writeCollection } from './arguments.ts';
 import type { Call, Handler } from './command.ts';
 
 type Members = SetValue | HashValue | SortedSetValue;
@@ -14,8 +14,8 @@ type Members = SetValue | HashValue | SortedSetValue;
  * Creates a handler that removes the given members from a collection, and deletes the key if it becomes empty. The
  * reply is the number of members removed.
  */
-export const removeMembers = (kind: Kind<Members>, eventClass: EventClass, event: string): Handler =>
-  removeMembersOf((call, key) => writeKind(call, key, kind), eventClass, event);
+export const removeMembers = (kind: CollectionClass<Members>, eventClass: EventClass, event: string): Handler =>
+  removeMembersOf((call, key) => writeCollection(call, key, kind), eventClass, event);
 
 /** Like `removeMembers`, but looks up the collection with `find`. */
 export const removeMembersOf =

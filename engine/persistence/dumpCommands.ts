@@ -4,7 +4,7 @@
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { Crc64 } from '../core/crc64.ts';
-import { isWord, readInt64 } from '../commands/arguments.ts';
+import { isKeyword, readInt64 } from '../commands/arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../commands/command.ts';
 import { isAlreadyPast, msText, storedMs } from '../commands/keys/expireTime.ts';
 import type { Keyspace } from '../keyspace/keyspace.ts';
@@ -65,14 +65,14 @@ const readOptions = (argv: readonly Bytes[]): RestoreOptions | ErrorReply => {
   const options: RestoreOptions = { replaces: false, isAbsolute: false, idleSeconds: null, frequency: null };
   for (let index = 4; index < argv.length; index++) {
     const hasMore = index + 1 < argv.length;
-    if (isWord(argv[index], 'replace')) options.replaces = true;
-    else if (isWord(argv[index], 'absttl')) options.isAbsolute = true;
-    else if (isWord(argv[index], 'idletime') && hasMore && options.frequency === null) {
+    if (isKeyword(argv[index], 'replace')) options.replaces = true;
+    else if (isKeyword(argv[index], 'absttl')) options.isAbsolute = true;
+    else if (isKeyword(argv[index], 'idletime') && hasMore && options.frequency === null) {
       const idle = readInt64(argv[++index] as Bytes);
       if (idle instanceof ErrorReply) return idle;
       if (idle < 0n) return INVALID_IDLE_TIME;
       options.idleSeconds = idle;
-    } else if (isWord(argv[index], 'freq') && hasMore && options.idleSeconds === null) {
+    } else if (isKeyword(argv[index], 'freq') && hasMore && options.idleSeconds === null) {
       const frequency = readInt64(argv[++index] as Bytes);
       if (frequency instanceof ErrorReply) return frequency;
       if (frequency < 0n || frequency > 255n) return INVALID_FREQUENCY;

@@ -4,7 +4,7 @@
  */
 import { type Bytes, detach } from '../core/bytes.ts';
 import { parseInt64 } from '../core/integers.ts';
-import { isWord } from '../commands/arguments.ts';
+import { isKeyword } from '../commands/arguments.ts';
 import { globMatch } from '../commands/glob.ts';
 import type { Client } from '../commands/client.ts';
 import { NO_REPLY, OK, type Reply, error } from '../protocol/reply.ts';
@@ -92,7 +92,8 @@ export const reset = (sentinel: Sentinel, pattern: Bytes): Reply => {
 export const failover = (sentinel: Sentinel, name: Bytes, option?: Bytes): Reply =>
   withPrimary(sentinel, name, (primary) => {
     const { coordinatesFailovers } = sentinel.services.settings.version.behaviour;
-    if (option !== undefined && !isWord(option, 'coordinated')) return error('ERR Unknown failover option specified');
+    if (option !== undefined && !isKeyword(option, 'coordinated'))
+      return error('ERR Unknown failover option specified');
     if (option !== undefined && primary.reportsFailover === null) return error(SENTINEL_TEXT.noGoodPrimary);
     if (primary.isFailingOver) return error('INPROG Failover already in progress');
     if (selectReplica(sentinel, primary) === null) return error(SENTINEL_TEXT.noGoodReplica);

@@ -4,7 +4,7 @@
  */
 import { type Bytes, EMPTY, bytes, detach, lower } from '../core/bytes.ts';
 import { parseInt64 } from '../core/integers.ts';
-import { isWord } from '../commands/arguments.ts';
+import { isKeyword } from '../commands/arguments.ts';
 import { globMatch } from '../commands/glob.ts';
 import { MapReply, type Reply, error } from '../protocol/reply.ts';
 import { saveAndReply } from './commandSupport.ts';
@@ -111,8 +111,8 @@ const SETTINGS: ReadonlyMap<string, Setting> = new Map([
 /** Handles `SENTINEL CONFIG GET pattern` and `SENTINEL CONFIG SET setting value`. */
 export const sentinelConfig = (sentinel: Sentinel, argv: readonly Bytes[]): Reply => {
   const [, , what, name, value] = argv;
-  if (isWord(what, 'get') && argv.length === 4) return get(sentinel, name as Bytes);
-  if (isWord(what, 'set') && argv.length === 5) return set(sentinel, name as Bytes, value as Bytes);
+  if (isKeyword(what, 'get') && argv.length === 4) return get(sentinel, name as Bytes);
+  if (isKeyword(what, 'set') && argv.length === 5) return set(sentinel, name as Bytes, value as Bytes);
   return error('ERR Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported.');
 };
 

@@ -4,7 +4,7 @@
  */
 import { type Bytes, EMPTY, bytes, detach, lower } from '../../core/bytes.ts';
 import { parseInt64 } from '../../core/integers.ts';
-import { isWord } from '../../commands/arguments.ts';
+import { isKeyword } from '../../commands/arguments.ts';
 import { type Call, type CommandRow, NO_KEYS } from '../../commands/command.ts';
 import { ErrorReply, NO_REPLY, OK, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
 import { NODE_NAME_LENGTH } from '../busWire.ts';
@@ -83,7 +83,7 @@ const migrateSlots: MigrationHandler = (migrations, argv) => {
   if (refusal !== null) return refusal;
   const requested: { readonly ranges: readonly SlotRange[]; readonly target: ClusterNode }[] = [];
   for (let at = 2; at < argv.length;) {
-    if (!isWord(argv[at], 'slotsrange')) return SYNTAX_ERROR;
+    if (!isKeyword(argv[at], 'slotsrange')) return SYNTAX_ERROR;
     const slots = readRanges(argv, at + 1, cluster);
     if (slots instanceof ErrorReply) return slots;
     const { ranges, owner, next } = slots;
@@ -93,7 +93,7 @@ const migrateSlots: MigrationHandler = (migrations, argv) => {
     if (requested.some((other) => shareSlots(other.ranges, ranges)))
       return error('ERR Slot ranges in migrations overlap');
     const name = argv[next + 1];
-    if (name === undefined || !isWord(argv[next], 'node')) return SYNTAX_ERROR;
+    if (name === undefined || !isKeyword(argv[next], 'node')) return SYNTAX_ERROR;
     if (name.length !== NODE_NAME_LENGTH) return error(`ERR Invalid node name: ${name}`);
     const target = cluster.nodes.get(name);
     if (target === undefined) return error(`ERR Unknown node name: ${name}`);
@@ -121,7 +121,7 @@ const establish: MigrationHandler = (migrations, argv, call) => {
   const refusal = isTracked ? null : whyNotReady(cluster);
   if (refusal !== null) return refusal;
   const [, , , , source = EMPTY, , name = EMPTY] = argv;
-  const hasWords = isWord(argv[3], 'source') && isWord(argv[5], 'name') && isWord(argv[7], 'slotsrange');
+  const hasWords = isKeyword(argv[3], 'source') && isKeyword(argv[5], 'name') && isKeyword(argv[7], 'slotsrange');
   if (!hasWords || name.length !== NODE_NAME_LENGTH || client.imported !== null) return SYNTAX_ERROR;
   if (!isTracked && !cluster.nodes.has(source)) return error('ERR Target node does not know the source node');
   if (!isTracked && source === cluster.myself.name) return error('ERR Source node is target node itself');
@@ -147,10 +147,11 @@ const establish: MigrationHandler = (migrations, argv, call) => {
 /** Handles `FINISH STATE state NAME name [MESSAGE text]`, sent by this node's primary. */
 const finish: MigrationHandler = (migrations, argv, call) => {
   const [, , , , state, , name = EMPTY, , message = EMPTY] = argv;
-  if (!isWord(argv[3], 'state') || !isWord(argv[5], 'name') || name.length !== NODE_NAME_LENGTH) return SYNTAX_ERROR;
+  if (!isKeyword(argv[3], 'state') || !isKeyword(argv[5], 'name') || name.length !== NODE_NAME_LENGTH)
+    return SYNTAX_ERROR;
   if (call.client.kind !== 'primary') return error('ERR No such slot migration job');
   const job = migrations.imports.find((one) => one.name === name);
-  job?.finish(isWord(state, 'success') ? 'success' : 'failed', detach(message));
+  job?.finish(isKeyword(state, 'success') ? 'success' : 'failed', detach(message));
   migrations.settle();
   call.propagate(argv);
   return OK;
@@ -203,8 +204,8 @@ export const withSlotMigrations = (
 
 /** Handles `DEBUG SLOTMIGRATION PREVENT-PAUSE|PREVENT-FAILOVER 0|1`. */
 export const preventMigrationStep = (migrations: SlotMigrations | null, [step, value]: readonly Bytes[]): Reply => {
-  const isPause = isWord(step, 'prevent-pause');
-  if (!isPause && !isWord(step, 'prevent-failover'))
+  const isPause = isKeyword(step, 'prevent-pause');
+  if (!isPause && !isKeyword(step, 'prevent-failover'))
     return error("ERR unknown subcommand or wrong number of arguments for 'slotmigration'. Try DEBUG HELP.");
   if (migrations !== null) migrations.prevented[isPause ? 'pause' : 'failover'] = value !== '0';
   return OK;

@@ -18,7 +18,7 @@ export const readUnit = (argument: Bytes): number | ErrorReply => {
   return Object.hasOwn(METRES, name) ? (METRES[name] as number) : UNKNOWN_UNIT;
 };
 
-export const readPlace = (longitudeText: Bytes, latitudeText: Bytes): GeoPoint | ErrorReply => {
+export const readGeoPoint = (longitudeText: Bytes, latitudeText: Bytes): GeoPoint | ErrorReply => {
   const longitude = readDouble(longitudeText);
   if (longitude instanceof ErrorReply) return longitude;
   const latitude = readDouble(latitudeText);
@@ -43,7 +43,7 @@ const coordinateReply = (call: Call, value: number): Reply => {
   return call.client.protocol === 3 ? new RawReply(`,${text}\r\n`) : text;
 };
 
-export const placeReply = (call: Call, { longitude, latitude }: GeoPoint): Reply => [
+export const geoPointReply = (call: Call, { longitude, latitude }: GeoPoint): Reply => [
   coordinateReply(call, longitude),
   coordinateReply(call, latitude),
 ];

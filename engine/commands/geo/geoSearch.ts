@@ -5,11 +5,11 @@
 import { type Bytes, lower } from '../../core/bytes.ts';
 import { SortedSetValue } from '../../keyspace/sortedSetValue.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { isWord, readKind, readLong, removeTarget } from '../arguments.ts';
+import { isKeyword, readCollection, readLong, removeTarget } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, type KeyRange, ONE_KEY } from '../command.ts';
 import { readDouble } from '../doubleArgument.ts';
-import { distanceText, placeReply, readPlace, readUnit } from './geoArguments.ts';
-import { type GeoPoint, type Shape, decodePlace, distanceWithin, rangesFor } from './geohash.ts';
+import { distanceText, geoPointReply, readGeoPoint, readUnit } from './geoArguments.ts';
+import { type GeoPoint, type Shape, decodeGeoPoint, distanceWithin, rangesFor } from './geohash.ts';
 import { storeSortedSet } from '../sortedSets/sortedSetStore.ts';
 
 const NO_SUCH_MEMBER = error('ERR could not decode requested zset member');
@@ -17,7 +17,7 @@ const ANY_NEEDS_COUNT = error('ERR the ANY argument requires COUNT argument');
 const BAD_COUNT = error('ERR COUNT must be > 0');
 
 /** The variant of the command: how the centre is given, and whether the result can be stored. */
-interface Form {
+interface SearchVariant {
   readonly source: 'coordinates' | 'member' | 'search';
   readonly stores: 'never' | 'option' | 'always';
 }
@@ -81,12 +81,12 @@ const setMember = (request: Request, set: SourceSet, member: Bytes): ErrorReply 
   if (set === undefined) return null;
   const score = set.score(member);
   if (score === undefined) return NO_SUCH_MEMBER;
-  request.center = decodePlace(score);
+  request.center = decodeGeoPoint(score);
   return null;
 };
 
-const setPlace = (request: Request, longitude: Bytes, latitude: Bytes): ErrorReply | null => {
-  const place = readPlace(longitude, latitude);
+const setCenterPoint = (request: Request, longitude: Bytes, latitude: Bytes): ErrorReply | null => {
+  const place = readGeoPoint(longitude, latitude);
   if (place instanceof ErrorReply) return place;
   request.center = place;
   request.centerKind = 'place';
@@ -96,11 +96,16 @@ const setPlace = (request: Request, longitude: Bytes, latitude: Bytes): ErrorRep
 /**
  * Reads the arguments before the options: centre, and for GEORADIUS the radius. Returns the index of the first option.
  */
-const readFixed = (form: Form, set: SourceSet, argv: readonly Bytes[], request: Request): number | ErrorReply => {
+const readFixed = (
+  form: SearchVariant,
+  set: SourceSet,
+  argv: readonly Bytes[],
+  request: Request,
+): number | ErrorReply => {
   if (form.source === 'search') return form.stores === 'always' ? 3 : 2;
   const at = form.source === 'coordinates' ? 4 : 3;
   if (form.source === 'coordinates') {
-    const problem = setPlace(request, argv[2] as Bytes, argv[3] as Bytes);
+    const problem = setCenterPoint(request, argv[2] as Bytes, argv[3] as Bytes);
     if (problem !== null) return problem;
   } else {
     const problem = setMember(request, set, argv[2] as Bytes);
@@ -111,7 +116,7 @@ const readFixed = (form: Form, set: SourceSet, argv: readonly Bytes[], request: 
 
 /** Parses the option at index `at`. Returns the number of arguments consumed, or an error. */
 const readOption = (
-  form: Form,
+  form: SearchVariant,
   set: SourceSet,
   argv: readonly Bytes[],
   at: number,
@@ -157,7 +162,7 @@ const readOption = (
       return setMember(request, set, one) ?? 2;
     case 'fromlonlat':
       if (!isSearch || one === undefined || two === undefined || request.centerKind === 'member') return SYNTAX_ERROR;
-      return setPlace(request, one, two) ?? 3;
+      return setCenterPoint(request, one, two) ?? 3;
     case 'byradius':
       if (!isSearch || one === undefined || two === undefined || request.sides !== null) return SYNTAX_ERROR;
       return setRadius(request, one, two) ?? 3;
@@ -178,7 +183,7 @@ const readCount = (request: Request, word: Bytes): number | ErrorReply => {
   return 2;
 };
 
-const readRequest = (form: Form, set: SourceSet, argv: readonly Bytes[]): Request | ErrorReply => {
+const readRequest = (form: SearchVariant, set: SourceSet, argv: readonly Bytes[]): Request | ErrorReply => {
   const request: Request = {
     center: null,
     centerKind: null,
@@ -214,7 +219,7 @@ const readRequest = (form: Form, set: SourceSet, argv: readonly Bytes[]): Reques
   return request.any && request.count === 0 ? ANY_NEEDS_COUNT : request;
 };
 
-interface Found {
+interface GeoMatch {
   readonly member: Bytes;
   readonly score: number;
   readonly place: GeoPoint;
@@ -222,14 +227,14 @@ interface Found {
 }
 
 /** Finds members in the shape, box by box; at most `limit`, if that is not 0. */
-const search = (call: Call, set: Readonly<SortedSetValue>, shape: Shape, limit: number): Found[] => {
-  const found: Found[] = [];
+const search = (call: Call, set: Readonly<SortedSetValue>, shape: Shape, limit: number): GeoMatch[] => {
+  const found: GeoMatch[] = [];
   for (const { min, max } of rangesFor(shape)) {
     const from = set.countBefore(({ score }) => score < min);
     const to = set.countBefore(({ score }) => score < max);
     call.cost(to - from);
     for (const { member, score } of set.slice(from, Math.max(from, to))) {
-      const place = decodePlace(score);
+      const place = decodeGeoPoint(score);
       const distance = distanceWithin(shape, place);
       if (distance === null) continue;
       found.push({ member, score, place, distance });
@@ -247,9 +252,9 @@ const shapeOf = ({ center, radius, sides }: Request): Shape => {
 };
 
 const searchAs =
-  (form: Form): Handler =>
+  (form: SearchVariant): Handler =>
   (call, argv): Reply => {
-    const set = readKind(call, argv[form.stores === 'always' ? 2 : 1] as Bytes, SortedSetValue);
+    const set = readCollection(call, argv[form.stores === 'always' ? 2 : 1] as Bytes, SortedSetValue);
     if (set instanceof ErrorReply) return set;
     const request = readRequest(form, set, argv);
     if (request instanceof ErrorReply) return request;
@@ -266,19 +271,25 @@ const searchAs =
     if (order !== null) found.sort((left, right) => sign * (left.distance - right.distance));
     const chosen = count > 0 ? found.slice(0, count) : found;
     return target === null
-      ? chosen.map((item) => shown(call, item, request))
+      ? chosen.map((item) => matchReply(call, item, request))
       : store(call, form, target, chosen, request);
   };
 
-const shown = (call: Call, { member, score, place, distance }: Found, request: Request): Reply => {
+const matchReply = (call: Call, { member, score, place, distance }: GeoMatch, request: Request): Reply => {
   const more: Reply[] = [];
   if (request.withDistance) more.push(distanceText(distance / request.unit));
   if (request.withHash) more.push(score);
-  if (request.withPlace) more.push(placeReply(call, place));
+  if (request.withPlace) more.push(geoPointReply(call, place));
   return more.length === 0 ? member : [member, ...more];
 };
 
-const store = (call: Call, form: Form, target: Bytes, chosen: readonly Found[], request: Request): Reply => {
+const store = (
+  call: Call,
+  form: SearchVariant,
+  target: Bytes,
+  chosen: readonly GeoMatch[],
+  request: Request,
+): Reply => {
   const items = chosen.map(({ member, score, distance }) => ({
     member,
     score: request.storesDistance ? distance / request.unit : score,
@@ -298,7 +309,7 @@ const store = (call: Call, form: Form, target: Bytes, chosen: readonly Found[], 
 const radiusKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
   let target: Bytes | null = null;
   for (let index = 5; index + 1 < argv.length; index++) {
-    if (isWord(argv[index], 'store') || isWord(argv[index], 'storedist')) target = argv[++index] as Bytes;
+    if (isKeyword(argv[index], 'store') || isKeyword(argv[index], 'storedist')) target = argv[++index] as Bytes;
   }
   return target === null ? [argv[1] as Bytes] : [argv[1] as Bytes, target];
 };

@@ -63,7 +63,7 @@ const encodeBox = ({ longitude, latitude }: GeoPoint, step: number, latitudeMax:
 };
 
 /** Returns a position's score as text, because on the eastern edge the score is too large for an exact double. */
-export const placeScoreText = (place: GeoPoint): string => {
+export const pointScoreText = (place: GeoPoint): string => {
   const { column, row } = encodeBox(place, STEPS, LATITUDE_MAX);
   const boxes = powerOfTwo(STEPS);
   const onEdge = column === boxes ? BigInt(boxes) * BigInt(boxes) * 2n : 0n;
@@ -80,7 +80,7 @@ const everyOther = (bits: number): number => {
 };
 
 /** The centre of the box for a score. Any score is accepted and converted to 64 bits, as in Redis. */
-export const decodePlace = (score: number): GeoPoint => {
+export const decodeGeoPoint = (score: number): GeoPoint => {
   const isPlain = score >= 0 && score < powerOfTwo(52);
   const wide = isPlain ? 0n : BigInt.asUintN(64, BigInt(Number.isFinite(score) ? Math.trunc(score) : 0));
   const high = isPlain ? Math.floor(score / 0x100000000) : Number(wide >> 32n);
@@ -178,7 +178,7 @@ const neighbour = ({ step, column, row }: Box, columns: number, rows: number): B
 };
 
 /** The offsets of the centre box and its neighbours, in search order. Columns count east, and rows north. */
-const AROUND: readonly (readonly [columns: number, rows: number])[] = [
+const NEIGHBOUR_OFFSETS: readonly (readonly [columns: number, rows: number])[] = [
   [0, 0],
   [0, 1],
   [0, -1],
@@ -199,10 +199,10 @@ export const rangesFor = (shape: Shape): readonly ScoreRange[] => {
       ? shape.radius
       : Math.sqrt((shape.width / 2) * (shape.width / 2) + (shape.height / 2) * (shape.height / 2));
   let box = encodeBox(center, stepFor(reach, center.latitude), LATITUDE_MAX);
-  if (box.step > 1 && !reachesFar(box, bounds)) box = encodeBox(center, box.step - 1, LATITUDE_MAX);
+  if (box.step > 1 && !neighboursCover(box, bounds)) box = encodeBox(center, box.step - 1, LATITUDE_MAX);
   const area = areaOf(box);
   const searched: Box[] = [];
-  for (const [columns, rows] of AROUND) {
+  for (const [columns, rows] of NEIGHBOUR_OFFSETS) {
     if (box.step >= 2 && isNeedless(area, bounds, columns, rows)) continue;
     const next = neighbour(box, columns, rows);
     const last = searched.at(-1);
@@ -218,7 +218,7 @@ export const rangesFor = (shape: Shape): readonly ScoreRange[] => {
 };
 
 /** Whether the neighbours reach the bounds on all four sides. */
-const reachesFar = (box: Box, bounds: Bounds): boolean =>
+const neighboursCover = (box: Box, bounds: Bounds): boolean =>
   areaOf(neighbour(box, 0, 1)).north >= bounds.north &&
   areaOf(neighbour(box, 0, -1)).south <= bounds.south &&
   areaOf(neighbour(box, 1, 0)).east >= bounds.east &&

@@ -6,7 +6,7 @@
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
 import { parseInt64 } from '../../core/integers.ts';
 import { ErrorReply, NOT_AN_INTEGER, error } from '../../protocol/reply.ts';
-import { arityError, isWord } from '../arguments.ts';
+import { arityError, isKeyword } from '../arguments.ts';
 import type { Call } from '../command.ts';
 import { type ExpiryForm, expiryForm, invalidExpireTime } from '../keys/expireTime.ts';
 
@@ -28,21 +28,21 @@ export const readFields = (
   at: number,
   invalid: ErrorReply = POSITIVE_NUMBER,
 ): readonly Bytes[] | ErrorReply => {
-  if (!isWord(argv[at], 'fields')) return FIELDS_MISSING;
+  if (!isKeyword(argv[at], 'fields')) return FIELDS_MISSING;
   const count = parseInt64(argv[at + 1] ?? bytes(''));
   if (count === null || count < 1n) return invalid;
   const fields = argv.slice(at + 2);
   return BigInt(fields.length) === count ? fields : WRONG_NUMBER;
 };
 
-export const fieldWords = (fields: readonly Bytes[]): readonly Bytes[] => [
+export const fieldArguments = (fields: readonly Bytes[]): readonly Bytes[] => [
   FIELDS,
   bytes(String(fields.length)),
   ...fields,
 ];
 
 /** Parses an expiry argument, and returns it as Unix time in ms. */
-export const readWhen = (call: Call, argument: Bytes, form: ExpiryForm, name: string): bigint | ErrorReply => {
+export const readFieldExpiry = (call: Call, argument: Bytes, form: ExpiryForm, name: string): bigint | ErrorReply => {
   const value = parseInt64(argument);
   if (value === null) return NOT_AN_INTEGER;
   if (value < 0n) return NEGATIVE;
@@ -60,18 +60,18 @@ const FIELDS_MAX = 0x7fffffffn;
 
 const unknown = (word: Bytes): ErrorReply => error(`ERR unknown argument: ${word}`);
 
-/** Returns the arguments that follow the `FIELDS number` at index `at`. Each field takes `parts` arguments. */
+/** Returns the arguments that follow the `FIELDS number` at index `at`. Each field takes `argumentsPerField` arguments. */
 export type ReadCounted = (
   argv: readonly Bytes[],
   at: number,
-  parts: number,
+  argumentsPerField: number,
   invalid?: ErrorReply,
 ) => readonly Bytes[] | ErrorReply;
 
-export const readCounted: ReadCounted = (argv, at, parts, invalid = INVALID_NUMBER) => {
+export const readCounted: ReadCounted = (argv, at, argumentsPerField, invalid = INVALID_NUMBER) => {
   const count = parseInt64(argv[at + 1] ?? bytes(''));
   if (count === null || count < 1n || count > FIELDS_MAX) return invalid;
-  const end = at + 2 + Number(count) * parts;
+  const end = at + 2 + Number(count) * argumentsPerField;
   return end > argv.length ? TOO_FEW : argv.slice(at + 2, end);
 };
 
@@ -88,9 +88,9 @@ export const readConditionalFields = <Condition extends string>(
   const found = new Set<Condition>();
   let fields: readonly Bytes[] | null = null;
   for (let at = 3; at < argv.length; at++) {
-    const condition = conditions.find((word) => isWord(argv[at], word));
+    const condition = conditions.find((word) => isKeyword(argv[at], word));
     if (condition !== undefined) found.add(condition);
-    else if (isWord(argv[at], 'fields')) {
+    else if (isKeyword(argv[at], 'fields')) {
       if (fields !== null) return TWICE;
       if (at + 2 >= argv.length) return INCOMPLETE;
       const read = readCounted(argv, at, 1, NOT_ABOVE_ZERO);
@@ -142,7 +142,7 @@ export const readTimedFields = <Word extends 'keepttl' | 'persist'>(
         return error(`ERR Only one of EX, PX, EXAT, PXAT or ${instead.toUpperCase()} arguments can be specified`);
       const given = argv[at + 1];
       if (form !== undefined && given === undefined) return NO_TIME;
-      const read = form === undefined ? instead : readWhen(call, argv[++at] as Bytes, form, name);
+      const read = form === undefined ? instead : readFieldExpiry(call, argv[++at] as Bytes, form, name);
       if (read instanceof ErrorReply) return read;
       when = read;
     } else return unknown(argv[at] as Bytes);

@@ -6,12 +6,12 @@ import type { Bytes } from '../../core/bytes.ts';
 import { removeExpiredFields, withoutExpiredFields } from '../../keyspace/fieldExpiry.ts';
 import { HashValue } from '../../keyspace/hashValue.ts';
 import { ErrorReply } from '../../protocol/reply.ts';
-import { type Writable, readKind, writeKind } from '../arguments.ts';
+import { type Writable, readCollection, writeCollection } from '../arguments.ts';
 import type { Call } from '../command.ts';
 
 /** Returns the hash at a key, or undefined if there is none. Do not modify the result. */
 export const readHash = (call: Call, key: Bytes): Readonly<HashValue> | undefined | ErrorReply => {
-  const hash = readKind(call, key, HashValue);
+  const hash = readCollection(call, key, HashValue);
   if (hash === undefined || hash instanceof ErrorReply || hash.earliestMs >= call.nowMs) return hash;
   const { keyspace, db } = call;
   if (keyspace.expiryMode === 'ignore') return hash;
@@ -22,10 +22,10 @@ export const readHash = (call: Call, key: Bytes): Readonly<HashValue> | undefine
 
 /** Returns the hash at a key for modification in place, or undefined if there is none. */
 export const writeHash = (call: Call, key: Bytes): Writable<HashValue> | undefined | ErrorReply => {
-  const target = writeKind(call, key, HashValue);
+  const target = writeCollection(call, key, HashValue);
   if (target === undefined || target instanceof ErrorReply || target.value.earliestMs >= call.nowMs) return target;
   const { keyspace, db } = call;
   if (keyspace.expiryMode !== 'delete' && keyspace.expiryMode !== 'hideFromReaders') return target;
   removeExpiredFields(keyspace, db, key);
-  return writeKind(call, key, HashValue);
+  return writeCollection(call, key, HashValue);
 };

@@ -58,7 +58,7 @@ const hincrby: Handler = (call, argv) => {
 };
 
 /** Returns the commands that propagate a field's new value. HSET alone would clear the field's expiry. */
-const stored = (
+const propagatedCommands = (
   { keyspace }: Call,
   key: Bytes,
   field: Bytes,
@@ -91,7 +91,13 @@ const hincrbyfloat: Handler = (call, argv) => {
   const value = longDoubleText(sum);
   store(call, argv[1] as Bytes, target, argv[2] as Bytes, value, 'hincrbyfloat');
   call.propagate(
-    ...stored(call, argv[1] as Bytes, argv[2] as Bytes, value, target?.value.expiryOf(argv[2] as Bytes) ?? null),
+    ...propagatedCommands(
+      call,
+      argv[1] as Bytes,
+      argv[2] as Bytes,
+      value,
+      target?.value.expiryOf(argv[2] as Bytes) ?? null,
+    ),
   );
   return value;
 };

@@ -6,16 +6,16 @@
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import type { HashValue } from '../../keyspace/hashValue.ts';
 import { ErrorReply, type Reply } from '../../protocol/reply.ts';
-import { type Writable, finishChange, isWord } from '../arguments.ts';
+import { type Writable, finishChange, isKeyword } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { EX, EXAT, type ExpiryForm, PX, PXAT, isAlreadyPast, msText } from '../keys/expireTime.ts';
 import {
   type ConditionalFields,
   NOT_ABOVE_ZERO,
-  fieldWords,
+  fieldArguments,
   readConditionalFields,
+  readFieldExpiry,
   readFields,
-  readWhen,
 } from './fieldWords.ts';
 import { readHash, writeHash } from './hashAccess.ts';
 
@@ -54,7 +54,7 @@ const expireAs =
     const key = argv[1] as Bytes;
     const target = writeHash(call, key);
     if (target instanceof ErrorReply) return target;
-    const when = readWhen(call, argv[2] as Bytes, form, name);
+    const when = readFieldExpiry(call, argv[2] as Bytes, form, name);
     if (when instanceof ErrorReply) return when;
     const request = call.keyspace.version.behaviour.placesFieldsAnywhere
       ? readConditionalFields(argv, CONDITIONS)
@@ -65,7 +65,7 @@ const expireAs =
   };
 
 const readLastFields = (argv: readonly Bytes[]): ConditionalFields<Condition> | ErrorReply => {
-  const condition = CONDITIONS.find((word) => isWord(argv[3], word)) ?? null;
+  const condition = CONDITIONS.find((word) => isKeyword(argv[3], word)) ?? null;
   const fields = readFields(argv, condition === null ? 3 : 4, NOT_ABOVE_ZERO);
   return fields instanceof ErrorReply ? fields : { fields, condition };
 };
@@ -97,7 +97,7 @@ export const expireFields = (
   }
   call.changed(done.length);
   finishExpiry(call, target, isPast ? 'hdel' : 'hexpire');
-  call.propagate(isPast ? [HDEL, key, ...done] : [HPEXPIREAT, key, msText(when), ...fieldWords(done)]);
+  call.propagate(isPast ? [HDEL, key, ...done] : [HPEXPIREAT, key, msText(when), ...fieldArguments(done)]);
   return answers;
 };
 
@@ -146,7 +146,7 @@ export const persistFields = (call: Call, target: Writable<HashValue>, fields: r
   if (done.length > 0) {
     finishExpiry(call, target, 'hpersist');
     call.changed(done.length);
-    call.propagate([HPERSIST, key, ...fieldWords(done)]);
+    call.propagate([HPERSIST, key, ...fieldArguments(done)]);
   }
   return answers;
 };

@@ -6,18 +6,18 @@ import { type Bytes, bytes } from '../../core/bytes.ts';
 import { parseInt64 } from '../../core/integers.ts';
 import { HashValue } from '../../keyspace/hashValue.ts';
 import { ErrorReply, type Reply } from '../../protocol/reply.ts';
-import { arityError, finishChange, isWord } from '../arguments.ts';
+import { arityError, finishChange, isKeyword } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { expiryForm, isAlreadyPast, msText } from '../keys/expireTime.ts';
 import {
   INVALID_NUMBER,
   type ReadCounted,
   type TimedFields,
-  fieldWords,
+  fieldArguments,
   readCounted,
+  readFieldExpiry,
   readFields,
   readTimedFields,
-  readWhen,
 } from './fieldWords.ts';
 import { writeHash } from './hashAccess.ts';
 import { HDEL, expireFields, finishExpiry, persistFields } from './hashExpiry.ts';
@@ -74,7 +74,7 @@ const hsetex: Handler = (call, argv) => {
   if (typeof when === 'bigint') call.db.notify('h', 'hexpire', key);
   call.changed(fields.length);
   const expiry = when === null ? [] : when === 'keepttl' ? [KEEPTTL] : [PXAT_WORD, msText(when)];
-  const [word, , ...rest] = fieldWords(pairs) as readonly [Bytes, Bytes, ...Bytes[]];
+  const [word, , ...rest] = fieldArguments(pairs) as readonly [Bytes, Bytes, ...Bytes[]];
   call.propagate([HSETEX, key, ...expiry, word, bytes(String(fields.length)), ...rest]);
   return 1;
 };
@@ -85,10 +85,10 @@ const readGetRequest = (
 ): Pick<TimedFields<'persist'>, 'fields' | 'when'> | ErrorReply => {
   const word = argv[2] as Bytes;
   const form = expiryForm(word);
-  const when = form === undefined ? null : readWhen(call, argv[3] as Bytes, form, 'hgetex');
+  const when = form === undefined ? null : readFieldExpiry(call, argv[3] as Bytes, form, 'hgetex');
   if (when instanceof ErrorReply) return when;
-  const fields = readFields(argv, form !== undefined ? 4 : isWord(word, 'persist') ? 3 : 2);
-  return fields instanceof ErrorReply ? fields : { fields, when: isWord(word, 'persist') ? 'persist' : when };
+  const fields = readFields(argv, form !== undefined ? 4 : isKeyword(word, 'persist') ? 3 : 2);
+  return fields instanceof ErrorReply ? fields : { fields, when: isKeyword(word, 'persist') ? 'persist' : when };
 };
 
 const hgetex: Handler = (call, argv): Reply => {

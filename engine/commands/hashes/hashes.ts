@@ -5,14 +5,14 @@
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { HashValue } from '../../keyspace/hashValue.ts';
 import { ErrorReply, MapReply, OK, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { arityError, isWord, readSignedCount } from '../arguments.ts';
+import { arityError, isKeyword, readSignedCount } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { readHash, writeHash } from './hashAccess.ts';
 import { hashCounterCommands } from './hashCounters.ts';
 import { hashExpiryCommands } from './hashExpiry.ts';
 import { hashFieldSetCommands } from './hashFieldSets.ts';
 import { pairsReply } from '../pairsReply.ts';
-import { PAIRS_COUNT_END, REPEATED_MEMBERS_MAX, randomPlaces } from '../randomPlaces.ts';
+import { PAIRS_COUNT_END, REPEATED_MEMBERS_MAX, randomIndexes } from '../randomPlaces.ts';
 import { removeMembersOf } from '../removeMembers.ts';
 import { readCursor, readScanOptions, scanMatches } from '../keys/scan.ts';
 
@@ -55,7 +55,7 @@ const hsetnx: Handler = (call, argv) => {
 /**
  * Creates a handler that replies with `show` applied to the hash at argv[1], or with `none()` if the key is missing.
  */
-const about =
+const hashReadHandler =
   (none: () => Reply, show: (hash: Readonly<HashValue>, argv: readonly Bytes[], call: Call) => Reply): Handler =>
   (call, argv) => {
     const hash = readHash(call, argv[1] as Bytes);
@@ -63,7 +63,7 @@ const about =
     return hash instanceof ErrorReply ? hash : show(hash, argv, call);
   };
 
-const hget: Handler = about(
+const hget: Handler = hashReadHandler(
   () => null,
   (hash, argv) => hash.get(argv[2] as Bytes) ?? null,
 );
@@ -74,12 +74,12 @@ const hmget: Handler = (call, argv) => {
   return argv.slice(2).map((field) => hash?.get(field) ?? null);
 };
 
-const hgetall: Handler = about(
+const hgetall: Handler = hashReadHandler(
   () => new MapReply([]),
   (hash, _argv, call) => {
     call.cost(hash.size);
     const values = hash.values();
-    return new MapReply(hash.fields().map((field, place) => [field, values[place] as Bytes]));
+    return new MapReply(hash.fields().map((field, fieldIndex) => [field, values[fieldIndex] as Bytes]));
   },
 );
 
@@ -91,20 +91,20 @@ const hrandfield: Handler = (call, argv) => {
   }
   const count = readSignedCount(argv[2] as Bytes);
   if (count instanceof ErrorReply) return count;
-  const withValues = argv.length === 4 && isWord(argv[3], 'withvalues');
+  const withValues = argv.length === 4 && isKeyword(argv[3], 'withvalues');
   if (argv.length > 4 || (argv.length === 4 && !withValues)) return SYNTAX_ERROR;
   if (withValues && Math.abs(count) >= PAIRS_COUNT_END) return OUT_OF_RANGE;
   const hash = readHash(call, argv[1] as Bytes);
   if (hash === undefined) return [];
   if (hash instanceof ErrorReply) return hash;
   call.cost(Math.min(Math.abs(count), REPEATED_MEMBERS_MAX));
-  const places = randomPlaces(hash.size, count, call.random);
+  const indexes = randomIndexes(hash.size, count, call.random);
   const fields = hash.fields();
-  if (!withValues) return places.map((place) => fields[place] as Bytes);
+  if (!withValues) return indexes.map((fieldIndex) => fields[fieldIndex] as Bytes);
   const values = hash.values();
   return pairsReply(
     call,
-    places.map((place) => [fields[place] as Bytes, values[place] as Bytes]),
+    indexes.map((fieldIndex) => [fields[fieldIndex] as Bytes, values[fieldIndex] as Bytes]),
   );
 };
 
@@ -120,28 +120,28 @@ const hscan: Handler = (call, argv) => {
   const values = hash.values();
   // A listpack is small and is returned completely, in order.
   const whole = hash.encoding === 'listpack';
-  const places: number[] = [];
+  const indexes: number[] = [];
   let next = 0;
-  if (whole) for (let place = 0; place < fields.length; place++) places.push(place);
-  else next = scanDownPlaces(fields.length, cursor, options.count, places);
-  call.cost(places.length);
+  if (whole) for (let fieldIndex = 0; fieldIndex < fields.length; fieldIndex++) indexes.push(fieldIndex);
+  else next = scanDownIndexes(fields.length, cursor, options.count, indexes);
+  call.cost(indexes.length);
   const out: Bytes[] = [];
-  for (const place of places) {
-    const field = fields[place] as Bytes;
-    if (scanMatches(options, field)) out.push(field, ...(options.isBare ? [] : [values[place] as Bytes]));
+  for (const fieldIndex of indexes) {
+    const field = fields[fieldIndex] as Bytes;
+    if (scanMatches(options, field)) out.push(field, ...(options.isBare ? [] : [values[fieldIndex] as Bytes]));
   }
   return [bytes(String(next)), out];
 };
 
 /** Appends the indexes of one backward scan step to `out`, and returns the next cursor. See `core/indexedSet.ts`. */
-const scanDownPlaces = (size: number, cursor: number, count: number, out: number[]): number => {
+const scanDownIndexes = (size: number, cursor: number, count: number, out: number[]): number => {
   const start = cursor === 0 ? size : Math.min(cursor, size);
   const end = Math.max(0, start - count);
-  for (let place = start - 1; place >= end; place--) out.push(place);
+  for (let fieldIndex = start - 1; fieldIndex >= end; fieldIndex--) out.push(fieldIndex);
   return end;
 };
 
-const hkeys: Handler = about(
+const hkeys: Handler = hashReadHandler(
   () => [],
   (hash, _argv, call) => {
     call.cost(hash.size);
@@ -149,7 +149,7 @@ const hkeys: Handler = about(
   },
 );
 
-const hvals: Handler = about(
+const hvals: Handler = hashReadHandler(
   () => [],
   (hash, _argv, call) => {
     call.cost(hash.size);
@@ -182,7 +182,7 @@ export const hashCommands: readonly CommandRow[] = [
     flags: READ_FAST,
     keys: ONE_KEY,
     since: '2.0.0',
-    handler: about(
+    handler: hashReadHandler(
       () => 0,
       (hash) => hash.size,
     ),
@@ -193,7 +193,7 @@ export const hashCommands: readonly CommandRow[] = [
     flags: READ_FAST,
     keys: ONE_KEY,
     since: '3.2.0',
-    handler: about(
+    handler: hashReadHandler(
       () => 0,
       (hash, argv) => hash.get(argv[2] as Bytes)?.length ?? 0,
     ),
@@ -204,7 +204,7 @@ export const hashCommands: readonly CommandRow[] = [
     flags: READ_FAST,
     keys: ONE_KEY,
     since: '2.0.0',
-    handler: about(
+    handler: hashReadHandler(
       () => 0,
       (hash, argv) => (hash.has(argv[2] as Bytes) ? 1 : 0),
     ),

@@ -5,7 +5,7 @@
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { INT64_MAX, parseInt64 } from '../../core/integers.ts';
 import { type ErrorReply, NOT_AN_INTEGER, error } from '../../protocol/reply.ts';
-import { isWord } from '../arguments.ts';
+import { isKeyword } from '../arguments.ts';
 import type { Call } from '../command.ts';
 
 /** The unit of an expiry, and whether it is relative or absolute. */
@@ -28,7 +28,7 @@ const FORMS: ReadonlyMap<string, ExpiryForm> = new Map([
 
 /** Returns the expiry form for the keyword EX, PX, EXAT or PXAT, or undefined for any other argument. */
 export const expiryForm = (argument: Bytes): ExpiryForm | undefined => {
-  for (const [word, form] of FORMS) if (isWord(argument, word)) return form;
+  for (const [word, form] of FORMS) if (isKeyword(argument, word)) return form;
   return undefined;
 };
 
@@ -67,7 +67,11 @@ export const isAlreadyPast = ({ keyspace: { expiryMode }, nowMs }: Call, when: b
   (expiryMode === 'delete' || expiryMode === 'pause') && when <= BigInt(nowMs);
 
 /** Deletes a key whose new expiry is already in the past. `name` is the command that propagates the deletion. */
-export const removePast = (call: Call, key: Bytes, name: Bytes = call.keyspace.deletionNames.expire): void => {
+export const deleteAlreadyExpired = (
+  call: Call,
+  key: Bytes,
+  name: Bytes = call.keyspace.deletionNames.expire,
+): void => {
   call.db.remove(key);
   call.db.notify('g', 'del', key);
   call.changed(1);

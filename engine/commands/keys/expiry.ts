@@ -7,7 +7,7 @@ import { type Bytes, bytes, lower } from '../../core/bytes.ts';
 import { parseInt64 } from '../../core/integers.ts';
 import { type Entry, NO_EXPIRY } from '../../keyspace/entry.ts';
 import { ErrorReply, NOT_AN_INTEGER, type Reply, error } from '../../protocol/reply.ts';
-import { glance } from '../arguments.ts';
+import { peekEntry } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import {
   EX,
@@ -15,10 +15,10 @@ import {
   type ExpiryForm,
   PX,
   PXAT,
+  deleteAlreadyExpired,
   invalidExpireTime,
   isAlreadyPast,
   msText,
-  removePast,
   storedMs,
   toUnixMs,
 } from './expireTime.ts';
@@ -72,7 +72,7 @@ const expireAs =
     const entry = call.db.lookupWrite(key);
     if (entry === undefined || !holds(conditions, entry, when)) return 0;
     if (isAlreadyPast(call, when)) {
-      removePast(call, key);
+      deleteAlreadyExpired(call, key);
       return 1;
     }
     call.changed(1);
@@ -90,7 +90,7 @@ const NO_TTL = -1;
 const ttlAs =
   (show: (expireAtMs: number, nowMs: number) => number): Handler =>
   (call: Call, argv): Reply => {
-    const entry = glance(call, argv[1] as Bytes);
+    const entry = peekEntry(call, argv[1] as Bytes);
     if (entry === undefined) return NO_KEY;
     if (entry.expireAtMs === NO_EXPIRY) return NO_TTL;
     const shown = show(entry.expireAtMs, call.nowMs);

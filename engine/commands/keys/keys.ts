@@ -9,7 +9,7 @@ import { type Entry, NO_EXPIRY } from '../../keyspace/entry.ts';
 import { type Value, copyValue, typeName } from '../../keyspace/value.ts';
 import { UNLINK } from '../../keyspace/keyspace.ts';
 import { ErrorReply, NO_SUCH_KEY, OK, SYNTAX_ERROR, Status, error } from '../../protocol/reply.ts';
-import { glance, isWord, readLong } from '../arguments.ts';
+import { isKeyword, peekEntry, readLong } from '../arguments.ts';
 import { ALL_KEYS, type Call, type CommandRow, type Handler, type KeyRange, NO_KEYS, ONE_KEY } from '../command.ts';
 import { globMatch } from '../glob.ts';
 import { objectCommands } from './object.ts';
@@ -42,7 +42,7 @@ const removing =
 
 const exists: Handler = (call, argv) => {
   let found = 0;
-  for (let index = 1; index < argv.length; index++) if (glance(call, argv[index] as Bytes) !== undefined) found++;
+  for (let index = 1; index < argv.length; index++) if (peekEntry(call, argv[index] as Bytes) !== undefined) found++;
   return found;
 };
 
@@ -55,7 +55,7 @@ const touch: Handler = (call, argv) => {
 };
 
 const type: Handler = (call, argv) => {
-  const entry = glance(call, argv[1] as Bytes);
+  const entry = peekEntry(call, argv[1] as Bytes);
   return entry === undefined ? NO_TYPE : new Status(typeName(entry.value));
 };
 
@@ -84,8 +84,8 @@ const scan: Handler = (call, argv) => {
   for (const entry of found) {
     if (!scanMatches(options, entry.key) || call.db.isImported(entry.key)) continue;
     // Checking the type counts as a keyspace hit or miss.
-    const isThere = options.type === null ? call.db.has(entry.key) : glance(call, entry.key) !== undefined;
-    if (isThere && (options.type === null || isWord(options.type, typeName(entry.value)))) out.push(entry.key);
+    const isThere = options.type === null ? call.db.has(entry.key) : peekEntry(call, entry.key) !== undefined;
+    if (isThere && (options.type === null || isKeyword(options.type, typeName(entry.value)))) out.push(entry.key);
   }
   return [bytes(String(next)), out];
 };
@@ -104,7 +104,12 @@ const randomkey: Handler = (call) => {
 };
 
 /** Stores a value under another key, with its expiry and encoding. */
-const place = (db: Database, key: Bytes, value: Value, like: Readonly<Pick<Entry, 'expireAtMs' | 'form'>>): void => {
+const storeLike = (
+  db: Database,
+  key: Bytes,
+  value: Value,
+  like: Readonly<Pick<Entry, 'expireAtMs' | 'form'>>,
+): void => {
   const entry = db.put(key, value);
   entry.form = like.form;
   if (like.expireAtMs !== NO_EXPIRY) db.setExpiry(entry, like.expireAtMs);
@@ -123,7 +128,7 @@ const renameAs =
     // The target is removed first, so that it counts as new for blocked clients.
     if (target !== undefined) call.db.remove(to);
     call.db.remove(from);
-    place(call.db, to, source.value, source);
+    storeLike(call.db, to, source.value, source);
     call.db.notify('g', 'rename_from', from);
     call.db.notify('g', 'rename_to', to);
     call.changed(1);
@@ -145,7 +150,7 @@ const move: Handler = (call, argv) => {
   const source = call.db.lookupWrite(key);
   if (source === undefined || target.lookupWrite(key) !== undefined) return 0;
   call.db.remove(key);
-  place(target, key, source.value, source);
+  storeLike(target, key, source.value, source);
   call.db.notify('g', 'move_from', key);
   target.notify('g', 'move_to', key);
   call.changed(1);
@@ -158,9 +163,9 @@ const copy: Handler = (call, argv) => {
   let target: Database | ErrorReply = call.db;
   let replaces = false;
   for (let index = 3; index < argv.length; index++) {
-    if (isWord(argv[index], 'replace')) {
+    if (isKeyword(argv[index], 'replace')) {
       replaces = true;
-    } else if (isWord(argv[index], 'db') && index + 1 < argv.length) {
+    } else if (isKeyword(argv[index], 'db') && index + 1 < argv.length) {
       target = readDatabase(call, argv[++index] as Bytes);
       if (target instanceof ErrorReply) return target;
     } else {
@@ -174,7 +179,7 @@ const copy: Handler = (call, argv) => {
     if (!replaces) return 0;
     target.remove(to);
   }
-  place(target, to, copyValue(source.value), source);
+  storeLike(target, to, copyValue(source.value), source);
   target.notify('g', 'copy_to', to);
   call.changed(1);
   return 1;
@@ -183,15 +188,15 @@ const copy: Handler = (call, argv) => {
 const dbsize: Handler = (call) => call.db.visibleSize + call.keyspace.ballastKeys(call.db);
 
 /** Parses the ASYNC or SYNC option of a flush. Returns whether to flush lazily, or null for a syntax error. */
-const flushForm = (argv: readonly Bytes[], byDefault: boolean): boolean | null => {
+const readFlushMode = (argv: readonly Bytes[], byDefault: boolean): boolean | null => {
   if (argv.length === 1) return byDefault;
   if (argv.length > 2) return null;
-  return isWord(argv[1], 'async') ? true : isWord(argv[1], 'sync') ? false : null;
+  return isKeyword(argv[1], 'async') ? true : isKeyword(argv[1], 'sync') ? false : null;
 };
 
 /** Empties one database, or all (-1). Returns the number of keys removed, or an error. */
 export const flush = (call: Call, argv: readonly Bytes[], database: number): number | ErrorReply => {
-  const isLazy = flushForm(argv, call.keyspace.flushesLazily);
+  const isLazy = readFlushMode(argv, call.keyspace.flushesLazily);
   if (isLazy === null) return SYNTAX_ERROR;
   // Always propagated, because the replicas' databases may not be empty.
   call.propagate(argv);

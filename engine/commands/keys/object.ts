@@ -44,7 +44,7 @@ const isShared = (entry: Readonly<Entry>): boolean => {
 };
 
 /** Creates a handler that replies with `show` applied to the key's entry, or with null if the key is missing. */
-const about =
+const objectHandler =
   (show: (entry: Readonly<Entry>, call: Call) => Reply): Handler =>
   (call, argv) => {
     const key = argv[2] as Bytes;
@@ -64,7 +64,7 @@ const row = (name: string, since: string, show: (entry: Readonly<Entry>, call: C
   flags: READ,
   keys: KEY_AT_TWO,
   since,
-  handler: about(show),
+  handler: objectHandler(show),
 });
 
 export const objectCommands: readonly CommandRow[] = [

@@ -5,7 +5,7 @@
 import type { Bytes } from '../../core/bytes.ts';
 import { type ErrorReply, NOT_AN_INTEGER, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
 import { parseInt64 } from '../../core/integers.ts';
-import { isWord } from '../arguments.ts';
+import { isKeyword } from '../arguments.ts';
 import type { Call } from '../command.ts';
 import { globMatch } from '../glob.ts';
 
@@ -56,7 +56,7 @@ export const readScanOptions = (
   let type: Bytes | null = null;
   for (let index = command === 'scan' ? 2 : 3; index < argv.length; index++) {
     const option = argv[index];
-    const bare = BARE.find(({ word, change }) => keyspace.version.behaviour[change] && isWord(option, word));
+    const bare = BARE.find(({ word, change }) => keyspace.version.behaviour[change] && isKeyword(option, word));
     if (bare !== undefined) {
       if (bare.command !== command)
         return error(`ERR ${bare.word.toUpperCase()} option can only be used in ${bare.command.toUpperCase()}`);
@@ -65,14 +65,14 @@ export const readScanOptions = (
     }
     const value = argv[++index];
     if (value === undefined) return SYNTAX_ERROR;
-    if (isWord(option, 'count')) {
+    if (isKeyword(option, 'count')) {
       const parsed = parseInt64(value);
       if (parsed === null) return NOT_AN_INTEGER;
       if (parsed < 1n) return SYNTAX_ERROR;
       count = Number(parsed);
-    } else if (isWord(option, 'match')) {
+    } else if (isKeyword(option, 'match')) {
       pattern = value;
-    } else if (isWord(option, 'type') && command === 'scan') {
+    } else if (isKeyword(option, 'type') && command === 'scan') {
       type = value;
     } else {
       return SYNTAX_ERROR;

@@ -12,7 +12,7 @@ import { SetValue } from '../../keyspace/setValue.ts';
 import { SortedSetValue } from '../../keyspace/sortedSetValue.ts';
 import type { Value } from '../../keyspace/value.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, WRONG_TYPE, error } from '../../protocol/reply.ts';
-import { isWord, readLong, removeTarget } from '../arguments.ts';
+import { isKeyword, readLong, removeTarget } from '../arguments.ts';
 import { type Call, type CommandRow, ONE_KEY } from '../command.ts';
 import { readSortNumber } from '../doubleArgument.ts';
 
@@ -34,10 +34,18 @@ interface SortOptions {
 }
 
 /** The number of arguments that follow each option. */
-const OPTION_WORDS: Readonly<Record<string, number>> = { asc: 0, desc: 0, alpha: 0, limit: 2, store: 1, by: 1, get: 1 };
+const OPTION_ARGUMENT_COUNTS: Readonly<Record<string, number>> = {
+  asc: 0,
+  desc: 0,
+  alpha: 0,
+  limit: 2,
+  store: 1,
+  by: 1,
+  get: 1,
+};
 
 const optionName = (argument: Bytes): string | undefined =>
-  Object.keys(OPTION_WORDS).find((name) => isWord(argument, name));
+  Object.keys(OPTION_ARGUMENT_COUNTS).find((name) => isKeyword(argument, name));
 
 /** Parses the options of SORT. `isBlind` means that the ACL user may not read all keys, so key patterns are denied. */
 const readOptions = (argv: readonly Bytes[], isReadOnly: boolean, isBlind: boolean): SortOptions | ErrorReply => {
@@ -52,7 +60,7 @@ const readOptions = (argv: readonly Bytes[], isReadOnly: boolean, isBlind: boole
   };
   for (let index = 2; index < argv.length; index++) {
     const name = optionName(argv[index] as Bytes);
-    const words = name === undefined ? 0 : (OPTION_WORDS[name] as number);
+    const words = name === undefined ? 0 : (OPTION_ARGUMENT_COUNTS[name] as number);
     const value = argv[index + 1] ?? EMPTY;
     if (name === undefined || index + words >= argv.length || (name === 'store' && isReadOnly)) return SYNTAX_ERROR;
     if (name === 'asc' || name === 'desc') options.isDescending = name === 'desc';
@@ -216,7 +224,7 @@ const sortKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
     const value = argv[index + 1];
     if (name === 'store' && value !== undefined) target = value;
     // As in Redis, the argument after STORE is also checked for being an option.
-    if (name !== 'store') index += OPTION_WORDS[name] as number;
+    if (name !== 'store') index += OPTION_ARGUMENT_COUNTS[name] as number;
   }
   const source = argv[1] as Bytes;
   return target === null ? [source] : [source, target];

@@ -2,7 +2,7 @@
 import type { Bytes } from '../../core/bytes.ts';
 import { ListValue } from '../../keyspace/listValue.ts';
 import { ErrorReply, NULL_ARRAY, type Reply } from '../../protocol/reply.ts';
-import { writeKind } from '../arguments.ts';
+import { writeCollection } from '../arguments.ts';
 import type { Call, CommandRow, Handler, KeyRange } from '../command.ts';
 import { type Side, popName, popSome } from './listEnds.ts';
 import { readTimeout } from '../multiPop.ts';
@@ -10,7 +10,7 @@ import { readTimeout } from '../multiPop.ts';
 /** Pops from the first non-empty list, and returns the key and the element. Returns null if all lists are empty. */
 const popOne = (call: Call, keys: readonly Bytes[], side: Side, skipsWrongType: boolean): Reply | null => {
   for (const key of keys) {
-    const target = writeKind(call, key, ListValue);
+    const target = writeCollection(call, key, ListValue);
     if (target === undefined || (skipsWrongType && target instanceof ErrorReply)) continue;
     if (target instanceof ErrorReply) return target;
     const [element] = popSome(call, target, side, 1);

@@ -2,7 +2,7 @@
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import type { ListValue } from '../../keyspace/listValue.ts';
 import { SYNTAX_ERROR, type ErrorReply } from '../../protocol/reply.ts';
-import { type Writable, finishChange, isWord } from '../arguments.ts';
+import { type Writable, finishChange, isKeyword } from '../arguments.ts';
 import type { Call } from '../command.ts';
 
 /** An end of a list. */
@@ -29,8 +29,8 @@ export const popSome = (call: Call, target: Writable<ListValue>, side: Side, cou
 
 /** Parses LEFT or RIGHT. */
 export const readSide = (argument: Bytes | undefined): Side | ErrorReply => {
-  if (isWord(argument, 'left')) return 'left';
-  return isWord(argument, 'right') ? 'right' : SYNTAX_ERROR;
+  if (isKeyword(argument, 'left')) return 'left';
+  return isKeyword(argument, 'right') ? 'right' : SYNTAX_ERROR;
 };
 
 /** The command with which a pop from this end is propagated. */

@@ -5,7 +5,7 @@
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { ListValue } from '../../keyspace/listValue.ts';
 import { ErrorReply, NULL_ARRAY, type Reply } from '../../protocol/reply.ts';
-import { finishChange, writeKind } from '../arguments.ts';
+import { finishChange, writeCollection } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, type KeyRange, NO_KEYS } from '../command.ts';
 import { type Side, popFrom, popName, popSome, pushTo, readSide } from './listEnds.ts';
 import { countedKeysAt, readMultiPop, readTimeout } from '../multiPop.ts';
@@ -19,10 +19,10 @@ interface Move {
 
 /** Moves an element and returns it; null if there is none. */
 const moveElement = (call: Call, { from, to, fromSide, toSide }: Move): Bytes | null | ErrorReply => {
-  const source = writeKind(call, from, ListValue);
+  const source = writeCollection(call, from, ListValue);
   if (source === undefined) return null;
   if (source instanceof ErrorReply) return source;
-  const target = writeKind(call, to, ListValue);
+  const target = writeCollection(call, to, ListValue);
   if (target instanceof ErrorReply) return target;
   const element = popFrom(source.value, fromSide);
   const list = target === undefined ? new ListValue() : target.value;
@@ -70,7 +70,7 @@ const moveOrWait = (
     timeoutMs,
     timeoutReply: NULL_ARRAY,
     retry: (later) => {
-      const source = writeKind(later, move.from, ListValue);
+      const source = writeCollection(later, move.from, ListValue);
       if (source === undefined || source instanceof ErrorReply) return null;
       const moved = moveElement(later, move);
       if (!(moved instanceof ErrorReply)) later.propagate(whenServed);
@@ -110,7 +110,7 @@ const popFirst = (
   skipsWrongType: boolean,
 ): Reply | null => {
   for (const key of keys) {
-    const target = writeKind(call, key, ListValue);
+    const target = writeCollection(call, key, ListValue);
     if (target === undefined || (skipsWrongType && target instanceof ErrorReply)) continue;
     if (target instanceof ErrorReply) return target;
     const elements = popSome(call, target, side, count);

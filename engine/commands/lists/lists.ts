@@ -8,12 +8,12 @@ import { ErrorReply, NO_SUCH_KEY, NULL_ARRAY, OK, type Reply, SYNTAX_ERROR, erro
 import {
   arityError,
   finishChange,
-  isWord,
-  readKind,
+  isKeyword,
+  readCollection,
   readLong,
   readPositive,
   readSignedCount,
-  writeKind,
+  writeCollection,
 } from '../arguments.ts';
 import { type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { listBlockingCommands } from './listBlocking.ts';
@@ -27,7 +27,7 @@ const pushAs =
   (side: Side, onlyIfThere: boolean): Handler =>
   (call, argv) => {
     const key = argv[1] as Bytes;
-    const target = writeKind(call, key, ListValue);
+    const target = writeCollection(call, key, ListValue);
     if (target instanceof ErrorReply) return target;
     if (target === undefined && onlyIfThere) return 0;
     const list = target === undefined ? new ListValue() : target.value;
@@ -46,7 +46,7 @@ const popAs =
     const hasCount = argv.length === 3;
     const count = hasCount ? readPositive(argv[2] as Bytes) : 1;
     if (count instanceof ErrorReply) return count;
-    const target = writeKind(call, argv[1] as Bytes, ListValue);
+    const target = writeCollection(call, argv[1] as Bytes, ListValue);
     if (target === undefined) return hasCount ? NULL_ARRAY : null;
     if (target instanceof ErrorReply) return target;
     if (count === 0) return [];
@@ -55,13 +55,13 @@ const popAs =
   };
 
 const llen: Handler = (call, argv) => {
-  const list = readKind(call, argv[1] as Bytes, ListValue);
+  const list = readCollection(call, argv[1] as Bytes, ListValue);
   if (list === undefined) return 0;
   return list instanceof ErrorReply ? list : list.size;
 };
 
 const lindex: Handler = (call, argv) => {
-  const list = readKind(call, argv[1] as Bytes, ListValue);
+  const list = readCollection(call, argv[1] as Bytes, ListValue);
   if (list === undefined) return null;
   if (list instanceof ErrorReply) return list;
   const given = readLong(argv[2] as Bytes);
@@ -71,7 +71,7 @@ const lindex: Handler = (call, argv) => {
 };
 
 const lset: Handler = (call, argv) => {
-  const target = writeKind(call, argv[1] as Bytes, ListValue);
+  const target = writeCollection(call, argv[1] as Bytes, ListValue);
   if (target === undefined) return NO_SUCH_KEY;
   if (target instanceof ErrorReply) return target;
   const given = readLong(argv[2] as Bytes);
@@ -87,9 +87,9 @@ const lset: Handler = (call, argv) => {
 };
 
 const linsert: Handler = (call, argv) => {
-  const isAfter = isWord(argv[2], 'after');
-  if (!isAfter && !isWord(argv[2], 'before')) return SYNTAX_ERROR;
-  const target = writeKind(call, argv[1] as Bytes, ListValue);
+  const isAfter = isKeyword(argv[2], 'after');
+  if (!isAfter && !isKeyword(argv[2], 'before')) return SYNTAX_ERROR;
+  const target = writeCollection(call, argv[1] as Bytes, ListValue);
   if (target === undefined) return 0;
   if (target instanceof ErrorReply) return target;
   const list = target.value;
@@ -125,7 +125,7 @@ const lrange: Handler = (call, argv) => {
   if (start instanceof ErrorReply) return start;
   const end = readLong(argv[3] as Bytes);
   if (end instanceof ErrorReply) return end;
-  const list = readKind(call, argv[1] as Bytes, ListValue);
+  const list = readCollection(call, argv[1] as Bytes, ListValue);
   if (list === undefined) return [];
   if (list instanceof ErrorReply) return list;
   const { from, to } = rangeOf(list, start, end);
@@ -139,7 +139,7 @@ const ltrim: Handler = (call, argv) => {
   if (start instanceof ErrorReply) return start;
   const end = readLong(argv[3] as Bytes);
   if (end instanceof ErrorReply) return end;
-  const target = writeKind(call, argv[1] as Bytes, ListValue);
+  const target = writeCollection(call, argv[1] as Bytes, ListValue);
   if (target === undefined) return OK;
   if (target instanceof ErrorReply) return target;
   const list = target.value;
@@ -158,7 +158,7 @@ const ltrim: Handler = (call, argv) => {
 const lrem: Handler = (call, argv) => {
   const count = readSignedCount(argv[2] as Bytes);
   if (count instanceof ErrorReply) return count;
-  const target = writeKind(call, argv[1] as Bytes, ListValue);
+  const target = writeCollection(call, argv[1] as Bytes, ListValue);
   if (target === undefined) return 0;
   if (target instanceof ErrorReply) return target;
   call.cost(target.value.size);

@@ -2,7 +2,7 @@
 import type { Bytes } from '../../core/bytes.ts';
 import { ListValue } from '../../keyspace/listValue.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { isWord, readKind, readPositive, readSignedCount } from '../arguments.ts';
+import { isKeyword, readCollection, readPositive, readSignedCount } from '../arguments.ts';
 import type { Call } from '../command.ts';
 
 const RANK_IS_ZERO = error(
@@ -24,16 +24,16 @@ const readOptions = (argv: readonly Bytes[]): LposOptions | ErrorReply => {
   for (let index = 3; index < argv.length; index += 2) {
     const value = argv[index + 1];
     if (value === undefined) return SYNTAX_ERROR;
-    if (isWord(argv[index], 'rank')) {
+    if (isKeyword(argv[index], 'rank')) {
       const rank = readSignedCount(value);
       if (rank instanceof ErrorReply) return rank;
       if (rank === 0) return RANK_IS_ZERO;
       options.rank = rank;
-    } else if (isWord(argv[index], 'count')) {
+    } else if (isKeyword(argv[index], 'count')) {
       const count = readPositive(value, "ERR COUNT can't be negative");
       if (count instanceof ErrorReply) return count;
       options.count = count;
-    } else if (isWord(argv[index], 'maxlen')) {
+    } else if (isKeyword(argv[index], 'maxlen')) {
       const comparedMax = readPositive(value, "ERR MAXLEN can't be negative");
       if (comparedMax instanceof ErrorReply) return comparedMax;
       options.comparedMax = comparedMax;
@@ -47,25 +47,25 @@ const readOptions = (argv: readonly Bytes[]): LposOptions | ErrorReply => {
 export const lpos = (call: Call, argv: readonly Bytes[]): Reply => {
   const options = readOptions(argv);
   if (options instanceof ErrorReply) return options;
-  const list = readKind(call, argv[1] as Bytes, ListValue);
+  const list = readCollection(call, argv[1] as Bytes, ListValue);
   if (list instanceof ErrorReply) return list;
-  const places = list === undefined ? [] : findPlaces(call, list, argv[2] as Bytes, options);
-  return options.count === null ? (places[0] ?? null) : places;
+  const positions = list === undefined ? [] : findPositions(call, list, argv[2] as Bytes, options);
+  return options.count === null ? (positions[0] ?? null) : positions;
 };
 
-const findPlaces = (call: Call, list: Readonly<ListValue>, element: Bytes, options: LposOptions): number[] => {
+const findPositions = (call: Call, list: Readonly<ListValue>, element: Bytes, options: LposOptions): number[] => {
   const fromRight = options.rank < 0;
   const wanted = options.count === 0 ? Infinity : (options.count ?? 1);
   const compared = Math.min(list.size, options.comparedMax === 0 ? Infinity : options.comparedMax);
   const elements = fromRight ? list.slice(list.size - compared, list.size) : list.slice(0, compared);
   call.cost(compared);
-  const places: number[] = [];
+  const positions: number[] = [];
   let skip = Math.abs(options.rank) - 1;
-  for (let step = 0; step < compared && places.length < wanted; step++) {
-    const place = fromRight ? compared - 1 - step : step;
-    if (elements[place] !== element) continue;
+  for (let step = 0; step < compared && positions.length < wanted; step++) {
+    const position = fromRight ? compared - 1 - step : step;
+    if (elements[position] !== element) continue;
     if (skip > 0) skip--;
-    else places.push(fromRight ? list.size - compared + place : place);
+    else positions.push(fromRight ? list.size - compared + position : position);
   }
-  return places;
+  return positions;
 };

@@ -5,7 +5,7 @@
 import { type Bytes, lower } from '../../core/bytes.ts';
 import { SetValue } from '../../keyspace/setValue.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, SetReply, error } from '../../protocol/reply.ts';
-import { isWord, readAtLeastOne, readPositive, readSet, removeTarget } from '../arguments.ts';
+import { isKeyword, readAtLeastOne, readPositive, readSet, removeTarget } from '../arguments.ts';
 import { ALL_KEYS, type Call, type CommandRow, type Handler, NO_KEYS } from '../command.ts';
 
 type Sets = readonly (Readonly<SetValue> | undefined)[];
@@ -99,7 +99,7 @@ const sintercard: Handler = (call, argv): Reply => {
   if (count > argv.length - 2) return TOO_MANY_KEYS;
   let limit = 0;
   for (let index = 2 + count; index < argv.length; index++) {
-    if (!isWord(argv[index], 'limit') || index + 1 >= argv.length) return SYNTAX_ERROR;
+    if (!isKeyword(argv[index], 'limit') || index + 1 >= argv.length) return SYNTAX_ERROR;
     const value = readPositive(argv[++index] as Bytes, "ERR LIMIT can't be negative");
     if (value instanceof ErrorReply) return value;
     limit = value;

@@ -8,17 +8,17 @@ import { SetValue } from '../../keyspace/setValue.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, SetReply, WRONG_TYPE } from '../../protocol/reply.ts';
 import { finishChange, readPositive, readSet, readSignedCount } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
-import { REPEATED_MEMBERS_MAX, distinctPlaces, repeatedPlaces } from '../randomPlaces.ts';
+import { REPEATED_MEMBERS_MAX, distinctIndexes, repeatedIndexes } from '../randomPlaces.ts';
 
 const SREM = bytes('SREM');
 /** The maximum number of members in each SREM that SPOP propagates. */
-const REMOVED_TOGETHER_MAX = 1024;
+const SREM_BATCH_MAX = 1024;
 
 const pickOne = (set: Readonly<SetValue>, random: Random): Bytes => set.members.at(random.below(set.size));
 
 /** Returns `count` distinct random members. `count` must be less than the size of the set. */
 const pickDistinct = (set: Readonly<SetValue>, count: number, random: Random): Bytes[] =>
-  distinctPlaces(set.size, count, random).map((place) => set.members.at(place));
+  distinctIndexes(set.size, count, random).map((index) => set.members.at(index));
 
 const spop: Handler = (call, argv) => {
   if (argv.length > 3) return SYNTAX_ERROR;
@@ -61,7 +61,7 @@ const spopCount = (call: Call, argv: readonly Bytes[]): Reply => {
   call.db.notify('s', 'spop', key);
   call.cost(count);
   call.changed(count);
-  const together = call.keyspace.version.behaviour.popsTogether ? REMOVED_TOGETHER_MAX : 1;
+  const together = call.keyspace.version.behaviour.popsTogether ? SREM_BATCH_MAX : 1;
   const batches = Array.from({ length: Math.ceil(members.length / together) }, (_, index) =>
     members.slice(index * together, (index + 1) * together),
   );
@@ -87,7 +87,7 @@ const srandmemberCount = (call: Call, argv: readonly Bytes[]): Reply => {
   if (count === 0) return [];
   call.cost(Math.min(Math.abs(count), REPEATED_MEMBERS_MAX));
   if (count > 0) return count >= set.size ? [...set.list()] : pickDistinct(set, count, call.random);
-  return repeatedPlaces(set.size, -count, call.random).map((place) => set.members.at(place));
+  return repeatedIndexes(set.size, -count, call.random).map((index) => set.members.at(index));
 };
 
 export const setRandomCommands: readonly CommandRow[] = [

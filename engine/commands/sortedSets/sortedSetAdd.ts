@@ -2,7 +2,7 @@
 import { type Bytes, lower } from '../../core/bytes.ts';
 import { SortedSetValue } from '../../keyspace/sortedSetValue.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { writeKind } from '../arguments.ts';
+import { writeCollection } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { readDouble } from '../doubleArgument.ts';
 import { scoreReply } from './scoreReply.ts';
@@ -71,7 +71,7 @@ export const addMembers = (
   const key = argv[1] as Bytes;
   const request = readRequest(argv, incr);
   if (request instanceof ErrorReply) return refused(request);
-  const target = writeKind(call, key, SortedSetValue);
+  const target = writeCollection(call, key, SortedSetValue);
   if (target instanceof ErrorReply) return refused(target);
   const { options } = request;
   if (target === undefined && options.xx) return refused(options.incr ? null : 0);

@@ -8,7 +8,7 @@ import { type Scored, compareScored } from '../../keyspace/scoreTree.ts';
 import { SetValue } from '../../keyspace/setValue.ts';
 import { SortedSetValue } from '../../keyspace/sortedSetValue.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, WRONG_TYPE, error } from '../../protocol/reply.ts';
-import { isWord, readLong, readPositive } from '../arguments.ts';
+import { isKeyword, readLong, readPositive } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, NO_KEYS, ONE_KEY } from '../command.ts';
 import { readDouble } from '../doubleArgument.ts';
 import { countedKeysAt } from '../multiPop.ts';
@@ -74,19 +74,19 @@ const readOptions = (
   const { sources } = combination;
   for (let index = from; index < argv.length; index++) {
     const argument = argv[index];
-    if (weighs && isWord(argument, 'weights') && argv.length - index > sources.length) {
+    if (weighs && isKeyword(argument, 'weights') && argv.length - index > sources.length) {
       for (const source of sources) {
         const weight = readDouble(argv[++index] as Bytes, 'ERR weight value is not a float');
         if (weight instanceof ErrorReply) return weight;
         source.weight = weight;
       }
-    } else if (weighs && isWord(argument, 'aggregate') && index + 1 < argv.length) {
+    } else if (weighs && isKeyword(argument, 'aggregate') && index + 1 < argv.length) {
       const aggregate = readAggregate(argv[++index], mayCount);
       if (aggregate === null) return SYNTAX_ERROR;
       combination.aggregate = aggregate;
-    } else if (result === 'show' && isWord(argument, 'withscores')) {
+    } else if (result === 'show' && isKeyword(argument, 'withscores')) {
       combination.withScores = true;
-    } else if (result === 'count' && isWord(argument, 'limit') && index + 1 < argv.length) {
+    } else if (result === 'count' && isKeyword(argument, 'limit') && index + 1 < argv.length) {
       const limit = readPositive(argv[++index] as Bytes, "ERR LIMIT can't be negative");
       if (limit instanceof ErrorReply) return limit;
       combination.limit = limit;
@@ -98,10 +98,10 @@ const readOptions = (
 };
 
 const readAggregate = (argument: Bytes | undefined, mayCount: boolean): Aggregate | null => {
-  if (mayCount && isWord(argument, 'count')) return 'count';
-  if (isWord(argument, 'sum')) return 'sum';
-  if (isWord(argument, 'min')) return 'min';
-  return isWord(argument, 'max') ? 'max' : null;
+  if (mayCount && isKeyword(argument, 'count')) return 'count';
+  if (isKeyword(argument, 'sum')) return 'sum';
+  if (isKeyword(argument, 'min')) return 'min';
+  return isKeyword(argument, 'max') ? 'max' : null;
 };
 
 const itemsOf = ({ value }: Source): readonly Scored[] => {

@@ -6,7 +6,7 @@ import { type Bytes, bytes } from '../../core/bytes.ts';
 import type { Scored } from '../../keyspace/scoreTree.ts';
 import { SortedSetValue } from '../../keyspace/sortedSetValue.ts';
 import { ErrorReply, NULL_ARRAY, type Reply, SYNTAX_ERROR } from '../../protocol/reply.ts';
-import { type Writable, finishChange, isWord, readPositive, writeKind } from '../arguments.ts';
+import { type Writable, finishChange, isKeyword, readPositive, writeCollection } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, type KeyRange, NO_KEYS, ONE_KEY } from '../command.ts';
 import { countedKeysAt, readMultiPop, readTimeout } from '../multiPop.ts';
 import { scoreReply } from './scoreReply.ts';
@@ -37,7 +37,7 @@ const popAs =
     const hasCount = argv.length === 3;
     const count = hasCount ? readPositive(argv[2] as Bytes) : 1;
     if (count instanceof ErrorReply) return count;
-    const target = writeKind(call, argv[1] as Bytes, SortedSetValue);
+    const target = writeCollection(call, argv[1] as Bytes, SortedSetValue);
     if (target === undefined) return [];
     if (target instanceof ErrorReply) return target;
     if (count === 0) return [];
@@ -54,7 +54,7 @@ const popFirst = (
   take: (target: Writable<SortedSetValue>) => Reply,
 ): Reply | null => {
   for (const key of keys) {
-    const target = writeKind(call, key, SortedSetValue);
+    const target = writeCollection(call, key, SortedSetValue);
     if (target === undefined || (skipsWrongType && target instanceof ErrorReply)) continue;
     return target instanceof ErrorReply ? target : take(target);
   }
@@ -99,8 +99,8 @@ const popOneOrWait =
   };
 
 const readEnd = (argument: Bytes | undefined): End | ErrorReply => {
-  if (isWord(argument, 'min')) return 'min';
-  return isWord(argument, 'max') ? 'max' : SYNTAX_ERROR;
+  if (isKeyword(argument, 'min')) return 'min';
+  return isKeyword(argument, 'max') ? 'max' : SYNTAX_ERROR;
 };
 
 const zmpop: Handler = (call, argv) => {

@@ -6,7 +6,7 @@ import { type Bytes, lower } from '../../core/bytes.ts';
 import type { Scored } from '../../keyspace/scoreTree.ts';
 import { SortedSetValue } from '../../keyspace/sortedSetValue.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { finishChange, isWord, readKind, readLong, writeKind } from '../arguments.ts';
+import { finishChange, isKeyword, readCollection, readLong, writeCollection } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, type KeyRange, ONE_KEY } from '../command.ts';
 import { type Bounds, readLexRange, readScoreRange } from '../doubleArgument.ts';
 import { pairsReply } from '../pairsReply.ts';
@@ -45,7 +45,7 @@ const ranksByBounds =
   };
 
 /** Resolves an inclusive index range to ranks. Negative indexes count from the end. */
-const ranksByPlace =
+const ranksByIndex =
   (start: number, end: number): FindRanks =>
   ({ size }) => {
     const from = Math.max(0, start < 0 ? size + start : start);
@@ -61,7 +61,7 @@ const readRanks = (by: RangeBy, min: Bytes, max: Bytes): FindRanks | ErrorReply 
   const start = readLong(min);
   if (start instanceof ErrorReply) return start;
   const end = readLong(max);
-  return end instanceof ErrorReply ? end : ranksByPlace(start, end);
+  return end instanceof ErrorReply ? end : ranksByIndex(start, end);
 };
 
 interface RangeRequest {
@@ -81,17 +81,17 @@ const readOptions = (
 ): ErrorReply | null => {
   for (let index = from; index < argv.length; index++) {
     const argument = argv[index];
-    if (!stores && isWord(argument, 'withscores')) request.withScores = true;
-    else if (isWord(argument, 'limit') && index + 2 < argv.length) {
+    if (!stores && isKeyword(argument, 'withscores')) request.withScores = true;
+    else if (isKeyword(argument, 'limit') && index + 2 < argv.length) {
       const offset = readLong(argv[++index] as Bytes);
       if (offset instanceof ErrorReply) return offset;
       const limit = readLong(argv[++index] as Bytes);
       if (limit instanceof ErrorReply) return limit;
       request.offset = offset;
       request.limit = limit;
-    } else if (request.reversed === null && isWord(argument, 'rev')) request.reversed = true;
-    else if (request.by === null && isWord(argument, 'bylex')) request.by = 'lex';
-    else if (request.by === null && isWord(argument, 'byscore')) request.by = 'score';
+    } else if (request.reversed === null && isKeyword(argument, 'rev')) request.reversed = true;
+    else if (request.by === null && isKeyword(argument, 'bylex')) request.by = 'lex';
+    else if (request.by === null && isKeyword(argument, 'byscore')) request.by = 'score';
     else return SYNTAX_ERROR;
   }
   if (request.limit !== -1 && (request.by ?? 'rank') === 'rank') return LIMIT_NEEDS_BOUNDS;
@@ -143,7 +143,7 @@ const rangeAs =
   (call, argv): Reply => {
     const range = readRange(argv, 1, form, false);
     if (range instanceof ErrorReply) return range;
-    const set = readKind(call, argv[1] as Bytes, SortedSetValue);
+    const set = readCollection(call, argv[1] as Bytes, SortedSetValue);
     if (set === undefined) return [];
     if (set instanceof ErrorReply) return set;
     const items = pick(set, range.request, range.find);
@@ -163,7 +163,7 @@ export const scoredReply = (call: Call, items: readonly Scored[], withScores: bo
 const zrangestore: Handler = (call, argv) => {
   const range = readRange(argv, 2, { by: null, reversed: null }, true);
   if (range instanceof ErrorReply) return range;
-  const set = readKind(call, argv[2] as Bytes, SortedSetValue);
+  const set = readCollection(call, argv[2] as Bytes, SortedSetValue);
   if (set instanceof ErrorReply) return set;
   const items = set === undefined ? [] : pick(set, range.request, range.find);
   call.cost(items.length);
@@ -175,7 +175,7 @@ const countAs =
   (call, argv) => {
     const find = readRanks(by, argv[2] as Bytes, argv[3] as Bytes);
     if (find instanceof ErrorReply) return find;
-    const set = readKind(call, argv[1] as Bytes, SortedSetValue);
+    const set = readCollection(call, argv[1] as Bytes, SortedSetValue);
     if (set === undefined) return 0;
     if (set instanceof ErrorReply) return set;
     const { from, to } = find(set);
@@ -187,7 +187,7 @@ const removeAs =
   (call, argv) => {
     const find = readRanks(by, argv[2] as Bytes, argv[3] as Bytes);
     if (find instanceof ErrorReply) return find;
-    const target = writeKind(call, argv[1] as Bytes, SortedSetValue);
+    const target = writeCollection(call, argv[1] as Bytes, SortedSetValue);
     if (target === undefined) return 0;
     if (target instanceof ErrorReply) return target;
     const { from, to } = find(target.value);

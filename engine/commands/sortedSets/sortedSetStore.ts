@@ -7,13 +7,13 @@ import type { Call } from '../command.ts';
 
 /**
  * Stores a sorted set in the target key, or deletes the key if the result is empty. Returns the number of members. With
- * `choosesAfresh`, the encoding is chosen from the finished set. `event` names the keyspace notification.
+ * `reselectsEncoding`, the encoding is chosen from the finished set. `event` names the keyspace notification.
  */
 export const storeSortedSet = (
   call: Call,
   target: Bytes,
   items: readonly Scored[],
-  choosesAfresh: boolean,
+  reselectsEncoding: boolean,
   event: string,
 ): number => {
   if (items.length === 0) {
@@ -27,7 +27,7 @@ export const storeSortedSet = (
     result.set(member, score, limits);
     longest = Math.max(longest, member.length);
   }
-  if (choosesAfresh) result.chooseEncoding(limits, longest);
+  if (reselectsEncoding) result.chooseEncoding(limits, longest);
   // If the target has expired, this deletes it.
   call.db.lookupWrite(target);
   call.db.put(target, result);

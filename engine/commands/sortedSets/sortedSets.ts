@@ -8,9 +8,9 @@ import { SortedSetValue } from '../../keyspace/sortedSetValue.ts';
 import { storedScoreText } from '../../keyspace/storedScore.ts';
 import { doubleText, shortDoubleText } from '../../protocol/decimalText.ts';
 import { ErrorReply, NULL_ARRAY, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { isWord, readKind, readSignedCount } from '../arguments.ts';
+import { isKeyword, readCollection, readSignedCount } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
-import { PAIRS_COUNT_END, REPEATED_MEMBERS_MAX, randomPlaces } from '../randomPlaces.ts';
+import { PAIRS_COUNT_END, REPEATED_MEMBERS_MAX, randomIndexes } from '../randomPlaces.ts';
 import { readCursor, readScanOptions, scanMatches } from '../keys/scan.ts';
 import { scoreReply } from './scoreReply.ts';
 import { sortedSetAddCommands } from './sortedSetAdd.ts';
@@ -22,10 +22,10 @@ import { scoredReply, sortedSetRangeCommands } from './sortedSetRange.ts';
 const OUT_OF_RANGE = error('ERR value is out of range');
 
 /** Creates a handler that replies with `show` applied to the sorted set at argv[1], or `none` if the key is missing. */
-const about =
+const sortedSetReadHandler =
   (none: Reply, show: (set: Readonly<SortedSetValue>, argv: readonly Bytes[], call: Call) => Reply): Handler =>
   (call, argv) => {
-    const set = readKind(call, argv[1] as Bytes, SortedSetValue);
+    const set = readCollection(call, argv[1] as Bytes, SortedSetValue);
     if (set === undefined) return none;
     return set instanceof ErrorReply ? set : show(set, argv, call);
   };
@@ -41,9 +41,9 @@ const rank =
   (call, argv) => {
     const [name, key, member, option] = argv as readonly [Bytes, Bytes, Bytes, Bytes?];
     if (argv.length > 4) return error(`ERR wrong number of arguments for '${lower(name)}' command`);
-    if (option !== undefined && !isWord(option, 'withscore')) return SYNTAX_ERROR;
+    if (option !== undefined && !isKeyword(option, 'withscore')) return SYNTAX_ERROR;
     const none = option === undefined ? null : NULL_ARRAY;
-    const set = readKind(call, key, SortedSetValue);
+    const set = readCollection(call, key, SortedSetValue);
     if (set === undefined || set instanceof ErrorReply) return set ?? none;
     const place = set.rank(member);
     if (place === undefined) return none;
@@ -51,29 +51,29 @@ const rank =
   };
 
 const zmscore: Handler = (call, argv) => {
-  const set = readKind(call, argv[1] as Bytes, SortedSetValue);
+  const set = readCollection(call, argv[1] as Bytes, SortedSetValue);
   if (set instanceof ErrorReply) return set;
   return argv.slice(2).map((member) => scoreOf(call, set, member));
 };
 
 const zrandmember: Handler = (call, argv) => {
   if (argv.length === 2) {
-    const set = readKind(call, argv[1] as Bytes, SortedSetValue);
+    const set = readCollection(call, argv[1] as Bytes, SortedSetValue);
     if (set === undefined) return null;
     return set instanceof ErrorReply ? set : set.at(call.random.below(set.size)).member;
   }
   const count = readSignedCount(argv[2] as Bytes);
   if (count instanceof ErrorReply) return count;
-  const withScores = argv.length === 4 && isWord(argv[3], 'withscores');
+  const withScores = argv.length === 4 && isKeyword(argv[3], 'withscores');
   if (argv.length > 4 || (argv.length === 4 && !withScores)) return SYNTAX_ERROR;
   if (withScores && Math.abs(count) >= PAIRS_COUNT_END) return OUT_OF_RANGE;
-  const set = readKind(call, argv[1] as Bytes, SortedSetValue);
+  const set = readCollection(call, argv[1] as Bytes, SortedSetValue);
   if (set === undefined) return [];
   if (set instanceof ErrorReply) return set;
   call.cost(Math.min(Math.abs(count), REPEATED_MEMBERS_MAX));
   return scoredReply(
     call,
-    randomPlaces(set.size, count, call.random).map((rank) => set.at(rank)),
+    randomIndexes(set.size, count, call.random).map((rank) => set.at(rank)),
     withScores,
   );
 };
@@ -81,7 +81,7 @@ const zrandmember: Handler = (call, argv) => {
 const zscan: Handler = (call, argv) => {
   const cursor = readCursor(argv[2] as Bytes);
   if (cursor instanceof ErrorReply) return cursor;
-  const set = readKind(call, argv[1] as Bytes, SortedSetValue);
+  const set = readCollection(call, argv[1] as Bytes, SortedSetValue);
   if (set === undefined) return [bytes('0'), []];
   if (set instanceof ErrorReply) return set;
   const options = readScanOptions(call, argv, 'zscan');
@@ -112,14 +112,21 @@ export const sortedSetCommands: readonly CommandRow[] = [
     since: '1.2.0',
     handler: removeMembers(SortedSetValue, 'z', 'zrem'),
   },
-  { name: 'zcard', arity: 2, flags: READ_FAST, keys: ONE_KEY, since: '1.2.0', handler: about(0, (set) => set.size) },
+  {
+    name: 'zcard',
+    arity: 2,
+    flags: READ_FAST,
+    keys: ONE_KEY,
+    since: '1.2.0',
+    handler: sortedSetReadHandler(0, (set) => set.size),
+  },
   {
     name: 'zscore',
     arity: 3,
     flags: READ_FAST,
     keys: ONE_KEY,
     since: '1.2.0',
-    handler: about(null, (set, argv, call) => scoreOf(call, set, argv[2] as Bytes)),
+    handler: sortedSetReadHandler(null, (set, argv, call) => scoreOf(call, set, argv[2] as Bytes)),
   },
   { name: 'zmscore', arity: -3, flags: READ_FAST, keys: ONE_KEY, since: '6.2.0', handler: zmscore },
   { name: 'zrank', arity: 3, flags: READ_FAST, keys: ONE_KEY, since: '2.0.0', handler: rank((_set, place) => place) },

@@ -20,10 +20,10 @@ import {
 } from '../../keyspace/streamId.ts';
 import { BLOCK_BYTES_MAX, StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, NO_SUCH_KEY, OK, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { arityError, isWord, readInt64, writeKind } from '../arguments.ts';
+import { arityError, isKeyword, readInt64, writeCollection } from '../arguments.ts';
 import { type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { idOf, producersOf } from './streamProducerCommands.ts';
-import { type GivenId, readId, readIds } from './streamArguments.ts';
+import { type IdArgument, readId, readIds } from './streamArguments.ts';
 import { exactTrim, readAddOptions, trimStream } from './streamTrim.ts';
 
 const ZERO_ID = error('ERR The ID specified in XADD must be greater than 0-0');
@@ -37,7 +37,7 @@ const BELOW_TOP = error('ERR The ID specified in XSETID is smaller than the targ
 const BELOW_LENGTH = error('ERR The entries_added specified in XSETID is smaller than the target stream length');
 
 /** The ID of the next entry, which must be greater than the last one. */
-const nextId = (lastId: StreamId, given: GivenId | null, nowMs: number): StreamId | ErrorReply => {
+const nextId = (lastId: StreamId, given: IdArgument | null, nowMs: number): StreamId | ErrorReply => {
   if (given === null) return nowMs > lastId.ms ? { ms: nowMs, seq: 0 } : (idAfter(lastId) ?? EXHAUSTED);
   const { id, isOpen } = given;
   if (isOpen && id.ms === lastId.ms) {
@@ -56,7 +56,7 @@ const xadd: Handler = (call, argv) => {
   if (given !== null && !given.isOpen && isZeroId(given.id)) return ZERO_ID;
   if (producer !== null && given !== null && !call.fromStream) return GIVEN_AND_PRODUCED;
   const key = argv[1] as Bytes;
-  const target = writeKind(call, key, StreamValue);
+  const target = writeCollection(call, key, StreamValue);
   if (target instanceof ErrorReply) return target;
   if (target === undefined && !options.makesStream) return null;
   const stream = target?.value ?? new StreamValue();
@@ -99,7 +99,7 @@ const xadd: Handler = (call, argv) => {
 };
 
 const xdel: Handler = (call, argv) => {
-  const target = writeKind(call, argv[1] as Bytes, StreamValue);
+  const target = writeCollection(call, argv[1] as Bytes, StreamValue);
   if (target === undefined) return 0;
   if (target instanceof ErrorReply) return target;
   const ids = readIds(argv, 2);
@@ -123,12 +123,12 @@ const readSettings = (argv: readonly Bytes[], id: StreamId): Settings | ErrorRep
   const settings: Settings = { entriesAdded: null, maxDeletedId: ID_MIN };
   for (let at = 3; at < argv.length; at += 2) {
     const value = argv[at + 1];
-    if (value !== undefined && isWord(argv[at], 'entriesadded')) {
+    if (value !== undefined && isKeyword(argv[at], 'entriesadded')) {
       const count = readInt64(value);
       if (count instanceof ErrorReply) return count;
       if (count < 0n) return NEGATIVE_ADDED;
       settings.entriesAdded = narrow(count);
-    } else if (value !== undefined && isWord(argv[at], 'maxdeletedid')) {
+    } else if (value !== undefined && isKeyword(argv[at], 'maxdeletedid')) {
       const deleted = readId(value);
       if (deleted instanceof ErrorReply) return deleted;
       if (compareIds(id, deleted) < 0) return BELOW_DELETED;
@@ -143,7 +143,7 @@ const xsetid: Handler = (call, argv) => {
   if (id instanceof ErrorReply) return id;
   const settings = readSettings(argv, id);
   if (settings instanceof ErrorReply) return settings;
-  const target = writeKind(call, argv[1] as Bytes, StreamValue);
+  const target = writeCollection(call, argv[1] as Bytes, StreamValue);
   if (target === undefined) return NO_SUCH_KEY;
   if (target instanceof ErrorReply) return target;
   const { entry, value: stream } = target;

@@ -18,7 +18,7 @@ import {
 } from '../../keyspace/streamId.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, type Reply, error } from '../../protocol/reply.ts';
-import { type Writable, writeKind } from '../arguments.ts';
+import { type Writable, writeCollection } from '../arguments.ts';
 import type { Call } from '../command.ts';
 
 const INVALID_ID = error('ERR Invalid stream ID specified as stream command argument');
@@ -46,12 +46,12 @@ const readUnsigned = (text: string): Wide | null => {
 };
 
 /** A stream ID argument. `isOpen` means that the sequence number is to be generated (`ms-*`). */
-export interface GivenId {
+export interface IdArgument {
   readonly id: StreamId;
   readonly isOpen: boolean;
 }
 
-const parse = (argument: Bytes, missing: Wide, isStrict: boolean, takesOpen: boolean): GivenId | ErrorReply => {
+const parse = (argument: Bytes, missing: Wide, isStrict: boolean, takesOpen: boolean): IdArgument | ErrorReply => {
   if (argument.length > ID_LENGTH_MAX) return INVALID_ID;
   const text = cText(argument);
   if (text === '-' || text === '+')
@@ -79,7 +79,7 @@ export const readLooseId = (argument: Bytes): StreamId | ErrorReply => {
 };
 
 /** Parses the ID of a new entry, which may have the form `ms-*`. */
-export const readGivenId = (argument: Bytes): GivenId | ErrorReply => parse(argument, 0, true, true);
+export const readNewEntryId = (argument: Bytes): IdArgument | ErrorReply => parse(argument, 0, true, true);
 
 /** Parses all arguments from index `from` as IDs. Returns the error for the first invalid ID. */
 export const readIds = (argv: readonly Bytes[], from: number): StreamId[] | ErrorReply => {
@@ -124,8 +124,8 @@ export const readStart = (argument: Bytes): StreamId | ErrorReply => readBound(a
 export const readEnd = (argument: Bytes): StreamId | ErrorReply => readBound(argument, WIDE_MAX, idBefore, INVALID_END);
 
 /** Looks up a stream for writing, but records a keyspace hit or miss, with its notification, as a read does. */
-export const askForStream = (call: Call, key: Bytes): Writable<StreamValue> | undefined | ErrorReply => {
-  const target = writeKind(call, key, StreamValue);
+export const lookUpStream = (call: Call, key: Bytes): Writable<StreamValue> | undefined | ErrorReply => {
+  const target = writeCollection(call, key, StreamValue);
   call.db.countRead(key, target !== undefined);
   return target;
 };
@@ -133,7 +133,7 @@ export const askForStream = (call: Call, key: Bytes): Writable<StreamValue> | un
 /** Formats an entry as a reply: its ID, then its fields and values. */
 export const entryReply = ({ id, fields, values }: StreamEntry): readonly Reply[] => {
   const words: Bytes[] = [];
-  for (let place = 0; place < fields.length; place++) words.push(fields[place] as Bytes, values[place] as Bytes);
+  for (let index = 0; index < fields.length; index++) words.push(fields[index] as Bytes, values[index] as Bytes);
   return [idText(id), words];
 };
 

@@ -17,10 +17,10 @@ import {
 } from '../../keyspace/streamId.ts';
 import type { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { type Writable, isWord } from '../arguments.ts';
+import { type Writable, isKeyword } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
-import { askForStream, cText, entryReply, noGroup, readId, readStart } from './streamArguments.ts';
-import { seeConsumer } from './streamDelivery.ts';
+import { cText, entryReply, lookUpStream, noGroup, readId, readStart } from './streamArguments.ts';
+import { touchConsumer } from './streamDelivery.ts';
 import { GroupPropagation } from './streamPropagation.ts';
 
 const AUTOCLAIM_COUNT = 100;
@@ -31,7 +31,7 @@ const AUTOCLAIM_COUNT_MAX = INT64_MAX / 16n;
 const WRONG_COUNT = error('ERR COUNT must be > 0');
 
 /** The stream, group and consumer on which XCLAIM or XAUTOCLAIM operates. */
-interface Claiming extends Writable<StreamValue> {
+interface ClaimContext extends Writable<StreamValue> {
   readonly key: Bytes;
   readonly group: StreamGroup;
   readonly consumerName: Bytes;
@@ -42,7 +42,7 @@ interface Claiming extends Writable<StreamValue> {
 const find = (
   argv: readonly Bytes[],
   target: Writable<StreamValue> | undefined | ErrorReply,
-): Claiming | ErrorReply => {
+): ClaimContext | ErrorReply => {
   const key = argv[1] as Bytes;
   if (target instanceof ErrorReply) return target;
   const group = target?.value.groups.get(argv[2] as Bytes);
@@ -74,13 +74,13 @@ interface ClaimOptions {
 
 /** Reads the value of IDLE, TIME, RETRYCOUNT or LASTID. Returns null, or an error. */
 const readValue = (call: Call, name: Bytes, value: Bytes, options: ClaimOptions): ErrorReply | null => {
-  if (isWord(name, 'lastid')) {
+  if (isKeyword(name, 'lastid')) {
     const id = readId(value);
     if (id instanceof ErrorReply) return id;
     options.lastId = id;
     return null;
   }
-  const option = isWord(name, 'idle') ? 'IDLE' : isWord(name, 'time') ? 'TIME' : 'RETRYCOUNT';
+  const option = isKeyword(name, 'idle') ? 'IDLE' : isKeyword(name, 'time') ? 'TIME' : 'RETRYCOUNT';
   const number = readNumber(value, `${option} option argument for XCLAIM`);
   if (number instanceof ErrorReply) return number;
   if (option === 'RETRYCOUNT') options.retryCount = number;
@@ -95,9 +95,9 @@ const readClaimOptions = (call: Call, argv: readonly Bytes[], from: number): Cla
   for (let at = from; at < argv.length; at++) {
     const name = argv[at] as Bytes;
     const value = argv[at + 1];
-    if (isWord(name, 'force')) options.force = true;
-    else if (isWord(name, 'justid')) options.justId = true;
-    else if (value !== undefined && TAKES_VALUE.some((word) => isWord(name, word))) {
+    if (isKeyword(name, 'force')) options.force = true;
+    else if (isKeyword(name, 'justid')) options.justId = true;
+    else if (value !== undefined && TAKES_VALUE.some((word) => isKeyword(name, word))) {
       const problem = readValue(call, name, value, options);
       if (problem !== null) return problem;
       at++;
@@ -113,7 +113,7 @@ const claimedReply = (stream: StreamValue, id: StreamId, justId: boolean): Reply
 };
 
 const xclaim: Handler = (call, argv) => {
-  const claiming = find(argv, askForStream(call, argv[1] as Bytes));
+  const claiming = find(argv, lookUpStream(call, argv[1] as Bytes));
   if (claiming instanceof ErrorReply) return claiming;
   const idleMsMin = readIdleMin(argv[4] as Bytes, 'XCLAIM');
   if (idleMsMin instanceof ErrorReply) return idleMsMin;
@@ -127,7 +127,7 @@ const xclaim: Handler = (call, argv) => {
   const options = readClaimOptions(call, argv, 5 + ids.length);
   if (options instanceof ErrorReply) return options;
   const { group, key, entry, consumerName, out } = claiming;
-  if (call.keyspace.version.behaviour.seesIdleConsumers) seeConsumer(call, key, group, consumerName);
+  if (call.keyspace.version.behaviour.seesIdleConsumers) touchConsumer(call, key, group, consumerName);
   const movesOn = compareIds(options.lastId, group.lastId) > 0;
   if (movesOn) group.lastId = options.lastId;
   const replies = ids.flatMap((id, place) =>
@@ -144,19 +144,19 @@ const xclaim: Handler = (call, argv) => {
   return replies;
 };
 
-/** Claims one entry, and returns its reply in a list, or an empty list. `asked` is the ID as the client wrote it. */
+/** Claims one entry, and returns its reply in a list, or an empty list. `idArgument` is the ID as the client wrote it. */
 const claimOne = (
   call: Call,
-  { value: stream, group, key, consumerName, out }: Claiming,
+  { value: stream, group, key, consumerName, out }: ClaimContext,
   id: StreamId,
-  asked: Bytes,
+  idArgument: Bytes,
   idleMsMin: number,
   { deliveredMs, retryCount, force, justId }: ClaimOptions,
 ): Reply[] => {
   const known = group.pending.get(id);
   if (!stream.has(id)) {
     if (known === undefined) return [];
-    out.claim(key, group, known, asked);
+    out.claim(key, group, known, idArgument);
     group.release(known);
     call.changed(1);
     return [];
@@ -164,7 +164,7 @@ const claimOne = (
   if (known === undefined && !force) return [];
   if (known !== undefined && known.consumer !== null && idleMsMin !== 0 && call.nowMs - known.deliveredMs < idleMsMin)
     return [];
-  const consumer = seeConsumer(call, key, group, consumerName);
+  const consumer = touchConsumer(call, key, group, consumerName);
   const before = known?.deliveries ?? 1;
   const counted = justId ? before : plusUnsigned(before, 1);
   const isSound = deliveredMs !== null && deliveredMs >= 0 && deliveredMs <= call.nowMs;
@@ -173,7 +173,7 @@ const claimOne = (
     deliveries: retryCount >= 0 ? retryCount : counted,
   });
   consumer.activeMs = call.nowMs;
-  out.claim(key, group, entry, asked);
+  out.claim(key, group, entry, idArgument);
   call.changed(1);
   return [claimedReply(stream, id, justId)];
 };
@@ -194,12 +194,12 @@ const readAutoclaimOptions = (argv: readonly Bytes[]): AutoclaimOptions | ErrorR
   let justId = false;
   for (let at = 6; at < argv.length; at++) {
     const value = argv[at + 1];
-    if (value !== undefined && isWord(argv[at], 'count')) {
+    if (value !== undefined && isKeyword(argv[at], 'count')) {
       const given = parseInt64(value);
       if (given === null || given < 1n || given > AUTOCLAIM_COUNT_MAX) return WRONG_COUNT;
       count = Number(given);
       at++;
-    } else if (isWord(argv[at], 'justid')) justId = true;
+    } else if (isKeyword(argv[at], 'justid')) justId = true;
     else return SYNTAX_ERROR;
   }
   return { idleMsMin, start, count, justId };
@@ -207,7 +207,7 @@ const readAutoclaimOptions = (argv: readonly Bytes[]): AutoclaimOptions | ErrorR
 
 const xautoclaim: Handler = (call, argv) => {
   // Look up the key first: the lookup counts as an access even if the arguments turn out to be invalid.
-  const target = askForStream(call, argv[1] as Bytes);
+  const target = lookUpStream(call, argv[1] as Bytes);
   const options = readAutoclaimOptions(argv);
   if (options instanceof ErrorReply) return options;
   const claiming = find(argv, target);
@@ -217,7 +217,7 @@ const xautoclaim: Handler = (call, argv) => {
   const claimed: Reply[] = [];
   const deleted: Reply[] = [];
   let consumer: StreamConsumer | null = call.keyspace.version.behaviour.seesIdleConsumers
-    ? seeConsumer(call, key, group, consumerName)
+    ? touchConsumer(call, key, group, consumerName)
     : null;
   let next = group.pending.atOrAfter(options.start);
   for (let attempts = options.count * ATTEMPTS_PER_ENTRY; attempts > 0 && next !== undefined; attempts--) {
@@ -230,7 +230,7 @@ const xautoclaim: Handler = (call, argv) => {
       deleted.push(idText(entry.id));
       call.changed(1);
     } else if (idleMsMin === 0 || entry.consumer === null || call.nowMs - entry.deliveredMs >= idleMsMin) {
-      consumer ??= seeConsumer(call, key, group, consumerName);
+      consumer ??= touchConsumer(call, key, group, consumerName);
       consumer.activeMs = call.nowMs;
       const deliveries = justId ? entry.deliveries : plusUnsigned(entry.deliveries, 1);
       out.claim(

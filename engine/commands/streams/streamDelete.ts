@@ -7,7 +7,7 @@ import type { Bytes } from '../../core/bytes.ts';
 import { type StreamId, compareIds } from '../../keyspace/streamId.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { type Writable, isWord, writeKind } from '../arguments.ts';
+import { type Writable, isKeyword, writeCollection } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { readCountedIds } from './streamArguments.ts';
 
@@ -18,25 +18,25 @@ const STILL_NEEDED = 2;
 const WRONG_NUMBER = error('ERR Number of IDs must be a positive integer');
 const TOO_FEW = error('ERR The `numids` parameter must match the number of arguments');
 
-const WAYS = ['keepref', 'delref', 'acked'] as const;
-export type DeletionWay = (typeof WAYS)[number];
+const POLICIES = ['keepref', 'delref', 'acked'] as const;
+export type DeletionPolicy = (typeof POLICIES)[number];
 
 /** Parses KEEPREF, DELREF or ACKED. Returns undefined for any other argument. */
-export const deletionWay = (argument: Bytes | undefined): DeletionWay | undefined =>
-  WAYS.find((word) => isWord(argument, word));
+export const readDeletionPolicy = (argument: Bytes | undefined): DeletionPolicy | undefined =>
+  POLICIES.find((word) => isKeyword(argument, word));
 
 interface Request {
-  readonly way: DeletionWay;
+  readonly way: DeletionPolicy;
   readonly ids: readonly StreamId[];
 }
 
 const readRequest = (argv: readonly Bytes[], from: number): Request | ErrorReply => {
-  let way: DeletionWay | null = null;
+  let way: DeletionPolicy | null = null;
   let ids: readonly StreamId[] | null = null;
   for (let at = from; at < argv.length; at++) {
-    const given = deletionWay(argv[at]);
+    const given = readDeletionPolicy(argv[at]);
     if (given !== undefined && way === null) way = given;
-    else if (isWord(argv[at], 'ids') && at + 1 < argv.length) {
+    else if (isKeyword(argv[at], 'ids') && at + 1 < argv.length) {
       const read = readCountedIds(argv, at + 1, WRONG_NUMBER, TOO_FEW);
       if (read instanceof ErrorReply) return read;
       ids = read;
@@ -50,7 +50,7 @@ const isNeeded = (stream: StreamValue, id: StreamId): boolean =>
   [...stream.groups.values()].some((group) => compareIds(id, group.lastId) > 0 || group.pending.get(id) !== undefined);
 
 /** Deletes an entry, and with DELREF its pending references. With ACKED, returns false if a group still needs it. */
-export const deleteAs = (stream: StreamValue, id: StreamId, way: DeletionWay): boolean => {
+export const deleteAs = (stream: StreamValue, id: StreamId, way: DeletionPolicy): boolean => {
   if (way === 'acked' && isNeeded(stream, id)) return false;
   stream.delete(id);
   if (way === 'delref') {
@@ -70,7 +70,7 @@ const finish = (call: Call, { entry }: Writable<StreamValue>, changed: number, d
 };
 
 const xdelex: Handler = (call, argv) => {
-  const target = writeKind(call, argv[1] as Bytes, StreamValue);
+  const target = writeCollection(call, argv[1] as Bytes, StreamValue);
   if (target instanceof ErrorReply) return target;
   const request = readRequest(argv, 2);
   if (request instanceof ErrorReply) return request;
@@ -87,7 +87,7 @@ const xdelex: Handler = (call, argv) => {
 };
 
 const xackdel: Handler = (call, argv) => {
-  const target = writeKind(call, argv[1] as Bytes, StreamValue);
+  const target = writeCollection(call, argv[1] as Bytes, StreamValue);
   if (target instanceof ErrorReply) return target;
   const request = readRequest(argv, 3);
   if (request instanceof ErrorReply) return request;

@@ -28,7 +28,7 @@ export interface GroupReading {
 }
 
 /** Finds or creates a consumer, and updates its `seen-time`. */
-export const seeConsumer = (call: Call, key: Bytes, group: StreamGroup, name: Bytes): StreamConsumer => {
+export const touchConsumer = (call: Call, key: Bytes, group: StreamGroup, name: Bytes): StreamConsumer => {
   const known = group.consumers.get(name);
   if (known !== undefined) {
     known.seenMs = call.nowMs;
@@ -40,17 +40,17 @@ export const seeConsumer = (call: Call, key: Bytes, group: StreamGroup, name: By
 };
 
 /**
- * Like `seeConsumer`, for XREADGROUP. With NOACK it propagates the creation of the consumer, because no XCLAIM will
+ * Like `touchConsumer`, for XREADGROUP. With NOACK it propagates the creation of the consumer, because no XCLAIM will
  * create the consumer on replicas.
  */
-export const seeReader = (
+export const touchReader = (
   call: Call,
   { key, group, consumerName, noAck }: GroupReading,
   out: GroupPropagation,
 ): StreamConsumer => {
   if (noAck && !group.consumers.has(consumerName) && !call.keyspace.version.behaviour.sharesConsumers)
     out.newConsumer(key, group, consumerName);
-  return seeConsumer(call, key, group, consumerName);
+  return touchConsumer(call, key, group, consumerName);
 };
 
 /** Runs `deliver`. If that creates the consumer without propagating an XCLAIM, propagates the creation explicitly. */
@@ -70,24 +70,24 @@ export const withReader = <Result>(
 /** Delivers the entries from `start` onwards. They are new to the group, unless its last ID was moved back. */
 export const deliverNew = (call: Call, reading: GroupReading, out: GroupPropagation): readonly Reply[] => {
   const { key, stream, group, noAck, start, max } = reading;
-  const consumer = seeReader(call, reading, out);
+  const consumer = touchReader(call, reading, out);
   const entries = stream.entries(start, ID_MAX, max);
   // A propagated XCLAIM carries the group's last ID, but not its `entries-read` counter.
   const { sharesEntriesRead, claimsBeforeMoving } = call.keyspace.version.behaviour;
-  const isToldApart = noAck || sharesEntriesRead;
+  const propagatesIdSeparately = noAck || sharesEntriesRead;
   const before = group.lastId;
-  let hasMovedApart = false;
+  let mustPropagateId = false;
   for (const { id } of entries) {
     if (compareIds(id, group.lastId) > 0) {
       advance(stream, group, id);
-      hasMovedApart = isToldApart;
+      mustPropagateId = propagatesIdSeparately;
     }
     if (noAck) continue;
     const pending = group.assign(id, consumer, { deliveredMs: call.nowMs, deliveries: 1 });
     consumer.activeMs = call.nowMs;
     out.claim(key, group, pending, idText(id), claimsBeforeMoving ? before : group.lastId);
   }
-  if (hasMovedApart) out.groupId(key, group, call.keyspace.version.behaviour);
+  if (mustPropagateId) out.groupId(key, group, call.keyspace.version.behaviour);
   call.cost(entries.length);
   return reading.claimMs === null ? entries.map(entryReply) : entries.map((entry) => [...entryReply(entry), 0, 0]);
 };
@@ -101,7 +101,7 @@ export const deliverClaimed = (call: Call, reading: GroupReading, out: GroupProp
     .filter(({ id }) => stream.has(id))
     .slice(0, max);
   if (idle.length === 0) return [];
-  const consumer = seeReader(call, reading, out);
+  const consumer = touchReader(call, reading, out);
   consumer.activeMs = call.nowMs;
   call.cost(idle.length);
   return idle.map((pending) => {
@@ -121,7 +121,7 @@ export const deliverClaimed = (call: Call, reading: GroupReading, out: GroupProp
 export const deliverAgain = (call: Call, reading: GroupReading, out: GroupPropagation): Reply => {
   const { stream, start, max } = reading;
   const replies: Reply[] = [];
-  for (const pending of seeReader(call, reading, out).pending.from(start)) {
+  for (const pending of touchReader(call, reading, out).pending.from(start)) {
     if (replies.length >= max) break;
     const [entry] = stream.entries(pending.id, pending.id, 1);
     if (entry === undefined) replies.push([idText(pending.id), NULL_ARRAY]);

@@ -7,9 +7,9 @@ import type { Bytes } from '../../core/bytes.ts';
 import { INT64_MAX, narrow } from '../../core/integers.ts';
 import type { StreamId, Wide } from '../../keyspace/streamId.ts';
 import { ErrorReply, error } from '../../protocol/reply.ts';
-import { isWord, readInt64 } from '../arguments.ts';
+import { isKeyword, readInt64 } from '../arguments.ts';
 import { type CommandRow, type Handler, ONE_KEY } from '../command.ts';
-import { askForStream, cText, noGroup, readCountedIds } from './streamArguments.ts';
+import { cText, lookUpStream, noGroup, readCountedIds } from './streamArguments.ts';
 
 const WRONG_MODE = error('ERR mode must be SILENT, FAIL, or FATAL');
 const WRONG_NUMBER = error('ERR numids must be a positive integer');
@@ -31,14 +31,14 @@ const readRequest = (argv: readonly Bytes[]): Readonly<Request> | ErrorReply => 
   const request: Request = { ids: [], retryCount: null, force: false };
   for (let at = 4; at < argv.length; at++) {
     const value = argv[at + 1];
-    if (isWord(argv[at], 'force')) request.force = true;
-    else if (value !== undefined && isWord(argv[at], 'retrycount')) {
+    if (isKeyword(argv[at], 'force')) request.force = true;
+    else if (value !== undefined && isKeyword(argv[at], 'retrycount')) {
       const count = readInt64(value);
       if (count instanceof ErrorReply) return count;
       if (count < 0n) return NEGATIVE;
       request.retryCount = narrow(count);
       at++;
-    } else if (value !== undefined && isWord(argv[at], 'ids')) {
+    } else if (value !== undefined && isKeyword(argv[at], 'ids')) {
       const ids = readCountedIds(argv, at + 1, WRONG_NUMBER, TOO_FEW);
       if (ids instanceof ErrorReply) return ids;
       request.ids = ids;
@@ -54,13 +54,13 @@ const countAfter = (mode: Mode, before: Wide): Wide => {
 };
 
 const xnack: Handler = (call, argv) => {
-  const target = askForStream(call, argv[1] as Bytes);
+  const target = lookUpStream(call, argv[1] as Bytes);
   if (target instanceof ErrorReply) return target;
   const group = target?.value.groups.get(argv[2] as Bytes);
   if (target === undefined || group === undefined) {
     return noGroup(`No such key '${cText(argv[1] as Bytes)}' or consumer group '${cText(argv[2] as Bytes)}'`);
   }
-  const mode = MODES.find((word) => isWord(argv[3], word));
+  const mode = MODES.find((word) => isKeyword(argv[3], word));
   if (mode === undefined) return WRONG_MODE;
   const request = readRequest(argv);
   if (request instanceof ErrorReply) return request;
@@ -79,6 +79,6 @@ const xnack: Handler = (call, argv) => {
   return done;
 };
 
-export const streamGiveBackCommands: readonly CommandRow[] = [
+export const streamNackCommands: readonly CommandRow[] = [
   { name: 'xnack', arity: -7, flags: ['write', 'fast'], keys: ONE_KEY, since: '8.8.0', handler: xnack },
 ];

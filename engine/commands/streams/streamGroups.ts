@@ -8,11 +8,11 @@ import { ENTRIES_READ_UNKNOWN, StreamGroup } from '../../keyspace/streamGroup.ts
 import { ID_MIN, type StreamId, type Wide } from '../../keyspace/streamId.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, OK, error } from '../../protocol/reply.ts';
-import { type Writable, isWord, readInt64, writeKind } from '../arguments.ts';
+import { type Writable, isKeyword, readInt64, writeCollection } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, type KeyRange, ONE_KEY } from '../command.ts';
 import {
-  askForStream,
   cText,
+  lookUpStream,
   noGroup,
   readId,
   readIds,
@@ -37,8 +37,8 @@ const readOptions = (argv: readonly Bytes[], mayMake: boolean): Options | ErrorR
   const options: Options = { makesStream: false, entriesRead: ENTRIES_READ_UNKNOWN };
   for (let at = 5; at < argv.length; at++) {
     const value = argv[at + 1];
-    if (mayMake && isWord(argv[at], 'mkstream')) options.makesStream = true;
-    else if (value !== undefined && isWord(argv[at], 'entriesread')) {
+    if (mayMake && isKeyword(argv[at], 'mkstream')) options.makesStream = true;
+    else if (value !== undefined && isKeyword(argv[at], 'entriesread')) {
       const count = readInt64(value);
       if (count instanceof ErrorReply) return count;
       if (count < -1n) return WRONG_ENTRIES_READ;
@@ -50,7 +50,7 @@ const readOptions = (argv: readonly Bytes[], mayMake: boolean): Options | ErrorR
 };
 
 /** Parses a group's last delivered ID. `$` means the last ID of the stream. */
-const placeOf = (
+const readGroupLastId = (
   argument: Bytes,
   stream: StreamValue | undefined,
   read: (argument: Bytes) => StreamId | ErrorReply,
@@ -66,11 +66,11 @@ const create: Handler = (call, argv) => {
   const options = readOptions(argv, true);
   if (options instanceof ErrorReply) return options;
   const key = argv[2] as Bytes;
-  const target = writeKind(call, key, StreamValue);
+  const target = writeCollection(call, key, StreamValue);
   if (target instanceof ErrorReply) return target;
   if (target === undefined && !options.makesStream) return NO_STREAM;
   if (argv.length > 8) return subcommandSyntaxError(argv);
-  const lastId = placeOf(argv[4] as Bytes, target?.value, readId);
+  const lastId = readGroupLastId(argv[4] as Bytes, target?.value, readId);
   if (lastId instanceof ErrorReply) return lastId;
   const stream = target === undefined ? new StreamValue() : target.value;
   const group = new StreamGroup(argv[3] as Bytes, lastId, entriesReadOf(call, options, stream));
@@ -89,7 +89,7 @@ interface Found extends Writable<StreamValue> {
 
 /** The group that the arguments name. */
 const find = (call: Call, argv: readonly Bytes[]): Found | ErrorReply => {
-  const target = writeKind(call, argv[2] as Bytes, StreamValue);
+  const target = writeCollection(call, argv[2] as Bytes, StreamValue);
   if (target instanceof ErrorReply) return target;
   if (target === undefined) return NO_STREAM;
   const group = target.value.groups.get(argv[3] as Bytes);
@@ -108,7 +108,7 @@ const setid: Handler = (call, argv) => {
   const found = find(call, argv);
   if (found instanceof ErrorReply) return found;
   if (argv.length !== 5 && argv.length !== 7) return subcommandSyntaxError(argv);
-  const lastId = placeOf(argv[4] as Bytes, found.value, readLooseId);
+  const lastId = readGroupLastId(argv[4] as Bytes, found.value, readLooseId);
   if (lastId instanceof ErrorReply) return lastId;
   found.group.lastId = lastId;
   found.group.entriesRead = entriesReadOf(call, options, found.value);
@@ -117,7 +117,7 @@ const setid: Handler = (call, argv) => {
 };
 
 const destroy: Handler = (call, argv) => {
-  const target = writeKind(call, argv[2] as Bytes, StreamValue);
+  const target = writeCollection(call, argv[2] as Bytes, StreamValue);
   if (target instanceof ErrorReply) return target;
   if (target === undefined) return NO_STREAM;
   if (!target.value.groups.delete(argv[3] as Bytes)) return 0;
@@ -150,7 +150,7 @@ const delconsumer: Handler = (call, argv) => {
 };
 
 const xack: Handler = (call, argv) => {
-  const target = askForStream(call, argv[1] as Bytes);
+  const target = lookUpStream(call, argv[1] as Bytes);
   if (target instanceof ErrorReply) return target;
   const group = target?.value.groups.get(argv[2] as Bytes);
   if (target === undefined || group === undefined) return 0;

@@ -13,7 +13,7 @@ import { ID_MAX, ID_MIN, idText, rawId } from '../../keyspace/streamId.ts';
 import type { ProducerLimits, StreamProducers } from '../../keyspace/streamProducers.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, MapReply, NO_SUCH_KEY, type Reply } from '../../protocol/reply.ts';
-import { isWord, readKind, readLong } from '../arguments.ts';
+import { isKeyword, readCollection, readLong } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, type KeyRange } from '../command.ts';
 import { radixNodes } from '../../keyspace/radixNodes.ts';
 import type { Version } from '../../versions.ts';
@@ -82,9 +82,9 @@ const fullGroup = (stream: Readonly<StreamValue>, group: StreamGroup, max: numbe
 /** Parses `FULL [COUNT n]`. Returns the count, or null if FULL was not given. */
 const readFull = (argv: readonly Bytes[]): number | null | ErrorReply => {
   if (argv.length === 3) return null;
-  if ((argv.length !== 4 && argv.length !== 6) || !isWord(argv[3], 'full')) return subcommandSyntaxError(argv);
+  if ((argv.length !== 4 && argv.length !== 6) || !isKeyword(argv[3], 'full')) return subcommandSyntaxError(argv);
   if (argv.length === 4) return FULL_COUNT;
-  if (!isWord(argv[4], 'count')) return subcommandSyntaxError(argv);
+  if (!isKeyword(argv[4], 'count')) return subcommandSyntaxError(argv);
   const count = readLong(argv[5] as Bytes);
   if (count instanceof ErrorReply) return count;
   if (count < 0) return FULL_COUNT;
@@ -92,10 +92,10 @@ const readFull = (argv: readonly Bytes[]): number | null | ErrorReply => {
 };
 
 /** Creates a handler that replies with `show` applied to the stream at argv[2]. */
-const about =
+const streamInfoHandler =
   (show: (stream: Readonly<StreamValue>, argv: readonly Bytes[], call: Call) => Reply): Handler =>
   (call, argv) => {
-    const stream = readKind(call, argv[2] as Bytes, StreamValue);
+    const stream = readCollection(call, argv[2] as Bytes, StreamValue);
     if (stream === undefined) return NO_SUCH_KEY;
     return stream instanceof ErrorReply ? stream : show(stream, argv, call);
   };
@@ -115,7 +115,7 @@ const producersInfo = (
   ];
 };
 
-const streamInfo = about((stream, argv, call) => {
+const streamInfo = streamInfoHandler((stream, argv, call) => {
   const full = readFull(argv);
   if (full instanceof ErrorReply) return full;
   const head: readonly (readonly [string, Reply])[] = [
@@ -149,7 +149,7 @@ const streamInfo = about((stream, argv, call) => {
   );
 });
 
-const groupsInfo = about((stream, _argv, call) =>
+const groupsInfo = streamInfoHandler((stream, _argv, call) =>
   inNameOrder(stream.groups).map((group) =>
     map(
       ['name', group.name],
@@ -162,7 +162,7 @@ const groupsInfo = about((stream, _argv, call) =>
   ),
 );
 
-const consumersInfo = about((stream, argv, call) => {
+const consumersInfo = streamInfoHandler((stream, argv, call) => {
   const group = stream.groups.get(argv[3] as Bytes);
   if (group === undefined) {
     return noGroup(`No such consumer group '${cText(argv[3] as Bytes)}' for key name '${cText(argv[2] as Bytes)}'`);

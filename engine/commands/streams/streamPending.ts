@@ -7,7 +7,7 @@ import { type PendingEntry, type StreamGroup, inNameOrder } from '../../keyspace
 import { type StreamId, compareIds, idText } from '../../keyspace/streamId.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, NULL_ARRAY, type Reply, SYNTAX_ERROR } from '../../protocol/reply.ts';
-import { isWord, readKind, readLong } from '../arguments.ts';
+import { isKeyword, readCollection, readLong } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { cText, noGroup, readEnd, readStart } from './streamArguments.ts';
 
@@ -26,7 +26,7 @@ interface Range {
 const readRange = (argv: readonly Bytes[]): Range | ErrorReply => {
   let at = 3;
   let idleMsMin = 0;
-  if (isWord(argv[at], 'idle')) {
+  if (isKeyword(argv[at], 'idle')) {
     const idle = readLong(argv[at + 1] as Bytes);
     if (idle instanceof ErrorReply) return idle;
     if (argv.length < 8) return SYNTAX_ERROR;
@@ -76,7 +76,7 @@ const xpending: Handler = (call, argv) => {
   if (argv.length !== 3 && (argv.length < 6 || argv.length > 9)) return SYNTAX_ERROR;
   const range = argv.length === 3 ? null : readRange(argv);
   if (range instanceof ErrorReply) return range;
-  const stream = readKind(call, argv[1] as Bytes, StreamValue);
+  const stream = readCollection(call, argv[1] as Bytes, StreamValue);
   if (stream instanceof ErrorReply) return stream;
   const group = stream?.groups.get(argv[2] as Bytes);
   if (group === undefined) {

@@ -8,7 +8,7 @@ import type { Keyspace } from '../../keyspace/keyspace.ts';
 import { StreamProducers } from '../../keyspace/streamProducers.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, NO_SUCH_KEY, OK, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { isWord, readInt64, writeKind } from '../arguments.ts';
+import { isKeyword, readInt64, writeCollection } from '../arguments.ts';
 import { type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { readId } from './streamArguments.ts';
 
@@ -39,8 +39,8 @@ export const readProducer = (
   at: number,
   known: Producer | null,
 ): Producer | ErrorReply | null => {
-  const isAuto = isWord(argv[at], 'idmpauto');
-  if (!isAuto && !isWord(argv[at], 'idmp')) return null;
+  const isAuto = isKeyword(argv[at], 'idmpauto');
+  if (!isAuto && !isKeyword(argv[at], 'idmp')) return null;
   if (known !== null) return TWICE;
   const [name, id] = argv.slice(at + 1);
   if (name === undefined || (!isAuto && id === undefined)) return null;
@@ -60,17 +60,17 @@ export const producersOf = (stream: StreamValue, keyspace: Keyspace): StreamProd
 const xcfgset: Handler = (call, argv) => {
   let duration: bigint | null = null;
   let size: bigint | null = null;
-  const target = writeKind(call, argv[1] as Bytes, StreamValue);
+  const target = writeCollection(call, argv[1] as Bytes, StreamValue);
   if (target === undefined) return NO_SUCH_KEY;
   if (target instanceof ErrorReply) return target;
   if (argv.length === 2) return NOTHING;
   for (let at = 2; at < argv.length; at += 2) {
     const value = argv[at + 1];
     if (value === undefined) return SYNTAX_ERROR;
-    if (!isWord(argv[at], 'idmp-duration') && !isWord(argv[at], 'idmp-maxsize')) return SYNTAX_ERROR;
+    if (!isKeyword(argv[at], 'idmp-duration') && !isKeyword(argv[at], 'idmp-maxsize')) return SYNTAX_ERROR;
     const number = readInt64(value);
     if (number instanceof ErrorReply) return number;
-    if (isWord(argv[at], 'idmp-duration')) {
+    if (isKeyword(argv[at], 'idmp-duration')) {
       if (number < 1n || number > DURATION_MAX) return WRONG_DURATION;
       duration = number;
     } else {
@@ -92,7 +92,7 @@ const xidmprecord: Handler = (call, argv) => {
   if (argv[3]?.length === 0) return NO_RECORDED_ID;
   const id = readId(argv[4] as Bytes);
   if (id instanceof ErrorReply) return id;
-  const target = writeKind(call, argv[1] as Bytes, StreamValue);
+  const target = writeCollection(call, argv[1] as Bytes, StreamValue);
   if (target === undefined) return NO_SUCH_KEY;
   if (target instanceof ErrorReply) return target;
   if (!target.value.has(id)) return NO_MESSAGE;

@@ -2,12 +2,12 @@
 import type { Bytes } from '../../core/bytes.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, NULL_ARRAY, SYNTAX_ERROR } from '../../protocol/reply.ts';
-import { isWord, readKind, readLong } from '../arguments.ts';
+import { isKeyword, readCollection, readLong } from '../arguments.ts';
 import { type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { entryReply, readEnd, readStart } from './streamArguments.ts';
 
 const xlen: Handler = (call, argv) => {
-  const stream = readKind(call, argv[1] as Bytes, StreamValue);
+  const stream = readCollection(call, argv[1] as Bytes, StreamValue);
   if (stream === undefined) return 0;
   return stream instanceof ErrorReply ? stream : stream.size;
 };
@@ -22,12 +22,12 @@ const rangeAs =
     let count = Infinity;
     for (let at = 4; at < argv.length; at += 2) {
       const value = argv[at + 1];
-      if (value === undefined || !isWord(argv[at], 'count')) return SYNTAX_ERROR;
+      if (value === undefined || !isKeyword(argv[at], 'count')) return SYNTAX_ERROR;
       const given = readLong(value);
       if (given instanceof ErrorReply) return given;
       count = Math.max(0, given);
     }
-    const stream = readKind(call, argv[1] as Bytes, StreamValue);
+    const stream = readCollection(call, argv[1] as Bytes, StreamValue);
     if (stream === undefined) return [];
     if (stream instanceof ErrorReply) return stream;
     if (count === 0) return NULL_ARRAY;

@@ -8,7 +8,7 @@ import type { Bytes } from '../../core/bytes.ts';
 import { ID_MAX, type StreamId, compareIds, idAfter } from '../../keyspace/streamId.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, MapReply, NULL_ARRAY, type Reply, error } from '../../protocol/reply.ts';
-import { writeKind } from '../arguments.ts';
+import { writeCollection } from '../arguments.ts';
 import { type Blocking, type Call, type CommandRow, type Handler, NO_KEYS } from '../command.ts';
 import { entryReply, noGroup } from './streamArguments.ts';
 import {
@@ -16,7 +16,7 @@ import {
   deliverAgain,
   deliverClaimed,
   deliverNew,
-  seeReader,
+  touchReader,
   withReader,
 } from './streamDelivery.ts';
 import { GroupPropagation } from './streamPropagation.ts';
@@ -30,7 +30,7 @@ import {
 } from './streamReadArguments.ts';
 
 /** The default COUNT for a blocked client, since many entries may follow its ID by the time it is served. */
-const WAITED_COUNT = 1000;
+const BLOCKED_DEFAULT_COUNT = 1000;
 
 const STREAM_GONE = error('UNBLOCKED the stream key no longer exists');
 const GROUP_GONE = noGroup('the consumer group this client was blocked on no longer exists');
@@ -41,12 +41,12 @@ const streamsReply = (call: Call, streams: readonly (readonly [Bytes, Reply])[])
 
 const startAfter = (id: StreamId): StreamId => idAfter(id) ?? ID_MAX;
 
-const hasBehind = (stream: StreamValue, after: StreamId): boolean =>
+const hasEntriesAfter = (stream: StreamValue, after: StreamId): boolean =>
   stream.size > 0 && compareIds(stream.lastLiveId(), after) > 0;
 
 /** Returns the entries of one stream for XREAD, or null if there are none. */
 const readPlain = (call: Call, stream: StreamValue, after: StreamId, max: number): Reply | null => {
-  if (!hasBehind(stream, after)) return null;
+  if (!hasEntriesAfter(stream, after)) return null;
   const entries = stream.entries(startAfter(after), ID_MAX, max);
   call.cost(entries.length);
   return entries.map(entryReply);
@@ -74,9 +74,9 @@ const readAsGroup = (
   };
   const reply = withReader(call, reading, out, () => {
     const claimed = deliverClaimed(call, reading, out);
-    if (claimed.length > 0 || isHistory || hasBehind(stream, group.lastId))
+    if (claimed.length > 0 || isHistory || hasEntriesAfter(stream, group.lastId))
       return isHistory ? deliverAgain(call, reading, out) : withNew(call, reading, claimed, out);
-    if (call.keyspace.version.behaviour.seesIdleConsumers) seeReader(call, reading, out);
+    if (call.keyspace.version.behaviour.seesIdleConsumers) touchReader(call, reading, out);
     return null;
   });
   if (reply === null) return null;
@@ -92,7 +92,7 @@ const withNew = (
   out: GroupPropagation,
 ): readonly Reply[] => {
   const max = reading.max - claimed.length;
-  return max <= 0 || !hasBehind(reading.stream, reading.group.lastId)
+  return max <= 0 || !hasEntriesAfter(reading.stream, reading.group.lastId)
     ? claimed
     : [...claimed, ...deliverNew(call, { ...reading, max }, out)];
 };
@@ -104,7 +104,7 @@ const changedAt = (call: Call, key: Bytes): void => {
 
 /** Runs a blocked XREAD again after an entry was added. */
 const retryPlain = (call: Call, key: Bytes, after: StreamId, max: number): Reply | null => {
-  const target = writeKind(call, key, StreamValue);
+  const target = writeCollection(call, key, StreamValue);
   if (target === undefined || target instanceof ErrorReply) return null;
   const { value: stream } = target;
   if (compareIds(stream.lastId, after) <= 0) return null;
@@ -119,7 +119,7 @@ const retryAsGroup = (
   { noAck, claimMs }: ReadOptions,
   max: number,
 ): Reply | null => {
-  const target = writeKind(call, key, StreamValue);
+  const target = writeCollection(call, key, StreamValue);
   if (target === undefined || target instanceof ErrorReply) return STREAM_GONE;
   const { value: stream, entry } = target;
   const group = stream.groups.get(names.group);
@@ -148,7 +148,7 @@ const retryAsGroup = (
 
 const waiting = (options: ReadOptions, sources: readonly Source[], timeoutMs: number): Blocking => {
   const { names, keys, count, claimMs } = options;
-  const max = count ?? WAITED_COUNT;
+  const max = count ?? BLOCKED_DEFAULT_COUNT;
   if (names !== null) {
     return {
       keys,

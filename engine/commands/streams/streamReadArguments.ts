@@ -8,9 +8,9 @@ import type { StreamGroup } from '../../keyspace/streamGroup.ts';
 import { ID_MAX, ID_MIN, type StreamId } from '../../keyspace/streamId.ts';
 import { StreamValue } from '../../keyspace/streamValue.ts';
 import { ErrorReply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { isWord, readKind, readLong } from '../arguments.ts';
+import { isKeyword, readCollection, readLong } from '../arguments.ts';
 import type { Call } from '../command.ts';
-import { askForStream, cText, noGroup, readId } from './streamArguments.ts';
+import { cText, lookUpStream, noGroup, readId } from './streamArguments.ts';
 
 const UNBALANCED = error("ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.");
 const GROUP_IN_XREAD = error('ERR The GROUP option is only supported by XREADGROUP. You called XREAD instead.');
@@ -65,7 +65,7 @@ const readTimeoutMs = (call: Call, argument: Bytes): number | ErrorReply => {
   return value > INT64_MAX - BigInt(call.nowMs) ? TIMEOUT_OUT_OF_RANGE : Number(value);
 };
 
-interface Reading {
+interface ParsedOptions {
   timeoutMs: number | null;
   count: number | null;
   names: GroupNames | null;
@@ -83,28 +83,28 @@ const readOption = (
   argv: readonly Bytes[],
   at: number,
   isGroup: boolean,
-  out: Reading,
+  out: ParsedOptions,
 ): number | ErrorReply => {
   const word = argv[at];
   const value = argv[at + 1];
-  if (value !== undefined && isWord(word, 'block')) {
+  if (value !== undefined && isKeyword(word, 'block')) {
     if (call.client.scriptTargets !== null) return blockInScript(argv);
     const timeoutMs = readTimeoutMs(call, value);
     if (timeoutMs instanceof ErrorReply) return timeoutMs;
     out.timeoutMs = timeoutMs;
     return 2;
   }
-  if (value !== undefined && isWord(word, 'count')) {
+  if (value !== undefined && isKeyword(word, 'count')) {
     const count = readLong(value);
     if (count instanceof ErrorReply) return count;
     out.count = count > 0 ? count : null;
     return 2;
   }
-  if (value !== undefined && isWord(word, 'streams')) {
+  if (value !== undefined && isKeyword(word, 'streams')) {
     out.streamsAt = at + 1;
     return (argv.length - at - 1) % 2 === 0 ? argv.length - at : UNBALANCED;
   }
-  if (value !== undefined && isWord(word, 'claim') && call.keyspace.version.behaviour.claimsWhenReading) {
+  if (value !== undefined && isKeyword(word, 'claim') && call.keyspace.version.behaviour.claimsWhenReading) {
     if (!isGroup) return CLAIM_IN_XREAD;
     const idle = parseInt64(value);
     if (idle === null) return NOT_AN_IDLE_TIME;
@@ -113,19 +113,26 @@ const readOption = (
     return 2;
   }
   const consumer = argv[at + 2];
-  if (value !== undefined && consumer !== undefined && isWord(word, 'group')) {
+  if (value !== undefined && consumer !== undefined && isKeyword(word, 'group')) {
     if (!isGroup) return GROUP_IN_XREAD;
     out.names = { group: value, consumer };
     return 3;
   }
-  if (!isWord(word, 'noack')) return SYNTAX_ERROR;
+  if (!isKeyword(word, 'noack')) return SYNTAX_ERROR;
   if (!isGroup) return NOACK_IN_XREAD;
   out.noAck = true;
   return 1;
 };
 
 export const readReadOptions = (call: Call, argv: readonly Bytes[], isGroup: boolean): ReadOptions | ErrorReply => {
-  const reading: Reading = { timeoutMs: null, count: null, names: null, noAck: false, claimMs: null, streamsAt: 0 };
+  const reading: ParsedOptions = {
+    timeoutMs: null,
+    count: null,
+    names: null,
+    noAck: false,
+    claimMs: null,
+    streamsAt: 0,
+  };
   for (let at = 1; at < argv.length;) {
     const words = readOption(call, argv, at, isGroup, reading);
     if (words instanceof ErrorReply) return words;
@@ -154,17 +161,17 @@ const afterOf = (argument: Bytes, stream: StreamValue | undefined, isGroup: bool
 /** Resolves each key to its stream and start ID, or returns the first error. XREADGROUP looks them up for writing. */
 export const readSources = (call: Call, { keys, ids, names }: ReadOptions): Source[] | ErrorReply => {
   const sources: Source[] = [];
-  for (const [place, key] of keys.entries()) {
+  for (const [index, key] of keys.entries()) {
     let stream: StreamValue | undefined | ErrorReply;
-    if (names === null) stream = readKind(call, key, StreamValue) as StreamValue | undefined | ErrorReply;
+    if (names === null) stream = readCollection(call, key, StreamValue) as StreamValue | undefined | ErrorReply;
     else {
-      const target = askForStream(call, key);
+      const target = lookUpStream(call, key);
       stream = target instanceof ErrorReply ? target : target?.value;
     }
     if (stream instanceof ErrorReply) return stream;
     const group = names === null ? null : groupOf(key, stream, names.group);
     if (group instanceof ErrorReply) return group;
-    const after = afterOf(ids[place] as Bytes, stream, names !== null);
+    const after = afterOf(ids[index] as Bytes, stream, names !== null);
     if (after instanceof ErrorReply) return after;
     sources.push({ key, stream, after, group });
   }
@@ -174,10 +181,10 @@ export const readSources = (call: Call, { keys, ids, names }: ReadOptions): Sour
 /** The keys of a request, for COMMAND GETKEYS and cluster slots. */
 export const keysOfRead = (argv: readonly Bytes[]): readonly Bytes[] => {
   let at = 1;
-  while (at < argv.length && !isWord(argv[at], 'streams')) {
-    if (isWord(argv[at], 'block') || isWord(argv[at], 'count') || isWord(argv[at], 'claim')) at += 2;
-    else if (isWord(argv[at], 'group')) at += 3;
-    else if (isWord(argv[at], 'noack')) at++;
+  while (at < argv.length && !isKeyword(argv[at], 'streams')) {
+    if (isKeyword(argv[at], 'block') || isKeyword(argv[at], 'count') || isKeyword(argv[at], 'claim')) at += 2;
+    else if (isKeyword(argv[at], 'group')) at += 3;
+    else if (isKeyword(argv[at], 'noack')) at++;
     else return [];
   }
   const words = argv.length - at - 1;

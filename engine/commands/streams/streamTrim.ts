@@ -9,11 +9,11 @@ import { type Bytes, bytes } from '../../core/bytes.ts';
 import { ID_MAX, compareIds, idText } from '../../keyspace/streamId.ts';
 import { StreamValue, type TrimTarget } from '../../keyspace/streamValue.ts';
 import { ErrorReply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { isWord, readLong, writeKind } from '../arguments.ts';
+import { isKeyword, readLong, writeCollection } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
-import { type DeletionWay, deleteAs, deletionWay } from './streamDelete.ts';
+import { type DeletionPolicy, deleteAs, readDeletionPolicy } from './streamDelete.ts';
 import { type Producer, readProducer } from './streamProducerCommands.ts';
-import { type GivenId, cText, readGivenId, readId } from './streamArguments.ts';
+import { type IdArgument, cText, readId, readNewEntryId } from './streamArguments.ts';
 
 /** Default limit of an approximate trim in blocks, and the bounds of the resulting number of entries. */
 const TRIM_BLOCKS_MAX = 100;
@@ -37,7 +37,7 @@ export interface TrimOptions {
   readonly wholeBlocks: boolean;
   /** The maximum number of entries to remove, or 0 for no limit. */
   readonly limit: number;
-  readonly way: DeletionWay;
+  readonly way: DeletionPolicy;
 }
 
 export interface AddOptions {
@@ -47,11 +47,11 @@ export interface AddOptions {
   /** The index of the entry ID in argv, or the length of argv if the ID is missing. */
   readonly idAt: number;
   /** The ID that the client specified, or null for `*`. */
-  readonly given: GivenId | null;
+  readonly given: IdArgument | null;
 }
 
 /** The options that have been read so far. */
-interface Reading {
+interface ParsedOptions {
   target: TrimTarget | null;
   targetAt: number;
   wholeBlocks: boolean;
@@ -59,13 +59,13 @@ interface Reading {
   hasLimit: boolean;
   makesStream: boolean;
   producer: Producer | null;
-  way: DeletionWay | null;
+  way: DeletionPolicy | null;
   at: number;
 }
 
-const readTarget = (argv: readonly Bytes[], reading: Reading): ErrorReply | null => {
+const readTarget = (argv: readonly Bytes[], reading: ParsedOptions): ErrorReply | null => {
   if (reading.target !== null) return TWO_STRATEGIES;
-  const isLength = isWord(argv[reading.at], 'maxlen');
+  const isLength = isKeyword(argv[reading.at], 'maxlen');
   const sign = cText(argv[reading.at + 1] as Bytes);
   const hasSign = argv.length - reading.at > 2 && (sign === '~' || sign === '=');
   reading.wholeBlocks = hasSign && sign === '~';
@@ -85,7 +85,7 @@ const readTarget = (argv: readonly Bytes[], reading: Reading): ErrorReply | null
   return null;
 };
 
-const readLimit = (argv: readonly Bytes[], reading: Reading): ErrorReply | null => {
+const readLimit = (argv: readonly Bytes[], reading: ParsedOptions): ErrorReply | null => {
   reading.at++;
   const limit = readLong(argv[reading.at] as Bytes);
   if (limit instanceof ErrorReply) return limit;
@@ -96,7 +96,7 @@ const readLimit = (argv: readonly Bytes[], reading: Reading): ErrorReply | null 
 };
 
 /** Returns the effective LIMIT. Replicated commands have no limit, because the primary has already applied it. */
-const finishLimit = (call: Call, reading: Reading): number | ErrorReply => {
+const finishLimit = (call: Call, reading: ParsedOptions): number | ErrorReply => {
   if (call.fromStream) return 0;
   if (reading.hasLimit) return reading.wholeBlocks ? reading.limit : EXACT_LIMIT;
   if (!reading.wholeBlocks) return 0;
@@ -105,7 +105,7 @@ const finishLimit = (call: Call, reading: Reading): number | ErrorReply => {
 };
 
 const readOptions = (call: Call, argv: readonly Bytes[], isAdd: boolean): AddOptions | ErrorReply => {
-  const reading: Reading = {
+  const reading: ParsedOptions = {
     target: null,
     targetAt: 0,
     wholeBlocks: false,
@@ -116,7 +116,7 @@ const readOptions = (call: Call, argv: readonly Bytes[], isAdd: boolean): AddOpt
     way: null,
     at: 2,
   };
-  let given: GivenId | null = null;
+  let given: IdArgument | null = null;
   for (; reading.at < argv.length; reading.at++) {
     const word = argv[reading.at] as Bytes;
     const hasMore = reading.at + 1 < argv.length;
@@ -131,13 +131,15 @@ const readOptions = (call: Call, argv: readonly Bytes[], isAdd: boolean): AddOpt
       continue;
     }
     const way =
-      reading.way === null && call.keyspace.version.behaviour.deletesAcknowledged ? deletionWay(word) : undefined;
+      reading.way === null && call.keyspace.version.behaviour.deletesAcknowledged
+        ? readDeletionPolicy(word)
+        : undefined;
     if (way !== undefined) reading.way = way;
-    else if (hasMore && (isWord(word, 'maxlen') || isWord(word, 'minid'))) problem = readTarget(argv, reading);
-    else if (hasMore && isWord(word, 'limit')) problem = readLimit(argv, reading);
-    else if (isAdd && isWord(word, 'nomkstream')) reading.makesStream = false;
+    else if (hasMore && (isKeyword(word, 'maxlen') || isKeyword(word, 'minid'))) problem = readTarget(argv, reading);
+    else if (hasMore && isKeyword(word, 'limit')) problem = readLimit(argv, reading);
+    else if (isAdd && isKeyword(word, 'nomkstream')) reading.makesStream = false;
     else if (isAdd) {
-      const id = readGivenId(word);
+      const id = readNewEntryId(word);
       if (id instanceof ErrorReply) return id;
       given = id;
       break;
@@ -166,7 +168,7 @@ export const readAddOptions = (call: Call, argv: readonly Bytes[]): AddOptions |
  * Trims entry by entry. Stops after the first block that the threshold does not fully cover, even if ACKED kept all of
  * its entries.
  */
-const trimOneByOne = (stream: StreamValue, target: TrimTarget, limit: number, way: DeletionWay): number => {
+const trimOneByOne = (stream: StreamValue, target: TrimTarget, limit: number, way: DeletionPolicy): number => {
   const { maxDeletedId } = stream;
   let deleted = 0;
   for (const block of [...stream.blocks]) {
@@ -212,7 +214,7 @@ export const exactTrim = (argv: readonly Bytes[], stream: StreamValue, { target,
 const xtrim: Handler = (call, argv) => {
   const options = readOptions(call, argv, false);
   if (options instanceof ErrorReply) return options;
-  const target = writeKind(call, argv[1] as Bytes, StreamValue);
+  const target = writeCollection(call, argv[1] as Bytes, StreamValue);
   if (target === undefined) return 0;
   if (target instanceof ErrorReply) return target;
   const { entry, value } = target;

@@ -3,7 +3,7 @@ import type { CommandRow } from '../command.ts';
 import { streamAddCommands } from './streamAdd.ts';
 import { streamClaimCommands } from './streamClaim.ts';
 import { streamDeleteCommands } from './streamDelete.ts';
-import { streamGiveBackCommands } from './streamGiveBack.ts';
+import { streamNackCommands } from './streamGiveBack.ts';
 import { streamGroupCommands } from './streamGroups.ts';
 import { streamInfoCommands } from './streamInfo.ts';
 import { streamPendingCommands } from './streamPending.ts';
@@ -19,7 +19,7 @@ export const streamCommands: readonly CommandRow[] = [
   ...streamReadCommands,
   ...streamGroupCommands,
   ...streamDeleteCommands,
-  ...streamGiveBackCommands,
+  ...streamNackCommands,
   ...streamProducerCommands,
   ...streamPendingCommands,
   ...streamClaimCommands,

@@ -3,7 +3,7 @@
  */
 import { type Bytes, EMPTY, bytes, lower } from '../../core/bytes.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, WRONG_TYPE, error } from '../../protocol/reply.ts';
-import { isWord, readLong } from '../arguments.ts';
+import { isKeyword, readLong } from '../arguments.ts';
 import { bitsSet, packed, readBitOffset, readBits, unpacked } from './bitArguments.ts';
 import { bitfieldCommands } from './bitfield.ts';
 import { type Call, type CommandRow, type KeyRange, ONE_KEY } from '../command.ts';
@@ -73,8 +73,8 @@ const readRange = (
   const start = readLong(argv[from] as Bytes);
   if (start instanceof ErrorReply) return start;
   const unit = argv[from + 2];
-  const inBits = unit !== undefined && isWord(unit, 'bit');
-  const isBadUnit = unit !== undefined && !inBits && !isWord(unit, 'byte');
+  const inBits = unit !== undefined && isKeyword(unit, 'bit');
+  const isBadUnit = unit !== undefined && !inBits && !isKeyword(unit, 'byte');
   if (isBadUnit && !isStrict) return SYNTAX_ERROR;
   const end = argv[from + 1] === undefined ? -1 : readLong(argv[from + 1] as Bytes);
   if (end instanceof ErrorReply) return end;

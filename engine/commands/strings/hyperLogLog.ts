@@ -34,7 +34,7 @@ const SPARSE_VALUE_MAX = 32;
 const JOIN_RUNS_MAX = 5;
 
 /** Returns an element's register index and rank. The rank is one more than the trailing zeros of the remaining hash. */
-const placeOf = (element: Bytes): { readonly index: number; readonly rank: number } => {
+const registerOf = (element: Bytes): { readonly index: number; readonly rank: number } => {
   const hash = murmur64(element, SEED);
   const index = Number(hash & (BigInt(REGISTERS) - 1n));
   let rest = (hash >> INDEX_BITS) | (1n << BigInt(RANK_BITS));
@@ -94,7 +94,7 @@ export class HyperLogLog {
 
   /** Adds an element. Returns 1 if a register grew, 0 if not, -1 if the runs are invalid. */
   add(element: Bytes, sparseBytesMax: number): 1 | 0 | -1 {
-    const { index, rank } = placeOf(element);
+    const { index, rank } = registerOf(element);
     return this.raise(index, rank, sparseBytesMax);
   }
 

@@ -9,7 +9,7 @@ import { ErrorReply, OK, type Reply, Status, WRONG_TYPE, error } from '../../pro
 import { type Call, type CommandRow, ALL_KEYS, type KeyRange, NO_KEYS, ONE_KEY } from '../command.ts';
 import { HyperLogLog, REGISTERS, estimate } from './hyperLogLog.ts';
 
-const NOT_ONE = error('WRONGTYPE Key is not a valid HyperLogLog string value.');
+const NOT_A_HYPERLOGLOG = error('WRONGTYPE Key is not a valid HyperLogLog string value.');
 const CORRUPTED = error('INVALIDOBJ Corrupted HLL object detected');
 const NO_KEY = error('ERR The specified key does not exist');
 const NOT_SPARSE = error('ERR HLL encoding is not sparse');
@@ -22,7 +22,7 @@ const read = (call: Call, key: Bytes, writes: boolean, isSource = false): HyperL
   const log = HyperLogLog.of(entry.value);
   // Even PFCOUNT may change the string encoding. Snapshots do not store it, so no copy-on-write is needed.
   if (log !== null && !isSource) entry.form = 'raw';
-  return log ?? NOT_ONE;
+  return log ?? NOT_A_HYPERLOGLOG;
 };
 
 const store = (call: Call, key: Bytes, log: HyperLogLog): void => {

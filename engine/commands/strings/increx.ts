@@ -14,15 +14,15 @@ import {
   WRONG_TYPE,
   error,
 } from '../../protocol/reply.ts';
-import { fitsInt64, isWord } from '../arguments.ts';
+import { fitsInt64, isKeyword } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import {
   type ExpiryForm,
+  deleteAlreadyExpired,
   expiryForm,
   isAlreadyPast,
   msText,
   readExpiry,
-  removePast,
   storedMs,
 } from '../keys/expireTime.ts';
 import {
@@ -36,7 +36,7 @@ import {
 import { NO_EXPIRY } from '../../keyspace/entry.ts';
 
 const INFINITE = error('ERR BYFLOAT increment cannot be Infinity');
-const TURNED_BOUNDS = error("ERR LBOUND can't be greater than UBOUND");
+const REVERSED_BOUNDS = error("ERR LBOUND can't be greater than UBOUND");
 const NO_TIME = error('ERR ENX flag requires an expiration');
 const TOO_FAR = error('ERR applied increment would overflow');
 
@@ -75,17 +75,17 @@ const readRequest = (argv: readonly Bytes[]): Readonly<Request> | ErrorReply => 
     const word = argv[at] as Bytes;
     const value = argv[at + 1];
     const form = expiryForm(word);
-    if (isWord(word, 'saturate') && !request.saturates) request.saturates = true;
-    else if (isWord(word, 'persist') && !request.persists && request.form === null) request.persists = true;
-    else if (isWord(word, 'enx') && !request.onlyFirst) request.onlyFirst = true;
+    if (isKeyword(word, 'saturate') && !request.saturates) request.saturates = true;
+    else if (isKeyword(word, 'persist') && !request.persists && request.form === null) request.persists = true;
+    else if (isKeyword(word, 'enx') && !request.onlyFirst) request.onlyFirst = true;
     else if (value === undefined) return SYNTAX_ERROR;
     else {
       at++;
-      if ((isWord(word, 'byint') || isWord(word, 'byfloat')) && request.by === null) {
+      if ((isKeyword(word, 'byint') || isKeyword(word, 'byfloat')) && request.by === null) {
         request.by = value;
-        request.isFloat = isWord(word, 'byfloat');
-      } else if (isWord(word, 'lbound') && request.lower === null) request.lower = value;
-      else if (isWord(word, 'ubound') && request.upper === null) request.upper = value;
+        request.isFloat = isKeyword(word, 'byfloat');
+      } else if (isKeyword(word, 'lbound') && request.lower === null) request.lower = value;
+      else if (isKeyword(word, 'ubound') && request.upper === null) request.upper = value;
       else if (form !== undefined && request.form === null && !request.persists) {
         request.form = form;
         request.time = value;
@@ -113,7 +113,7 @@ const integerAdder = ({ by, lower, upper, saturates }: Readonly<Request>): Adder
   if (least === null) return error('ERR LBOUND is not an integer or out of range');
   const most = upper === null ? INT64_MAX : parseInt64(upper);
   if (most === null) return error('ERR UBOUND is not an integer or out of range');
-  if (least > most) return TURNED_BOUNDS;
+  if (least > most) return REVERSED_BOUNDS;
   return (old) => {
     const before = old === undefined ? 0n : parseInt64(old);
     if (before === null) return NOT_AN_INTEGER;
@@ -144,7 +144,7 @@ const floatAdder = ({ by, lower, upper, saturates }: Readonly<Request>): Adder |
   ];
   if (least === null) return error('ERR LBOUND is not a valid float');
   if (most === null) return error('ERR UBOUND is not a valid float');
-  if (least !== 'infinite' && most !== 'infinite' && isBelow(most, least)) return TURNED_BOUNDS;
+  if (least !== 'infinite' && most !== 'infinite' && isBelow(most, least)) return REVERSED_BOUNDS;
   return (old) => {
     const before = old === undefined ? LONG_DOUBLE_ZERO : parseLongDouble(old);
     if (before === null || before === 'infinite') return NOT_A_FLOAT;
@@ -183,7 +183,7 @@ const increx: Handler = (call, argv): Reply => {
   const had = entry !== undefined && entry.expireAtMs !== NO_EXPIRY;
   const sets = when !== null && !(request.onlyFirst && had);
   if (sets && isAlreadyPast(call, when)) {
-    if (entry !== undefined) removePast(call, key);
+    if (entry !== undefined) deleteAlreadyExpired(call, key);
     return sum.reply;
   }
   store(call, key, sum.text, request, sets ? when : null, had);

@@ -4,7 +4,7 @@
  */
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
 import { ErrorReply, MapReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { isWord, readLong, readString } from '../arguments.ts';
+import { isKeyword, readLong, readString } from '../arguments.ts';
 import type { Call } from '../command.ts';
 
 const NOT_STRINGS = error('ERR The specified keys must contain string values');
@@ -25,10 +25,10 @@ const readOptions = (argv: readonly Bytes[]): LcsOptions | ErrorReply => {
   const options: LcsOptions = { wantsLength: false, wantsRanges: false, withMatchLength: false, matchLengthMin: 0 };
   for (let index = 3; index < argv.length; index++) {
     const argument = argv[index];
-    if (isWord(argument, 'idx')) options.wantsRanges = true;
-    else if (isWord(argument, 'len')) options.wantsLength = true;
-    else if (isWord(argument, 'withmatchlen')) options.withMatchLength = true;
-    else if (isWord(argument, 'minmatchlen') && index + 1 < argv.length) {
+    if (isKeyword(argument, 'idx')) options.wantsRanges = true;
+    else if (isKeyword(argument, 'len')) options.wantsLength = true;
+    else if (isKeyword(argument, 'withmatchlen')) options.withMatchLength = true;
+    else if (isKeyword(argument, 'minmatchlen') && index + 1 < argv.length) {
       const length = readLong(argv[++index] as Bytes);
       if (length instanceof ErrorReply) return length;
       options.matchLengthMin = Math.max(0, length);

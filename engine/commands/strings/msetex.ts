@@ -2,7 +2,7 @@
 import { type Bytes, bytes, detach } from '../../core/bytes.ts';
 import { parseInt64 } from '../../core/integers.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { isWord } from '../arguments.ts';
+import { isKeyword } from '../arguments.ts';
 import { type CommandRow, type Handler, NO_KEYS } from '../command.ts';
 import { type ExpiryForm, expiryForm, msText, readExpiry, storedMs } from '../keys/expireTime.ts';
 
@@ -29,9 +29,9 @@ const readOptions = (argv: readonly Bytes[], from: number): Readonly<Options> | 
       if (options.keepsTtl || (options.form !== null && options.form !== form) || ++at >= argv.length) return null;
       options.form = form;
       options.at = at;
-    } else if (isWord(argv[at], 'nx') && options.condition !== 'xx') options.condition = 'nx';
-    else if (isWord(argv[at], 'xx') && options.condition !== 'nx') options.condition = 'xx';
-    else if (isWord(argv[at], 'keepttl') && options.form === null) options.keepsTtl = true;
+    } else if (isKeyword(argv[at], 'nx') && options.condition !== 'xx') options.condition = 'nx';
+    else if (isKeyword(argv[at], 'xx') && options.condition !== 'nx') options.condition = 'xx';
+    else if (isKeyword(argv[at], 'keepttl') && options.form === null) options.keepsTtl = true;
     else return null;
   }
   return options;
@@ -44,7 +44,7 @@ const countOf = (argv: readonly Bytes[]): bigint | null => {
 
 const keysOf = (argv: readonly Bytes[]): readonly Bytes[] => {
   const count = Number(countOf(argv) ?? 0);
-  return argv.length < 2 + count * 2 ? [] : Array.from({ length: count }, (_, place) => argv[2 + place * 2] as Bytes);
+  return argv.length < 2 + count * 2 ? [] : Array.from({ length: count }, (_, index) => argv[2 + index * 2] as Bytes);
 };
 
 const msetex: Handler = (call, argv): Reply => {
@@ -58,8 +58,8 @@ const msetex: Handler = (call, argv): Reply => {
   if (when instanceof ErrorReply) return when;
   if (condition !== null && keys.some((key) => (call.db.lookupWrite(key) === undefined) === (condition === 'xx')))
     return 0;
-  for (const [place, key] of keys.entries()) {
-    const entry = call.db.put(key, detach(argv[3 + place * 2] as Bytes), keepsTtl, call.db.lookupWrite(key));
+  for (const [index, key] of keys.entries()) {
+    const entry = call.db.put(key, detach(argv[3 + index * 2] as Bytes), keepsTtl, call.db.lookupWrite(key));
     if (when !== null) {
       call.db.setExpiry(entry, storedMs(when));
       call.db.notify('g', 'expire', key);
@@ -68,7 +68,7 @@ const msetex: Handler = (call, argv): Reply => {
   }
   call.changed(keys.length);
   if (when !== null && form?.isRelative === true)
-    call.propagate(argv.map((word, place) => (place === at - 1 ? PXAT_WORD : place === at ? msText(when) : word)));
+    call.propagate(argv.map((word, index) => (index === at - 1 ? PXAT_WORD : index === at ? msText(when) : word)));
   return 1;
 };
 

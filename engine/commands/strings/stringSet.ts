@@ -6,21 +6,21 @@
 import { type Bytes, bytes, detach } from '../../core/bytes.ts';
 import { type Entry, NO_EXPIRY } from '../../keyspace/entry.ts';
 import { ErrorReply, OK, type Reply, SYNTAX_ERROR, WRONG_TYPE } from '../../protocol/reply.ts';
-import { isWord } from '../arguments.ts';
+import { isKeyword } from '../arguments.ts';
 import { type Call, type CommandRow, ONE_KEY } from '../command.ts';
 import {
   EX,
   type ExpiryForm,
   PX,
   PXAT,
+  deleteAlreadyExpired,
   expiryForm,
   isAlreadyPast,
   msText,
   readExpiry,
-  removePast,
   storedMs,
 } from '../keys/expireTime.ts';
-import { type ValueCondition, comparingWord, holdsFor, isMetByNothing } from './valueConditions.ts';
+import { type ValueCondition, comparisonKeyword, holdsFor, isMetByMissingKey } from './valueConditions.ts';
 
 const SET = bytes('SET');
 const PERSIST = bytes('PERSIST');
@@ -52,20 +52,20 @@ const NO_OPTIONS: Readonly<SetOptions> = {
 };
 
 /** Which value conditions SET accepts. Valkey has only IFEQ, and does not allow it together with NX or XX. */
-type Comparing = 'redis' | 'valkey' | null;
+type ComparisonDialect = 'redis' | 'valkey' | null;
 
 /** Reads the options from index `from` on. Returns null if one is unknown or conflicts with another. */
 const readOptions = (
   argv: readonly Bytes[],
   from: number,
   command: 'set' | 'getex',
-  comparesAs: Comparing = null,
+  comparesAs: ComparisonDialect = null,
 ): Readonly<SetOptions> | null => {
   if (argv.length === from) return NO_OPTIONS;
   const options: SetOptions = { ...NO_OPTIONS };
   for (let index = from; index < argv.length; index++) {
     const form = expiryForm(argv[index] as Bytes);
-    const word = comparesAs === null ? undefined : comparingWord(argv[index]);
+    const word = comparesAs === null ? undefined : comparisonKeyword(argv[index]);
     if (word !== undefined) {
       const { condition, comparison } = options;
       const operand = argv[++index];
@@ -92,14 +92,14 @@ const readOptions = (
 
 const readFlag = (argument: Bytes, options: SetOptions, command: 'set' | 'getex'): boolean => {
   if (command === 'getex') {
-    if (!isWord(argument, 'persist') || options.form !== null) return false;
+    if (!isKeyword(argument, 'persist') || options.form !== null) return false;
     options.persists = true;
     return true;
   }
-  if (isWord(argument, 'nx') && options.condition !== 'xx') options.condition = 'nx';
-  else if (isWord(argument, 'xx') && options.condition !== 'nx') options.condition = 'xx';
-  else if (isWord(argument, 'get')) options.returnsOld = true;
-  else if (isWord(argument, 'keepttl') && options.form === null) options.keepsTtl = true;
+  if (isKeyword(argument, 'nx') && options.condition !== 'xx') options.condition = 'nx';
+  else if (isKeyword(argument, 'xx') && options.condition !== 'nx') options.condition = 'xx';
+  else if (isKeyword(argument, 'get')) options.returnsOld = true;
+  else if (isKeyword(argument, 'keepttl') && options.form === null) options.keepsTtl = true;
   else return false;
   return true;
 };
@@ -141,13 +141,13 @@ const set = (call: Call, argv: readonly Bytes[]): Reply => {
   if (options.comparison !== null) {
     if (old !== undefined && typeof old.value !== 'string') return WRONG_TYPE;
     const holds =
-      old === undefined ? isMetByNothing(options.comparison) : holdsFor(old.value as Bytes, options.comparison);
+      old === undefined ? isMetByMissingKey(options.comparison) : holdsFor(old.value as Bytes, options.comparison);
     if (holds instanceof ErrorReply) return holds;
     if (!holds) return options.returnsOld ? oldValue : null;
   }
   if (when !== null && setsNothingPast && isAlreadyPast(call, when)) {
     if (old !== undefined)
-      removePast(call, key, freesPastForServer ? call.keyspace.deletionNames.serverDel : undefined);
+      deleteAlreadyExpired(call, key, freesPastForServer ? call.keyspace.deletionNames.serverDel : undefined);
     return options.returnsOld ? oldValue : OK;
   }
   const entry = call.db.put(key, detach(value), options.keepsTtl, old);
@@ -162,7 +162,7 @@ const set = (call: Call, argv: readonly Bytes[]): Reply => {
   }
   if (!options.returnsOld) return OK;
   // Propagate without GET, because replicas do not need the old value. A SET with an expiry was handled above.
-  if (when === null) call.propagate(argv.filter((argument, index) => index < 3 || !isWord(argument, 'get')));
+  if (when === null) call.propagate(argv.filter((argument, index) => index < 3 || !isKeyword(argument, 'get')));
   return oldValue;
 };
 
@@ -235,7 +235,7 @@ const getex = (call: Call, argv: readonly Bytes[]): Reply => {
     const when = readExpiry(call, options.expiry as Bytes, options.form, 'getex');
     if (when instanceof ErrorReply) return when;
     if (!options.form.isRelative && isAlreadyPast(call, when)) {
-      removePast(call, key);
+      deleteAlreadyExpired(call, key);
     } else {
       call.db.setExpiry(entry, storedMs(when));
       call.db.notify('g', 'expire', key);

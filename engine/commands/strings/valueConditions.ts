@@ -5,14 +5,14 @@
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { xxh3 } from '../../core/xxh3.ts';
 import { ErrorReply, type Reply, WRONG_TYPE, error } from '../../protocol/reply.ts';
-import { arityError, isWord, readString } from '../arguments.ts';
+import { arityError, isKeyword, readString } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 
 const WORDS = ['ifeq', 'ifne', 'ifdeq', 'ifdne'] as const;
-export type ComparingWord = (typeof WORDS)[number];
+export type ComparisonKeyword = (typeof WORDS)[number];
 
 export interface ValueCondition {
-  readonly word: ComparingWord;
+  readonly word: ComparisonKeyword;
   readonly operand: Bytes;
 }
 
@@ -23,8 +23,8 @@ const NOT_A_STRING = error('ERR Key should be of string type if conditions are s
 
 const DEL = bytes('DEL');
 
-export const comparingWord = (argument: Bytes | undefined): ComparingWord | undefined =>
-  WORDS.find((word) => isWord(argument, word));
+export const comparisonKeyword = (argument: Bytes | undefined): ComparisonKeyword | undefined =>
+  WORDS.find((word) => isKeyword(argument, word));
 
 const digestOf = (value: Bytes): Bytes => bytes(xxh3(value).toString(16).padStart(DIGEST_LENGTH, '0'));
 
@@ -36,7 +36,7 @@ export const holdsFor = (value: Bytes, { word, operand }: ValueCondition): boole
 };
 
 /** Whether a missing key meets the condition. Only the "not equal" conditions match. */
-export const isMetByNothing = ({ word }: ValueCondition): boolean => word === 'ifne' || word === 'ifdne';
+export const isMetByMissingKey = ({ word }: ValueCondition): boolean => word === 'ifne' || word === 'ifdne';
 
 const digest: Handler = (call, argv): Reply => {
   const value = readString(call, argv[1] as Bytes);
@@ -49,7 +49,7 @@ const digest: Handler = (call, argv): Reply => {
 const delex: Handler = (call, argv): Reply => {
   const key = argv[1] as Bytes;
   if (argv.length !== 2 && argv.length !== 4) return arityError('delex');
-  const word = comparingWord(argv[2]);
+  const word = comparisonKeyword(argv[2]);
   const old = call.db.lookupWrite(key)?.value;
   if (old === undefined) return 0;
   if (argv.length === 4) {

@@ -9,7 +9,7 @@
  */
 import { type Bytes, bytes, compare } from '../../core/bytes.ts';
 import { assert } from '../../core/errors.ts';
-import type { AskedCommand } from '../../commands/actingUser.ts';
+import type { RequestedCommand } from '../../commands/actingUser.ts';
 import type { Client } from '../../commands/client.ts';
 import type { Settings } from '../../commands/settings.ts';
 import { AclLog, type AclLogEntry } from './aclLog.ts';
@@ -191,7 +191,7 @@ export class Acl {
   }
 }
 
-const asked = (command: Command, argv: readonly Bytes[]): AskedCommand => ({
+const asked = (command: Command, argv: readonly Bytes[]): RequestedCommand => ({
   name: command.name,
   argv,
   isFree: command.needsNoAuth,

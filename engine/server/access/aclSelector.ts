@@ -6,7 +6,7 @@
  * Source: acl.c of Redis 7.0 (ACLSetSelector, ACLSelectorCheckCmd, ACLSelectorCheckKey), for behaviour.
  */
 import { type Bytes, bytes, lower, slice } from '../../core/bytes.ts';
-import type { AskedCommand, FlaggedKey } from '../../commands/actingUser.ts';
+import type { FlaggedKey, RequestedCommand } from '../../commands/actingUser.ts';
 import { globMatch } from '../../commands/glob.ts';
 import type { AclCommand, CommandUniverse } from './aclUniverse.ts';
 import { describeCommands } from './aclDescription.ts';
@@ -149,7 +149,7 @@ export class Selector {
   }
 
   /** Returns why this selector denies the request, or null if it allows it. */
-  check(asked: AskedCommand, universe: () => CommandUniverse): Denial | null {
+  check(asked: RequestedCommand, universe: () => CommandUniverse): Denial | null {
     if (!asked.isFree && !this.mayRun(asked, universe))
       return { reason: 'command', ordinal: 0, object: bytes(asked.name) };
     if (!this.allKeys) {
@@ -191,7 +191,7 @@ export class Selector {
     return { keys: keys.join(' '), channels: channels.join(' '), commands };
   }
 
-  private mayRun({ name, argv }: AskedCommand, universe: () => CommandUniverse): boolean {
+  private mayRun({ name, argv }: RequestedCommand, universe: () => CommandUniverse): boolean {
     if (this.allowed === null && this.future) return true;
     if (this.allowed === null && this.firstArguments.size === 0) return false;
     const command = universe().find(name);

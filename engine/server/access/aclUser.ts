@@ -4,7 +4,7 @@
  */
 import { type Bytes, bytes, lower, slice, toHex } from '../../core/bytes.ts';
 import { sha256 } from '../../core/sha256.ts';
-import type { ActingUser, AskedCommand } from '../../commands/actingUser.ts';
+import type { ActingUser, RequestedCommand } from '../../commands/actingUser.ts';
 import { splitArguments } from '../../protocol/splitArguments.ts';
 import { type AclSurroundings, type Denial, type DenialReason, RULE_SYNTAX, Selector } from './aclSelector.ts';
 import type { CommandUniverse } from './aclUniverse.ts';
@@ -72,7 +72,7 @@ export class User implements ActingUser {
   }
 
   /** Returns why the user may not run the request, or null if any selector allows it. */
-  denial(asked: AskedCommand): Denial | null {
+  denial(asked: RequestedCommand): Denial | null {
     if (this.isUnrestricted) return null;
     let gravest: Denial | null = null;
     for (const selector of this.selectors) {
@@ -89,7 +89,7 @@ export class User implements ActingUser {
   }
 
   /** Returns whether the command may run with a selector that can read all keys. */
-  mayReadEveryKey(asked: AskedCommand): boolean {
+  mayReadEveryKey(asked: RequestedCommand): boolean {
     return this.selectors.some((selector) => selector.readsEveryKey && selector.check(asked, this.universe) === null);
   }
 

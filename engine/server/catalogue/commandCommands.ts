@@ -3,7 +3,7 @@
  * Source: server.c and db.c of Redis 7.0 (commandCommand, getKeysFromCommandWithSpecs), for behaviour.
  */
 import { type Bytes, EMPTY, bytes, lower } from '../../core/bytes.ts';
-import { isWord } from '../../commands/arguments.ts';
+import { isKeyword } from '../../commands/arguments.ts';
 import { type CommandFlag, type CommandRow, NO_KEYS } from '../../commands/command.ts';
 import { globMatch } from '../../commands/glob.ts';
 import { MapReply, type Reply, SYNTAX_ERROR, SetReply, Status, error } from '../../protocol/reply.ts';
@@ -90,12 +90,12 @@ const withSubcommands = (table: Table): readonly Command[] =>
 /** Builds the reply to COMMAND LIST. The engine has no modules, so FILTERBY MODULE finds nothing. */
 const list = (table: Table, [keyword, kind, pattern, ...others]: readonly Bytes[]): Reply => {
   if (keyword === undefined) return withSubcommands(table).map(({ name }) => bytes(name));
-  if (!isWord(keyword, 'filterby') || kind === undefined || pattern === undefined || others.length > 0)
+  if (!isKeyword(keyword, 'filterby') || kind === undefined || pattern === undefined || others.length > 0)
     return SYNTAX_ERROR;
-  if (isWord(kind, 'module')) return [];
-  const isWanted = isWord(kind, 'aclcat')
+  if (isKeyword(kind, 'module')) return [];
+  const isWanted = isKeyword(kind, 'aclcat')
     ? (name: string): boolean => factOf(name).categories.includes(lower(pattern))
-    : isWord(kind, 'pattern')
+    : isKeyword(kind, 'pattern')
       ? (name: string): boolean => globMatch(pattern, bytes(name), true)
       : null;
   if (isWanted === null) return SYNTAX_ERROR;

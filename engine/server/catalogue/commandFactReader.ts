@@ -5,8 +5,8 @@
  */
 import { type Bytes, lower } from '../../core/bytes.ts';
 import type { FlaggedKey } from '../../commands/actingUser.ts';
-import { isWord } from '../../commands/arguments.ts';
-import { comparingWord } from '../../commands/strings/valueConditions.ts';
+import { isKeyword } from '../../commands/arguments.ts';
+import { comparisonKeyword } from '../../commands/strings/valueConditions.ts';
 import { COMMAND_FACTS } from './commandFacts.ts';
 import { keysOf } from './commandKeys.ts';
 import { laterFactOf } from './laterCommands.ts';
@@ -114,10 +114,10 @@ export const keysAndFlags = (command: Command, argv: readonly Bytes[]): readonly
 const shownFlags = ({ name }: Command, { flags }: KeySpec, argv: readonly Bytes[]): readonly string[] => {
   if (flags.includes('variable_flags')) {
     if (name === 'set') {
-      if (argv.slice(3).some((word) => isWord(word, 'get'))) return ['RW', 'access', 'update'];
-      return argv.slice(3).some((word) => comparingWord(word) !== undefined) ? ['RW', 'update'] : ['OW', 'update'];
+      if (argv.slice(3).some((word) => isKeyword(word, 'get'))) return ['RW', 'access', 'update'];
+      return argv.slice(3).some((word) => comparisonKeyword(word) !== undefined) ? ['RW', 'update'] : ['OW', 'update'];
     }
-    if (name === 'delex') return [comparingWord(argv[2]) === undefined ? 'RM' : 'RW', 'delete'];
+    if (name === 'delex') return [comparisonKeyword(argv[2]) === undefined ? 'RM' : 'RW', 'delete'];
     if (name === 'bitfield') return isOnlyReading(argv) ? ['RO', 'access'] : ['RW', 'access', 'update'];
   }
   return flags.filter((flag) => flag !== 'variable_flags' && flag !== 'incomplete');
@@ -127,8 +127,8 @@ const shownFlags = ({ name }: Command, { flags }: KeySpec, argv: readonly Bytes[
 const isOnlyReading = (argv: readonly Bytes[]): boolean => {
   for (let at = 2; at < argv.length;) {
     const behind = argv.length - at - 1;
-    if (isWord(argv[at], 'get') && behind >= 2) at += 3;
-    else if (isWord(argv[at], 'overflow') && behind >= 1) at += 2;
+    if (isKeyword(argv[at], 'get') && behind >= 2) at += 3;
+    else if (isKeyword(argv[at], 'overflow') && behind >= 1) at += 2;
     else return false;
   }
   return true;
@@ -153,7 +153,7 @@ const beginning = (begin: SpecStep, argv: readonly Bytes[]): number | null => {
   const start = figure(begin, 'startfrom');
   const isBackward = start < 0;
   for (let at = isBackward ? argv.length + start : start; at > 0 && at < argv.length; at += isBackward ? -1 : 1) {
-    if (isWord(argv[at], lower(String(begin.values[0]?.[1]) as Bytes))) return at + 1;
+    if (isKeyword(argv[at], lower(String(begin.values[0]?.[1]) as Bytes))) return at + 1;
   }
   return null;
 };

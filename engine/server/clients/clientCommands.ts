@@ -2,7 +2,7 @@
 import { type Bytes, EMPTY, bytes, detach, join, lower } from '../../core/bytes.ts';
 import { parseInt64, parseSafeInteger } from '../../core/integers.ts';
 import { MS_PER_SECOND } from '../../core/units.ts';
-import { isWord } from '../../commands/arguments.ts';
+import { isKeyword } from '../../commands/arguments.ts';
 import type { Client } from '../../commands/client.ts';
 import { type Call, type CommandRow, NO_KEYS } from '../../commands/command.ts';
 import { ErrorReply, NO_REPLY, OK, type Reply, SYNTAX_ERROR, VerbatimReply, error } from '../../protocol/reply.ts';
@@ -154,7 +154,7 @@ const replyMode = (client: Client, word: Bytes): Reply => {
 };
 
 const setInfo = (client: Client, option: Bytes, value: Bytes): Reply => {
-  const field = isWord(option, 'lib-name') ? 'name' : isWord(option, 'lib-ver') ? 'version' : null;
+  const field = isKeyword(option, 'lib-name') ? 'name' : isKeyword(option, 'lib-ver') ? 'version' : null;
   if (field === null || client.library === null) return error(`ERR Unrecognized option '${option}'`);
   if (!isClientName(value)) return error(`ERR ${option} cannot contain spaces, newlines or special characters.`);
   client.library = { ...client.library, [field]: value };

@@ -4,7 +4,7 @@
  * moveCommand, copyCommand, swapdbCommand, sortCommandGeneric, replicaofCommand and failoverCommand of Redis 7.0.
  */
 import type { Bytes } from '../../core/bytes.ts';
-import { isWord, readLong } from '../../commands/arguments.ts';
+import { isKeyword, readLong } from '../../commands/arguments.ts';
 import type { CommandRow } from '../../commands/command.ts';
 import { type ErrorReply, error } from '../../protocol/reply.ts';
 import { COMMAND_REPLICAOF, COMMAND_SLAVEOF } from '../../protocol/wireNames.ts';
@@ -29,8 +29,8 @@ const selectRefusal: Refusal = (argv) => {
 const copyRefusal: Refusal = (argv, databases) => {
   let target = 0;
   for (let index = 3; index < argv.length; index++) {
-    if (isWord(argv[index], 'replace')) continue;
-    const id = isWord(argv[index], 'db') && index + 1 < argv.length ? readLong(argv[++index] as Bytes) : -1;
+    if (isKeyword(argv[index], 'replace')) continue;
+    const id = isKeyword(argv[index], 'db') && index + 1 < argv.length ? readLong(argv[++index] as Bytes) : -1;
     if (typeof id !== 'number' || id < 0 || id >= databases) return null;
     target = id;
   }
@@ -42,14 +42,14 @@ const sortRefusal: Refusal = (argv) => {
   for (let index = 2; index < argv.length; index++) {
     const option = argv[index];
     const value = argv[index + 1];
-    if (isWord(option, 'limit')) {
+    if (isKeyword(option, 'limit')) {
       if ([1, 2].some((place) => typeof readLong(argv[index + place] ?? ('' as Bytes)) !== 'number')) return null;
       index += 2;
-    } else if (value !== undefined && isWord(option, 'by')) {
+    } else if (value !== undefined && isKeyword(option, 'by')) {
       if (value.includes('*')) return BY_REFUSED;
       index++;
-    } else if (value !== undefined && isWord(option, 'get')) return GET_REFUSED;
-    else if (value !== undefined && isWord(option, 'store')) index++;
+    } else if (value !== undefined && isKeyword(option, 'get')) return GET_REFUSED;
+    else if (value !== undefined && isKeyword(option, 'store')) index++;
   }
   return null;
 };

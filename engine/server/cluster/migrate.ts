@@ -11,7 +11,7 @@
 import type { NetError } from '../../host.ts';
 import { type Bytes, EMPTY, bytes, join, slice } from '../../core/bytes.ts';
 import { assert } from '../../core/errors.ts';
-import { isWord, readLong } from '../../commands/arguments.ts';
+import { isKeyword, readLong } from '../../commands/arguments.ts';
 import type { Client } from '../../commands/client.ts';
 import type { Call, CommandRow } from '../../commands/command.ts';
 import type { Settings } from '../../commands/settings.ts';
@@ -79,14 +79,14 @@ interface Task {
 }
 
 /** Returns the argument count of MIGRATE's AUTH or AUTH2 option, so that credentials are not mistaken for options. */
-const skippedWords = (option: Bytes): number => (isWord(option, 'auth') ? 1 : isWord(option, 'auth2') ? 2 : 0);
+const skippedWords = (option: Bytes): number => (isKeyword(option, 'auth') ? 1 : isKeyword(option, 'auth2') ? 2 : 0);
 
 /** Returns the keys of a MIGRATE request. Returns none if it has both a key argument and KEYS, which is invalid. */
 const migrateKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
   const key = argv[3] as Bytes;
   for (let index = OPTIONS_AT; index < argv.length; index++) {
     const option = argv[index] as Bytes;
-    if (isWord(option, 'keys')) return key === EMPTY ? argv.slice(index + 1) : [];
+    if (isKeyword(option, 'keys')) return key === EMPTY ? argv.slice(index + 1) : [];
     index += skippedWords(option);
   }
   return [key];
@@ -99,9 +99,9 @@ const parse = (argv: readonly Bytes[]): Request | ErrorReply => {
   for (let index = OPTIONS_AT; index < argv.length; index++) {
     const option = argv[index] as Bytes;
     const skipped = skippedWords(option);
-    if (isWord(option, 'copy')) copies = true;
-    else if (isWord(option, 'replace')) replaces = true;
-    else if (isWord(option, 'keys')) {
+    if (isKeyword(option, 'copy')) copies = true;
+    else if (isKeyword(option, 'replace')) replaces = true;
+    else if (isKeyword(option, 'keys')) {
       if (argv[3] !== EMPTY) return KEY_MUST_BE_EMPTY;
       break;
     } else if (skipped > 0 && index + skipped < argv.length) {

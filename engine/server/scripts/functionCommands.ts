@@ -4,7 +4,7 @@
  * Source: functions.c of Redis 7.0, for behaviour and messages.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
-import { isWord } from '../../commands/arguments.ts';
+import { isKeyword } from '../../commands/arguments.ts';
 import { type Call, type CommandFlag, type CommandRow, type Handler, NO_KEYS } from '../../commands/command.ts';
 import { globMatch } from '../../commands/glob.ts';
 import { openPayload, sealPayload } from '../../persistence/dumpCommands.ts';
@@ -32,8 +32,8 @@ const list = (libraries: FunctionLibraries, argv: readonly Bytes[]): Reply => {
   let pattern: Bytes | null = null;
   let showsCode = false;
   for (let index = 2; index < argv.length; index++) {
-    if (!showsCode && isWord(argv[index], 'withcode')) showsCode = true;
-    else if (pattern === null && isWord(argv[index], 'libraryname')) {
+    if (!showsCode && isKeyword(argv[index], 'withcode')) showsCode = true;
+    else if (pattern === null && isKeyword(argv[index], 'libraryname')) {
       if (++index === argv.length) return NO_NAME;
       pattern = argv[index] as Bytes;
     } else return error(`ERR Unknown argument ${argv[index] as Bytes}`);
@@ -93,7 +93,7 @@ const load = (libraries: FunctionLibraries, call: Call, argv: readonly Bytes[]):
   let replaces = false;
   let index = 2;
   for (; index < argv.length - 1; index++) {
-    if (!isWord(argv[index], 'replace')) return error(`ERR Unknown option given: ${argv[index] as Bytes}`);
+    if (!isKeyword(argv[index], 'replace')) return error(`ERR Unknown option given: ${argv[index] as Bytes}`);
     replaces = true;
   }
   const code = argv[index];
@@ -106,7 +106,7 @@ const load = (libraries: FunctionLibraries, call: Call, argv: readonly Bytes[]):
 
 const flush = (libraries: FunctionLibraries, call: Call, argv: readonly Bytes[]): Reply => {
   if (argv.length > 3) return tooManyWords(argv);
-  if (argv.length === 3 && !isWord(argv[2], 'sync') && !isWord(argv[2], 'async')) return WRONG_FLUSH;
+  if (argv.length === 3 && !isKeyword(argv[2], 'sync') && !isKeyword(argv[2], 'async')) return WRONG_FLUSH;
   libraries.clear();
   call.changed(1);
   return OK;
@@ -116,7 +116,7 @@ const POLICIES: readonly RestorePolicy[] = ['flush', 'append', 'replace'];
 
 const restore = (libraries: FunctionLibraries, call: Call, argv: readonly Bytes[]): Reply => {
   if (argv.length > 4) return tooManyWords(argv);
-  const policy = argv.length === 3 ? 'append' : POLICIES.find((name) => isWord(argv[3], name));
+  const policy = argv.length === 3 ? 'append' : POLICIES.find((name) => isKeyword(argv[3], name));
   if (policy === undefined) return WRONG_POLICY;
   const body = openPayload(argv[2] as Bytes, call.keyspace);
   if (body === null) return WRONG_PAYLOAD;

@@ -4,7 +4,7 @@
  */
 import { type Bytes, lower, toHex } from '../../core/bytes.ts';
 import { sha1 } from '../../core/sha1.ts';
-import { isWord, readInt64 } from '../../commands/arguments.ts';
+import { isKeyword, readInt64 } from '../../commands/arguments.ts';
 import { type Call, type CommandFlag, type CommandRow, type Handler, NO_KEYS } from '../../commands/command.ts';
 import { ErrorReply, OK, type Reply, error } from '../../protocol/reply.ts';
 import type { ScriptEngine } from '../../scripting/scriptEngine.ts';
@@ -80,7 +80,8 @@ export const declaredKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
 };
 
 const flush = (cache: ScriptCache, argv: readonly Bytes[]): Reply => {
-  const isGood = argv.length === 2 || (argv.length === 3 && (isWord(argv[2], 'sync') || isWord(argv[2], 'async')));
+  const isGood =
+    argv.length === 2 || (argv.length === 3 && (isKeyword(argv[2], 'sync') || isKeyword(argv[2], 'async')));
   if (!isGood) return WRONG_FLUSH;
   cache.flush();
   return OK;
@@ -174,7 +175,7 @@ export const scriptCommands = (
     row('flush', -2, (_call, argv) => flush(cache, argv)),
     row('load', 3, (_call, argv) => cache.add(argv[2] as Bytes), ['stale']),
     row('debug', 3, (_call, argv) =>
-      isWord(argv[2], 'no') ? OK : ['yes', 'sync'].includes(lower(argv[2] as Bytes)) ? NO_DEBUGGER : WRONG_DEBUG,
+      isKeyword(argv[2], 'no') ? OK : ['yes', 'sync'].includes(lower(argv[2] as Bytes)) ? NO_DEBUGGER : WRONG_DEBUG,
     ),
     helpRow('script', '5.0.0'),
   ];
