@@ -9,11 +9,11 @@
 import { type Bytes, detach } from './bytes.ts';
 
 /** The largest set that is searched linearly instead of through an index. */
-const SEARCHED_MAX = 16;
+const LINEAR_SEARCH_MAX = 16;
 
 export class IndexedSet {
   /** The index of each member in `list`, or null while the set is small. */
-  private places: Map<Bytes, number> | null = null;
+  private indexes: Map<Bytes, number> | null = null;
   private list: Bytes[] = [];
 
   get size(): number {
@@ -21,38 +21,38 @@ export class IndexedSet {
   }
 
   has(member: Bytes): boolean {
-    return this.placeOf(member) >= 0;
+    return this.indexOf(member) >= 0;
   }
 
   /** Adds a member. Returns `false` if it is already present. */
   add(member: Bytes): boolean {
     if (this.has(member)) return false;
     const own = detach(member);
-    this.places?.set(own, this.list.length);
+    this.indexes?.set(own, this.list.length);
     this.list.push(own);
-    if (this.places === null && this.list.length > SEARCHED_MAX) this.makeIndex();
+    if (this.indexes === null && this.list.length > LINEAR_SEARCH_MAX) this.makeIndex();
     return true;
   }
 
   delete(member: Bytes): boolean {
-    const place = this.placeOf(member);
-    if (place < 0) return false;
-    this.places?.delete(member);
+    const index = this.indexOf(member);
+    if (index < 0) return false;
+    this.indexes?.delete(member);
     const last = this.list.pop() as Bytes;
-    if (place < this.list.length) {
-      this.list[place] = last;
-      this.places?.set(last, place);
+    if (index < this.list.length) {
+      this.list[index] = last;
+      this.indexes?.set(last, index);
     }
     return true;
   }
 
-  private placeOf(member: Bytes): number {
-    return this.places === null ? this.list.indexOf(member) : (this.places.get(member) ?? -1);
+  private indexOf(member: Bytes): number {
+    return this.indexes === null ? this.list.indexOf(member) : (this.indexes.get(member) ?? -1);
   }
 
   private makeIndex(): void {
-    this.places = new Map();
-    for (const [place, member] of this.list.entries()) this.places.set(member, place);
+    this.indexes = new Map();
+    for (const [index, member] of this.list.entries()) this.indexes.set(member, index);
   }
 
   trim(): void {
@@ -60,8 +60,8 @@ export class IndexedSet {
   }
 
   /** Returns the member at an index from 0 to size - 1, for random selection. */
-  at(place: number): Bytes {
-    return this.list[place] as Bytes;
+  at(index: number): Bytes {
+    return this.list[index] as Bytes;
   }
 
   values(): readonly Bytes[] {
@@ -71,7 +71,7 @@ export class IndexedSet {
   copy(): IndexedSet {
     const copy = new IndexedSet();
     for (const member of this.list) copy.list.push(member);
-    if (this.places !== null) copy.places = new Map(this.places);
+    if (this.indexes !== null) copy.indexes = new Map(this.indexes);
     return copy;
   }
 }
@@ -86,10 +86,10 @@ export const scanDown = <Item>(
   count: number,
   visit: (item: Item) => void,
 ): number => {
-  let place = cursor === 0 ? list.length : Math.min(cursor, list.length);
-  for (let visited = 0; visited < count && place > 0; visited++) {
-    place--;
-    visit(list[place] as Item);
+  let index = cursor === 0 ? list.length : Math.min(cursor, list.length);
+  for (let visited = 0; visited < count && index > 0; visited++) {
+    index--;
+    visit(list[index] as Item);
   }
-  return place;
+  return index;
 };

@@ -27,7 +27,7 @@ export type Wording = Phrase | string;
 /** A language: its template for each code. */
 export type PhraseTable = Readonly<Record<string, string | undefined>>;
 
-const PLACES = /\{(\w*)(,?)(?::([가-힣]+)|\|([^{}|]*)\|([^{}|]*))?\}/g;
+const PLACEHOLDERS = /\{(\w*)(,?)(?::([가-힣]+)|\|([^{}|]*)\|([^{}|]*))?\}/g;
 const THOUSANDS = /(?<=\d)(?=(?:\d{3})+$)/g;
 
 /** Renders a message with the first table that has its code. Otherwise the code is the template: see `said.ts`. */
@@ -37,24 +37,26 @@ export const render = (message: Wording, ...tables: readonly PhraseTable[]): str
   const template = tables.find((table) => Object.hasOwn(table, code) && table[code] !== undefined)?.[code] ?? code;
   let text = '';
   let from = 0;
-  for (const { 0: place, 1: name = '', 2: comma, 3: particle, 4: one, 5: other, index } of template.matchAll(PLACES)) {
+  for (const { 0: placeholder, 1: name = '', 2: comma, 3: particle, 4: one, 5: other, index } of template.matchAll(
+    PLACEHOLDERS,
+  )) {
     text += template.slice(from, index);
-    from = index + place.length;
+    from = index + placeholder.length;
     const value = name === '' && particle !== undefined ? '' : Object.hasOwn(values, name) ? values[name] : undefined;
     if (value === undefined) {
-      text += other ?? place;
+      text += other ?? placeholder;
       continue;
     }
-    const shown = typeof value === 'object' ? render(value, ...tables) : String(value);
-    const isOne = shown === '1' || (typeof value === 'object' && value.values['count'] === 1);
+    const formatted = typeof value === 'object' ? render(value, ...tables) : String(value);
+    const isOne = formatted === '1' || (typeof value === 'object' && value.values['count'] === 1);
     text +=
       one !== undefined
         ? isOne
           ? one
           : other
         : comma === ','
-          ? shown.replace(/^-?\d+/, (whole) => whole.replace(THOUSANDS, ','))
-          : shown;
+          ? formatted.replace(/^-?\d+/, (whole) => whole.replace(THOUSANDS, ','))
+          : formatted;
     if (particle !== undefined) text += particleFor(text, particle);
   }
   return text + template.slice(from);

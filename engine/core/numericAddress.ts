@@ -68,11 +68,11 @@ const ipv6Of = (text: string): Bytes | null => {
   if (before === null || after === null || more.length > 0 || (back !== undefined && front.includes('.'))) return null;
   const missing = IPV6_GROUPS - before.length - after.length;
   if (back === undefined ? missing !== 0 : missing < 1) return null;
-  return bytes(shown([...before, ...Array.from({ length: missing }, () => 0), ...after]));
+  return bytes(formatIpv6([...before, ...Array.from({ length: missing }, () => 0), ...after]));
 };
 
 /** Formats an IPv6 address, replacing the first longest run of two or more zero groups with `::`. */
-const shown = (groups: readonly number[]): string => {
+const formatIpv6 = (groups: readonly number[]): string => {
   let start = -1;
   let length = 1;
   for (let at = 0; at < groups.length; at++) {
