@@ -166,7 +166,7 @@ export interface Files {
 }
 
 /** Where a child process writes its data. `onChunk` receives the data in the parent. */
-export type ChildTarget = ChildManner &
+export type ChildTarget = ChildOptions &
   (
     | {
         readonly kind: 'file';
@@ -178,7 +178,7 @@ export type ChildTarget = ChildManner &
     | { readonly kind: 'pipe'; onChunk(chunk: Bytes): void }
   );
 
-interface ChildManner {
+interface ChildOptions {
   /** Time to wait between chunks. */
   readonly gapMicros?: number;
   /**

@@ -81,7 +81,7 @@ const redisSnapshots = (version: number): Snapshots => {
 const behaviourOf = (has: (change: Change) => boolean): Behaviour =>
   Object.fromEntries(Object.entries(CHANGES).map(([name, change]) => [name, has(change)])) as Behaviour;
 
-const isBy = (release: Release, since: Release | null): boolean =>
+const isAtLeast = (release: Release, since: Release | null): boolean =>
   since !== null && RELEASES.indexOf(release) >= RELEASES.indexOf(since);
 
 const redis = (release: Release, number: string, snapshots: number, defaults: Version['defaults'] = {}): Version => ({
@@ -90,7 +90,7 @@ const redis = (release: Release, number: string, snapshots: number, defaults: Ve
   number,
   compatible: number,
   snapshots: redisSnapshots(snapshots),
-  behaviour: behaviourOf(({ since }) => isBy(release, since)),
+  behaviour: behaviourOf(({ since }) => isAtLeast(release, since)),
   defaults,
 });
 
@@ -117,7 +117,7 @@ const valkey = (
   compatible: '7.2.4',
   snapshots,
   behaviour: behaviourOf(({ since, valkey: first }) =>
-    first === undefined ? isBy('7.2', since) : first !== null && release >= first,
+    first === undefined ? isAtLeast('7.2', since) : first !== null && release >= first,
   ),
   defaults: { ...VALKEY_DEFAULTS, ...defaults },
 });
@@ -146,14 +146,14 @@ export const productName = ({ product }: Pick<Version, 'product'>): string =>
   product === 'valkey' ? 'Valkey' : 'Redis';
 
 /** The version used when none is specified: Redis 7.0, extended to read the RDB files of 7.2. */
-export const OWN_VERSION: Version = {
+export const ENGINE_DEFAULT_VERSION: Version = {
   ...VERSIONS['redis-7.0'],
   snapshots: { ...VERSIONS['redis-7.0'].snapshots, readMax: 11 },
 };
 
 /** Returns the description of a version. Default: Redis 7.0. */
 export const versionOf = (name: VersionName | undefined): Version =>
-  name === undefined ? OWN_VERSION : VERSIONS[name];
+  name === undefined ? ENGINE_DEFAULT_VERSION : VERSIONS[name];
 
 /** Returns Redis's error message if this version cannot read a snapshot with this signature, or else null. */
 export const snapshotProblem = ({ snapshots }: Version, signature: string): string | null => {
@@ -176,13 +176,13 @@ export const signatureFor = (
   { snapshots: { signature, sent } }: Version,
   replicas: readonly (string | null)[],
 ): string =>
-  replicas.every((number) => number !== null && Number.parseInt(number, 10) >= OWN_FORMAT_SINCE) ? signature : sent;
+  replicas.every((number) => number !== null && Number.parseInt(number, 10) >= VALKEY_FORMAT_SINCE) ? signature : sent;
 
 /** The first major version of Valkey with its own snapshot format. */
-const OWN_FORMAT_SINCE = 9;
+const VALKEY_FORMAT_SINCE = 9;
 
 /** Returns whether RESTORE accepts a payload with this format version. */
-export const takesPayload = ({ snapshots: { payload, readMax } }: Version, version: number): boolean =>
+export const acceptsPayload = ({ snapshots: { payload, readMax } }: Version, version: number): boolean =>
   version === payload || version <= Math.min(payload, readMax);
 
 /**

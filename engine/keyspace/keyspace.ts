@@ -5,7 +5,7 @@
 import type { Ballast } from '../core/ballast.ts';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
-import { OWN_VERSION, type Version } from '../versions.ts';
+import { ENGINE_DEFAULT_VERSION, type Version } from '../versions.ts';
 import { Database } from './database.ts';
 import type { Entry } from './entry.ts';
 import type { KeyEventListener } from './keyEvents.ts';
@@ -82,7 +82,7 @@ export class Keyspace {
   /** Set by DEBUG SET-SKIP-CHECKSUM-VALIDATION: checksums of snapshots and RESTORE payloads are not verified. */
   skipsChecksums = false;
   /** The server version, which determines the format in which values are dumped. */
-  version: Version = OWN_VERSION;
+  version: Version = ENGINE_DEFAULT_VERSION;
   /** Function libraries, which are saved and loaded with the data. */
   libraries: LibraryCodes = NO_LIBRARIES;
   /**

@@ -5,7 +5,7 @@
 import { type Bytes, bytes, toHex } from '../core/bytes.ts';
 import { sha1 } from '../core/sha1.ts';
 import { doubleText, fewestDigits } from '../protocol/decimalText.ts';
-import { OWN_VERSION, type Version } from '../versions.ts';
+import { ENGINE_DEFAULT_VERSION, type Version } from '../versions.ts';
 import { type Entry, NO_EXPIRY } from './entry.ts';
 import { HashValue } from './hashValue.ts';
 import type { Keyspace } from './keyspace.ts';
@@ -94,5 +94,7 @@ export const redisDigest = (keyspace: Keyspace): Bytes => {
 };
 
 /** Returns the DEBUG DIGEST-VALUE of one key as 40 hex digits. It is all zeros if the key does not exist. */
-export const redisValueDigest = (entry: Readonly<Entry> | undefined, version: Version = OWN_VERSION): Bytes =>
-  toHex(entry === undefined ? ZEROS : withEntry(ZEROS, entry, version));
+export const redisValueDigest = (
+  entry: Readonly<Entry> | undefined,
+  version: Version = ENGINE_DEFAULT_VERSION,
+): Bytes => toHex(entry === undefined ? ZEROS : withEntry(ZEROS, entry, version));

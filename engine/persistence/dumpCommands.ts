@@ -10,7 +10,7 @@ import { isAlreadyPast, msText, storedMs } from '../commands/keys/expireTime.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts';
 import type { Value } from '../keyspace/value.ts';
 import { ErrorReply, OK, type Reply, SYNTAX_ERROR, error } from '../protocol/reply.ts';
-import { OWN_VERSION, type Version, takesPayload } from '../versions.ts';
+import { ENGINE_DEFAULT_VERSION, type Version, acceptsPayload } from '../versions.ts';
 import { littleEndian, readLittleEndian } from './byteOrder.ts';
 import { RdbError } from './rdbError.ts';
 import { RdbInput } from './rdbInput.ts';
@@ -38,7 +38,7 @@ const checksum = (text: Bytes): Bytes => {
 };
 
 /** Appends version and checksum to a body. */
-export const sealPayload = (body: Bytes, version: Version = OWN_VERSION): Bytes => {
+export const sealPayload = (body: Bytes, version: Version = ENGINE_DEFAULT_VERSION): Bytes => {
   const checked = bytes(body + littleEndian(version.snapshots.payload, VERSION_BYTES));
   return bytes(checked + checksum(checked));
 };
@@ -85,7 +85,7 @@ const readOptions = (argv: readonly Bytes[]): RestoreOptions | ErrorReply => {
 /** Returns a DUMP payload without its footer, or null if its RDB version or checksum is wrong. */
 export const openPayload = (payload: Bytes, { skipsChecksums, version }: Keyspace): Bytes | null => {
   const end = payload.length - FOOTER_BYTES;
-  if (end < 0 || !takesPayload(version, readLittleEndian(payload, end, VERSION_BYTES))) return null;
+  if (end < 0 || !acceptsPayload(version, readLittleEndian(payload, end, VERSION_BYTES))) return null;
   const checked = bytes(payload.slice(0, end + VERSION_BYTES));
   return skipsChecksums || payload.endsWith(checksum(checked)) ? bytes(payload.slice(0, end)) : null;
 };

@@ -13,7 +13,7 @@ import type { Reply } from '../../engine/protocol/reply.ts';
 import { keySlot } from '../../engine/cluster/slots.ts';
 import { Keyspace } from '../../engine/keyspace/keyspace.ts';
 import { FakeHost } from './fakeHost.ts';
-import { OWN_VERSION, type VersionName, versionOf } from '../../engine/versions.ts';
+import { ENGINE_DEFAULT_VERSION, type VersionName, versionOf } from '../../engine/versions.ts';
 
 export class FakeClusterServices implements ClusterServices {
   readonly host: FakeHost = new FakeHost();
@@ -35,7 +35,7 @@ export class FakeClusterServices implements ClusterServices {
   place = 0;
   loads = false;
   settings: ClusterServices['settings'] = {
-    version: OWN_VERSION,
+    version: ENGINE_DEFAULT_VERSION,
     number: (name) => this.values.get(name) as number,
     flag: (name) => this.values.get(name) as boolean,
     text: (name) => (this.values.get(name) ?? EMPTY) as Bytes,

@@ -5,7 +5,7 @@ import type { Keyspace } from '../../engine/keyspace/keyspace.ts';
 import type { RdbSource } from '../../engine/persistence/rdbInput.ts';
 import { type RdbContents, readRdb } from '../../engine/persistence/rdbReader.ts';
 import { writeRdb } from '../../engine/persistence/rdbWriter.ts';
-import { OWN_VERSION } from '../../engine/versions.ts';
+import { ENGINE_DEFAULT_VERSION } from '../../engine/versions.ts';
 
 export const saveRdb = (keyspace: Keyspace, compression = true): Bytes =>
   join([
@@ -32,7 +32,11 @@ const sourceOf = (file: Bytes): RdbSource => ({
 
 /** Loads a whole RDB file into `keyspace`. Throws `RdbError` if the file is invalid. */
 export const loadRdb = (file: Bytes, keyspace: Keyspace, checksum = true): RdbContents => {
-  const slices = readRdb(sourceOf(file), keyspace, { version: OWN_VERSION, skipExpiredBeforeMs: null, checksum });
+  const slices = readRdb(sourceOf(file), keyspace, {
+    version: ENGINE_DEFAULT_VERSION,
+    skipExpiredBeforeMs: null,
+    checksum,
+  });
   for (;;) {
     const slice = slices.next();
     if (slice.done === true) return slice.value;

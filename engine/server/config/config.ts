@@ -14,7 +14,7 @@ import { Problem, type Value, parseMemory, parseValue } from './configValues.ts'
 import { formatOutputLimits, parseOutputLimits } from './outputLimitValues.ts';
 import { type VersionDirectives, directivesOf } from './laterParameters.ts';
 import { PARAMETERS, type Parameter } from './parameters.ts';
-import { OWN_VERSION, type Version } from '../../versions.ts';
+import { ENGINE_DEFAULT_VERSION, type Version } from '../../versions.ts';
 
 /** Applies a directive's new value. Returns `null` or nothing on success, or the reason for the failure. */
 type Listener = () => string | null | void;
@@ -76,7 +76,7 @@ export class Config implements Settings {
   /**
    * `facts` describes the commands for which users can be granted permissions. Default: the commands of a data server.
    */
-  constructor(facts?: readonly string[], version: Version = OWN_VERSION) {
+  constructor(facts?: readonly string[], version: Version = ENGINE_DEFAULT_VERSION) {
     this.version = version;
     this.acl = new Acl(
       this,

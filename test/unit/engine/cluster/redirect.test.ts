@@ -17,7 +17,7 @@ import { Random } from '../../../../engine/core/random.ts';
 import { keySlot } from '../../../../engine/cluster/slots.ts';
 import type { ErrorReply } from '../../../../engine/protocol/reply.ts';
 import { FakeHost } from '../../../support/fakeHost.ts';
-import { OWN_VERSION } from '../../../../engine/versions.ts';
+import { ENGINE_DEFAULT_VERSION } from '../../../../engine/versions.ts';
 
 const OURS = bytes('{b}1');
 const OURS_TOO = bytes('{b}2');
@@ -35,7 +35,7 @@ const bench = (): { state: ClusterState; other: ClusterNode; settings: Map<strin
     random: new Random(bytes('\x01'.repeat(12))),
     bugs: NO_CLUSTER_BUGS,
     settings: {
-      version: OWN_VERSION,
+      version: ENGINE_DEFAULT_VERSION,
       text: (name) => bytes(settings.get(name) ?? ''),
       flag: (name) => settings.get(name) === 'yes',
       number: (name) => Number(settings.get(name)),

@@ -11,7 +11,7 @@ import { ID_MAX, ID_MIN, type StreamId, compareIds } from '../../../../engine/ke
 import { StreamValue } from '../../../../engine/keyspace/streamValue.ts';
 import { ENCODING_LIMITS_DEFAULT } from '../../../../engine/keyspace/value.ts';
 import { packBlock } from '../../../../engine/persistence/streamValueWriter.ts';
-import { OWN_VERSION } from '../../../../engine/versions.ts';
+import { ENGINE_DEFAULT_VERSION } from '../../../../engine/versions.ts';
 
 const LIMITS = { ...ENCODING_LIMITS_DEFAULT, streamNodeMaxBytes: 200, streamNodeMaxEntries: 6 };
 const id: fc.Arbitrary<StreamId> = fc.record({ ms: fc.nat({ max: 60 }), seq: fc.nat({ max: 2 }) });
@@ -118,10 +118,10 @@ describe('a stream', () => {
     const stream = new StreamValue();
     for (let seq = 1; seq <= 5; seq++) stream.append({ ms: 1, seq }, ['f', 'v'] as never, LIMITS);
     const group = new StreamGroup('g' as Bytes, { ms: 1, seq: 2 }, 2);
-    expect(lagOf(stream, group, OWN_VERSION.behaviour)).toBe(3);
+    expect(lagOf(stream, group, ENGINE_DEFAULT_VERSION.behaviour)).toBe(3);
     stream.delete({ ms: 1, seq: 4 });
-    expect(lagOf(stream, group, OWN_VERSION.behaviour)).toBeNull();
+    expect(lagOf(stream, group, ENGINE_DEFAULT_VERSION.behaviour)).toBeNull();
     group.lastId = { ms: 1, seq: 5 };
-    expect(lagOf(stream, group, OWN_VERSION.behaviour)).toBe(3);
+    expect(lagOf(stream, group, ENGINE_DEFAULT_VERSION.behaviour)).toBe(3);
   });
 });

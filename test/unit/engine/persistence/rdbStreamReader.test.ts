@@ -4,7 +4,7 @@ import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { redisDigest } from '../../../../engine/keyspace/redisDigest.ts';
 import { RdbEndError, RdbError } from '../../../../engine/persistence/rdbError.ts';
 import { RdbStreamReader, type StreamSlice } from '../../../../engine/persistence/rdbStreamReader.ts';
-import { OWN_VERSION } from '../../../../engine/versions.ts';
+import { ENGINE_DEFAULT_VERSION } from '../../../../engine/versions.ts';
 import { DirectCall } from '../../../support/directCall.ts';
 import { saveRdb } from '../../../support/rdbFiles.ts';
 
@@ -36,7 +36,7 @@ const read = (
 ): { digest: string; last: StreamSlice; reader: RdbStreamReader } => {
   const target = new DirectCall();
   const reader = new RdbStreamReader(target.keyspace, {
-    version: OWN_VERSION,
+    version: ENGINE_DEFAULT_VERSION,
     skipExpiredBeforeMs: null,
     checksum: true,
   });
@@ -69,7 +69,7 @@ describe('RdbStreamReader', () => {
     for (let at = 0; at < FILE.length; at++) {
       const target = new DirectCall();
       const reader = new RdbStreamReader(target.keyspace, {
-        version: OWN_VERSION,
+        version: ENGINE_DEFAULT_VERSION,
         skipExpiredBeforeMs: null,
         checksum: true,
       });
@@ -117,7 +117,7 @@ describe('RdbStreamReader', () => {
     const file = saveRdb(large.keyspace, false);
     const target = new DirectCall();
     const reader = new RdbStreamReader(target.keyspace, {
-      version: OWN_VERSION,
+      version: ENGINE_DEFAULT_VERSION,
       skipExpiredBeforeMs: null,
       checksum: true,
     });

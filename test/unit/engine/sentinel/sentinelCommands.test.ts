@@ -15,7 +15,7 @@ import {
 import { sentinelCommands } from '../../../../engine/sentinel/sentinelCommands.ts';
 import { sentinelInfoLines } from '../../../../engine/sentinel/sentinelInfoLines.ts';
 import { knownToSentinels } from '../../../../engine/server/catalogue/sentinelFacts.ts';
-import { OWN_VERSION } from '../../../../engine/versions.ts';
+import { ENGINE_DEFAULT_VERSION } from '../../../../engine/versions.ts';
 import { PRIMARY, SentinelBench } from '../../../support/sentinelBench.ts';
 
 const said = (reply: Reply): unknown => (reply instanceof ErrorReply || reply instanceof Status ? reply.text : reply);
@@ -395,7 +395,7 @@ describe("a sentinel's start-up", () => {
 });
 
 test('arity and flags of every command are those of redis-sentinel 7.0.15', () => {
-  const known = knownToSentinels(OWN_VERSION.behaviour);
+  const known = knownToSentinels(ENGINE_DEFAULT_VERSION.behaviour);
   const rows = new Map(
     known(sentinelCommands(new SentinelBench().sentinel)).map(({ name, arity, flags }) => [
       name,
