@@ -28,12 +28,12 @@ export class HashValue extends RunningDigest {
   }
 
   has(field: Bytes): boolean {
-    return this.placeOf(field) >= 0;
+    return this.positionOf(field) >= 0;
   }
 
   get(field: Bytes): Bytes | undefined {
-    const place = this.placeOf(field);
-    return place < 0 ? undefined : this.contents[place];
+    const position = this.positionOf(field);
+    return position < 0 ? undefined : this.contents[position];
   }
 
   /** Sets a field and clears its expiry unless `keepsExpiry` is set. Returns `true` if the field is new. */
@@ -44,11 +44,11 @@ export class HashValue extends RunningDigest {
       (field.length > limits.hashMaxListpackValue || value.length > limits.hashMaxListpackValue)
     )
       this.makeIndex();
-    const place = this.placeOf(field);
-    if (place >= 0) {
-      this.exclude(place);
-      this.contents[place] = detach(value);
-      this.include(place);
+    const position = this.positionOf(field);
+    if (position >= 0) {
+      this.exclude(position);
+      this.contents[position] = detach(value);
+      this.include(position);
       return false;
     }
     this.append(field, value);
@@ -67,22 +67,22 @@ export class HashValue extends RunningDigest {
   }
 
   delete(field: Bytes): boolean {
-    const place = this.placeOf(field);
-    if (place < 0) return false;
+    const position = this.positionOf(field);
+    if (position < 0) return false;
     if (this.expiries !== null) this.setExpiry(field, null);
-    this.exclude(place);
+    this.exclude(position);
     if (this.index === null) {
-      this.names.splice(place, 1);
-      this.contents.splice(place, 1);
+      this.names.splice(position, 1);
+      this.contents.splice(position, 1);
       return true;
     }
     this.index.delete(field);
     const lastName = this.names.pop() as Bytes;
     const lastContent = this.contents.pop() as Bytes;
-    if (place < this.names.length) {
-      this.names[place] = lastName;
-      this.contents[place] = lastContent;
-      this.index.set(lastName, place);
+    if (position < this.names.length) {
+      this.names[position] = lastName;
+      this.contents[position] = lastContent;
+      this.index.set(lastName, position);
     }
     return true;
   }
@@ -147,10 +147,10 @@ export class HashValue extends RunningDigest {
   }
 
   protected override compute(): void {
-    for (let place = 0; place < this.names.length; place++) this.weigh(place, 1);
+    for (let position = 0; position < this.names.length; position++) this.addToDigest(position, 1);
   }
 
-  private placeOf(field: Bytes): number {
+  private positionOf(field: Bytes): number {
     return this.index === null ? this.names.indexOf(field) : (this.index.get(field) ?? -1);
   }
 
@@ -164,20 +164,21 @@ export class HashValue extends RunningDigest {
 
   private makeIndex(): void {
     this.index = new Map();
-    for (let place = 0; place < this.names.length; place++) this.index.set(this.names[place] as Bytes, place);
+    for (let position = 0; position < this.names.length; position++)
+      this.index.set(this.names[position] as Bytes, position);
   }
 
-  private include(place: number): void {
-    if (this.isKept) this.weigh(place, 1);
+  private include(position: number): void {
+    if (this.isKept) this.addToDigest(position, 1);
   }
 
-  private exclude(place: number): void {
-    if (this.isKept) this.weigh(place, -1);
+  private exclude(position: number): void {
+    if (this.isKept) this.addToDigest(position, -1);
   }
 
-  private weigh(place: number, sign: 1 | -1): void {
-    const name = this.names[place] as Bytes;
-    const content = this.contents[place] as Bytes;
+  private addToDigest(position: number, sign: 1 | -1): void {
+    const name = this.names[position] as Bytes;
+    const content = this.contents[position] as Bytes;
     this.lo = (this.lo + sign * mix32(Math.imul(laneLo(name), 31) + laneLo(content))) | 0;
     this.hi = (this.hi + sign * mix32(Math.imul(laneHi(name), 37) + laneHi(content))) | 0;
   }

@@ -15,22 +15,22 @@ export type KeyEventListener = (databaseId: number, kind: EventClass, event: str
 /** The notification classes that the letter `A` includes. */
 const ALL_CLASSES = 'g$lshzxetd';
 /** The order in which CONFIG GET lists the notification classes. */
-const SHOWN = `${ALL_CLASSES}n`;
-const BEHIND = 'KEm';
+const CLASS_ORDER = `${ALL_CLASSES}n`;
+const TRAILING_FLAGS = 'KEm';
 
 /**
  * Normalises a `notify-keyspace-events` value to Redis's order, using `A` if possible. Returns null if it is invalid.
  */
 export const readEventClasses = (text: Bytes): Bytes | null => {
   const letters = new Set([...text].flatMap((letter) => (letter === 'A' ? [...ALL_CLASSES] : [letter])));
-  for (const letter of letters) if (!SHOWN.includes(letter) && !BEHIND.includes(letter)) return null;
+  for (const letter of letters) if (!CLASS_ORDER.includes(letter) && !TRAILING_FLAGS.includes(letter)) return null;
   const has = (letter: string): boolean => letters.has(letter);
-  const front = [...ALL_CLASSES].every(has) ? `A${has('n') ? 'n' : ''}` : [...SHOWN].filter(has).join('');
-  return bytes(front + [...BEHIND].filter(has).join(''));
+  const front = [...ALL_CLASSES].every(has) ? `A${has('n') ? 'n' : ''}` : [...CLASS_ORDER].filter(has).join('');
+  return bytes(front + [...TRAILING_FLAGS].filter(has).join(''));
 };
 
 /** Formats the notification classes for CONFIG GET, which omits `n` after `A`. */
-export const shownEventClasses = (classes: Bytes): Bytes => bytes(classes.replace('An', 'A'));
+export const formatEventClasses = (classes: Bytes): Bytes => bytes(classes.replace('An', 'A'));
 
 /** Creates the listener that publishes notifications of these classes. Returns null if neither `K` nor `E` is set. */
 export const keyEventListener = (

@@ -11,7 +11,7 @@ import type { Bytes } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
 import { hashText } from '../core/hash.ts';
 
-export interface Placed {
+export interface IndexedEntry {
   readonly key: Bytes;
   /** Index in the list; set only by `KeyIndex`. */
   place: number;
@@ -22,7 +22,7 @@ const SLOTS_MIN = 16;
 /** The table shrinks if it has at least this many slots per entry. */
 const SLOTS_PER_ENTRY_MAX = 16;
 
-export class KeyIndex<Item extends Placed> {
+export class KeyIndex<Item extends IndexedEntry> {
   private readonly list: Item[] = [];
   /** The hash table. Each slot holds its entry's list index plus one, or 0 if the slot is empty. */
   private slots: Int32Array = new Int32Array(SLOTS_MIN);

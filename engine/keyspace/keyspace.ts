@@ -13,7 +13,7 @@ import type { Lfu } from './lfu.ts';
 import { MemoryLedger } from './memoryLedger.ts';
 import { type LibraryCodes, NO_LIBRARIES } from './libraries.ts';
 import type { ImportedSlots, SlotIndex, SlotKeys, SlotOf } from './slotKeys.ts';
-import { Snapshot, StillSnapshot } from './snapshot.ts';
+import { ImmediateSnapshot, Snapshot } from './snapshot.ts';
 import { PRODUCER_LIMITS_DEFAULT, type ProducerLimits } from './streamProducers.ts';
 import { StreamValue } from './streamValue.ts';
 import { ENCODING_LIMITS_DEFAULT, type EncodingLimits } from './value.ts';
@@ -223,23 +223,23 @@ export class Keyspace {
    * notifications.
    */
   emptyTwin(): Keyspace {
-    const twin = new Keyspace(this.databaseList.length, UNHEARD, this.keepsDigest, this.slotOf);
-    Object.assign(twin.limits, this.limits);
-    twin.nowMs = this.nowMs;
-    twin.holdBallast(this.ballast);
-    twin.hasExactExpiry = this.hasExactExpiry;
-    return twin;
+    const clone = new Keyspace(this.databaseList.length, NO_HOOKS, this.keepsDigest, this.slotOf);
+    Object.assign(clone.limits, this.limits);
+    clone.nowMs = this.nowMs;
+    clone.holdBallast(this.ballast);
+    clone.hasExactExpiry = this.hasExactExpiry;
+    return clone;
   }
 
   /**
-   * Replaces the databases with those of `twin`, a keyspace from `emptyTwin`, which must not be used afterwards. All
+   * Replaces the databases with those of `clone`, a keyspace from `emptyTwin`, which must not be used afterwards. All
    * keys in both count as changed for WATCH.
    */
-  takeOver(twin: Keyspace): void {
-    assert(twin.databaseList.length === this.databaseList.length, 'a twin must have the same number of databases');
+  takeOver(clone: Keyspace): void {
+    assert(clone.databaseList.length === this.databaseList.length, 'a twin must have the same number of databases');
     this.flush(-1, true);
-    this.databaseList = twin.databaseList;
-    twin.databaseList = [];
+    this.databaseList = clone.databaseList;
+    clone.databaseList = [];
     this.sumDigests();
     for (const database of this.databaseList) {
       database.moveTo(this);
@@ -289,7 +289,7 @@ export class Keyspace {
 
   /** Returns a snapshot of the current data that must be read immediately. */
   stillSnapshot(): Snapshot {
-    return new StillSnapshot(this.databaseList, this.libraries.codes(), this.generation, () => {});
+    return new ImmediateSnapshot(this.databaseList, this.libraries.codes(), this.generation, () => {});
   }
 
   /** Copies an entry for the open snapshot if needed; called before a change. */
@@ -320,4 +320,4 @@ export class Keyspace {
   }
 }
 
-const UNHEARD: KeyspaceHooks = { touched: () => {}, expired: () => {} };
+const NO_HOOKS: KeyspaceHooks = { touched: () => {}, expired: () => {} };

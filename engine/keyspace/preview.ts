@@ -38,8 +38,8 @@ export const previewOf = ({ databases, size }: Keyspace, onlyExpiring: boolean):
   const keys: KeyPreview[] = [];
   for (const database of databases) {
     const entries = onlyExpiring ? database.expiringEntries() : database.entries();
-    for (let place = entries.length - 1; place >= 0 && keys.length < KEYS_MAX; place--)
-      keys.push(keyPreview(database.id, entries[place] as Entry));
+    for (let index = entries.length - 1; index >= 0 && keys.length < KEYS_MAX; index--)
+      keys.push(keyPreview(database.id, entries[index] as Entry));
   }
   return { count: size, keys };
 };

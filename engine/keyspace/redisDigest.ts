@@ -21,7 +21,7 @@ const EXPIRE_MARK: Bytes = bytes('!!expire!!');
 const FIELD_EXPIRE_MARK: Bytes = bytes('!!hexpire!!');
 
 /** XORs an item's hash into the digest, so that the order of items does not matter. */
-const exclusive = (digest: Bytes, text: Bytes): Bytes => {
+const xorDigest = (digest: Bytes, text: Bytes): Bytes => {
   const other = sha1(text);
   let out = '';
   for (let index = 0; index < digest.length; index++) {
@@ -31,7 +31,7 @@ const exclusive = (digest: Bytes, text: Bytes): Bytes => {
 };
 
 /** Mixes an item into the digest, so that the order of items matters. */
-const mixed = (digest: Bytes, text: Bytes): Bytes => sha1(exclusive(digest, text));
+const mixDigest = (digest: Bytes, text: Bytes): Bytes => sha1(xorDigest(digest, text));
 
 const integer = (value: number): Bytes =>
   bytes(String.fromCharCode(value >>> 24, (value >>> 16) & 0xff, (value >>> 8) & 0xff, value & 0xff));
@@ -46,31 +46,32 @@ const typeNumber = (value: Value): number => {
 };
 
 const withValue = (start: Bytes, value: Value, { behaviour, product }: Version): Bytes => {
-  let digest = mixed(start, integer(typeNumber(value)));
-  if (typeof value === 'string') return mixed(digest, value);
+  let digest = mixDigest(start, integer(typeNumber(value)));
+  if (typeof value === 'string') return mixDigest(digest, value);
   if (value instanceof ListValue) {
-    for (const part of value.parts()) for (const element of part) digest = mixed(digest, element);
+    for (const part of value.parts()) for (const element of part) digest = mixDigest(digest, element);
   } else if (value instanceof SetValue) {
-    for (const member of value.members.values()) digest = exclusive(digest, member);
+    for (const member of value.members.values()) digest = xorDigest(digest, member);
   } else if (value instanceof HashValue) {
     const values = value.values();
-    for (const [place, field] of value.fields().entries()) {
-      const item = mixed(mixed(ZEROS, field), values[place] as Bytes);
-      digest = exclusive(
+    for (const [index, field] of value.fields().entries()) {
+      const item = mixDigest(mixDigest(ZEROS, field), values[index] as Bytes);
+      digest = xorDigest(
         digest,
-        product === 'redis' && value.expiryOf(field) !== null ? exclusive(item, FIELD_EXPIRE_MARK) : item,
+        product === 'redis' && value.expiryOf(field) !== null ? xorDigest(item, FIELD_EXPIRE_MARK) : item,
       );
     }
   } else if (value instanceof StreamValue) {
     // Groups and counters are not included.
     for (const { id, fields, values } of value.entries(ID_MIN, ID_MAX, Infinity)) {
-      digest = mixed(digest, bytes(`${id.ms}.${id.seq}`));
-      for (const [place, field] of fields.entries()) digest = mixed(mixed(digest, field), values[place] as Bytes);
+      digest = mixDigest(digest, bytes(`${id.ms}.${id.seq}`));
+      for (const [index, field] of fields.entries())
+        digest = mixDigest(mixDigest(digest, field), values[index] as Bytes);
     }
   } else {
     const textOf = behaviour.showsShortScores ? fewestDigits : doubleText;
     for (const { member, score } of value.slice()) {
-      digest = exclusive(digest, mixed(mixed(ZEROS, member), bytes(textOf(score))));
+      digest = xorDigest(digest, mixDigest(mixDigest(ZEROS, member), bytes(textOf(score))));
     }
   }
   return digest;
@@ -78,7 +79,7 @@ const withValue = (start: Bytes, value: Value, { behaviour, product }: Version):
 
 const withEntry = (start: Bytes, entry: Readonly<Entry>, version: Version): Bytes => {
   const digest = withValue(start, entry.value, version);
-  return entry.expireAtMs === NO_EXPIRY ? digest : exclusive(digest, EXPIRE_MARK);
+  return entry.expireAtMs === NO_EXPIRY ? digest : xorDigest(digest, EXPIRE_MARK);
 };
 
 /** Returns the DEBUG DIGEST of all databases as 40 hex digits. It is all zeros for an empty node. */
@@ -86,9 +87,9 @@ export const redisDigest = (keyspace: Keyspace): Bytes => {
   let digest = ZEROS;
   for (const database of keyspace.databases) {
     if (database.size === 0) continue;
-    digest = mixed(digest, integer(database.id));
+    digest = mixDigest(digest, integer(database.id));
     for (const entry of database.entries())
-      digest = exclusive(digest, withEntry(mixed(ZEROS, entry.key), entry, keyspace.version));
+      digest = xorDigest(digest, withEntry(mixDigest(ZEROS, entry.key), entry, keyspace.version));
   }
   return toHex(digest);
 };

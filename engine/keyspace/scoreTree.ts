@@ -143,16 +143,16 @@ const childFor = (branch: Branch, isBefore: (item: Scored) => boolean): number =
 /** Inserts an item into a subtree. Returns the new right sibling if the node was split, otherwise null. */
 const insertInto = (node: Node, item: Scored): Node | null => {
   if (Array.isArray(node)) {
-    const place =
+    const position =
       node.length === 0 || compareScored(node[node.length - 1] as Scored, item) < 0
         ? node.length
         : partition(node, 0, (other) => compareScored(other, item) < 0);
-    if (place === node.length) node.push(item);
-    else node.splice(place, 0, item);
+    if (position === node.length) node.push(item);
+    else node.splice(position, 0, item);
     if (node.length <= LEAF_MAX) return null;
     // Split at the edge for a new first or last item, so that members inserted in order fill their leaves.
-    if (place === LEAF_MAX) return node.splice(LEAF_MAX);
-    return node.splice(place === 0 ? 1 : LEAF_MAX >> 1);
+    if (position === LEAF_MAX) return node.splice(LEAF_MAX);
+    return node.splice(position === 0 ? 1 : LEAF_MAX >> 1);
   }
   const at = childFor(node, (other) => compareScored(other, item) <= 0);
   const child = node.children[at] as Node;
@@ -172,10 +172,10 @@ const insertInto = (node: Node, item: Scored): Node | null => {
 
 const deleteFrom = (node: Node, item: Scored): boolean => {
   if (Array.isArray(node)) {
-    const place = partition(node, 0, (other) => compareScored(other, item) < 0);
-    const found = node[place];
+    const position = partition(node, 0, (other) => compareScored(other, item) < 0);
+    const found = node[position];
     if (found === undefined || compareScored(found, item) !== 0) return false;
-    node.splice(place, 1);
+    node.splice(position, 1);
     return true;
   }
   const at = childFor(node, (other) => compareScored(other, item) <= 0);
@@ -193,7 +193,7 @@ const deleteFrom = (node: Node, item: Scored): boolean => {
 const gather = (node: Node, from: number, to: number, out: Scored[]): void => {
   if (Array.isArray(node)) {
     const end = Math.min(to, node.length);
-    for (let place = Math.max(0, from); place < end; place++) out.push(node[place] as Scored);
+    for (let position = Math.max(0, from); position < end; position++) out.push(node[position] as Scored);
     return;
   }
   let start = 0;

@@ -36,7 +36,7 @@ interface Slot {
 export class SlotIndex {
   private readonly slotOf: SlotOf;
   private readonly slots: Map<number, Slot> = new Map();
-  private readonly places: Map<Bytes, KeyLink> = new Map();
+  private readonly links: Map<Bytes, KeyLink> = new Map();
 
   constructor(slotOf: SlotOf) {
     this.slotOf = slotOf;
@@ -54,8 +54,8 @@ export class SlotIndex {
 
   keys(slot: number, max: number): readonly Bytes[] {
     const found: Bytes[] = [];
-    for (let place = this.slots.get(slot)?.newest ?? null; place !== null && found.length < max; place = place.older) {
-      found.push(place.key);
+    for (let link = this.slots.get(slot)?.newest ?? null; link !== null && found.length < max; link = link.older) {
+      found.push(link.key);
     }
     return found;
   }
@@ -68,23 +68,23 @@ export class SlotIndex {
       slot = { newest: null, count: 0 };
       this.slots.set(number, slot);
     }
-    const place: KeyLink = { key, newer: null, older: slot.newest };
-    if (slot.newest !== null) slot.newest.newer = place;
-    slot.newest = place;
+    const link: KeyLink = { key, newer: null, older: slot.newest };
+    if (slot.newest !== null) slot.newest.newer = link;
+    slot.newest = link;
     slot.count++;
-    this.places.set(key, place);
+    this.links.set(key, link);
   }
 
   /** Removes a key, which must exist. */
   remove(key: Bytes): void {
-    const place = this.places.get(key);
+    const link = this.links.get(key);
     const number = this.slotOf(key);
     const slot = this.slots.get(number);
-    assert(place !== undefined && slot !== undefined, 'a key must be in the index of its slot when it is removed');
-    this.places.delete(key);
-    if (place.older !== null) place.older.newer = place.newer;
-    if (place.newer !== null) place.newer.older = place.older;
-    else slot.newest = place.older;
+    assert(link !== undefined && slot !== undefined, 'a key must be in the index of its slot when it is removed');
+    this.links.delete(key);
+    if (link.older !== null) link.older.newer = link.newer;
+    if (link.newer !== null) link.newer.older = link.older;
+    else slot.newest = link.older;
     slot.count--;
     if (slot.count === 0) this.slots.delete(number);
   }

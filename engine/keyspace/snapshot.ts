@@ -56,14 +56,14 @@ export class Snapshot {
     const database = this.databases[id] as Database;
     const entries = database.entries();
     const kept = this.kept.get(database) as SnapshotItem[];
-    for (let place = entries.length - 1; ; place--) {
+    for (let index = entries.length - 1; ; index--) {
       while (kept.length > 0) {
         this.taken++;
         yield kept.pop() as SnapshotItem;
       }
-      place = Math.min(place, entries.length - 1);
-      if (place < 0) return;
-      const entry = entries[place] as Entry;
+      index = Math.min(index, entries.length - 1);
+      if (index < 0) return;
+      const entry = entries[index] as Entry;
       if (entry.generation >= this.generation) continue;
       entry.generation = this.generation;
       this.taken++;
@@ -79,7 +79,7 @@ export class Snapshot {
 }
 
 /** A snapshot without copy-on-write, to be read in full before any change. It can coexist with an open snapshot. */
-export class StillSnapshot extends Snapshot {
+export class ImmediateSnapshot extends Snapshot {
   override *items(id: number): Generator<SnapshotItem, void> {
     for (const { key, stored: value, expireAtMs } of (this.databases[id] as Database).entries()) {
       this.taken++;

@@ -45,10 +45,10 @@ export class SortedSetValue extends RunningDigest {
       if (known.score === given) return 'same';
       const score = this.stored(given);
       this.tree.delete(known);
-      this.weigh(known, -1);
+      this.addToDigest(known, -1);
       const item: Scored = { member: known.member, score };
       this.tree.insert(item);
-      this.weigh(item, 1);
+      this.addToDigest(item, 1);
       const slot = this.index?.slots.get(known.member);
       if (slot !== undefined) slot.item = item;
       return 'changed';
@@ -61,7 +61,7 @@ export class SortedSetValue extends RunningDigest {
     }
     const item: Scored = { member: detach(member), score: this.stored(given) };
     this.tree.insert(item);
-    this.weigh(item, 1);
+    this.addToDigest(item, 1);
     if (this.index !== null) addSlot(this.index, item);
     return 'added';
   }
@@ -70,7 +70,7 @@ export class SortedSetValue extends RunningDigest {
     const known = this.find(member);
     if (known === undefined) return false;
     this.tree.delete(known);
-    this.weigh(known, -1);
+    this.addToDigest(known, -1);
     if (this.index !== null) removeSlot(this.index, member);
     return true;
   }
@@ -135,7 +135,7 @@ export class SortedSetValue extends RunningDigest {
 
   protected override compute(): void {
     this.isKept = true;
-    for (const item of this.tree.slice(0, this.tree.size)) this.weigh(item, 1);
+    for (const item of this.tree.slice(0, this.tree.size)) this.addToDigest(item, 1);
   }
 
   /** Returns the score as the current encoding stores it: a listpack turns -0 into 0. */
@@ -147,7 +147,7 @@ export class SortedSetValue extends RunningDigest {
     return this.index === null ? this.tree.find(member) : this.index.slots.get(member)?.item;
   }
 
-  private weigh({ member, score }: Scored, sign: 1 | -1): void {
+  private addToDigest({ member, score }: Scored, sign: 1 | -1): void {
     if (!this.isKept) return;
     const weight = hashText(String(score));
     this.lo = (this.lo + sign * mix32(Math.imul(laneLo(member), 31) + weight)) | 0;

@@ -63,7 +63,7 @@ export class StreamBlock {
 
   hasFields(fields: readonly Bytes[]): boolean {
     if (fields.length !== this.fields.length) return false;
-    for (let place = 0; place < fields.length; place++) if (fields[place] !== this.fields[place]) return false;
+    for (let index = 0; index < fields.length; index++) if (fields[index] !== this.fields[index]) return false;
     return true;
   }
 
@@ -95,8 +95,8 @@ export class StreamBlock {
   }
 
   /** Marks an entry as deleted. It must not already be deleted. */
-  deleteAt(place: number): void {
-    this.list[place] = { ...(this.list[place] as StreamEntry), isDeleted: true };
+  deleteAt(index: number): void {
+    this.list[index] = { ...(this.list[index] as StreamEntry), isDeleted: true };
     this.live--;
     this.deleted++;
   }

@@ -99,16 +99,16 @@ export class StreamGroup extends RunningDigest {
       const entry: PendingEntry = { id, consumer, deliveredMs, deliveries, turn: this.turns++ };
       this.owned.set(entry);
       consumer.pending.set(entry);
-      this.weigh(entry, 1);
+      this.updateDigest(entry, 1);
       return entry;
     }
     if (known.consumer !== consumer) {
-      this.weigh(known, -1);
+      this.updateDigest(known, -1);
       known.consumer?.pending.delete(id);
       this.free.delete(known);
       known.consumer = consumer;
       consumer.pending.set(known);
-      this.weigh(known, 1);
+      this.updateDigest(known, 1);
     }
     this.deliver(known, { deliveredMs, deliveries });
     return known;
@@ -124,13 +124,13 @@ export class StreamGroup extends RunningDigest {
   /** Releases an entry from its consumer, or makes it pending without a consumer. */
   giveBack(id: StreamId, deliveries: Wide): void {
     const entry: PendingEntry = this.owned.get(id) ?? { id, consumer: null, deliveredMs: 0, deliveries, turn: 0 };
-    this.weigh(entry, -1);
+    this.updateDigest(entry, -1);
     entry.consumer?.pending.delete(id);
     entry.consumer = null;
     entry.deliveredMs = 0;
     entry.deliveries = deliveries;
     this.owned.set(entry);
-    this.weigh(entry, 1);
+    this.updateDigest(entry, 1);
     this.free.delete(entry);
     this.free.add(entry);
   }
@@ -147,7 +147,7 @@ export class StreamGroup extends RunningDigest {
 
   /** Removes an entry from the pending entries list. */
   release(entry: PendingEntry): void {
-    this.weigh(entry, -1);
+    this.updateDigest(entry, -1);
     this.owned.delete(entry.id);
     entry.consumer?.pending.delete(entry.id);
     this.free.delete(entry);
@@ -155,24 +155,24 @@ export class StreamGroup extends RunningDigest {
 
   copy(): StreamGroup {
     const copy = new StreamGroup(this.name, this.lastId, this.entriesRead);
-    const twins = new Map<PendingEntry, PendingEntry>();
+    const copies = new Map<PendingEntry, PendingEntry>();
     for (const { name, seenMs, activeMs, pending } of this.consumers.values()) {
-      const twin: { -readonly [Key in keyof StreamConsumer]: StreamConsumer[Key] } = {
+      const consumerCopy: { -readonly [Key in keyof StreamConsumer]: StreamConsumer[Key] } = {
         name,
         seenMs,
         activeMs,
         pending,
       };
-      twin.pending = pending.map((entry) => {
-        const other = { ...entry, consumer: twin };
-        twins.set(entry, other);
+      consumerCopy.pending = pending.map((entry) => {
+        const other = { ...entry, consumer: consumerCopy };
+        copies.set(entry, other);
         return other;
       });
-      copy.consumers.set(name, twin);
+      copy.consumers.set(name, consumerCopy);
     }
-    for (const entry of this.free) twins.set(entry, { ...entry });
-    copy.owned = this.owned.map((entry) => twins.get(entry) as PendingEntry);
-    copy.free = new Set([...this.free].map((entry) => twins.get(entry) as PendingEntry));
+    for (const entry of this.free) copies.set(entry, { ...entry });
+    copy.owned = this.owned.map((entry) => copies.get(entry) as PendingEntry);
+    copy.free = new Set([...this.free].map((entry) => copies.get(entry) as PendingEntry));
     copy.turns = this.turns;
     copy.lo = this.lo;
     copy.hi = this.hi;
@@ -184,7 +184,7 @@ export class StreamGroup extends RunningDigest {
     for (const entry of this.owned.values()) this.add(entry, 1);
   }
 
-  private weigh(entry: PendingEntry, sign: 1 | -1): void {
+  private updateDigest(entry: PendingEntry, sign: 1 | -1): void {
     if (this.isKept) this.add(entry, sign);
   }
 

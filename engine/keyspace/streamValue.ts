@@ -64,9 +64,9 @@ export class StreamValue extends RunningDigest {
     const fields: Bytes[] = [];
     const values: Bytes[] = [];
     let length = 0;
-    for (let place = 0; place < words.length; place += 2) {
-      const field = words[place] as Bytes;
-      const value = words[place + 1] as Bytes;
+    for (let index = 0; index < words.length; index += 2) {
+      const field = words[index] as Bytes;
+      const value = words[index + 1] as Bytes;
       fields.push(field);
       values.push(detach(value));
       length += field.length + value.length;
@@ -86,7 +86,7 @@ export class StreamValue extends RunningDigest {
     this.entriesAdded = plusSigned(this.entriesAdded, 1);
     this.lastId = id;
     if (this.count === 1) this.firstId = id;
-    if (this.isKept) this.weigh(entry, 1);
+    if (this.isKept) this.addToDigest(entry, 1);
   }
 
   /** Appends a block from a snapshot, without counting its entries as newly added. */
@@ -108,10 +108,10 @@ export class StreamValue extends RunningDigest {
     const at = this.blockAt(id);
     const block = this.list[at];
     if (block === undefined || !this.has(id)) return false;
-    const place = block.placeOf(id);
-    if (this.isKept) this.weigh(block.entries[place] as StreamEntry, -1);
+    const index = block.placeOf(id);
+    if (this.isKept) this.addToDigest(block.entries[index] as StreamEntry, -1);
     if (block.live === 1) this.list.splice(at, 1);
-    else block.deleteAt(place);
+    else block.deleteAt(index);
     this.count--;
     if (compareIds(id, this.maxDeletedId) > 0) this.maxDeletedId = id;
     this.findFirst(compareIds(id, this.firstId) === 0);
@@ -128,10 +128,10 @@ export class StreamValue extends RunningDigest {
     for (let block = this.list[0]; block !== undefined; block = this.list[whole]) {
       if ('length' in target && this.count <= target.length) break;
       if (limit !== 0 && deleted + block.live > limit) break;
-      const goes =
+      const isWhollyTrimmed =
         'length' in target ? this.count - block.live >= target.length : compareIds(block.lastId, target.from) < 0;
-      if (goes) {
-        if (this.isKept) for (const entry of block.entries) if (!entry.isDeleted) this.weigh(entry, -1);
+      if (isWhollyTrimmed) {
+        if (this.isKept) for (const entry of block.entries) if (!entry.isDeleted) this.addToDigest(entry, -1);
         this.count -= block.live;
         deleted += block.live;
         whole++;
@@ -178,7 +178,7 @@ export class StreamValue extends RunningDigest {
   }
 
   protected override compute(): void {
-    for (const block of this.list) for (const entry of block.entries) if (!entry.isDeleted) this.weigh(entry, 1);
+    for (const block of this.list) for (const entry of block.entries) if (!entry.isDeleted) this.addToDigest(entry, 1);
   }
 
   /** The last block, if it has room for an entry of `length` bytes. */
@@ -194,12 +194,12 @@ export class StreamValue extends RunningDigest {
 
   private trimWithin(block: StreamBlock, target: TrimTarget): number {
     let deleted = 0;
-    for (let place = 0; place < block.entries.length; place++) {
-      const entry = block.entries[place] as StreamEntry;
+    for (let index = 0; index < block.entries.length; index++) {
+      const entry = block.entries[index] as StreamEntry;
       if ('length' in target ? this.count <= target.length : compareIds(entry.id, target.from) >= 0) break;
       if (entry.isDeleted) continue;
-      if (this.isKept) this.weigh(entry, -1);
-      block.deleteAt(place);
+      if (this.isKept) this.addToDigest(entry, -1);
+      block.deleteAt(index);
       this.count--;
       deleted++;
     }
@@ -227,8 +227,8 @@ export class StreamValue extends RunningDigest {
     const found: StreamEntry[] = [];
     for (let at = Math.max(0, this.blockAt(start)); at < this.list.length; at++) {
       const block = this.list[at] as StreamBlock;
-      for (let place = block.placeOf(start); place < block.entries.length; place++) {
-        const entry = block.entries[place] as StreamEntry;
+      for (let index = block.placeOf(start); index < block.entries.length; index++) {
+        const entry = block.entries[index] as StreamEntry;
         if (found.length >= max || compareIds(entry.id, end) > 0) return found;
         if (!entry.isDeleted) found.push(entry);
       }
@@ -241,8 +241,8 @@ export class StreamValue extends RunningDigest {
     for (let at = this.blockAt(end); at >= 0; at--) {
       const block = this.list[at] as StreamBlock;
       const after = compareIds(block.lastId, end) <= 0 ? block.entries.length : block.placeOf(end) + 1;
-      for (let place = Math.min(after, block.entries.length) - 1; place >= 0; place--) {
-        const entry = block.entries[place] as StreamEntry;
+      for (let index = Math.min(after, block.entries.length) - 1; index >= 0; index--) {
+        const entry = block.entries[index] as StreamEntry;
         if (compareIds(entry.id, end) > 0) continue;
         if (found.length >= max || compareIds(entry.id, start) < 0) return found;
         if (!entry.isDeleted) found.push(entry);
@@ -251,13 +251,13 @@ export class StreamValue extends RunningDigest {
     return found;
   }
 
-  private weigh({ id, fields, values }: StreamEntry, sign: 1 | -1): void {
+  private addToDigest({ id, fields, values }: StreamEntry, sign: 1 | -1): void {
     const raw = rawId(id);
     let lo = laneLo(raw);
     let hi = laneHi(raw);
-    for (let place = 0; place < fields.length; place++) {
-      const field = fields[place] as Bytes;
-      const value = values[place] as Bytes;
+    for (let index = 0; index < fields.length; index++) {
+      const field = fields[index] as Bytes;
+      const value = values[index] as Bytes;
       lo = Math.imul(Math.imul(lo, 31) + laneLo(field), 31) + laneLo(value);
       hi = Math.imul(Math.imul(hi, 37) + laneHi(field), 37) + laneHi(value);
     }

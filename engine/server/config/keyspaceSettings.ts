@@ -3,7 +3,7 @@
  */
 import type { Bytes } from '../../core/bytes.ts';
 import type { PubSub } from '../../commands/pubsub/pubsub.ts';
-import { keyEventListener, shownEventClasses } from '../../keyspace/keyEvents.ts';
+import { formatEventClasses, keyEventListener } from '../../keyspace/keyEvents.ts';
 import { DEL, type Keyspace, UNLINK } from '../../keyspace/keyspace.ts';
 import type { EncodingLimits } from '../../keyspace/value.ts';
 import type { Config } from './config.ts';
@@ -63,7 +63,7 @@ export const followKeyEvents = (config: Config, keyspace: Keyspace, pubsub: PubS
   };
   config.onChange(KEY_EVENTS, apply);
   apply();
-  config.compute(KEY_EVENTS, () => shownEventClasses(config.text(KEY_EVENTS)));
+  config.compute(KEY_EVENTS, () => formatEventClasses(config.text(KEY_EVENTS)));
 };
 
 const KEY_EVENTS = 'notify-keyspace-events';
