@@ -22,7 +22,7 @@ const received = Buffer.allocUnsafeSlow(RECEIVED_BYTES_MAX);
  * Returns a socket that reads into the shared buffer. `accepted` must come from a server with `pauseOnConnect`, so that
  * nothing has been read yet, and must not be used afterwards.
  */
-export const intoOneBuffer = (accepted: Socket): Socket => {
+export const withSharedReadBuffer = (accepted: Socket): Socket => {
   const owner = accepted as unknown as HandleOwner;
   // If this version of Node.js has no `_handle`, fall back to the slower ordinary socket.
   if (typeof owner._handle !== 'object' || owner._handle === null) return accepted.resume();

@@ -53,8 +53,11 @@ const EXAMPLE_WIDTH = 56;
 const rows = (
   width: number,
   given: readonly (readonly [string, Sentence])[],
-  word: (said: Sentence) => string,
-): string => given.map(([left, says]) => `  ${says === '' ? left : `${left.padEnd(width)}${word(says)}`}`).join('\n');
+  localize: (said: Sentence) => string,
+): string =>
+  given
+    .map(([left, description]) => `  ${description === '' ? left : `${left.padEnd(width)}${localize(description)}`}`)
+    .join('\n');
 
 const OPTIONS: readonly (readonly [string, Sentence])[] = [
   ['--port N', said`Listen on this port (default: 6379; 0 disables it)`],
@@ -78,19 +81,19 @@ const EXAMPLES: readonly (readonly [string, Sentence])[] = [
   ['faultline server redis.conf --loglevel verbose -', said`Read more directives from standard input`],
 ];
 
-/** Returns the help text. `word` translates each message into the user's language. */
+/** Returns the help text. `localize` translates each message into the user's language. */
 export const helpText = (
-  word: (said: Sentence) => string = String,
-): string => `${word(said`Usage:`)} faultline server [CONF] [--directive value …] [-]
+  localize: (said: Sentence) => string = String,
+): string => `${localize(said`Usage:`)} faultline server [CONF] [--directive value …] [-]
 
-${word(said`Run the engine on real TCP, with the same arguments as redis-server. CONF is a redis.conf file. A final "-" reads\nmore configuration from standard input. Command-line options override both.`)}
+${localize(said`Run the engine on real TCP, with the same arguments as redis-server. CONF is a redis.conf file. A final "-" reads\nmore configuration from standard input. Command-line options override both.`)}
 
-${word(said`Options:`)}
-${rows(OPTION_WIDTH, OPTIONS, word)}
+${localize(said`Options:`)}
+${rows(OPTION_WIDTH, OPTIONS, localize)}
 
-${word(said`Environment:`)}
-${rows(OPTION_WIDTH, VARIABLES, word)}
+${localize(said`Environment:`)}
+${rows(OPTION_WIDTH, VARIABLES, localize)}
 
-${word(said`Examples:`)}
-${rows(EXAMPLE_WIDTH, EXAMPLES, word)}
+${localize(said`Examples:`)}
+${rows(EXAMPLE_WIDTH, EXAMPLES, localize)}
 `;

@@ -51,12 +51,12 @@ export const readConfiguration = (command: StartCommand): Configuration => {
 
 const expand = (directives: readonly Directive[], depth: number): Directive[] =>
   directives.flatMap((directive) => {
-    if (directive.name === 'dir') enter(directive);
+    if (directive.name === 'dir') applyDir(directive);
     return directive.name === 'include' ? included(directive, depth) : [directive];
   });
 
 /** Applies a `dir` directive, so that later relative paths resolve against it. The engine checks the argument count. */
-const enter = (directive: Directive): void => {
+const applyDir = (directive: Directive): void => {
   const [path, ...others] = directive.values;
   if (path === undefined || others.length > 0) return;
   try {
@@ -80,8 +80,8 @@ const included = (directive: Directive, depth: number): Directive[] => {
 /**
  * Expands wildcards in the last part of an `include` path. A pattern may match nothing, but a plain path must exist.
  */
-const matchingFiles = (spelled: string): readonly string[] => {
-  const path = resolve(spelled);
+const matchingFiles = (givenPath: string): readonly string[] => {
+  const path = resolve(givenPath);
   const name = basename(path);
   if (!/[*?[]/.test(name)) return [path];
   const pattern = wildcard(name);
@@ -108,12 +108,12 @@ const wildcard = (name: string): RegExp => {
   return new RegExp(`^${/^[*?[]/.test(name) ? '(?!\\.)' : ''}${source}$`);
 };
 
-/** Reads a configuration file. `spelled` is the name to show in error messages. */
-const readText = (file: string, spelled: string): Bytes => {
+/** Reads a configuration file. `givenPath` is the name to show in error messages. */
+const readText = (file: string, givenPath: string): Bytes => {
   try {
     return bytes(readFileSync(file, 'latin1'));
   } catch (error) {
-    throw new UnreadableFile(`Fatal error, can't open config file '${spelled}': ${systemReason(error)}`);
+    throw new UnreadableFile(`Fatal error, can't open config file '${givenPath}': ${systemReason(error)}`);
   }
 };
 

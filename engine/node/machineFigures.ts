@@ -2,7 +2,7 @@
 import { machine, release, totalmem, type } from 'node:os';
 import type { MachineFigures } from '../index.ts';
 
-export const machineFigures = (): MachineFigures => {
+export const machineMetrics = (): MachineFigures => {
   const { user, system } = process.cpuUsage();
   return {
     system: `${type()} ${release()} ${machine()}`,

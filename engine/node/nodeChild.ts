@@ -18,7 +18,7 @@ import type { Turn } from './turn.ts';
 const SLICE_BYTES = 64 * 1024;
 const SLICE_CHUNKS = 512;
 /** How much of the child's error output is kept. */
-const COMPLAINT_CHARACTERS_MAX = 512;
+const ERROR_OUTPUT_MAX = 512;
 
 /** The path of the child's built program, which is used even when this file runs from source. */
 const PROGRAM: string = builtProgram('snapshotChild');
@@ -34,7 +34,7 @@ export class NodeChild implements Child {
   private readonly chunksAtOnce: number;
   private finished = false;
   private fedAll = false;
-  private complaint = '';
+  private errorOutput = '';
 
   /** Spawns the child. The target's relative paths are resolved against `directory`. */
   constructor(
@@ -64,7 +64,7 @@ export class NodeChild implements Child {
     child.stdin.on('drain', () => this.feedLater());
     child.stderr.setEncoding('latin1');
     child.stderr.on('data', (text: string) => {
-      this.complaint = (this.complaint + text).slice(0, COMPLAINT_CHARACTERS_MAX);
+      this.errorOutput = (this.errorOutput + text).slice(0, ERROR_OUTPUT_MAX);
     });
     child.on('close', (status) => this.closed(status));
     if (target.kind === 'pipe')
@@ -136,7 +136,7 @@ export class NodeChild implements Child {
   }
 
   private failed(status: number | null): void {
-    const said = this.complaint === '' ? '' : `: ${this.complaint}`;
+    const said = this.errorOutput === '' ? '' : `: ${this.errorOutput}`;
     this.finish({ ok: false, reason: `exited with status ${status}${said}` });
   }
 

@@ -7,15 +7,15 @@ import { performance } from 'node:perf_hooks';
 import { type Micros, type UnixMs, micros, unixMs } from '../core/units.ts';
 
 /** How far the microsecond estimate may differ from `Date.now()`, by drift or a jump, before it is reset. */
-const STRAY_MICROS_MAX = 5000;
+const DRIFT_MICROS_MAX = 5000;
 /** How long a wall-clock reading is reused. One reading was measured at a tenth of the time of a short command. */
-const SAME_MICROS = 100;
+const WALL_CACHE_MICROS = 100;
 
 export class NodeClock {
   private offsetMicros = 0;
   /** When `wallMsAt` last read the wall clock, and the value that it read. */
-  private askedMicros = -Infinity;
-  private askedMs: UnixMs = unixMs(0);
+  private cachedAtMicros = -Infinity;
+  private cachedWallMs: UnixMs = unixMs(0);
   /** The last result of `monotonicMicros`, or null if it has not been called in this turn. */
   private last: Micros | null = null;
 
@@ -28,7 +28,7 @@ export class NodeClock {
     const elapsedMicros = this.monotonicMicros();
     const estimate = elapsedMicros + this.offsetMicros;
     const stray = estimate - floorMicros;
-    if (stray < -STRAY_MICROS_MAX || stray > STRAY_MICROS_MAX) {
+    if (stray < -DRIFT_MICROS_MAX || stray > DRIFT_MICROS_MAX) {
       this.offsetMicros = floorMicros - elapsedMicros;
       return floorMicros;
     }
@@ -53,10 +53,10 @@ export class NodeClock {
   }
 
   wallMsAt(now: Micros): UnixMs {
-    if (now - this.askedMicros >= SAME_MICROS) {
-      this.askedMicros = now;
-      this.askedMs = this.wallMs();
+    if (now - this.cachedAtMicros >= WALL_CACHE_MICROS) {
+      this.cachedAtMicros = now;
+      this.cachedWallMs = this.wallMs();
     }
-    return this.askedMs;
+    return this.cachedWallMs;
   }
 }

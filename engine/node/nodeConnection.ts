@@ -67,7 +67,7 @@ export class NodeConnection implements Connection, Flushable {
   start(handlers: ConnectionHandlers): void {
     this.handlers = handlers;
     const socket = this.socket;
-    socket.on('error', (error) => this.gone(netErrorOf(error)));
+    socket.on('error', (error) => this.onDisconnected(netErrorOf(error)));
     if (this.state !== 'open') return;
     socket.on('data', (chunk: Buffer) => {
       if (this.state !== 'open') return;
@@ -75,8 +75,8 @@ export class NodeConnection implements Connection, Flushable {
       handlers.onData(bytes(chunk.toString('latin1')));
     });
     // Wait until the turn with the last data has ended.
-    socket.on('end', () => setImmediate(() => this.gone(null)));
-    socket.on('close', () => this.gone('reset'));
+    socket.on('end', () => setImmediate(() => this.onDisconnected(null)));
+    socket.on('close', () => this.onDisconnected('reset'));
     socket.on('drain', () => this.writable());
   }
 
@@ -169,13 +169,13 @@ export class NodeConnection implements Connection, Flushable {
   }
 
   /** Called when the peer or the network ends the connection. As in Redis, the descriptor is closed immediately. */
-  private gone(error: NetError | null): void {
+  private onDisconnected(error: NetError | null): void {
     if (this.state === 'closed') return;
-    const told = this.state === 'open';
+    const mustNotify = this.state === 'open';
     this.state = 'closed';
     this.dropQueue();
     this.socket.destroy();
-    if (!told) return;
+    if (!mustNotify) return;
     this.turn.arm();
     this.handlers?.onClose(error);
   }

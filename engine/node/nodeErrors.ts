@@ -63,11 +63,11 @@ export const fileErrorOf = (error: unknown): FileError => {
 export const systemReason = (error: unknown): string => {
   const errno = error instanceof Error && 'errno' in error && typeof error.errno === 'number' ? error.errno : 0;
   const said = getSystemErrorMap().get(errno)?.[1] ?? (error instanceof Error ? error.message : String(error));
-  return SAID_OTHERWISE[said] ?? said.charAt(0).toUpperCase() + said.slice(1);
+  return LIBC_DESCRIPTIONS[said] ?? said.charAt(0).toUpperCase() + said.slice(1);
 };
 
 /** Descriptions for which libuv's text differs from the C library's. */
-const SAID_OTHERWISE: Readonly<Record<string, string>> = {
+const LIBC_DESCRIPTIONS: Readonly<Record<string, string>> = {
   'illegal operation on a directory': 'Is a directory',
   'file already exists': 'File exists',
   'name too long': 'File name too long',

@@ -51,7 +51,7 @@ export class NodeFiles implements Files {
   /** Changes the data directory and, as in redis-server, the working directory of the process. */
   changeDirectory(path: Bytes): Bytes {
     try {
-      process.chdir(this.placeText(path));
+      process.chdir(this.resolvePathText(path));
     } catch (error) {
       throw new HostFileError(fileErrorOf(error), systemReason(error));
     }
@@ -61,42 +61,42 @@ export class NodeFiles implements Files {
   }
 
   open(path: Bytes, mode: 'read' | 'append' | 'create'): File {
-    const descriptor = asFileOperation(() => openSync(this.place(path), OPEN_FLAGS[mode], NEW_FILE_MODE));
+    const descriptor = asFileOperation(() => openSync(this.resolvePath(path), OPEN_FLAGS[mode], NEW_FILE_MODE));
     return new NodeFile(descriptor, this.turn);
   }
 
   exists(path: Bytes): boolean {
-    return existsSync(this.place(path));
+    return existsSync(this.resolvePath(path));
   }
 
   list(directory: Bytes): readonly Bytes[] {
-    const names = asFileOperation(() => readdirSync(this.place(directory), { encoding: 'buffer' }));
+    const names = asFileOperation(() => readdirSync(this.resolvePath(directory), { encoding: 'buffer' }));
     return names.map((name) => bytes(name.toString('latin1'))).sort();
   }
 
   makeDirectory(path: Bytes): void {
-    asFileOperation(() => mkdirSync(this.place(path), { mode: 0o755 }));
+    asFileOperation(() => mkdirSync(this.resolvePath(path), { mode: 0o755 }));
   }
 
   rename(from: Bytes, to: Bytes): void {
-    asFileOperation(() => renameSync(this.place(from), this.place(to)));
+    asFileOperation(() => renameSync(this.resolvePath(from), this.resolvePath(to)));
   }
 
   remove(path: Bytes): void {
-    const place = this.place(path);
+    const resolved = this.resolvePath(path);
     asFileOperation(() => {
       try {
-        unlinkSync(place);
+        unlinkSync(resolved);
       } catch (error) {
         if (systemCode(error) !== 'EISDIR') throw error;
-        rmdirSync(place);
+        rmdirSync(resolved);
       }
     });
   }
 
   syncDirectory(path: Bytes): void {
     asFileOperation(() => {
-      const descriptor = openSync(this.place(path), constants.O_RDONLY);
+      const descriptor = openSync(this.resolvePath(path), constants.O_RDONLY);
       try {
         fsyncSync(descriptor);
       } finally {
@@ -106,11 +106,11 @@ export class NodeFiles implements Files {
   }
 
   /** Resolves a path against the data directory, as a string. For APIs that, unlike node:fs, do not take raw bytes. */
-  placeText(path: Bytes): string {
-    return this.place(path).toString();
+  resolvePathText(path: Bytes): string {
+    return this.resolvePath(path).toString();
   }
 
-  private place(path: Bytes): Buffer {
+  private resolvePath(path: Bytes): Buffer {
     const name = Buffer.from(path, 'latin1');
     return name[0] === SLASH ? name : Buffer.concat([this.prefix, name]);
   }

@@ -29,7 +29,7 @@ import type {
   NetError,
   Timer,
 } from '../host.ts';
-import { intoOneBuffer } from './acceptedSocket.ts';
+import { withSharedReadBuffer } from './acceptedSocket.ts';
 import { NodeChild } from './nodeChild.ts';
 import { NodeClock } from './nodeClock.ts';
 import { HeldConnections } from './heldConnections.ts';
@@ -103,7 +103,7 @@ export class NodeHost implements Host {
     this.turn = new Turn(this.options.endProcess);
     this.files = new NodeFiles(this.options.dataDirectory, this.turn);
     this.scripts = new NodeScripts(this.turn);
-    this.secure = new NodeTls((path) => this.files.placeText(path));
+    this.secure = new NodeTls((path) => this.files.resolvePathText(path));
     this.tls = {
       configure: (settings) => this.secure.configure(settings),
       listen: (address, port, accept, listening) => this.listenTls(address, port, accept, listening),
@@ -187,7 +187,7 @@ export class NodeHost implements Host {
       },
       (socket) => {
         this.turn.arm();
-        const connection = new NodeConnection(intoOneBuffer(socket), this.turn, this.held);
+        const connection = new NodeConnection(withSharedReadBuffer(socket), this.turn, this.held);
         connection.start(accept(connection));
       },
     );
@@ -240,10 +240,10 @@ export class NodeHost implements Host {
     accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | { readonly problem: string }) => void,
   ): void {
-    const file = this.files.placeText(path);
+    const file = this.files.resolvePathText(path);
     const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, (socket) => {
       this.turn.arm();
-      const connection = new NodeConnection(intoOneBuffer(socket), this.turn, this.held, 'unix', path);
+      const connection = new NodeConnection(withSharedReadBuffer(socket), this.turn, this.held, 'unix', path);
       connection.start(accept(connection));
     });
     let settled = false;

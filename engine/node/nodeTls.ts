@@ -37,14 +37,14 @@ const DEFAULT_CIPHERSUITES = 'TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA25
 const DEFAULT_CIPHERS = 'DEFAULT';
 
 /** Thrown for an unusable TLS file or setting. The message is written to the log. */
-class Unusable extends Error {
+class TlsConfigError extends Error {
   override readonly name = 'Unusable';
 }
 
 const reason = (failure: unknown): string => (failure instanceof Error ? failure.message : String(failure));
 
 /** The connection callbacks and the handshake server of one TLS listening socket. */
-interface Gate {
+interface TlsListener {
   readonly accepted: (socket: TLSSocket) => void;
   readonly refused: (error: Error, socket: TLSSocket) => void;
   /** The server that performs TLS handshakes. Null only while the listener is being created. */
@@ -52,14 +52,14 @@ interface Gate {
 }
 
 export class NodeTls {
-  private readonly place: (path: Bytes) => string;
+  private readonly resolvePath: (path: Bytes) => string;
   private serverOptions: TlsOptions = {};
   private clientOptions: SecureContextOptions = {};
-  private readonly gates: Set<Gate> = new Set();
+  private readonly listeners: Set<TlsListener> = new Set();
 
-  /** `place` resolves a configured path against the data directory. */
-  constructor(place: (path: Bytes) => string) {
-    this.place = place;
+  /** `resolvePath` resolves a configured path against the data directory. */
+  constructor(resolvePath: (path: Bytes) => string) {
+    this.resolvePath = resolvePath;
   }
 
   configure(settings: TlsSettings): string | null {
@@ -86,11 +86,11 @@ export class NodeTls {
       createSecureContext(server);
       createSecureContext(client);
     } catch (failure) {
-      return failure instanceof Unusable ? failure.message : `Failed to configure TLS: ${reason(failure)}`;
+      return failure instanceof TlsConfigError ? failure.message : `Failed to configure TLS: ${reason(failure)}`;
     }
     this.serverOptions = server;
     this.clientOptions = client;
-    for (const gate of this.gates) gate.handshakes = this.makeHandshakes(gate);
+    for (const listener of this.listeners) listener.handshakes = this.createHandshakeServer(listener);
     return null;
   }
 
@@ -100,14 +100,14 @@ export class NodeTls {
     accepted: (socket: TLSSocket) => void,
     refused: (error: Error, socket: TLSSocket) => void,
   ): TcpServer {
-    const gate: Gate = { accepted, refused, handshakes: null };
-    gate.handshakes = this.makeHandshakes(gate);
+    const listener: TlsListener = { accepted, refused, handshakes: null };
+    listener.handshakes = this.createHandshakeServer(listener);
     const server = createTcpServer(
       { allowHalfOpen: true, noDelay: true, keepAlive: keepAliveMs > 0, keepAliveInitialDelay: keepAliveMs },
-      (socket) => void gate.handshakes?.emit('connection', socket),
+      (socket) => void listener.handshakes?.emit('connection', socket),
     );
-    this.gates.add(gate);
-    server.on('close', () => this.gates.delete(gate));
+    this.listeners.add(listener);
+    server.on('close', () => this.listeners.delete(listener));
     return server;
   }
 
@@ -115,7 +115,7 @@ export class NodeTls {
    * A server that only does handshakes. The listening socket passes connections to it, so it can be replaced when
    * settings change.
    */
-  private makeHandshakes({ accepted, refused }: Gate): Server {
+  private createHandshakeServer({ accepted, refused }: TlsListener): Server {
     const server = createServer({ ...this.serverOptions, allowHalfOpen: true }, accepted);
     server.on('tlsClientError', refused);
     return server;
@@ -159,28 +159,28 @@ export class NodeTls {
     try {
       createPrivateKey(pass === '' ? key : { key, passphrase: pass });
     } catch (failure) {
-      throw new Unusable(`Failed to load private key: ${keyFile}: ${reason(failure)}`);
+      throw new TlsConfigError(`Failed to load private key: ${keyFile}: ${reason(failure)}`);
     }
     return { cert, key, ...(pass === '' ? {} : { passphrase: pass }) };
   }
 
   private read(path: Bytes, what: string): string {
     try {
-      return readFileSync(this.place(path), 'latin1');
+      return readFileSync(this.resolvePath(path), 'latin1');
     } catch (failure) {
-      throw new Unusable(`Failed to load ${what}: ${path}: ${reason(failure)}`);
+      throw new TlsConfigError(`Failed to load ${what}: ${path}: ${reason(failure)}`);
     }
   }
 
   private readDirectory(path: Bytes): string[] {
-    const directory = this.place(path);
+    const directory = this.resolvePath(path);
     try {
       return readdirSync(directory, { withFileTypes: true })
         .filter((entry) => !entry.isDirectory())
         .map((entry) => readFileSync(join(directory, entry.name), 'latin1'))
         .filter((text) => text.includes('BEGIN CERTIFICATE'));
     } catch (failure) {
-      throw new Unusable(`Failed to configure CA certificate(s) directory: ${path}: ${reason(failure)}`);
+      throw new TlsConfigError(`Failed to configure CA certificate(s) directory: ${path}: ${reason(failure)}`);
     }
   }
 }
@@ -194,7 +194,9 @@ const protocolOptions = ({ protocols, keepsSessions }: TlsSettings): SecureConte
   const [oldest] = chosen;
   const newest = chosen.at(-1);
   if (oldest === undefined || newest === undefined || chosen.length < new Set(words).size) {
-    throw new Unusable('Invalid tls-protocols specified. Use a combination of TLSv1, TLSv1.1, TLSv1.2 and TLSv1.3.');
+    throw new TlsConfigError(
+      'Invalid tls-protocols specified. Use a combination of TLSv1, TLSv1.1, TLSv1.2 and TLSv1.3.',
+    );
   }
   const refused = PROTOCOLS.filter((one) => !chosen.includes(one)).reduce((mask, { refusal }) => mask | refusal, 0);
   return {

@@ -26,7 +26,7 @@ import { type StartCommand, helpText, parseCommandLine } from './commandLine.ts'
 import { type Configuration, UnreadableFile } from './configReader.ts';
 import { becomeDaemon, forgetDaemon, isDaemon } from './daemon.ts';
 import { systemReason } from './nodeErrors.ts';
-import { machineFigures } from './machineFigures.ts';
+import { machineMetrics } from './machineFigures.ts';
 import { NodeHost } from './nodeHost.ts';
 import { formatLogLine, writeLogLine } from './nodeLog.ts';
 import { packageRoot } from './packageRoot.ts';
@@ -142,14 +142,14 @@ const serve = (
   const options = {
     configFile: command.configFile === null ? EMPTY : latin1(configFile),
     dataDirectory: latin1(process.cwd()),
-    listens: () => listens(host, config),
+    listens: () => writePidFile(host, config),
     titled: (present: Config) => {
       if (present.flag('set-proc-title'))
         process.title = processTitle(present, sentinel, command.configFile === null ? '-' : configFile);
     },
     leaves: () => removePidFile(host, config),
     outlivesErrors: true,
-    machine: machineFigures,
+    machine: machineMetrics,
     ignoresNotes: process.env['FAULTLINE_NOTES'] === undefined,
     ...(version === undefined ? {} : { version }),
   };
@@ -182,7 +182,7 @@ const makeHost = (
 /**
  * Writes the pidfile. Called once the sockets are open, so that a port conflict leaves another server's file intact.
  */
-const listens = (host: NodeHost, config: Config): void => {
+const writePidFile = (host: NodeHost, config: Config): void => {
   const file = pidFileOf(config);
   if (file !== '') {
     try {

@@ -46,7 +46,7 @@ class FrameReader {
   }
 
   /** Reads the whole next frame into memory. Use it only for short frames. */
-  short(): Buffer {
+  readWhole(): Buffer {
     this.next();
     const pieces: Buffer[] = [];
     for (let piece = this.piece(); piece !== null; piece = this.piece()) pieces.push(Buffer.from(piece));
@@ -71,8 +71,8 @@ const copy = (frames: FrameReader, descriptor: number): void => {
 };
 
 const saveFile = (frames: FrameReader): void => {
-  const temporaryPath = frames.short();
-  const path = frames.short();
+  const temporaryPath = frames.readWhole();
+  const path = frames.readWhole();
   try {
     const descriptor = openSync(temporaryPath, 'w', 0o644);
     copy(frames, descriptor);
