@@ -139,9 +139,9 @@ export class Aof {
       if (!(failure instanceof AofManifestError)) {
         return [`Fatal error: can't open the AOF manifest file ${path} for reading: ${fileProblem(failure)}`];
       }
-      const place =
+      const location =
         failure.line === 0 ? [] : [`Reading the manifest file, at line ${failure.line}\n`, `>>> '${failure.text}'\n`];
-      return ['\n*** FATAL AOF MANIFEST FILE ERROR ***\n', ...place, `${failure.message}\n`];
+      return ['\n*** FATAL AOF MANIFEST FILE ERROR ***\n', ...location, `${failure.message}\n`];
     }
   }
 

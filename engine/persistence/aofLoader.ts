@@ -20,7 +20,7 @@ import type { AofBugs } from './aof.ts';
 import { type AofFile, type AofManifest, filesToLoad, isEmptyManifest } from './aofManifest.ts';
 import { AofReader } from './aofReader.ts';
 import { AUX_NOTE_ID, AUX_NOTE_POSITION, SIGNATURE_BYTES } from './rdbFormat.ts';
-import { RdbError, logDamage } from './rdbError.ts';
+import { RdbError, logRdbError } from './rdbError.ts';
 import type { RdbSource } from './rdbInput.ts';
 import { type RdbReadOptions, logLoaded, readRdb } from './rdbReader.ts';
 import type { NotePosition } from './snapshotSaver.ts';
@@ -180,7 +180,7 @@ class AofLoading {
       return contents.end;
     } catch (failure) {
       if (!(failure instanceof RdbError)) throw failure;
-      logDamage(host, failure);
+      logRdbError(host, failure);
       host.log(
         'warning',
         isOld

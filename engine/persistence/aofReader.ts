@@ -28,7 +28,7 @@ const HASH = 35;
 const STAR = 42;
 
 /** Why part of a command could not be read: the file is truncated, or its content is invalid. */
-type Missing = 'short' | 'bad';
+type ReadFailure = 'short' | 'bad';
 
 export class AofReader {
   private readonly source: RdbSource;
@@ -52,9 +52,9 @@ export class AofReader {
     if (!this.fill(1)) return { kind: 'end' };
     const first = this.text.charCodeAt(this.at);
     const line = this.line();
-    if (isMissing(line)) {
-      const mayGoOn = line === 'short' && (first === HASH || first === STAR);
-      return mayGoOn ? { kind: 'short' } : { kind: 'bad', offset: start };
+    if (isReadFailure(line)) {
+      const isTruncated = line === 'short' && (first === HASH || first === STAR);
+      return isTruncated ? { kind: 'short' } : { kind: 'bad', offset: start };
     }
     if (first === HASH) return { kind: 'annotation', text: detach(line), end: this.offset };
     const count = first === STAR ? leadingInteger(line) : null;
@@ -69,11 +69,11 @@ export class AofReader {
     return { kind: 'command', argv, end: this.offset };
   }
 
-  private argument(): { readonly value: Bytes } | Missing {
+  private argument(): { readonly value: Bytes } | ReadFailure {
     if (!this.fill(1)) return 'short';
     if (this.text.charAt(this.at) !== '$') return 'bad';
     const line = this.line();
-    if (isMissing(line)) return line;
+    if (isReadFailure(line)) return line;
     const length = leadingInteger(line);
     if (length === null || length < 0) return 'bad';
     // The CRLF after the argument is skipped without being checked.
@@ -85,7 +85,7 @@ export class AofReader {
   }
 
   /** The rest of the line, without its line feed. */
-  private line(): Bytes | Missing {
+  private line(): Bytes | ReadFailure {
     let end = this.text.indexOf('\n', this.at);
     if (end < 0) {
       const isWhole = !this.fill(LINE_LENGTH_MAX);
@@ -109,7 +109,7 @@ export class AofReader {
   }
 }
 
-const isMissing = (line: Bytes | Missing): line is Missing => line === 'short' || line === 'bad';
+const isReadFailure = (line: Bytes | ReadFailure): line is ReadFailure => line === 'short' || line === 'bad';
 
 /** Parses the number after a line's type character, like atoi. Returns null if there is no digit. */
 const leadingInteger = (line: Bytes): number | null => {

@@ -53,15 +53,15 @@ const itemCommands = (item: SnapshotItem, hasCounters: boolean): string => {
 
 const valueCommands = (key: Bytes, value: Value, hasCounters: boolean): string => {
   if (typeof value === 'string') return encodeCommand([bytes('SET'), key, value]);
-  if (value instanceof ListValue) return inPieces('RPUSH', key, value.slice(0, value.size), 1);
-  if (value instanceof SetValue) return inPieces('SADD', key, value.list(), 1);
+  if (value instanceof ListValue) return batchedCommands('RPUSH', key, value.slice(0, value.size), 1);
+  if (value instanceof SetValue) return batchedCommands('SADD', key, value.list(), 1);
   if (value instanceof StreamValue) return streamCommandsText(key, value, hasCounters);
   return value instanceof HashValue
-    ? inPieces('HMSET', key, hashWords(value), 2) + fieldExpiries(key, value)
-    : inPieces('ZADD', key, sortedSetWords(value), 2);
+    ? batchedCommands('HMSET', key, hashArguments(value), 2) + fieldExpiries(key, value)
+    : batchedCommands('ZADD', key, sortedSetArguments(value), 2);
 };
 
-const hashWords = (hash: HashValue): Bytes[] => {
+const hashArguments = (hash: HashValue): Bytes[] => {
   const values = hash.values();
   return hash.fields().flatMap((field, index) => [field, values[index] as Bytes]);
 };
@@ -79,11 +79,11 @@ const fieldExpiries = (key: Bytes, hash: HashValue): string => {
     .join('');
 };
 
-const sortedSetWords = (set: SortedSetValue): Bytes[] =>
+const sortedSetArguments = (set: SortedSetValue): Bytes[] =>
   set.slice().flatMap(({ member, score }) => [bytes(doubleText(score)), member]);
 
 /** Splits a long command into commands of at most `ITEMS_PER_COMMAND` elements, each of `width` arguments. */
-const inPieces = (name: string, key: Bytes, words: readonly Bytes[], width: number): string => {
+const batchedCommands = (name: string, key: Bytes, words: readonly Bytes[], width: number): string => {
   let text = '';
   const step = ITEMS_PER_COMMAND * width;
   for (let at = 0; at < words.length; at += step) {

@@ -48,7 +48,7 @@ export class AofWriter {
   /** Whether a write or fsync failed with `appendfsync always`. The process is then exiting, and must send no reply. */
   hasFailed = false;
   /** Whether instrumentation events are emitted, which is only while the AOF is valid and has a base. */
-  private isNoted = false;
+  private emitsNotes = false;
   private file: File | null = null;
   private buffer: Bytes[] = [];
   private bufferBytes = 0;
@@ -238,7 +238,7 @@ export class AofWriter {
    */
   markValid(at: NotePosition, isSynced: boolean): void {
     assert(this.file !== null, 'a log is valid only while its increment is open');
-    this.isNoted = true;
+    this.emitsNotes = true;
     this.writtenPosition ??= at;
     this.note('written', this.writtenPosition);
     // Earlier fsyncs take effect only now that the AOF is valid.
@@ -248,8 +248,8 @@ export class AofWriter {
 
   /** Reports that the AOF ends at `at`, so that later writes would be lost in a crash. */
   markStopped(at: NotePosition): void {
-    if (this.isNoted) this.note('stopped', at);
-    this.isNoted = false;
+    if (this.emitsNotes) this.note('stopped', at);
+    this.emitsNotes = false;
   }
 
   /** Whether the write must still wait for the running sync. */
@@ -367,7 +367,7 @@ export class AofWriter {
     if (!this.options.bugs.syncLost) file.syncNow();
     this.syncedBytes = this.incrementBytes;
     this.lastSync = this.ticks();
-    this.reached(this.options.offset());
+    this.advanceSyncedOffset(this.options.offset());
     this.noteSynced(this.writes, this.writtenPosition);
   }
 
@@ -388,7 +388,7 @@ export class AofWriter {
       this.runningSyncs--;
       done();
       if (error === null) {
-        if (this.file !== null) this.reached(offset);
+        if (this.file !== null) this.advanceSyncedOffset(offset);
         if (counts) this.clearSyncError();
         this.noteSynced(writes, writtenPosition);
       } else if (counts) {
@@ -400,7 +400,7 @@ export class AofWriter {
     });
   }
 
-  private reached(offset: number): void {
+  private advanceSyncedOffset(offset: number): void {
     this.syncedOffset = Math.max(this.syncedOffset, offset);
     this.hasNewlySynced = true;
   }
@@ -433,7 +433,7 @@ export class AofWriter {
   }
 
   private note(state: LoggedNote['state'], at: NotePosition, known: LoggedNote['policy'] | null = null): void {
-    if (!this.isNoted) return;
+    if (!this.emitsNotes) return;
     const policy = known ?? (this.settings.text('appendfsync') as string as LoggedNote['policy']);
     this.host.note({
       kind: 'logged',

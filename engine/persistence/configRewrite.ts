@@ -45,8 +45,8 @@ export const rewriteConfig = (
   for (const { name, lines: wanted } of options) {
     const reusable = places.get(name) ?? [];
     for (const { text, isForced } of wanted) {
-      const place = reusable.shift();
-      if (place !== undefined) lines[place] = text;
+      const lineIndex = reusable.shift();
+      if (lineIndex !== undefined) lines[lineIndex] = text;
       else if (isForced || forcesAll) {
         if (needsSignature) lines.push(SIGNATURE);
         needsSignature = false;
@@ -54,7 +54,7 @@ export const rewriteConfig = (
       }
     }
   }
-  for (const { name } of options) for (const place of places.get(name) ?? []) lines[place] = EMPTY;
+  for (const { name } of options) for (const lineIndex of places.get(name) ?? []) lines[lineIndex] = EMPTY;
   return joinLines(lines);
 };
 

@@ -83,7 +83,7 @@ export const entryStarts = (blob: Bytes): number[] | null => {
   let at = HEADER_BYTES;
   while (at < end) {
     const size = bodyLength(blob, at);
-    const next = size === 0 ? 0 : behindLength(blob, at + size, size);
+    const next = size === 0 ? 0 : skipBackLength(blob, at + size, size);
     if (next === 0 || next > end) return null;
     starts.push(at);
     at = next;
@@ -92,7 +92,7 @@ export const entryStarts = (blob: Bytes): number[] | null => {
 };
 
 /** Checks that the trailing length at `at` equals `size`. Returns the offset after it, or 0 on a mismatch. */
-const behindLength = (blob: Bytes, at: number, size: number): number => {
+const skipBackLength = (blob: Bytes, at: number, size: number): number => {
   if (size <= 127) return blob.charCodeAt(at) === size ? at + 1 : 0;
   const back = backLength(size);
   return blob.startsWith(back, at) ? at + back.length : 0;

@@ -104,8 +104,8 @@ export class LzfCompressor {
       if (out.length > limit) return null;
       const end = at + size;
       // Indexing only the last two positions of a match is enough to find similar text later.
-      for (let place = Math.max(at + 1, end - 2); place < end && place + MATCH_MIN <= length; place++) {
-        table[hashAt(input, place)] = base + place;
+      for (let position = Math.max(at + 1, end - 2); position < end && position + MATCH_MIN <= length; position++) {
+        table[hashAt(input, position)] = base + position;
       }
       at = end;
       literals = end;
@@ -117,13 +117,13 @@ export class LzfCompressor {
   /** Returns an earlier position with the same three bytes, or -1. Records the current position in the table. */
   private findMatch(input: Bytes, at: number): number {
     const hash = hashAt(input, at);
-    const place = (this.table[hash] as number) - this.base;
+    const position = (this.table[hash] as number) - this.base;
     this.table[hash] = this.base + at;
-    if (place < 0 || at - place > DISTANCE_MAX) return -1;
-    return input.charCodeAt(place) === input.charCodeAt(at) &&
-      input.charCodeAt(place + 1) === input.charCodeAt(at + 1) &&
-      input.charCodeAt(place + 2) === input.charCodeAt(at + 2)
-      ? place
+    if (position < 0 || at - position > DISTANCE_MAX) return -1;
+    return input.charCodeAt(position) === input.charCodeAt(at) &&
+      input.charCodeAt(position + 1) === input.charCodeAt(at + 1) &&
+      input.charCodeAt(position + 2) === input.charCodeAt(at + 2)
+      ? position
       : -1;
   }
 }

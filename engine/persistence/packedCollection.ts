@@ -19,7 +19,7 @@ import { TYPE_HASH_LISTPACK, TYPE_LIST_QUICKLIST_2, type TYPE_ZSET_LISTPACK } fr
 
 export type PackedType = typeof TYPE_HASH_LISTPACK | typeof TYPE_LIST_QUICKLIST_2 | typeof TYPE_ZSET_LISTPACK;
 
-export const takeApart = (
+export const unpackCollection = (
   source: ElementSource,
   type: PackedType,
   pack: Bytes,
@@ -46,7 +46,7 @@ export class PackedCollection extends Packed {
   }
 
   override open(): HashValue | ListValue | SortedSetValue {
-    const collection = takeApart(CHECKED, this.type, this.pack, this.limits);
+    const collection = unpackCollection(CHECKED, this.type, this.pack, this.limits);
     collection.trim();
     return collection;
   }
@@ -63,19 +63,19 @@ export const canStayPacked = (type: PackedType, pack: Bytes, limits: EncodingLim
 
 /** Whether the entries at even positions, which are the fields or members, are all distinct. */
 const areDistinct = (pack: Bytes, starts: readonly number[]): boolean => {
-  for (let place = 0; place < starts.length; place += 2) {
-    const start = starts[place] as number;
+  for (let index = 0; index < starts.length; index += 2) {
+    const start = starts[index] as number;
     // Redis never stores an integer as a string. Such an entry could duplicate one that is stored as a number.
     if (!isNumberEntry(pack, start) && parseInt64(readEntry(pack, start)) !== null) return false;
-    for (let earlier = 0; earlier < place; earlier += 2)
+    for (let earlier = 0; earlier < index; earlier += 2)
       if (areSameEntries(pack, starts[earlier] as number, start)) return false;
   }
   return true;
 };
 
 const areScores = (pack: Bytes, starts: readonly number[]): boolean => {
-  for (let place = 1; place < starts.length; place += 2) {
-    const start = starts[place] as number;
+  for (let index = 1; index < starts.length; index += 2) {
+    const start = starts[index] as number;
     if (!isNumberEntry(pack, start) && Number.isNaN(scoreOf(readEntry(pack, start)))) return false;
   }
   return true;

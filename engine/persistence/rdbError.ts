@@ -34,12 +34,12 @@ export class RdbEndError extends RdbError {
 export class RdbHeaderError extends RdbError {}
 
 /** Logs a snapshot loading error as Redis does. */
-export const logDamage = (host: Host, failure: RdbError): void => {
+export const logRdbError = (host: Host, failure: RdbError): void => {
   if (failure.lead !== null) host.log('warning', failure.lead);
   if (!(failure instanceof RdbHeaderError))
     host.log('warning', `Internal error in RDB reading offset ${failure.offset} -> ${failure.reason}`);
 };
 
 /** Why a snapshot cannot be loaded, for the last line of the log. */
-export const damageReason = (failure: RdbError): string =>
+export const rdbErrorReason = (failure: RdbError): string =>
   failure instanceof RdbHeaderError ? 'Invalid argument' : failure.message;

@@ -45,7 +45,7 @@ export const TYPE_HASH_EXPIRING = 24;
 export const TYPE_HASH_EXPIRING_LISTPACK = 25;
 
 /** Types that are recognised but not supported, with what they contain. */
-export const TYPES_NOT_BUILT: ReadonlyMap<number, string> = new Map([
+export const UNSUPPORTED_TYPES: ReadonlyMap<number, string> = new Map([
   [6, 'module data'],
   [7, 'module data'],
   [28, 'an array'],
@@ -92,7 +92,7 @@ export interface SnapshotParts {
   readonly hasFunctions: boolean;
 }
 
-export const WHOLE: SnapshotParts = { hasKeys: true, hasFunctions: true };
+export const WHOLE_SNAPSHOT: SnapshotParts = { hasKeys: true, hasFunctions: true };
 
 export const areSameParts = (left: SnapshotParts, right: SnapshotParts): boolean =>
   left.hasKeys === right.hasKeys && left.hasFunctions === right.hasFunctions;

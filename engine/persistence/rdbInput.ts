@@ -36,7 +36,7 @@ export interface RdbSource {
 }
 
 /** The reader's saved state between two items, for `rewind`. */
-interface Mark {
+interface Checkpoint {
   readonly position: number;
   readonly block: Bytes;
   readonly blockAt: number;
@@ -54,7 +54,7 @@ export class RdbInput {
   private blockAt = 0;
   /** Number of blocks read. The checksum changes only when a block is read. */
   private blocks = 0;
-  private marked: Mark | null = null;
+  private marked: Checkpoint | null = null;
   private readonly lzf: LzfDecompressor = new LzfDecompressor();
   /** Whether verification was skipped because the file has no checksum. */
   isUnchecked = false;
@@ -159,14 +159,14 @@ export class RdbInput {
     return narrow(value);
   }
 
-  /** Reads a string that may be a slice of the input block. Use `ownText` for strings that are kept. */
+  /** Reads a string that may be a slice of the input block. Use `detachedText` for strings that are kept. */
   text(): Bytes {
     const first = this.byte();
     return first >> 6 === LENGTH_ENCODED ? this.encodedText(first) : this.take(this.lengthFrom(first));
   }
 
   /** Reads a string that is safe to keep, because it does not share memory with the input block. */
-  ownText(): Bytes {
+  detachedText(): Bytes {
     const first = this.byte();
     return first >> 6 === LENGTH_ENCODED ? this.encodedText(first) : detach(this.take(this.lengthFrom(first)));
   }

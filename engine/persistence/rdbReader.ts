@@ -24,7 +24,7 @@ import {
 } from './rdbFormat.ts';
 import { type RdbError, RdbHeaderError } from './rdbError.ts';
 import { RdbInput, type RdbSource } from './rdbInput.ts';
-import { keepingOf, readStored } from './rdbValueReader.ts';
+import { readStored, storageOptions } from './rdbValueReader.ts';
 import { type Version, snapshotProblem } from '../versions.ts';
 
 export interface RdbReadOptions {
@@ -112,7 +112,7 @@ export class ItemReader {
   readonly empty: { first: Bytes[]; count: number } = { first: [], count: 0 };
   inSlice = 0;
   private readonly keyspace: Keyspace;
-  private readonly keeping: ReturnType<typeof keepingOf>;
+  private readonly storage: ReturnType<typeof storageOptions>;
   readonly options: RdbReadOptions;
   private database: Database;
   /** Attributes of the next key. */
@@ -123,7 +123,7 @@ export class ItemReader {
     this.input = input;
     this.keyspace = keyspace;
     // Digests and memory accounting read every value anyway, so collections stay packed only without them.
-    this.keeping = keepingOf(keyspace.limits, !keyspace.keepsDigest && keyspace.ledger === null);
+    this.storage = storageOptions(keyspace.limits, !keyspace.keepsDigest && keyspace.ledger === null);
     this.options = options;
     this.database = keyspace.database(0);
   }
@@ -178,7 +178,7 @@ export class ItemReader {
   readKey(type: number): void {
     const { input, options, database, expireAtMs, idleSeconds } = this;
     const key = input.text();
-    const value = readStored(input, type, this.keeping);
+    const value = readStored(input, type, this.storage);
     this.expireAtMs = NO_EXPIRY;
     this.idleSeconds = NO_IDLE;
     this.inSlice++;

@@ -15,11 +15,10 @@ import { readDoubleBytes } from './byteOrder.ts';
 import { addMember, addScored, hashOf, listOf, setOf, sortedSetOf } from './collectionsOf.ts';
 import { decodeListpack } from './listpack.ts';
 import { decodeIntset, decodeZiplist, decodeZipmap } from './oldPacks.ts';
-import { PackedCollection, type PackedType, canStayPacked, takeApart } from './packedCollection.ts';
+import { PackedCollection, type PackedType, canStayPacked, unpackCollection } from './packedCollection.ts';
 import {
   NODE_PACKED,
   NODE_PLAIN,
-  TYPES_NOT_BUILT,
   TYPE_HASH,
   TYPE_HASH_EXPIRING,
   TYPE_HASH_EXPIRING_LISTPACK,
@@ -44,12 +43,13 @@ import {
   TYPE_ZSET_2,
   TYPE_ZSET_LISTPACK,
   TYPE_ZSET_ZIPLIST,
+  UNSUPPORTED_TYPES,
 } from './rdbFormat.ts';
 import type { RdbInput } from './rdbInput.ts';
 import { readStream } from './streamValueReader.ts';
 
 /** The options that determine how loaded collections are stored in memory. */
-interface Keeping {
+interface StorageOptions {
   readonly limits: EncodingLimits;
   /**
    * The limits for collections that are compact in the file. Only their element count is limited, not element length.
@@ -59,7 +59,7 @@ interface Keeping {
   readonly areLeftPacked: boolean;
 }
 
-export const keepingOf = (limits: EncodingLimits, areLeftPacked: boolean): Keeping => ({
+export const storageOptions = (limits: EncodingLimits, areLeftPacked: boolean): StorageOptions => ({
   limits,
   packed: { ...limits, hashMaxListpackValue: Infinity, zsetMaxListpackValue: Infinity },
   areLeftPacked,
@@ -67,21 +67,21 @@ export const keepingOf = (limits: EncodingLimits, areLeftPacked: boolean): Keepi
 
 /** Like `readStored`, but always unpacks the value. */
 export const readValue = (input: RdbInput, type: number, limits: EncodingLimits): Value | null =>
-  readStored(input, type, keepingOf(limits, false)) as Value | null;
+  readStored(input, type, storageOptions(limits, false)) as Value | null;
 
 /**
  * Reads a value, which may stay packed. Returns null for an empty collection other than a stream. Throws `RdbError`.
  */
-export const readStored = (input: RdbInput, type: number, keeping: Keeping): Value | Packed | null => {
-  if (type === TYPE_STRING) return input.ownText();
-  const collection = readCollection(input, type, keeping);
+export const readStored = (input: RdbInput, type: number, storage: StorageOptions): Value | Packed | null => {
+  if (type === TYPE_STRING) return input.detachedText();
+  const collection = readCollection(input, type, storage);
   if (collection instanceof Packed || collection instanceof StreamValue) return collection;
   collection.trim();
   return collection.size === 0 ? null : collection;
 };
 
-const readCollection = (input: RdbInput, type: number, keeping: Keeping): Collection | Packed => {
-  const { limits, packed } = keeping;
+const readCollection = (input: RdbInput, type: number, storage: StorageOptions): Collection | Packed => {
+  const { limits, packed } = storage;
   switch (type) {
     case TYPE_LIST:
       return listOf(readStrings(input, 1));
@@ -89,7 +89,7 @@ const readCollection = (input: RdbInput, type: number, keeping: Keeping): Collec
       return listOf(unpack(input, decodeZiplist, 'ziplist'));
     case TYPE_LIST_QUICKLIST:
     case TYPE_LIST_QUICKLIST_2:
-      return readQuicklist(input, type, keeping);
+      return readQuicklist(input, type, storage);
     case TYPE_SET:
       return readSet(input, limits);
     case TYPE_SET_INTSET:
@@ -113,7 +113,7 @@ const readCollection = (input: RdbInput, type: number, keeping: Keeping): Collec
       return sortedSetOf(input, unpack(input, decodeZiplist, 'ziplist'), packed);
     case TYPE_HASH_LISTPACK:
     case TYPE_ZSET_LISTPACK:
-      return readPacked(input, type, keeping);
+      return readPacked(input, type, storage);
     case TYPE_STREAM_LISTPACKS:
     case TYPE_STREAM_LISTPACKS_2:
     case TYPE_STREAM_LISTPACKS_3:
@@ -121,12 +121,12 @@ const readCollection = (input: RdbInput, type: number, keeping: Keeping): Collec
     case TYPE_STREAM_LISTPACKS_5:
       return readStream(input, type);
     default:
-      throw notBuilt(input, type);
+      throw unsupportedTypeError(input, type);
   }
 };
 
-const notBuilt = (input: RdbInput, type: number): Error => {
-  const what = TYPES_NOT_BUILT.get(type);
+const unsupportedTypeError = (input: RdbInput, type: number): Error => {
+  const what = UNSUPPORTED_TYPES.get(type);
   return input.error(what === undefined ? `unknown value type ${type}` : `value type ${type}, ${what}, is not built`);
 };
 
@@ -142,15 +142,19 @@ const unpack = (input: RdbInput, decode: (blob: Bytes) => Bytes[] | null, name: 
   return elements;
 };
 
-const readPacked = (input: RdbInput, type: PackedType, { packed, areLeftPacked }: Keeping): Collection | Packed => {
-  if (!areLeftPacked) return takeApart(input, type, input.text(), packed);
-  const pack = input.ownText();
+const readPacked = (
+  input: RdbInput,
+  type: PackedType,
+  { packed, areLeftPacked }: StorageOptions,
+): Collection | Packed => {
+  if (!areLeftPacked) return unpackCollection(input, type, input.text(), packed);
+  const pack = input.detachedText();
   return canStayPacked(type, pack, packed)
     ? new PackedCollection(type, pack, packed)
-    : takeApart(input, type, pack, packed);
+    : unpackCollection(input, type, pack, packed);
 };
 
-const readQuicklist = (input: RdbInput, type: number, keeping: Keeping): Collection | Packed => {
+const readQuicklist = (input: RdbInput, type: number, storage: StorageOptions): Collection | Packed => {
   const list = new ListValue();
   const nodes = input.length();
   for (let node = 0; node < nodes; node++) {
@@ -160,7 +164,7 @@ const readQuicklist = (input: RdbInput, type: number, keeping: Keeping): Collect
       continue;
     }
     if (container !== NODE_PACKED) throw input.error(`unknown quicklist container ${container}`);
-    if (nodes === 1 && type === TYPE_LIST_QUICKLIST_2) return readPacked(input, type, keeping);
+    if (nodes === 1 && type === TYPE_LIST_QUICKLIST_2) return readPacked(input, type, storage);
     const elements =
       type === TYPE_LIST_QUICKLIST
         ? unpack(input, decodeZiplist, 'ziplist')

@@ -200,9 +200,9 @@ export class ValueWriter {
     const values = hash.values();
     let text = isForValkey ? '' : littleEndian64(hash.earliestMs);
     text += encodeLength(hash.size);
-    for (const [place, field] of hash.fields().entries()) {
+    for (const [index, field] of hash.fields().entries()) {
       const atMs = hash.expiryOf(field);
-      const pair = this.string(field) + this.string(values[place] as Bytes);
+      const pair = this.string(field) + this.string(values[index] as Bytes);
       text += isForValkey
         ? pair + littleEndianBig(BigInt(atMs ?? -1))
         : encodeLength(atMs === null ? 0 : atMs - hash.earliestMs + 1) + pair;
@@ -216,13 +216,13 @@ export class ValueWriter {
     const values = hash.values();
     let text = '';
     if (this.packs && hash.encoding === 'listpack') {
-      for (let place = 0; place < fields.length; place++) {
-        text += listpackEntry(fields[place] as Bytes) + listpackEntry(values[place] as Bytes);
+      for (let index = 0; index < fields.length; index++) {
+        text += listpackEntry(fields[index] as Bytes) + listpackEntry(values[index] as Bytes);
       }
       return this.string(packEntries(text, fields.length * 2));
     }
-    for (let place = 0; place < fields.length; place++) {
-      text += this.string(fields[place] as Bytes) + this.string(values[place] as Bytes);
+    for (let index = 0; index < fields.length; index++) {
+      text += this.string(fields[index] as Bytes) + this.string(values[index] as Bytes);
     }
     return encodeLength(fields.length) + text;
   }

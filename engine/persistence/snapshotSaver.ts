@@ -13,7 +13,7 @@ import type { Keyspace } from '../keyspace/keyspace.ts';
 import type { Snapshot } from '../keyspace/snapshot.ts';
 import { positionAnnotation, timestampAnnotation } from './aofAnnotations.ts';
 import { writeAofBase } from './aofRewrite.ts';
-import { type ReplicationInfo, type SnapshotParts, WHOLE } from './rdbFormat.ts';
+import { type ReplicationInfo, type SnapshotParts, WHOLE_SNAPSHOT } from './rdbFormat.ts';
 import { valueFormats } from './rdbValueWriter.ts';
 import { type RdbWriteOptions, writeRdb } from './rdbWriter.ts';
 
@@ -50,7 +50,7 @@ export interface FileTarget {
   readonly skipsDirectorySync?: boolean;
 }
 
-interface Running {
+interface RunningChild {
   readonly child: Child;
   readonly kind: SaveKind;
   readonly snapshot: Snapshot;
@@ -73,7 +73,7 @@ export class SnapshotSaver {
   private readonly keyspace: Keyspace;
   private readonly settings: Settings;
   private readonly position: () => SnapshotPosition;
-  private running: Running | null = null;
+  private running: RunningChild | null = null;
   /** Whether a child has exited since the last cron run. */
   private hasEnded = false;
 
@@ -98,7 +98,7 @@ export class SnapshotSaver {
   }
 
   /** Whether a child for replicas cannot start yet: another child is running, or has exited but was not reaped. */
-  get isTaken(): boolean {
+  get isBusy(): boolean {
     return this.running !== null || this.hasEnded;
   }
 
@@ -123,7 +123,7 @@ export class SnapshotSaver {
   }
 
   /** The number of changes since the child started, or 0 if there is no child. */
-  get changesBeside(): number {
+  get changesSinceFork(): number {
     return this.running === null ? 0 : Math.max(0, this.stats.dirty - this.running.dirtyBefore);
   }
 
@@ -249,7 +249,7 @@ export class SnapshotSaver {
       this.running = null;
       this.hasEnded = true;
       if (result.ok && kind !== 'socket') assertComplete(snapshot);
-      const { title, error } = WORDS[kind];
+      const { title, error } = LOG_TEXTS[kind];
       if (result.ok) this.host.log('notice', `${title} terminated with success`);
       else if (running.isKilled) this.host.log('warning', `${title} terminated by signal ${KILLED_BY}`);
       else if (result.reason.startsWith('terminated by signal')) this.host.log('warning', `${title} ${result.reason}`);
@@ -257,7 +257,7 @@ export class SnapshotSaver {
       done(result.ok, running.isKilled);
     });
     this.stats.forks++;
-    const running: Running = {
+    const running: RunningChild = {
       child,
       kind,
       snapshot,
@@ -327,7 +327,7 @@ export class SnapshotSaver {
       replication: at.replication,
       checksum: this.settings.flag('rdbchecksum'),
       isAofBase,
-      parts: WHOLE,
+      parts: WHOLE_SNAPSHOT,
       compression: this.settings.flag('rdbcompression'),
       ...valueFormats(this.settings.version),
       listMaxListpackSize: this.keyspace.limits.listMaxListpackSize,
@@ -347,7 +347,7 @@ export class SnapshotSaver {
 }
 
 /** The log texts for the exit of each kind of child. */
-const WORDS: Readonly<Record<SaveKind, { readonly title: string; readonly error: string }>> = {
+const LOG_TEXTS: Readonly<Record<SaveKind, { readonly title: string; readonly error: string }>> = {
   disk: { title: 'Background saving', error: 'Background saving error' },
   socket: { title: 'Background transfer', error: 'Background transfer error' },
   rewrite: { title: 'Background AOF rewrite', error: 'Background AOF rewrite terminated with error' },

@@ -38,7 +38,7 @@ const EMPTY_STREAM: readonly Bytes[] = [bytes('MAXLEN'), bytes('0'), bytes('0-1'
 export const streamCommandsText = (key: Bytes, stream: StreamValue, hasCounters = true): string => {
   let text = '';
   for (const { id, fields, values } of stream.entries(ID_MIN, ID_MAX, Infinity)) {
-    text += command('XADD', key, idText(id), ...fields.flatMap((field, place) => [field, values[place] as Bytes]));
+    text += command('XADD', key, idText(id), ...fields.flatMap((field, index) => [field, values[index] as Bytes]));
   }
   if (stream.size === 0) text += command('XADD', key, ...EMPTY_STREAM);
   const counters = ['ENTRIESADDED', String(stream.entriesAdded), 'MAXDELETEDID', idText(stream.maxDeletedId)];

@@ -155,7 +155,7 @@ const readGroup = (input: RdbInput, type: number, stream: StreamValue): void => 
   const pending = readPending(input);
   const consumers = input.length();
   for (let index = 0; index < consumers; index++) readConsumer(input, type, group, pending);
-  if (type === TYPE_STREAM_LISTPACKS_5) readGivenBack(input, group, pending);
+  if (type === TYPE_STREAM_LISTPACKS_5) readNacked(input, group, pending);
   if (pending.size > 0) throw input.error('a pending entry without a consumer');
 };
 
@@ -188,7 +188,7 @@ const readConsumer = (input: RdbInput, type: number, group: StreamGroup, pending
   }
 };
 
-const readGivenBack = (input: RdbInput, group: StreamGroup, pending: Pending): void => {
+const readNacked = (input: RdbInput, group: StreamGroup, pending: Pending): void => {
   const size = input.length();
   for (let index = 0; index < size; index++) {
     const raw = detach(input.take(RAW_ID_BYTES));

@@ -46,7 +46,7 @@ const entryText = (block: StreamBlock, { id, fields, values, isDeleted }: Stream
     integer(difference(block.id.seq, id.seq));
   if (hasOwnFields) {
     text += integer(fields.length);
-    for (const [place, field] of fields.entries()) text += listpackEntry(field) + listpackEntry(values[place] as Bytes);
+    for (const [index, field] of fields.entries()) text += listpackEntry(field) + listpackEntry(values[index] as Bytes);
   } else text += texts(values);
   return text + integer(entryParts(fields.length, hasOwnFields));
 };

@@ -66,7 +66,7 @@ export class FullSync {
       }
       return;
     }
-    if (saver.isTaken) return;
+    if (saver.isBusy) return;
     if (settings.flag('repl-diskless-sync') && link.capaEof && settings.number('repl-diskless-sync-delay') > 0) return;
     this.start(history.offset, link);
   }

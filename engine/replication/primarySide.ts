@@ -14,7 +14,7 @@ import { encodeCommand } from '../protocol/encode.ts';
 import type { StreamUnit } from '../protocol/streamUnit.ts';
 import { NO_REPLY, OK, type Reply, Status, error } from '../protocol/reply.ts';
 import type { Client } from '../commands/client.ts';
-import { WHOLE, areSameParts } from '../persistence/rdbFormat.ts';
+import { WHOLE_SNAPSHOT, areSameParts } from '../persistence/rdbFormat.ts';
 import { blockBytesMax } from './backlog.ts';
 import { FullSync } from './fullSync.ts';
 import { DUAL_CHANNEL, SNAPSHOT_CHANNEL, opensDualChannel, opensSnapshotChannel } from './handshake.ts';
@@ -225,7 +225,7 @@ export class PrimarySide {
     if (client.kind === 'replica') return NO_REPLY;
     if (client.outputBytes > 0) return error('ERR SYNC and PSYNC are invalid with pending output');
     const { parts, capaEof } = this.linkOf(client);
-    if (!areSameParts(parts, WHOLE) && !capaEof) return error('ERR Filtered replica requires EOF capability');
+    if (!areSameParts(parts, WHOLE_SNAPSHOT) && !capaEof) return error('ERR Filtered replica requires EOF capability');
     return null;
   }
 

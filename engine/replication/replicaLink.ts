@@ -17,7 +17,7 @@ import { type Bytes, EMPTY } from '../core/bytes.ts';
 import type { Client } from '../commands/client.ts';
 import { type Transitions, assertTransition } from '../core/transitions.ts';
 import type { CauseId } from '../core/units.ts';
-import { type SnapshotParts, WHOLE, areSameParts } from '../persistence/rdbFormat.ts';
+import { type SnapshotParts, WHOLE_SNAPSHOT, areSameParts } from '../persistence/rdbFormat.ts';
 
 export type ReplicaLinkState =
   | 'handshake'
@@ -101,7 +101,7 @@ export const newReplicaLink = (client: Client, cause: CauseId): ReplicaLink => (
   channelId: null,
   isOldSync: false,
   isRdbOnly: false,
-  parts: WHOLE,
+  parts: WHOLE_SNAPSHOT,
   snapshotOffset: 0,
   ackOffset: 0,
   diskOffset: 0,

@@ -17,7 +17,7 @@ import { type Bytes, EMPTY } from '../core/bytes.ts';
 import { assert } from '../core/errors.ts';
 import { mark } from '../core/marks.ts';
 import type { Keyspace } from '../keyspace/keyspace.ts';
-import { RdbEndError, RdbError, RdbHeaderError, logDamage } from '../persistence/rdbError.ts';
+import { RdbEndError, RdbError, RdbHeaderError, logRdbError } from '../persistence/rdbError.ts';
 import { SIGNATURE_BYTES } from '../persistence/rdbFormat.ts';
 import { type RdbContents, logLoaded } from '../persistence/rdbReader.ts';
 import { RdbStreamReader, type StreamSlice } from '../persistence/rdbStreamReader.ts';
@@ -152,7 +152,7 @@ export class SocketIntake implements SnapshotIntake {
           : { state: 'done', keys: 0, contents: this.contents };
     } catch (failure) {
       if (!(failure instanceof RdbError)) throw failure;
-      logDamage(services.host, failure);
+      logRdbError(services.host, failure);
       // A truncated snapshot means a failed connection. Neither that nor an unsupported format counts as corruption.
       if (failure instanceof RdbEndError || failure instanceof RdbHeaderError) this.fail(failure.message);
       else this.stopForDamage(failure.message);

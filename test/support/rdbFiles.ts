@@ -1,5 +1,5 @@
 /** Writes and reads RDB files in memory, with the engine's writer and reader. */
-import { WHOLE } from '../../engine/persistence/rdbFormat.ts';
+import { WHOLE_SNAPSHOT } from '../../engine/persistence/rdbFormat.ts';
 import { type Bytes, bytes, join } from '../../engine/core/bytes.ts';
 import type { Keyspace } from '../../engine/keyspace/keyspace.ts';
 import type { RdbSource } from '../../engine/persistence/rdbInput.ts';
@@ -15,7 +15,7 @@ export const saveRdb = (keyspace: Keyspace, compression = true): Bytes =>
       createdUnixSeconds: 1_700_000_000,
       usedMemory: 1048576,
       isAofBase: false,
-      parts: WHOLE,
+      parts: WHOLE_SNAPSHOT,
       replication: null,
       checksum: true,
       chunkForEachKey: false,

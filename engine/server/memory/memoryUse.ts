@@ -118,7 +118,7 @@ export class MemoryUse {
     return (
       STARTUP_BYTES +
       data +
-      copiedBytes(data, state.saver.changesBeside) +
+      copiedBytes(data, state.saver.changesSinceFork) +
       this.streamBytes() +
       this.parts.replicaSide.syncBallastBytes +
       clients +

@@ -12,7 +12,7 @@ import type { Keyspace } from '../../keyspace/keyspace.ts';
 import type { AofBugs } from '../../persistence/aof.ts';
 import { type AofLoadResult, type AofReplay, loadAofFiles } from '../../persistence/aofLoader.ts';
 import type { AofManifest } from '../../persistence/aofManifest.ts';
-import { RdbError, RdbHeaderError, damageReason, logDamage } from '../../persistence/rdbError.ts';
+import { RdbError, RdbHeaderError, logRdbError, rdbErrorReason } from '../../persistence/rdbError.ts';
 import { type RdbContents, type RdbReadOptions, logLoaded, readRdb } from '../../persistence/rdbReader.ts';
 import type { LoadResult } from '../../replication/services.ts';
 import type { ServerState } from '../state/serverState.ts';
@@ -94,10 +94,10 @@ export class Loader {
             return;
           }
           if (!(failure instanceof RdbError) && !(failure instanceof HostFileError)) throw failure;
-          if (failure instanceof RdbError) logDamage(host, failure);
+          if (failure instanceof RdbError) logRdbError(host, failure);
           done({
             ok: false,
-            reason: failure instanceof RdbError ? damageReason(failure) : failure.message,
+            reason: failure instanceof RdbError ? rdbErrorReason(failure) : failure.message,
             isDamaged: failure instanceof RdbError && !(failure instanceof RdbHeaderError),
           });
           return;
