@@ -37,7 +37,7 @@ export const encodeReply = (reply: Reply, version: RespVersion): Bytes => {
 };
 
 const encodeItems = (type: string, items: readonly Reply[], version: RespVersion): Bytes =>
-  gathered(`${type}${items.length}\r\n`, items, (item) => encodeReply(item, version));
+  joinEncoded(`${type}${items.length}\r\n`, items, (item) => encodeReply(item, version));
 
 /** The length at which encoded output is set aside as a piece, so that a long reply is joined into a flat string. */
 const PIECE_LENGTH = 512;
@@ -46,7 +46,7 @@ const PIECE_LENGTH = 512;
  * Encodes `head` and all items. Concatenation alone would make a long reply a rope of thousands of nodes. With hundreds
  * of such replies in a turn, garbage collection dominates (measured: five times as slow).
  */
-const gathered = <Item>(head: string, items: readonly Item[], encode: (item: Item) => Bytes): Bytes => {
+const joinEncoded = <Item>(head: string, items: readonly Item[], encode: (item: Item) => Bytes): Bytes => {
   let text = head;
   let pieces: string[] | null = null;
   for (const item of items) {
@@ -89,7 +89,7 @@ const encodeOther = (reply: OtherReply, version: RespVersion): Bytes => {
 
 const encodeMap = (reply: MapReply, version: RespVersion): Bytes => {
   const head = version === 3 ? `%${reply.entries.length}\r\n` : `*${reply.entries.length * 2}\r\n`;
-  return gathered(
+  return joinEncoded(
     head,
     reply.entries,
     ([key, value]) => (encodeReply(key, version) + encodeReply(value, version)) as Bytes,
@@ -102,4 +102,4 @@ const oneLine = (text: Bytes): string =>
 
 /** Encodes a command as an array of bulk strings, the format used by clients, the replication stream and the AOF. */
 export const encodeCommand = (argv: readonly Bytes[]): Bytes =>
-  gathered(`*${argv.length}\r\n`, argv, (argument) => `$${argument.length}\r\n${argument}\r\n` as Bytes);
+  joinEncoded(`*${argv.length}\r\n`, argv, (argument) => `$${argument.length}\r\n${argument}\r\n` as Bytes);

@@ -29,7 +29,7 @@ const DEPTH_MAX = 64;
 const ITEMS_MAX = 0x7fffffff;
 
 /** An array or map that is not complete yet. */
-interface Open {
+interface OpenAggregate {
   readonly type: string;
   remaining: number;
   readonly items: Reply[];
@@ -40,7 +40,7 @@ export class ReplyDecoder {
   /** Whether to skip bare newlines, which a primary sends as keepalives while its replica waits for a reply. */
   skipsNewlines = false;
   private readonly input = new InputBuffer();
-  private open: Open[] = [];
+  private open: OpenAggregate[] = [];
   /**
    * The type of the bulk string whose contents come next. Its length is stored alongside, and is -1 if there is none.
    */
@@ -83,7 +83,7 @@ export class ReplyDecoder {
           this.needed = 1;
           return value;
         }
-        const innermost = open[open.length - 1] as Open;
+        const innermost = open[open.length - 1] as OpenAggregate;
         innermost.items.push(value);
         if (--innermost.remaining > 0) break;
         open.pop();
@@ -163,7 +163,7 @@ export class ReplyDecoder {
       throw new ProtocolError('Protocol error: invalid aggregate length');
     }
     const remaining = type === '%' || type === '|' ? length * 2 : length;
-    const opened: Open = { type, remaining, items: [] };
+    const opened: OpenAggregate = { type, remaining, items: [] };
     if (remaining === 0) return closeAggregate(opened);
     if (this.open.length >= DEPTH_MAX) throw new ProtocolError('Protocol error: replies nested too deep');
     this.open.push(opened);
@@ -181,7 +181,7 @@ const count = (line: Bytes, max: number): number => {
   return value;
 };
 
-const closeAggregate = (open: Open): Reply | typeof CONTINUES => {
+const closeAggregate = (open: OpenAggregate): Reply | typeof CONTINUES => {
   switch (open.type) {
     case '*':
       return open.items;

@@ -264,10 +264,10 @@ export class RequestDecoder {
       input.at = index + 2;
       return value <= max ? value : INVALID;
     }
-    return this.readOddCount(what, max, isTyped);
+    return this.readCountSlow(what, max, isTyped);
   }
 
-  private readOddCount(what: 'mbulk' | 'bulk', max: number, isTyped: boolean): number {
+  private readCountSlow(what: 'mbulk' | 'bulk', max: number, isTyped: boolean): number {
     const input = this.input;
     const end = input.text.indexOf('\r', input.at);
     if (end < 0 || end + 1 >= input.text.length) {

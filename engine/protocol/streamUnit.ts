@@ -84,13 +84,13 @@ export class StreamUnit {
   /** Encodes the unit for a stream whose selected database is `selected`, or -1 if none is selected yet. */
   encode(selected: number): EncodedUnit {
     if (this.encoded === null || this.encodedFor !== selected) {
-      this.encoded = this.encodeAnew(selected);
+      this.encoded = this.encodeUncached(selected);
       this.encodedFor = selected;
     }
     return this.encoded;
   }
 
-  private encodeAnew(selected: number): EncodedUnit {
+  private encodeUncached(selected: number): EncodedUnit {
     let text = '';
     let at = selected;
     for (let index = 0; index < this.commands.length; index++) {

@@ -5,13 +5,13 @@
  * Source: INFO, ROLE, CONFIG, COMMAND and SENTINEL of redis-server 7.0.15, and its sentinel and cluster files.
  */
 
-export type Role = 'primary' | 'replica';
+export type ReplicationRole = 'primary' | 'replica';
 
 /** The word for a role in ROLE, INFO, nodes.conf and CLUSTER NODES. */
-export const roleWord = (role: Role): 'master' | 'slave' => (role === 'primary' ? 'master' : 'slave');
+export const roleWord = (role: ReplicationRole): 'master' | 'slave' => (role === 'primary' ? 'master' : 'slave');
 
 /** Parses a role name, in its legacy or newer form. Returns `null` if it is not a role. */
-export const roleOfWord = (word: string): Role | null => {
+export const roleOfWord = (word: string): ReplicationRole | null => {
   if (word === 'master') return 'primary';
   return word === 'slave' || word === 'replica' ? 'replica' : null;
 };
@@ -20,7 +20,7 @@ export const roleOfWord = (word: string): Role | null => {
  * The sender and recipient named in the log when a command from the primary, a replica or the AOF fails. The error
  * reply itself is never sent.
  */
-export const STRAY_ERROR_ENDS = {
+export const UNSENT_ERROR_PARTIES = {
   primary: { from: 'replica', to: 'master' },
   replica: { from: 'master', to: 'replica' },
   file: { from: 'server', to: 'AOF-loading-client' },
@@ -94,7 +94,7 @@ export const configName = (spelled: string): string => CONFIG_NAME_OF.get(spelle
 export const CLUSTER_REPLICAS_OLD = 'slaves';
 
 /** The role of a node in CLUSTER SHARDS, which calls replicas `replica`. */
-export const shardRole = (role: Role): 'master' | 'replica' => (role === 'primary' ? 'master' : 'replica');
+export const shardRole = (role: ReplicationRole): 'master' | 'replica' => (role === 'primary' ? 'master' : 'replica');
 
 /** The error replies of CLUSTER that contain the word "master". */
 export const CLUSTER_TEXT = {

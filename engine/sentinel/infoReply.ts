@@ -6,7 +6,7 @@ import { type Bytes, detach, slice } from '../core/bytes.ts';
 import { mark } from '../core/marks.ts';
 import { INFO_REPLICATION, infoReplicaIndex, infoReplicaName, roleWord } from '../protocol/wireNames.ts';
 import { SENTINEL_EVENT } from '../protocol/sentinelNames.ts';
-import type { Role } from '../protocol/wireNames.ts';
+import type { ReplicationRole } from '../protocol/wireNames.ts';
 import { followUpPromotion } from './failover.ts';
 import { hurryHellos } from './hello.ts';
 import type { WatchedPrimary, WatchedReplica } from './instance.ts';
@@ -43,7 +43,7 @@ export const refreshInfo = (sentinel: Sentinel, instance: WatchedPrimary | Watch
   // No copy is needed, because the text is a slice of a buffer that is barely larger.
   instance.infoText = text;
   if (instance.kind === 'replica') instance.primaryLinkDownMs = 0;
-  let role: Role | null = null;
+  let role: ReplicationRole | null = null;
   for (let start = 0, end = 0; start < text.length; start = end + LINE_END.length) {
     end = text.indexOf(LINE_END, start);
     if (end < 0) end = text.length;
@@ -108,7 +108,7 @@ const takeReplicaField = (
   replica: WatchedReplica,
   field: string,
   value: Bytes,
-  role: Role | null,
+  role: ReplicationRole | null,
 ): void => {
   if (field === INFO_REPLICATION.primaryLinkDownSinceSeconds) {
     replica.primaryLinkDownMs = Math.trunc(Number(value)) * 1000;
@@ -144,7 +144,11 @@ const takeReplicaField = (
 };
 
 /** Records a change of the reported role. If INFO had no role, the event reports the node as a replica. */
-const takeRole = (sentinel: Sentinel, instance: WatchedPrimary | WatchedReplica, role: Role | null): void => {
+const takeRole = (
+  sentinel: Sentinel,
+  instance: WatchedPrimary | WatchedReplica,
+  role: ReplicationRole | null,
+): void => {
   if (role === instance.roleReported) return;
   instance.roleReportedMs = sentinel.nowMs;
   instance.roleReported = role;

@@ -7,7 +7,7 @@
 import { type Transitions, assertTransition } from '../core/transitions.ts';
 import { type Bytes, EMPTY } from '../core/bytes.ts';
 import { type CauseId, NO_CAUSE } from '../core/units.ts';
-import type { Role } from '../protocol/wireNames.ts';
+import type { ReplicationRole } from '../protocol/wireNames.ts';
 import type { InstanceAddress } from './address.ts';
 import type { InstanceLink } from './instanceLink.ts';
 
@@ -37,7 +37,7 @@ abstract class InstanceBase {
   reportsFailover: boolean | null = null;
   reportsFailoverSinceMs = 0;
   /** The role in the instance's last INFO, or null if that had no role. */
-  roleReported: Role | null;
+  roleReported: ReplicationRole | null;
   roleReportedMs: number;
   downAfterMs: number;
 
@@ -45,7 +45,7 @@ abstract class InstanceBase {
     name: Bytes,
     address: InstanceAddress,
     link: InstanceLink,
-    role: Role,
+    role: ReplicationRole,
     downAfterMs: number,
     nowMs: number,
   ) {

@@ -6,7 +6,7 @@ import { parseSafeInteger } from '../../core/integers.ts';
 import type { Client } from '../../commands/client.ts';
 import { type Call, type CommandRow, NO_KEYS } from '../../commands/command.ts';
 import { MapReply, NOT_AN_INTEGER, OK, PONG, type Reply, SYNTAX_ERROR, Status, error } from '../../protocol/reply.ts';
-import { type Role, roleWord } from '../../protocol/wireNames.ts';
+import { type ReplicationRole, roleWord } from '../../protocol/wireNames.ts';
 import type { PubSub } from '../../commands/pubsub/pubsub.ts';
 import type { Config } from '../config/config.ts';
 import { DEFAULT_USER } from '../access/acl.ts';
@@ -51,7 +51,7 @@ export interface SessionDependencies {
   readonly watches: Watches | null;
   readonly mode: 'standalone' | 'sentinel' | 'cluster';
   /** Returns the replication role, or null for a sentinel. */
-  role(): Role | null;
+  role(): ReplicationRole | null;
   /** Called on RESET to end the client's special modes in other parts of the process. */
   forget?(client: Client): void;
 }

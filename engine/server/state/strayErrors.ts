@@ -8,7 +8,7 @@ import { type Client, NO_COMMAND } from '../../commands/client.ts';
 import { quote } from '../../core/bytes.ts';
 import type { Host } from '../../host.ts';
 import type { ErrorReply } from '../../protocol/reply.ts';
-import { STRAY_ERROR_ENDS } from '../../protocol/wireNames.ts';
+import { UNSENT_ERROR_PARTIES } from '../../protocol/wireNames.ts';
 import type { Config } from '../config/config.ts';
 import type { ServerState } from './serverState.ts';
 
@@ -37,11 +37,11 @@ export const namedInLog = ({ lastCommand }: Client): string => (lastCommand === 
 /** Logs and counts an error caused by `asker` (the primary, a replica or the AOF), and aborts if so configured. */
 export const reportStrayError = (
   { host, config, state, persistence }: StrayErrorDependencies,
-  asker: keyof typeof STRAY_ERROR_ENDS,
+  asker: keyof typeof UNSENT_ERROR_PARTIES,
   client: Client,
   reply: ErrorReply,
 ): void => {
-  const { from, to } = STRAY_ERROR_ENDS[asker];
+  const { from, to } = UNSENT_ERROR_PARTIES[asker];
   const command = namedInLog(client);
   host.log(
     'warning',
