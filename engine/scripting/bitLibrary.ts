@@ -18,7 +18,7 @@ const toWord = (value: number): number => {
 
 const wordAt = (L: LuaState, argument: number): number => toWord(checkNumber(L, argument));
 
-const give = (L: LuaState, word: number): number => {
+const pushWord = (L: LuaState, word: number): number => {
   lua.lua_pushnumber(L, word | 0);
   return 1;
 };
@@ -28,14 +28,14 @@ const folding =
   (L) => {
     let word = wordAt(L, 1);
     for (let argument = lua.lua_gettop(L); argument > 1; argument--) word = fold(word, wordAt(L, argument));
-    return give(L, word);
+    return pushWord(L, word);
   };
 
 const shifting =
   (shift: (word: number, places: number) => number): LuaFunction =>
   (L) => {
     const word = wordAt(L, 1);
-    return give(L, shift(word, wordAt(L, 2) & 31));
+    return pushWord(L, shift(word, wordAt(L, 2) & 31));
   };
 
 const swapBytes = (word: number): number =>
@@ -56,9 +56,9 @@ const toHex: LuaFunction = (L) => {
 export const pushBitLibrary = (L: LuaState): void => {
   lua.lua_newtable(L);
   setFunctions(L, {
-    tobit: (state) => give(state, wordAt(state, 1)),
-    bnot: (state) => give(state, ~wordAt(state, 1)),
-    bswap: (state) => give(state, swapBytes(wordAt(state, 1))),
+    tobit: (state) => pushWord(state, wordAt(state, 1)),
+    bnot: (state) => pushWord(state, ~wordAt(state, 1)),
+    bswap: (state) => pushWord(state, swapBytes(wordAt(state, 1))),
     band: folding((left, right) => left & right),
     bor: folding((left, right) => left | right),
     bxor: folding((left, right) => left ^ right),

@@ -12,11 +12,11 @@ import { type Reply, error } from '../protocol/reply.ts';
 import { pushBitLibrary } from './bitLibrary.ts';
 import { pushJsonLibrary } from './json.ts';
 import { LuaAccount } from './luaAccount.ts';
-import { openBase, shown } from './luaBase.ts';
-import { type Slices, openCoroutines } from './luaCoroutines.ts';
+import { luaToString, openBase } from './luaBase.ts';
+import { type SliceState, openCoroutines } from './luaCoroutines.ts';
 import { openLibraries } from './luaLibraries.ts';
 import { lua } from './luaModules.ts';
-import { applyLuaRules, makeReadOnly, withWriting } from './luaRules.ts';
+import { applyLua51Patches, makeReadOnly, withWritableTable } from './luaRules.ts';
 import { pushText, raise, raisePlain, setText, tableAt, textAt } from './luaStack.ts';
 import { fromLua, toLua } from './luaText.ts';
 import { pushMessagePackLibrary } from './messagePack.ts';
@@ -29,7 +29,7 @@ import { pushStructLibrary } from './structLibrary.ts';
 const TICK = 1000;
 const STEPS_PER_INSTRUCTION = 8;
 /** The instruction limit for code that cannot be interrupted, such as a `table.sort` or `string.gsub` callback. */
-const UNBROKEN_MAX = 20_000_000;
+const UNINTERRUPTIBLE_MAX = 20_000_000;
 const SOURCE_AND_LINE = toLua('Sl');
 const LIBRARY_NAMES: readonly string[] = [
   'string',
@@ -43,7 +43,7 @@ const LIBRARY_NAMES: readonly string[] = [
   'bit',
 ];
 
-export type Outcome =
+export type ResumeOutcome =
   | { readonly kind: 'sliceEnded' }
   | { readonly kind: 'returned' }
   | { readonly kind: 'failed'; readonly failure: ScriptFailure };
@@ -61,21 +61,21 @@ export class Interpreter {
   readonly state: LuaState;
   readonly session: ScriptSession = { protocol: 2 };
   private readonly services: ScriptServices;
-  private readonly slices: Slices = { isEnding: false, unbroken: 0, scripts: new WeakSet(), running: [] };
+  private readonly slices: SliceState = { isEnding: false, unbroken: 0, scripts: new WeakSet(), running: [] };
   /** The source location at which the last time slice ended. */
   stoppedAt: { readonly source: Bytes; readonly line: number } = { source: bytes(''), line: 0 };
   /** The instruction budget of the current time slice, and the number of instructions used so far. */
   private budget = 0;
   private taken = 0;
   /** An internal engine error, saved so that it is rethrown instead of being reported as a script error. */
-  private broken: { readonly cause: unknown } | null = null;
+  private internalError: { readonly cause: unknown } | null = null;
 
   constructor(given: ScriptServices, random: Random48, isForFunctions: boolean) {
-    applyLuaRules();
+    applyLua51Patches();
     const services: ScriptServices = {
       version: given.version,
-      call: (argv, protocol) => this.ours(() => given.call(argv, protocol)),
-      mayCall: (argv) => this.ours(() => given.mayCall(argv)),
+      call: (argv, protocol) => this.callServer(() => given.call(argv, protocol)),
+      mayCall: (argv) => this.callServer(() => given.mayCall(argv)),
       log: (level, message) => given.log(level, message),
       setReplication: (flags) => given.setReplication(flags),
       cost: (instructions) => given.cost(instructions),
@@ -83,7 +83,7 @@ export class Interpreter {
     this.services = services;
     const L = lua.lua_newstate();
     this.state = L;
-    L.l_G.account = new LuaAccount(this.slices.running, (state, steps) => this.worked(state, steps));
+    L.l_G.account = new LuaAccount(this.slices.running, (state, steps) => this.chargeSteps(state, steps));
     openBase(L);
     lua.lua_pop(L, 1);
     openLibraries(L, random);
@@ -107,7 +107,7 @@ export class Interpreter {
       setGlobal(L, '__redis__err__handler');
     }
     this.protect();
-    lua.lua_atnativeerror(L, (state) => this.explain(state));
+    lua.lua_atnativeerror(L, (state) => this.handleNativeError(state));
     lua.lua_sethook(L, (state) => this.tick(state), lua.LUA_MASKCOUNT, TICK);
   }
 
@@ -122,7 +122,7 @@ export class Interpreter {
   }
 
   /** Runs a thread until it ends or has used about `instructions`. `parameters` counts the arguments on its stack. */
-  resume(thread: LuaState, parameters: number, instructions: number): Outcome {
+  resume(thread: LuaState, parameters: number, instructions: number): ResumeOutcome {
     this.budget = instructions;
     this.taken = 0;
     this.slices.isEnding = false;
@@ -130,15 +130,15 @@ export class Interpreter {
     const status = lua.lua_resume(thread, this.state, parameters);
     this.slices.running.length = 0;
     this.slices.unbroken = 0;
-    const { broken } = this;
-    this.broken = null;
-    if (broken !== null) throw broken.cause;
+    const { internalError } = this;
+    this.internalError = null;
+    if (internalError !== null) throw internalError.cause;
     if (status === lua.LUA_YIELD) return { kind: 'sliceEnded' };
     return status === lua.LUA_OK ? { kind: 'returned' } : { kind: 'failed', failure: this.failureOf(thread) };
   }
 
   /** Returns the source location of a running or failed thread. */
-  private place(thread: LuaState): { readonly source: Bytes; readonly line: number } {
+  private sourceLocation(thread: LuaState): { readonly source: Bytes; readonly line: number } {
     const at = new lua.lua_Debug();
     for (let level = 0; lua.lua_getstack(thread, level, at) === 1; level++) {
       lua.lua_getinfo(thread, SOURCE_AND_LINE, at);
@@ -155,17 +155,17 @@ export class Interpreter {
     lua.lua_pushglobaltable(L);
     const globals = tableAt(L, -1);
     push(L);
-    withWriting(globals, () => lua.lua_setfield(L, -2, toLua(name)));
+    withWritableTable(globals, () => lua.lua_setfield(L, -2, toLua(name)));
     lua.lua_pop(L, 1);
   }
 
   private failureOf(thread: LuaState): ScriptFailure {
-    const { source, line } = this.place(thread);
+    const { source, line } = this.sourceLocation(thread);
     const L = this.state;
     // Move the error value to the main thread, because a dead thread has no spare stack space.
     const top = lua.lua_gettop(L);
     lua.lua_xmove(thread, L, 1);
-    let message = bytes(`ERR ${shown(L, -1)}`);
+    let message = bytes(`ERR ${luaToString(L, -1)}`);
     let isCounted = false;
     if (lua.lua_type(L, -1) === lua.LUA_TTABLE) {
       message = rawField(L, 'err', () => textAt(L, -1)) ?? bytes('ERR unknown error');
@@ -203,27 +203,27 @@ export class Interpreter {
     if (this.taken < this.budget) return;
     if (this.slices.unbroken === 0 && lua.lua_isyieldable(L)) {
       this.slices.isEnding = true;
-      this.stoppedAt = this.place(L);
+      this.stoppedAt = this.sourceLocation(L);
       lua.lua_yield(L, 0);
-    } else if (this.taken > UNBROKEN_MAX) raisePlain(L, 'a callback that cannot be interrupted took too long');
+    } else if (this.taken > UNINTERRUPTIBLE_MAX) raisePlain(L, 'a callback that cannot be interrupted took too long');
   }
 
   /**
    * Runs server code for a script. An exception is saved as an internal error, and all further calls by the script
    * fail, because the work may be half done.
    */
-  private ours<Result>(work: () => Result): Result {
-    if (this.broken !== null) throw this.broken.cause;
+  private callServer<Result>(work: () => Result): Result {
+    if (this.internalError !== null) throw this.internalError.cause;
     try {
       return work();
     } catch (cause) {
-      this.broken = { cause };
+      this.internalError = { cause };
       throw cause;
     }
   }
 
   /** Charges a library function's work to the time slice. Several steps count as one instruction. */
-  private worked(L: LuaState, steps: number): void {
+  private chargeSteps(L: LuaState, steps: number): void {
     const instructions = Math.floor(steps / STEPS_PER_INSTRUCTION);
     this.taken += instructions;
     if (instructions >= TICK) this.services.cost(instructions);
@@ -232,9 +232,9 @@ export class Interpreter {
   }
 
   /** Handles a JavaScript exception in a script. A `RangeError` means out of memory; any other is an internal error. */
-  private explain(L: LuaState): number {
+  private handleNativeError(L: LuaState): number {
     const cause = lua.lua_touserdata(L, 1);
-    if (!(cause instanceof RangeError)) this.broken ??= { cause };
+    if (!(cause instanceof RangeError)) this.internalError ??= { cause };
     pushText(L, 'not enough memory');
     return 1;
   }
@@ -245,7 +245,7 @@ const asErrorTable = (L: LuaState): number => {
   lua.lua_settop(L, 1);
   if (lua.lua_type(L, 1) === lua.LUA_TTABLE) return 1;
   lua.lua_newtable(L);
-  setText(L, 'err', `ERR ${shown(L, 1)}`);
+  setText(L, 'err', `ERR ${luaToString(L, 1)}`);
   return 1;
 };
 

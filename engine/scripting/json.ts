@@ -5,7 +5,7 @@
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import { pushDecoded } from './jsonDecode.ts';
-import { encoded } from './jsonEncode.ts';
+import { encodeJson } from './jsonEncode.ts';
 import { lua } from './luaModules.ts';
 import {
   argumentError,
@@ -44,7 +44,7 @@ export const pushJsonLibrary = (L: LuaState): void => {
   setFunctions(L, {
     encode: (state) => {
       expectOne(state);
-      pushText(state, encoded(state, settings));
+      pushText(state, encodeJson(state, settings));
       return 1;
     },
     decode: (state) => {

@@ -5,7 +5,7 @@
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import type { Bytes } from '../core/bytes.ts';
 import type { JsonSettings } from './json.ts';
-import { Steps } from './luaAccount.ts';
+import { StepCounter } from './luaAccount.ts';
 import { lua } from './luaModules.ts';
 import { raise, textAt } from './luaStack.ts';
 import { fromLua } from './luaText.ts';
@@ -27,8 +27,8 @@ const SHORT_ESCAPES: Readonly<Record<string, string>> = {
 };
 
 /** Returns the JSON for the value on top of the stack, without popping it. */
-export const encoded = (L: LuaState, settings: JsonSettings): string => {
-  const steps = new Steps(L, 'not enough memory');
+export const encodeJson = (L: LuaState, settings: JsonSettings): string => {
+  const steps = new StepCounter(L, 'not enough memory');
   const text = valueText(L, { ...settings, steps }, 0);
   steps.end();
   return text;
@@ -36,7 +36,7 @@ export const encoded = (L: LuaState, settings: JsonSettings): string => {
 
 /** The encoder's settings and work counter. Work is limited, because a shared table is encoded at every reference. */
 interface Encoding extends JsonSettings {
-  readonly steps: Steps;
+  readonly steps: StepCounter;
 }
 
 const valueText = (L: LuaState, settings: Encoding, depth: number): string => {
@@ -94,12 +94,12 @@ const listLength = (
   lua.lua_pushnil(L);
   while (lua.lua_next(L, -2) !== 0) {
     lua.lua_pop(L, 1);
-    const place = lua.lua_type(L, -1) === lua.LUA_TNUMBER ? lua.lua_tonumber(L, -1) : 0;
-    if (!(place >= 1 && Number.isInteger(place))) {
+    const index = lua.lua_type(L, -1) === lua.LUA_TNUMBER ? lua.lua_tonumber(L, -1) : 0;
+    if (!(index >= 1 && Number.isInteger(index))) {
       lua.lua_pop(L, 1);
       return -1;
     }
-    greatest = Math.max(greatest, place);
+    greatest = Math.max(greatest, index);
     count++;
   }
   if (encodeSparseRatio > 0 && greatest > count * encodeSparseRatio && greatest > encodeSparseSafe) {
@@ -110,8 +110,8 @@ const listLength = (
 
 const listText = (L: LuaState, settings: Encoding, depth: number, length: number): string => {
   const items: string[] = [];
-  for (let place = 1; place <= length; place++) {
-    lua.lua_rawgeti(L, -1, place);
+  for (let index = 1; index <= length; index++) {
+    lua.lua_rawgeti(L, -1, index);
     items.push(valueText(L, settings, depth));
     lua.lua_pop(L, 1);
   }

@@ -8,7 +8,7 @@ import { type Bytes, bytes } from '../core/bytes.ts';
 import { type Interpreter, guardMissing } from './interpreter.ts';
 import { loadText } from './luaBase.ts';
 import { lua } from './luaModules.ts';
-import { makeReadOnly, withWriting } from './luaRules.ts';
+import { makeReadOnly, withWritableTable } from './luaRules.ts';
 import { setFunctions, tableAt, textAt } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 import { pushLogging, pushVersion, raiseError } from './redisLibrary.ts';
@@ -53,10 +53,10 @@ export class LibraryLoader {
     this.current = library;
     lua.lua_getfield(L, lua.LUA_REGISTRYINDEX, ENVIRONMENT);
     lua.lua_setupvalue(L, -2, 1);
-    this.setReach(LOADING);
+    this.selectGlobals(LOADING);
     const thread = this.interpreter.begin((inner) => lua.lua_xmove(L, inner, 1));
     const outcome = this.interpreter.resume(thread, 0, LOAD_INSTRUCTIONS_MAX);
-    this.setReach(GLOBALS);
+    this.selectGlobals(GLOBALS);
     this.current = null;
     if (outcome.kind === 'failed') return `Error registering functions: ${outcome.failure.message}`;
     if (outcome.kind === 'sliceEnded') return 'Error registering functions: FUNCTION LOAD timeout';
@@ -68,17 +68,17 @@ export class LibraryLoader {
   }
 
   /** Selects the table in which the libraries' globals are looked up: `LOADING` or `GLOBALS`. */
-  private setReach(name: Uint8Array): void {
+  private selectGlobals(name: Uint8Array): void {
     const L = this.interpreter.state;
     lua.lua_getfield(L, lua.LUA_REGISTRYINDEX, ENVIRONMENT);
     lua.lua_getmetatable(L, -1);
     const metatable = tableAt(L, -1);
     lua.lua_getfield(L, lua.LUA_REGISTRYINDEX, name);
-    withWriting(metatable, () => lua.lua_setfield(L, -2, toLua('__index')));
+    withWritableTable(metatable, () => lua.lua_setfield(L, -2, toLua('__index')));
     lua.lua_pop(L, 2);
   }
 
-  /** Creates the environment of all libraries: an empty proxy table whose `__index` is switched by `setReach`. */
+  /** Creates the environment of all libraries: an empty proxy table whose `__index` is switched by `selectGlobals`. */
   private makeEnvironment(L: LuaState): void {
     lua.lua_pushglobaltable(L);
     lua.lua_setfield(L, lua.LUA_REGISTRYINDEX, GLOBALS);
@@ -114,17 +114,17 @@ export class LibraryLoader {
     if (library === null) return raiseError(L, 'redis.register_function can only be called on FUNCTION LOAD command');
     const parameters = lua.lua_gettop(L);
     if (parameters < 1 || parameters > 2) return raiseError(L, 'wrong number of arguments to redis.register_function');
-    const made = parameters === 1 ? namedArguments(L) : placedArguments(L);
-    if (!NAME.test(made.name)) {
+    const registered = parameters === 1 ? namedArguments(L) : positionalArguments(L);
+    if (!NAME.test(registered.name)) {
       return raiseError(
         L,
         'Library names can only contain letters, numbers, or underscores(_) and must be at least one character long',
       );
     }
-    if (library.functions.some(({ name }) => name === made.name))
+    if (library.functions.some(({ name }) => name === registered.name))
       return raiseError(L, 'Function already exists in the library');
-    library.functions.push(made);
-    lua.lua_setfield(L, lua.LUA_REGISTRYINDEX, registeredName(library, made.name));
+    library.functions.push(registered);
+    lua.lua_setfield(L, lua.LUA_REGISTRYINDEX, registeredName(library, registered.name));
     return 0;
   }
 }
@@ -135,7 +135,7 @@ const LOADING = toLua('globals while loading');
 
 const registeredName = (library: Library, name: Bytes): Uint8Array => toLua(`${REGISTERED}${library.id} ${name}`);
 
-const placedArguments = (L: LuaState): RegisteredFunction => {
+const positionalArguments = (L: LuaState): RegisteredFunction => {
   const name = textAt(L, 1);
   if (name === null) return raiseError(L, 'first argument to redis.register_function must be a string');
   if (lua.lua_type(L, 2) !== lua.LUA_TFUNCTION)
@@ -198,8 +198,8 @@ const flagsOnTop = (L: LuaState): readonly Bytes[] => {
     return raiseError(L, 'flags argument to redis.register_function must be a table representing function flags');
   }
   const flags: Bytes[] = [];
-  for (let place = 1; ; place++) {
-    const type = lua.lua_rawgeti(L, -1, place);
+  for (let index = 1; ; index++) {
+    const type = lua.lua_rawgeti(L, -1, index);
     const flag = type === lua.LUA_TSTRING ? textAt(L, -1) : null;
     lua.lua_pop(L, 1);
     if (type === lua.LUA_TNIL) return FLAGS.filter((known) => flags.includes(bytes(known))).map(bytes);

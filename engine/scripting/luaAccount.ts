@@ -8,7 +8,7 @@
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import { measureMemory } from './luaMemory.ts';
 import { lua } from './luaModules.ts';
-import { pushOwn, raisePlain } from './luaStack.ts';
+import { pushUncounted, raisePlain } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 
 /** The memory limit for scripts in bytes, as estimated by `luaMemory.ts`. Redis itself has no such limit. */
@@ -24,14 +24,14 @@ const STEPS_MAX = 50_000_000;
 export class LuaAccount {
   /** The threads that are currently running. */
   private readonly running: readonly LuaState[];
-  private readonly worked: (L: LuaState, steps: number) => void;
+  private readonly onWork: (L: LuaState, steps: number) => void;
   private held = 0;
   private taken = 0;
 
-  /** `worked` is called with the number of steps that a library function has performed. */
-  constructor(running: readonly LuaState[], worked: (L: LuaState, steps: number) => void) {
+  /** `onWork` is called with the number of steps that a library function has performed. */
+  constructor(running: readonly LuaState[], onWork: (L: LuaState, steps: number) => void) {
     this.running = running;
-    this.worked = worked;
+    this.onWork = onWork;
   }
 
   /** Records an allocation of `size` bytes. Raises a Lua error if a running script would exceed the memory limit. */
@@ -43,33 +43,33 @@ export class LuaAccount {
     // Charge for the measurement, so that a script that keeps allocating can be interrupted.
     this.work(L, this.held / STEP_SIZE);
     if (this.held + size > MEMORY_MAX) {
-      pushOwn(L, NO_MEMORY);
+      pushUncounted(L, NO_MEMORY);
       lua.lua_error(L);
     }
     this.taken = size;
   }
 
   work(L: LuaState, steps: number): void {
-    this.worked(L, steps);
+    this.onWork(L, steps);
   }
 }
 
 /** Counts the work of one library function call, and raises an error if it exceeds `STEPS_MAX`. */
-export class Steps {
+export class StepCounter {
   private readonly L: LuaState;
-  private readonly complaint: string;
+  private readonly errorMessage: string;
   private count = 0;
 
-  constructor(L: LuaState, complaint: string) {
+  constructor(L: LuaState, errorMessage: string) {
     this.L = L;
-    this.complaint = complaint;
+    this.errorMessage = errorMessage;
   }
 
   add(steps: number): void {
     this.count += steps;
     if (this.count <= STEPS_MAX) return;
     this.end();
-    raisePlain(this.L, this.complaint);
+    raisePlain(this.L, this.errorMessage);
   }
 
   /** Charges the counted steps to the script. Call it when the library function returns. */

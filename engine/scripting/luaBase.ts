@@ -6,7 +6,7 @@
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { lauxlib, lua, lualib } from './luaModules.ts';
-import { sourceOf51 } from './luaSource.ts';
+import { translateLua51Source } from './luaSource.ts';
 import {
   argumentError,
   checkInteger,
@@ -41,13 +41,13 @@ export const loadText = (L: LuaState, source: Bytes, chunkName: string): boolean
   const read = (): Uint8Array | null => {
     if (isRead) return null;
     isRead = true;
-    return toLua(sourceOf51(source));
+    return toLua(translateLua51Source(source));
   };
   return lua.lua_load(L, read, null, toLua(chunkName), TEXT_ONLY) === lua.LUA_OK;
 };
 
 /** Formats a Lua value as `tostring` does, ignoring `__tostring`. */
-export const shown = (L: LuaState, index: number): Bytes => {
+export const luaToString = (L: LuaState, index: number): Bytes => {
   const type = lua.lua_type(L, index);
   switch (type) {
     case lua.LUA_TNUMBER:
@@ -71,7 +71,7 @@ export const shown = (L: LuaState, index: number): Bytes => {
 const toText: LuaFunction = (L) => {
   lauxlib.luaL_checkany(L, 1);
   if (lauxlib.luaL_callmeta(L, 1, TO_STRING)) return 1;
-  pushText(L, shown(L, 1));
+  pushText(L, luaToString(L, 1));
   return 1;
 };
 
@@ -150,13 +150,13 @@ const pairs: LuaFunction = (L) => {
 
 const ipairs: LuaFunction = (L) => {
   lauxlib.luaL_checktype(L, 1, lua.LUA_TTABLE);
-  lua.lua_pushcfunction(L, nextPlace);
+  lua.lua_pushcfunction(L, ipairsNext);
   lua.lua_pushvalue(L, 1);
   lua.lua_pushnumber(L, 0);
   return 3;
 };
 
-const nextPlace: LuaFunction = (L) => {
+const ipairsNext: LuaFunction = (L) => {
   const place = checkInteger(L, 2) + 1;
   lauxlib.luaL_checktype(L, 1, lua.LUA_TTABLE);
   lua.lua_pushnumber(L, place);
@@ -175,7 +175,7 @@ const unpack: LuaFunction = (L) => {
 };
 
 /** Pushes the result of `load` or `loadstring`: the function, or nil and an error message. */
-const loaded = (L: LuaState, source: Bytes, chunkName: string): number => {
+const pushLoaded = (L: LuaState, source: Bytes, chunkName: string): number => {
   if (source.startsWith('\x1b')) {
     lua.lua_pushnil(L);
     pushText(L, 'binary chunks are not loaded');
@@ -189,7 +189,7 @@ const loaded = (L: LuaState, source: Bytes, chunkName: string): number => {
 
 const loadString: LuaFunction = (L) => {
   const source = checkText(L, 1);
-  return loaded(L, source, isMissing(L, 2) ? source : checkText(L, 2));
+  return pushLoaded(L, source, isMissing(L, 2) ? source : checkText(L, 2));
 };
 
 const load: LuaFunction = (L) => {
@@ -210,7 +210,7 @@ const load: LuaFunction = (L) => {
       return 2;
     }
     lua.lua_pop(L, 1);
-    if (part === null || part === '') return loaded(L, bytes(source), chunkName);
+    if (part === null || part === '') return pushLoaded(L, bytes(source), chunkName);
     source += part;
   }
 };

@@ -12,7 +12,7 @@ import { argumentError, pushText, raise, raisePlain, setFunctions, textAt } from
 import { toLua } from './luaText.ts';
 
 /** The time-slicing state of one interpreter. */
-export interface Slices {
+export interface SliceState {
   /** Whether the current yield ends a time slice, rather than being requested by the script. */
   isEnding: boolean;
   /** The number of running coroutines that were resumed from a context that cannot yield. */
@@ -23,7 +23,7 @@ export interface Slices {
   readonly running: LuaState[];
 }
 
-export const openCoroutines = (L: LuaState, slices: Slices): void => {
+export const openCoroutines = (L: LuaState, slices: SliceState): void => {
   lua.lua_newtable(L);
   setFunctions(L, {
     create,
@@ -66,7 +66,7 @@ const create: LuaFunction = (L) => {
 const threadAt = (L: LuaState, index: number): LuaState =>
   lua.lua_tothread(L, index) ?? argumentError(L, index, 'coroutine expected');
 
-const statusOf = (L: LuaState, thread: LuaState, slices: Slices): 'running' | 'suspended' | 'normal' | 'dead' => {
+const statusOf = (L: LuaState, thread: LuaState, slices: SliceState): 'running' | 'suspended' | 'normal' | 'dead' => {
   if (thread === L) return 'running';
   if (slices.running.includes(thread)) return 'normal';
   const status = lua.lua_status(thread);
@@ -74,7 +74,7 @@ const statusOf = (L: LuaState, thread: LuaState, slices: Slices): 'running' | 's
   return status === lua.LUA_OK && lua.lua_gettop(thread) > 0 ? 'suspended' : 'dead';
 };
 
-const resumed = (L: LuaState, slices: Slices): number => {
+const resumed = (L: LuaState, slices: SliceState): number => {
   const thread = threadAt(L, 1);
   const status = statusOf(L, thread, slices);
   if (status !== 'suspended') {
@@ -84,20 +84,20 @@ const resumed = (L: LuaState, slices: Slices): number => {
   }
   const parameters = lua.lua_gettop(L) - 1;
   lua.lua_xmove(L, thread, parameters);
-  return go(L, thread, parameters, slices, (isOk, count) => {
+  return runCoroutine(L, thread, parameters, slices, (isOk, count) => {
     lua.lua_pushboolean(L, isOk);
     lua.lua_insert(L, -(count + 1));
     return count + 1;
   });
 };
 
-const wrapped = (L: LuaState, slices: Slices): number => {
+const wrapped = (L: LuaState, slices: SliceState): number => {
   const thread = threadAt(L, lua.lua_upvalueindex(1));
   const status = statusOf(L, thread, slices);
   if (status !== 'suspended') return raise(L, `cannot resume ${status} coroutine`);
   const parameters = lua.lua_gettop(L);
   lua.lua_xmove(L, thread, parameters);
-  return go(L, thread, parameters, slices, (isOk, count) => {
+  return runCoroutine(L, thread, parameters, slices, (isOk, count) => {
     if (isOk) return count;
     const text = lua.lua_type(L, -1) === lua.LUA_TSTRING ? textAt(L, -1) : null;
     if (text !== null) {
@@ -111,11 +111,11 @@ const wrapped = (L: LuaState, slices: Slices): number => {
 /**
  * Runs a coroutine until it yields, returns or fails. `finish` turns the values on the stack into the caller's results.
  */
-const go = (
+const runCoroutine = (
   L: LuaState,
   thread: LuaState,
   parameters: number,
-  slices: Slices,
+  slices: SliceState,
   finish: (isOk: boolean, count: number) => number,
 ): number => {
   const isBreakable = lua.lua_isyieldable(L);
@@ -125,7 +125,7 @@ const go = (
   slices.running.pop();
   if (!isBreakable) slices.unbroken--;
   if (status === lua.LUA_YIELD && slices.isEnding) {
-    return lua.lua_yieldk(L, 0, 0, (state) => go(state, thread, 0, slices, finish));
+    return lua.lua_yieldk(L, 0, 0, (state) => runCoroutine(state, thread, 0, slices, finish));
   }
   const isOk = status === lua.LUA_OK || status === lua.LUA_YIELD;
   const count = isOk ? lua.lua_gettop(thread) : 1;

@@ -10,7 +10,7 @@ import { Interpreter, failureReply } from './interpreter.ts';
 import { LibraryLoader } from './libraryLoader.ts';
 import { loadText } from './luaBase.ts';
 import { lua } from './luaModules.ts';
-import { takeReply } from './luaResults.ts';
+import { popReply } from './luaResults.ts';
 import { Random48 } from './random48.ts';
 import { pushText, textAt } from './luaStack.ts';
 import { toLua } from './luaText.ts';
@@ -119,7 +119,7 @@ class LuaRun implements ScriptRun {
     if (outcome.kind === 'sliceEnded') return { done: false };
     if (outcome.kind === 'failed') return { done: true, reply: failureReply(outcome.failure, name) };
     lua.lua_settop(thread, 1);
-    return { done: true, reply: takeReply(thread, { client: this.client, script: interpreter.session.protocol }) };
+    return { done: true, reply: popReply(thread, { client: this.client, script: interpreter.session.protocol }) };
   }
 
   kill(message: string): void {

@@ -22,7 +22,7 @@ import {
   setNumbers,
 } from './luaStack.ts';
 import { toLua } from './luaText.ts';
-import { TEXT_FUNCTIONS, joinList } from './luaTexts.ts';
+import { STRING_FUNCTIONS, tableConcat } from './luaTexts.ts';
 
 const LUA_53_MATH: readonly string[] = ['tointeger', 'ult', 'type', 'maxinteger', 'mininteger'];
 /** The most elements that `table.insert` may shift. More would take Redis minutes, and could not be interrupted. */
@@ -80,7 +80,7 @@ const openString = (L: LuaState): void => {
   dropFields(L, ['pack', 'packsize', 'unpack']);
   setFunctions(L, {
     ...SEARCH_FUNCTIONS,
-    ...TEXT_FUNCTIONS,
+    ...STRING_FUNCTIONS,
     format: formatText,
     dump: (state) => raise(state, 'unable to dump given function'),
   });
@@ -91,10 +91,10 @@ const openTable = (L: LuaState): void => {
   lauxlib.luaL_requiref(L, toLua('table'), lualib.luaopen_table, true);
   dropFields(L, ['pack', 'unpack', 'move']);
   setFunctions(L, {
-    insert: insertPlace,
-    remove: removePlace,
+    insert: tableInsert,
+    remove: tableRemove,
     maxn: greatestKey,
-    concat: joinList,
+    concat: tableConcat,
     getn: (state) => {
       lauxlib.luaL_checktype(state, 1, lua.LUA_TTABLE);
       lua.lua_pushnumber(state, lua.lua_rawlen(state, 1));
@@ -108,49 +108,49 @@ const openTable = (L: LuaState): void => {
   lua.lua_pop(L, 1);
 };
 
-const insertPlace: LuaFunction = (L) => {
+const tableInsert: LuaFunction = (L) => {
   lauxlib.luaL_checktype(L, 1, lua.LUA_TTABLE);
   let end = lua.lua_rawlen(L, 1) + 1;
-  let place = end;
+  let position = end;
   switch (lua.lua_gettop(L)) {
     case 2:
       break;
     case 3:
-      place = checkInteger(L, 2);
-      end = Math.max(end, place);
-      if (end - place > MOVED_MAX) raise(L, 'too many places to move');
-      for (let at = end; at > place; at--) {
+      position = checkInteger(L, 2);
+      end = Math.max(end, position);
+      if (end - position > MOVED_MAX) raise(L, 'too many places to move');
+      for (let at = end; at > position; at--) {
         lua.lua_rawgeti(L, 1, at - 1);
-        setPlace(L, at);
+        setElement(L, at);
       }
       break;
     default:
       return raise(L, "wrong number of arguments to 'insert'");
   }
   lua.lua_pushvalue(L, -1);
-  setPlace(L, place);
+  setElement(L, position);
   return 0;
 };
 
 /** Pops a value into the table at this index. Uses `lua_rawset`, which checks whether the table is read-only. */
-const setPlace = (L: LuaState, place: number): void => {
-  lua.lua_pushnumber(L, place);
+const setElement = (L: LuaState, position: number): void => {
+  lua.lua_pushnumber(L, position);
   lua.lua_insert(L, -2);
   lua.lua_rawset(L, 1);
 };
 
-const removePlace: LuaFunction = (L) => {
+const tableRemove: LuaFunction = (L) => {
   lauxlib.luaL_checktype(L, 1, lua.LUA_TTABLE);
   const end = lua.lua_rawlen(L, 1);
-  const place = isMissing(L, 2) ? end : checkInteger(L, 2);
-  if (place < 1 || place > end) return 0;
-  lua.lua_rawgeti(L, 1, place);
-  for (let at = place; at < end; at++) {
+  const position = isMissing(L, 2) ? end : checkInteger(L, 2);
+  if (position < 1 || position > end) return 0;
+  lua.lua_rawgeti(L, 1, position);
+  for (let at = position; at < end; at++) {
     lua.lua_rawgeti(L, 1, at + 1);
-    setPlace(L, at);
+    setElement(L, at);
   }
   lua.lua_pushnil(L);
-  setPlace(L, end);
+  setElement(L, end);
   return 1;
 };
 
@@ -171,7 +171,7 @@ const openMath = (L: LuaState, random: Random48): void => {
   dropFields(L, LUA_53_MATH);
   setNumbers(L, { huge: Infinity });
   setFunctions(L, {
-    random: (state) => drawNumber(state, random),
+    random: (state) => mathRandom(state, random),
     randomseed: (state) => {
       random.seed(checkInteger(state, 1));
       return 0;
@@ -215,7 +215,7 @@ const remainder: LuaFunction = (L) => {
   return 1;
 };
 
-const drawNumber = (L: LuaState, random: Random48): number => {
+const mathRandom = (L: LuaState, random: Random48): number => {
   const drawn = random.fraction();
   const parameters = lua.lua_gettop(L);
   if (parameters === 0) {

@@ -60,7 +60,7 @@ export const measureMemory = (threads: readonly LuaState[]): number => {
       }
     } else if ('stack' in next) {
       size += THREAD_SIZE + next.top * VALUE_SIZE;
-      for (let place = 0; place < next.top; place++) visit(next.stack[place] as Tagged);
+      for (let index = 0; index < next.top; index++) visit(next.stack[index] as Tagged);
     } else {
       const values = next.upvals ?? next.upvalue ?? [];
       size += CLOSURE_SIZE + values.length * VALUE_SIZE;

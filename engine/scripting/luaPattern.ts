@@ -5,7 +5,7 @@
  * Source: section 5.4.1 of the reference manual of Lua 5.1, and lstrlib.c for behaviour and messages.
  */
 import type { LuaState, LuaText } from 'fengari/src/luaTypes.js';
-import { Steps } from './luaAccount.ts';
+import { StepCounter } from './luaAccount.ts';
 import { raise } from './luaStack.ts';
 
 const ESCAPE = 37;
@@ -67,7 +67,7 @@ const isInClass = (code: number, letter: number): boolean => {
 export class Matcher {
   readonly captures: Capture[] = [];
   readonly subject: LuaText;
-  readonly steps: Steps;
+  readonly steps: StepCounter;
   private readonly L: LuaState;
   private readonly pattern: LuaText;
   /** The length of the pattern, up to its first null byte. */
@@ -80,7 +80,7 @@ export class Matcher {
     this.pattern = pattern;
     const end = pattern.indexOf(0);
     this.end = end < 0 ? pattern.length : end;
-    this.steps = new Steps(L, TOO_COMPLEX);
+    this.steps = new StepCounter(L, TOO_COMPLEX);
   }
 
   /** Matches the pattern from index `from` against the subject at `at`. Returns the end of the match, or -1. */
@@ -100,75 +100,76 @@ export class Matcher {
   private matchHere(start: number, from: number): number {
     const { pattern, end, subject } = this;
     let at = start;
-    let place = from;
+    let patternAt = from;
     for (;;) {
       this.steps.add(1);
-      if (place >= end) return at;
-      const code = pattern[place] as number;
+      if (patternAt >= end) return at;
+      const code = pattern[patternAt] as number;
       if (code === OPEN) {
-        return pattern[place + 1] === CLOSE
-          ? this.capture(at, place + 2, POSITION)
-          : this.capture(at, place + 1, UNFINISHED);
+        return pattern[patternAt + 1] === CLOSE
+          ? this.capture(at, patternAt + 2, POSITION)
+          : this.capture(at, patternAt + 1, UNFINISHED);
       }
-      if (code === CLOSE) return this.closeCapture(at, place + 1);
-      if (code === DOLLAR && place + 1 === end) return at === subject.length ? at : NOTHING;
+      if (code === CLOSE) return this.closeCapture(at, patternAt + 1);
+      if (code === DOLLAR && patternAt + 1 === end) return at === subject.length ? at : NOTHING;
       if (code === ESCAPE) {
-        const kind = place + 1 < end ? (pattern[place + 1] as number) : 0;
-        const after = kind === BALANCE ? this.balanced(at, place + 2) : isDigit(kind) ? this.repeated(at, kind) : null;
+        const kind = patternAt + 1 < end ? (pattern[patternAt + 1] as number) : 0;
+        const after =
+          kind === BALANCE ? this.balanced(at, patternAt + 2) : isDigit(kind) ? this.backReference(at, kind) : null;
         if (after !== null) {
           if (after === NOTHING) return NOTHING;
           at = after;
-          place += kind === BALANCE ? 4 : 2;
+          patternAt += kind === BALANCE ? 4 : 2;
           continue;
         }
         if (kind === FRONTIER) {
-          const next = this.frontier(at, place + 2);
+          const next = this.frontier(at, patternAt + 2);
           if (next === NOTHING) return NOTHING;
-          place = next;
+          patternAt = next;
           continue;
         }
       }
-      const next = this.itemEnd(place);
+      const next = this.itemEnd(patternAt);
       const suffix = next < end ? (pattern[next] as number) : 0;
-      if (suffix === STAR) return this.longest(at, place, next);
-      if (suffix === PLUS) return this.isItem(at, place, next) ? this.longest(at + 1, place, next) : NOTHING;
-      if (suffix === MINUS) return this.shortest(at, place, next);
-      const isHere = this.isItem(at, place, next);
+      if (suffix === STAR) return this.longest(at, patternAt, next);
+      if (suffix === PLUS) return this.isItem(at, patternAt, next) ? this.longest(at + 1, patternAt, next) : NOTHING;
+      if (suffix === MINUS) return this.shortest(at, patternAt, next);
+      const isHere = this.isItem(at, patternAt, next);
       if (suffix === OPTIONAL) {
         const found = isHere ? this.match(at + 1, next + 1) : NOTHING;
         if (found !== NOTHING) return found;
-        place = next + 1;
+        patternAt = next + 1;
       } else {
         if (!isHere) return NOTHING;
         at++;
-        place = next;
+        patternAt = next;
       }
     }
   }
 
-  private capture(at: number, place: number, length: number): number {
+  private capture(at: number, patternAt: number, length: number): number {
     if (this.captures.length >= CAPTURES_MAX) raise(this.L, 'too many captures');
     this.captures.push({ from: at, length });
     const level = this.captures.length;
-    const found = this.match(at, place);
+    const found = this.match(at, patternAt);
     if (found === NOTHING) this.captures.length = level - 1;
     return found;
   }
 
-  private closeCapture(at: number, place: number): number {
+  private closeCapture(at: number, patternAt: number): number {
     const open =
       this.captures.findLast(({ length }) => length === UNFINISHED) ?? raise(this.L, 'invalid pattern capture');
     open.length = at - open.from;
-    const found = this.match(at, place);
+    const found = this.match(at, patternAt);
     if (found === NOTHING) open.length = UNFINISHED;
     return found;
   }
 
   /** Matches `%bxy`, a balanced pair of delimiters. Returns the end of the match, or -1. */
-  private balanced(at: number, place: number): number {
+  private balanced(at: number, patternAt: number): number {
     const { pattern, subject, end } = this;
-    if (place + 1 >= end) raise(this.L, 'unbalanced pattern');
-    const [open, close] = [pattern[place], pattern[place + 1]];
+    if (patternAt + 1 >= end) raise(this.L, 'unbalanced pattern');
+    const [open, close] = [pattern[patternAt], pattern[patternAt + 1]];
     if (at >= subject.length || subject[at] !== open) return NOTHING;
     let level = 1;
     for (let index = at + 1; index < subject.length; index++) {
@@ -184,7 +185,7 @@ export class Matcher {
   }
 
   /** Matches a back reference such as `%1`. Returns the end of the match, or -1. */
-  private repeated(at: number, digit: number): number {
+  private backReference(at: number, digit: number): number {
     const caught = this.captures[digit - ZERO - 1];
     if (caught === undefined || caught.length === UNFINISHED) return raise(this.L, 'invalid capture index');
     const { subject } = this;
@@ -197,42 +198,44 @@ export class Matcher {
   }
 
   /** Matches the frontier pattern `%f[set]`. Returns the pattern index after it, or -1. */
-  private frontier(at: number, place: number): number {
+  private frontier(at: number, patternAt: number): number {
     const { subject, pattern } = this;
-    if (place >= this.end || pattern[place] !== SET) raise(this.L, "missing '[' after '%f' in pattern");
-    const next = this.itemEnd(place);
+    if (patternAt >= this.end || pattern[patternAt] !== SET) raise(this.L, "missing '[' after '%f' in pattern");
+    const next = this.itemEnd(patternAt);
     const before = at === 0 ? 0 : (subject[at - 1] as number);
-    return !this.isInSet(before, place, next - 1) && this.isInSet(subject[at] ?? 0, place, next - 1) ? next : NOTHING;
+    return !this.isInSet(before, patternAt, next - 1) && this.isInSet(subject[at] ?? 0, patternAt, next - 1)
+      ? next
+      : NOTHING;
   }
 
   /** Returns the pattern index after the character, class or set that starts at `from`. */
   private itemEnd(from: number): number {
     const { pattern, end, L } = this;
     const code = pattern[from];
-    let place = from + 1;
-    if (code === ESCAPE) return place >= end ? raise(L, "malformed pattern (ends with '%')") : place + 1;
-    if (code !== SET) return place;
-    if (place < end && pattern[place] === CARET) place++;
+    let patternAt = from + 1;
+    if (code === ESCAPE) return patternAt >= end ? raise(L, "malformed pattern (ends with '%')") : patternAt + 1;
+    if (code !== SET) return patternAt;
+    if (patternAt < end && pattern[patternAt] === CARET) patternAt++;
     do {
-      if (place >= end) raise(L, "malformed pattern (missing ']')");
-      if (pattern[place++] === ESCAPE && place < end) place++;
-    } while (place >= end || pattern[place] !== SET_END);
-    return place + 1;
+      if (patternAt >= end) raise(L, "malformed pattern (missing ']')");
+      if (pattern[patternAt++] === ESCAPE && patternAt < end) patternAt++;
+    } while (patternAt >= end || pattern[patternAt] !== SET_END);
+    return patternAt + 1;
   }
 
-  private isItem(at: number, place: number, next: number): boolean {
+  private isItem(at: number, patternAt: number, next: number): boolean {
     const { subject, pattern } = this;
     if (at >= subject.length) return false;
     const code = subject[at] as number;
-    switch (pattern[place]) {
+    switch (pattern[patternAt]) {
       case DOT:
         return true;
       case ESCAPE:
-        return isInClass(code, pattern[place + 1] as number);
+        return isInClass(code, pattern[patternAt + 1] as number);
       case SET:
-        return this.isInSet(code, place, next - 1);
+        return this.isInSet(code, patternAt, next - 1);
       default:
-        return pattern[place] === code;
+        return pattern[patternAt] === code;
     }
   }
 
@@ -240,20 +243,20 @@ export class Matcher {
   private isInSet(code: number, from: number, last: number): boolean {
     const { pattern } = this;
     const isNegated = pattern[from + 1] === CARET;
-    for (let place = from + (isNegated ? 2 : 1); place < last; place++) {
-      if (pattern[place] === ESCAPE) {
-        if (isInClass(code, pattern[++place] as number)) return !isNegated;
-      } else if (pattern[place + 1] === MINUS && place + 2 < last) {
-        if (code >= (pattern[place] as number) && code <= (pattern[place + 2] as number)) return !isNegated;
-        place += 2;
-      } else if (pattern[place] === code) return !isNegated;
+    for (let patternAt = from + (isNegated ? 2 : 1); patternAt < last; patternAt++) {
+      if (pattern[patternAt] === ESCAPE) {
+        if (isInClass(code, pattern[++patternAt] as number)) return !isNegated;
+      } else if (pattern[patternAt + 1] === MINUS && patternAt + 2 < last) {
+        if (code >= (pattern[patternAt] as number) && code <= (pattern[patternAt + 2] as number)) return !isNegated;
+        patternAt += 2;
+      } else if (pattern[patternAt] === code) return !isNegated;
     }
     return isNegated;
   }
 
-  private longest(at: number, place: number, next: number): number {
+  private longest(at: number, patternAt: number, next: number): number {
     let count = 0;
-    while (this.isItem(at + count, place, next)) count++;
+    while (this.isItem(at + count, patternAt, next)) count++;
     this.steps.add(count);
     for (; count >= 0; count--) {
       const found = this.match(at + count, next + 1);
@@ -262,11 +265,11 @@ export class Matcher {
     return NOTHING;
   }
 
-  private shortest(from: number, place: number, next: number): number {
+  private shortest(from: number, patternAt: number, next: number): number {
     for (let at = from; ; at++) {
       const found = this.match(at, next + 1);
       if (found !== NOTHING) return found;
-      if (!this.isItem(at, place, next)) return NOTHING;
+      if (!this.isItem(at, patternAt, next)) return NOTHING;
     }
   }
 }

@@ -26,7 +26,7 @@ import { C_SLOTS_MAX, pushText, tableAt, textAt } from './luaStack.ts';
 import { CountedError } from './scriptEngine.ts';
 
 /** The number of free Lua stack slots that Redis requires before it converts a value. */
-const SLOTS_ASKED = 4;
+const SLOTS_PER_VALUE = 4;
 /** The number of Lua stack slots that Redis already uses when it converts the outermost value. */
 const SLOTS_BEFORE = 2;
 const STACK_LIMIT = error('ERR reached lua stack limit');
@@ -41,18 +41,18 @@ const HEIGHT_MAX = 64;
 const WIRE_LENGTH_MAX = 510_000_000;
 const VALUE_LENGTH = 200;
 
-const NAMES: readonly string[] = ['err', 'ok', 'double', 'big_number', 'verbatim_string', 'map', 'set'];
+const SPECIAL_FIELDS: readonly string[] = ['err', 'ok', 'double', 'big_number', 'verbatim_string', 'map', 'set'];
 
 /** The RESP versions of the client that receives the reply, and of the script (`redis.setresp`). */
-export interface ReplyShape {
+export interface RespVersions {
   readonly client: 2 | 3;
   readonly script: 2 | 3;
 }
 
 /** Pops the top value of the Lua stack and returns it as a reply. */
-export const takeReply = (L: LuaState, shape: ReplyShape): Reply => {
+export const popReply = (L: LuaState, shape: RespVersions): Reply => {
   const top = lua.lua_gettop(L) - 1;
-  const reply = new Converter(L, shape).take();
+  const reply = new ReplyConverter(L, shape).take();
   lua.lua_settop(L, top);
   return reply;
 };
@@ -67,15 +67,15 @@ interface Level {
   height: number;
 }
 
-class Converter {
+class ReplyConverter {
   private readonly L: LuaState;
-  private readonly shape: ReplyShape;
+  private readonly shape: RespVersions;
   private readonly levels: Level[] = [];
   private length = 0;
   /** The table keys of the special fields (`err`, `ok`, `map`, …) that select a reply type other than an array. */
-  private readonly names: readonly unknown[] = NAMES.map(keyOfName);
+  private readonly names: readonly unknown[] = SPECIAL_FIELDS.map(keyOfName);
 
-  constructor(L: LuaState, shape: ReplyShape) {
+  constructor(L: LuaState, shape: RespVersions) {
     this.L = L;
     this.shape = shape;
   }
@@ -99,13 +99,13 @@ class Converter {
     const { L } = this;
     const slots = this.slots();
     this.length += VALUE_LENGTH;
-    if (slots + SLOTS_ASKED > C_SLOTS_MAX) {
+    if (slots + SLOTS_PER_VALUE > C_SLOTS_MAX) {
       lua.lua_pop(L, 1);
       return STACK_LIMIT;
     }
-    lua.lua_checkstack(L, SLOTS_ASKED + 2);
+    lua.lua_checkstack(L, SLOTS_PER_VALUE + 2);
     const isTable = lua.lua_type(L, -1) === lua.LUA_TTABLE;
-    const isList = isTable && !this.hasName();
+    const isList = isTable && !this.hasSpecialField();
     const reply = isList ? null : isTable ? this.simpleTable() : this.scalar();
     if (reply === null && isTable) return this.open(slots, isList);
     if (typeof reply === 'string') this.length += reply.length;
@@ -114,7 +114,7 @@ class Converter {
   }
 
   /** Returns whether the table on top of the stack has a special field such as `err`. Most tables have none. */
-  private hasName(): boolean {
+  private hasSpecialField(): boolean {
     const { strong } = tableAt(this.L, -1);
     return this.names.some((name) => strong.has(name));
   }
@@ -248,12 +248,12 @@ const field = <Value>(L: LuaState, name: string, type: number, read: () => Value
 };
 
 /** Converts a double to a reply. NaN becomes `-nan`, because 0/0 on x86 has its sign bit set and C prints the sign. */
-const doubleReply = (value: number, { client }: ReplyShape): Reply => {
+const doubleReply = (value: number, { client }: RespVersions): Reply => {
   if (!Number.isNaN(value)) return new DoubleReply(value);
   return client === 3 ? new RawReply(bytes(',-nan\r\n')) : bytes('-nan');
 };
 
-const bigNumber = (digits: Bytes, { client }: ReplyShape): Reply => {
+const bigNumber = (digits: Bytes, { client }: RespVersions): Reply => {
   const line = bytes(digits.replace(/[\r\n]/g, ' '));
   return client === 3 ? new RawReply(bytes(`(${line}\r\n`)) : line;
 };

@@ -12,7 +12,7 @@ import type { Table } from 'fengari/src/ltable.js';
 import type { LuaCall, LuaState, LuaText } from 'fengari/src/luaTypes.js';
 import { CLOSURE_SIZE, ENTRY_SIZE, TABLE_SIZE } from './luaMemory.ts';
 import { ldebug, lobject, lopcodes, lstate, lstring, ltable, ltm } from './luaModules.ts';
-import { FOREIGN_OPERATORS } from './luaSource.ts';
+import { LUA53_OPERATORS } from './luaSource.ts';
 import { fromLua, toLua } from './luaText.ts';
 import { luaNumberText, readNumber } from './numberText.ts';
 
@@ -40,7 +40,7 @@ const TOO_DEEP = 'chunk has too many syntax levels';
 const VARIABLE = /^ \((\w+) '(.*)'\)$/s;
 
 /** Patches fengari to behave like Lua 5.1. Further calls do nothing. */
-export const applyLuaRules = (): void => {
+export const applyLua51Patches = (): void => {
   // The `APPLIED` flag is stored on the patched module, so that this module has no state.
   if (Object.hasOwn(lobject, APPLIED)) return;
   Object.defineProperty(lobject, APPLIED, { value: true });
@@ -49,7 +49,7 @@ export const applyLuaRules = (): void => {
   guardTables();
   limitCalls();
   countMemory();
-  keyStringsByDigits();
+  keyStringsByHex();
 };
 
 const APPLIED = Symbol('rules of Lua 5.1');
@@ -127,7 +127,7 @@ const nearText = (message: string, token: string): string => {
 
 /** Formats a single-character token for an error message. */
 const characterText = (code: number): string =>
-  code >= 32 && code < 127 ? String.fromCharCode(code) : FOREIGN_OPERATORS.charAt(code - 1) || `<\\${code}>`;
+  code >= 32 && code < 127 ? String.fromCharCode(code) : LUA53_OPERATORS.charAt(code - 1) || `<\\${code}>`;
 
 const typeErrorText = ([operation = '', type = '', variable = '']: readonly string[]): string => {
   const [, kind = '', name = ''] = VARIABLE.exec(variable) ?? [];
@@ -172,8 +172,8 @@ const countMemory = (): void => {
 
 const joinedLength = ({ stack }: LuaState, first: number, last: number): number => {
   let length = 0;
-  for (let place = first; place <= last; place++) {
-    const { type, value } = stack[place] as Tagged;
+  for (let stackIndex = first; stackIndex <= last; stackIndex++) {
+    const { type, value } = stack[stackIndex] as Tagged;
     length +=
       (type & 15) === STRING_TAG ? (value as { readonly realstring: LuaText }).realstring.length : NUMBER_LENGTH;
   }
@@ -184,11 +184,11 @@ const joinedLength = ({ stack }: LuaState, first: number, last: number): number 
  * Replaces the hex key by which fengari compares strings and looks them up in tables. Fengari omits leading zeros, so
  * some strings collide or sort wrongly. It also appends digit by digit, which takes forty times the memory.
  */
-const keyStringsByDigits = (): void => {
+const keyStringsByHex = (): void => {
   const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
   const keyOf = (text: LuaText): string => {
     if (text.length > KEY_MAX) throw new RangeError('a string is too long for a key');
-    if (text.length > SHORT_KEY) return `|${fromLua(inDigits(text))}`;
+    if (text.length > SHORT_KEY) return `|${fromLua(toHexDigits(text))}`;
     let key = '|';
     for (const byte of text) key += digits[byte] as string;
     return key;
@@ -203,7 +203,7 @@ const keyStringsByDigits = (): void => {
   });
 };
 
-const inDigits = (text: LuaText): LuaText => {
+const toHexDigits = (text: LuaText): LuaText => {
   const out = new Uint8Array(text.length * 2);
   for (let at = 0; at < text.length; at++) {
     const byte = text[at] as number;
@@ -221,7 +221,7 @@ const SHORT_KEY = 40;
 const KEY_MAX = 64 * 1024 * 1024;
 
 const guardTables = (): void => {
-  const { luaH_setfrom: setValue, luaH_setint: setPlace, luaH_next: nextEntry } = ltable;
+  const { luaH_setfrom: setValue, luaH_setint: setByIndex, luaH_next: nextEntry } = ltable;
   ltable.luaH_setfrom = (L, table, key, value) => {
     if (table.isReadOnly === true) ldebug.luaG_runerror(L, READ_ONLY);
     const { size } = table.strong;
@@ -233,10 +233,10 @@ const guardTables = (): void => {
   };
   ltable.luaH_setint = (table, key, value) => {
     const { size } = table.strong;
-    setPlace(table, key, value);
+    setByIndex(table, key, value);
     if (table.strong.size > size) table.arrayEnd = -1;
   };
-  ltable.luaH_next = (L, table, place) => nextInOrder(L, table, place, nextEntry);
+  ltable.luaH_next = (L, table, stackIndex) => nextInOrder(L, table, stackIndex, nextEntry);
 };
 
 /**
@@ -246,34 +246,34 @@ const guardTables = (): void => {
 const nextInOrder = (
   L: LuaState,
   table: Table,
-  place: number,
-  nextEntry: (L: LuaState, table: Table, place: number) => boolean,
+  stackIndex: number,
+  nextEntry: (L: LuaState, table: Table, stackIndex: number) => boolean,
 ): boolean => {
-  const key = L.stack[place] as Tagged;
+  const key = L.stack[stackIndex] as Tagged;
   if (key.type === 0 && (table.arrayEnd ?? -1) < 0) table.arrayEnd = ltable.luaH_getn(table);
   const end = table.arrayEnd ?? 0;
-  if (key.type === 0 || isPlace(key, end)) {
+  if (key.type === 0 || isArrayIndex(key, end)) {
     for (let at = key.type === 0 ? 1 : (key.value as number) + 1; at <= end; at++) {
       const value = ltable.luaH_getint(table, at);
       if (value.type === 0) continue;
-      put(L, place, NUMBER_TAG, at);
-      put(L, place + 1, value.type, value.value);
+      put(L, stackIndex, NUMBER_TAG, at);
+      put(L, stackIndex + 1, value.type, value.value);
       return true;
     }
-    put(L, place, 0, null);
+    put(L, stackIndex, 0, null);
   }
-  while (nextEntry(L, table, place)) if (!isPlace(L.stack[place] as Tagged, end)) return true;
+  while (nextEntry(L, table, stackIndex)) if (!isArrayIndex(L.stack[stackIndex] as Tagged, end)) return true;
   return false;
 };
 
-const isPlace = (key: Pick<Tagged, 'type' | 'value'>, end: number): boolean =>
+const isArrayIndex = (key: Pick<Tagged, 'type' | 'value'>, end: number): boolean =>
   (key.type & 15) === NUMBER_TAG &&
   (key.value as number) >= 1 &&
   (key.value as number) <= end &&
   Number.isInteger(key.value);
 
-const put = (L: LuaState, place: number, type: number, value: unknown): void => {
-  const slot = L.stack[place] as { type: number; value: unknown };
+const put = (L: LuaState, stackIndex: number, type: number, value: unknown): void => {
+  const slot = L.stack[stackIndex] as { type: number; value: unknown };
   slot.type = type;
   slot.value = value;
 };
@@ -288,7 +288,7 @@ export const makeReadOnly = (table: Table): void => {
 };
 
 /** Makes a read-only table writable while `change` runs. */
-export const withWriting = (table: Table, change: () => void): void => {
+export const withWritableTable = (table: Table, change: () => void): void => {
   table.isReadOnly = false;
   change();
   table.isReadOnly = true;

@@ -1,6 +1,6 @@
 /** `find`, `match`, `gmatch` and `gsub` of Lua 5.1. Source: lstrlib.c of Lua 5.1, for behaviour and messages. */
 import type { LuaFunction, LuaState, LuaText } from 'fengari/src/luaTypes.js';
-import { Steps } from './luaAccount.ts';
+import { StepCounter } from './luaAccount.ts';
 import { lauxlib, lua } from './luaModules.ts';
 import { Matcher, POSITION } from './luaPattern.ts';
 import { argumentError, checkLong, checkInteger, isMissing, pushBytes, raise } from './luaStack.ts';
@@ -29,9 +29,9 @@ const pushCaptures = (L: LuaState, matcher: Matcher, from: number, end: number, 
 };
 
 /** Returns the first index of `wanted` in `subject` at or after `from`, or -1 if it is not found. */
-const plainPlace = (L: LuaState, subject: LuaText, wanted: LuaText, from: number): number => {
+const plainIndexOf = (L: LuaState, subject: LuaText, wanted: LuaText, from: number): number => {
   if (wanted.length === 0) return from;
-  const steps = new Steps(L, 'search takes too long');
+  const steps = new StepCounter(L, 'search takes too long');
   const last = subject.length - wanted.length;
   for (
     let at = subject.indexOf(wanted[0] as number, from);
@@ -56,7 +56,7 @@ const search = (L: LuaState, isFind: boolean): number => {
     Math.max(0, (wanted >= 0 ? wanted : Math.max(0, subject.length + wanted + 1)) - 1),
   );
   if (isFind && (lua.lua_toboolean(L, 4) || !SPECIAL.test(fromLua(pattern).split('\0', 1)[0] ?? ''))) {
-    const at = plainPlace(L, subject, pattern, first);
+    const at = plainIndexOf(L, subject, pattern, first);
     if (at < 0) lua.lua_pushnil(L);
     else {
       lua.lua_pushnumber(L, at + 1);
@@ -108,18 +108,18 @@ const eachMatch: LuaFunction = (L) => {
   return 1;
 };
 
-const REPLACED_BY: readonly number[] = [lua.LUA_TNUMBER, lua.LUA_TSTRING, lua.LUA_TTABLE, lua.LUA_TFUNCTION];
+const REPLACEMENT_TYPES: readonly number[] = [lua.LUA_TNUMBER, lua.LUA_TSTRING, lua.LUA_TTABLE, lua.LUA_TFUNCTION];
 
 const replaceAll: LuaFunction = (L) => {
   const subject = lauxlib.luaL_checklstring(L, 1);
   const pattern = lauxlib.luaL_checklstring(L, 2);
   const kind = lua.lua_type(L, 3);
   const most = isMissing(L, 4) ? subject.length + 1 : checkInteger(L, 4);
-  if (!REPLACED_BY.includes(kind)) argumentError(L, 3, 'string/function/table expected');
+  if (!REPLACEMENT_TYPES.includes(kind)) argumentError(L, 3, 'string/function/table expected');
   const template = kind === lua.LUA_TNUMBER || kind === lua.LUA_TSTRING ? lauxlib.luaL_checklstring(L, 3) : null;
   const isAnchored = pattern[0] === CARET;
   const matcher = new Matcher(L, subject, pattern);
-  const out = new Pieces(L);
+  const out = new LuaStringBuilder(L);
   let count = 0;
   let copied = 0;
   for (let at = 0; count < most && at <= subject.length;) {
@@ -165,7 +165,7 @@ const replacement = (L: LuaState, matcher: Matcher, kind: number, from: number, 
  */
 const addTemplate = (
   L: LuaState,
-  out: Pieces,
+  out: LuaStringBuilder,
   template: LuaText,
   matcher: Matcher,
   from: number,
@@ -186,11 +186,11 @@ const addTemplate = (
   out.add(template.subarray(at));
 };
 
-/** The number of buffered pieces at which `Pieces` joins them into a single piece. */
+/** The number of buffered pieces at which `LuaStringBuilder` joins them into a single piece. */
 const PIECES_MAX = 100_000;
 
 /** Builds a Lua string from pieces. */
-export class Pieces {
+export class LuaStringBuilder {
   private readonly L: LuaState;
   private pieces: LuaText[] = [];
   private length = 0;

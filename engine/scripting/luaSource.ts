@@ -18,9 +18,9 @@ const INTERESTING = /--|["']|\[=*\[|\/\/|<<|>>|::|[&|]|~(?!=)/;
  * Operators of Lua 5.3 that are invalid in 5.1. They are replaced by the character codes 1, 2 and 3, which are invalid
  * in both. `luaRules.ts` restores them in the error message.
  */
-export const FOREIGN_OPERATORS = '&|~';
+export const LUA53_OPERATORS = '&|~';
 
-export const sourceOf51 = (source: Bytes): Bytes => {
+export const translateLua51Source = (source: Bytes): Bytes => {
   if (!INTERESTING.test(source)) return source;
   const tokens = new RegExp(INTERESTING, 'g');
   let out = '';
@@ -32,13 +32,13 @@ export const sourceOf51 = (source: Bytes): Bytes => {
     if (TWO_TOKENS.includes(token)) {
       out += `${token.charAt(0)} `;
       at = index + 1;
-    } else if (FOREIGN_OPERATORS.includes(token)) {
-      out += String.fromCharCode(FOREIGN_OPERATORS.indexOf(token) + 1);
+    } else if (LUA53_OPERATORS.includes(token)) {
+      out += String.fromCharCode(LUA53_OPERATORS.indexOf(token) + 1);
       at = index + 1;
     } else {
       const end = endOf(source, index, token);
       const text = source.slice(index, end);
-      out += token === '"' || token === "'" ? stringOf51(text) : text;
+      out += token === '"' || token === "'" ? translateLua51String(text) : text;
       at = end;
     }
     tokens.lastIndex = at;
@@ -74,5 +74,5 @@ const endOfLong = (source: Bytes, from: number, level: number): number => {
 };
 
 /** Removes the backslash from escapes that Lua 5.1 reads as plain characters, such as `\x41`, `\z` and `\u{…}`. */
-const stringOf51 = (text: string): string =>
+const translateLua51String = (text: string): string =>
   text.replace(/\\([^0-9])/gs, (escape, character: string) => (ESCAPES.includes(character) ? escape : character));

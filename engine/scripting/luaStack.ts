@@ -13,20 +13,20 @@ const STRING_SIZE = 80;
 
 export const pushText = (L: LuaState, text: string): void => {
   L.l_G.account?.take(L, text.length + STRING_SIZE);
-  pushOwn(L, toLua(text));
+  pushUncounted(L, toLua(text));
 };
 
 /** Pushes bytes as a Lua string without copying them. The caller must not modify them afterwards. */
 export const pushBytes = (L: LuaState, text: LuaText): void => {
   L.l_G.account?.take(L, text.length + STRING_SIZE);
-  pushOwn(L, text);
+  pushUncounted(L, text);
 };
 
 /**
  * Pushes bytes as a Lua string without copying them or accounting for their memory. Also works in the stack frame of a
  * function written in Lua.
  */
-export const pushOwn = (L: LuaState, text: LuaText): void => {
+export const pushUncounted = (L: LuaState, text: LuaText): void => {
   const value = new lobject.TValue(0, null);
   value.setsvalue(lstring.luaS_bless(L, text));
   const slots = L as { top: number; stack: unknown[] };

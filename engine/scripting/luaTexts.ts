@@ -4,7 +4,7 @@
  */
 import type { LuaFunction, LuaState, LuaText } from 'fengari/src/luaTypes.js';
 import { lauxlib, lua } from './luaModules.ts';
-import { Pieces } from './luaSearch.ts';
+import { LuaStringBuilder } from './luaSearch.ts';
 import { argumentError, checkInteger, checkLong, checkSlots, isMissing, pushBytes, raise } from './luaStack.ts';
 import { fromLua, toLua } from './luaText.ts';
 
@@ -14,24 +14,25 @@ const LETTERS = 26;
 const textArgument = (L: LuaState, argument: number): LuaText => lauxlib.luaL_checklstring(L, argument);
 
 /** Resolves a 1-based string position. A negative position counts from the end. */
-const placeIn = (place: number, length: number): number => (place >= 0 ? place : Math.max(0, place + length + 1));
+const resolvePosition = (position: number, length: number): number =>
+  position >= 0 ? position : Math.max(0, position + length + 1);
 
-const part: LuaFunction = (L) => {
+const substring: LuaFunction = (L) => {
   const text = textArgument(L, 1);
-  const first = Math.max(1, placeIn(checkLong(L, 2), text.length));
-  const last = Math.min(text.length, placeIn(isMissing(L, 3) ? -1 : checkLong(L, 3), text.length));
+  const first = Math.max(1, resolvePosition(checkLong(L, 2), text.length));
+  const last = Math.min(text.length, resolvePosition(isMissing(L, 3) ? -1 : checkLong(L, 3), text.length));
   pushBytes(L, text.slice(first - 1, Math.max(first - 1, last)));
   return 1;
 };
 
 const codes: LuaFunction = (L) => {
   const text = textArgument(L, 1);
-  const wanted = placeIn(isMissing(L, 2) ? 1 : checkLong(L, 2), text.length);
-  const last = Math.min(text.length, placeIn(isMissing(L, 3) ? wanted : checkLong(L, 3), text.length));
+  const wanted = resolvePosition(isMissing(L, 2) ? 1 : checkLong(L, 2), text.length);
+  const last = Math.min(text.length, resolvePosition(isMissing(L, 3) ? wanted : checkLong(L, 3), text.length));
   const first = Math.max(1, wanted);
   if (first > last) return 0;
   checkSlots(L, last - first + 1, 'string slice too long');
-  for (let place = first; place <= last; place++) lua.lua_pushnumber(L, text[place - 1] as number);
+  for (let position = first; position <= last; position++) lua.lua_pushnumber(L, text[position - 1] as number);
   return last - first + 1;
 };
 
@@ -60,7 +61,7 @@ const repeat: LuaFunction = (L) => {
 };
 
 /** Pushes the string argument after swapping the case of the 26 letters that start at character code `first`. */
-const withLetters = (L: LuaState, first: number): number => {
+const swapCase = (L: LuaState, first: number): number => {
   const text = textArgument(L, 1).slice();
   for (let at = 0; at < text.length; at++) {
     const code = text[at] as number;
@@ -70,8 +71,8 @@ const withLetters = (L: LuaState, first: number): number => {
   return 1;
 };
 
-export const TEXT_FUNCTIONS: Readonly<Record<string, LuaFunction>> = {
-  sub: part,
+export const STRING_FUNCTIONS: Readonly<Record<string, LuaFunction>> = {
+  sub: substring,
   byte: codes,
   char: characters,
   rep: repeat,
@@ -79,8 +80,8 @@ export const TEXT_FUNCTIONS: Readonly<Record<string, LuaFunction>> = {
     lua.lua_pushnumber(L, textArgument(L, 1).length);
     return 1;
   },
-  lower: (L) => withLetters(L, 65),
-  upper: (L) => withLetters(L, 97),
+  lower: (L) => swapCase(L, 65),
+  upper: (L) => swapCase(L, 97),
   reverse: (L) => {
     pushBytes(L, textArgument(L, 1).toReversed());
     return 1;
@@ -88,19 +89,19 @@ export const TEXT_FUNCTIONS: Readonly<Record<string, LuaFunction>> = {
 };
 
 /** Implements Lua's `table.concat`. */
-export const joinList: LuaFunction = (L) => {
+export const tableConcat: LuaFunction = (L) => {
   const separator = isMissing(L, 2) ? toLua('') : textArgument(L, 2);
   lauxlib.luaL_checktype(L, 1, lua.LUA_TTABLE);
   const first = isMissing(L, 3) ? 1 : checkInteger(L, 3);
   const last = isMissing(L, 4) ? lua.lua_rawlen(L, 1) : checkInteger(L, 4);
-  const out = new Pieces(L);
-  for (let place = first; place <= last; place++) {
-    const type = lua.lua_rawgeti(L, 1, place);
+  const out = new LuaStringBuilder(L);
+  for (let position = first; position <= last; position++) {
+    const type = lua.lua_rawgeti(L, 1, position);
     if (type !== lua.LUA_TSTRING && type !== lua.LUA_TNUMBER) {
-      raise(L, `invalid value (${fromLua(lua.lua_typename(L, type))}) at index ${place} in table for 'concat'`);
+      raise(L, `invalid value (${fromLua(lua.lua_typename(L, type))}) at index ${position} in table for 'concat'`);
     }
     out.add(lua.lua_tolstring(L, -1) as LuaText);
-    if (place < last) out.add(separator);
+    if (position < last) out.add(separator);
     lua.lua_pop(L, 1);
   }
   pushBytes(L, out.joined());

@@ -4,7 +4,7 @@
  */
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes } from '../core/bytes.ts';
-import { Steps } from './luaAccount.ts';
+import { StepCounter } from './luaAccount.ts';
 import { ENTRY_SIZE, TABLE_SIZE } from './luaMemory.ts';
 import { lua } from './luaModules.ts';
 import {
@@ -31,7 +31,7 @@ const LENGTHS = { 1: 0x100, 2: 0x10000, 4: 0x100000000 } as const;
 /** 2 to the 63rd. */
 const INTEGER_LIMIT = 9223372036854775808;
 
-const big = (value: number | bigint, size: number): string => {
+const bigEndian = (value: number | bigint, size: number): string => {
   let out = '';
   for (let shift = BigInt(size - 1) * 8n; shift >= 0n; shift -= 8n)
     out += String.fromCharCode(Number((BigInt(value) >> shift) & 255n));
@@ -39,18 +39,18 @@ const big = (value: number | bigint, size: number): string => {
 };
 
 /** Encodes the type byte and length of a value, in the shortest MessagePack format that can hold `length`. */
-const head = (
+const encodeHeader = (
   length: number,
   fixed: { readonly type: number; readonly max: number },
   forms: readonly (readonly [type: number, size: number])[],
 ): string => {
   if (length <= fixed.max) return String.fromCharCode(fixed.type | length);
   const [type, size] = forms.find(([, bytesOfLength]) => length < LENGTHS[bytesOfLength as 1 | 2 | 4]) ?? [0xc1, 0];
-  return String.fromCharCode(type) + big(length, size);
+  return String.fromCharCode(type) + bigEndian(length, size);
 };
 
 const packedText = (text: Bytes): string =>
-  head(text.length, { type: 0xa0, max: 31 }, [
+  encodeHeader(text.length, { type: 0xa0, max: 31 }, [
     [0xd9, 1],
     [0xda, 2],
     [0xdb, 4],
@@ -74,25 +74,25 @@ const packedInteger = (value: bigint): string => {
   if (value >= 0n) {
     if (value <= 127n) return String.fromCharCode(Number(value));
     return value <= 0xffn
-      ? `\xcc${big(value, 1)}`
+      ? `\xcc${bigEndian(value, 1)}`
       : value <= 0xffffn
-        ? `\xcd${big(value, 2)}`
+        ? `\xcd${bigEndian(value, 2)}`
         : value <= 0xffffffffn
-          ? `\xce${big(value, 4)}`
-          : `\xcf${big(value, 8)}`;
+          ? `\xce${bigEndian(value, 4)}`
+          : `\xcf${bigEndian(value, 8)}`;
   }
   if (value >= -32n) return String.fromCharCode(Number(value) & 255);
   return value >= -128n
-    ? `\xd0${big(value, 1)}`
+    ? `\xd0${bigEndian(value, 1)}`
     : value >= -32768n
-      ? `\xd1${big(value, 2)}`
+      ? `\xd1${bigEndian(value, 2)}`
       : value >= -2147483648n
-        ? `\xd2${big(value, 4)}`
-        : `\xd3${big(value, 8)}`;
+        ? `\xd2${bigEndian(value, 4)}`
+        : `\xd3${bigEndian(value, 8)}`;
 };
 
 /** Pops the top value of the Lua stack and returns its MessagePack encoding. */
-const takePacked = (L: LuaState, level: number, steps: Steps): string => {
+const popPacked = (L: LuaState, level: number, steps: StepCounter): string => {
   lua.lua_checkstack(L, SLOTS);
   steps.add(VALUE_STEPS);
   const type = lua.lua_type(L, -1);
@@ -112,28 +112,28 @@ const takePacked = (L: LuaState, level: number, steps: Steps): string => {
   return packed;
 };
 
-const packedTable = (L: LuaState, level: number, steps: Steps): string => {
+const packedTable = (L: LuaState, level: number, steps: StepCounter): string => {
   const { count, isList } = measure(L);
   if (isList) {
-    let out = head(count, { type: 0x90, max: 15 }, [
+    let out = encodeHeader(count, { type: 0x90, max: 15 }, [
       [0xdc, 2],
       [0xdd, 4],
     ]);
-    for (let place = 1; place <= count; place++) {
-      lua.lua_rawgeti(L, -1, place);
-      out += takePacked(L, level + 1, steps);
+    for (let index = 1; index <= count; index++) {
+      lua.lua_rawgeti(L, -1, index);
+      out += popPacked(L, level + 1, steps);
     }
     return out;
   }
-  let out = head(count, { type: 0x80, max: 15 }, [
+  let out = encodeHeader(count, { type: 0x80, max: 15 }, [
     [0xde, 2],
     [0xdf, 4],
   ]);
   lua.lua_pushnil(L);
   while (lua.lua_next(L, -2) !== 0) {
     lua.lua_pushvalue(L, -2);
-    out += takePacked(L, level + 1, steps);
-    out += takePacked(L, level + 1, steps);
+    out += popPacked(L, level + 1, steps);
+    out += popPacked(L, level + 1, steps);
   }
   return out;
 };
@@ -147,8 +147,8 @@ const measure = (L: LuaState): { readonly count: number; readonly isList: boolea
   while (lua.lua_next(L, -2) !== 0) {
     lua.lua_pop(L, 1);
     count++;
-    const place = lua.lua_type(L, -1) === lua.LUA_TNUMBER ? lua.lua_tonumber(L, -1) : 0;
-    if (place > 0 && Number.isInteger(place)) greatest = Math.max(greatest, place);
+    const index = lua.lua_type(L, -1) === lua.LUA_TNUMBER ? lua.lua_tonumber(L, -1) : 0;
+    if (index > 0 && Number.isInteger(index)) greatest = Math.max(greatest, index);
     else hasOther = true;
   }
   return { count, isList: !hasOther && greatest === count };
@@ -157,11 +157,11 @@ const measure = (L: LuaState): { readonly count: number; readonly isList: boolea
 const pack: LuaFunction = (L) => {
   const count = lua.lua_gettop(L);
   if (count === 0) return argumentError(L, 0, 'MessagePack pack needs input.');
-  const steps = new Steps(L, 'not enough memory');
+  const steps = new StepCounter(L, 'not enough memory');
   let out = '';
   for (let argument = 1; argument <= count; argument++) {
     lua.lua_pushvalue(L, argument);
-    out += takePacked(L, 0, steps);
+    out += popPacked(L, 0, steps);
   }
   steps.end();
   pushText(L, out);
@@ -255,9 +255,9 @@ class Unpacker {
   private pushList(count: number): void {
     this.L.l_G.account?.take(this.L, TABLE_SIZE);
     lua.lua_newtable(this.L);
-    for (let place = 1; place <= count; place++) {
+    for (let index = 1; index <= count; index++) {
       this.push();
-      lua.lua_rawseti(this.L, -2, place);
+      lua.lua_rawseti(this.L, -2, index);
     }
   }
 

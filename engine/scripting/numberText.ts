@@ -33,7 +33,7 @@ export const generalText = (value: number, precision: number, keepsZeros = false
 export const exponentText = (value: number, precision: number): string => {
   if (!Number.isFinite(value)) return specialText(value);
   const places = Math.min(precision, TIE_DIGITS);
-  const rounded = evenTie(value.toExponential(TIE_DIGITS), value.toExponential(places), places);
+  const rounded = roundTieToEven(value.toExponential(TIE_DIGITS), value.toExponential(places), places);
   const mark = rounded.indexOf('e');
   const exponent = rounded.slice(mark + 2).padStart(EXPONENT_DIGITS_MIN, '0');
   return `${signOf(value)}${rounded.slice(0, mark)}${zeros(precision - places)}e${rounded.charAt(mark + 1)}${exponent}`;
@@ -46,14 +46,16 @@ export const fixedText = (value: number, precision: number): string => {
     return `${String(BigInt(value))}${precision > 0 ? `.${zeros(precision)}` : ''}`;
   }
   const places = Math.min(precision, TIE_DIGITS);
-  return signOf(value) + evenTie(value.toFixed(TIE_DIGITS), value.toFixed(places), places) + zeros(precision - places);
+  return (
+    signOf(value) + roundTieToEven(value.toFixed(TIE_DIGITS), value.toFixed(places), places) + zeros(precision - places)
+  );
 };
 
 /**
  * Corrects `rounded` for exact ties, which C rounds to even and JavaScript rounds up. `exact` has more decimal places
  * than any tie needs. Both strings lack the sign of -0.
  */
-const evenTie = (exact: string, rounded: string, places: number): string => {
+const roundTieToEven = (exact: string, rounded: string, places: number): string => {
   const point = exact.indexOf('.');
   const mark = exact.indexOf('e');
   const end = mark < 0 ? exact.length : mark;

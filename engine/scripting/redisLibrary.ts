@@ -14,7 +14,7 @@ import { pushText, setFunctions, setNumbers, setText, textAt } from './luaStack.
 import { toLua } from './luaText.ts';
 import {
   REPLICATE_TO_ALL,
-  REPLICATE_TO_FILE,
+  REPLICATE_TO_AOF,
   REPLICATE_TO_REPLICAS,
   type ScriptLogLevel,
   type ScriptServices,
@@ -47,7 +47,7 @@ export const pushRedisLibrary = (
   pushVersion(L, services.version);
   setNumbers(L, {
     REPL_NONE: 0,
-    REPL_AOF: REPLICATE_TO_FILE,
+    REPL_AOF: REPLICATE_TO_AOF,
     REPL_REPLICA: REPLICATE_TO_REPLICAS,
     REPL_ALL: REPLICATE_TO_ALL,
   });
@@ -113,7 +113,7 @@ const logLine = (L: LuaState, services: ScriptServices): number => {
 };
 
 /** Returns the Lua arguments as a command's argv, or null if any is neither a string nor a number. */
-const commandWords = (L: LuaState): readonly Bytes[] | null => {
+const commandArgv = (L: LuaState): readonly Bytes[] | null => {
   const words: Bytes[] = [];
   const count = lua.lua_gettop(L);
   for (let argument = 1; argument <= count; argument++) {
@@ -130,7 +130,7 @@ const commandWords = (L: LuaState): readonly Bytes[] | null => {
 const runCommand = (L: LuaState, services: ScriptServices, session: ScriptSession, raises: boolean): number => {
   if (lua.lua_gettop(L) === 0)
     return failed(L, error('ERR Please specify at least one argument for this redis lib call'), raises);
-  const words = commandWords(L);
+  const words = commandArgv(L);
   if (words === null)
     return failed(L, error('ERR Lua redis lib command arguments must be strings or integers'), raises);
   const reply = services.call(words, session.protocol);
@@ -186,7 +186,7 @@ const setReplication = (L: LuaState, services: ScriptServices): number => {
 
 const checkPermission = (L: LuaState, services: ScriptServices): number => {
   if (lua.lua_gettop(L) === 0) return raiseError(L, 'Please specify at least one argument for this redis lib call');
-  const words = commandWords(L);
+  const words = commandArgv(L);
   if (words === null) return raiseError(L, 'Lua redis lib command arguments must be strings or integers');
   const mayRun = services.mayCall(words);
   if (mayRun === null) return raiseError(L, 'Invalid command passed to redis.acl_check_cmd()');

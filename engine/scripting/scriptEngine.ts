@@ -9,9 +9,9 @@ import type { Bytes } from '../core/bytes.ts';
 import { ErrorReply, type Reply } from '../protocol/reply.ts';
 
 /** Flags of `redis.set_repl`, which select whether a script's writes go to the AOF, the replicas or both. */
-export const REPLICATE_TO_FILE = 1;
+export const REPLICATE_TO_AOF = 1;
 export const REPLICATE_TO_REPLICAS = 2;
-export const REPLICATE_TO_ALL: number = REPLICATE_TO_FILE | REPLICATE_TO_REPLICAS;
+export const REPLICATE_TO_ALL: number = REPLICATE_TO_AOF | REPLICATE_TO_REPLICAS;
 
 export type ScriptLogLevel = 'debug' | 'verbose' | 'notice' | 'warning';
 

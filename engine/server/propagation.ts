@@ -11,7 +11,7 @@ import type { StreamUnit } from '../protocol/streamUnit.ts';
 import type { PrimarySide } from '../replication/primarySide.ts';
 import type { ReplicaSide } from '../replication/replicaSide.ts';
 import type { PlantedBugs } from '../replication/services.ts';
-import { REPLICATE_TO_ALL, REPLICATE_TO_FILE } from '../scripting/scriptEngine.ts';
+import { REPLICATE_TO_ALL, REPLICATE_TO_AOF } from '../scripting/scriptEngine.ts';
 import type { Behaviour } from '../versions.ts';
 import type { Command } from './catalogue/commandTable.ts';
 import type { Persistence } from './persistence/persistence.ts';
@@ -101,7 +101,7 @@ export class Propagation {
     argv: readonly Bytes[],
     { databaseId, scriptTargets }: Client,
   ): void {
-    const isForFile = scriptTargets === REPLICATE_TO_FILE;
+    const isForFile = scriptTargets === REPLICATE_TO_AOF;
     if (scriptTargets === 0 || !(isForFile ? this.parts.persistence.aof.state !== 'off' : this.hasStream)) return;
     const commands = context.substitutes ?? (context.changes > 0 && command.isWrite ? [argv] : []);
     for (const words of commands) {

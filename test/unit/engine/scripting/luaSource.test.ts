@@ -1,7 +1,7 @@
 /** Tests the rewriting of Lua 5.1 source for a Lua 5.3 interpreter. */
 import { expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
-import { sourceOf51 } from '../../../../engine/scripting/luaSource.ts';
+import { translateLua51Source } from '../../../../engine/scripting/luaSource.ts';
 
 test.each<[string, string]>([
   ['return 1', 'return 1'],
@@ -18,5 +18,5 @@ test.each<[string, string]>([
   ['--[[ open // ', '--[[ open // '],
   ['return "a\\\n//b"', 'return "a\\\n//b"'],
 ])('the Lua source %s is rewritten to keep its 5.1 meaning in 5.3', (source, expected) =>
-  expect(sourceOf51(bytes(source))).toBe(expected),
+  expect(translateLua51Source(bytes(source))).toBe(expected),
 );
