@@ -19,7 +19,7 @@ import {
   startServer,
 } from '../index.ts';
 import { COMMAND_DOCS } from '../server/catalogue/commandDocs.ts';
-import { traceOf } from '../server/state/unforeseen.ts';
+import { stackTraceOf } from '../server/state/unforeseen.ts';
 import { type Version, type VersionName, productName, versionOf } from '../versions.ts';
 import { chosenVersion } from './chosenVersion.ts';
 import { type StartCommand, helpText, parseCommandLine } from './commandLine.ts';
@@ -120,7 +120,7 @@ const serve = (
   const host = makeHost(config, running);
   process.on('uncaughtException', (error) => {
     host.log('warning', '=== REDIS BUG REPORT START: Cut & paste starting from here ===');
-    host.log('warning', `Crashed: ${traceOf(error)}`);
+    host.log('warning', `Crashed: ${stackTraceOf(error)}`);
     process.exit(FAILURE);
   });
   // As in Redis, keep running if the reader of standard output has gone.

@@ -15,12 +15,12 @@ import type { PrimarySide } from '../replication/primarySide.ts';
 import type { ReplicaSide } from '../replication/replicaSide.ts';
 import type { PlantedBugs } from '../replication/services.ts';
 import { NO_AUTH, refusalByAcl } from './access/aclGate.ts';
-import { arityError, isAllowed } from './catalogue/commandLookup.ts';
+import { arityError, isEnabledForClient } from './catalogue/commandLookup.ts';
 import type { Command } from './catalogue/commandTable.ts';
 import type { Pause } from './clients/pause.ts';
 import type { Config } from './config/config.ts';
 import { type Eviction, OUT_OF_MEMORY } from './memory/eviction.ts';
-import { namedErrors } from './state/namedErrors.ts';
+import { productErrors } from './state/namedErrors.ts';
 import type { Persistence } from './persistence/persistence.ts';
 import type { Suspension } from './scripts/suspension.ts';
 import type { ServerState } from './state/serverState.ts';
@@ -76,7 +76,8 @@ export class Admission {
   refusal(client: Client, command: Command, argv: readonly Bytes[]): ErrorReply | null {
     const wrong = arityError(command, argv.length);
     if (wrong !== null) return wrong;
-    if (command.name === 'debug' && !isAllowed(this.parts.config, 'enable-debug-command', client)) return DEBUG_REFUSED;
+    if (command.name === 'debug' && !isEnabledForClient(this.parts.config, 'enable-debug-command', client))
+      return DEBUG_REFUSED;
     if (!command.needsNoAuth && this.parts.config.acl.mustAuthenticate(client)) return NO_AUTH;
     if (client.transaction !== null && !command.allowedInMulti) return NOT_IN_MULTI;
     return refusalByAcl(this.parts.config.acl, client, command, argv, this.wallMs);
@@ -89,18 +90,18 @@ export class Admission {
     const { config, replicaSide, primarySide, persistence, state, bugs } = this.parts;
     const queued = command.name === 'exec' ? client.transaction : null;
     const writes = effects.isWrite || queued?.writes === true;
-    const following = replicaSide.primary !== null;
-    const noRoom = this.refusalForMemory(client, command, effects);
-    if (noRoom !== null) return noRoom;
+    const isReplica = replicaSide.primary !== null;
+    const oomError = this.refusalForMemory(client, command, effects);
+    if (oomError !== null) return oomError;
     const denial = writes || command.name === 'ping' ? persistence.denial() : null;
     if (denial !== null) return this.marked('misconfRefused', denial);
-    if (writes && !following && !primarySide.hasEnoughReplicas) return this.marked('minReplicasRefused', NO_REPLICAS);
-    if (writes && following && config.flag('replica-read-only') && !bugs.replicaTakesWrites)
+    if (writes && !isReplica && !primarySide.hasEnoughReplicas) return this.marked('minReplicasRefused', NO_REPLICAS);
+    if (writes && isReplica && config.flag('replica-read-only') && !bugs.replicaTakesWrites)
       return this.marked('readOnlyRefused', READONLY);
     const listening = refusalWhileSubscribed(client, command.name);
     if (listening !== null) return listening;
     if (
-      following &&
+      isReplica &&
       replicaSide.state !== 'connected' &&
       !config.flag('replica-serve-stale-data') &&
       !(effects.allowedWhenStale && queued?.allowedWhenStale !== false)
@@ -108,9 +109,9 @@ export class Admission {
       return PRIMARY_DOWN_REPLY;
     if (state.asyncLoading) {
       if (command.refusedInAsyncLoading || queued?.refusedInAsyncLoading === true)
-        return namedErrors(config.version).loading;
+        return productErrors(config.version).loading;
     } else if (state.loading && !(command.allowedWhileLoading && queued?.allowedWhileLoading !== false)) {
-      return this.marked('loadingRefused', namedErrors(config.version).loading);
+      return this.marked('loadingRefused', productErrors(config.version).loading);
     }
     if (this.suspension.isActive && !command.allowedWhenBusy) return this.suspension.busyReply;
     if (client.kind !== 'replica' && !client.isMonitor) return null;

@@ -5,16 +5,16 @@
 import { ms, MS_PER_SECOND } from '../core/units.ts';
 import type { ExpiringKeys } from './expiringKeys.ts';
 import type { MachineFigures } from './observe/machineInfo.ts';
-import type { ServerParts } from './serverParts.ts';
+import type { ServerComponents } from './serverParts.ts';
 
 export class Cron {
-  private readonly parts: ServerParts;
+  private readonly parts: ServerComponents;
   private readonly expiring: ExpiringKeys;
   /** Reads the metrics of the real machine, or null if the server does not run on one. */
   private readonly machine: (() => MachineFigures) | null;
   private loops = 0;
 
-  constructor(parts: ServerParts, expiring: ExpiringKeys, machine: (() => MachineFigures) | null) {
+  constructor(parts: ServerComponents, expiring: ExpiringKeys, machine: (() => MachineFigures) | null) {
     this.parts = parts;
     this.expiring = expiring;
     this.machine = machine;

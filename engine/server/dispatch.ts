@@ -27,7 +27,7 @@ import { CountedError } from '../scripting/scriptEngine.ts';
 import { refusalInExec } from './access/aclGate.ts';
 import { Admission, isQueued } from './admission.ts';
 import { keysOf } from './catalogue/commandKeys.ts';
-import { hasArity, lookUp } from './catalogue/commandLookup.ts';
+import { hasArity, lookUpCommand } from './catalogue/commandLookup.ts';
 import { type Command, CommandTable } from './catalogue/commandTable.ts';
 import type { BlockedClients } from './clients/blockedClients.ts';
 import type { Pause } from './clients/pause.ts';
@@ -44,8 +44,8 @@ import { type BegunCommand, Suspension } from './scripts/suspension.ts';
 import { CallContext } from './state/callContext.ts';
 import { describeClient } from './state/clientDescription.ts';
 import type { ServerState } from './state/serverState.ts';
-import { namedInLog, reportStrayError } from './state/strayErrors.ts';
-import { unforeseenError } from './state/unforeseen.ts';
+import { lastCommandForLog, reportStrayError } from './state/strayErrors.ts';
+import { reportInternalError } from './state/unforeseen.ts';
 
 /** The injected bug `acknowledgedWriteDropped` drops one write in this many. */
 const DROPPED_WRITE_PERIOD = 50;
@@ -113,7 +113,7 @@ export class Dispatch {
 
   /** Returns the command that `argv` names, or the error that a client would get for an unknown command. */
   lookUp(argv: readonly Bytes[]): Command | ErrorReply {
-    return lookUp(this.table, argv);
+    return lookUpCommand(this.table, argv);
   }
 
   /** Sets the command table. It is built after `Dispatch`, because some commands depend on `Dispatch`. */
@@ -141,7 +141,7 @@ export class Dispatch {
       // A replica's connection carries the replication stream, which a reply would corrupt.
       this.parts.host.log(
         'warning',
-        `Replica generated a reply to command '${namedInLog(client)}', disconnecting it: ` +
+        `Replica generated a reply to command '${lastCommandForLog(client)}', disconnecting it: ` +
           describeClient(client, this.parts.host.wallMs()),
       );
       this.parts.drop(client, 'replica asked for a reply');
@@ -165,7 +165,7 @@ export class Dispatch {
    */
   private fail(client: Client, failure: unknown): void {
     const { drop, keyspace, tracking } = this.parts;
-    const reply = this.answerUnforeseen(failure, keyspace.isChanged || client.kind === 'primary');
+    const reply = this.handleUnexpectedError(failure, keyspace.isChanged || client.kind === 'primary');
     tracking.end(client);
     if (client.lastCommand === 'exec') this.discard(client);
     else if (this.isUnanswered && client.kind === 'normal') {
@@ -179,13 +179,13 @@ export class Dispatch {
    * Returns the error reply for a request that hit an engine bug. If data may be half changed, rethrows the exception,
    * which terminates the process.
    */
-  answerUnforeseen(failure: unknown, isChanged: boolean): ErrorReply {
+  handleUnexpectedError(failure: unknown, isChanged: boolean): ErrorReply {
     const { propagation, suspension } = this;
     if (!this.parts.outlivesErrors || isChanged) throw failure;
     suspension.forget();
     propagation.unit.depth = suspension.depth;
     propagation.flushUnit(true);
-    const reply = unforeseenError(this.parts.host, failure);
+    const reply = reportInternalError(this.parts.host, failure);
     this.countError(reply);
     return reply;
   }
@@ -202,7 +202,7 @@ export class Dispatch {
   }
 
   /** Replies to a client blocked on a `Host` operation, and unblocks it. Does nothing if it has disconnected. */
-  answer(client: Client, reply: Reply): void {
+  replyAndUnblock(client: Client, reply: Reply): void {
     if (client.blocked?.kind !== 'host') return;
     if (reply instanceof ErrorReply) this.countError(reply);
     client.reply(reply);
@@ -213,7 +213,7 @@ export class Dispatch {
   complete(client: Client, argv: readonly Bytes[], rest: (call: Call) => Reply): void {
     const command = this.find(argv);
     if (command === undefined) throw new InvariantError('a client waits for the host in an unknown command');
-    this.answer(client, this.run(client, command, argv, { blocking: { retry: rest }, key: EMPTY }));
+    this.replyAndUnblock(client, this.run(client, command, argv, { blocking: { retry: rest }, key: EMPTY }));
     this.parts.blocked.serveReadyKeys();
   }
 
@@ -221,11 +221,11 @@ export class Dispatch {
   redirectWaiting(): void {
     if (this.gate === null || this.parts.blocked.size === 0) return;
     for (const client of this.parts.blocked.waiting()) {
-      const elsewhere = this.gate.redirectionOfWaiting(client);
-      if (elsewhere === null) continue;
+      const redirection = this.gate.redirectionOfWaiting(client);
+      if (redirection === null) continue;
       mark(this.parts.host, 'clusterBlockedClientRedirected');
-      this.countError(elsewhere);
-      client.reply(elsewhere);
+      this.countError(redirection);
+      client.reply(redirection);
       this.parts.blocked.release(client);
     }
   }
@@ -254,7 +254,7 @@ export class Dispatch {
       client.kind === 'normal' &&
       ++this.writes % DROPPED_WRITE_PERIOD === 0
     )
-      return pretend(argv);
+      return fakeWriteReply(argv);
     return this.run(client, command, argv, null);
   }
 
@@ -276,7 +276,7 @@ export class Dispatch {
     const reply =
       retry === null ? command.handler(context, argv) : (retry.blocking.retry(context, retry.key) ?? NO_REPLY);
     const begun = { client, command, argv, context, startedMicros };
-    if (this.suspension.takes(begun)) return NO_REPLY;
+    if (this.suspension.suspendIfRequested(begun)) return NO_REPLY;
     if (context.blocking !== null) this.parts.blocked.blockOnKeys(client, context.blocking, argv, nowMs);
     return this.end(begun, reply, retry !== null ? 'resumed' : client.blocked === null ? 'whole' : 'begun');
   }
@@ -308,7 +308,7 @@ export class Dispatch {
       host.ballast.spend('write', written);
     }
     if (!this.isReplaying) {
-      observation.ran(
+      observation.recordCommand(
         client,
         command,
         argv,
@@ -327,7 +327,7 @@ export class Dispatch {
     const woken = this.suspension.wake(reply, (begun, answer) => this.end(begun, answer, 'whole'));
     if (woken === null) return;
     this.isReplaying = false;
-    this.answer(woken.client, woken.reply);
+    this.replyAndUnblock(woken.client, woken.reply);
     this.parts.observation.monitors.flush();
     this.parts.blocked.serveReadyKeys();
   }
@@ -363,15 +363,15 @@ export class Dispatch {
   }
 
   private process(client: Client, argv: readonly Bytes[]): Reply {
-    const command = lookUp(this.table, argv);
+    const command = lookUpCommand(this.table, argv);
     if (command instanceof ErrorReply) {
       client.lastCommand = NO_COMMAND;
       return this.reject(client, null, command);
     }
     client.lastCommand = command.name;
     const wrong = this.admission.refusal(client, command, argv);
-    const elsewhere = wrong === null && this.gate !== null ? this.gate.redirection(client, command, argv) : null;
-    if (elsewhere !== null) return this.redirect(client, command, elsewhere);
+    const redirection = wrong === null && this.gate !== null ? this.gate.redirection(client, command, argv) : null;
+    if (redirection !== null) return this.redirect(client, command, redirection);
     const isLimited = this.parts.state.limitsClients || this.parts.tracking.hasKeys;
     if (isLimited && wrong === null && !this.enforceLimits(client)) return NO_REPLY;
     const effects = wrong === null ? command.effectsOf(argv) : command;
@@ -444,13 +444,13 @@ export class Dispatch {
   }
 
   /** Redirects a command, and marks any open transaction as aborted. A redirected EXEC discards the transaction. */
-  private redirect(client: Client, command: Command, elsewhere: ErrorReply): ErrorReply {
+  private redirect(client: Client, command: Command, redirection: ErrorReply): ErrorReply {
     command.rejected++;
-    const reached = REDIRECTION_MARKS[elsewhere.code];
+    const reached = REDIRECTION_MARKS[redirection.code];
     if (reached !== undefined) mark(this.parts.host, reached);
     if (command.name === 'exec') this.discard(client);
     else if (client.transaction !== null) client.transaction.aborted = true;
-    return elsewhere;
+    return redirection;
   }
 
   private discard(client: Client): void {
@@ -475,4 +475,4 @@ const REDIRECTION_MARKS: Readonly<Partial<Record<string, MarkName>>> = {
 };
 
 /** Returns a fake success reply for a write that the injected bug `acknowledgedWriteDropped` has dropped. */
-const pretend = (argv: readonly Bytes[]): Reply => (lower(argv[0] as Bytes) === 'set' ? OK : argv.length - 2);
+const fakeWriteReply = (argv: readonly Bytes[]): Reply => (lower(argv[0] as Bytes) === 'set' ? OK : argv.length - 2);

@@ -7,10 +7,10 @@
 import { ActiveExpiry, type ExpiryPace } from '../commands/keys/activeExpiry.ts';
 import { NO_EXPIRY } from '../keyspace/entry.ts';
 import { expireFields } from '../keyspace/fieldExpiry.ts';
-import type { ServerParts } from './serverParts.ts';
+import type { ServerComponents } from './serverParts.ts';
 
 type ExpiringKeysDependencies = Pick<
-  ServerParts,
+  ServerComponents,
   'host' | 'config' | 'keyspace' | 'state' | 'replicaSide' | 'clusterMode' | 'pause' | 'observation' | 'dispatch'
 >;
 
@@ -31,7 +31,7 @@ export class ExpiringKeys {
     const { host, keyspace, state, observation, pause } = this.parts;
     if (!state.activeExpiry || state.loading) return;
     if (!this.isPrimary) {
-      if (kind === 'slow' && keyspace.ownExpiring.size > 0) this.expireOwn();
+      if (kind === 'slow' && keyspace.ownExpiring.size > 0) this.expireReplicaLocalKeys();
       return;
     }
     // The data must not change while requests are paused.
@@ -42,7 +42,7 @@ export class ExpiringKeys {
     const { sampled } = this.expiry.cycle(keyspace, kind, this.pace);
     if (kind === 'slow' && keyspace.version.behaviour.expiresFields) expireFields(keyspace);
     if (sampled > 0) host.cost('element', sampled);
-    observation.latency.took('expire-cycle', host.monotonicMicros() - startedMicros, keyspace.nowMs);
+    observation.latency.record('expire-cycle', host.monotonicMicros() - startedMicros, keyspace.nowMs);
   }
 
   private get pace(): ExpiryPace {
@@ -57,7 +57,7 @@ export class ExpiringKeys {
   }
 
   /** Expires keys whose TTL was set by this writable replica's own clients. The deletions go to the AOF as one unit. */
-  private expireOwn(): void {
+  private expireReplicaLocalKeys(): void {
     const {
       host,
       keyspace,

@@ -12,7 +12,7 @@ export class HeldRead implements BlockingRead {
   private readonly connection: Connection;
   private readonly timeoutMs: number;
   private readonly timedOut: () => void;
-  private heardMicros: number;
+  private lastDataMicros: number;
   private isOver = false;
   private next: Timer | null = null;
   private silence: Timer | null = null;
@@ -23,13 +23,13 @@ export class HeldRead implements BlockingRead {
     this.connection = connection;
     this.timeoutMs = timeoutSeconds * MS_PER_SECOND;
     this.timedOut = timedOut;
-    this.heardMicros = host.monotonicMicros();
+    this.lastDataMicros = host.monotonicMicros();
     host.hold(connection);
     this.watchSilence(this.timeoutMs);
   }
 
   resetTimeout(): void {
-    this.heardMicros = this.host.monotonicMicros();
+    this.lastDataMicros = this.host.monotonicMicros();
   }
 
   continueNextTurn(read: () => void): void {
@@ -45,7 +45,7 @@ export class HeldRead implements BlockingRead {
         this.host.hold(this.connection);
         read();
       };
-      this.soon(() => this.host.later(resume), forMs);
+      this.soon(() => this.host.runOrDefer(resume), forMs);
     });
   }
 
@@ -65,7 +65,7 @@ export class HeldRead implements BlockingRead {
 
   private watchSilence(delayMs: number): void {
     this.silence = this.host.inner.setTimer(ms(delayMs), () => {
-      const leftMs = this.timeoutMs - (this.host.monotonicMicros() - this.heardMicros) / MICROS_PER_MS;
+      const leftMs = this.timeoutMs - (this.host.monotonicMicros() - this.lastDataMicros) / MICROS_PER_MS;
       if (leftMs > 0) this.watchSilence(leftMs);
       else this.timedOut();
     });

@@ -58,7 +58,7 @@ export class Propagation {
 
   /** Propagates `command` to represent a removal that the server made itself, such as an expiry. */
   removed(database: number, command: readonly Bytes[]): void {
-    if (!this.isHeard) return;
+    if (!this.hasConsumer) return;
     this.unit.add(database, command);
     if (this.unit.depth === 0) this.flushUnit(false);
   }
@@ -82,10 +82,10 @@ export class Propagation {
    * Adds a finished command to the execution unit if it needs propagating, or the substitutes that its handler chose.
    */
   gather(context: CallContext, command: Command, argv: readonly Bytes[], client: Client): void {
-    if (!this.isHeard) return;
+    if (!this.hasConsumer) return;
     const database = client.databaseId;
     if (client.scriptTargets !== null && client.scriptTargets !== REPLICATE_TO_ALL) {
-      this.gatherPart(context, command, argv, client);
+      this.gatherForScriptTargets(context, command, argv, client);
     } else if (context.substitutes !== null) {
       for (const substitute of context.substitutes) this.unit.add(database, substitute);
     } else if (context.changes > 0 && command.isWrite) {
@@ -95,7 +95,7 @@ export class Propagation {
   }
 
   /** Collects a script's write for only the AOF, only the replicas or neither, as selected by `redis.set_repl`. */
-  private gatherPart(
+  private gatherForScriptTargets(
     context: CallContext,
     command: Command,
     argv: readonly Bytes[],
@@ -111,7 +111,7 @@ export class Propagation {
   }
 
   /** Whether propagated writes have a consumer: the backlog, the AOF, a slot export or instrumentation events. */
-  private get isHeard(): boolean {
+  private get hasConsumer(): boolean {
     const { ignoresNotes, state, persistence } = this.parts;
     return (
       !ignoresNotes || this.streamListener !== null || state.history.backlog !== null || persistence.aof.state !== 'off'

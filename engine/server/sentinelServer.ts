@@ -30,25 +30,25 @@ import { NO_AUTH, refusalByAcl } from './access/aclGate.ts';
 import { CallContext } from './state/callContext.ts';
 import { clientCommands } from './clients/clientCommands.ts';
 import { commandCommands } from './catalogue/commandCommands.ts';
-import { arityError, lookUp } from './catalogue/commandLookup.ts';
+import { arityError, lookUpCommand } from './catalogue/commandLookup.ts';
 import { CommandTable } from './catalogue/commandTable.ts';
 import { Config } from './config/config.ts';
 import type { Directive } from './config/configFile.ts';
 import { directiveError } from './config/configFile.ts';
 import { configLines, optionOf } from './config/configLines.ts';
 import { HeldHost } from './cluster/heldHost.ts';
-import { Listening } from './clients/listening.ts';
-import { followDirectory, followTitle, logStart, startAccess } from './startup.ts';
+import { ListeningSockets } from './clients/listening.ts';
+import { bindProcessTitle, bindWorkingDirectory, logStart, startAccess } from './startup.ts';
 import { Networking } from './clients/networking.ts';
 import { Pause } from './clients/pause.ts';
 import { PostponedRequests } from './clients/postponed.ts';
 import { Tracking } from './clients/tracking.ts';
 import { trackingCommands } from './clients/trackingCommands.ts';
 import { sentinelWaitCommands } from './clients/waitCommands.ts';
-import { type MachineFigures, Pace } from './observe/machineInfo.ts';
+import { type MachineFigures, ThroughputMeter } from './observe/machineInfo.ts';
 import { ProcessState } from './state/processState.ts';
-import { unforeseenError } from './state/unforeseen.ts';
-import { knownToSentinels, sentinelFacts } from './catalogue/sentinelFacts.ts';
+import { reportInternalError } from './state/unforeseen.ts';
+import { knownToSentinels, sentinelCommandMetadata } from './catalogue/sentinelFacts.ts';
 import { sentinelInfoText } from './observe/sentinelInfo.ts';
 import type { ServerHandle } from './serverHandle.ts';
 import { sessionCommands } from './clients/sessionCommands.ts';
@@ -107,12 +107,12 @@ const SHARED_COMMANDS: readonly string[] = [
   'unsubscribe',
 ];
 
-const SHUTDOWN_WORDS: readonly string[] = ['nosave', 'save', 'now', 'force', 'abort'];
+const SHUTDOWN_OPTIONS: readonly string[] = ['nosave', 'save', 'now', 'force', 'abort'];
 
 /** Builds a sentinel's configuration, excluding the `sentinel` lines. Throws `ConfigError` for an invalid directive. */
 export const sentinelConfig = (directives: readonly Directive[], version?: VersionName): Config => {
   const known = versionOf(version);
-  const config = new Config(sentinelFacts(known.behaviour), known);
+  const config = new Config(sentinelCommandMetadata(known.behaviour), known);
   config.load([...SENTINEL_DEFAULTS, ...directives.filter((directive) => !isSentinelLine(directive))]);
   return config;
 };
@@ -135,13 +135,13 @@ class SentinelServer implements ServerHandle {
   private readonly state: ProcessState;
   private readonly pubsub: PubSub = new PubSub();
   private readonly networking: Networking;
-  private readonly listening: Listening;
+  private readonly listening: ListeningSockets;
   private readonly sentinel: Sentinel;
   private readonly table: CommandTable;
   private readonly context: (client: Client) => CallContext;
   private readonly pause: Pause = new Pause();
   private readonly postponed: PostponedRequests;
-  private readonly pace: Pace = new Pace();
+  private readonly pace: ThroughputMeter = new ThroughputMeter();
 
   constructor(host: Host, config: Config, options: SentinelOptions) {
     this.host = host;
@@ -151,11 +151,11 @@ class SentinelServer implements ServerHandle {
       throw new ConfigError('Sentinel needs config file on disk to save state. Exiting...');
     }
     const { dataDirectory } = options;
-    followDirectory(host, config, dataDirectory ?? null);
+    bindWorkingDirectory(host, config, dataDirectory ?? null);
     const random = new Random(host.entropy(ENTROPY_BYTES));
     this.state = new ProcessState(random.hex(RUN_ID_LENGTH), host.wallMs(), options.configFile);
     this.networking = new Networking(host, config, this.state, {
-      heard: () => {},
+      onReplicaActivity: () => {},
       handle: (client, argv) => {
         if (!this.postponed.postpones(client, argv)) this.handle(client, argv);
       },
@@ -164,7 +164,7 @@ class SentinelServer implements ServerHandle {
       removed: (client) => this.pubsub.forget(client),
     });
     this.postponed = new PostponedRequests(host, this.pause, (client, argv) => this.handle(client, argv));
-    this.listening = new Listening(host, config, (connection) => this.networking.accept(connection));
+    this.listening = new ListeningSockets(host, config, (connection) => this.networking.accept(connection));
     this.sentinel = new Sentinel({
       host,
       resolvesOnce: options.resolvesOnce,
@@ -203,7 +203,7 @@ class SentinelServer implements ServerHandle {
     this.resolveNames(() =>
       this.listening.open(() => {
         this.options.listens?.();
-        followTitle(this.config, this.listening, this.options.titled);
+        bindProcessTitle(this.config, this.listening, this.options.titled);
         logStart(this.host, this.config, 'sentinel');
         if (!prepareSentinel(this.sentinel)) return;
         startTicking(this.sentinel, this.options.firstTickMs);
@@ -247,7 +247,7 @@ class SentinelServer implements ServerHandle {
   }
 
   private handle(client: Client, argv: readonly Bytes[]): void {
-    const reply = this.answerOrExcuse(client, argv);
+    const reply = this.executeGuarded(client, argv);
     if (reply instanceof ErrorReply) this.state.countError(reply);
     client.reply(reply);
   }
@@ -267,17 +267,17 @@ class SentinelServer implements ServerHandle {
    * Executes a request. With `outlivesErrors`, an exception becomes an error reply, which is always safe because a
    * sentinel has no data that could be half changed.
    */
-  private answerOrExcuse(client: Client, argv: readonly Bytes[]): Reply {
+  private executeGuarded(client: Client, argv: readonly Bytes[]): Reply {
     try {
-      return this.answer(client, argv);
+      return this.execute(client, argv);
     } catch (failure) {
       if (this.options.outlivesErrors !== true) throw failure;
-      return unforeseenError(this.host, failure);
+      return reportInternalError(this.host, failure);
     }
   }
 
-  private answer(client: Client, argv: readonly Bytes[]): Reply {
-    const command = lookUp(this.table, argv);
+  private execute(client: Client, argv: readonly Bytes[]): Reply {
+    const command = lookUpCommand(this.table, argv);
     if (command instanceof ErrorReply) return command;
     client.lastCommand = command.name;
     const refusal =
@@ -342,18 +342,18 @@ class SentinelServer implements ServerHandle {
         flags: ['admin', 'noscript', 'loading', 'stale', 'no_multi', 'allow_busy'],
         keys: NO_KEYS,
         since: '1.0.0',
-        handler: (_call, argv) => this.askedToShutDown(argv.slice(1).map(lower)),
+        handler: (_call, argv) => this.handleShutdownCommand(argv.slice(1).map(lower)),
       },
     ];
   }
 
   /** Handles SHUTDOWN. Sentinels ignore the save options and exit immediately, so ABORT always fails. */
-  private askedToShutDown(words: readonly Bytes[]): Reply {
+  private handleShutdownCommand(words: readonly Bytes[]): Reply {
     const isAbort = words.includes(bytes('abort'));
     const contradicts =
       (isAbort && words.some((word) => word !== 'abort')) ||
       (words.includes(bytes('save')) && words.includes(bytes('nosave')));
-    if (contradicts || words.some((word) => !SHUTDOWN_WORDS.includes(word))) return SYNTAX_ERROR;
+    if (contradicts || words.some((word) => !SHUTDOWN_OPTIONS.includes(word))) return SYNTAX_ERROR;
     if (isAbort) return error('ERR No shutdown in progress.');
     this.shutdown();
     return NO_REPLY;

@@ -26,13 +26,13 @@ import { Eviction } from './memory/eviction.ts';
 import { Cron } from './cron.ts';
 import { Dispatch } from './dispatch.ts';
 import { ExpiringKeys } from './expiringKeys.ts';
-import { Emptying } from './persistence/emptying.ts';
+import { FlushTiming } from './persistence/emptying.ts';
 import { FileReplay } from './persistence/fileReplay.ts';
 import { Persistence } from './persistence/persistence.ts';
 import { Scripting } from './scripts/scripting.ts';
 import { serverCommands } from './serverCommands.ts';
 import type { DataServerHandle } from './serverHandle.ts';
-import type { ServerParts } from './serverParts.ts';
+import type { ServerComponents } from './serverParts.ts';
 import { describeClient } from './state/clientDescription.ts';
 import { ServerState } from './state/serverState.ts';
 import { shutdownOptions } from './persistence/shutdownOptions.ts';
@@ -40,15 +40,15 @@ import { Shutdown } from './shutdown.ts';
 import { BlockedClients } from './clients/blockedClients.ts';
 import { HeldHost } from './cluster/heldHost.ts';
 import { HeldRead } from './heldRead.ts';
-import { followKeyEvents, followKeyspaceSettings } from './config/keyspaceSettings.ts';
-import { Listening } from './clients/listening.ts';
-import { followDirectory, followTitle, logStart, startAccess } from './startup.ts';
+import { bindKeyEventSetting, bindKeyspaceSettings } from './config/keyspaceSettings.ts';
+import { ListeningSockets } from './clients/listening.ts';
+import { bindProcessTitle, bindWorkingDirectory, logStart, startAccess } from './startup.ts';
 import { Migrations } from './cluster/migrate.ts';
 import type { SlotMigrations } from '../cluster/migration/slotMigrations.ts';
 import { keySlot } from '../cluster/slots.ts';
 import { ClusterMode } from './cluster/clusterMode.ts';
 import { slotMigrationsOf } from './cluster/slotMigrationServices.ts';
-import { Pace } from './observe/machineInfo.ts';
+import { ThroughputMeter } from './observe/machineInfo.ts';
 import { MemoryUse } from './memory/memoryUse.ts';
 import { Networking } from './clients/networking.ts';
 import { Observation } from './observe/observation.ts';
@@ -92,7 +92,7 @@ class Server implements DataServerHandle {
   private readonly blocked: BlockedClients;
   private readonly failover: Failover;
   private readonly networking: Networking;
-  private readonly listening: Listening;
+  private readonly listening: ListeningSockets;
   /** The node's cluster support, or null outside cluster mode. */
   private readonly clusterMode: ClusterMode | null;
   private readonly slotMigrations: SlotMigrations | null;
@@ -102,15 +102,15 @@ class Server implements DataServerHandle {
   private readonly memory: MemoryUse;
   private readonly options: ServerOptions;
   private readonly end: TurnEnd;
-  private readonly emptying: Emptying;
+  private readonly emptying: FlushTiming;
   private readonly cron: Cron;
 
   constructor(host: HeldHost, config: Config, options: ServerOptions) {
     this.host = host;
-    this.emptying = new Emptying(host);
+    this.emptying = new FlushTiming(host);
     this.config = config;
     this.options = options;
-    this.listening = new Listening(host, config, (connection) => this.networking.accept(connection));
+    this.listening = new ListeningSockets(host, config, (connection) => this.networking.accept(connection));
     const random = new Random(host.entropy(ENTROPY_BYTES));
     this.keyspace = new Keyspace(
       config.number('databases'),
@@ -133,7 +133,7 @@ class Server implements DataServerHandle {
     const saver = new SnapshotSaver(host, this.keyspace, config, () => this.snapshotPosition());
     this.state = new ServerState(runId, history, saver, host.wallMs(), options.configFile ?? EMPTY);
     this.networking = new Networking(host, config, this.state, {
-      heard: (replica) => this.primarySide.markAlive(replica),
+      onReplicaActivity: (replica) => this.primarySide.markAlive(replica),
       handle: (client, argv) => this.dispatch.handle(client, argv),
       handled: (client) => this.handled(client),
       writable: (client) => this.primarySide.onWritable(client),
@@ -200,7 +200,7 @@ class Server implements DataServerHandle {
     this.dispatch = new Dispatch(parts, clusterMode?.cluster.state ?? null);
     const { dispatch } = this;
     this.slotMigrations = slotMigrationsOf(parts, clusterMode, dispatch, this.networking);
-    const all: ServerParts = {
+    const all: ServerComponents = {
       ...parts,
       host,
       dispatch,
@@ -212,7 +212,7 @@ class Server implements DataServerHandle {
       ending: this.ending,
       scripting: new Scripting(parts, dispatch, clusterMode !== null, options.scripting ?? null),
       migrations: new Migrations({ ...parts, host, dispatch, isClustered: clusterMode !== null }),
-      pace: new Pace(),
+      pace: new ThroughputMeter(),
     };
     const expiring = new ExpiringKeys(all);
     this.end = new TurnEnd(all, expiring);
@@ -222,10 +222,10 @@ class Server implements DataServerHandle {
         replication: services,
         machine: options.machine ?? null,
         commandDocs: options.commandDocs ?? [],
-        forget: (client) => this.forgetSpecial(client),
+        forget: (client) => this.clearClientModes(client),
       }),
     );
-    this.followConfig();
+    this.bindConfig();
   }
 
   /** Builds the server callbacks that the replication code needs. */
@@ -318,7 +318,7 @@ class Server implements DataServerHandle {
       blocked: this.blocked,
       cluster: () => this.clusterMode,
       closeListeners: () => this.closeListeners(),
-      askReplicas: () => {
+      requestReplicaAcks: () => {
         if (this.replicaSide.primary === null) primarySide.requestAcks();
       },
     });
@@ -368,18 +368,18 @@ class Server implements DataServerHandle {
   }
 
   /** Connects directives to the parts that must react when CONFIG SET changes them. */
-  private followConfig(): void {
+  private bindConfig(): void {
     const {
       config,
       options: { dataDirectory = null },
     } = this;
-    followKeyspaceSettings(config, this.keyspace);
-    followDirectory(this.host, config, dataDirectory);
+    bindKeyspaceSettings(config, this.keyspace);
+    bindWorkingDirectory(this.host, config, dataDirectory);
     config.compute('replicaof', () => {
       const { primary } = this.replicaSide;
       return primary === null ? EMPTY : bytes(`${primary.host} ${primary.port}`);
     });
-    followKeyEvents(config, this.keyspace, this.pubsub);
+    bindKeyEventSetting(config, this.keyspace, this.pubsub);
     for (const name of ['min-replicas-to-write', 'min-replicas-max-lag'])
       config.onChange(name, () => this.primarySide.countGoodReplicas());
   }
@@ -395,7 +395,7 @@ class Server implements DataServerHandle {
     const load = (): void => this.persistence.start((continues, database) => this.ready(continues, database));
     this.listening.open(() => {
       this.options.listens?.();
-      followTitle(this.config, this.listening, this.options.titled);
+      bindProcessTitle(this.config, this.listening, this.options.titled);
       logStart(this.host, this.config, this.clusterMode === null ? 'standalone' : 'cluster');
       this.host.log('warning', 'Server initialized');
       if (this.clusterMode === null) load();
@@ -405,7 +405,7 @@ class Server implements DataServerHandle {
 
   shutdown(signal: 'SIGTERM' | 'SIGINT'): void {
     const words = this.config.text(signal === 'SIGINT' ? 'shutdown-on-sigint' : 'shutdown-on-sigterm').split(' ');
-    this.host.later(() => this.ending.signal(shutdownOptions(words)));
+    this.host.runOrDefer(() => this.ending.signal(shutdownOptions(words)));
   }
 
   isHandingOver(): boolean {
@@ -418,7 +418,7 @@ class Server implements DataServerHandle {
   }
 
   heldBytes(): number {
-    return this.memory.held();
+    return this.memory.residentBytes();
   }
 
   isSavingAtExit(): boolean {
@@ -474,9 +474,9 @@ class Server implements DataServerHandle {
   private snapshotPosition(): SnapshotPosition {
     const { history } = this.state;
     const { primarySide, replicaSide } = this;
-    const following = replicaSide.primary !== null;
-    const isKnown = following ? replicaSide.hasHistory : history.backlog !== null;
-    const streamDatabase = following ? replicaSide.streamDatabase : Math.max(0, primarySide.streamDatabase);
+    const isReplica = replicaSide.primary !== null;
+    const isKnown = isReplica ? replicaSide.hasHistory : history.backlog !== null;
+    const streamDatabase = isReplica ? replicaSide.streamDatabase : Math.max(0, primarySide.streamDatabase);
     const openSlots = this.clusterMode?.openSlots ?? EMPTY;
     return {
       replication: isKnown ? { id: history.id, offset: history.offset, streamDatabase, openSlots } : null,
@@ -504,14 +504,14 @@ class Server implements DataServerHandle {
   private removed(client: Client): void {
     this.watches.unwatch(client);
     this.pubsub.forget(client);
-    this.forgetSpecial(client);
+    this.clearClientModes(client);
     this.primarySide.removed(client);
     this.replicaSide.removed(client);
     this.blocked.release(client);
   }
 
   /** Ends a client's MONITOR and tracking modes, on RESET and when it disconnects. */
-  private forgetSpecial(client: Client): void {
+  private clearClientModes(client: Client): void {
     this.observation.monitors.forget(client);
     this.tracking.disable(client);
   }

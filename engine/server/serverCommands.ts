@@ -15,7 +15,7 @@ import { clientCommands } from './clients/clientCommands.ts';
 import { sessionCommands } from './clients/sessionCommands.ts';
 import { transactionCommands } from './clients/transactions.ts';
 import { waitCommands } from './clients/waitCommands.ts';
-import { withinCluster } from './cluster/clusterLimits.ts';
+import { withClusterRestrictions } from './cluster/clusterLimits.ts';
 import { configCommands, rewriteConfigFile } from './config/configCommands.ts';
 import { directiveError } from './config/configFile.ts';
 import { dataCommands } from './dataCommands.ts';
@@ -24,7 +24,7 @@ import type { MachineFigures } from './observe/machineInfo.ts';
 import { moduleCommands } from './moduleCommands.ts';
 import { observingCommands } from './observe/observingCommands.ts';
 import { persistenceCommands } from './persistence/persistenceCommands.ts';
-import type { ServerParts } from './serverParts.ts';
+import type { ServerComponents } from './serverParts.ts';
 
 export interface CommandServices {
   readonly replication: ReplicationServices;
@@ -37,12 +37,12 @@ export interface CommandServices {
 }
 
 /** Builds a data node's command table. Throws `ConfigError` for an invalid `rename-command`. */
-export const serverCommands = (parts: ServerParts, services: CommandServices): CommandTable => {
+export const serverCommands = (parts: ServerComponents, services: CommandServices): CommandTable => {
   const { clusterMode, config, migrations } = parts;
-  const families = [...dataCommands, migrations.commands, ...ownFamilies(parts, services)].map(
+  const families = [...dataCommands, migrations.commands, ...serverFamilies(parts, services)].map(
     knownCommands(parts.behaviour),
   );
-  const table = new CommandTable(clusterMode === null ? families : families.map(withinCluster));
+  const table = new CommandTable(clusterMode === null ? families : families.map(withClusterRestrictions));
   for (const { directive, from, to } of config.renames) {
     const problem = table.rename(from, to);
     if (problem !== null) throw directiveError(directive, problem);
@@ -51,8 +51,8 @@ export const serverCommands = (parts: ServerParts, services: CommandServices): C
 };
 
 /** Returns the command families that depend on server components as well as the dataset. */
-const ownFamilies = (
-  parts: ServerParts,
+const serverFamilies = (
+  parts: ServerComponents,
   { replication, machine, commandDocs, forget }: CommandServices,
 ): readonly (readonly CommandRow[])[] => {
   const { clusterMode, config, dispatch, ending, pubsub, replicaSide, watches } = parts;

@@ -29,7 +29,7 @@ export interface ShutdownDependencies {
   readonly primarySide: PrimarySide;
   readonly persistence: Persistence;
   /** Asks replicas to acknowledge their offsets immediately. On a replica, this is left to its primary. */
-  askReplicas(): void;
+  requestReplicaAcks(): void;
   /** Returns the cluster's shutdown hooks, or null outside cluster mode. */
   cluster(): { readonly isVoter: boolean; handOver(): void; saveAtExit(): void } | null;
   /** Stops accepting connections. */
@@ -61,7 +61,7 @@ export class Shutdown {
 
   /** Starts a shutdown. `client` gets an error if it fails, and is null if a signal requested it. */
   request(options: ShutdownOptions, client: Client | null): void {
-    const { host, config, pause, askReplicas } = this.parts;
+    const { host, config, pause, requestReplicaAcks } = this.parts;
     if (client !== null) this.clients.add(client);
     if (this.waiting !== null) {
       this.block(client);
@@ -69,11 +69,11 @@ export class Shutdown {
     }
     host.log('warning', 'User requested shutdown...');
     const timeoutMs = config.version.behaviour.waitsAtShutdown ? config.number('shutdown-timeout') * MS_PER_SECOND : 0;
-    if (options.isNow || timeoutMs === 0 || this.isEveryReplicaInStep()) {
+    if (options.isNow || timeoutMs === 0 || this.haveReplicasCaughtUp()) {
       this.finish(options);
       return;
     }
-    if (!pause.isActive) askReplicas();
+    if (!pause.isActive) requestReplicaAcks();
     pause.start('shutdown', 'write', Infinity);
     host.log('notice', 'Waiting for replicas before shutting down.');
     this.waiting = { options, untilMs: host.wallMs() + timeoutMs };
@@ -103,7 +103,7 @@ export class Shutdown {
     this.scheduled = null;
     if (scheduled !== null) this.request(scheduled, null);
     if (waiting === null) return;
-    if (this.parts.host.wallMs() >= waiting.untilMs || this.isEveryReplicaInStep()) this.finish(waiting.options);
+    if (this.parts.host.wallMs() >= waiting.untilMs || this.haveReplicasCaughtUp()) this.finish(waiting.options);
   }
 
   private block(client: Client | null): void {
@@ -162,7 +162,7 @@ export class Shutdown {
     this.clients.clear();
   }
 
-  private isEveryReplicaInStep(): boolean {
+  private haveReplicasCaughtUp(): boolean {
     const { primarySide, state } = this.parts;
     return primarySide.replicas().every((link) => link.ackOffset === state.history.offset);
   }

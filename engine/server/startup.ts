@@ -7,7 +7,7 @@ import { type Host, HostFileError } from '../host.ts';
 import type { Bytes } from '../core/bytes.ts';
 import { REDIS_VERSION } from '../versions.ts';
 import { loadAclAtStart } from './access/aclFile.ts';
-import type { Listening } from './clients/listening.ts';
+import type { ListeningSockets } from './clients/listening.ts';
 import type { Config } from './config/config.ts';
 import { startTls } from './config/tls.ts';
 
@@ -30,9 +30,9 @@ export const logStart = (host: Host, config: Config, mode: 'standalone' | 'clust
 };
 
 /** Sets the process title, and updates it whenever the listening sockets or `proc-title-template` change. */
-export const followTitle = (
+export const bindProcessTitle = (
   config: Config,
-  listening: Listening,
+  listening: ListeningSockets,
   titled: ((config: Config) => void) | undefined,
 ): void => {
   if (titled === undefined) return;
@@ -51,7 +51,7 @@ const BANNER_EDGE = '='.repeat(60);
  * Makes `dir` show the working directory, and lets CONFIG SET change it. `directory` is the initial directory, or null
  * to show the configured value.
  */
-export const followDirectory = (host: Host, config: Config, directory: Bytes | null): void => {
+export const bindWorkingDirectory = (host: Host, config: Config, directory: Bytes | null): void => {
   let present = directory;
   if (directory !== null) config.compute('dir', () => present as Bytes);
   const configured = config.text('dir');

@@ -5,15 +5,15 @@
  */
 import type { Client } from '../commands/client.ts';
 import type { ExpiringKeys } from './expiringKeys.ts';
-import type { ServerParts } from './serverParts.ts';
+import type { ServerComponents } from './serverParts.ts';
 
 export class TurnEnd {
-  private readonly parts: ServerParts;
+  private readonly parts: ServerComponents;
   private readonly expiring: ExpiringKeys;
   /** Newly unblocked clients, whose buffered input is processed at the end of the turn. */
   private released: Client[] = [];
 
-  constructor(parts: ServerParts, expiring: ExpiringKeys) {
+  constructor(parts: ServerComponents, expiring: ExpiringKeys) {
     this.parts = parts;
     this.expiring = expiring;
   }
@@ -42,7 +42,7 @@ export class TurnEnd {
     }
     if (persistence.endOfTurn()) this.parts.networking.flushOutput();
     // With `appendfsync always`, the AOF has only just been fsynced, so WAITAOF clients need another event-loop turn.
-    if (blocked.diskWaits > 0 && persistence.aof.writer.hasNewlySynced) host.later(() => {});
+    if (blocked.diskWaits > 0 && persistence.aof.writer.hasNewlySynced) host.runOrDefer(() => {});
     eviction.clients.enforce();
   }
 

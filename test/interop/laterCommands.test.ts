@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import { type Reply, Status } from '../../engine/protocol/reply.ts';
-import { laterFacts } from '../../engine/server/catalogue/laterCommands.ts';
+import { laterMetadataLines } from '../../engine/server/catalogue/laterCommands.ts';
 import { versionOf } from '../../engine/versions.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, eventually, startServerProcess } from '../support/redisServer.ts';
@@ -626,7 +626,7 @@ requireVersions(() =>
     });
 
     test('COMMAND INFO matches the real server for commands added or changed after Redis 7.0', async () => {
-      const later = laterFacts(versionOf(version).behaviour)
+      const later = laterMetadataLines(versionOf(version).behaviour)
         .map((fact) => fact.split(';')[0] as string)
         .filter((name) => !name.startsWith('sentinel|'));
       const rows = await Promise.all(

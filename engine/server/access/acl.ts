@@ -13,8 +13,8 @@ import type { RequestedCommand } from '../../commands/actingUser.ts';
 import type { Client } from '../../commands/client.ts';
 import type { Settings } from '../../commands/settings.ts';
 import { AclLog, type AclLogEntry } from './aclLog.ts';
-import { type AclSurroundings, type Denial, UNKNOWN_COMMAND, hasSpaces, isChannelAllowed } from './aclSelector.ts';
-import { CommandUniverse } from './aclUniverse.ts';
+import { type AclContext, type Denial, UNKNOWN_COMMAND, hasSpaces, isChannelAllowed } from './aclSelector.ts';
+import { AclCommandIndex } from './aclUniverse.ts';
 import { User } from './aclUser.ts';
 import { describeClient } from '../state/clientDescription.ts';
 import { keysAndFlags } from '../catalogue/commandFactReader.ts';
@@ -34,10 +34,10 @@ export class Acl {
   readonly defaultUser: User;
   private readonly settings: Settings;
   private readonly facts: readonly string[];
-  private known: CommandUniverse | null = null;
+  private known: AclCommandIndex | null = null;
   private users: Map<Bytes, User> = new Map();
   /** Returns the commands known to the ACL system. Built lazily, because only restricted users need them. */
-  private readonly universe = (): CommandUniverse => (this.known ??= new CommandUniverse(this.facts));
+  private readonly universe = (): AclCommandIndex => (this.known ??= new AclCommandIndex(this.facts));
 
   /** `facts` describes the commands for which permissions can be granted. */
   constructor(settings: Settings, facts: readonly string[]) {
@@ -47,7 +47,7 @@ export class Acl {
     this.users.set(DEFAULT_USER, this.defaultUser);
   }
 
-  get commands(): CommandUniverse {
+  get commands(): AclCommandIndex {
     return this.universe();
   }
 
@@ -62,9 +62,9 @@ export class Acl {
 
   /** Creates a user with these rules, without adding it. If a rule is invalid, returns the first such rule instead. */
   make(name: Bytes, rules: readonly Bytes[], from: User | null = null): User | RuleProblem {
-    const user = new User(name, this.universe, this.beginnings());
+    const user = new User(name, this.universe, this.userDefaults());
     if (from !== null) user.become(from);
-    const surroundings: AclSurroundings = { universe: this.universe, ...this.beginnings() };
+    const surroundings: AclContext = { universe: this.universe, ...this.userDefaults() };
     for (const [index, rule] of rules.entries()) {
       const reason = user.apply(rule, surroundings);
       if (reason !== null) return { index, rule, reason };
@@ -122,7 +122,10 @@ export class Acl {
     const user = this.users.get(name);
     if (user === undefined || !user.accepts(password)) {
       const context = client.transaction === null ? 'toplevel' : 'multi';
-      this.write({ reason: 'auth', context, object: word, user: name, client: describeClient(client, nowMs) }, nowMs);
+      this.logDenial(
+        { reason: 'auth', context, object: word, user: name, client: describeClient(client, nowMs) },
+        nowMs,
+      );
       return false;
     }
     client.user = user;
@@ -143,9 +146,9 @@ export class Acl {
     return this.refusalOf(client, client, command, argv, context, nowMs);
   }
 
-  /** Like `refusal`, for when `client` runs the command on behalf of `asker`, as in a script. */
+  /** Like `refusal`, for when `client` runs the command on behalf of `caller`, as in a script. */
   refusalOf(
-    asker: Client,
+    caller: Client,
     client: Client,
     command: Command,
     argv: readonly Bytes[],
@@ -154,10 +157,10 @@ export class Acl {
   ): Denial | null {
     const { user } = client;
     if (!(user instanceof User) || user.isUnrestricted) return null;
-    const denial = user.denial(asked(command, argv));
+    const denial = user.denial(toAclRequest(command, argv));
     if (denial === null) return null;
-    this.write(
-      { reason: denial.reason, context, object: denial.object, user: user.name, client: describeClient(asker, nowMs) },
+    this.logDenial(
+      { reason: denial.reason, context, object: denial.object, user: user.name, client: describeClient(caller, nowMs) },
       nowMs,
     );
     return denial;
@@ -165,18 +168,18 @@ export class Acl {
 
   /** Returns whether a client may run a command, without logging a denial. */
   mayRun(client: Client, command: Command, argv: readonly Bytes[]): boolean {
-    return !(client.user instanceof User) || client.user.denial(asked(command, argv)) === null;
+    return !(client.user instanceof User) || client.user.denial(toAclRequest(command, argv)) === null;
   }
 
   denialOf(user: User, command: Command, argv: readonly Bytes[]): Denial | null {
-    return user.denial(asked(command, argv));
+    return user.denial(toAclRequest(command, argv));
   }
 
-  private write(entry: AclLogEntry, nowMs: number): void {
+  private logDenial(entry: AclLogEntry, nowMs: number): void {
     this.log.add(entry, nowMs, this.settings.number('acllog-max-len'));
   }
 
-  private beginnings(): Pick<AclSurroundings, 'allowsAllChannels'> {
+  private userDefaults(): Pick<AclContext, 'allowsAllChannels'> {
     return { allowsAllChannels: this.settings.text('acl-pubsub-default') === 'allchannels' };
   }
 
@@ -191,7 +194,7 @@ export class Acl {
   }
 }
 
-const asked = (command: Command, argv: readonly Bytes[]): RequestedCommand => ({
+const toAclRequest = (command: Command, argv: readonly Bytes[]): RequestedCommand => ({
   name: command.name,
   argv,
   isFree: command.needsNoAuth,
@@ -215,7 +218,7 @@ export const joinSelectors = (rules: readonly Bytes[]): readonly Bytes[] | { rea
 };
 
 /** Whether the client is subscribed to a channel that it may not use any more. */
-export const listensToForbidden = ({ subscriptions }: Client, patterns: readonly Bytes[]): boolean =>
+export const hasForbiddenSubscription = ({ subscriptions }: Client, patterns: readonly Bytes[]): boolean =>
   subscriptions !== null &&
   ([...subscriptions.channel, ...subscriptions.shard].some((channel) => !isChannelAllowed(patterns, channel, false)) ||
     [...subscriptions.pattern].some((pattern) => !isChannelAllowed(patterns, pattern, true)));

@@ -8,7 +8,7 @@ import { parseSafeInteger } from '../../core/integers.ts';
 import type { Client } from '../../commands/client.ts';
 import { type Call, type CommandRow, NO_KEYS } from '../../commands/command.ts';
 import { MapReply, NOT_AN_INTEGER, OK, type Reply, SetReply, error } from '../../protocol/reply.ts';
-import { DEFAULT_USER, channelsLeft, joinSelectors, listensToForbidden } from './acl.ts';
+import { DEFAULT_USER, channelsLeft, hasForbiddenSubscription, joinSelectors } from './acl.ts';
 import { readAclFile, writeAclFile } from './aclFile.ts';
 import { type Denial, hasSpaces } from './aclSelector.ts';
 import { CATEGORIES } from './aclUniverse.ts';
@@ -46,26 +46,26 @@ const BAD_BITS = error(
 );
 
 /** Returns the arity error for an ACL subcommand. `word` is the subcommand as the client spelled it. */
-const wrongNumber = (word: Bytes | undefined): Reply =>
+const arityError = (word: Bytes | undefined): Reply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${word ?? EMPTY}'. Try ACL HELP.`);
 
 /** Disconnects a client that has lost its permissions. The calling client receives its reply first. */
-const end = ({ drop }: AclDependencies, client: Client, asker: Client, reason: string): void => {
-  if (client === asker) client.closing = true;
+const disconnect = ({ drop }: AclDependencies, client: Client, caller: Client, reason: string): void => {
+  if (client === caller) client.closing = true;
   else drop(client, reason);
 };
 
 /** Disconnects the clients of removed users. */
-const endClientsOf = (parts: AclDependencies, users: ReadonlySet<unknown>, asker: Client): void => {
+const disconnectClientsOf = (parts: AclDependencies, users: ReadonlySet<unknown>, caller: Client): void => {
   for (const client of [...parts.state.clients.values()]) {
     if (!users.has(client.user)) continue;
     client.user = parts.config.acl.defaultUser;
     client.authenticated = false;
-    end(parts, client, asker, 'its user is gone');
+    disconnect(parts, client, caller, 'its user is gone');
   }
 };
 
-const setUser = (parts: AclDependencies, { client: asker }: Call, name: Bytes, rules: readonly Bytes[]): Reply => {
+const setUser = (parts: AclDependencies, { client: caller }: Call, name: Bytes, rules: readonly Bytes[]): Reply => {
   const { acl } = parts.config;
   if (hasSpaces(name)) return error("ERR Usernames can't contain spaces or null characters");
   const joined = joinSelectors(rules);
@@ -77,8 +77,8 @@ const setUser = (parts: AclDependencies, { client: asker }: Call, name: Bytes, r
   const user = acl.set(made);
   if (left === null) return OK;
   for (const client of [...parts.state.clients.values()]) {
-    if (client.user === user && listensToForbidden(client, left))
-      end(parts, client, asker, 'it may not listen to its channels any more');
+    if (client.user === user && hasForbiddenSubscription(client, left))
+      disconnect(parts, client, caller, 'it may not listen to its channels any more');
   }
   return OK;
 };
@@ -91,7 +91,7 @@ const deleteUsers = (parts: AclDependencies, { client }: Call, names: readonly B
     const user = acl.remove(name);
     if (user === null) continue;
     count++;
-    endClientsOf(parts, new Set([user]), client);
+    disconnectClientsOf(parts, new Set([user]), client);
   }
   return count;
 };
@@ -126,7 +126,7 @@ const categoryCommands = (
   { config: { acl } }: AclDependencies,
   [, word, category, ...others]: readonly Bytes[],
 ): Reply => {
-  if (others.length > 0) return wrongNumber(word);
+  if (others.length > 0) return arityError(word);
   if (category === undefined) return CATEGORIES.map(bytes);
   const ids = acl.commands.category(category);
   if (ids === null) return error(`ERR Unknown category '${category}'`);
@@ -156,7 +156,7 @@ const log = (
   call: Call,
   [, subcommand, word, ...others]: readonly Bytes[],
 ): Reply => {
-  if (others.length > 0) return wrongNumber(subcommand);
+  if (others.length > 0) return arityError(subcommand);
   if (word !== undefined && lower(word) === 'reset') {
     acl.log.clear();
     return OK;
@@ -166,7 +166,7 @@ const log = (
 };
 
 const generatePassword = ({ host }: AclDependencies, [, subcommand, word, ...others]: readonly Bytes[]): Reply => {
-  if (others.length > 0) return wrongNumber(subcommand);
+  if (others.length > 0) return arityError(subcommand);
   const bits = word === undefined ? GENERATED_BITS : parseSafeInteger(word);
   if (bits === null) return NOT_AN_INTEGER;
   if (bits <= 0 || bits > GENERATED_BITS_MAX) return BAD_BITS;
@@ -180,7 +180,7 @@ const load = (parts: AclDependencies, { client }: Call): Reply => {
   if (path === EMPTY) return NO_FILE;
   const users = readAclFile(host, config.acl, path);
   if (typeof users === 'string') return error(`ERR ${users}`);
-  endClientsOf(parts, config.acl.replaceAll(users), client);
+  disconnectClientsOf(parts, config.acl.replaceAll(users), client);
   return OK;
 };
 

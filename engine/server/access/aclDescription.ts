@@ -7,7 +7,7 @@
  * them by name.
  */
 import type { Bytes } from '../../core/bytes.ts';
-import { type AclCommand, CATEGORIES, type CommandUniverse } from './aclUniverse.ts';
+import { type AclCommand, type AclCommandIndex, CATEGORIES } from './aclUniverse.ts';
 
 export interface AllowedCommands {
   /** For each command: 1 if it is allowed. */
@@ -18,30 +18,30 @@ export interface AllowedCommands {
 }
 
 export const describeCommands = (
-  universe: CommandUniverse,
+  universe: AclCommandIndex,
   { allowed, future, firstArguments }: AllowedCommands,
 ): string => {
   const rules = [future ? '+@all' : '-@all'];
   /** The commands allowed by the rules generated so far. */
-  const given = new Uint8Array(allowed.length).fill(future ? 1 : 0);
+  const described = new Uint8Array(allowed.length).fill(future ? 1 : 0);
   /** The commands still to describe: a copy of `allowed` in which each category is masked once it has a rule. */
   const left = allowed.slice();
   const wanted = future ? 0 : 1;
-  const unsaid = new Set(CATEGORIES);
+  const unusedCategories = new Set(CATEGORIES);
   for (;;) {
-    const best = bestCategory(universe, left, unsaid, wanted);
+    const best = bestCategory(universe, left, unusedCategories, wanted);
     if (best === null) break;
-    unsaid.delete(best);
+    unusedCategories.delete(best);
     rules.push(`${future ? '-' : '+'}@${best}`);
     for (const id of universe.category(best) ?? []) {
-      setWithSubcommands(universe, given, id, wanted);
+      setWithSubcommands(universe, described, id, wanted);
       setWithSubcommands(universe, left, id, 1 - wanted);
     }
   }
   for (const { id, name } of universe.commands) {
-    if (allowed[id] !== given[id]) {
+    if (allowed[id] !== described[id]) {
       rules.push(`${allowed[id] === 1 ? '+' : '-'}${name}`);
-      setWithSubcommands(universe, given, id, allowed[id] as number);
+      setWithSubcommands(universe, described, id, allowed[id] as number);
     }
     if (allowed[id] === 0) for (const word of firstArguments.get(id) ?? []) rules.push(`+${name}|${word}`);
   }
@@ -53,15 +53,15 @@ export const describeCommands = (
  * null if no category has a majority that matches.
  */
 const bestCategory = (
-  universe: CommandUniverse,
+  universe: AclCommandIndex,
   left: Uint8Array,
-  unsaid: ReadonlySet<string>,
+  unusedCategories: ReadonlySet<string>,
   wanted: number,
 ): string | null => {
   let best: string | null = null;
   let fewestWrong = Infinity;
   let mostRight = 0;
-  for (const category of unsaid) {
+  for (const category of unusedCategories) {
     const ids = universe.category(category) ?? [];
     const right = ids.filter((id) => left[id] === wanted).length;
     const wrong = ids.length - right;
@@ -73,7 +73,7 @@ const bestCategory = (
   return best;
 };
 
-const setWithSubcommands = (universe: CommandUniverse, bits: Uint8Array, id: number, value: number): void => {
+const setWithSubcommands = (universe: AclCommandIndex, bits: Uint8Array, id: number, value: number): void => {
   bits[id] = value;
   for (const subcommand of (universe.commands[id] as AclCommand).subcommands) bits[subcommand] = value;
 };

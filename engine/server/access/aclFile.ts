@@ -28,48 +28,48 @@ export const readAclFile = (host: Host, acl: Acl, path: Bytes): ReadonlyMap<Byte
   }
   if (text === null) return `Error loading ACLs, opening file '${path}': No such file or directory`;
   const users = new Map<Bytes, User>();
-  let complaints = '';
+  let errors = '';
   for (const [index, untrimmed] of text.split('\n').entries()) {
     const line = untrimmed.replace(/^[ \t\r\n]+|[ \t\r\n]+$/g, '');
     if (line === '') continue;
     const user = userOf(acl, line, `${path}:${index + 1}`);
-    if (typeof user === 'string') complaints += user;
-    else if (users.has(user.name)) complaints += `WARNING: Duplicate user '${user.name}' found on line ${index + 1}. `;
+    if (typeof user === 'string') errors += user;
+    else if (users.has(user.name)) errors += `WARNING: Duplicate user '${user.name}' found on line ${index + 1}. `;
     else users.set(user.name, user);
   }
-  return complaints === '' ? users : complaints + UNCHANGED;
+  return errors === '' ? users : errors + UNCHANGED;
 };
 
-const userOf = (acl: Acl, line: string, place: string): User | string => {
+const userOf = (acl: Acl, line: string, location: string): User | string => {
   const [word, name, ...rules] = line.split(' ').map(bytes);
   if (word !== 'user' || name === undefined)
-    return `${place} should start with user keyword followed by the username. `;
-  if (hasSpaces(name)) return `${place}: username '${name}' contains invalid characters. `;
+    return `${location} should start with user keyword followed by the username. `;
+  if (hasSpaces(name)) return `${location}: username '${name}' contains invalid characters. `;
   const joined = joinSelectors(rules);
-  if ('unclosed' in joined) return `${place}: Unmatched parentheses in selector definition.`;
+  if ('unclosed' in joined) return `${location}: Unmatched parentheses in selector definition.`;
   const user = acl.make(name, joined);
-  return user instanceof User ? user : complaintsOf(acl, name, joined, place);
+  return user instanceof User ? user : describeRuleErrors(acl, name, joined, location);
 };
 
 /**
  * Describes the invalid rules of a user: every unknown command, but only the first other error. Other rules are not
  * quoted, because they may contain a password.
  */
-const complaintsOf = (acl: Acl, name: Bytes, rules: readonly Bytes[], place: string): string => {
-  let complaints = '';
+const describeRuleErrors = (acl: Acl, name: Bytes, rules: readonly Bytes[], location: string): string => {
+  let errors = '';
   let hasOther = false;
   let good: User | null = null;
   for (const rule of rules) {
     const user: ReturnType<Acl['make']> = acl.make(name, [rule], good);
     if (user instanceof User) good = user;
     else if (user.reason === UNKNOWN_COMMAND)
-      complaints += `${place}: Error in applying operation '${rule}': ${user.reason}. `;
+      errors += `${location}: Error in applying operation '${rule}': ${user.reason}. `;
     else if (!hasOther) {
-      complaints += `${place}: ${user.reason}. `;
+      errors += `${location}: ${user.reason}. `;
       hasOther = true;
     }
   }
-  return complaints;
+  return errors;
 };
 
 /** Loads the ACL file at start-up. If it is invalid, logs the reason, exits the process and returns false. */

@@ -8,16 +8,16 @@
 import { type Bytes, bytes, lower, slice } from '../../core/bytes.ts';
 import type { FlaggedKey, RequestedCommand } from '../../commands/actingUser.ts';
 import { globMatch } from '../../commands/glob.ts';
-import type { AclCommand, CommandUniverse } from './aclUniverse.ts';
+import type { AclCommand, AclCommandIndex } from './aclUniverse.ts';
 import { describeCommands } from './aclDescription.ts';
 
 /** The context that ACL rules can refer to. */
-export interface AclSurroundings {
+export interface AclContext {
   /**
    * Returns the known commands. Computed lazily, because it is needed only if a rule names individual commands or
    * categories.
    */
-  universe(): CommandUniverse;
+  universe(): AclCommandIndex;
   /** Whether a new selector allows all channels (`acl-pubsub-default`). */
   readonly allowsAllChannels: boolean;
 }
@@ -67,18 +67,18 @@ export class Selector {
   /** Allowed commands, by number. `null` means all or none, depending on `future`. */
   private allowed: Uint8Array | null = null;
   /** Whether the rules start by allowing all commands, including those of future versions. */
-  private future = false;
+  private allowsFutureCommands = false;
   private keys: KeyPattern[] = [];
   private channelPatterns: Bytes[] = [];
   /** For each command that is otherwise denied, the first arguments with which it is allowed. */
   private firstArguments: Map<number, Bytes[]> = new Map();
 
-  constructor({ allowsAllChannels }: Pick<AclSurroundings, 'allowsAllChannels'>) {
+  constructor({ allowsAllChannels }: Pick<AclContext, 'allowsAllChannels'>) {
     this.allChannels = allowsAllChannels;
   }
 
   get isUnrestricted(): boolean {
-    return this.allKeys && this.allChannels && this.allowed === null && this.future;
+    return this.allKeys && this.allChannels && this.allowed === null && this.allowsFutureCommands;
   }
 
   get channels(): readonly Bytes[] {
@@ -89,7 +89,7 @@ export class Selector {
     const other = new Selector({ allowsAllChannels: this.allChannels });
     other.allKeys = this.allKeys;
     other.allowed = this.allowed?.slice() ?? null;
-    other.future = this.future;
+    other.allowsFutureCommands = this.allowsFutureCommands;
     other.keys = this.keys.map((one) => ({ ...one }));
     other.channelPatterns = [...this.channelPatterns];
     other.firstArguments = new Map([...this.firstArguments].map(([id, words]) => [id, [...words]]));
@@ -97,7 +97,7 @@ export class Selector {
   }
 
   /** Applies a rule. Returns `null` on success, or the reason why it is invalid. */
-  apply(rule: Bytes, surroundings: AclSurroundings): string | null {
+  apply(rule: Bytes, context: AclContext): string | null {
     switch (lower(rule) as string) {
       case 'allkeys':
       case '~*':
@@ -127,14 +127,14 @@ export class Selector {
     if (/^[~%]/.test(rule)) return this.addKeyPattern(rule);
     if (rule.startsWith('&')) return this.addChannel(slice(rule, 1));
     if (!/^[+-]/.test(rule)) return RULE_SYNTAX;
-    const universe = surroundings.universe();
+    const universe = context.universe();
     if (rule.charAt(1) === '@') return this.setCategory(universe, rule.slice(2), rule.startsWith('+'));
     return rule.startsWith('+') ? this.allow(universe, rule.slice(1)) : this.deny(universe, rule.slice(1));
   }
 
   setAllCommands(isAllowed: boolean): void {
     this.allowed = null;
-    this.future = isAllowed;
+    this.allowsFutureCommands = isAllowed;
     this.firstArguments.clear();
   }
 
@@ -149,17 +149,17 @@ export class Selector {
   }
 
   /** Returns why this selector denies the request, or null if it allows it. */
-  check(asked: RequestedCommand, universe: () => CommandUniverse): Denial | null {
-    if (!asked.isFree && !this.mayRun(asked, universe))
-      return { reason: 'command', ordinal: 0, object: bytes(asked.name) };
+  check(request: RequestedCommand, universe: () => AclCommandIndex): Denial | null {
+    if (!request.isFree && !this.mayRun(request, universe))
+      return { reason: 'command', ordinal: 0, object: bytes(request.name) };
     if (!this.allKeys) {
-      const ordinal = asked.keys().findIndex((key) => !this.mayTouch(key));
-      if (ordinal >= 0) return { reason: 'key', ordinal, object: (asked.keys()[ordinal] as FlaggedKey).key };
+      const ordinal = request.keys().findIndex((key) => !this.mayAccessKey(key));
+      if (ordinal >= 0) return { reason: 'key', ordinal, object: (request.keys()[ordinal] as FlaggedKey).key };
     }
-    const places = this.allChannels ? undefined : CHANNELS[asked.name];
-    if (places === undefined) return null;
-    const names = asked.argv.slice(1, places.isOne ? 2 : undefined);
-    const ordinal = names.findIndex((name) => !isChannelAllowed(this.channelPatterns, name, places.isPattern));
+    const channelSpec = this.allChannels ? undefined : CHANNELS[request.name];
+    if (channelSpec === undefined) return null;
+    const names = request.argv.slice(1, channelSpec.isOne ? 2 : undefined);
+    const ordinal = names.findIndex((name) => !isChannelAllowed(this.channelPatterns, name, channelSpec.isPattern));
     return ordinal < 0 ? null : { reason: 'channel', ordinal, object: names[ordinal] as Bytes };
   }
 
@@ -169,7 +169,7 @@ export class Selector {
   }
 
   /** Returns the rules as shown by ACL GETUSER and ACL LIST. */
-  describe(universe: () => CommandUniverse): {
+  describe(universe: () => AclCommandIndex): {
     readonly keys: string;
     readonly channels: string;
     readonly commands: string;
@@ -180,29 +180,29 @@ export class Selector {
     const channels = this.allChannels ? ['&*'] : this.channelPatterns.map((pattern) => `&${pattern}`);
     const commands =
       this.allowed === null && this.firstArguments.size === 0
-        ? this.future
+        ? this.allowsFutureCommands
           ? '+@all'
           : '-@all'
         : describeCommands(universe(), {
             allowed: this.bits(universe()),
-            future: this.future,
+            future: this.allowsFutureCommands,
             firstArguments: this.firstArguments,
           });
     return { keys: keys.join(' '), channels: channels.join(' '), commands };
   }
 
-  private mayRun({ name, argv }: RequestedCommand, universe: () => CommandUniverse): boolean {
-    if (this.allowed === null && this.future) return true;
+  private mayRun({ name, argv }: RequestedCommand, universe: () => AclCommandIndex): boolean {
+    if (this.allowed === null && this.allowsFutureCommands) return true;
     if (this.allowed === null && this.firstArguments.size === 0) return false;
     const command = universe().find(name);
     // An unknown command is allowed only if the rules start with `+@all`.
-    if (command === undefined) return this.future;
+    if (command === undefined) return this.allowsFutureCommands;
     if (this.bits(universe())[command.id] === 1) return true;
     const word = argv[1];
     return word !== undefined && (this.firstArguments.get(command.id) ?? []).some((one) => lower(one) === lower(word));
   }
 
-  private mayTouch({ key, flags }: FlaggedKey): boolean {
+  private mayAccessKey({ key, flags }: FlaggedKey): boolean {
     // Shard channels have positions like keys, but are checked as channels.
     if (flags.includes('not_key')) return true;
     const needsRead = flags.includes('access');
@@ -213,8 +213,8 @@ export class Selector {
     );
   }
 
-  private bits(universe: CommandUniverse): Uint8Array {
-    return (this.allowed ??= new Uint8Array(universe.commands.length).fill(this.future ? 1 : 0));
+  private bits(universe: AclCommandIndex): Uint8Array {
+    return (this.allowed ??= new Uint8Array(universe.commands.length).fill(this.allowsFutureCommands ? 1 : 0));
   }
 
   private addKeyPattern(rule: Bytes): string | null {
@@ -244,14 +244,14 @@ export class Selector {
     return null;
   }
 
-  private setCategory(universe: CommandUniverse, category: string, isAllowed: boolean): string | null {
+  private setCategory(universe: AclCommandIndex, category: string, isAllowed: boolean): string | null {
     const ids = universe.category(category);
     if (ids === null) return UNKNOWN_COMMAND;
     for (const id of ids) this.set(universe, universe.commands[id] as AclCommand, isAllowed);
     return null;
   }
 
-  private allow(universe: CommandUniverse, name: string): string | null {
+  private allow(universe: AclCommandIndex, name: string): string | null {
     const bar = name.lastIndexOf('|');
     const command = universe.find(bar < 0 ? name : name.slice(0, bar));
     if (command === undefined) return UNKNOWN_COMMAND;
@@ -272,7 +272,7 @@ export class Selector {
     return null;
   }
 
-  private deny(universe: CommandUniverse, name: string): string | null {
+  private deny(universe: AclCommandIndex, name: string): string | null {
     const command = universe.find(name);
     if (command === undefined) return UNKNOWN_COMMAND;
     this.set(universe, command, false);
@@ -280,7 +280,7 @@ export class Selector {
   }
 
   /** Allows or denies a command and all its subcommands. */
-  private set(universe: CommandUniverse, command: AclCommand, isAllowed: boolean): void {
+  private set(universe: AclCommandIndex, command: AclCommand, isAllowed: boolean): void {
     const bits = this.bits(universe);
     for (const id of [command.id, ...command.subcommands]) {
       bits[id] = isAllowed ? 1 : 0;
@@ -288,7 +288,7 @@ export class Selector {
     }
   }
 
-  private addFirstArgument(universe: CommandUniverse, { id }: AclCommand, word: Bytes): void {
+  private addFirstArgument(universe: AclCommandIndex, { id }: AclCommand, word: Bytes): void {
     this.bits(universe);
     const words = this.firstArguments.get(id) ?? [];
     this.firstArguments.set(id, words);

@@ -47,7 +47,7 @@ interface GrowingCommand extends AclCommand {
   readonly subcommands: number[];
 }
 
-export class CommandUniverse {
+export class AclCommandIndex {
   readonly commands: readonly AclCommand[];
   private readonly byName: ReadonlyMap<string, AclCommand>;
   private readonly byCategory: ReadonlyMap<string, readonly number[]>;

@@ -6,8 +6,8 @@ import { type Bytes, bytes, lower, slice, toHex } from '../../core/bytes.ts';
 import { sha256 } from '../../core/sha256.ts';
 import type { ActingUser, RequestedCommand } from '../../commands/actingUser.ts';
 import { splitArguments } from '../../protocol/splitArguments.ts';
-import { type AclSurroundings, type Denial, type DenialReason, RULE_SYNTAX, Selector } from './aclSelector.ts';
-import type { CommandUniverse } from './aclUniverse.ts';
+import { type AclContext, type Denial, type DenialReason, RULE_SYNTAX, Selector } from './aclSelector.ts';
+import type { AclCommandIndex } from './aclUniverse.ts';
 
 const NO_SUCH_PASSWORD = 'The password you are trying to remove from the user does not exist';
 const BAD_HASH = 'The password hash must be exactly 64 characters and contain only lowercase hexadecimal characters';
@@ -16,7 +16,7 @@ const BAD_HASH = 'The password hash must be exactly 64 characters and contain on
  * The priority of each denial reason. If all selectors deny a command, the highest priority is reported, and the later
  * argument wins a tie.
  */
-const GRAVITY: Readonly<Record<DenialReason, number>> = { command: 1, key: 2, channel: 3 };
+const DENIAL_PRIORITY: Readonly<Record<DenialReason, number>> = { command: 1, key: 2, channel: 3 };
 
 export class User implements ActingUser {
   readonly name: Bytes;
@@ -29,12 +29,12 @@ export class User implements ActingUser {
   /** The user's selectors, starting with the root selector. */
   selectors: readonly Selector[];
   isUnrestricted = false;
-  private readonly universe: () => CommandUniverse;
+  private readonly universe: () => AclCommandIndex;
 
-  constructor(name: Bytes, universe: () => CommandUniverse, surroundings: Pick<AclSurroundings, 'allowsAllChannels'>) {
+  constructor(name: Bytes, universe: () => AclCommandIndex, context: Pick<AclContext, 'allowsAllChannels'>) {
     this.name = name;
     this.universe = universe;
-    this.selectors = [new Selector(surroundings)];
+    this.selectors = [new Selector(context)];
   }
 
   /** Copies the permissions of another user. */
@@ -59,8 +59,8 @@ export class User implements ActingUser {
    * Applies a rule. Returns `null` on success. If the rule is invalid, returns the reason and leaves the user
    * unchanged.
    */
-  apply(rule: Bytes, surroundings: AclSurroundings): string | null {
-    const problem = this.applyOwn(rule, surroundings);
+  apply(rule: Bytes, context: AclContext): string | null {
+    const problem = this.applyRule(rule, context);
     if (problem === null) this.isUnrestricted = this.selectors.some((selector) => selector.isUnrestricted);
     return problem;
   }
@@ -72,15 +72,15 @@ export class User implements ActingUser {
   }
 
   /** Returns why the user may not run the request, or null if any selector allows it. */
-  denial(asked: RequestedCommand): Denial | null {
+  denial(request: RequestedCommand): Denial | null {
     if (this.isUnrestricted) return null;
     let gravest: Denial | null = null;
     for (const selector of this.selectors) {
-      const denial = selector.check(asked, this.universe);
+      const denial = selector.check(request, this.universe);
       if (denial === null) return null;
       if (
         gravest === null ||
-        GRAVITY[denial.reason] > GRAVITY[gravest.reason] ||
+        DENIAL_PRIORITY[denial.reason] > DENIAL_PRIORITY[gravest.reason] ||
         (denial.reason === gravest.reason && denial.ordinal > gravest.ordinal)
       )
         gravest = denial;
@@ -89,8 +89,8 @@ export class User implements ActingUser {
   }
 
   /** Returns whether the command may run with a selector that can read all keys. */
-  mayReadEveryKey(asked: RequestedCommand): boolean {
-    return this.selectors.some((selector) => selector.readsEveryKey && selector.check(asked, this.universe) === null);
+  mayReadEveryKey(request: RequestedCommand): boolean {
+    return this.selectors.some((selector) => selector.readsEveryKey && selector.check(request, this.universe) === null);
   }
 
   get flags(): readonly string[] {
@@ -109,7 +109,7 @@ export class User implements ActingUser {
     );
   }
 
-  private applyOwn(rule: Bytes, surroundings: AclSurroundings): string | null {
+  private applyRule(rule: Bytes, context: AclContext): string | null {
     switch (lower(rule) as string) {
       case '':
         return null;
@@ -135,15 +135,15 @@ export class User implements ActingUser {
         this.selectors = [this.root];
         return null;
       case 'reset':
-        this.reset(surroundings);
+        this.reset(context);
         return null;
       default:
         break;
     }
     if (/^[>#]/.test(rule)) return this.addPassword(rule);
     if (/^[<!]/.test(rule)) return this.removePassword(rule);
-    if (rule.startsWith('(') && rule.endsWith(')')) return this.addSelector(rule, surroundings);
-    return this.root.apply(rule, surroundings);
+    if (rule.startsWith('(') && rule.endsWith(')')) return this.addSelector(rule, context);
+    return this.root.apply(rule, context);
   }
 
   private clearPasswords(): void {
@@ -167,23 +167,23 @@ export class User implements ActingUser {
     return null;
   }
 
-  private addSelector(rule: Bytes, surroundings: AclSurroundings): string | null {
-    const selector = new Selector(surroundings);
+  private addSelector(rule: Bytes, context: AclContext): string | null {
+    const selector = new Selector(context);
     const words = splitArguments(bytes(rule.slice(1, -1)));
     if (words === null) return RULE_SYNTAX;
     for (const word of words) {
-      const problem = selector.apply(word, surroundings);
+      const problem = selector.apply(word, context);
       if (problem !== null) return problem;
     }
     this.selectors = [...this.selectors, selector];
     return null;
   }
 
-  private reset(surroundings: AclSurroundings): void {
+  private reset(context: AclContext): void {
     this.clearPasswords();
     this.isEnabled = false;
     this.sanitizes = true;
-    this.selectors = [new Selector(surroundings)];
+    this.selectors = [new Selector(context)];
   }
 }
 
@@ -198,7 +198,7 @@ const hashIn = (rule: Bytes): Bytes | null => {
 
 const hashOf = (password: Bytes): Bytes => toHex(sha256(password));
 
-const describeSelector = (selector: Selector, universe: () => CommandUniverse): string => {
+const describeSelector = (selector: Selector, universe: () => AclCommandIndex): string => {
   const { keys, channels, commands } = selector.describe(universe);
   // `resetchannels` comes first, because new users may begin with all channels.
   const shownChannels = selector.allChannels ? channels : `resetchannels${channels === '' ? '' : ` ${channels}`}`;

@@ -8,14 +8,14 @@ import { type CommandFlag, type CommandRow, NO_KEYS } from '../../commands/comma
 import { globMatch } from '../../commands/glob.ts';
 import { MapReply, type Reply, SYNTAX_ERROR, SetReply, Status, error } from '../../protocol/reply.ts';
 import { documentation } from './commandDocumentation.ts';
-import { type CommandFact, type KeySpec, factOf, keysAndFlags } from './commandFactReader.ts';
+import { type CommandMetadata, type KeySpec, factOf, keysAndFlags } from './commandFactReader.ts';
 import { keysOf } from './commandKeys.ts';
 import { hasArity } from './commandLookup.ts';
 import type { Command } from './commandTable.ts';
 import { helpRow } from '../../commands/help.ts';
 
 /** Flags that COMMAND does not show. */
-const UNSHOWN_FLAGS: readonly CommandFlag[] = ['touches_arbitrary_keys', 'may_replicate'];
+const HIDDEN_FLAGS: readonly CommandFlag[] = ['touches_arbitrary_keys', 'may_replicate'];
 
 type Table = ReadonlyMap<string, Command>;
 
@@ -40,11 +40,11 @@ const stepReply = ({ type, values }: KeySpec['begin']): Reply =>
  * A row of COMMAND's reply: name, arity, flags, first key, last key, step, categories, tips, key specs, subcommands.
  */
 const commandRow = (command: Command): Reply => {
-  const fact: CommandFact = factOf(command.name);
+  const fact: CommandMetadata = factOf(command.name);
   return [
     bytes(command.name),
     command.arity,
-    statuses(command.flags.filter((flag) => !UNSHOWN_FLAGS.includes(flag))),
+    statuses(command.flags.filter((flag) => !HIDDEN_FLAGS.includes(flag))),
     command.keys.first,
     command.keys.last,
     command.keys.step,
@@ -57,7 +57,7 @@ const commandRow = (command: Command): Reply => {
 };
 
 /** Finds a command by name. Subcommands have the form `config|get`. */
-const named = (table: Table, name: Bytes): Command | undefined => {
+const findCommand = (table: Table, name: Bytes): Command | undefined => {
   const [container = '', subcommand, ...others] = lower(name).split('|');
   if (others.length > 0) return undefined;
   const found = table.get(container);
@@ -67,14 +67,14 @@ const named = (table: Table, name: Bytes): Command | undefined => {
 const info = (table: Table, names: readonly Bytes[]): Reply => {
   if (names.length === 0) return [...table.values()].map((command) => commandRow(command));
   return names.map((name): Reply => {
-    const command = named(table, name);
+    const command = findCommand(table, name);
     return command === undefined ? null : commandRow(command);
   });
 };
 
 /** Builds the reply to COMMAND DOCS, skipping unknown names. */
 const docs = (table: Table, lines: readonly string[], names: readonly Bytes[]): Reply => {
-  const wanted = names.length === 0 ? [...table.values()] : names.flatMap((name) => named(table, name) ?? []);
+  const wanted = names.length === 0 ? [...table.values()] : names.flatMap((name) => findCommand(table, name) ?? []);
   const documented = documentation(lines);
   return new MapReply(
     wanted.flatMap((command) => {

@@ -7,9 +7,9 @@ import { type Bytes, lower } from '../../core/bytes.ts';
 import type { FlaggedKey } from '../../commands/actingUser.ts';
 import { isKeyword } from '../../commands/arguments.ts';
 import { comparisonKeyword } from '../../commands/strings/valueConditions.ts';
-import { COMMAND_FACTS } from './commandFacts.ts';
+import { COMMAND_METADATA } from './commandFacts.ts';
 import { keysOf } from './commandKeys.ts';
-import { laterFactOf } from './laterCommands.ts';
+import { laterMetadataLineOf } from './laterCommands.ts';
 import type { Command } from './commandTable.ts';
 
 /**
@@ -27,15 +27,15 @@ export interface KeySpec {
   readonly find: SpecStep;
 }
 
-export interface CommandFact {
+export interface CommandMetadata {
   readonly categories: readonly string[];
   readonly tips: readonly string[];
   readonly keySpecs: readonly KeySpec[];
 }
 
-const NO_FACT: CommandFact = Object.freeze({ categories: [], tips: [], keySpecs: [] });
+const NO_METADATA: CommandMetadata = Object.freeze({ categories: [], tips: [], keySpecs: [] });
 
-const FIGURES: Readonly<Record<string, readonly string[]>> = {
+const STEP_PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   index: ['index'],
   keyword: ['keyword', 'startfrom'],
   range: ['lastkey', 'keystep', 'limit'],
@@ -47,7 +47,7 @@ const readWords = (text: string): readonly string[] => text.split(' ').filter((w
 
 const readStep = (text: string): SpecStep => {
   const [type = '', ...words] = readWords(text);
-  const names = FIGURES[type] ?? [];
+  const names = STEP_PARAMETERS[type] ?? [];
   return {
     type,
     values: names.map((name, index) => [name, name === 'keyword' ? (words[index] as string) : Number(words[index])]),
@@ -59,7 +59,7 @@ const readSpec = (text: string): KeySpec => {
   return { flags: readWords(flags), begin: readStep(begin), find: readStep(find) };
 };
 
-const readLine = (line: string): CommandFact => {
+const readLine = (line: string): CommandMetadata => {
   const [, categories = '', tips = '', specs = ''] = line.split(';');
   return {
     categories: readWords(categories),
@@ -69,24 +69,26 @@ const readLine = (line: string): CommandFact => {
 };
 
 /** Looks up a command's metadata by binary search. The result is empty for a command that no Redis version has. */
-export const factOf = (name: string): CommandFact => {
+export const factOf = (name: string): CommandMetadata => {
   let low = 0;
-  let high = COMMAND_FACTS.length;
+  let high = COMMAND_METADATA.length;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     if (nameOf(middle) < name) low = middle + 1;
     else high = middle;
   }
-  return low < COMMAND_FACTS.length && nameOf(low) === name ? readLine(COMMAND_FACTS[low] as string) : laterFact(name);
+  return low < COMMAND_METADATA.length && nameOf(low) === name
+    ? readLine(COMMAND_METADATA[low] as string)
+    : laterMetadata(name);
 };
 
-const laterFact = (name: string): CommandFact => {
-  const line = laterFactOf(name);
-  return line === undefined ? NO_FACT : readLine(line);
+const laterMetadata = (name: string): CommandMetadata => {
+  const line = laterMetadataLineOf(name);
+  return line === undefined ? NO_METADATA : readLine(line);
 };
 
-const nameOf = (place: number): string => {
-  const line = COMMAND_FACTS[place] as string;
+const nameOf = (position: number): string => {
+  const line = COMMAND_METADATA[position] as string;
   return line.slice(0, line.indexOf(';'));
 };
 
@@ -102,10 +104,10 @@ export const keysAndFlags = (command: Command, argv: readonly Bytes[]): readonly
   if (keySpecs.some(({ flags, begin }) => begin.type === 'unknown' || flags.includes('incomplete'))) return byRow();
   const found: FlaggedKey[] = [];
   for (const spec of keySpecs) {
-    const places = placesOf(spec, argv);
+    const positions = placesOf(spec, argv);
     // An invalid request has no keys, unless the command finds its keys itself.
-    if (places === null) return command.movableKeys === undefined ? [] : byRow();
-    for (const place of places) found.push({ key: argv[place] as Bytes, flags: flagsOf(spec) });
+    if (positions === null) return command.movableKeys === undefined ? [] : byRow();
+    for (const position of positions) found.push({ key: argv[position] as Bytes, flags: flagsOf(spec) });
   }
   return found;
 };
@@ -134,23 +136,24 @@ const isOnlyReading = (argv: readonly Bytes[]): boolean => {
   return true;
 };
 
-const figure = (step: SpecStep, name: string): number => Number(step.values.find(([one]) => one === name)?.[1] ?? 0);
+const stepParameter = (step: SpecStep, name: string): number =>
+  Number(step.values.find(([one]) => one === name)?.[1] ?? 0);
 
 /** Returns the indices in `argv` of the keys that a key specification selects, or null if the request is invalid. */
 export const placesOf = ({ begin, find }: KeySpec, argv: readonly Bytes[]): readonly number[] | null => {
   const first = beginning(begin, argv);
   if (first === null) return [];
-  const step = figure(find, 'keystep');
+  const step = stepParameter(find, 'keystep');
   const [from, last] = find.type === 'range' ? [first, lastOf(find, first, argv.length)] : counted(find, first, argv);
   if (from >= argv.length || last >= argv.length || last < from) return null;
-  const places: number[] = [];
-  for (let place = from; place <= last; place += step) places.push(place);
-  return places;
+  const positions: number[] = [];
+  for (let position = from; position <= last; position += step) positions.push(position);
+  return positions;
 };
 
 const beginning = (begin: SpecStep, argv: readonly Bytes[]): number | null => {
-  if (begin.type !== 'keyword') return figure(begin, 'index');
-  const start = figure(begin, 'startfrom');
+  if (begin.type !== 'keyword') return stepParameter(begin, 'index');
+  const start = stepParameter(begin, 'startfrom');
   const isBackward = start < 0;
   for (let at = isBackward ? argv.length + start : start; at > 0 && at < argv.length; at += isBackward ? -1 : 1) {
     if (isKeyword(argv[at], lower(String(begin.values[0]?.[1]) as Bytes))) return at + 1;
@@ -163,16 +166,16 @@ const beginning = (begin: SpecStep, argv: readonly Bytes[]): number | null => {
  * keys.
  */
 const lastOf = (find: SpecStep, first: number, count: number): number => {
-  const last = figure(find, 'lastkey');
+  const last = stepParameter(find, 'lastkey');
   if (last >= 0) return first + last;
-  const limit = figure(find, 'limit');
+  const limit = stepParameter(find, 'limit');
   return limit <= 1 ? count + last : first + Math.floor((count - first) / limit) + last;
 };
 
 const counted = (find: SpecStep, first: number, argv: readonly Bytes[]): readonly [from: number, last: number] => {
-  const count = Number(argv[first + figure(find, 'keynumidx')]);
-  const from = first + figure(find, 'firstkey');
+  const count = Number(argv[first + stepParameter(find, 'keynumidx')]);
+  const from = first + stepParameter(find, 'firstkey');
   return Number.isSafeInteger(count) && count > 0
-    ? [from, from + (count - 1) * figure(find, 'keystep')]
+    ? [from, from + (count - 1) * stepParameter(find, 'keystep')]
     : [from, from - 1];
 };

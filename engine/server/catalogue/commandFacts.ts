@@ -6,7 +6,7 @@
  * The format of a line is `name; categories; tips; key specifications`. Key specifications are separated by `|`. Each
  * is `flags > where to begin > how to find the keys`.
  */
-export const COMMAND_FACTS: readonly string[] = [
+export const COMMAND_METADATA: readonly string[] = [
   'acl; slow; ;',
   'acl|cat; slow; ;',
   'acl|deluser; admin slow dangerous; ;',

@@ -13,7 +13,7 @@ export const keysOf = (
   if (first === 0) return NO_WORDS;
   const end = last < 0 ? argv.length + last : last;
   const keys: Bytes[] = [];
-  for (let place = first; place <= end && place < argv.length; place += step) keys.push(argv[place] as Bytes);
+  for (let index = first; index <= end && index < argv.length; index += step) keys.push(argv[index] as Bytes);
   return keys;
 };
 

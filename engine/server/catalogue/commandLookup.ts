@@ -15,7 +15,7 @@ const QUOTED_ARGUMENTS_MAX = 128;
 const LOOPBACK: readonly string[] = ['127.0.0.1', '::1'];
 
 /** Returns whether a directive such as `enable-debug-command` (`yes`, `no` or `local`) admits the client. */
-export const isAllowed = (settings: Settings, directive: string, client: Client): boolean => {
+export const isEnabledForClient = (settings: Settings, directive: string, client: Client): boolean => {
   if (!settings.version.behaviour.guardsDebug) return true;
   const setting = settings.text(directive);
   return setting === 'yes' || (setting === 'local' && isLocal(client.connection));
@@ -26,18 +26,18 @@ export const isLocal = ({ remoteAddress, remotePort }: Connection): boolean =>
   LOOPBACK.includes(remoteAddress) || (remotePort === 0 && remoteAddress !== EMPTY);
 
 /** Returns the command or subcommand that `argv` names, or an error. */
-export const lookUp = (table: CommandTable, argv: readonly Bytes[]): Command | ErrorReply => {
+export const lookUpCommand = (table: CommandTable, argv: readonly Bytes[]): Command | ErrorReply => {
   const found = table.find(argv[0] as Bytes);
   if (found === undefined) return unknownCommand(argv);
   return found.subcommands === null || (found.runsAlone && argv.length === 1) ? found : subcommand(found, argv);
 };
 
 /** Returns the "wrong number of arguments" error, or null if the argument count is valid. */
-export const arityError = (command: Command, words: number): ErrorReply | null =>
-  hasArity(command, words) ? null : error(`ERR wrong number of arguments for '${command.name}' command`);
+export const arityError = (command: Command, argumentCount: number): ErrorReply | null =>
+  hasArity(command, argumentCount) ? null : error(`ERR wrong number of arguments for '${command.name}' command`);
 
-export const hasArity = (command: Pick<Command, 'arity'>, words: number): boolean =>
-  command.arity > 0 ? words === command.arity : words >= -command.arity;
+export const hasArity = (command: Pick<Command, 'arity'>, argumentCount: number): boolean =>
+  command.arity > 0 ? argumentCount === command.arity : argumentCount >= -command.arity;
 
 const subcommand = (container: Command, argv: readonly Bytes[]): Command | ErrorReply => {
   if (argv.length < 2) return error(`ERR wrong number of arguments for '${container.name}' command`);

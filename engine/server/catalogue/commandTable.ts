@@ -9,7 +9,7 @@ import {
 } from '../../commands/command.ts';
 import { type Bytes, EMPTY, detach, lower, upper } from '../../core/bytes.ts';
 import { InvariantError } from '../../core/errors.ts';
-import type { CommandFact } from './commandFactReader.ts';
+import type { CommandMetadata } from './commandFactReader.ts';
 import type { LatencyHistogram } from './latencyHistogram.ts';
 
 /** Read-only script commands. Client tracking skips them, because only the commands inside the script read keys. */
@@ -46,7 +46,7 @@ export class Command implements CommandRow, RequestEffects {
   /** The subcommands by name, or `null` if this is not a container command. */
   readonly subcommands: ReadonlyMap<string, Command> | null;
   /** The command's metadata, loaded on first use. */
-  fact: CommandFact | null = null;
+  fact: CommandMetadata | null = null;
   calls = 0;
   rejected = 0;
   failed = 0;
@@ -104,7 +104,7 @@ export class CommandTable {
   /** The commands, keyed by lower-case name. */
   readonly commands: Map<string, Command>;
   /** A cache keyed by lower-case and upper-case name, so that the usual spellings need no conversion. */
-  private readonly spelled: Map<string, Command> = new Map();
+  private readonly bySpelling: Map<string, Command> = new Map();
   /** The name in the last cached lookup. Consecutive requests often use the same command. */
   private lastName = EMPTY;
   private last: Command | undefined;
@@ -146,7 +146,7 @@ export class CommandTable {
 
   find(name: Bytes): Command | undefined {
     if (name === this.lastName) return this.last;
-    const known = this.spelled.get(name);
+    const known = this.bySpelling.get(name);
     if (known !== undefined) {
       this.last = known;
       this.lastName = detach(name);
@@ -155,7 +155,8 @@ export class CommandTable {
     const lowered = lower(name);
     const command = this.commands.get(lowered);
     // Only two spellings of each name are cached, so that clients cannot fill the memory with others.
-    if (command !== undefined && (name === lowered || name === upper(lowered))) this.spelled.set(detach(name), command);
+    if (command !== undefined && (name === lowered || name === upper(lowered)))
+      this.bySpelling.set(detach(name), command);
     return command;
   }
 }

@@ -10,14 +10,14 @@ import { NANOS_PER_MICRO } from '../../core/units.ts';
 /** The longest duration recorded. Longer durations are clamped to it. */
 const NANOS_MAX = 1_000_000_000;
 /** The number of buckets that are one nanosecond wide. Above them, each power of two has half as many buckets. */
-const CLASSES = 256;
+const UNIT_BUCKETS = 256;
 /** The first bucket boundary in the output of LATENCY HISTOGRAM. Each further boundary doubles. */
 const FIRST_STEP_NANOS = 1024;
 
 /** Returns the width of the bucket that contains `nanos`. */
 const widthOf = (nanos: number): number => {
   let width = 1;
-  while (nanos >= CLASSES * width) width *= 2;
+  while (nanos >= UNIT_BUCKETS * width) width *= 2;
   return width;
 };
 

@@ -86,10 +86,10 @@ const FACTS_BY_NAME: ReadonlyMap<string, string> = new Map(
   CHANGES_WITH_COMMANDS.flatMap(([, facts]) => facts.map((fact) => [nameOf(fact), fact] as const)),
 );
 
-export const laterFactOf = (name: string): string | undefined => FACTS_BY_NAME.get(name);
+export const laterMetadataLineOf = (name: string): string | undefined => FACTS_BY_NAME.get(name);
 
 /** Returns the metadata lines of the server and sentinel commands that a version has in addition to Redis 7.0's. */
-export const laterFacts = (behaviour: Behaviour): readonly string[] =>
+export const laterMetadataLines = (behaviour: Behaviour): readonly string[] =>
   CHANGES_WITH_COMMANDS.flatMap(([change, facts]) => (behaviour[change] ? facts : []));
 
 /**

@@ -2,17 +2,17 @@
 import type { CommandRow } from '../../commands/command.ts';
 import { SENTINEL_COMMANDS } from '../../protocol/sentinelNames.ts';
 import type { Behaviour } from '../../versions.ts';
-import { COMMAND_FACTS } from './commandFacts.ts';
-import { knownCommands, laterFactOf, laterFacts } from './laterCommands.ts';
+import { COMMAND_METADATA } from './commandFacts.ts';
+import { knownCommands, laterMetadataLineOf, laterMetadataLines } from './laterCommands.ts';
 
 /** Returns whether a command added after Redis 7.0 is available on sentinels. */
 const isForSentinels = (name: string): boolean => name.startsWith('sentinel|') || name.startsWith('client|setinfo');
-const isLater = (name: string): boolean => laterFactOf(name) !== undefined;
+const isLater = (name: string): boolean => laterMetadataLineOf(name) !== undefined;
 
 /** Returns the metadata of a sentinel's commands, in the line format of `commandFacts.ts`. */
-export const sentinelFacts = (behaviour: Behaviour): readonly string[] => [
-  ...laterFacts(behaviour).filter(isForSentinels),
-  ...COMMAND_FACTS.filter((fact) => SENTINEL_COMMANDS.includes(fact.slice(0, fact.indexOf(';')))),
+export const sentinelCommandMetadata = (behaviour: Behaviour): readonly string[] => [
+  ...laterMetadataLines(behaviour).filter(isForSentinels),
+  ...COMMAND_METADATA.filter((fact) => SENTINEL_COMMANDS.includes(fact.slice(0, fact.indexOf(';')))),
   ...SENTINEL_COMMANDS.filter((name) => name.startsWith('sentinel')).map(
     (name) => `${name}; ${name === 'sentinel|help' ? 'slow' : 'admin slow dangerous'}; ;`,
   ),

@@ -39,8 +39,10 @@ const ROUNDS_MAX = 1_000_000;
 type BlockedOnDisks = Extract<BlockedOn, { readonly kind: 'disks' }>;
 export type TimedBlock = Extract<BlockedOn, { readonly deadlineMs: number }>;
 
-export const NO_FILE: ErrorReply = error('ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.');
-export const disksReply = ({ own, replicas }: FsyncedCopies): Reply => [own === true ? 1 : 0, replicas];
+export const AOF_DISABLED_ERROR: ErrorReply = error(
+  'ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.',
+);
+export const waitAofReply = ({ own, replicas }: FsyncedCopies): Reply => [own === true ? 1 : 0, replicas];
 
 export class BlockedClients {
   private readonly events: BlockedEvents;
@@ -177,17 +179,17 @@ export class BlockedClients {
 
   private serveDiskWait(client: Client, { own, count, offset, logOffset }: BlockedOnDisks): void {
     const reached = this.events.disksAt(offset, logOffset);
-    if (own && reached.own === null) client.reply(NO_FILE);
+    if (own && reached.own === null) client.reply(AOF_DISABLED_ERROR);
     else if (reached.replicas < count || (own && reached.own !== true)) return;
-    else client.reply(disksReply(reached));
+    else client.reply(waitAofReply(reached));
     this.release(client);
   }
 
   /** Returns the timeout reply for a client that is blocked on keys, in WAIT or in WAITAOF. */
-  answerInTime(blocked: TimedBlock): Reply {
+  timeoutReply(blocked: TimedBlock): Reply {
     if (blocked.kind === 'keys') return blocked.blocking.timeoutReply;
     return blocked.kind === 'disks'
-      ? disksReply(this.events.disksAt(blocked.offset, blocked.logOffset))
+      ? waitAofReply(this.events.disksAt(blocked.offset, blocked.logOffset))
       : (blocked.finish?.(false) ?? this.events.replicasAt(blocked.offset));
   }
 
@@ -212,7 +214,7 @@ export class BlockedClients {
         continue;
       }
       if (blocked.kind === 'replicas' && blocked.finish === undefined) this.events.waitTimedOut();
-      client.reply(this.answerInTime(blocked));
+      client.reply(this.timeoutReply(blocked));
       this.release(client);
     }
   }

@@ -114,7 +114,7 @@ const readKillOption = (
   }
 };
 
-const isMeant = (client: Client, filter: KillFilter, me: Client): boolean => {
+const matchesKillFilter = (client: Client, filter: KillFilter, me: Client): boolean => {
   if (filter.skipsMe && client === me) return false;
   if (filter.id !== undefined && client.id !== filter.id) return false;
   if (client.createdMs > (filter.createdMsMax ?? Infinity)) return false;
@@ -128,13 +128,13 @@ const isMeant = (client: Client, filter: KillFilter, me: Client): boolean => {
 const kill = (acl: Acl, state: ProcessState, drop: Drop, call: Call, argv: readonly Bytes[]): Reply => {
   const filter = readKillFilter(acl, call, argv);
   if (filter instanceof ErrorReply) return filter;
-  const meant = [...state.clients.values()].filter((client) => isMeant(client, filter, call.client));
-  for (const client of meant) {
+  const matching = [...state.clients.values()].filter((client) => matchesKillFilter(client, filter, call.client));
+  for (const client of matching) {
     if (client === call.client) client.closing = true;
     else drop(client, 'CLIENT KILL');
   }
-  if (argv.length > 3) return meant.length;
-  return meant.length === 0 ? error('ERR No such client') : OK;
+  if (argv.length > 3) return matching.length;
+  return matching.length === 0 ? error('ERR No such client') : OK;
 };
 
 const replyMode = (client: Client, word: Bytes): Reply => {

@@ -34,7 +34,7 @@ interface ListeningSocket extends ListeningPort {
   readonly address: BindAddress;
 }
 
-export class Listening {
+export class ListeningSockets {
   private readonly host: Host;
   private readonly settings: Settings;
   private readonly accept: (connection: Connection) => ConnectionHandlers;

@@ -1,5 +1,5 @@
 /**
- * Manages the clients of a process: connections, input, output and limits. A `ClientUser` executes their requests.
+ * Manages the clients of a process: connections, input, output and limits. A `ClientOwner` executes their requests.
  *
  * Invariant: after a client is closed, its input is ignored and nothing refers to it. Output is sent at the end of each
  * event-loop turn.
@@ -26,17 +26,17 @@ import { WebRequestLog, isWebRequest } from '../access/webRequests.ts';
 import { MS_PER_SECOND } from '../../core/units.ts';
 
 /** The minimum number of clients checked on each cron tick. */
-const CLIENTS_EACH_TIME = 5;
+const CLIENTS_PER_TICK_MIN = 5;
 /** The initial capacity of a client's query buffer. */
 const USUAL_INPUT_BYTES = 16 * 1024;
 /** Smallest possible `client-query-buffer-limit`. */
 const UNPARSED_BYTES_ALWAYS_ALLOWED = 1024 * 1024;
-const FULL = bytes('-ERR max number of clients reached\r\n');
+const MAX_CLIENTS_ERROR = bytes('-ERR max number of clients reached\r\n');
 
 /** The callbacks through which `Networking` passes client events to the server or sentinel. */
-export interface ClientUser {
+export interface ClientOwner {
   /** Called when a replica sends any data, even a keep-alive newline. */
-  heard(replica: Client): void;
+  onReplicaActivity(replica: Client): void;
   /** Executes one request of the client. */
   handle(client: Client, argv: readonly Bytes[]): void;
   /** Called after each request. Returns false if no more input may be processed. */
@@ -51,7 +51,7 @@ export class Networking {
   private readonly host: Host;
   private readonly config: Config;
   private readonly state: ProcessState;
-  private readonly user: ClientUser;
+  private readonly owner: ClientOwner;
   private outputLimits: OutputLimits;
   /** The head of the list of clients with output to send, linked through `nextPending`. */
   private firstPending: Client | null = null;
@@ -65,11 +65,11 @@ export class Networking {
     this.lastPending = client;
   };
 
-  constructor(host: Host, config: Config, state: ProcessState, user: ClientUser) {
+  constructor(host: Host, config: Config, state: ProcessState, user: ClientOwner) {
     this.host = host;
     this.config = config;
     this.state = state;
-    this.user = user;
+    this.owner = user;
     this.round = state.clients.values();
     this.outputLimits = this.readOutputLimits();
     config.onChange('client-output-buffer-limit', () => {
@@ -89,7 +89,7 @@ export class Networking {
   accept(connection: Connection): ConnectionHandlers {
     const refusal =
       this.state.clients.size >= this.config.number('maxclients')
-        ? FULL
+        ? MAX_CLIENTS_ERROR
         : refusalByProtectedMode(this.config, connection);
     if (refusal !== null) {
       this.state.stats.rejectedConnections++;
@@ -125,7 +125,7 @@ export class Networking {
     stats.readsProcessed++;
     this.host.cost('byte', chunk.length);
     client.lastInteractionMs = this.host.wallMs();
-    if (client.kind === 'replica') this.user.heard(client);
+    if (client.kind === 'replica') this.owner.onReplicaActivity(client);
     const hadMuch = client.decoder.unparsed > USUAL_INPUT_BYTES;
     client.decoder.push(chunk);
     this.processInput(client);
@@ -179,10 +179,10 @@ export class Networking {
       return false;
     }
     client.request = argv;
-    this.user.handle(client, argv);
+    this.owner.handle(client, argv);
     client.request = null;
     if (this.state.limitsClients) this.recount(client);
-    return this.user.handled(client);
+    return this.owner.handled(client);
   }
 
   writable(client: Client): void {
@@ -190,7 +190,7 @@ export class Networking {
     client.onWritable();
     this.state.stats.bytesOut += waitingBytes - client.outputBytes;
     if (this.state.limitsClients) this.recount(client);
-    this.user.writable(client);
+    this.owner.writable(client);
     if (client.closing && client.output.length === 0) this.drop(client, 'closed after its last reply');
   }
 
@@ -208,7 +208,7 @@ export class Networking {
     client.closed = true;
     this.state.clients.delete(client.id);
     this.state.clientsBytes = null;
-    this.user.removed(client);
+    this.owner.removed(client);
   }
 
   /** Sends the pending output of all clients. Called at the end of each event-loop turn. */
@@ -224,7 +224,7 @@ export class Networking {
       stats.writesProcessed++;
       if (client.outputMemory.nodes > 0) this.state.clientsBytes = null;
       const waitingBytes = client.outputBytes;
-      if (client.isOverLimit) this.endOverLimit(client);
+      if (client.isOverLimit) this.closeOverLimit(client);
       else if (client.flush() && client.closing) this.drop(client, 'closed after its last reply');
       stats.bytesOut += waitingBytes - client.outputBytes;
     }
@@ -236,7 +236,7 @@ export class Networking {
    */
   cron(hz: number): void {
     const { clients } = this.state;
-    const count = Math.max(Math.floor(clients.size / hz), Math.min(clients.size, CLIENTS_EACH_TIME));
+    const count = Math.max(Math.floor(clients.size / hz), Math.min(clients.size, CLIENTS_PER_TICK_MIN));
     const idleSeconds = this.config.number('timeout');
     const nowMs = this.host.wallMs();
     for (let index = 0; index < count; index++) {
@@ -247,7 +247,7 @@ export class Networking {
         this.host.log('verbose', 'Closing idle client');
         this.drop(client, 'idle');
       } else if (client.outputBytes > 0 && this.isOverLimit(client)) {
-        this.endOverLimit(client);
+        this.closeOverLimit(client);
         this.host.log(
           'warning',
           `Client ${describeClient(client, nowMs)} closed for overcoming of output buffer limits.`,
@@ -291,7 +291,7 @@ export class Networking {
     client.closing = true;
   };
 
-  private endOverLimit(client: Client): void {
+  private closeOverLimit(client: Client): void {
     if (client.closed) return;
     if (client.type === 'replica') mark(this.host, 'replicaDroppedForOutput');
     client.connection.close();

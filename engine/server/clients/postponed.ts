@@ -6,7 +6,7 @@ import type { Client } from '../../commands/client.ts';
 import type { Pause } from './pause.ts';
 
 /** The interval at which Redis checks whether a pause has ended. */
-const LOOK_MS = 100;
+const CHECK_INTERVAL_MS = 100;
 
 export class PostponedRequests {
   private readonly host: Host;
@@ -25,7 +25,7 @@ export class PostponedRequests {
    */
   postpones(client: Client, argv: readonly Bytes[]): boolean {
     if (this.waiting.length === 0 && !this.isPaused()) return false;
-    if (this.waiting.length === 0) this.look();
+    if (this.waiting.length === 0) this.scheduleCheck();
     this.waiting.push({ client, argv });
     return true;
   }
@@ -34,10 +34,10 @@ export class PostponedRequests {
     return this.pause.isActive && this.pause.scope(this.host.wallMs()) === 'all';
   }
 
-  private look(): void {
-    this.host.setTimer(ms(LOOK_MS), () => {
+  private scheduleCheck(): void {
+    this.host.setTimer(ms(CHECK_INTERVAL_MS), () => {
       if (this.isPaused()) {
-        this.look();
+        this.scheduleCheck();
         return;
       }
       const due = this.waiting;

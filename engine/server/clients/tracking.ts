@@ -19,7 +19,7 @@ const MESSAGE = bytes('message');
 const CHANNEL = bytes('__redis__:invalidate');
 
 /** The maximum number of keys evicted from a full tracking table before one command, or in one cron tick. */
-const FORGOTTEN_PER_ROUND = 1000;
+const EVICTIONS_PER_ROUND = 1000;
 
 /**
  * The state of one BCAST prefix: its clients, and the keys changed in this event-loop turn, each with the client that
@@ -105,7 +105,7 @@ export class Tracking {
     const { pending } = this;
     this.pending = [];
     for (const key of pending) {
-      if (client.tracking !== null) this.tell(client, key === null ? null : [key]);
+      if (client.tracking !== null) this.sendInvalidation(client, key === null ? null : [key]);
     }
   }
 
@@ -131,7 +131,7 @@ export class Tracking {
   flushed(): void {
     for (const client of this.trackers) {
       if (client === this.current) this.pending.push(null);
-      else this.tell(client, null);
+      else this.sendInvalidation(client, null);
     }
     this.table.clear();
     this.items = 0;
@@ -145,8 +145,9 @@ export class Tracking {
       if (changed.size === 0) continue;
       const keys = [...changed.keys()].sort(compare);
       for (const client of clients) {
-        const heard = client.tracking?.isNoLoop === true ? keys.filter((key) => changed.get(key) !== client) : keys;
-        if (heard.length > 0) this.tell(client, heard);
+        const invalidated =
+          client.tracking?.isNoLoop === true ? keys.filter((key) => changed.get(key) !== client) : keys;
+        if (invalidated.length > 0) this.sendInvalidation(client, invalidated);
       }
       changed.clear();
     }
@@ -155,7 +156,7 @@ export class Tracking {
   /** Enforces `tracking-table-max-keys` by invalidating the oldest keys as if they had changed. */
   limit(keysMax: number): void {
     if (keysMax === 0) return;
-    for (let count = this.table.size - keysMax, round = 0; count > 0 && round < FORGOTTEN_PER_ROUND; count--, round++) {
+    for (let count = this.table.size - keysMax, round = 0; count > 0 && round < EVICTIONS_PER_ROUND; count--, round++) {
       this.changed(this.table.keys().next().value as Bytes, false);
     }
   }
@@ -172,13 +173,13 @@ export class Tracking {
       const client = this.clients.get(id);
       const tracking = client?.tracking ?? null;
       if (client === undefined || tracking === null || tracking.isBroadcast) continue;
-      if (client !== this.current) this.tell(client, [key]);
+      if (client !== this.current) this.sendInvalidation(client, [key]);
       else if (!tracking.isNoLoop) this.pending.push(key);
     }
   }
 
   /** Sends an invalidation to the client or its REDIRECT target. If `keys` is null, all keys are invalidated. */
-  private tell(client: Client, keys: readonly Bytes[] | null): void {
+  private sendInvalidation(client: Client, keys: readonly Bytes[] | null): void {
     const { tracking } = client;
     if (tracking === null) return;
     const target = tracking.redirect === 0 ? client : this.clients.get(tracking.redirect);

@@ -117,7 +117,7 @@ const runQueued = (dispatch: Dispatch, client: Client, { queue }: Transaction, f
       const reply = dispatch.callFromExec(client, command, argv);
       if (dispatch.suspension.isActive) {
         // A slow script is still running. The rest of the transaction runs when it has finished.
-        dispatch.suspension.ask((late) => {
+        dispatch.suspension.request((late) => {
           take(late);
           return runFrom(index + 1);
         });

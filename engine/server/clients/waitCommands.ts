@@ -6,7 +6,7 @@ import { type Call, type CommandRow, NO_KEYS } from '../../commands/command.ts';
 import { ErrorReply, NOT_AN_INTEGER, NO_REPLY, OK, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
 import type { PrimarySide } from '../../replication/primarySide.ts';
 import type { ReplicaSide } from '../../replication/replicaSide.ts';
-import { type BlockedClients, NO_FILE, disksReply } from './blockedClients.ts';
+import { AOF_DISABLED_ERROR, type BlockedClients, waitAofReply } from './blockedClients.ts';
 import type { Command } from '../catalogue/commandTable.ts';
 import type { Pause } from './pause.ts';
 import type { ServerState } from '../state/serverState.ts';
@@ -25,7 +25,7 @@ const ON_REPLICA = error(
     'replica is configured to be writable (which is not the default) writes to replicas are just local and are not ' +
     'propagated.',
 );
-const NO_DISKS_ON_REPLICA = error(
+const WAITAOF_ON_REPLICA = error(
   'ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and are ' +
     'not propagated.',
 );
@@ -50,24 +50,24 @@ const wait = ({ primarySide, replicaSide, blocked }: WaitDependencies, call: Cal
 };
 
 /** Handles `WAITAOF numlocal numreplicas timeout`. */
-const waitForDisks = (
+const waitAof = (
   { primarySide, replicaSide, blocked }: WaitDependencies,
   call: Call,
   argv: readonly Bytes[],
 ): Reply => {
-  const own = parseSafeInteger(argv[1] as Bytes);
+  const numLocal = parseSafeInteger(argv[1] as Bytes);
   const count = parseSafeInteger(argv[2] as Bytes);
-  if (own === null) return NOT_AN_INTEGER;
-  if (own < 0 || own > 1) return error('ERR value is out of range, value must between 0 and 1');
+  if (numLocal === null) return NOT_AN_INTEGER;
+  if (numLocal < 0 || numLocal > 1) return error('ERR value is out of range, value must between 0 and 1');
   if (count === null || count < 0) return error('ERR value is out of range, must be positive');
   const timeout = readTimeout(argv[3] as Bytes);
   if (typeof timeout !== 'number') return timeout;
-  if (replicaSide.primary !== null) return NO_DISKS_ON_REPLICA;
+  if (replicaSide.primary !== null) return WAITAOF_ON_REPLICA;
   const reached = primarySide.fsyncedAt(call.client.writeOffset, call.client.writeLogOffset);
-  if (own === 1 && reached.own === null) return NO_FILE;
-  if ((reached.replicas >= count && (own === 0 || reached.own === true)) || call.denyBlocking)
-    return disksReply(reached);
-  blocked.blockOnDisks(call.client, own === 1, count, timeout, call.nowMs);
+  if (numLocal === 1 && reached.own === null) return AOF_DISABLED_ERROR;
+  if ((reached.replicas >= count && (numLocal === 0 || reached.own === true)) || call.denyBlocking)
+    return waitAofReply(reached);
+  blocked.blockOnDisks(call.client, numLocal === 1, count, timeout, call.nowMs);
   return NO_REPLY;
 };
 
@@ -95,9 +95,9 @@ const readUnblock = (
 };
 
 const unblock = ({ state, blocked, dispatch }: WaitDependencies, argv: readonly Bytes[]): Reply => {
-  const asked = readUnblock(argv);
-  if (asked instanceof ErrorReply) return asked;
-  const { id, how } = asked;
+  const request = readUnblock(argv);
+  if (request instanceof ErrorReply) return request;
+  const { id, how } = request;
   const client: Client | undefined = state.clients.get(id);
   if (client === undefined || client.blocked === null || !('deadlineMs' in client.blocked)) return 0;
   if (how === 'error') {
@@ -105,7 +105,7 @@ const unblock = ({ state, blocked, dispatch }: WaitDependencies, argv: readonly 
     if (command !== undefined) command.failed++;
     state.countError(UNBLOCKED);
     client.reply(UNBLOCKED);
-  } else client.reply(blocked.answerInTime(client.blocked));
+  } else client.reply(blocked.timeoutReply(client.blocked));
   blocked.release(client);
   return 1;
 };
@@ -158,7 +158,7 @@ export const waitCommands = (parts: WaitDependencies): readonly CommandRow[] => 
     flags: ['noscript'],
     keys: NO_KEYS,
     since: '7.2.0',
-    handler: (call, argv) => waitForDisks(parts, call, argv),
+    handler: (call, argv) => waitAof(parts, call, argv),
   },
   ...pauseCommands(parts.pause),
   unblockCommand((argv) => unblock(parts, argv)),
@@ -168,7 +168,7 @@ export const waitCommands = (parts: WaitDependencies): readonly CommandRow[] => 
 export const sentinelWaitCommands = (pause: Pause): readonly CommandRow[] => [
   ...pauseCommands(pause),
   unblockCommand((argv) => {
-    const asked = readUnblock(argv);
-    return asked instanceof ErrorReply ? asked : 0;
+    const request = readUnblock(argv);
+    return request instanceof ErrorReply ? request : 0;
   }),
 ];

@@ -67,7 +67,7 @@ const REFUSALS: Readonly<Record<string, Refusal>> = {
 };
 
 /** Returns the commands with the restrictions of cluster mode added to their handlers. */
-export const withinCluster = (family: readonly CommandRow[]): readonly CommandRow[] =>
+export const withClusterRestrictions = (family: readonly CommandRow[]): readonly CommandRow[] =>
   family.map((row) => {
     const refusal = Object.hasOwn(REFUSALS, row.name) ? REFUSALS[row.name] : undefined;
     if (refusal === undefined) return row;

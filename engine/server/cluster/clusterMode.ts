@@ -17,7 +17,7 @@ import type { PrimarySide } from '../../replication/primarySide.ts';
 import type { ReplicaSide } from '../../replication/replicaSide.ts';
 import type { Config } from '../config/config.ts';
 import type { BlockedClients } from '../clients/blockedClients.ts';
-import { Listening } from '../clients/listening.ts';
+import { ListeningSockets } from '../clients/listening.ts';
 import type { Pause } from '../clients/pause.ts';
 import type { ServerState } from '../state/serverState.ts';
 import { applyAfterReplicas, handOver } from './shardReplicas.ts';
@@ -47,7 +47,7 @@ export class ClusterMode {
   /** Forwards a message published on this node to other nodes over the cluster bus. */
   readonly publish: PublishToPeers = (channel, message, isShard) =>
     (isShard ? publishToShardPeers : broadcastPublish)(this.cluster.state, channel, message);
-  private readonly bus: Listening;
+  private readonly bus: ListeningSockets;
   private readonly parts: ClusterModeDependencies;
 
   /** Throws `ConfigError` for a damaged nodes.conf. */
@@ -62,7 +62,7 @@ export class ClusterMode {
         return null;
       });
     }
-    this.bus = new Listening(
+    this.bus = new ListeningSockets(
       host,
       busSettings(config),
       (connection) => this.cluster.accept(connection),

@@ -73,7 +73,7 @@ export class HeldHost implements Host {
         : {
             configure: (settings) => tls.configure(settings),
             listen: (address, port, accept, listening) =>
-              tls.listen(address, port, this.heldAccept(accept), (result) => this.later(() => listening(result))),
+              tls.listen(address, port, this.heldAccept(accept), (result) => this.runOrDefer(() => listening(result))),
           };
   }
 
@@ -130,7 +130,7 @@ export class HeldHost implements Host {
   }
 
   /** Calls `run` now, or defers it until `release` if the process is held. */
-  later(run: () => void, timer: Timer | null = null): void {
+  runOrDefer(run: () => void, timer: Timer | null = null): void {
     if (this.isHeld) this.deferred.push({ timer, run });
     else run();
   }
@@ -163,7 +163,7 @@ export class HeldHost implements Host {
   }
 
   setTimer(delayMs: Ms, callback: () => void): Timer {
-    const timer: Timer = this.inner.setTimer(delayMs, () => this.later(callback, timer));
+    const timer: Timer = this.inner.setTimer(delayMs, () => this.runOrDefer(callback, timer));
     return timer;
   }
 
@@ -178,7 +178,7 @@ export class HeldHost implements Host {
 
   resolve(name: Bytes, done: (addresses: readonly Bytes[]) => void): void {
     if (numericAddress(name) !== null) {
-      this.inner.resolve(name, (addresses) => this.later(() => done(addresses)));
+      this.inner.resolve(name, (addresses) => this.runOrDefer(() => done(addresses)));
       return;
     }
     this.lookups.push({ name, done });
@@ -205,7 +205,7 @@ export class HeldHost implements Host {
     accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | NetError) => void,
   ): void {
-    this.inner.listen(address, port, this.heldAccept(accept), (result) => this.later(() => listening(result)));
+    this.inner.listen(address, port, this.heldAccept(accept), (result) => this.runOrDefer(() => listening(result)));
   }
 
   private heldAccept(
@@ -214,7 +214,7 @@ export class HeldHost implements Host {
     return (accepted) => {
       const connection = new HeldConnection(accepted);
       const handlers = new HeldHandlers(this, connection);
-      this.later(() => handlers.use(accept(connection)));
+      this.runOrDefer(() => handlers.use(accept(connection)));
       return handlers;
     };
   }
@@ -225,7 +225,7 @@ export class HeldHost implements Host {
     accept: (connection: Connection) => ConnectionHandlers,
     listening: (result: Listener | { readonly problem: string }) => void,
   ): void {
-    this.inner.listenUnix(path, mode, this.heldAccept(accept), (result) => this.later(() => listening(result)));
+    this.inner.listenUnix(path, mode, this.heldAccept(accept), (result) => this.runOrDefer(() => listening(result)));
   }
 
   connect(
@@ -241,7 +241,7 @@ export class HeldHost implements Host {
     const attempt = this.inner.connect(address, port, options, heldHandlers, (result) => {
       const connection = typeof result === 'string' ? result : new HeldConnection(result);
       if (typeof connection !== 'string') heldHandlers.connection = connection;
-      this.later(() => {
+      this.runOrDefer(() => {
         if (!isCancelled) opened(connection);
         else if (typeof connection !== 'string') connection.reset();
       });
@@ -256,8 +256,8 @@ export class HeldHost implements Host {
 
   startChild(chunks: Iterator<Bytes, void>, target: ChildTarget, done: (result: ChildResult) => void): Child {
     const heldTarget: ChildTarget =
-      target.kind === 'file' ? target : { ...target, onChunk: (chunk) => this.later(() => target.onChunk(chunk)) };
-    return this.inner.startChild(chunks, heldTarget, (result) => this.later(() => done(result)));
+      target.kind === 'file' ? target : { ...target, onChunk: (chunk) => this.runOrDefer(() => target.onChunk(chunk)) };
+    return this.inner.startChild(chunks, heldTarget, (result) => this.runOrDefer(() => done(result)));
   }
 
   onTurnEnd(handler: () => void): void {
@@ -359,24 +359,24 @@ class HeldHandlers implements ConnectionHandlers {
   onData(chunk: Bytes): void {
     if (this.host.isHeld && !this.isSpared()) {
       if (this.connection !== null) this.host.leaveUnread(this.connection);
-      this.host.later(() => this.pass((handlers) => handlers.onData(chunk)));
+      this.host.runOrDefer(() => this.pass((handlers) => handlers.onData(chunk)));
     } else this.handlers?.onData(chunk);
   }
 
   onWritable(): void {
-    this.host.later(() => this.pass((handlers) => handlers.onWritable()));
+    this.host.runOrDefer(() => this.pass((handlers) => handlers.onWritable()));
   }
 
   onClose(error: NetError | null): void {
     if (this.isSpared()) this.pass((handlers) => handlers.onClose(error));
-    else this.host.later(() => this.pass((handlers) => handlers.onClose(error)));
+    else this.host.runOrDefer(() => this.pass((handlers) => handlers.onClose(error)));
   }
 
   private isSpared(): boolean {
     return this.connection !== null && this.host.isHeldFor(this.connection);
   }
 
-  private pass(tell: (handlers: ConnectionHandlers) => void): void {
-    if (this.handlers !== null && this.connection?.isDone !== true) tell(this.handlers);
+  private pass(deliver: (handlers: ConnectionHandlers) => void): void {
+    if (this.handlers !== null && this.connection?.isDone !== true) deliver(this.handlers);
   }
 }

@@ -23,7 +23,7 @@ import { ErrorReply, NO_REPLY, OK, type Reply, SYNTAX_ERROR, Status, error } fro
 import type { BlockedClients } from '../clients/blockedClients.ts';
 import type { Dispatch } from '../dispatch.ts';
 import type { HeldHost } from './heldHost.ts';
-import { type MigrateSocket, MigrateSockets, type TalkResult } from './migrateSocket.ts';
+import { type ExchangeResult, type MigrateSocket, MigrateSockets } from './migrateSocket.ts';
 import type { ServerState } from '../state/serverState.ts';
 
 const TIMEOUT_MS_DEFAULT = 1000;
@@ -79,7 +79,7 @@ interface Task {
 }
 
 /** Returns the argument count of MIGRATE's AUTH or AUTH2 option, so that credentials are not mistaken for options. */
-const skippedWords = (option: Bytes): number => (isKeyword(option, 'auth') ? 1 : isKeyword(option, 'auth2') ? 2 : 0);
+const credentialCount = (option: Bytes): number => (isKeyword(option, 'auth') ? 1 : isKeyword(option, 'auth2') ? 2 : 0);
 
 /** Returns the keys of a MIGRATE request. Returns none if it has both a key argument and KEYS, which is invalid. */
 const migrateKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
@@ -87,7 +87,7 @@ const migrateKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
   for (let index = OPTIONS_AT; index < argv.length; index++) {
     const option = argv[index] as Bytes;
     if (isKeyword(option, 'keys')) return key === EMPTY ? argv.slice(index + 1) : [];
-    index += skippedWords(option);
+    index += credentialCount(option);
   }
   return [key];
 };
@@ -98,7 +98,7 @@ const parse = (argv: readonly Bytes[]): Request | ErrorReply => {
   let credentials: readonly Bytes[] = [];
   for (let index = OPTIONS_AT; index < argv.length; index++) {
     const option = argv[index] as Bytes;
-    const skipped = skippedWords(option);
+    const skipped = credentialCount(option);
     if (isKeyword(option, 'copy')) copies = true;
     else if (isKeyword(option, 'replace')) replaces = true;
     else if (isKeyword(option, 'keys')) {
@@ -209,7 +209,9 @@ export class Migrations {
     this.note('sent', sent, checksums, task);
     const text = join(requests);
     this.parts.host.cost('element', Math.ceil(text.length / BYTES_PER_ELEMENT));
-    socket.talk(text, requests.length, timeoutMs, (result) => this.answered(task, socket, before, sent, result));
+    socket.exchange(text, requests.length, timeoutMs, (result) =>
+      this.handleReplies(task, socket, before, sent, result),
+    );
   }
 
   /** Builds the RESTORE command for a key. Returns null if the key has expired since MIGRATE started. */
@@ -231,12 +233,12 @@ export class Migrations {
   }
 
   /** Handles the target's replies. The first `before` are for AUTH and SELECT, and the rest for the keys in `sent`. */
-  private answered(
+  private handleReplies(
     task: Task,
     socket: MigrateSocket,
     before: number,
     sent: readonly Bytes[],
-    { replies, failure }: TalkResult,
+    { replies, failure }: ExchangeResult,
   ): void {
     const restored = replies.slice(before);
     if (failure !== null && restored.length === 0 && task.mayRetry && !failure.isTimeout) {

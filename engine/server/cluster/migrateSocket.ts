@@ -19,17 +19,17 @@ const WRITE_BYTES = 65_536;
 const PORT_MAX = 65_535;
 
 /** The result of an exchange with a MIGRATE target: the replies received, and the failure if it ended early. */
-export interface TalkResult {
+export interface ExchangeResult {
   readonly replies: readonly Reply[];
   readonly failure: { readonly stage: 'writing' | 'reading'; readonly isTimeout: boolean } | null;
 }
 
-interface Talk {
+interface MigrateExchange {
   readonly text: Bytes;
   readonly expected: number;
   readonly timeoutMs: number;
   readonly replies: Reply[];
-  readonly done: (result: TalkResult) => void;
+  readonly done: (result: ExchangeResult) => void;
   /** The number of bytes of `text` already written to the connection. */
   at: number;
   stage: 'writing' | 'reading';
@@ -43,7 +43,7 @@ export class MigrateSocket {
   private readonly forget: () => void;
   private readonly decoder: ReplyDecoder = new ReplyDecoder();
   private connection: Connection | null = null;
-  private talking: Talk | null = null;
+  private currentExchange: MigrateExchange | null = null;
   private timer: Timer | null = null;
 
   constructor(host: Host, forget: () => void) {
@@ -54,7 +54,7 @@ export class MigrateSocket {
   readonly handlers: ConnectionHandlers = {
     onData: (chunk) => this.receive(chunk),
     onWritable: () => {
-      if (this.talking?.stage === 'writing') this.write(this.talking);
+      if (this.currentExchange?.stage === 'writing') this.write(this.currentExchange);
     },
     onClose: () => this.fail(false),
   };
@@ -64,10 +64,10 @@ export class MigrateSocket {
   }
 
   /** Sends `text` and waits for `expected` replies. `timeoutMs` applies to each write or read, not to the total. */
-  talk(text: Bytes, expected: number, timeoutMs: number, done: (result: TalkResult) => void): void {
-    assert(this.talking === null, 'one conversation at a time');
-    this.talking = { text, expected, timeoutMs, replies: [], done, at: 0, stage: 'writing' };
-    this.write(this.talking);
+  exchange(text: Bytes, expected: number, timeoutMs: number, done: (result: ExchangeResult) => void): void {
+    assert(this.currentExchange === null, 'one conversation at a time');
+    this.currentExchange = { text, expected, timeoutMs, replies: [], done, at: 0, stage: 'writing' };
+    this.write(this.currentExchange);
   }
 
   close(): void {
@@ -76,49 +76,50 @@ export class MigrateSocket {
     this.connection = null;
   }
 
-  private write(talk: Talk): void {
-    this.arm(talk.timeoutMs);
-    while (talk.at < talk.text.length) {
-      const end = Math.min(talk.text.length, talk.at + WRITE_BYTES);
-      const hasRoom = this.connection?.write(slice(talk.text, talk.at, end)) ?? true;
-      talk.at = end;
+  private write(exchange: MigrateExchange): void {
+    this.arm(exchange.timeoutMs);
+    while (exchange.at < exchange.text.length) {
+      const end = Math.min(exchange.text.length, exchange.at + WRITE_BYTES);
+      const hasRoom = this.connection?.write(slice(exchange.text, exchange.at, end)) ?? true;
+      exchange.at = end;
       if (!hasRoom) return;
     }
-    talk.stage = 'reading';
-    this.endIfComplete(talk);
+    exchange.stage = 'reading';
+    this.endIfComplete(exchange);
   }
 
   private receive(chunk: Bytes): void {
-    const talk = this.talking;
+    const exchange = this.currentExchange;
     // Close on unsolicited data, which could later be mistaken for a reply.
-    if (talk === null) return this.close();
+    if (exchange === null) return this.close();
     this.decoder.push(chunk);
     try {
-      for (let reply = this.decoder.next(); reply !== undefined; reply = this.decoder.next()) talk.replies.push(reply);
+      for (let reply = this.decoder.next(); reply !== undefined; reply = this.decoder.next())
+        exchange.replies.push(reply);
     } catch (failure) {
       if (!(failure instanceof ProtocolError)) throw failure;
       this.fail(false);
       return;
     }
-    this.arm(talk.timeoutMs);
-    this.endIfComplete(talk);
+    this.arm(exchange.timeoutMs);
+    this.endIfComplete(exchange);
   }
 
-  private endIfComplete(talk: Talk): void {
-    if (talk.stage === 'reading' && talk.replies.length >= talk.expected) this.end(null);
+  private endIfComplete(exchange: MigrateExchange): void {
+    if (exchange.stage === 'reading' && exchange.replies.length >= exchange.expected) this.end(null);
   }
 
   private fail(isTimeout: boolean): void {
     this.close();
-    if (this.talking !== null) this.end({ stage: this.talking.stage, isTimeout });
+    if (this.currentExchange !== null) this.end({ stage: this.currentExchange.stage, isTimeout });
   }
 
-  private end(failure: TalkResult['failure']): void {
-    const talk = this.talking;
-    assert(talk !== null, 'only a conversation ends');
-    this.talking = null;
+  private end(failure: ExchangeResult['failure']): void {
+    const exchange = this.currentExchange;
+    assert(exchange !== null, 'only a conversation ends');
+    this.currentExchange = null;
     this.disarm();
-    talk.done({ replies: talk.replies, failure });
+    exchange.done({ replies: exchange.replies, failure });
   }
 
   private arm(timeoutMs: number): void {
@@ -152,8 +153,8 @@ export class MigrateSockets {
 
   /** Calls `done` once with a cached or new connection to the node, or with an error. */
   get(name: Bytes, portText: Bytes, timeoutMs: number, done: (result: MigrateSocket | NetError) => void): void {
-    const place = `${name}:${portText}`;
-    const known = this.sockets.get(place);
+    const endpoint = `${name}:${portText}`;
+    const known = this.sockets.get(endpoint);
     if (known !== undefined) {
       known.usedSeconds = this.seconds;
       done(known);
@@ -165,7 +166,7 @@ export class MigrateSockets {
       return;
     }
     const socket = new MigrateSocket(this.host, () => {
-      if (this.sockets.get(place) === socket) this.sockets.delete(place);
+      if (this.sockets.get(endpoint) === socket) this.sockets.delete(endpoint);
     });
     const end = (result: MigrateSocket | NetError): void => {
       this.host.clearTimer(timer);
@@ -183,7 +184,7 @@ export class MigrateSockets {
         this.makeRoom();
         socket.opened(result);
         socket.usedSeconds = this.seconds;
-        this.sockets.set(place, socket);
+        this.sockets.set(endpoint, socket);
         end(socket);
       },
     );

@@ -8,9 +8,9 @@ import type { Settings } from '../../commands/settings.ts';
 import { configAlias, configName } from '../../protocol/wireNames.ts';
 import { type Directive, directiveError } from './configFile.ts';
 import { Acl, userOfLine } from '../access/acl.ts';
-import { COMMAND_FACTS } from '../catalogue/commandFacts.ts';
-import { laterFacts } from '../catalogue/laterCommands.ts';
-import { Problem, type Value, parseMemory, parseValue } from './configValues.ts';
+import { COMMAND_METADATA } from '../catalogue/commandFacts.ts';
+import { laterMetadataLines } from '../catalogue/laterCommands.ts';
+import { type DirectiveValue, InvalidValue, parseMemory, parseValue } from './configValues.ts';
 import { formatOutputLimits, parseOutputLimits } from './outputLimitValues.ts';
 import { type VersionDirectives, directivesOf } from './laterParameters.ts';
 import { PARAMETERS, type Parameter } from './parameters.ts';
@@ -30,7 +30,7 @@ export interface ShownDirective {
 }
 
 /** A directive and its current value as text. */
-export interface PresentValue {
+export interface CurrentDirectiveValue {
   readonly parameter: Parameter;
   readonly value: Bytes;
   readonly isDefault: boolean;
@@ -50,13 +50,13 @@ const PARAMETERS_BY_NAME: ReadonlyMap<string, Parameter> = new Map(
 );
 
 /** The default value of each directive, parsed once and shared by all `Config` instances. */
-const DEFAULT_VALUES: ReadonlyMap<string, Value> = new Map(
+const DEFAULT_VALUES: ReadonlyMap<string, DirectiveValue> = new Map(
   PARAMETERS.map((parameter) => [parameter.name, defaultValue(parameter, parameter.default)]),
 );
 
-function defaultValue(parameter: Parameter, text: string): Value {
+function defaultValue(parameter: Parameter, text: string): DirectiveValue {
   const value = parseValue(parameter, bytes(text));
-  if (value instanceof Problem) throw new InvariantError(`bad default of ${parameter.name}`);
+  if (value instanceof InvalidValue) throw new InvariantError(`bad default of ${parameter.name}`);
   return value;
 }
 
@@ -67,7 +67,7 @@ export class Config implements Settings {
   /** Whether the configuration contains `user` lines. */
   hasUserLines = false;
   readonly renames: CommandRename[] = [];
-  private readonly values: Map<string, Value>;
+  private readonly values: Map<string, DirectiveValue>;
   private readonly parameters: ReadonlyMap<string, Parameter>;
   private readonly directives: VersionDirectives;
   private readonly listeners: Map<string, Listener> = new Map();
@@ -80,7 +80,10 @@ export class Config implements Settings {
     this.version = version;
     this.acl = new Acl(
       this,
-      facts ?? [...COMMAND_FACTS, ...laterFacts(version.behaviour).filter((fact) => !fact.startsWith('sentinel|'))],
+      facts ?? [
+        ...COMMAND_METADATA,
+        ...laterMetadataLines(version.behaviour).filter((fact) => !fact.startsWith('sentinel|')),
+      ],
     );
     this.values = new Map(DEFAULT_VALUES);
     this.directives = directivesOf(version);
@@ -192,7 +195,7 @@ export class Config implements Settings {
       if (names.indexOf(lower(spelled)) < index) return failed(spelled, 'duplicate parameter');
       chosen.push(parameter);
     }
-    const before = new Map(chosen.map(({ name }) => [name, this.values.get(name) as Value]));
+    const before = new Map(chosen.map(({ name }) => [name, this.values.get(name) as DirectiveValue]));
     for (const [index, [, value]] of pairs.entries()) {
       const problem = this.assign(chosen[index] as Parameter, value);
       if (problem === null) continue;
@@ -239,10 +242,10 @@ export class Config implements Settings {
   }
 
   /** Iterates over all directives and their values, in table order. */
-  *present(): Generator<PresentValue, void> {
+  *present(): Generator<CurrentDirectiveValue, void> {
     for (const parameter of this.parameters.values()) {
       const computed = this.computed.get(parameter.name);
-      const value = computed?.() ?? format(this.values.get(parameter.name) as Value);
+      const value = computed?.() ?? format(this.values.get(parameter.name) as DirectiveValue);
       const olderName = this.directives.lacks.includes(parameter.name) ? configAlias(parameter.name) : null;
       yield {
         parameter: olderName === null ? parameter : { ...parameter, name: olderName },
@@ -299,7 +302,7 @@ export class Config implements Settings {
 
   private assign(parameter: Parameter, value: Bytes): string | null {
     const parsed = parseValue(parameter, value);
-    if (parsed instanceof Problem) return parsed.text;
+    if (parsed instanceof InvalidValue) return parsed.text;
     this.values.set(parameter.name, parameter.name === OUTPUT_LIMITS ? this.mergeOutputLimits(value) : parsed);
     return null;
   }
@@ -314,7 +317,7 @@ export class Config implements Settings {
     return formatOutputLimits(limits);
   }
 
-  private restore(before: ReadonlyMap<string, Value>): void {
+  private restore(before: ReadonlyMap<string, DirectiveValue>): void {
     for (const [name, value] of before) this.values.set(name, value);
   }
 }
@@ -325,5 +328,5 @@ const BACKLOG_BYTES_MIN = 16 * 1024;
 const OUTPUT_LIMITS = 'client-output-buffer-limit';
 const DUPLICATE_USER = 'Duplicate user found. A user can only be defined once in config files';
 
-const format = (value: Value): Bytes =>
+const format = (value: DirectiveValue): Bytes =>
   typeof value === 'boolean' ? bytes(value ? 'yes' : 'no') : bytes(String(value));

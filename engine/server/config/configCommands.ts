@@ -10,19 +10,19 @@ import { globMatch } from '../../commands/glob.ts';
 import { fileProblem } from '../../persistence/aofLoader.ts';
 import { readWhole, replaceFile, rewriteConfig } from '../../persistence/configRewrite.ts';
 import { MapReply, NO_REPLY, OK, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
-import { isAllowed } from '../catalogue/commandLookup.ts';
-import { namedErrors } from '../state/namedErrors.ts';
+import { isEnabledForClient } from '../catalogue/commandLookup.ts';
+import { productErrors } from '../state/namedErrors.ts';
 import { type Config, LOADING_PROBLEM } from './config.ts';
 import { configLines, optionOf } from './configLines.ts';
 import type { Dispatch, DispatchDependencies } from '../dispatch.ts';
-import type { Listening, ListeningDirective } from '../clients/listening.ts';
-import type { Pace } from '../observe/machineInfo.ts';
+import type { ListeningDirective, ListeningSockets } from '../clients/listening.ts';
+import type { ThroughputMeter } from '../observe/machineInfo.ts';
 import { helpRow } from '../../commands/help.ts';
 
 export interface ConfigCommandDependencies extends DispatchDependencies {
   readonly dispatch: Dispatch;
-  readonly listening: Listening;
-  readonly pace: Pace;
+  readonly listening: ListeningSockets;
+  readonly pace: ThroughputMeter;
 }
 
 type Pair = readonly [Bytes, Bytes];
@@ -93,8 +93,8 @@ const LISTENING_DIRECTIVES: readonly string[] = ['port', 'tls-port', 'bind'];
 const isListening = (name: Bytes): boolean => LISTENING_DIRECTIVES.includes(lower(name));
 
 const setNow = ({ config, state }: ConfigCommandDependencies, client: Client, pairs: readonly Pair[]): Reply => {
-  const problem = config.set(pairs, isAllowed(config, 'enable-protected-configs', client), state.loading);
-  if (problem === LOADING_PROBLEM) return namedErrors(config.version).loading;
+  const problem = config.set(pairs, isEnabledForClient(config, 'enable-protected-configs', client), state.loading);
+  if (problem === LOADING_PROBLEM) return productErrors(config.version).loading;
   return problem === null ? OK : error(`ERR ${problem}`);
 };
 
@@ -112,7 +112,7 @@ const setListening = (parts: ConfigCommandDependencies, client: Client, pairs: r
             lower(name) === 'bind' || (isListening(name) && config.presentText(name) !== before[index]?.[1]),
         )?.[0];
   if (spelled === undefined) {
-    dispatch.answer(client, reply);
+    dispatch.replyAndUnblock(client, reply);
     return;
   }
   const directive: ListeningDirective = lower(spelled) as string as ListeningDirective;
@@ -120,7 +120,7 @@ const setListening = (parts: ConfigCommandDependencies, client: Client, pairs: r
     directive,
     () => config.set(before, true),
     (hasWorked) => {
-      dispatch.answer(
+      dispatch.replyAndUnblock(
         client,
         hasWorked
           ? OK

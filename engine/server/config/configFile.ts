@@ -33,7 +33,7 @@ export const parseConfigText = (text: Bytes, origin: string, linesBefore = 0): D
     const words = splitArguments(line);
     const written = { number: linesBefore + index + 1, text: line };
     if (words === null) {
-      throw new ConfigError(complaint(line, place, UNBALANCED), { ...written, reason: UNBALANCED });
+      throw new ConfigError(formatConfigError(line, place, UNBALANCED), { ...written, reason: UNBALANCED });
     }
     const [name, ...values] = words;
     if (name === undefined || name === EMPTY) continue;
@@ -45,7 +45,7 @@ export const parseConfigText = (text: Bytes, origin: string, linesBefore = 0): D
 /** Creates an error for a directive, with its location, its text and the reason. */
 export const directiveError = ({ name, values, place, written }: Directive, reason: string): ConfigError =>
   new ConfigError(
-    complaint(formatDirective(name, values), place, reason),
+    formatConfigError(formatDirective(name, values), place, reason),
     written === undefined ? null : { ...written, reason },
   );
 
@@ -56,7 +56,7 @@ export const formatDirective = (name: Bytes, values: readonly Bytes[]): Bytes =>
   return bytes(line);
 };
 
-const complaint = (line: Bytes, place: string, reason: string): string =>
+const formatConfigError = (line: Bytes, place: string, reason: string): string =>
   `Reading the configuration, at ${place}\n>>> '${line}'\n${reason}`;
 
 const HASH = 35;

@@ -5,7 +5,7 @@
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
 import { type OptionOf, type RewrittenLine, type RewrittenOption, quoted } from '../../persistence/configRewrite.ts';
 import { CLIENT_TYPE_REPLICA, CLIENT_TYPE_REPLICA_OLD } from '../../protocol/wireNames.ts';
-import type { Config, PresentValue } from './config.ts';
+import type { Config, CurrentDirectiveValue } from './config.ts';
 import { PARAMETERS, type Parameter } from './parameters.ts';
 
 /** Directives that CONFIG REWRITE omits if they are empty. */
@@ -74,7 +74,7 @@ export const optionOf =
     return ONLY_IN_FILES.includes(name) ? name : config.writtenName(name);
   };
 
-const linesOf = (present: PresentValue): readonly RewrittenLine[] => {
+const linesOf = (present: CurrentDirectiveValue): readonly RewrittenLine[] => {
   const {
     parameter: { name, kind },
     value,
@@ -116,7 +116,7 @@ const saveLines = (value: Bytes): readonly RewrittenLine[] => {
 };
 
 /** Returns one `client-output-buffer-limit` line per client class: class, hard limit, soft limit, seconds. */
-const outputLimitLines = ({ parameter, value }: PresentValue): readonly RewrittenLine[] => {
+const outputLimitLines = ({ parameter, value }: CurrentDirectiveValue): readonly RewrittenLine[] => {
   const defaults = parameter.default.split(' ');
   const words = value.split(' ');
   return Array.from({ length: words.length / 4 }, (_, index) => {

@@ -14,87 +14,87 @@ const HZ_MAX = 500;
 /** The exact digits of `LONG_MAX`, the largest 64-bit integer, which a JavaScript number cannot hold. */
 const LONG_MAX_TEXT = '9223372036854775807';
 /** The reason why a directive's value is invalid. */
-export class Problem {
+export class InvalidValue {
   readonly text: string;
   constructor(text: string) {
     this.text = text;
   }
 }
 
-export type Value = number | boolean | Bytes;
+export type DirectiveValue = number | boolean | Bytes;
 
 /** Returns the parsed value, or why it is invalid. */
-export const parseValue = (parameter: Parameter, value: Bytes): Value | Problem => {
+export const parseValue = (parameter: Parameter, value: Bytes): DirectiveValue | InvalidValue => {
   const kind = parameter.kind;
   switch (kind.kind) {
     case 'flag': {
       const word = lower(value);
       if (word === 'yes') return true;
-      return word === 'no' ? false : new Problem("argument must be 'yes' or 'no'");
+      return word === 'no' ? false : new InvalidValue("argument must be 'yes' or 'no'");
     }
     case 'integer': {
       const number = parseSafeInteger(value);
-      if (number === null) return new Problem("argument couldn't be parsed into an integer");
+      if (number === null) return new InvalidValue("argument couldn't be parsed into an integer");
       if (number < kind.min || number > kind.max) {
-        return new Problem(
+        return new InvalidValue(
           `argument must be between ${kind.min} and ${kind.max === LONG_MAX ? LONG_MAX_TEXT : kind.max} inclusive`,
         );
       }
       const refusal = parameter.rule?.(value);
-      if (refusal instanceof Problem) return refusal;
+      if (refusal instanceof InvalidValue) return refusal;
       // An `hz` value outside the supported range is clamped rather than rejected.
       return parameter.name === 'hz' ? Math.min(Math.max(number, HZ_MIN), HZ_MAX) : number;
     }
     case 'memory': {
       const size = kind.min < 0 && value.startsWith('-') ? parseSafeInteger(value) : parseMemory(value);
-      if (size === null) return new Problem('argument must be a memory value');
+      if (size === null) return new InvalidValue('argument must be a memory value');
       return size < kind.min
-        ? new Problem(`argument must be between ${kind.min} and ${LONG_MAX_TEXT} inclusive`)
+        ? new InvalidValue(`argument must be between ${kind.min} and ${LONG_MAX_TEXT} inclusive`)
         : size;
     }
     case 'choice': {
       const word = kind.choices.find((one) => one.toLowerCase() === lower(value));
       if (word !== undefined) return bytes(word);
-      return new Problem(`argument(s) must be one of the following: ${kind.choices.join(', ')}`);
+      return new InvalidValue(`argument(s) must be one of the following: ${kind.choices.join(', ')}`);
     }
     case 'shutdown':
       return parseShutdownWords(value, kind.choices);
     case 'text':
     case 'words':
-      return (parameter.rule ?? OWN_RULES[parameter.name])?.(value) ?? value;
+      return (parameter.rule ?? CUSTOM_VALIDATORS[parameter.name])?.(value) ?? value;
   }
 };
 
 /** Validates a hostname. Its characters are restricted, as it is sent on the cluster bus and written to nodes.conf. */
-export const parseHostname = (value: Bytes): Bytes | Problem => {
-  if (value.length > HOSTNAME_BYTES_MAX) return new Problem('Hostnames must be less than 256 characters');
+export const parseHostname = (value: Bytes): Bytes | InvalidValue => {
+  if (value.length > HOSTNAME_BYTES_MAX) return new InvalidValue('Hostnames must be less than 256 characters');
   return /^[-.0-9A-Za-z]*$/.test(value)
     ? value
-    : new Problem('Hostnames may only contain alphanumeric characters, hyphens or dots');
+    : new InvalidValue('Hostnames may only contain alphanumeric characters, hyphens or dots');
 };
 
 const UNKNOWN_EVENT_CLASS = "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
 const HOSTNAME_BYTES_MAX = 255;
 
 /** Validates a `replicaof` value: `host port`, `no one`, or empty. */
-const parseReplicaof = (value: Bytes): Bytes | Problem => {
+const parseReplicaof = (value: Bytes): Bytes | InvalidValue => {
   if (value === '' || lower(value) === 'no one') return value;
   const [, port, ...others] = value.split(' ') as Bytes[];
-  if (port === undefined || others.length > 0) return new Problem('wrong number of arguments');
+  if (port === undefined || others.length > 0) return new InvalidValue('wrong number of arguments');
   const number = parseSafeInteger(port);
-  return number === null || number < 0 || number > PORT_MAX ? new Problem('Invalid master port') : value;
+  return number === null || number < 0 || number > PORT_MAX ? new InvalidValue('Invalid master port') : value;
 };
 
 const PORT_MAX = 65535;
 
-const parseSave = (value: Bytes): Bytes | Problem => {
+const parseSave = (value: Bytes): Bytes | InvalidValue => {
   const words = value.split(' ').filter((word) => word !== '');
-  if (words.length % 2 !== 0) return new Problem('Invalid save parameters');
+  if (words.length % 2 !== 0) return new InvalidValue('Invalid save parameters');
   for (let index = 0; index < words.length; index += 2) {
     const seconds = parseSafeInteger(words[index] as Bytes);
     const changes = parseSafeInteger(words[index + 1] as Bytes);
     if (seconds === null || seconds < 1 || changes === null || changes < 0) {
-      return new Problem('Invalid save parameters');
+      return new InvalidValue('Invalid save parameters');
     }
   }
   return words.join(' ') as Bytes;
@@ -125,50 +125,50 @@ export const memoryOrPercent = (value: Bytes, whole: number): number | null => {
   return percent === null ? parseMemory(value) : Math.floor((whole * Number(percent[1])) / 100);
 };
 
-const parseMemoryOrPercent = (value: Bytes): Bytes | Problem => {
+const parseMemoryOrPercent = (value: Bytes): Bytes | InvalidValue => {
   const size = memoryOrPercent(value, 100);
-  if (size === null) return new Problem('argument must be a memory or percent value');
-  if (value.endsWith('%') && size > 100) return new Problem('percentage argument must be less or equal to 100');
+  if (size === null) return new InvalidValue('argument must be a memory or percent value');
+  if (value.endsWith('%') && size > 100) return new InvalidValue('percentage argument must be less or equal to 100');
   return value.endsWith('%') ? value : bytes(String(size));
 };
 
 /** Returns a validator that accepts a plain file or directory name, but not a path. */
 const fileName =
   (name: string, what: 'filename' | 'dirname', mayBeEmpty: boolean) =>
-  (value: Bytes): Bytes | Problem => {
-    if (value === '' && !mayBeEmpty) return new Problem(`${name} can't be empty`);
-    return value.includes('/') ? new Problem(`${name} can't be a path, just a ${what}`) : value;
+  (value: Bytes): Bytes | InvalidValue => {
+    if (value === '' && !mayBeEmpty) return new InvalidValue(`${name} can't be empty`);
+    return value.includes('/') ? new InvalidValue(`${name} can't be a path, just a ${what}`) : value;
   };
 
-const parseBind = (value: Bytes): Bytes | Problem =>
-  value.split(' ').length > BIND_ADDRESSES_MAX ? new Problem('Too many bind addresses specified.') : value;
+const parseBind = (value: Bytes): Bytes | InvalidValue =>
+  value.split(' ').length > BIND_ADDRESSES_MAX ? new InvalidValue('Too many bind addresses specified.') : value;
 
-const parseFileMode = (value: Bytes): Bytes | Problem =>
+const parseFileMode = (value: Bytes): Bytes | InvalidValue =>
   /^[0-7]{1,4}$/.test(value)
     ? (value.replace(/^0+(?=.)/, '') as Bytes)
-    : new Problem("argument couldn't be parsed as an octal number");
+    : new InvalidValue("argument couldn't be parsed as an octal number");
 
-const parseShutdownWords = (value: Bytes, choices: readonly string[]): Bytes | Problem => {
+const parseShutdownWords = (value: Bytes, choices: readonly string[]): Bytes | InvalidValue => {
   const words = lower(value).split(' ');
   if (!words.every((word) => choices.includes(word))) {
-    return new Problem(`argument(s) must be one of the following: ${choices.join(', ')}`);
+    return new InvalidValue(`argument(s) must be one of the following: ${choices.join(', ')}`);
   }
   if (words.includes('save') && words.includes('nosave'))
-    return new Problem("shutdown options SAVE and NOSAVE can't be used simultaneously");
+    return new InvalidValue("shutdown options SAVE and NOSAVE can't be used simultaneously");
   return choices
     .filter((word) => words.includes(word) && (word !== 'default' || words.every((one) => one === word)))
     .join(' ') as Bytes;
 };
 
-const parsePercentiles = (value: Bytes): Bytes | Problem => {
+const parsePercentiles = (value: Bytes): Bytes | InvalidValue => {
   const numbers = value
     .split(' ')
     .filter((word) => word !== '')
     .map((word) => (/^-?[0-9]+(\.[0-9]*)?$/.test(word) ? Number(word) : NaN));
   if (numbers.some((number) => number !== number))
-    return new Problem('Invalid latency-tracking-info-percentiles parameters');
+    return new InvalidValue('Invalid latency-tracking-info-percentiles parameters');
   if (numbers.some((number) => number < 0 || number > 100)) {
-    return new Problem('latency-tracking-info-percentiles parameters should sit between [0.0,100.0]');
+    return new InvalidValue('latency-tracking-info-percentiles parameters should sit between [0.0,100.0]');
   }
   return numbers.map(String).join(' ') as Bytes;
 };
@@ -176,28 +176,30 @@ const parsePercentiles = (value: Bytes): Bytes | Problem => {
 const OOM_SCORES = 3;
 const OOM_SCORE_MAX = 2000;
 
-const parseOomScores = (value: Bytes): Bytes | Problem => {
+const parseOomScores = (value: Bytes): Bytes | InvalidValue => {
   const words = value.split(' ') as Bytes[];
-  if (words.length !== OOM_SCORES) return new Problem('wrong number of arguments');
+  if (words.length !== OOM_SCORES) return new InvalidValue('wrong number of arguments');
   const isScore = (word: Bytes): boolean => {
     const score = parseSafeInteger(word);
     return score !== null && score >= -OOM_SCORE_MAX && score <= OOM_SCORE_MAX;
   };
   return words.every(isScore)
     ? value
-    : new Problem(`Invalid oom-score-adj-values, elements must be between -${OOM_SCORE_MAX} and ${OOM_SCORE_MAX}.`);
+    : new InvalidValue(
+        `Invalid oom-score-adj-values, elements must be between -${OOM_SCORE_MAX} and ${OOM_SCORE_MAX}.`,
+      );
 };
 
 /** Validates `client-output-buffer-limit`: groups of client class, hard limit, soft limit and seconds. */
-const parseOutputLimitGroups = (value: Bytes): Bytes | Problem => {
+const parseOutputLimitGroups = (value: Bytes): Bytes | InvalidValue => {
   const words = value.split(' ').filter((word) => word !== '') as Bytes[];
-  if (words.length % 4 !== 0) return new Problem('Wrong number of arguments in buffer limit configuration.');
+  if (words.length % 4 !== 0) return new InvalidValue('Wrong number of arguments in buffer limit configuration.');
   for (let index = 0; index < words.length; index += 4) {
     const [kind, hard, soft, seconds] = words.slice(index, index + 4) as [Bytes, Bytes, Bytes, Bytes];
     if (!LIMITED_CLIENTS.includes(lower(kind)))
-      return new Problem('Invalid client class specified in buffer limit configuration.');
+      return new InvalidValue('Invalid client class specified in buffer limit configuration.');
     if (parseMemory(hard) === null || parseMemory(soft) === null || !/^[0-9]{1,9}$/.test(seconds)) {
-      return new Problem('Error in hard, soft or soft_seconds setting in buffer limit configuration.');
+      return new InvalidValue('Error in hard, soft or soft_seconds setting in buffer limit configuration.');
     }
   }
   return value;
@@ -215,18 +217,18 @@ const TITLE_VARIABLES: readonly string[] = [
   'config-file',
 ];
 
-const parseTitleTemplate = (value: Bytes): Bytes | Problem => {
+const parseTitleTemplate = (value: Bytes): Bytes | InvalidValue => {
   const isKnown = [...value.matchAll(/\{([^}]*)\}?/g)].every(
     ([whole, name = '']) => whole.endsWith('}') && TITLE_VARIABLES.includes(name),
   );
-  return value !== '' && isKnown ? value : new Problem('template format is invalid or contains unknown variables');
+  return value !== '' && isKnown ? value : new InvalidValue('template format is invalid or contains unknown variables');
 };
 
 /** The custom validator of each directive that needs one. */
-const OWN_RULES: Readonly<Record<string, (value: Bytes) => Bytes | Problem>> = {
+const CUSTOM_VALIDATORS: Readonly<Record<string, (value: Bytes) => Bytes | InvalidValue>> = {
   'cluster-announce-hostname': parseHostname,
   'maxmemory-clients': parseMemoryOrPercent,
-  'notify-keyspace-events': (value) => readEventClasses(value) ?? new Problem(UNKNOWN_EVENT_CLASS),
+  'notify-keyspace-events': (value) => readEventClasses(value) ?? new InvalidValue(UNKNOWN_EVENT_CLASS),
   dbfilename: fileName('dbfilename', 'filename', true),
   appendfilename: fileName('appendfilename', 'filename', false),
   appenddirname: fileName('appenddirname', 'dirname', false),

@@ -21,7 +21,7 @@ const LIMITS: Readonly<Record<keyof EncodingLimits, string>> = {
   hllSparseMaxBytes: 'hll-sparse-max-bytes',
 };
 
-const NAMES: readonly string[] = [
+const LAZYFREE_DIRECTIVES: readonly string[] = [
   'lazyfree-lazy-expire',
   'lazyfree-lazy-user-del',
   'lazyfree-lazy-server-del',
@@ -33,7 +33,7 @@ const DURATION = 'stream-idmp-duration';
 const SIZE = 'stream-idmp-maxsize';
 
 /** Applies the encoding limits and lazyfree settings to the keyspace, now and whenever CONFIG SET changes them. */
-export const followKeyspaceSettings = (config: Config, keyspace: Keyspace): void => {
+export const bindKeyspaceSettings = (config: Config, keyspace: Keyspace): void => {
   const { knowsProducers, unlinksForServer } = config.version.behaviour;
   const apply = (): void => {
     for (const limit of Object.keys(LIMITS) as (keyof EncodingLimits)[])
@@ -48,13 +48,13 @@ export const followKeyspaceSettings = (config: Config, keyspace: Keyspace): void
     keyspace.flushesLazily = config.flag('lazyfree-lazy-user-flush');
   };
   keyspace.version = config.version;
-  for (const name of [...Object.values(LIMITS), ...NAMES, ...(knowsProducers ? [DURATION, SIZE] : [])])
+  for (const name of [...Object.values(LIMITS), ...LAZYFREE_DIRECTIVES, ...(knowsProducers ? [DURATION, SIZE] : [])])
     config.onChange(name, apply);
   apply();
 };
 
 /** Applies `notify-keyspace-events`, now and whenever CONFIG SET changes it. */
-export const followKeyEvents = (config: Config, keyspace: Keyspace, pubsub: PubSub): void => {
+export const bindKeyEventSetting = (config: Config, keyspace: Keyspace, pubsub: PubSub): void => {
   const apply = (): void => {
     keyspace.keyEvents = keyEventListener(
       config.text(KEY_EVENTS),

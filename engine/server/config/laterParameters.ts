@@ -41,7 +41,7 @@ export interface VersionDirectives {
 const changed = (name: string, change: (parameter: Parameter) => Parameter): readonly Parameter[] =>
   PARAMETERS.filter((parameter) => parameter.name === name).map(change);
 
-const shown = ({ isHidden: _isHidden, ...parameter }: Parameter): Parameter => parameter;
+const unhidden = ({ isHidden: _isHidden, ...parameter }: Parameter): Parameter => parameter;
 
 const disklessLoad = (further: string): Parameter => ({
   ...choice('repl-diskless-load', 'disabled', ['disabled', 'on-empty-db', 'swapdb', further]),
@@ -50,7 +50,7 @@ const disklessLoad = (further: string): Parameter => ({
 
 const port = (name: string): Parameter => integer(name, 0, 0, 65535);
 
-const changing = (base: VersionDirectives, more: Partial<VersionDirectives>): VersionDirectives => ({
+const extendDirectives = (base: VersionDirectives, more: Partial<VersionDirectives>): VersionDirectives => ({
   parameters: [...base.parameters, ...(more.parameters ?? [])],
   lacks: more.lacks ?? base.lacks,
   givenUp: [...base.givenUp, ...(more.givenUp ?? [])],
@@ -68,7 +68,7 @@ const REDIS_6_2: VersionDirectives = {
     flag('disable-thp', 'yes'),
     eventClasses('', 'n'),
     ...['use-exit-on-panic', 'key-load-delay', 'rdb-key-save-delay', 'watchdog-period'].flatMap((name) =>
-      changed(name, shown),
+      changed(name, unhidden),
     ),
   ],
   lacks: [
@@ -119,7 +119,7 @@ const REDIS_7_0: VersionDirectives = {
   names: new Map(),
 };
 
-const REDIS_7_2 = changing(REDIS_7_0, {
+const REDIS_7_2 = extendDirectives(REDIS_7_0, {
   parameters: [
     long('set-max-listpack-entries', 128),
     long('set-max-listpack-value', 64),
@@ -131,7 +131,7 @@ const REDIS_7_2 = changing(REDIS_7_0, {
   ],
 });
 
-const REDIS_7_4 = changing(REDIS_7_2, {
+const REDIS_7_4 = extendDirectives(REDIS_7_2, {
   parameters: [
     integer('max-new-connections-per-cycle', 10, 1, 1000),
     integer('max-new-tls-connections-per-cycle', 1, 1, 1000),
@@ -146,7 +146,7 @@ const REDIS_7_4 = changing(REDIS_7_2, {
   ]),
 });
 
-const REDIS_8_2 = changing(REDIS_7_4, {
+const REDIS_8_2 = extendDirectives(REDIS_7_4, {
   parameters: [
     hidden(flag('repl-rdb-channel', 'yes')),
     memory('replica-full-sync-buffer-limit', 0),
@@ -158,7 +158,7 @@ const REDIS_8_2 = changing(REDIS_7_4, {
   givenUp: ['io-threads-do-reads'],
 });
 
-const REDIS_8_8 = changing(REDIS_8_2, {
+const REDIS_8_8 = extendDirectives(REDIS_8_2, {
   parameters: [
     long('aof-load-corrupt-tail-max-size', 0),
     powerOfTwo(integer('array-slice-size', 4096, 256, 65536)),
@@ -197,7 +197,7 @@ const REDIS_8_8 = changing(REDIS_8_2, {
   ],
 });
 
-const VALKEY_8 = changing(REDIS_7_4, {
+const VALKEY_8 = extendDirectives(REDIS_7_4, {
   parameters: [
     text('availability-zone'),
     clientAddress(4),
@@ -220,7 +220,7 @@ const VALKEY_8 = changing(REDIS_7_4, {
   ]),
 });
 
-const VALKEY_8_1 = changing(VALKEY_8, {
+const VALKEY_8_1 = extendDirectives(VALKEY_8, {
   parameters: [
     integer('active-defrag-cycle-us', 500, 0, 100_000),
     integer('cluster-manual-failover-timeout', 5000, 1),
@@ -250,7 +250,7 @@ const VALKEY_8_1 = changing(VALKEY_8, {
   ]),
 });
 
-const VALKEY_9 = changing(VALKEY_8_1, {
+const VALKEY_9 = extendDirectives(VALKEY_8_1, {
   parameters: [
     port('cluster-announce-client-port'),
     port('cluster-announce-client-tls-port'),

@@ -4,7 +4,7 @@
  */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
 import { readEventClasses } from '../../keyspace/keyEvents.ts';
-import { Problem, parseHostname } from './configValues.ts';
+import { InvalidValue, parseHostname } from './configValues.ts';
 import { type Parameter, text, words } from './parameters.ts';
 
 /** Defines a text directive whose value is stored unchanged unless `problemOf` returns an error. */
@@ -12,7 +12,7 @@ const checked = (name: string, problemOf: (value: Bytes) => string | null): Para
   ...text(name),
   rule: (value) => {
     const problem = problemOf(value);
-    return problem === null ? value : new Problem(problem);
+    return problem === null ? value : new InvalidValue(problem);
   },
 });
 
@@ -38,7 +38,7 @@ export const ANNOUNCED_IP: Parameter = {
 export const powerOfTwo = (parameter: Parameter): Parameter => ({
   ...parameter,
   rule: (value) =>
-    (Number(value) & (Number(value) - 1)) === 0 ? value : new Problem(`${parameter.name} must be a power of two`),
+    (Number(value) & (Number(value) - 1)) === 0 ? value : new InvalidValue(`${parameter.name} must be a power of two`),
 });
 
 const STATISTICS: readonly string[] = ['cpu', 'net', 'mem'];
@@ -49,7 +49,7 @@ export const SLOT_STATS: Parameter = {
   rule: (value) => {
     const given = lower(value).split(' ');
     if (!given.every((word) => STATISTICS_WORDS.includes(word)))
-      return new Problem(`argument(s) must be one of the following: ${STATISTICS_WORDS.join(', ')}`);
+      return new InvalidValue(`argument(s) must be one of the following: ${STATISTICS_WORDS.join(', ')}`);
     const chosen = STATISTICS.filter((word) => given.includes(word) || given.includes('yes'));
     return bytes(chosen.length === STATISTICS.length ? 'yes' : chosen.join(' ') || 'no');
   },
@@ -64,7 +64,9 @@ export const eventClasses = (further: string, lacking?: string): Parameter => ({
   rule: (value) => {
     const known = readEventClasses(bytes([...value].filter((letter) => !further.includes(letter)).join('')));
     return known === null || (lacking !== undefined && value.includes(lacking))
-      ? new Problem(`Invalid event class character. Use '${'Ag$lshzxeKEtmdn'.replace(lacking ?? '', '')}${further}'.`)
+      ? new InvalidValue(
+          `Invalid event class character. Use '${'Ag$lshzxeKEtmdn'.replace(lacking ?? '', '')}${further}'.`,
+        )
       : bytes(known + [...further].filter((letter) => value.includes(letter)).join(''));
   },
 });

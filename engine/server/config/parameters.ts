@@ -5,7 +5,7 @@
  * Source: CONFIG GET * of redis-server 7.0.15, and Redis's config.c for the bounds.
  */
 import type { Bytes } from '../../core/bytes.ts';
-import type { Problem } from './configValues.ts';
+import type { InvalidValue } from './configValues.ts';
 
 export type ParameterKind =
   | { readonly kind: 'flag' }
@@ -32,7 +32,7 @@ export interface Parameter {
   /** Whether CONFIG GET shows the directive only when it is named exactly, without wildcards. */
   readonly isHidden?: true;
   /** A custom validator for text, or for an integer that passed the bounds check. Returns the text to store. */
-  readonly rule?: (value: Bytes) => Bytes | Problem;
+  readonly rule?: (value: Bytes) => Bytes | InvalidValue;
 }
 
 const INT_MAX = 2147483647;

@@ -121,10 +121,10 @@ export const UNMODELLED_SETTINGS: Readonly<Record<string, string>> = {
   'tls-auto-reload-interval': 'Reloads certificates periodically, so renewed ones take effect.',
 };
 
-type Words = readonly string[];
+type StringList = readonly string[];
 
 /** Returns why a server of this version would refuse to start with this line, or null if the line is valid. */
-export const directiveProblem = (config: Config, [name = '', ...values]: Words): string | null => {
+export const directiveProblem = (config: Config, [name = '', ...values]: StringList): string | null => {
   const spelled = bytes(name.toLowerCase());
   try {
     config.load([
@@ -138,7 +138,7 @@ export const directiveProblem = (config: Config, [name = '', ...values]: Words):
 };
 
 /** Returns the unmodelled settings that the configuration lines set to a non-default value. */
-export const unmodelledSettings = (version: VersionName | undefined, lines: readonly Words[]): Words => {
+export const unmodelledSettings = (version: VersionName | undefined, lines: readonly StringList[]): StringList => {
   const names = lines
     .filter(([name = '']) => Object.hasOwn(UNMODELLED_SETTINGS, name.toLowerCase()))
     .flatMap((words) => {

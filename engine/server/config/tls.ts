@@ -31,7 +31,7 @@ const CONTEXT_DIRECTIVES = [
 
 const NOT_UPDATED = 'Unable to update TLS configuration. Check server logs.';
 
-const isWanted = (config: Config): boolean =>
+const isTlsEnabled = (config: Config): boolean =>
   config.number('tls-port') !== 0 || config.flag('tls-replication') || config.flag('tls-cluster');
 
 const settingsOf = (config: Config): TlsSettings => ({
@@ -55,7 +55,7 @@ const settingsOf = (config: Config): TlsSettings => ({
 
 /** Configures the host's TLS if any directive enables it. Returns an error message on failure, or else null. */
 const configure = (host: Host, config: Config): string | null => {
-  if (!isWanted(config)) return null;
+  if (!isTlsEnabled(config)) return null;
   if (host.tls === null) return 'TLS is not modelled in the virtual world';
   if (config.text('tls-cert-file') === '') return 'No tls-cert-file configured!';
   if (config.text('tls-key-file') === '') return 'No tls-key-file configured!';
@@ -77,7 +77,7 @@ const configure = (host: Host, config: Config): string | null => {
 export const startTls = (host: Host, config: Config): boolean => {
   const problem = configure(host, config);
   if (problem !== null && host.tls === null) throw new ConfigError(problem);
-  followChanges(host, config);
+  watchTlsSettings(host, config);
   if (problem === null) return true;
   host.log('warning', problem);
   host.log('warning', 'Failed to configure TLS. Check logs for more info.');
@@ -86,7 +86,7 @@ export const startTls = (host: Host, config: Config): boolean => {
 };
 
 /** Reconfigures TLS when CONFIG SET changes a TLS directive. For `tls-port`, this precedes opening the socket. */
-const followChanges = (host: Host, config: Config): void => {
+const watchTlsSettings = (host: Host, config: Config): void => {
   const follow = (): string | null => {
     const problem = configure(host, config);
     if (problem === null) return null;

@@ -28,8 +28,8 @@ export class ClientEviction {
 
   constructor(parts: ClientEvictionDependencies) {
     this.parts = parts;
-    for (const name of ['maxmemory', 'maxmemory-clients']) parts.config.onChange(name, () => this.follow());
-    this.follow();
+    for (const name of ['maxmemory', 'maxmemory-clients']) parts.config.onChange(name, () => this.applySettings());
+    this.applySettings();
   }
 
   enforce(): void {
@@ -53,7 +53,7 @@ export class ClientEviction {
     }
   }
 
-  private follow(): void {
+  private applySettings(): void {
     const { config, state } = this.parts;
     const limit = memoryOrPercent(config.text('maxmemory-clients'), config.number('maxmemory')) ?? 0;
     this.limit = limit === 0 ? 0 : Math.max(limit, LIMIT_MIN);

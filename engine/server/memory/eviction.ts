@@ -44,7 +44,7 @@ export interface EvictionDependencies {
   readonly random: Random;
   readonly state: ServerState;
   readonly memory: MemoryUse;
-  readonly latency: Pick<LatencyMonitor, 'remove' | 'took'>;
+  readonly latency: Pick<LatencyMonitor, 'remove' | 'record'>;
   /** Whether eviction must wait: while data are loaded or writes are paused, and on replicas. */
   isHeldBack(): boolean;
   /** Called after a key is evicted, to propagate its deletion. */
@@ -74,13 +74,13 @@ export class Eviction {
     this.clients = new ClientEviction(parts);
     const { config } = parts;
     for (const name of ['maxmemory-policy', 'maxmemory-samples', 'lfu-log-factor', 'lfu-decay-time']) {
-      config.onChange(name, () => this.follow());
+      config.onChange(name, () => this.applySettings());
     }
     config.onChange('maxmemory', () => {
-      this.follow();
+      this.applySettings();
       this.limitChanged();
     });
-    this.follow();
+    this.applySettings();
   }
 
   /** Result of the last `makeRoom`. Scripts use it for all their commands. */
@@ -117,7 +117,7 @@ export class Eviction {
       }
       chosen = this.choose();
     }
-    parts.latency.took('eviction-cycle', parts.host.monotonicMicros() - startedMicros, parts.host.wallMs());
+    parts.latency.record('eviction-cycle', parts.host.monotonicMicros() - startedMicros, parts.host.wallMs());
     return chosen !== null;
   }
 
@@ -151,7 +151,7 @@ export class Eviction {
     this.clients.enforce();
   }
 
-  private follow(): void {
+  private applySettings(): void {
     const { config, keyspace, random } = this.parts;
     this.limit = config.number('maxmemory');
     this.hasRoom = true;
@@ -233,8 +233,8 @@ export class Eviction {
       const merit = this.merit(entry);
       if (pool.some((one) => one.key === entry.key && one.database === database)) continue;
       if (pool.length >= POOL_MAX && merit <= (pool[0] as Candidate).merit) continue;
-      const place = pool.findIndex((one) => one.merit > merit);
-      pool.splice(place < 0 ? pool.length : place, 0, { database, key: entry.key, merit });
+      const index = pool.findIndex((one) => one.merit > merit);
+      pool.splice(index < 0 ? pool.length : index, 0, { database, key: entry.key, merit });
       if (pool.length > POOL_MAX) pool.shift();
     }
   }

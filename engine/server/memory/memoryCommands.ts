@@ -37,7 +37,7 @@ const usage = (call: Call, argv: readonly Bytes[]): Reply => {
 };
 
 const stats = (use: MemoryUse): Reply => {
-  const figures = use.figures();
+  const figures = use.stats();
   const rows: (readonly [Reply, Reply])[] = [
     ['peak.allocated', figures.peak],
     ['total.allocated', figures.total],
@@ -88,7 +88,7 @@ const GOOD_REPORT = 'No problem with memory was found.\n';
 const PEAK_REPORT = 'The peak was more than 1.5 times the memory that is in use now.\n';
 
 const doctor = (use: MemoryUse): string => {
-  const { total, peak } = use.figures();
+  const { total, peak } = use.stats();
   if (total < TOO_LITTLE_BYTES) return EMPTY_REPORT;
   return peak > total * 1.5 ? PEAK_REPORT : GOOD_REPORT;
 };

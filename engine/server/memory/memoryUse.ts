@@ -19,16 +19,16 @@ import { clientMemory, countClient } from '../state/clientMemory.ts';
 /** Memory of redis-server 7.0 right after its start. */
 const STARTUP_BYTES = 876_160;
 /** The copy-on-write cost of one write while a forked child runs: about three memory pages. */
-const COPIED_FOR_A_WRITE = 3 * 4096;
+const COW_BYTES_PER_WRITE = 3 * 4096;
 const SAMPLED_KEYS_MAX = 32;
 
 /** Estimates how many of `data` bytes are duplicated by copy-on-write after `writes` writes to random keys. */
 export const copiedBytes = (data: number, writes: number): number => {
-  const changed = writes * COPIED_FOR_A_WRITE;
+  const changed = writes * COW_BYTES_PER_WRITE;
   return changed === 0 ? 0 : Math.floor((data * changed) / (data + changed));
 };
 
-export interface MemoryFigures {
+export interface MemoryStats {
   readonly total: number;
   readonly peak: number;
   readonly startup: number;
@@ -63,7 +63,7 @@ export class MemoryUse {
     this.parts = parts;
   }
 
-  figures(): MemoryFigures {
+  stats(): MemoryStats {
     const { config, keyspace, state, primarySide } = this.parts;
     const databases = keyspace.databases
       .filter((database) => database.size > 0)
@@ -109,7 +109,7 @@ export class MemoryUse {
   }
 
   /** Returns the machine memory that the process occupies, including copy-on-write pages. Updates no statistics. */
-  held(): number {
+  residentBytes(): number {
     const { keyspace, state } = this.parts;
     const data = this.dataBytes();
     let clients = 0;
@@ -181,8 +181,8 @@ export class MemoryUse {
       const step = Math.max(1, Math.floor(entries.length / SAMPLED_KEYS_MAX));
       let weighed = 0;
       let count = 0;
-      for (let place = 0; place < entries.length; place += step) {
-        weighed += entryBytes(entries[place] as (typeof entries)[number]);
+      for (let index = 0; index < entries.length; index += step) {
+        weighed += entryBytes(entries[index] as (typeof entries)[number]);
         count++;
       }
       sum += Math.floor((weighed / count) * entries.length);

@@ -73,7 +73,7 @@ const loadAof = (parts: DebugDependencies, call: Call): Reply => {
   if (call.denyBlocking) return error("ERR DEBUG LOADAOF isn't allowed for DENY BLOCKING client");
   const { client } = call;
   blocked.blockOnHost(client);
-  host.setTimer(ms(0), () => persistence.reloadAof(() => dispatch.answer(client, OK)));
+  host.setTimer(ms(0), () => persistence.reloadAof(() => dispatch.replyAndUnblock(client, OK)));
   return NO_REPLY;
 };
 

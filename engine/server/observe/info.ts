@@ -10,7 +10,7 @@ import { replicationInfo } from '../../replication/replicationInfo.ts';
 import type { ReplicationServices } from '../../replication/services.ts';
 import type { Config } from '../config/config.ts';
 import type { DispatchDependencies } from '../dispatch.ts';
-import { type MachineFigures, type Pace, withMachineLines } from './machineInfo.ts';
+import { type MachineFigures, type ThroughputMeter, withMachineLines } from './machineInfo.ts';
 import type { MemoryUse } from '../memory/memoryUse.ts';
 import type { Migrations } from '../cluster/migrate.ts';
 import type { Scripting } from '../scripts/scripting.ts';
@@ -25,7 +25,7 @@ export interface InfoDependencies extends DispatchDependencies {
   readonly scripting: Scripting;
   /** Reads the metrics of the real machine, or null if the server does not run on one. */
   readonly machine: (() => MachineFigures) | null;
-  readonly pace: Pace;
+  readonly pace: ThroughputMeter;
   /** Returns how much longer a pending shutdown will wait, or null if none is pending. */
   readonly shutdownMs: () => number | null;
 }
@@ -55,15 +55,15 @@ const ALL_SECTIONS: readonly string[] = [
 
 /** Joins the requested sections into the text of INFO. `lines` returns null for an unknown section. */
 export const sectionsText = (
-  asked: readonly Bytes[],
+  requested: readonly Bytes[],
   defaults: readonly string[],
   all: readonly string[],
   lines: (name: string) => readonly InfoLine[] | null,
 ): Bytes => {
   const names =
-    asked.length === 0
+    requested.length === 0
       ? defaults
-      : asked.flatMap((name) => {
+      : requested.flatMap((name) => {
           const section = lower(name) as string;
           if (section === 'default') return defaults;
           return section === 'all' || section === 'everything' ? all : [section];
@@ -81,8 +81,8 @@ export const sectionsText = (
 };
 
 /** Returns the INFO text of the requested sections, or of the default sections. Unknown names are ignored. */
-export const infoText = (parts: InfoDependencies, asked: readonly Bytes[]): Bytes =>
-  sectionsText(asked, DEFAULT_SECTIONS, ALL_SECTIONS, (name) => {
+export const infoText = (parts: InfoDependencies, requested: readonly Bytes[]): Bytes =>
+  sectionsText(requested, DEFAULT_SECTIONS, ALL_SECTIONS, (name) => {
     const lines = section(parts, name);
     const { host, keyspace, machine, pace, state } = parts;
     return lines === null || machine === null
@@ -200,7 +200,7 @@ export const clientLines = ({ config, state }: ProcessInfoDependencies, blocked:
 
 /** Builds the memory section of INFO. All sizes are estimates from `memoryUse.ts`. */
 const memory = ({ config, keyspace, memory: use, scripting }: InfoDependencies): InfoLine[] => {
-  const { total, peak, overhead, startup, dataset, backlog, replicas, notCounted, clients, aofBuffer } = use.figures();
+  const { total, peak, overhead, startup, dataset, backlog, replicas, notCounted, clients, aofBuffer } = use.stats();
   const limit = config.number('maxmemory');
   return [
     ['used_memory', total],
@@ -341,7 +341,7 @@ const commandStats = (table: ReadonlyMap<string, Command>): InfoLine[] => {
 
 /** Percentiles of the duration of each command that was called, in microseconds. */
 const latencyStats = (table: ReadonlyMap<string, Command>, config: Config): InfoLine[] => {
-  const asked = config
+  const requested = config
     .text('latency-tracking-info-percentiles')
     .split(' ')
     .filter((word) => word !== '');
@@ -351,7 +351,7 @@ const latencyStats = (table: ReadonlyMap<string, Command>, config: Config): Info
       : [
           [
             `latency_percentiles_usec_${name}`,
-            asked.map((percent) => `p${percent}=${thousandths(latency.percentile(Number(percent)))}`).join(','),
+            requested.map((percent) => `p${percent}=${thousandths(latency.percentile(Number(percent)))}`).join(','),
           ],
         ],
   );

@@ -52,7 +52,7 @@ export class LatencyMonitor {
   }
 
   /** Records an event's duration if it reaches `latency-monitor-threshold`. A threshold of 0 records nothing. */
-  took(event: LatencyEvent, micros: number, nowMs: number): void {
+  record(event: LatencyEvent, micros: number, nowMs: number): void {
     const limit = this.thresholdMs;
     const ms = Math.floor(micros / 1000);
     if (limit === 0 || ms < limit) return;
@@ -74,7 +74,7 @@ export class LatencyMonitor {
     const { host } = this;
     const startedMicros = this.thresholdMs === 0 ? null : host.monotonicMicros();
     database.remove(key, isLazy);
-    if (startedMicros !== null) this.took(event, host.monotonicMicros() - startedMicros, host.wallMs());
+    if (startedMicros !== null) this.record(event, host.monotonicMicros() - startedMicros, host.wallMs());
   }
 
   get events(): readonly string[] {

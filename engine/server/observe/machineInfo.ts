@@ -30,7 +30,7 @@ const SAMPLES = 16;
 const SAMPLE_MS = 100;
 
 /** Measures command and network throughput over the last 1.5 seconds. */
-export class Pace {
+export class ThroughputMeter {
   private readonly samples: Sample[] = [];
 
   take(sample: Sample): void {
@@ -44,11 +44,11 @@ export class Pace {
     this.samples.length = 0;
   }
 
-  perSecond(figure: 'commands' | 'bytesIn' | 'bytesOut'): number {
+  perSecond(metric: 'commands' | 'bytesIn' | 'bytesOut'): number {
     const first = this.samples[0];
     const last = this.samples.at(-1);
     if (first === undefined || last === undefined || last.atMs <= first.atMs) return 0;
-    return Math.max(0, ((last[figure] - first[figure]) * 1000) / (last.atMs - first.atMs));
+    return Math.max(0, ((last[metric] - first[metric]) * 1000) / (last.atMs - first.atMs));
   }
 }
 
@@ -58,14 +58,14 @@ export class Pace {
 export const withMachineLines = (
   section: string,
   lines: readonly InfoLine[],
-  figures: MachineFigures,
-  pace: Pace,
+  metrics: MachineFigures,
+  pace: ThroughputMeter,
   uptimeSeconds: number,
   counted: Readonly<Record<string, number>>,
 ): InfoLine[] => {
   const known = new Map(lines.map(([name, value]) => [name, value]));
   const number = (name: string): number => Number(known.get(name) ?? 0);
-  const added = linesOf(section, figures, pace, uptimeSeconds, number);
+  const added = linesOf(section, metrics, pace, uptimeSeconds, number);
   const result: InfoLine[] = [...(added.get(FIRST) ?? [])];
   for (const line of lines) result.push(line, ...(added.get(line[0]) ?? []));
   return result.map(([name, value]): InfoLine => [name, counted[name] ?? value]);
@@ -77,15 +77,15 @@ type Added = ReadonlyMap<string, readonly InfoLine[]>;
 
 const linesOf = (
   section: string,
-  figures: MachineFigures,
-  pace: Pace,
+  metrics: MachineFigures,
+  pace: ThroughputMeter,
   uptimeSeconds: number,
   number: (name: string) => number,
 ): Added => {
   switch (section) {
     case 'server':
       return new Map([
-        ['redis_mode', [['os', figures.system]]],
+        ['redis_mode', [['os', metrics.system]]],
         [
           'arch_bits',
           [
@@ -100,7 +100,7 @@ const linesOf = (
           'configured_hz',
           [
             ['lru_clock', uptimeSeconds % LRU_CLOCK_MODULUS],
-            ['executable', figures.executable],
+            ['executable', metrics.executable],
           ],
         ],
         ['config_file', [['io_threads_active', 0]]],
@@ -116,11 +116,11 @@ const linesOf = (
         ],
       ]);
     case 'memory':
-      return memoryLines(figures, number);
+      return memoryLines(metrics, number);
     case 'stats':
       return statisticsLines(pace);
     case 'cpu': {
-      const [user, system] = [seconds(figures.userMicros), seconds(figures.systemMicros)];
+      const [user, system] = [seconds(metrics.userMicros), seconds(metrics.systemMicros)];
       return new Map([
         [
           FIRST,
@@ -206,8 +206,8 @@ const memoryLines = ({ residentBytes, machineBytes }: MachineFigures, number: (n
   ]);
 };
 
-const statisticsLines = (pace: Pace): Added => {
-  const kilobytes = (figure: 'bytesIn' | 'bytesOut'): string => (pace.perSecond(figure) / 1024).toFixed(2);
+const statisticsLines = (pace: ThroughputMeter): Added => {
+  const kilobytes = (metric: 'bytesIn' | 'bytesOut'): string => (pace.perSecond(metric) / 1024).toFixed(2);
   const none = (...names: readonly string[]): InfoLine[] => names.map((name): InfoLine => [name, 0]);
   return new Map<string, readonly InfoLine[]>([
     ['total_commands_processed', [['instantaneous_ops_per_sec', Math.floor(pace.perSecond('commands'))]]],

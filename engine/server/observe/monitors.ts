@@ -29,7 +29,7 @@ export class Monitors {
   }
 
   /** Queues the MONITOR line for an executed command. `source` is the client's address, or `lua`. */
-  ran(databaseId: number, source: Bytes, argv: readonly Bytes[], unixMicros: number): void {
+  recordCommand(databaseId: number, source: Bytes, argv: readonly Bytes[], unixMicros: number): void {
     const micros = String(unixMicros % 1_000_000).padStart(6, '0');
     const words = argv.map((argument) => quote(argument)).join(' ');
     this.lines.push(bytes(`+${Math.floor(unixMicros / 1_000_000)}.${micros} [${databaseId} ${source}] ${words}\r\n`));

@@ -14,7 +14,7 @@ import { Monitors, redacted } from './monitors.ts';
 import { Slowlog } from './slowlog.ts';
 
 /** Directives that are needed for every command, so their values are kept in fields. */
-const FOLLOWED = ['slowlog-log-slower-than', 'latency-monitor-threshold', 'latency-tracking'] as const;
+const CACHED_DIRECTIVES = ['slowlog-log-slower-than', 'latency-monitor-threshold', 'latency-tracking'] as const;
 
 export class Observation {
   readonly slowlog: Slowlog;
@@ -29,25 +29,26 @@ export class Observation {
     this.host = host;
     this.slowlog = new Slowlog(config);
     this.latency = new LatencyMonitor(host, config);
-    const follow = (): void => {
+    const applySettings = (): void => {
       this.slowMicros = config.number('slowlog-log-slower-than');
       this.latencyMs = config.number('latency-monitor-threshold');
       this.tracksLatency = config.flag('latency-tracking');
     };
-    for (const name of FOLLOWED) config.onChange(name, follow);
-    follow();
+    for (const name of CACHED_DIRECTIVES) config.onChange(name, applySettings);
+    applySettings();
   }
 
   /** Shows a script command such as EVAL to monitors, before the commands that the script calls. */
   scriptBegins(client: Client, argv: readonly Bytes[]): void {
-    if (!this.monitors.isEmpty) this.monitors.ran(client.databaseId, client.address, argv, this.host.wallMicros());
+    if (!this.monitors.isEmpty)
+      this.monitors.recordCommand(client.databaseId, client.address, argv, this.host.wallMicros());
   }
 
   /**
    * Records an executed command. `step` is `begun` if it blocked its client, and `resumed` if it ran again after
    * blocking, in which case monitors have already seen it.
    */
-  ran(
+  recordCommand(
     client: Client,
     command: Command,
     argv: readonly Bytes[],
@@ -57,13 +58,14 @@ export class Observation {
   ): void {
     command.micros += micros;
     if (this.tracksLatency) (command.latency ??= new LatencyHistogram()).record(micros);
-    if (this.latencyMs > 0) this.latency.took(command.isFast ? 'fast-command' : 'command', micros, this.host.wallMs());
+    if (this.latencyMs > 0)
+      this.latency.record(command.isFast ? 'fast-command' : 'command', micros, this.host.wallMs());
     if (this.slowMicros >= 0 && micros >= this.slowMicros && step !== 'begun' && !command.skipsSlowlog) {
-      this.slowlog.ran(client, redacted(command.name, argv), micros, this.host.wallMs());
+      this.slowlog.recordCommand(client, redacted(command.name, argv), micros, this.host.wallMs());
     }
     if (this.monitors.isEmpty || step === 'resumed' || command.isHiddenFromMonitors) return;
     const source = fromScript ? LUA : client.address;
-    this.monitors.ran(client.databaseId, source, redacted(command.name, argv), this.host.wallMicros());
+    this.monitors.recordCommand(client.databaseId, source, redacted(command.name, argv), this.host.wallMicros());
   }
 }
 

@@ -4,7 +4,7 @@ import type { PubSub } from '../../commands/pubsub/pubsub.ts';
 import type { InfoLine } from '../../replication/replicationInfo.ts';
 import { sentinelInfoLines } from '../../sentinel/sentinelInfoLines.ts';
 import type { Sentinel } from '../../sentinel/sentinel.ts';
-import { type MachineFigures, type Pace, withMachineLines } from './machineInfo.ts';
+import { type MachineFigures, type ThroughputMeter, withMachineLines } from './machineInfo.ts';
 import { type ProcessInfoDependencies, clientLines, sectionsText, serverLines } from './info.ts';
 
 const SECTIONS: readonly string[] = ['server', 'clients', 'stats', 'cpu', 'sentinel'];
@@ -14,7 +14,7 @@ export interface SentinelInfoDependencies extends ProcessInfoDependencies {
   readonly sentinel: Sentinel;
   /** Reads the metrics of the real machine, or null if the sentinel does not run on one. */
   readonly machine: (() => MachineFigures) | null;
-  readonly pace: Pace;
+  readonly pace: ThroughputMeter;
 }
 
 export const sentinelInfoText = (parts: SentinelInfoDependencies, asked: readonly Bytes[]): Bytes =>
@@ -44,7 +44,7 @@ const section = (parts: SentinelInfoDependencies, name: string): readonly InfoLi
 };
 
 /** Returns INFO fields with the value 0, for statistics that only a data server has. */
-const none = (...names: readonly string[]): InfoLine[] => names.map((name): InfoLine => [name, 0]);
+const zeroFields = (...names: readonly string[]): InfoLine[] => names.map((name): InfoLine => [name, 0]);
 
 const stats = ({ pubsub, state: { stats: counted } }: SentinelInfoDependencies): InfoLine[] => [
   ['total_connections_received', counted.connections],
@@ -52,7 +52,7 @@ const stats = ({ pubsub, state: { stats: counted } }: SentinelInfoDependencies):
   ['total_net_input_bytes', counted.bytesIn],
   ['total_net_output_bytes', counted.bytesOut],
   ['rejected_connections', counted.rejectedConnections],
-  ...none(
+  ...zeroFields(
     'sync_full',
     'sync_partial_ok',
     'sync_partial_err',
@@ -64,7 +64,7 @@ const stats = ({ pubsub, state: { stats: counted } }: SentinelInfoDependencies):
   ),
   ['pubsub_channels', pubsub.count('channel')],
   ['pubsub_patterns', pubsub.count('pattern')],
-  ...none(
+  ...zeroFields(
     'pubsubshard_channels',
     'total_forks',
     'migrate_cached_sockets',

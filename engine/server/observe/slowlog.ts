@@ -10,12 +10,12 @@ import type { Settings } from '../../commands/settings.ts';
 import { ErrorReply, OK, type Reply, error } from '../../protocol/reply.ts';
 import { helpRow } from '../../commands/help.ts';
 
-interface Cut {
+interface TruncationLimits {
   readonly argumentsMax: number;
   readonly bytesMax: number;
 }
 
-const USUAL_CUT: Cut = { argumentsMax: 32, bytesMax: 128 };
+const DEFAULT_TRUNCATION: TruncationLimits = { argumentsMax: 32, bytesMax: 128 };
 const SHOWN_DEFAULT = 10;
 
 interface SlowEntry {
@@ -38,7 +38,7 @@ export class Slowlog {
   }
 
   /** Records a command if its duration reaches `slowlog-log-slower-than`. */
-  ran(client: Client, argv: readonly Bytes[], micros: number, nowMs: number): void {
+  recordCommand(client: Client, argv: readonly Bytes[], micros: number, nowMs: number): void {
     const limit = this.settings.number('slowlog-log-slower-than');
     const kept = this.settings.number('slowlog-max-len');
     if (limit < 0 || micros < limit) return;
@@ -46,16 +46,16 @@ export class Slowlog {
       id: this.nextId++,
       unixSeconds: Math.floor(nowMs / 1000),
       micros,
-      argv: shortened(argv, this.cut),
+      argv: shortened(argv, this.truncationLimits),
       address: client.address,
       name: client.name,
     });
     if (this.entries.length > kept) this.entries.splice(0, this.entries.length - kept);
   }
 
-  private get cut(): Cut {
+  private get truncationLimits(): TruncationLimits {
     const { settings } = this;
-    if (!settings.version.behaviour.cutsSlowCommands) return USUAL_CUT;
+    if (!settings.version.behaviour.cutsSlowCommands) return DEFAULT_TRUNCATION;
     return {
       argumentsMax: settings.number('slowlog-entry-max-argc'),
       bytesMax: settings.number('slowlog-entry-max-string-len'),
@@ -80,7 +80,7 @@ export class Slowlog {
 }
 
 /** Truncates the argument list and long arguments, adding markers that show how much was omitted. */
-const shortened = (argv: readonly Bytes[], { argumentsMax, bytesMax }: Cut): readonly Bytes[] => {
+const shortened = (argv: readonly Bytes[], { argumentsMax, bytesMax }: TruncationLimits): readonly Bytes[] => {
   const isLong = argv.length > argumentsMax;
   const kept = (isLong ? argv.slice(0, argumentsMax - 1) : argv).map((argument) =>
     argument.length <= bytesMax

@@ -10,7 +10,7 @@ import type { HeldHost } from '../cluster/heldHost.ts';
 /** The number of keys freed before the flush yields to serve clients. */
 const SLICE_KEYS = 65_536;
 
-export class Emptying {
+export class FlushTiming {
   /** The removed data whose time cost `measure` is collecting, or null if removals are charged immediately. */
   private unpaid: { keys: number; ballastBytes: number } | null = null;
   private readonly host: HeldHost;

@@ -21,18 +21,18 @@ import type { ServerState } from '../state/serverState.ts';
  * How a file is loaded. `slices` serves clients between slices. `at once`, for DEBUG, finishes before the call returns
  * unless a slow script is replayed.
  */
-type Pace = 'slices' | 'at once';
+type LoadPace = 'slices' | 'at once';
 
 /**
  * How loading treats existing data: `flush` removes it first, `merge` overwrites the keys and function libraries that
  * are also in the file, and `keep` treats such duplicates as an error.
  */
-export type BeforeLoading = 'flush' | 'merge' | 'keep';
+export type ExistingDataPolicy = 'flush' | 'merge' | 'keep';
 
 /** Thrown when a function library in the RDB file cannot be added to those already loaded. */
 class LibraryRefused extends Error {}
 
-export const NOBODY_ASKS = (): void => {};
+export const IGNORE_PROGRESS = (): void => {};
 
 export class Loader {
   private readonly host: Host;
@@ -41,7 +41,7 @@ export class Loader {
   private readonly state: ServerState;
   private readonly bugs: AofBugs;
   /** Called whenever loading pauses between two slices of the file. */
-  progress: () => void = NOBODY_ASKS;
+  progress: () => void = IGNORE_PROGRESS;
 
   constructor(host: Host, keyspace: Keyspace, settings: Settings, state: ServerState, bugs: AofBugs) {
     this.bugs = bugs;
@@ -58,8 +58,8 @@ export class Loader {
     path: Bytes,
     skipExpiredBeforeMs: number | null,
     done: (result: LoadResult) => void,
-    pace: Pace = 'slices',
-    before: BeforeLoading = 'flush',
+    pace: LoadPace = 'slices',
+    before: ExistingDataPolicy = 'flush',
   ): void {
     const { host, keyspace } = this;
     if (before === 'flush') keyspace.flush(-1);
@@ -127,7 +127,7 @@ export class Loader {
     manifest: AofManifest,
     replay: AofReplay,
     done: (result: AofLoadResult) => void,
-    pace: Pace = 'slices',
+    pace: LoadPace = 'slices',
   ): void {
     const { host, keyspace, settings } = this;
     keyspace.flush(-1);
@@ -168,7 +168,7 @@ export class Loader {
   private run<Result>(
     slices: Generator<void, Result>,
     done: (outcome: { readonly result: Result } | { readonly failure: unknown }) => void,
-    pace: Pace,
+    pace: LoadPace,
     isBusy: () => boolean = () => false,
     logBytes: (result: Result) => number = () => 0,
   ): void {

@@ -20,8 +20,8 @@ import { NO_ID, REPLICATION_ID_LENGTH } from '../../replication/history.ts';
 import type { PrimarySide } from '../../replication/primarySide.ts';
 import type { LoadResult } from '../../replication/services.ts';
 import type { Config } from '../config/config.ts';
-import { namedErrors } from '../state/namedErrors.ts';
-import { type BeforeLoading, Loader, NOBODY_ASKS } from './loader.ts';
+import { productErrors } from '../state/namedErrors.ts';
+import { type ExistingDataPolicy, IGNORE_PROGRESS, Loader } from './loader.ts';
 import { type SavePoint, mayRetry, parseSavePoints, savePointReached } from './savePoints.ts';
 import type { ServerState } from '../state/serverState.ts';
 
@@ -162,7 +162,7 @@ export class Persistence {
     const { state, config } = this.parts;
     if (!config.version.behaviour.stopsReplicaOnDiskError && this.parts.isReplica()) return null;
     if (!state.saver.stats.lastOk && this.savePoints.length > 0 && config.flag('stop-writes-on-bgsave-error')) {
-      return namedErrors(config.version).notSaved;
+      return productErrors(config.version).notSaved;
     }
     const problem = this.aof.state === 'off' ? null : this.aof.writer.problem;
     return problem === null ? null : error(`MISCONF Errors writing to the AOF file: ${problem}`);
@@ -220,7 +220,7 @@ export class Persistence {
   loadFromPrimary(path: Bytes, progress: () => void, done: (result: LoadResult) => void): void {
     this.loader.progress = progress;
     this.loader.load(path, null, (result) => {
-      this.loader.progress = NOBODY_ASKS;
+      this.loader.progress = IGNORE_PROGRESS;
       this.received = result.ok ? path : null;
       done(result);
       this.received = null;
@@ -275,7 +275,7 @@ export class Persistence {
   }
 
   /** DEBUG RELOAD: saves the data set and loads it again; expired keys are skipped. Returns null, or the error. */
-  reload(saves: boolean, before: BeforeLoading): string | null {
+  reload(saves: boolean, before: ExistingDataPolicy): string | null {
     const {
       host,
       config,
@@ -436,14 +436,14 @@ export class Persistence {
   private startFromSnapshot(ready: (continues: boolean, database: number) => void): void {
     const { host, config, primarySide, state } = this.parts;
     const path = config.text('dbfilename');
-    const following = this.parts.isReplica() || config.text('replicaof') !== '';
+    const isReplica = this.parts.isReplica() || config.text('replicaof') !== '';
     if (!host.files.exists(path)) {
       primarySide.noteHistory('start', null, 0);
       ready(false, 0);
       return;
     }
     const startedMicros = host.monotonicMicros();
-    this.loader.load(path, following ? null : host.wallMs(), (result) => {
+    this.loader.load(path, isReplica ? null : host.wallMs(), (result) => {
       if (!result.ok) {
         host.log('warning', `Fatal error loading the DB: ${result.reason}. Exiting.`);
         host.exit(1);
@@ -452,7 +452,7 @@ export class Persistence {
       const seconds = (host.monotonicMicros() - startedMicros) / 1_000_000;
       host.log('notice', `DB loaded from disk: ${seconds.toFixed(3)} seconds`);
       const { auxiliary } = result;
-      const continues = this.adoptLoadedHistory(auxiliary, following);
+      const continues = this.adoptLoadedHistory(auxiliary, isReplica);
       const noteId = auxiliary.get(bytes(AUX_NOTE_ID)) ?? null;
       primarySide.noteHistory(
         'load',
@@ -460,7 +460,7 @@ export class Persistence {
         Number(auxiliary.get(bytes(AUX_NOTE_POSITION)) ?? state.history.offset),
       );
       // Replicas that continue from this snapshot still have the keys that we skipped as expired.
-      if (continues && !following) for (const { database, key } of result.expired) this.parts.expired(database, key);
+      if (continues && !isReplica) for (const { database, key } of result.expired) this.parts.expired(database, key);
       ready(continues, Number(auxiliary.get(bytes('repl-stream-db')) ?? 0));
     });
   }
@@ -469,8 +469,8 @@ export class Persistence {
    * Restores the replication ID and offset from a snapshot, so that a partial resync is possible after the restart.
    * Returns whether it did.
    */
-  private adoptLoadedHistory(auxiliary: ReadonlyMap<Bytes, Bytes>, following: boolean): boolean {
-    if (!following && !this.parts.config.version.behaviour.resumesAfterRestart) return false;
+  private adoptLoadedHistory(auxiliary: ReadonlyMap<Bytes, Bytes>, isReplica: boolean): boolean {
+    if (!isReplica && !this.parts.config.version.behaviour.resumesAfterRestart) return false;
     const id = auxiliary.get(bytes('repl-id'));
     const offsetText = auxiliary.get(bytes('repl-offset'));
     if (
@@ -483,7 +483,7 @@ export class Persistence {
     const { history } = this.parts.state;
     const offset = replOffset(Number(offsetText));
     mark(this.parts.host, 'historyTakenFromSnapshot');
-    if (following) {
+    if (isReplica) {
       history.adopt(id, offset);
       return true;
     }

@@ -11,7 +11,7 @@ import { openPayload, sealPayload } from '../../persistence/dumpCommands.ts';
 import { ErrorReply, MapReply, OK, type Reply, SetReply, Status, error } from '../../protocol/reply.ts';
 import type { ScriptEngine } from '../../scripting/scriptEngine.ts';
 import type { FunctionLibraries, Library, RestorePolicy } from './functionLibraries.ts';
-import { RUNNING_FLAGS, declaredKeys, splitKeys } from './scriptCommands.ts';
+import { SCRIPT_COMMAND_FLAGS, declaredKeys, splitKeys } from './scriptCommands.ts';
 import { type ScriptFlag, effectsOf } from './scriptFlags.ts';
 import type { ScriptRunner } from './scriptRunner.ts';
 import { helpRow } from '../../commands/help.ts';
@@ -25,7 +25,7 @@ const WRONG_FLUSH = error('ERR FUNCTION FLUSH only supports SYNC|ASYNC option');
 const NO_NAME = error('ERR library name argument was not given');
 const NO_CODE = error('ERR Function code is missing');
 
-const tooManyWords = (argv: readonly Bytes[]): Reply =>
+const tooManyArguments = (argv: readonly Bytes[]): Reply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${argv[1] as Bytes}'. Try FUNCTION HELP.`);
 
 const list = (libraries: FunctionLibraries, argv: readonly Bytes[]): Reply => {
@@ -105,7 +105,7 @@ const load = (libraries: FunctionLibraries, call: Call, argv: readonly Bytes[]):
 };
 
 const flush = (libraries: FunctionLibraries, call: Call, argv: readonly Bytes[]): Reply => {
-  if (argv.length > 3) return tooManyWords(argv);
+  if (argv.length > 3) return tooManyArguments(argv);
   if (argv.length === 3 && !isKeyword(argv[2], 'sync') && !isKeyword(argv[2], 'async')) return WRONG_FLUSH;
   libraries.clear();
   call.changed(1);
@@ -115,7 +115,7 @@ const flush = (libraries: FunctionLibraries, call: Call, argv: readonly Bytes[])
 const POLICIES: readonly RestorePolicy[] = ['flush', 'append', 'replace'];
 
 const restore = (libraries: FunctionLibraries, call: Call, argv: readonly Bytes[]): Reply => {
-  if (argv.length > 4) return tooManyWords(argv);
+  if (argv.length > 4) return tooManyArguments(argv);
   const policy = argv.length === 3 ? 'append' : POLICIES.find((name) => isKeyword(argv[3], name));
   if (policy === undefined) return WRONG_POLICY;
   const body = openPayload(argv[2] as Bytes, call.keyspace);
@@ -155,7 +155,7 @@ export const functionCommands = (
   const running = (name: string, handler: Handler, flag: CommandFlag): CommandRow => ({
     name,
     arity: -3,
-    flags: [flag, ...RUNNING_FLAGS],
+    flags: [flag, ...SCRIPT_COMMAND_FLAGS],
     keys: NO_KEYS,
     movableKeys: declaredKeys,
     since: '7.0.0',

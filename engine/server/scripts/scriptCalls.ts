@@ -29,7 +29,7 @@ export interface ScriptCallDependencies extends Pick<
 }
 
 /** The permissions of one script run, derived from its flags and command. */
-export interface ScriptRights {
+export interface ScriptPermissions {
   readonly isReadOnly: boolean;
   /** Whether the script may access keys in different hash slots. */
   readonly mayCrossSlots: boolean;
@@ -54,12 +54,12 @@ const DENIALS: Readonly<Record<Denial['reason'], ErrorReply>> = {
   channel: error("ERR The user executing the script can't publish to the channel mentioned in the command"),
 };
 
-/** Maps cluster errors for clients to their equivalents for scripts. All other redirections become `ELSEWHERE`. */
+/** Maps cluster errors for clients to their equivalents for scripts. All other redirections become `NON_LOCAL_KEY`. */
 const REDIRECTIONS: ReadonlyMap<ErrorReply, ErrorReply> = new Map([
   [CLUSTER_DOWN, error('ERR Script attempted to execute a command while the cluster is down')],
   [CLUSTER_READ_ONLY, error('ERR Script attempted to execute a write command while the cluster is down and readonly')],
 ]);
-const ELSEWHERE = error('ERR Script attempted to access a non local key in a cluster node');
+const NON_LOCAL_KEY = error('ERR Script attempted to access a non local key in a cluster node');
 
 export class ScriptCalls implements ScriptServices {
   /** Whether the script has run a write command, even one that failed. */
@@ -69,8 +69,8 @@ export class ScriptCalls implements ScriptServices {
   /** The client that started the script. `keys` holds the keys that it declared. */
   private caller: Client = this.client;
   private keys: readonly Bytes[] = [];
-  private rights: ScriptRights = { isReadOnly: false, mayCrossSlots: true, mayExceedMemory: false };
-  private isObeyed = false;
+  private rights: ScriptPermissions = { isReadOnly: false, mayCrossSlots: true, mayExceedMemory: false };
+  private isFromPrimary = false;
   private slot = -1;
 
   constructor(parts: ScriptCallDependencies) {
@@ -78,15 +78,15 @@ export class ScriptCalls implements ScriptServices {
   }
 
   /** Prepares to run a script for `caller`, with the declared `keys`. */
-  begin(caller: Client, rights: ScriptRights, keys: readonly Bytes[]): void {
+  begin(caller: Client, rights: ScriptPermissions, keys: readonly Bytes[]): void {
     const client = scriptClient();
     client.databaseId = caller.databaseId;
     client.authenticated = caller.authenticated;
     client.user = caller.user;
     client.isAsking = caller.isAsking;
     client.isReadOnly = caller.isReadOnly;
-    this.isObeyed = caller.kind === 'primary';
-    if (this.isObeyed) client.kind = 'primary';
+    this.isFromPrimary = caller.kind === 'primary';
+    if (this.isFromPrimary) client.kind = 'primary';
     this.client = client;
     this.caller = caller;
     this.keys = keys;
@@ -146,7 +146,7 @@ export class ScriptCalls implements ScriptServices {
     const denial = config.acl.refusalOf(this.caller, this.client, command, argv, 'lua', this.parts.host.wallMs());
     if (denial !== null) return DENIALS[denial.reason];
     const lacksMemory =
-      command.deniesOom && !this.parts.eviction.hasRoom && !this.rights.mayExceedMemory && !this.isObeyed;
+      command.deniesOom && !this.parts.eviction.hasRoom && !this.rights.mayExceedMemory && !this.isFromPrimary;
     // A script that has already written must not be stopped halfway by an OOM error.
     if (lacksMemory && !this.hasWritten && !this.rights.isReadOnly) return OUT_OF_MEMORY;
     // In a read-only script, any command that may be replicated counts as a write.
@@ -156,19 +156,19 @@ export class ScriptCalls implements ScriptServices {
 
   private writeRefusal(): ErrorReply | null {
     const { config, persistence, primarySide, replicaSide } = this.parts;
-    if (this.isObeyed) return null;
-    const follows = replicaSide.primary !== null;
-    if (follows && config.flag('replica-read-only')) return READ_ONLY_REPLICA;
+    if (this.isFromPrimary) return null;
+    const isReplica = replicaSide.primary !== null;
+    if (isReplica && config.flag('replica-read-only')) return READ_ONLY_REPLICA;
     // A script that has already written may continue despite disk errors or too few replicas.
     if (this.hasWritten) return null;
-    return persistence.denial() ?? (!follows && !primarySide.hasEnoughReplicas ? NO_REPLICAS : null);
+    return persistence.denial() ?? (!isReplica && !primarySide.hasEnoughReplicas ? NO_REPLICAS : null);
   }
 
   private slotRefusal(command: Command, argv: readonly Bytes[]): ErrorReply | null {
     const { dispatch, isClustered } = this.parts;
-    if (!isClustered || this.isObeyed) return null;
+    if (!isClustered || this.isFromPrimary) return null;
     const elsewhere = dispatch.redirection(this.client, command, argv);
-    if (elsewhere !== null) return REDIRECTIONS.get(elsewhere) ?? ELSEWHERE;
+    if (elsewhere !== null) return REDIRECTIONS.get(elsewhere) ?? NON_LOCAL_KEY;
     if (this.rights.mayCrossSlots) return null;
     const [key] = keysOf(command, argv);
     if (key === undefined) return null;

@@ -8,7 +8,7 @@ import { isKeyword, readInt64 } from '../../commands/arguments.ts';
 import { type Call, type CommandFlag, type CommandRow, type Handler, NO_KEYS } from '../../commands/command.ts';
 import { ErrorReply, OK, type Reply, error } from '../../protocol/reply.ts';
 import type { ScriptEngine } from '../../scripting/scriptEngine.ts';
-import { namedErrors } from '../state/namedErrors.ts';
+import { productErrors } from '../state/namedErrors.ts';
 import { NO_ENGINE } from './functionLibraries.ts';
 import { type ScriptFlags, effectsOf, readScriptHead } from './scriptFlags.ts';
 import type { ScriptRunner } from './scriptRunner.ts';
@@ -93,7 +93,7 @@ const headFlags = (body: Bytes): ScriptFlags | undefined => {
 };
 
 /** The flags shared by all commands that run scripts or functions. */
-export const RUNNING_FLAGS: readonly CommandFlag[] = [
+export const SCRIPT_COMMAND_FLAGS: readonly CommandFlag[] = [
   'noscript',
   'stale',
   'skip_monitor',
@@ -111,7 +111,7 @@ export const scriptCommands = (
     if (split instanceof ErrorReply) return split;
     const flags = cache.flagsOf(sha);
     const lua = engine();
-    if (flags === undefined || lua === null) return namedErrors(call.keyspace.version).noScript;
+    if (flags === undefined || lua === null) return productErrors(call.keyspace.version).noScript;
     const { client } = call;
     return runner.run({
       client,
@@ -138,7 +138,7 @@ export const scriptCommands = (
       const sha = lower(argv[1] as Bytes);
       return sha.length === SHA_LENGTH
         ? runCached(call, argv, sha, isReadOnlyCommand)
-        : namedErrors(call.keyspace.version).noScript;
+        : productErrors(call.keyspace.version).noScript;
     };
   const running = (
     name: string,
@@ -149,7 +149,7 @@ export const scriptCommands = (
   ): CommandRow => ({
     name,
     arity: -3,
-    flags: [flag, ...RUNNING_FLAGS],
+    flags: [flag, ...SCRIPT_COMMAND_FLAGS],
     keys: NO_KEYS,
     movableKeys: declaredKeys,
     since,

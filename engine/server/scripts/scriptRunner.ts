@@ -20,7 +20,7 @@ import type { Config } from '../config/config.ts';
 import type { ScriptCalls } from './scriptCalls.ts';
 import { COMPATIBLE, type ScriptFlags } from './scriptFlags.ts';
 import type { DispatchDependencies } from '../dispatch.ts';
-import { namedErrors } from '../state/namedErrors.ts';
+import { productErrors } from '../state/namedErrors.ts';
 import type { Suspension } from './suspension.ts';
 
 /** The number of Lua instructions executed between two checks of the clock. */
@@ -41,11 +41,11 @@ export interface ScriptRunnerDependencies extends Pick<
   /** Called with a slow script's reply when the script finishes. */
   wake(reply: Reply): void;
   /** Returns the error reply for an unexpected exception, or rethrows it if the script has changed data. */
-  answerUnforeseen(failure: unknown, isChanged: boolean): ErrorReply;
+  handleUnexpectedError(failure: unknown, isChanged: boolean): ErrorReply;
 }
 
 /** A client's request to run a script or function. */
-export interface ScriptOrder {
+export interface ScriptRequest {
   readonly client: Client;
   readonly kind: ScriptKind;
   /** The script's SHA-1, or the function's name. */
@@ -58,7 +58,7 @@ export interface ScriptOrder {
   start(): ScriptRun;
 }
 
-interface Running extends ScriptOrder {
+interface RunningScript extends ScriptRequest {
   readonly run: ScriptRun;
   readonly startedMicros: Micros;
   isKilled: boolean;
@@ -88,28 +88,33 @@ const NO_MEMORY = error("OOM allow-oom flag is not set on the script, can not ru
 export class ScriptRunner {
   private readonly parts: ScriptRunnerDependencies;
   /** The slow script that is making the server reply BUSY, if any. */
-  private running: Running | null = null;
+  private running: RunningScript | null = null;
 
   constructor(parts: ScriptRunnerDependencies) {
     this.parts = parts;
   }
 
   /** Runs a script from a command handler. Returns its reply, or `NO_REPLY` if it is slow and continues in slices. */
-  run(order: ScriptOrder): Reply {
+  run(request: ScriptRequest): Reply {
     assert(this.running === null, 'one script at a time');
-    const refusal = this.refusal(order);
+    const refusal = this.refusal(request);
     if (refusal !== null) return refusal;
     const { calls, host } = this.parts;
     calls.begin(
-      order.client,
+      request.client,
       {
-        isReadOnly: order.isReadOnlyCommand || (order.flags !== COMPATIBLE && order.flags.includes('no-writes')),
-        mayCrossSlots: order.flags === COMPATIBLE || order.flags.includes('allow-cross-slot-keys'),
-        mayExceedMemory: order.flags !== COMPATIBLE && order.flags.includes('allow-oom'),
+        isReadOnly: request.isReadOnlyCommand || (request.flags !== COMPATIBLE && request.flags.includes('no-writes')),
+        mayCrossSlots: request.flags === COMPATIBLE || request.flags.includes('allow-cross-slot-keys'),
+        mayExceedMemory: request.flags !== COMPATIBLE && request.flags.includes('allow-oom'),
       },
-      order.keys,
+      request.keys,
     );
-    return this.firstSteps({ ...order, run: order.start(), startedMicros: host.monotonicMicros(), isKilled: false });
+    return this.firstSteps({
+      ...request,
+      run: request.start(),
+      startedMicros: host.monotonicMicros(),
+      isKilled: false,
+    });
   }
 
   /** Handles SCRIPT KILL and FUNCTION KILL. */
@@ -118,7 +123,7 @@ export class ScriptRunner {
     if (running === null) return NOT_BUSY;
     if (running.client.kind === 'primary') return OF_PRIMARY;
     if (this.parts.calls.hasWritten) return HAS_WRITTEN;
-    if (running.kind !== kind) return namedErrors(this.parts.config.version).busy[running.kind];
+    if (running.kind !== kind) return productErrors(this.parts.config.version).busy[running.kind];
     running.isKilled = true;
     running.run.kill('Script killed by user with SCRIPT KILL...');
     return OK;
@@ -138,7 +143,7 @@ export class ScriptRunner {
   }
 
   /** Runs the script without serving other clients, until it finishes or reaches `busy-reply-threshold`. */
-  private firstSteps(running: Running): Reply {
+  private firstSteps(running: RunningScript): Reply {
     const { blocked, config, host, suspension } = this.parts;
     const { kind, closed } = running.client;
     // The AOF replay client also has the kind `primary`, but is not among the connected clients.
@@ -152,8 +157,8 @@ export class ScriptRunner {
         `Slow script detected: still in execution after ${this.elapsedMs(running)} milliseconds. You can try killing ` +
           `the script using the ${KILL_COMMAND[running.kind]} command. Script name is: ${running.name}.`,
       );
-      suspension.busyReply = namedErrors(config.version).busy[running.kind];
-      suspension.ask(null);
+      suspension.busyReply = productErrors(config.version).busy[running.kind];
+      suspension.request(null);
       this.running = running;
       blocked.blockOnHost(running.client);
       // The replication stream from the primary must also wait for the script.
@@ -163,7 +168,7 @@ export class ScriptRunner {
     }
   }
 
-  private slice(running: Running): void {
+  private slice(running: RunningScript): void {
     const { host } = this.parts;
     const step = this.nextStep(running);
     if (!step.done) {
@@ -176,11 +181,11 @@ export class ScriptRunner {
     this.parts.wake(step.reply);
   }
 
-  private nextStep({ run }: Running): RunStep {
+  private nextStep({ run }: RunningScript): RunStep {
     try {
       return run.step(SLICE_INSTRUCTIONS);
     } catch (failure) {
-      return { done: true, reply: this.parts.answerUnforeseen(failure, this.parts.calls.hasWritten) };
+      return { done: true, reply: this.parts.handleUnexpectedError(failure, this.parts.calls.hasWritten) };
     }
   }
 
@@ -188,23 +193,23 @@ export class ScriptRunner {
     return [...this.parts.state.clients.values()].filter(({ kind }) => kind === 'primary');
   }
 
-  private elapsedMs({ startedMicros }: Running): number {
+  private elapsedMs({ startedMicros }: RunningScript): number {
     return Math.floor((this.parts.host.monotonicMicros() - startedMicros) / MICROS_PER_MS);
   }
 
   /** Returns an error if the script's flags do not let it run in the node's current state, or else null. */
-  private refusal({ client, flags, isReadOnlyCommand }: ScriptOrder): ErrorReply | null {
+  private refusal({ client, flags, isReadOnlyCommand }: ScriptRequest): ErrorReply | null {
     const { config, eviction, isClustered, persistence, primarySide, replicaSide } = this.parts;
-    const follows = replicaSide.primary !== null;
-    const isStale = follows && replicaSide.state !== 'connected' && !config.flag('replica-serve-stale-data');
+    const isReplica = replicaSide.primary !== null;
+    const isStale = isReplica && replicaSide.state !== 'connected' && !config.flag('replica-serve-stale-data');
     if (flags === COMPATIBLE) return isStale ? STALE_COMPATIBLE : null;
     if (flags.includes('no-cluster') && isClustered) return NO_CLUSTER;
     if (isStale && !flags.includes('allow-stale')) return STALE;
     if (flags.includes('no-writes') || client.kind === 'primary') return null;
-    if (follows && config.flag('replica-read-only')) return READ_ONLY_REPLICA;
-    if (persistence.denial() !== null) return namedErrors(config.version).notSavedForScripts;
+    if (isReplica && config.flag('replica-read-only')) return READ_ONLY_REPLICA;
+    if (persistence.denial() !== null) return productErrors(config.version).notSavedForScripts;
     if (isReadOnlyCommand) return WRITES_BY_READ_ONLY;
-    if (!follows && !primarySide.hasEnoughReplicas) return NO_REPLICAS;
+    if (!isReplica && !primarySide.hasEnoughReplicas) return NO_REPLICAS;
     return eviction.hasRoom || flags.includes('allow-oom') ? null : NO_MEMORY;
   }
 }

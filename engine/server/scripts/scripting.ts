@@ -14,7 +14,7 @@ export class Scripting {
   readonly commands: readonly CommandRow[];
   private readonly create: CreateScriptEngine | null;
   private readonly calls: ScriptCalls;
-  private made: ScriptEngine | null = null;
+  private createdEngine: ScriptEngine | null = null;
 
   /** `create` is null in a build without scripting. */
   constructor(
@@ -32,7 +32,7 @@ export class Scripting {
       isClustered,
       calls: this.calls,
       wake: (reply) => dispatch.wake(reply),
-      answerUnforeseen: (failure, isChanged) => dispatch.answerUnforeseen(failure, isChanged),
+      handleUnexpectedError: (failure, isChanged) => dispatch.handleUnexpectedError(failure, isChanged),
     });
     this.cache = new ScriptCache(engine);
     this.libraries = new FunctionLibraries(engine);
@@ -44,7 +44,7 @@ export class Scripting {
   }
 
   private engine(): ScriptEngine | null {
-    if (this.made === null && this.create !== null) this.made = this.create(this.calls);
-    return this.made;
+    if (this.createdEngine === null && this.create !== null) this.createdEngine = this.create(this.calls);
+    return this.createdEngine;
   }
 }

@@ -35,7 +35,7 @@ export class Suspension {
   busyReply: ErrorReply = error('BUSY Redis is busy');
   private frames: Frame[] = [];
   /** The suspension requested by the currently running handler, if any. */
-  private asked: { readonly continuation: Continuation | null } | null = null;
+  private requested: { readonly continuation: Continuation | null } | null = null;
 
   /** Whether any command is suspended. */
   get isActive(): boolean {
@@ -53,22 +53,22 @@ export class Suspension {
   }
 
   /** Requests suspension of the current command. Its handler must then return `NO_REPLY`. */
-  ask(continuation: Continuation | null): void {
-    assert(this.asked === null, 'a command is suspended once at a time');
-    this.asked = { continuation };
+  request(continuation: Continuation | null): void {
+    assert(this.requested === null, 'a command is suspended once at a time');
+    this.requested = { continuation };
   }
 
   /** Cancels the suspension request of a handler that has thrown. */
   forget(): void {
-    this.asked = null;
+    this.requested = null;
   }
 
   /** Called after a handler returns. Suspends the command if the handler requested it, and returns whether it did. */
-  takes(begun: BegunCommand): boolean {
-    const { asked } = this;
-    if (asked === null) return false;
-    this.asked = null;
-    this.frames.push({ ...begun, continuation: asked.continuation });
+  suspendIfRequested(begun: BegunCommand): boolean {
+    const { requested } = this;
+    if (requested === null) return false;
+    this.requested = null;
+    this.frames.push({ ...begun, continuation: requested.continuation });
     return true;
   }
 
@@ -86,10 +86,10 @@ export class Suspension {
     for (const [index, frame] of frames.entries()) {
       if (frame.continuation !== null) {
         answer = frame.continuation(answer);
-        const { asked } = this;
-        if (asked !== null) {
-          this.asked = null;
-          this.frames.push({ ...frame, continuation: asked.continuation }, ...frames.slice(index + 1));
+        const { requested } = this;
+        if (requested !== null) {
+          this.requested = null;
+          this.frames.push({ ...frame, continuation: requested.continuation }, ...frames.slice(index + 1));
           return null;
         }
       }

@@ -70,8 +70,8 @@ export const clientMemory = (client: Client, nowMs: number): ClientMemory => {
   const wordBytes = lengthOf(words);
   const queue = transaction?.queue ?? [];
   const queued = transaction === null ? 0 : queuedBytes(transaction);
-  let places = queue.length === 0 ? 0 : 2;
-  while (places < queue.length) places *= 2;
+  let queueCapacity = queue.length === 0 ? 0 : 2;
+  while (queueCapacity < queue.length) queueCapacity *= 2;
   // Once one watched key has changed, the client's watches no longer need memory.
   const watched = client.dirty ? 0 : client.watched.length;
   const listens =
@@ -92,7 +92,7 @@ export const clientMemory = (client: Client, nowMs: number): ClientMemory => {
     wordBytes +
     words.length * POINTER_BYTES +
     queued +
-    places * QUEUED_COMMAND_BYTES +
+    queueCapacity * QUEUED_COMMAND_BYTES +
     watched * WATCHED_KEY_BYTES +
     listens +
     prefixes;

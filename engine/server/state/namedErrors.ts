@@ -5,7 +5,7 @@
 import { type ErrorReply, error } from '../../protocol/reply.ts';
 import type { Version } from '../../versions.ts';
 
-export interface NamedErrors {
+export interface ProductErrors {
   readonly loading: ErrorReply;
   /** The BUSY errors for a running script and for a running function. */
   readonly busy: Readonly<Record<'script' | 'function', ErrorReply>>;
@@ -14,7 +14,7 @@ export interface NamedErrors {
   readonly noScript: ErrorReply;
 }
 
-const errorsOf = (name: string, noScript: string): NamedErrors => ({
+const errorsOf = (name: string, noScript: string): ProductErrors => ({
   loading: error(`LOADING ${name} is loading the dataset in memory`),
   busy: {
     script: error(`BUSY ${name} is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.`),
@@ -33,9 +33,9 @@ const errorsOf = (name: string, noScript: string): NamedErrors => ({
   noScript: error(noScript),
 });
 
-const ERRORS: Readonly<Record<Version['product'], NamedErrors>> = {
+const ERRORS: Readonly<Record<Version['product'], ProductErrors>> = {
   redis: errorsOf('Redis', 'NOSCRIPT No matching script. Please use EVAL.'),
   valkey: errorsOf('Valkey', 'NOSCRIPT No matching script.'),
 };
 
-export const namedErrors = ({ product }: Version): NamedErrors => ERRORS[product];
+export const productErrors = ({ product }: Version): ProductErrors => ERRORS[product];

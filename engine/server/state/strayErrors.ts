@@ -32,24 +32,25 @@ const shown = ({ code, text }: ErrorReply): string =>
   code === 'ERR' && !WITH_CODE.includes(text) ? text.slice('ERR '.length) : `-${text}`;
 
 /** Returns the name of the client's last command as the log shows it. */
-export const namedInLog = ({ lastCommand }: Client): string => (lastCommand === NO_COMMAND ? '<unknown>' : lastCommand);
+export const lastCommandForLog = ({ lastCommand }: Client): string =>
+  lastCommand === NO_COMMAND ? '<unknown>' : lastCommand;
 
-/** Logs and counts an error caused by `asker` (the primary, a replica or the AOF), and aborts if so configured. */
+/** Logs and counts an error caused by `source` (the primary, a replica or the AOF), and aborts if so configured. */
 export const reportStrayError = (
   { host, config, state, persistence }: StrayErrorDependencies,
-  asker: keyof typeof UNSENT_ERROR_PARTIES,
+  source: keyof typeof UNSENT_ERROR_PARTIES,
   client: Client,
   reply: ErrorReply,
 ): void => {
-  const { from, to } = UNSENT_ERROR_PARTIES[asker];
-  const command = namedInLog(client);
+  const { from, to } = UNSENT_ERROR_PARTIES[source];
+  const command = lastCommandForLog(client);
   host.log(
     'warning',
     `== CRITICAL == This ${from} is sending an error to its ${to}: '${shown(reply)}' after processing the command '${command}'`,
   );
   state.stats.unexpectedErrors++;
   const { backlog } = state.history;
-  if (asker === 'primary' && backlog !== null && backlog.length > 0) {
+  if (source === 'primary' && backlog !== null && backlog.length > 0) {
     host.log(
       'warning',
       `Latest backlog is: '${quote(backlog.read(Math.max(backlog.start, backlog.end - SHOWN_BYTES)))}'`,
@@ -57,9 +58,9 @@ export const reportStrayError = (
   }
   const behaviour = config.text('propagation-error-behavior');
   const isFatal =
-    asker === 'primary'
+    source === 'primary'
       ? config.flag('replica-read-only') && behaviour !== 'ignore'
-      : asker === 'file' && behaviour === 'panic';
+      : source === 'file' && behaviour === 'panic';
   if (isFatal)
     persistence.abort(`This ${from} panicked sending an error to its ${to} after processing the command '${command}'`);
 };

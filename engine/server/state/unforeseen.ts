@@ -8,11 +8,11 @@ import { type ErrorReply, error } from '../../protocol/reply.ts';
 const INTERNAL_ERROR = error('ERR internal error: the log of the server says more');
 
 /** Logs the error with its stack, and returns the reply for the client. */
-export const unforeseenError = (host: Host, failure: unknown): ErrorReply => {
-  host.log('warning', `An unforeseen error has cost one request: ${traceOf(failure)}`);
+export const reportInternalError = (host: Host, failure: unknown): ErrorReply => {
+  host.log('warning', `An unforeseen error has cost one request: ${stackTraceOf(failure)}`);
   return INTERNAL_ERROR;
 };
 
 /** Returns an exception's stack trace, or its message if it has none. */
-export const traceOf = (failure: unknown): string =>
+export const stackTraceOf = (failure: unknown): string =>
   failure instanceof Error ? (failure.stack ?? failure.message) : String(failure);

@@ -1,10 +1,10 @@
 /** Redis command metadata for the console: names for completion, and whether a command changes anything. */
 import { SENTINEL_COMMANDS } from '../../../engine/protocol/sentinelNames.ts';
-import { COMMAND_FACTS } from '../../../engine/server/catalogue/commandFacts.ts';
+import { COMMAND_METADATA } from '../../../engine/server/catalogue/commandFacts.ts';
 
 /** ACL categories by command name, such as `config|set`. */
 const CATEGORIES: ReadonlyMap<string, readonly string[]> = new Map(
-  COMMAND_FACTS.map((fact) => {
+  COMMAND_METADATA.map((fact) => {
     const [name = '', categories = ''] = fact.split(';');
     return [name, categories.trim().split(' ')];
   }),

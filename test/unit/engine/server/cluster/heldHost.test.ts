@@ -178,7 +178,7 @@ describe('HeldHost', () => {
     inner.resolve = (_name, done): void => void asked.push(done);
     host.resolve(bytes('one'), (addresses) => heard.push(`one: ${addresses.join()}`));
     host.resolve(bytes('two'), (addresses) => heard.push(`two: ${addresses.join()}`));
-    host.later(() => heard.push('others'));
+    host.runOrDefer(() => heard.push('others'));
     expect(asked).toHaveLength(1);
     asked[0]?.([bytes('10.0.0.1')]);
     expect(heard).toEqual(['one: 10.0.0.1']);

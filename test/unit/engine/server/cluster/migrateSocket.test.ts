@@ -3,7 +3,11 @@ import { type Bytes, bytes, join } from '../../../../../engine/core/bytes.ts';
 import type { NetError } from '../../../../../engine/host.ts';
 import { encodeCommand } from '../../../../../engine/protocol/encode.ts';
 import { OK, error } from '../../../../../engine/protocol/reply.ts';
-import { MigrateSocket, MigrateSockets, type TalkResult } from '../../../../../engine/server/cluster/migrateSocket.ts';
+import {
+  type ExchangeResult,
+  MigrateSocket,
+  MigrateSockets,
+} from '../../../../../engine/server/cluster/migrateSocket.ts';
 import { type Answer, FakeHost } from '../../../../support/fakeHost.ts';
 
 const NODE = bytes('10.0.0.9');
@@ -37,8 +41,8 @@ describe('the connections of MIGRATE', () => {
   it('a MIGRATE socket collects the replies of one exchange, and is reused for the next', () => {
     const { host, sockets, get } = bench((argv) => (argv[0] === 'PING' ? OK : error('ERR no')));
     const socket = socketOf(get());
-    const results: TalkResult[] = [];
-    socket.talk(join([command('PING'), command('NO')]), 2, 100, (result) => results.push(result));
+    const results: ExchangeResult[] = [];
+    socket.exchange(join([command('PING'), command('NO')]), 2, 100, (result) => results.push(result));
     host.advance(1);
     expect(results).toEqual([{ replies: [OK, error('ERR no')], failure: null }]);
     expect(get()).toBe(socket);
@@ -48,14 +52,14 @@ describe('the connections of MIGRATE', () => {
   it('a MIGRATE socket times each reply separately, and is closed after a timeout', () => {
     const { host, sockets, get } = bench((argv) => (argv[0] === 'LATE' ? null : OK));
     const socket = socketOf(get());
-    const results: TalkResult[] = [];
-    socket.talk(join([command('PING'), command('LATE')]), 2, 100, (result) => results.push(result));
+    const results: ExchangeResult[] = [];
+    socket.exchange(join([command('PING'), command('LATE')]), 2, 100, (result) => results.push(result));
     host.advance(99);
     expect(results).toEqual([]);
     host.connections[0]?.deliver(OK);
     host.advance(1);
     expect(results).toEqual([{ replies: [OK, OK], failure: null }]);
-    socket.talk(command('LATE'), 1, 100, (result) => results.push(result));
+    socket.exchange(command('LATE'), 1, 100, (result) => results.push(result));
     host.advance(100);
     expect(results[1]).toEqual({ replies: [], failure: { stage: 'reading', isTimeout: true } });
     expect([sockets.size, host.connections[0]?.isOpen]).toEqual([0, false]);
@@ -63,8 +67,8 @@ describe('the connections of MIGRATE', () => {
 
   it('a lost MIGRATE connection is not reported as a timeout, and is dropped even when idle', () => {
     const { host, sockets, get } = bench(() => null);
-    const results: TalkResult[] = [];
-    socketOf(get()).talk(command('PING'), 1, 100, (result) => results.push(result));
+    const results: ExchangeResult[] = [];
+    socketOf(get()).exchange(command('PING'), 1, 100, (result) => results.push(result));
     host.connections[0]?.drop('reset');
     expect(results).toEqual([{ replies: [], failure: { stage: 'reading', isTimeout: false } }]);
     socketOf(get());
