@@ -3,20 +3,20 @@
  */
 import { ErrorCounts } from '../client/errorCounts.ts';
 import type { AppCallsReport } from '../report.ts';
-import { LATE_MICROS, isOfLibrary, mayBlock, unifiedName } from './appCommands.ts';
+import { LATE_MICROS, isHousekeepingCommand, mayBlock, unifiedName } from './appCommands.ts';
 import type { CallRole, WatchedCall } from './appHost.ts';
 import { append } from './command.ts';
-import { type Work, workIn } from './work.ts';
+import { type WorkRecord, getOrCreateWork } from './work.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** A call that has been pending for this long at the end of the run is reported as never settled. */
-const OPEN_MICROS = 10_000_000;
+const NEVER_SETTLED_MICROS = 10_000_000;
 
 /** Matches errors caused by the command or its data. Any other error means that no server could serve the call. */
-const OWN_ERROR = /^(?:ERR|WRONGTYPE|NOSCRIPT|NOGROUP|BUSYGROUP|BUSYKEY|EXECABORT) /;
+const COMMAND_ERROR = /^(?:ERR|WRONGTYPE|NOSCRIPT|NOGROUP|BUSYGROUP|BUSYKEY|EXECABORT) /;
 
-export interface Call {
-  readonly work: Work;
+export interface LibraryCall {
+  readonly work: WorkRecord;
   readonly atMicros: number;
   isBlocking: boolean;
   /** Whether the application got an error for the call, and so does not see a reply that arrives later. */
@@ -32,7 +32,7 @@ export interface Retry {
 }
 
 /** Returns the oldest call made at or after `sinceAt`, or else the oldest of all. */
-const oldestOf = (calls: Iterable<Call>, sinceAt: number): Call | undefined => {
+const oldestOf = (calls: Iterable<LibraryCall>, sinceAt: number): LibraryCall | undefined => {
   for (const call of calls) if (call.atMicros >= sinceAt) return call;
   const [first] = calls;
   return first;
@@ -42,23 +42,23 @@ export class AppCalls {
   /** Retries that have not appeared on a connection yet, oldest first. */
   readonly retries: Set<Retry> = new Set();
   /** The successes and failures of the application's calls, by command name. */
-  readonly works: Map<string, Work> = new Map();
+  readonly works: Map<string, WorkRecord> = new Map();
   /** When the application last got the result of a call. */
   lastSettledAt: number = 0;
   private readonly now: () => number;
   private readonly errors = new ErrorCounts();
   /** The calls that have no result yet, oldest first, each with whether the application still waits for it. */
-  private readonly open = new Map<Call, boolean>();
+  private readonly open = new Map<LibraryCall, boolean>();
   /** The calls that have not appeared on a connection yet, by command name, oldest first. */
-  private readonly unsent = new Map<string, Set<Call>>();
+  private readonly unsent = new Map<string, Set<LibraryCall>>();
   /** The calls that the client library reported writing to a socket at time `writingAt`, by command name. */
-  private readonly writing = new Map<string, Call[]>();
+  private readonly writing = new Map<string, LibraryCall[]>();
   private writingAt = 0;
   /** The names of the commands observed as library calls. '' matches any command. */
   private readonly seen = new Set<string>();
   private announcesRetries = false;
   private hasUnseen = false;
-  private asked = 0;
+  private callCount = 0;
   private longestMicros = 0;
 
   constructor(now: () => number) {
@@ -66,13 +66,13 @@ export class AppCalls {
   }
 
   /** The calls for which the application waits, oldest first. */
-  get awaited(): readonly Call[] {
+  get awaited(): readonly LibraryCall[] {
     return [...this.open].flatMap(([call, isAwaited]) => (isAwaited ? [call] : []));
   }
 
   /** Whether every command of the application came from an observed library call. */
   get areSeen(): boolean {
-    return this.asked > 0 && !this.hasUnseen;
+    return this.callCount > 0 && !this.hasUnseen;
   }
 
   /** Called when the application's process exits. Abandons its pending calls. */
@@ -86,15 +86,15 @@ export class AppCalls {
   begin(command: string, role?: CallRole): WatchedCall {
     const name = unifiedName(command.toLowerCase());
     const { open, retries } = this;
-    const work = workIn(this.works, name.toUpperCase() || 'a call');
+    const work = getOrCreateWork(this.works, name.toUpperCase() || 'a call');
     const call = { work, atMicros: this.now(), isBlocking: mayBlock(name), hasFailed: false, isInternal: false };
     const unsent = this.unsent.get(name) ?? new Set();
     const announced: Retry[] = [];
     this.seen.add(name);
     this.announcesRetries ||= role !== undefined;
     this.unsent.set(name, unsent.add(call));
-    if (role !== 'part' && !isOfLibrary(name)) {
-      this.asked++;
+    if (role !== 'part' && !isHousekeepingCommand(name)) {
+      this.callCount++;
       open.set(call, true);
     }
     const settled = (error: string | null): void => {
@@ -105,7 +105,7 @@ export class AppCalls {
       for (const retry of announced.splice(0)) retries.delete(retry);
       if (!open.delete(call)) return;
       this.lastSettledAt = this.now();
-      if (!call.isBlocking) this.ended(call, error !== null && !OWN_ERROR.test(error));
+      if (!call.isBlocking) this.ended(call, error !== null && !COMMAND_ERROR.test(error));
       if (isError && !call.isInternal) this.errors.add(error);
     };
     const retried = (again: string): void => {
@@ -118,7 +118,7 @@ export class AppCalls {
   }
 
   /** Called when a command appears on a connection. Returns its call if the library has just reported writing it. */
-  written(name: string): Call | null {
+  written(name: string): LibraryCall | null {
     return this.writingNow().get(name)?.shift() ?? null;
   }
 
@@ -127,7 +127,7 @@ export class AppCalls {
    * Returns when the call was made, or null if none matches. Calls already unsent at `usedAt`, when the connection last
    * carried a command, are assumed to be waiting for another connection.
    */
-  claim(name: string, isBlocking: boolean, known: Call | null = null, usedAt = 0): number | null {
+  claim(name: string, isBlocking: boolean, known: LibraryCall | null = null, usedAt = 0): number | null {
     if (!this.seen.has(name) && !this.seen.has('')) this.hasUnseen = true;
     for (const calls of [this.unsent.get(name), this.unsent.get('')]) {
       const first = known ?? oldestOf(calls ?? [], calls === this.unsent.get('') ? 0 : usedAt);
@@ -149,13 +149,13 @@ export class AppCalls {
    * `noScript` counts the calls that got NOSCRIPT and whose script source was never sent.
    */
   report(noScript = 0): AppCallsReport | null {
-    if (this.asked === 0 || (this.hasUnseen && this.announcesRetries)) return null;
+    if (this.callCount === 0 || (this.hasUnseen && this.announcesRetries)) return null;
     const now = this.now();
     return {
-      asked: this.asked,
+      asked: this.callCount,
       errors: { ...this.errors.report(), ...(noScript > 0 && { NOSCRIPT: noScript }) },
       neverSettled: [...this.open.keys()].filter(
-        ({ atMicros, isBlocking }) => !isBlocking && now - atMicros >= OPEN_MICROS,
+        ({ atMicros, isBlocking }) => !isBlocking && now - atMicros >= NEVER_SETTLED_MICROS,
       ).length,
       longestMs: Math.floor(this.longestMicros / MICROS_PER_MS),
     };
@@ -164,13 +164,13 @@ export class AppCalls {
   /**
    * Returns the calls being written at this instant. Earlier ones are dropped, because they went to a closed socket.
    */
-  private writingNow(): Map<string, Call[]> {
+  private writingNow(): Map<string, LibraryCall[]> {
     if (this.writingAt !== this.now()) this.writing.clear();
     this.writingAt = this.now();
     return this.writing;
   }
 
-  private dropped(call: Call): void {
+  private dropped(call: LibraryCall): void {
     if (this.open.get(call) !== true) return;
     this.open.set(call, false);
     this.lastSettledAt = this.now();
@@ -178,7 +178,7 @@ export class AppCalls {
       call.work.failed(call.atMicros / MICROS_PER_MS, this.now() / MICROS_PER_MS);
   }
 
-  private ended({ work, atMicros }: Call, isUnserved: boolean): void {
+  private ended({ work, atMicros }: LibraryCall, isUnserved: boolean): void {
     const now = this.now();
     this.longestMicros = Math.max(this.longestMicros, now - atMicros);
     if (isUnserved || now - atMicros > LATE_MICROS) work.failed(atMicros / MICROS_PER_MS, now / MICROS_PER_MS);

@@ -2,7 +2,7 @@
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 
 /** Commands that client libraries send for handshakes and discovery. They do not count as application requests. */
-const OF_LIBRARIES: ReadonlySet<string> = new Set([
+const HOUSEKEEPING_COMMANDS: ReadonlySet<string> = new Set([
   'auth',
   'client',
   'cluster',
@@ -19,7 +19,7 @@ const OF_LIBRARIES: ReadonlySet<string> = new Set([
   'sentinel',
 ]);
 /** Blocking commands. They wait for other clients or nodes, so a missing reply is not an outage. */
-const WAITING: ReadonlySet<string> = new Set([
+const BLOCKING_COMMANDS: ReadonlySet<string> = new Set([
   'blmove',
   'blmpop',
   'blpop',
@@ -33,14 +33,14 @@ const WAITING: ReadonlySet<string> = new Set([
   'xreadgroup',
 ]);
 /** Commands after which the server pushes messages that are not replies to a request. */
-const LISTENING: ReadonlySet<string> = new Set(['monitor', 'psubscribe', 'ssubscribe', 'subscribe']);
+const SUBSCRIBING_COMMANDS: ReadonlySet<string> = new Set(['monitor', 'psubscribe', 'ssubscribe', 'subscribe']);
 
 /** Returns whether a command with this name can block. */
-export const mayBlock = (name: string): boolean => WAITING.has(name);
+export const mayBlock = (name: string): boolean => BLOCKING_COMMANDS.has(name);
 
 /** Returns whether this request blocks when no data is available. XREAD and XREADGROUP need the BLOCK option. */
 export const isBlocking = (name: string, argv: readonly string[]): boolean =>
-  WAITING.has(name) && (!name.startsWith('xread') || argv.some((word) => word.toLowerCase() === 'block'));
+  BLOCKING_COMMANDS.has(name) && (!name.startsWith('xread') || argv.some((word) => word.toLowerCase() === 'block'));
 
 /** The keys on which a blocking command waits. */
 export const blockedKeys = (name: string, argv: readonly string[]): readonly string[] => {
@@ -76,9 +76,9 @@ export const LATE_MICROS = 1_000_000;
 
 export const isScriptLoad = (name: string, argv: readonly string[]): boolean =>
   name === 'script' && argv[1]?.toLowerCase() === 'load';
-export const isListening = (name: string): boolean => LISTENING.has(name);
-export const isOfLibrary = (name: string): boolean =>
-  OF_LIBRARIES.has(name) || LISTENING.has(name) || name.endsWith('unsubscribe');
+export const isSubscribingCommand = (name: string): boolean => SUBSCRIBING_COMMANDS.has(name);
+export const isHousekeepingCommand = (name: string): boolean =>
+  HOUSEKEEPING_COMMANDS.has(name) || SUBSCRIBING_COMMANDS.has(name) || name.endsWith('unsubscribe');
 
 /** Maps EVALSHA to EVAL, because a library may send the same script call in either form. */
 export const unifiedName = (name: string): string => (name.startsWith('evalsha') ? name.replace('sha', '') : name);

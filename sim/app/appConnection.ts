@@ -8,7 +8,7 @@ import {
   ReplyDecoder,
   RequestDecoder,
 } from '../../engine/index.ts';
-import type { AppTraffic, Sent } from './appTraffic.ts';
+import type { AppTraffic, SentCommand } from './appTraffic.ts';
 import { itemsOf, nameOf } from './command.ts';
 import type { Subscription } from './uses/messages.ts';
 
@@ -41,13 +41,13 @@ export class AppConnectionTraffic {
    * The commands without a reply, by request number from 1. They outlive the connection, because a server may execute
    * them late.
    */
-  private readonly unanswered = new Map<number, Sent>();
+  private readonly unanswered = new Map<number, SentCommand>();
   private sent = 0;
   private answered = 0;
   /** The request number of the last blocking command. */
   private lastBlocking = 0;
   /** The commands since MULTI; null outside a transaction. */
-  private queued: Sent[] | null = null;
+  private queued: SentCommand[] | null = null;
   /** The number of (un)subscribe confirmations that the oldest command still expects, or 0 before the first arrives. */
   private confirmationsDue = 0;
   private isLeft = false;
@@ -66,12 +66,12 @@ export class AppConnectionTraffic {
   }
 
   /** Returns the request with this number, or null if it already has a reply. */
-  request(number: number): Sent | null {
+  request(number: number): SentCommand | null {
     return this.unanswered.get(number) ?? null;
   }
 
   /** Returns the application's commands that still await a reply, excluding its client library's housekeeping. */
-  pending(): readonly Sent[] {
+  pending(): readonly SentCommand[] {
     return this.isPaired && this.isAwaited
       ? [...this.unanswered.values()].filter(({ text, isOver }) => text !== '' && !isOver)
       : [];
@@ -140,7 +140,7 @@ export class AppConnectionTraffic {
   }
 
   /** Handles Pub/Sub messages and confirmations. Returns whether the frame completes the reply to `sent`. */
-  private isReply(reply: Reply, sent: Sent | undefined): boolean {
+  private isReply(reply: Reply, sent: SentCommand | undefined): boolean {
     const isPush = reply instanceof PushReply;
     const mayBePubSub = isPush || this.subscriptions.size > 0 || CONFIRMATION.test(sent?.name ?? '');
     const [frame, first, second, third] = (

@@ -4,13 +4,13 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { Outage } from '../client/probe.ts';
 import { LATE_MICROS, blockMicrosOf } from './appCommands.ts';
 import type { AppConnectionTraffic } from './appConnection.ts';
-import type { AppPlace, Sent } from './appTraffic.ts';
-import { Connects } from './connects.ts';
-import { type Failure, Failures } from './failures.ts';
-import type { Gap, ShardGaps } from './outside/shardGaps.ts';
-import { type Wait, Waits } from './waits.ts';
-import type { Work } from './work.ts';
-import { Works } from './works.ts';
+import type { AppTrafficContext, SentCommand } from './appTraffic.ts';
+import { ConnectAttempts } from './connects.ts';
+import { type AppRequestFailure, AppRequestFailures } from './failures.ts';
+import type { ShardGap, ShardGaps } from './outside/shardGaps.ts';
+import { type AppWait, AppWaits } from './waits.ts';
+import type { WorkRecord } from './work.ts';
+import { WorkTracker } from './works.ts';
 
 /** Matches errors that a fully available server also returns, and that therefore do not indicate an outage. */
 const ORDINARY_ERROR = /^(?:NOSCRIPT|BUSYGROUP|BUSYKEY|WRONGTYPE) /;
@@ -20,10 +20,10 @@ const ORDINARY_ERROR = /^(?:NOSCRIPT|BUSYGROUP|BUSYKEY|WRONGTYPE) /;
 const UNAVAILABLE = /^(?:BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|NOREPLICAS|OOM|READONLY|TRYAGAIN) /;
 
 /** A command that the application abandons within this time, as on exit, was merely in flight and has not failed. */
-const UNDER_WAY_MICROS = 20_000;
+const IN_FLIGHT_GRACE_MICROS = 20_000;
 
 /** Matches commands that consume from a list, sorted set or stream, and so can replace a blocking command. */
-const TAKING = /pop|lmove|^xread/;
+const CONSUMING_COMMAND = /pop|lmove|^xread/;
 
 /** The record of when an application was served. Times are in simulated ms, and null means never. */
 export interface AppActivity {
@@ -36,17 +36,17 @@ export interface AppActivity {
   /** The start times of the application's waits for sentinels that did not reply in time. */
   readonly unheardMs: readonly number[];
   /** The successes and failures of the application's library calls and commands, grouped by name. */
-  readonly works: readonly Work[];
+  readonly works: readonly WorkRecord[];
   /** The successes and failures of the commands on the wire, grouped by name, without library calls. */
-  readonly commands: readonly Work[];
-  readonly connects: Pick<Connects, 'work' | 'unreached'>;
+  readonly commands: readonly WorkRecord[];
+  readonly connects: Pick<ConnectAttempts, 'work' | 'unreached'>;
   /**
    * Returns whether the client library shows that the application still wants this subscription or blocking command.
    */
-  readonly isWanted: (wait: Wait) => boolean;
-  readonly waits: readonly Wait[];
-  readonly sources: Waits['sources'];
-  readonly failures: readonly Failure[];
+  readonly isWanted: (wait: AppWait) => boolean;
+  readonly waits: readonly AppWait[];
+  readonly sources: AppWaits['sources'];
+  readonly failures: readonly AppRequestFailure[];
   /** The periods, in microseconds, from losing a server while idle to the application's next observed attempt. */
   readonly silences: readonly (readonly [from: number, to: number])[];
   /** When a command of the application first succeeded. Its client library's housekeeping does not count. */
@@ -67,22 +67,22 @@ export interface AppActivity {
   /** The data node that served the application's last successful command. */
   readonly lastNode?: string | null;
   /** The oldest loss of a shard that the client has not used successfully since. */
-  readonly gap?: Gap | undefined;
+  readonly gap?: ShardGap | undefined;
   readonly endedGaps: Readonly<ShardGaps['ended']>;
 }
 
 /** Returns when the oldest pending non-blocking command became due, or `Infinity` if there is none. */
-export const waitingSince = (pending: readonly Sent[]): number =>
+export const waitingSince = (pending: readonly SentCommand[]): number =>
   pending.reduce((since, { isBlocking, turnAt }) => (isBlocking ? since : Math.min(since, turnAt)), Infinity);
 
 export class AppHealth {
   hasSubscribed = false;
-  readonly works: Works;
-  readonly waits: Waits;
-  private readonly place: AppPlace;
+  readonly works: WorkTracker;
+  readonly waits: AppWaits;
+  private readonly context: AppTrafficContext;
   private readonly outage = new Outage();
-  readonly failures: Failures = new Failures();
-  private readonly connects: Connects;
+  readonly failures: AppRequestFailures = new AppRequestFailures();
+  private readonly connects: ConnectAttempts;
   private readonly unheardMs: number[] = [];
   /** The number of the application's clients that want each channel, as far as the client library reports it. */
   private readonly channels = new Map<string, number>();
@@ -104,17 +104,17 @@ export class AppHealth {
   /** When a command of the application last got a reply or lost its connection. */
   lastOverAt = 0;
 
-  constructor(place: AppPlace) {
-    this.place = place;
-    this.waits = new Waits(() => place.now());
-    this.works = new Works(place.progress, () => place.now());
-    this.connects = new Connects(place);
+  constructor(context: AppTrafficContext) {
+    this.context = context;
+    this.waits = new AppWaits(() => context.now());
+    this.works = new WorkTracker(context.progress, () => context.now());
+    this.connects = new ConnectAttempts(context);
   }
 
   /** Summarises the application's activity so far. `pending` lists its commands that still await a reply. */
-  activity(pending: readonly Sent[]): AppActivity {
+  activity(pending: readonly SentCommand[]): AppActivity {
     const inMs = (time: number | null): number | null => (time === null ? null : time / MICROS_PER_MS);
-    const { calls } = this.place;
+    const { calls } = this.context;
     const { awaited } = calls;
     const oldest = Math.min(waitingSince(pending), awaited.find((call) => !call.isBlocking)?.atMicros ?? Infinity);
     // The application counts as idle if all it waits for is blocking commands that it has already sent.
@@ -131,7 +131,7 @@ export class AppHealth {
       unheardMs: this.unheardMs,
       works: [
         ...[...this.works.byName.values()].map((work) =>
-          resumed.has(work) ? work.succeeding(this.place.now() / MICROS_PER_MS) : work,
+          resumed.has(work) ? work.succeeding(this.context.now() / MICROS_PER_MS) : work,
         ),
         ...calls.works.values(),
       ],
@@ -149,40 +149,40 @@ export class AppHealth {
       lastFailedMs: inMs(this.lastFailedAt),
       waitingSinceMs: oldest === Infinity ? null : inMs(oldest),
       isListening: this.hasSubscribed || pending.some((sent) => sent.isBlocking),
-      gap: this.place.gaps?.open,
-      endedGaps: this.place.gaps?.ended ?? [],
+      gap: this.context.gaps?.open,
+      endedGaps: this.context.gaps?.ended ?? [],
       lastNode: this.lastNode,
     };
   }
 
   connecting(connection: AppConnectionTraffic, address: Bytes): void {
     // A cluster client library also connects to nodes that the application does not need.
-    if (connection.isData && !(this.isOfCluster && this.place.calls.areSeen))
+    if (connection.isData && !(this.isOfCluster && this.context.calls.areSeen))
       this.connects.began(connection, address, this.isOfCluster);
   }
 
   opened(connection: AppConnectionTraffic): void {
-    this.failures.attempted(this.place.now());
+    this.failures.attempted(this.context.now());
     this.connects.ended(connection, 'opened');
   }
 
   /** Called when a connection attempt fails or is cancelled. */
   unopened(connection: AppConnectionTraffic, isRefused: boolean): void {
     const sinceMicros = connection.connectingSince ?? 0;
-    const hasFailed = isRefused || this.place.now() - sinceMicros > LATE_MICROS;
+    const hasFailed = isRefused || this.context.now() - sinceMicros > LATE_MICROS;
     if (hasFailed && !connection.isData) this.unheard(sinceMicros);
     const isNeeded = this.connects.ended(connection, hasFailed ? 'failed' : 'cancelled');
     // If library calls are observed, they show whether a failure to reach a non-primary affected the application.
-    if (!isNeeded && !(hasFailed && connection.isData && !this.place.calls.areSeen)) return;
+    if (!isNeeded && !(hasFailed && connection.isData && !this.context.calls.areSeen)) return;
     this.isBroken = true;
-    this.fails(sinceMicros, null, connection.server);
+    this.recordFailure(sinceMicros, null, connection.server);
   }
 
   /**
    * Records a library call that subscribes or unsubscribes. Without a connection, it would not be visible on the wire.
    */
   wants(channel: Bytes, isWanted: boolean): void {
-    const { name, uses, now } = this.place;
+    const { name, uses, now } = this.context;
     const count = (this.channels.get(channel) ?? 0) + (isWanted ? 1 : -1);
     if (count > 0) this.channels.set(channel, count);
     else this.channels.delete(channel);
@@ -196,7 +196,7 @@ export class AppHealth {
     this.connects.exited();
     if (isFinished) return;
     this.isBroken = true;
-    this.fails(this.place.now(), null, null);
+    this.recordFailure(this.context.now(), null, null);
   }
 
   /**
@@ -206,37 +206,37 @@ export class AppHealth {
     // In a cluster any node replies, which does not show that the slots the application needs are served.
     if (name === 'cluster') this.isOfCluster = true;
     // Outside a cluster, the outage ends when the library reaches a data node again, even if the application is idle.
-    if (this.isBroken && isFound && !this.isOfCluster) this.recovers(this.place.now());
+    if (this.isBroken && isFound && !this.isOfCluster) this.recordRecovery(this.context.now());
   }
 
-  refused(sent: Sent, error: string): void {
+  refused(sent: SentCommand, error: string): void {
     const {
       sentAt,
       isBlocking,
       connection: { server, proxy },
     } = sent;
     const isFailure = this.isFailure(error, proxy === null ? server : null);
-    if (isFailure && !isBlocking) this.fails(sentAt, sent, server, error);
+    if (isFailure && !isBlocking) this.recordFailure(sentAt, sent, server, error);
     if (isBlocking ? !ORDINARY_ERROR.test(error) : isFailure && UNAVAILABLE.test(error))
-      this.works.failed(sent, isBlocking ? this.place.now() : sentAt, error);
+      this.works.failed(sent, isBlocking ? this.context.now() : sentAt, error);
   }
 
   /** Tracks the first WAIT or WAITAOF on each server. Called on sending, and again with the reply's replica count. */
-  awaitsReplicas({ name, argv, sentAt, connection: { server } }: Sent, counted?: unknown): void {
+  awaitsReplicas({ name, argv, sentAt, connection: { server } }: SentCommand, counted?: unknown): void {
     if (name !== 'wait' && name !== 'waitaof') return;
     const { fromMs, toMs } = this.firstWaits.get(server) ?? { fromMs: sentAt / MICROS_PER_MS, toMs: null };
     const isEnough = typeof counted === 'number' && counted >= Number(argv.at(-2));
-    this.firstWaits.set(server, { fromMs, toMs: toMs ?? (isEnough ? this.place.now() / MICROS_PER_MS : null) });
+    this.firstWaits.set(server, { fromMs, toMs: toMs ?? (isEnough ? this.context.now() / MICROS_PER_MS : null) });
   }
 
-  served(sent: Sent): void {
-    const { now, gaps } = this.place;
+  served(sent: SentCommand): void {
+    const { now, gaps } = this.context;
     const { server, proxy } = sent.connection;
     this.isLastLate = this.noteIfLate(sent);
-    this.recovers(sent.sentAt);
+    this.recordRecovery(sent.sentAt);
     this.lastServedAt = now();
     this.firstServedAt ??= now();
-    if (TAKING.test(sent.name) && !sent.isBlocking) this.waits.took(sent.argv);
+    if (CONSUMING_COMMAND.test(sent.name) && !sent.isBlocking) this.waits.took(sent.argv);
     this.lastServer = proxy ?? server;
     this.lastNode = server;
     if (sent.operation !== null && server !== null) this.writtenTo.add(server);
@@ -245,21 +245,21 @@ export class AppHealth {
 
   delivered(channel: Bytes, connection: AppConnectionTraffic): void {
     this.works.delivered(channel, connection);
-    this.lastServedAt = this.place.now();
-    this.firstServedAt ??= this.place.now();
+    this.lastServedAt = this.context.now();
+    this.firstServedAt ??= this.context.now();
   }
 
   /** Called when no reply to this command can reach the application any more. */
-  abandoned(sent: Sent, isBroken: boolean): void {
+  abandoned(sent: SentCommand, isBroken: boolean): void {
     const { connection, turnAt } = sent;
-    const { now, gaps } = this.place;
+    const { now, gaps } = this.context;
     const sinceMicros = Math.min(turnAt, now());
     this.waits.end(sent, isBroken ? 'interrupted' : 'left');
     if (sent.isBlocking) return void this.noteIfLate(sent);
-    if (!isBroken && now() - sinceMicros < UNDER_WAY_MICROS) return;
+    if (!isBroken && now() - sinceMicros < IN_FLIGHT_GRACE_MICROS) return;
     connection.failedAt ??= sinceMicros;
     this.works.failed(sent, sinceMicros, null);
-    this.fails(sinceMicros, sent, connection.server);
+    this.recordFailure(sinceMicros, sent, connection.server);
     gaps?.lost(connection.server ?? '', sinceMicros);
   }
 
@@ -272,11 +272,11 @@ export class AppHealth {
   /** Called when a connection to a data node breaks. Starts an outage, because any new request would have to wait. */
   broke(connection: AppConnectionTraffic): void {
     const { server } = connection;
-    connection.lostAt ??= this.place.now();
-    connection.failedAt ??= this.place.now();
-    this.place.gaps?.lost(server ?? '', this.place.now());
+    connection.lostAt ??= this.context.now();
+    connection.failedAt ??= this.context.now();
+    this.context.gaps?.lost(server ?? '', this.context.now());
     this.isBroken = true;
-    this.fails(this.place.now(), null, server);
+    this.recordFailure(this.context.now(), null, server);
   }
 
   /**
@@ -284,42 +284,47 @@ export class AppHealth {
    * for external clients, whose refused connection attempts cannot be observed.
    */
   lookAtServers(isReachable: (server: string) => boolean): void {
-    const { gaps, now } = this.place;
+    const { gaps, now } = this.context;
     for (const server of gaps?.servers ?? []) if (!isReachable(server)) gaps?.lost(server, now());
     if (this.lastServer === null || isReachable(this.lastServer)) return;
-    this.fails(now(), null, this.lastServer);
+    this.recordFailure(now(), null, this.lastServer);
     this.lastServer = null;
   }
 
   /** Returns whether an error reply counts as downtime. `server` is null if a proxy, not the application, chose it. */
   private isFailure(error: string, server: string | null): boolean {
-    if (this.place.gaps === null) return !ORDINARY_ERROR.test(error);
+    if (this.context.gaps === null) return !ORDINARY_ERROR.test(error);
     // READONLY from a server that the client never wrote to is not downtime: the client chose to write to a replica.
     return UNAVAILABLE.test(error) && (!error.startsWith('READONLY') || server === null || this.writtenTo.has(server));
   }
 
   /** Records a failure and returns true if a command's wait ends late. A blocking command is due at its timeout. */
-  private noteIfLate(sent: Sent): boolean {
+  private noteIfLate(sent: SentCommand): boolean {
     const { name, argv, turnAt, isBlocking: blocks } = sent;
     const sinceMicros = turnAt + (blocks ? blockMicrosOf(name, argv) : 0);
-    if (this.place.now() - sinceMicros <= LATE_MICROS) return false;
+    if (this.context.now() - sinceMicros <= LATE_MICROS) return false;
     this.failures.add(sinceMicros, sent, sent.connection.server);
-    if (blocks) this.late.push([sinceMicros, this.place.now()]);
+    if (blocks) this.late.push([sinceMicros, this.context.now()]);
     else this.works.failed(sent, sinceMicros, null);
     if (!blocks && sinceMicros >= this.workedAt) this.outage.failed(sinceMicros);
     return true;
   }
 
   /** Records a failure and starts an outage. `sent` is null if a server was lost without any command failing. */
-  private fails(sinceMicros: number, sent: Sent | null, server: string | null, error: string | null = null): void {
+  private recordFailure(
+    sinceMicros: number,
+    sent: SentCommand | null,
+    server: string | null,
+    error: string | null = null,
+  ): void {
     if (sent !== null || !this.outage.isOpen) this.failures.add(sinceMicros, sent, server, error);
-    this.lastFailedAt = this.place.now();
+    this.lastFailedAt = this.context.now();
     this.outage.failed(sinceMicros);
   }
 
-  private recovers(sinceMicros: number): void {
+  private recordRecovery(sinceMicros: number): void {
     this.isBroken = false;
-    this.workedAt = this.place.now();
-    this.outage.succeeded(sinceMicros, this.place.now());
+    this.workedAt = this.context.now();
+    this.outage.succeeded(sinceMicros, this.context.now());
   }
 }

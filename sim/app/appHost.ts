@@ -66,12 +66,12 @@ export interface AppHost extends Pick<
   ): { cancel(): void };
 }
 
-type Ends = Pick<Connection, 'localAddress' | 'localPort' | 'remoteAddress' | 'remotePort'>;
+type ConnectionEndpoints = Pick<Connection, 'localAddress' | 'localPort' | 'remoteAddress' | 'remotePort'>;
 
 /** Returns a connection's addresses and ports, for building a wrapper around it. */
-export const endsOf = ({ localAddress, localPort, remoteAddress, remotePort }: Connection): Ends => ({
+export const connectionEndpointsOf = ({
   localAddress,
   localPort,
   remoteAddress,
   remotePort,
-});
+}: Connection): ConnectionEndpoints => ({ localAddress, localPort, remoteAddress, remotePort });

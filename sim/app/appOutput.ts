@@ -13,15 +13,15 @@ const LINES_AFTER_CHANGE = 50;
 /** The maximum number of plan step starts and ends around which output lines are kept. */
 const CHANGES_MAX = 100;
 
-interface Numbered extends AppLine {
+interface NumberedLine extends AppLine {
   /** The position among all lines, from 0. */
   readonly index: number;
 }
 
 export class AppOutput {
-  private readonly kept: Numbered[] = [];
+  private readonly kept: NumberedLine[] = [];
   /** The latest lines after the last kept one. */
-  private recent: Numbered[] = [];
+  private recent: NumberedLine[] = [];
   private count = 0;
   /** Lines before this index are kept as they arrive. */
   private keepsUntil = FIRST_LINES;
@@ -38,8 +38,8 @@ export class AppOutput {
 
   report(): { readonly output: readonly AppLine[]; readonly linesLeftOut: number } {
     const lines = [...this.kept, ...this.recent];
-    const output = lines.map(({ index, ...line }, place) => {
-      const skipped = index - (lines[place - 1]?.index ?? -1) - 1;
+    const output = lines.map(({ index, ...line }, position) => {
+      const skipped = index - (lines[position - 1]?.index ?? -1) - 1;
       return skipped === 0 ? line : { ...line, skipped };
     });
     return { output, linesLeftOut: this.count - output.length };

@@ -10,30 +10,30 @@ import { type AppActivity, waitingSince } from './appHealth.ts';
 import { AppTraffic } from './appTraffic.ts';
 import type { ClientSecrets } from './clientSecrets.ts';
 import { Crashes, lastErrorOf } from './crashes.ts';
-import type { DeclaredWork, Works } from './works.ts';
+import type { DeclaredWork, WorkTracker } from './works.ts';
 import { redactingHost } from './redactingHost.ts';
 import type { AppTape, Skip } from '../results/recordings.ts';
-import { TapePlayer } from './tapePlayer.ts';
-import type { TapeRecorder, Tapes } from './tapeRecorder.ts';
+import { RecordingPlayer } from './tapePlayer.ts';
+import type { AppRecorder, Tapes } from './tapeRecorder.ts';
 import { watchedHost } from './watchedHost.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { Uses } from './uses/uses.ts';
-import type { Fates } from './command.ts';
-import type { Wait } from './waits.ts';
+import type { UsageTrackers } from './uses/uses.ts';
+import type { WriteOutcomes } from './command.ts';
+import type { AppWait } from './waits.ts';
 import { OutsideClient } from './outside/outsideClient.ts';
 import { ShardGaps, type Shards } from './outside/shardGaps.ts';
 
 /** The line added to an application's output when the run diverges from its recording. */
-const TAPE_OVER =
+const RECORDING_DIVERGED =
   '[from here on the world is another than when this was recorded, and the program is not here to react]';
 
 /** The state and services that all applications of a run share. */
-export interface AppWorld {
+export interface AppEnvironment {
   /** The `address:port` of each sentinel. */
   readonly sentinels: ReadonlySet<string>;
-  readonly uses: Uses;
+  readonly uses: UsageTrackers;
   /** Returns the name of the data node at an `address:port`, or null if there is none. */
-  readonly serverAt: (place: Bytes) => string | null;
+  readonly serverAt: (endpoint: Bytes) => string | null;
   readonly shards: Shards;
   /** Returns whether a data node is the current primary. A primary that is down counts until another replaces it. */
   readonly isPrimary: (server: string) => boolean;
@@ -47,10 +47,10 @@ export interface AppWorld {
 }
 
 /** The results of the write ledger at the end of a run, as needed for an application's report. */
-export interface Outcome extends Fates {
+export interface AppLedgerOutcome extends WriteOutcomes {
   readonly ledger: LedgerReport;
   /** Returns whether a blocking command or subscription is still waiting on a connection that nothing can reach. */
-  isStalled(wait: Wait): boolean;
+  isStalled(wait: AppWait): boolean;
 }
 
 export type AppDowntime = Pick<AppReport, 'outageMs'> & Partial<AppReport>;
@@ -73,20 +73,20 @@ export class AppRun {
   private readonly recorder: Recorder;
   private readonly sentinels: ReadonlySet<string>;
   private readonly traffic: AppTraffic;
-  private readonly uses: Uses;
+  private readonly uses: UsageTrackers;
   private readonly secrets: ClientSecrets;
   private readonly calls: AppCalls;
   private readonly output = new AppOutput();
-  private readonly world: AppWorld;
+  private readonly world: AppEnvironment;
   private starts = 0;
   /** The state of the process: `finished` after exit status 0, and `crashed` after any other termination. */
   private state: 'running' | 'finished' | 'crashed' = 'running';
   private host: Host | null = null;
-  private readonly tape: TapeRecorder | null;
+  private readonly tape: AppRecorder | null;
   private silentFromMs: number | null = null;
 
   /** `app` is a live application, a recording of one, or an external client. */
-  constructor(app: AppWorkload | AppTape | OutsideClient, recorder: Recorder, world: AppWorld) {
+  constructor(app: AppWorkload | AppTape | OutsideClient, recorder: Recorder, world: AppEnvironment) {
     const { sentinels, uses, serverAt, tapes, secrets } = world;
     this.world = world;
     this.app = app;
@@ -177,7 +177,7 @@ export class AppRun {
     ];
   }
 
-  get works(): Pick<Works, 'shapes' | 'patternFor'> {
+  get works(): Pick<WorkTracker, 'shapes' | 'patternFor'> {
     return this.traffic.health.works;
   }
 
@@ -244,7 +244,7 @@ export class AppRun {
     return this.state === 'crashed' ? { ...activity, idleSinceMs: null } : activity;
   }
 
-  report(outcome: Outcome, downtime: AppDowntime): AppReport {
+  report(outcome: AppLedgerOutcome, downtime: AppDowntime): AppReport {
     const { ledger, survives, isStalled } = outcome;
     const { name } = this.app;
     const calls = this.calls.report(this.traffic.scripts.unanswered(this.recorder.now()));
@@ -274,14 +274,14 @@ export class AppRun {
 
   private begin(host: AppHost): void {
     const { app } = this;
-    const strayed = (): void => {
+    const onDiverged = (): void => {
       this.silentFromMs ??= this.recorder.now() / MICROS_PER_MS;
-      host.say(TAPE_OVER);
+      host.say(RECORDING_DIVERGED);
     };
     // An external client needs no redacting Host, because its input is redacted before it is recorded.
-    if (app instanceof OutsideClient) app.start(host, strayed);
+    if (app instanceof OutsideClient) app.start(host, onDiverged);
     else if ('start' in app) app.start(redactingHost(host, this.secrets));
-    else new TapePlayer(host, app.starts[this.starts - 1] ?? [], strayed).start();
+    else new RecordingPlayer(host, app.starts[this.starts - 1] ?? [], onDiverged).start();
   }
 
   private said(text: string): void {

@@ -23,38 +23,38 @@ import type { AppTrafficReport } from '../report.ts';
 import {
   LATE_MICROS,
   blockedKeys,
-  isExpiry,
-  isListening,
   isBlocking,
-  isOfLibrary,
+  isExpiry,
+  isHousekeepingCommand,
   isScriptLoad,
+  isSubscribingCommand,
   unifiedName,
 } from './appCommands.ts';
 import { hashText } from '../../engine/core/hash.ts';
-import type { AppCalls, Call } from './appCalls.ts';
+import type { AppCalls, LibraryCall } from './appCalls.ts';
 import { AppConnectionTraffic } from './appConnection.ts';
-import { type Command, itemsOf, nameOf } from './command.ts';
+import { type ObservedCommand, itemsOf, nameOf } from './command.ts';
 import { Retries } from './retries.ts';
-import { Scripts } from './scripts.ts';
+import { AppScripts } from './scripts.ts';
 import { AppHealth } from './appHealth.ts';
 import type { ChannelKind, Subscription } from './uses/messages.ts';
 import { isBullWait } from './uses/queues/bull.ts';
-import type { Uses } from './uses/uses.ts';
-import type { Wait } from './waits.ts';
+import type { UsageTrackers } from './uses/uses.ts';
+import type { AppWait } from './waits.ts';
 import type { ShardGaps } from './outside/shardGaps.ts';
 
 const REDIRECTION = /^(?:MOVED|ASK) \d/;
 /** A command that an application has sent on a connection. */
-export interface Sent extends Command {
+export interface SentCommand extends ObservedCommand {
   readonly connection: AppConnectionTraffic;
   /** The SHA-1 of the command's script, or null if it runs no script. */
   readonly hash: string | null;
   /** The full text of the command, used to recognise retries. Empty for a client library's housekeeping. */
   readonly text: string;
   /** For EXEC, the commands of its transaction. `queued` for MULTI and the commands inside it. Otherwise empty. */
-  readonly transaction: readonly Sent[] | 'queued';
+  readonly transaction: readonly SentCommand[] | 'queued';
   /** The library call that sent the command, or null if the client library did not report it. */
-  readonly call: Call | null;
+  readonly call: LibraryCall | null;
   readonly isRetry: boolean;
   readonly isBlocking: boolean;
   /**
@@ -68,10 +68,10 @@ export interface Sent extends Command {
 }
 
 /** The application's name and the run's services, as needed to observe the application's traffic. */
-export interface AppPlace {
+export interface AppTrafficContext {
   readonly name: string;
   readonly history: History;
-  readonly uses: Uses;
+  readonly uses: UsageTrackers;
   readonly calls: AppCalls;
   /** Returns the name of the data node at an `address:port`, or null if there is none. */
   serverAt(place: Bytes): string | null;
@@ -87,11 +87,11 @@ export class AppTraffic implements Requests {
   isTracking = true;
   commands = 0;
   readonly commandNames: Set<string> = new Set();
-  readonly scripts: Scripts;
+  readonly scripts: AppScripts;
   readonly health: AppHealth;
   /** The server that executed each idempotent write, so that a retry on the same server can confirm the write. */
   private readonly executedOn: WeakMap<Operation, string | null> = new WeakMap();
-  private readonly place: AppPlace;
+  private readonly context: AppTrafficContext;
   private readonly errors = new ErrorCounts();
   /** The application's connections, by local port. */
   private readonly connections = new Map<number, AppConnectionTraffic>();
@@ -100,9 +100,9 @@ export class AppTraffic implements Requests {
   private answered = 0;
   private unanswered = 0;
 
-  constructor(place: AppPlace) {
-    this.place = place;
-    this.scripts = new Scripts(place.uses.scripts);
+  constructor(place: AppTrafficContext) {
+    this.context = place;
+    this.scripts = new AppScripts(place.uses.scripts);
     this.retries = new Retries(place.calls);
     this.health = new AppHealth(place);
   }
@@ -110,17 +110,17 @@ export class AppTraffic implements Requests {
   /** Starts observing a connection attempt. `isData` is set if it leads to a data node rather than a sentinel. */
   open(address: Bytes, isData: boolean): AppConnectionTraffic {
     const connection = new AppConnectionTraffic(this, isData);
-    Object.assign(connection, { connectingSince: this.place.now(), server: this.place.serverAt(address) });
+    Object.assign(connection, { connectingSince: this.context.now(), server: this.context.serverAt(address) });
     this.health.connecting(connection, address);
     return connection;
   }
 
   opened({ localAddress, localPort, remoteAddress, remotePort }: Connection, connection: AppConnectionTraffic): void {
-    this.place.history.requests.set(localAddress, this);
+    this.context.history.requests.set(localAddress, this);
     this.health.opened(connection);
     this.connections.set(localPort, connection);
-    connection.openedAt = this.place.now();
-    connection.server = this.place.serverAt(bytes(`${remoteAddress}:${remotePort}`));
+    connection.openedAt = this.context.now();
+    connection.server = this.context.serverAt(bytes(`${remoteAddress}:${remotePort}`));
   }
 
   relayed(port: number, proxy: string, server: string | null): void {
@@ -144,7 +144,7 @@ export class AppTraffic implements Requests {
     // MIGRATE is not counted as a write: the write ledger already tracks the keys that it moves.
     if (sent === null || sent.text === '' || sent.name === 'migrate') return null;
     if (isExpiry(nameOf(argv), sent.transaction === 'queued' ? [sent] : [sent, ...sent.transaction])) return null;
-    const { name, history, uses, now } = this.place;
+    const { name, history, uses, now } = this.context;
     if (sent.operation === null) {
       const what = `${++this.writes}: ${describe(sent.name, argv)}`;
       sent.operation = history.invokeCommand(name, keyOf(argv), what, micros(sent.sentAt), cause);
@@ -163,7 +163,7 @@ export class AppTraffic implements Requests {
   }
 
   /** Returns the current period of a subscription, or else its most recent period. */
-  waitOf(subscription: Subscription): Wait | undefined {
+  waitOf(subscription: Subscription): AppWait | undefined {
     return this.health.waits.of(subscription);
   }
 
@@ -178,20 +178,20 @@ export class AppTraffic implements Requests {
   }
 
   /** Returns the application's commands that still await a reply, excluding its client library's housekeeping. */
-  pending(): readonly Sent[] {
+  pending(): readonly SentCommand[] {
     return [...this.connections.values()].flatMap((connection) => connection.pending());
   }
 
-  sent(argv: readonly Bytes[], connection: AppConnectionTraffic, transaction: Sent['transaction']): Sent {
-    const { name: by, calls, uses, now } = this.place;
+  sent(argv: readonly Bytes[], connection: AppConnectionTraffic, transaction: SentCommand['transaction']): SentCommand {
+    const { name: by, calls, uses, now } = this.context;
     const name = nameOf(argv);
     const unified = unifiedName(name);
-    if (isListening(name) && connection.isData) this.health.hasSubscribed = true;
+    if (isSubscribingCommand(name) && connection.isData) this.health.hasSubscribed = true;
     const hash = this.scripts.hashOf(name, argv);
     const own = hash === null ? argv : [unified, hash, ...argv.slice(2)];
     const isQueued = transaction === 'queued';
     const blocks = !isQueued && isBlocking(name, argv);
-    const text = isOfLibrary(name)
+    const text = isHousekeepingCommand(name)
       ? ''
       : [...(isQueued ? [] : transaction.map((one) => one.text)), ...own.map(abridged)].join(' ');
     const repeated = text === '' || isQueued ? null : this.retries.repeated(unified, text);
@@ -202,7 +202,7 @@ export class AppTraffic implements Requests {
     if (isAsked && connection.usedAt[0] < now()) connection.usedAt = [now(), connection.usedAt[0]];
     const claimedAt = isAsked ? calls.claim(unified, blocks, call, connection.usedAt[1]) : null;
     const calledAt = call?.atMicros ?? claimedAt;
-    const sent: Sent = {
+    const sent: SentCommand = {
       by,
       name,
       argv,
@@ -234,16 +234,16 @@ export class AppTraffic implements Requests {
   }
 
   /** Called when the blocking command ahead of `sent` gets its reply, so that the server can start on `sent`. */
-  unblocked(sent: Sent): void {
-    sent.turnAt = this.place.now();
+  unblocked(sent: SentCommand): void {
+    sent.turnAt = this.context.now();
   }
 
-  came(sent: Sent, reply: Reply, { isData }: AppConnectionTraffic): void {
+  came(sent: SentCommand, reply: Reply, { isData }: AppConnectionTraffic): void {
     const { sentAt, text, name, intent } = sent;
-    const { now } = this.place;
+    const { now } = this.context;
     const { health } = this;
     const error = reply instanceof ErrorReply ? reply.text : null;
-    this.over(sent, error === null ? 'ok' : 'failed');
+    this.complete(sent, error === null ? 'ok' : 'failed');
     if (error === null ? isScriptLoad(name, sent.argv) : error.startsWith('NOSCRIPT'))
       this.scripts.continues(sent, now());
     if (!isData && now() - sentAt > LATE_MICROS) health.unheard(sentAt);
@@ -274,7 +274,7 @@ export class AppTraffic implements Requests {
     if (name !== 'unwatch' && name !== 'discard') this.health.works.answered(sent, reply);
     intent.isAcknowledged = true;
     this.confirmEarlier(sent);
-    const { uses } = this.place;
+    const { uses } = this.context;
     const results = itemsOf(reply);
     if (name !== 'exec') uses.answered(sent, reply, sent.operation, now());
     for (const [index, queued] of sent.transaction.entries()) {
@@ -284,9 +284,9 @@ export class AppTraffic implements Requests {
   }
 
   /** Called when a command's connection ends before its reply. `isBroken` is set unless the application closed it. */
-  lost(sent: Sent, { isData }: AppConnectionTraffic, isBroken: boolean): void {
-    this.over(sent, 'unknown');
-    if (!isData && !isListening(sent.name) && sent.name !== 'quit') this.health.unheard(sent.sentAt);
+  lost(sent: SentCommand, { isData }: AppConnectionTraffic, isBroken: boolean): void {
+    this.complete(sent, 'unknown');
+    if (!isData && !isSubscribingCommand(sent.name) && sent.name !== 'quit') this.health.unheard(sent.sentAt);
     if (sent.text === '') return;
     this.unanswered++;
     if (sent.transaction !== 'queued') this.retries.orphaned(sent.text, sent);
@@ -294,7 +294,7 @@ export class AppTraffic implements Requests {
   }
 
   subscribed(kind: ChannelKind, channel: Bytes, connection: AppConnectionTraffic): Subscription {
-    const { name, uses, now } = this.place;
+    const { name, uses, now } = this.context;
     const subscription = uses.messages.subscribed(name, kind, channel, now());
     this.health.works.subscribed(channel);
     this.health.waits.begin(subscription, `${kind}subscribe ${channel}`, connection, null);
@@ -303,7 +303,7 @@ export class AppTraffic implements Requests {
 
   delivered(subscription: Subscription, channel: Bytes, payload: Bytes, connection: AppConnectionTraffic): void {
     this.health.delivered(channel, connection);
-    this.place.uses.messages.received(subscription, channel, payload);
+    this.context.uses.messages.received(subscription, channel, payload);
   }
 
   /**
@@ -318,20 +318,20 @@ export class AppTraffic implements Requests {
   /** Called when a subscription's connection ends, which a library may also cause in order to subscribe elsewhere. */
   disconnected(subscription: Subscription, isBroken: boolean): void {
     subscription.isConnected = false;
-    if (!isBroken) subscription.untilAt = this.place.now();
+    if (!isBroken) subscription.untilAt = this.context.now();
     this.health.waits.end(subscription, isBroken ? 'interrupted' : 'answered');
   }
 
   /** If a successful retry wrote nothing, marks the write of its earlier attempt on the same server as acknowledged. */
-  private confirmEarlier({ operation, intent, connection }: Sent): void {
+  private confirmEarlier({ operation, intent, connection }: SentCommand): void {
     const earlier = intent.operations.at(-1);
     if (operation !== null || earlier?.outcome !== 'unknown') return;
-    const { history, now, cause } = this.place;
+    const { history, now, cause } = this.context;
     if (this.executedOn.get(earlier) === connection.server) history.confirm(earlier, micros(now()), cause());
   }
 
-  private over(sent: Sent, outcome: 'ok' | 'failed' | 'unknown'): void {
-    const { history, now, cause } = this.place;
+  private complete(sent: SentCommand, outcome: 'ok' | 'failed' | 'unknown'): void {
+    const { history, now, cause } = this.context;
     sent.isOver = true;
     if (sent.text !== '') this.health.lastOverAt = now();
     if (sent.operation !== null) history.complete(sent.operation, outcome, micros(now()), cause());
@@ -342,7 +342,7 @@ export class AppTraffic implements Requests {
  * Returns the command that caused a replicated write. For EXEC, this is the first queued command that names the key, or
  * else the first script, with the EXEC's `intent`.
  */
-const sourceOf = (sent: Sent, effect: readonly Bytes[]): Command => {
+const sourceOf = (sent: SentCommand, effect: readonly Bytes[]): ObservedCommand => {
   if (sent.transaction === 'queued' || sent.transaction.length === 0) return sent;
   const key = keyOf(effect);
   const queued =
@@ -351,7 +351,7 @@ const sourceOf = (sent: Sent, effect: readonly Bytes[]): Command => {
 };
 
 /** Identifies what a blocking command waits for: its text without the timeouts and IDs that vary between calls. */
-const subjectOf = ({ argv }: Sent): string => argv.filter((word) => !/^[\d.$>-]+$/.test(word)).join(' ');
+const subjectOf = ({ argv }: SentCommand): string => argv.filter((word) => !/^[\d.$>-]+$/.test(word)).join(' ');
 
 /** Returns the key of a write command, which is usually its first argument. */
 const keyOf = (argv: readonly Bytes[]): Bytes =>

@@ -18,7 +18,7 @@ export class ApplicationError extends ScenarioError {
 }
 
 /** Throws the error again if it is an `ApplicationError`. */
-export const passApplicationError = (error: unknown): void => {
+export const rethrowApplicationError = (error: unknown): void => {
   if (error instanceof ApplicationError) throw error;
 };
 

@@ -15,7 +15,7 @@ import { type Topology, passwordOf } from '../topology/topology.ts';
 import { serversBehind } from '../topology/proxies.ts';
 
 /** The server at the other end of a connection. */
-export interface Peer {
+export interface RemoteServerEndpoint {
   readonly remoteAddress: string;
   readonly remotePort: number;
 }
@@ -46,7 +46,7 @@ export class ClientSecrets {
    * Replaces a command's passwords with placeholders. With `inData`, also replaces distinctive secrets in other
    * arguments, which `restored` reverses.
    */
-  command(argv: readonly Bytes[], peer: Peer, inData: boolean): readonly Bytes[] {
+  command(argv: readonly Bytes[], peer: RemoteServerEndpoint, inData: boolean): readonly Bytes[] {
     const mapped = mapCommand(argv, (password, user) => this.placeholderFor(password, peer, user));
     return (
       inData ? mapped.map((word, index) => (word === argv[index] ? this.inData(word) : word)) : mapped
@@ -69,19 +69,19 @@ export class ClientSecrets {
     );
   }
 
-  private placeholderFor(password: string, peer: Peer, user: string | undefined): string {
+  private placeholderFor(password: string, peer: RemoteServerEndpoint, user: string | undefined): string {
     const { placeholders } = this;
     const found = placeholders.find(password);
     if (found !== password && placeholders.real.size < SEARCHED_MAX) this.redactor.add(password);
     if (found !== null) return found;
     // A generated test represents a wrong password by a placeholder that the topology does not have.
-    const wanted = user === undefined || isPlaceholder(password) ? null : this.wantedBy(peer, user);
+    const wanted = user === undefined || isPlaceholder(password) ? null : this.expectedPassword(peer, user);
     return wanted !== null && isPlaceholder(wanted) && !placeholders.real.has(wanted)
       ? placeholders.bind(wanted, password)
       : placeholders.for(password);
   }
 
-  private wantedBy({ remoteAddress, remotePort }: Peer, user: string): string | null {
+  private expectedPassword({ remoteAddress, remotePort }: RemoteServerEndpoint, user: string): string | null {
     const { machines, processes } = this.topology;
     const atPort = processes.filter(({ port }) => port === remotePort);
     const proxy = this.topology.proxies?.[0];

@@ -3,14 +3,14 @@ import { type Bytes, MapReply, type Reply } from '../../engine/index.ts';
 import type { Operation } from '../client/history.ts';
 
 /** One logical request of the application, which its client library may send several times. */
-export interface Intent {
+export interface LogicalRequest {
   /** Whether the application got a non-error reply to any attempt. */
   isAcknowledged: boolean;
   /** The attempts that a node executed as a write. */
   readonly operations: Operation[];
 }
 
-export interface Command {
+export interface ObservedCommand {
   /** The name of the application instance. */
   readonly by: string;
   /** The command name, in lower case. */
@@ -30,11 +30,11 @@ export interface Command {
   };
   /** The source of the command's script, or null if it runs no script or the source was never sent. */
   readonly script: Bytes | null;
-  readonly intent: Intent;
+  readonly intent: LogicalRequest;
 }
 
 /** The outcome of each write, as determined by the write ledger at the end of a run. */
-export interface Fates {
+export interface WriteOutcomes {
   /** Returns whether the write is in the data that is served at the end of the run. */
   survives(operation: Operation): boolean;
   /** Whether the node that executed `later` had the write `earlier`. */
@@ -44,15 +44,15 @@ export interface Fates {
 }
 
 /** Tracks one way of using Redis, such as locks or a queue, across all applications of a run. */
-export interface Follower {
+export interface UsageTracker {
   /** Called when an application sends a command, including each command of a transaction. */
-  sent?(command: Command): void;
+  sent?(command: ObservedCommand): void;
   /** Called when a node writes `effect` to its replication stream. A script or EXEC can have any number of effects. */
-  executed?(command: Command, effect: readonly Bytes[], operation: Operation): void;
+  executed?(command: ObservedCommand, effect: readonly Bytes[], operation: Operation): void;
   /**
    * Called on a non-error reply. Each command of a transaction gets its own part of the reply, and EXEC's operation.
    */
-  answered?(command: Command, reply: Reply, operation: Operation | null, now: number): void;
+  answered?(command: ObservedCommand, reply: Reply, operation: Operation | null, now: number): void;
 }
 
 /**
@@ -69,7 +69,7 @@ export const textsIn = (reply: Reply): readonly Bytes[] =>
   typeof reply === 'string' ? [reply] : itemsOf(reply).flatMap(textsIn);
 
 /** Returns whether the command runs a script or a function. */
-export const isScript = ({ name }: Command): boolean => /^(?:eval|fcall)/.test(name);
+export const isScript = ({ name }: ObservedCommand): boolean => /^(?:eval|fcall)/.test(name);
 
 export const nameOf = (argv: readonly Bytes[]): string => (argv[0] ?? '').toLowerCase();
 
@@ -77,12 +77,12 @@ export const nameOf = (argv: readonly Bytes[]): string => (argv[0] ?? '').toLowe
  * Deduplicates the items, such as jobs, that a retried request creates: the n-th item of each execution shares one
  * record.
  */
-export class Creations<Thing> {
-  private readonly things: Map<Intent, Thing[]> = new Map();
+export class RetryDeduplicator<Thing> {
+  private readonly things: Map<LogicalRequest, Thing[]> = new Map();
   private readonly counts: Map<Operation, number> = new Map();
 
   /** Returns the record of the next item that `operation` creates, calling `create` if no other execution made it. */
-  next(intent: Intent, operation: Operation, create: () => Thing): Thing {
+  next(intent: LogicalRequest, operation: Operation, create: () => Thing): Thing {
     const ordinal = this.counts.get(operation) ?? 0;
     const things = this.things.get(intent) ?? [];
     this.counts.set(operation, ordinal + 1);

@@ -2,38 +2,38 @@
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { LATE_MICROS } from './appCommands.ts';
 import type { AppConnectionTraffic } from './appConnection.ts';
-import type { AppPlace } from './appTraffic.ts';
-import { Work } from './work.ts';
+import type { AppTrafficContext } from './appTraffic.ts';
+import { WorkRecord } from './work.ts';
 
 /** A series of failed connection attempts to one server. Times are in simulated microseconds. */
-interface Unreached {
+interface FailedAttempts {
   readonly sinceAt: number;
   readonly lastAt: number;
   /** The interval between the last two failed attempts, or 0 after the first. */
   readonly stepMicros: number;
 }
 
-export class Connects {
+export class ConnectAttempts {
   /**
    * The successes and failures of connection attempts. Only attempts to reach a primary can count as failures, because
    * a library may try replicas and former primaries in the background.
    */
-  readonly work: Work = new Work('CONNECT');
-  private readonly place: Pick<AppPlace, 'now' | 'isPrimary'>;
+  readonly work: WorkRecord = new WorkRecord('CONNECT');
+  private readonly context: Pick<AppTrafficContext, 'now' | 'isPrimary'>;
   /** The connection attempts in progress. `name` is the server's name, or else its address. */
   private readonly pending: Map<AppConnectionTraffic, { readonly name: string; readonly isOfCluster: boolean }> =
     new Map();
-  private readonly failing: Map<string, Unreached> = new Map();
+  private readonly failing: Map<string, FailedAttempts> = new Map();
 
-  constructor(place: Pick<AppPlace, 'now' | 'isPrimary'>) {
-    this.place = place;
+  constructor(context: Pick<AppTrafficContext, 'now' | 'isPrimary'>) {
+    this.context = context;
   }
 
   /** A server that the application has been trying in vain to reach for over a second, or null if there is none. */
   get unreached(): { readonly server: string; readonly atMs: number } | null {
-    const now = this.place.now();
+    const now = this.context.now();
     const waiting = [...this.pending].flatMap(([{ connectingSince }, { name, isOfCluster }]) =>
-      isOfCluster && !this.place.isPrimary(name)
+      isOfCluster && !this.context.isPrimary(name)
         ? []
         : [{ server: name, atMs: (connectingSince ?? now) / MICROS_PER_MS }],
     );
@@ -51,9 +51,9 @@ export class Connects {
   ended(connection: AppConnectionTraffic, how: 'opened' | 'failed' | 'cancelled'): boolean {
     const { name = '', isOfCluster = false } = this.pending.get(connection) ?? {};
     if (!this.pending.delete(connection) || how === 'cancelled') return false;
-    const now = this.place.now();
+    const now = this.context.now();
     const sinceAt = connection.connectingSince ?? now;
-    const isNeeded = connection.server === null || this.place.isPrimary(name);
+    const isNeeded = connection.server === null || this.context.isPrimary(name);
     if (isNeeded && (how === 'failed' || now - sinceAt > LATE_MICROS))
       this.work.failed(sinceAt / MICROS_PER_MS, now / MICROS_PER_MS);
     if (how === 'opened') this.work.successes.push(now / MICROS_PER_MS);

@@ -1,8 +1,8 @@
 /** Records the failure that began each outage of an application, and how long it then went without an attempt. */
 import { LATE_MICROS } from './appCommands.ts';
-import type { Command } from './command.ts';
+import type { ObservedCommand } from './command.ts';
 
-export interface Failure {
+export interface AppRequestFailure {
   readonly atMicros: number;
   /** The failed command's name and first key, or null if the application lost a server while idle. */
   readonly command: string | null;
@@ -21,13 +21,13 @@ export const commandText = (name: string, key: string = ''): string =>
 /** Matches commands whose first argument is a script, an option or a count rather than a key. */
 const KEYLESS = /^(?:eval|fcall|xread|wait|config|debug|acl|migrate)|mpop$/;
 
-export class Failures {
+export class AppRequestFailures {
   /** The recorded failures, at most one per second. */
-  readonly all: Failure[] = [];
+  readonly all: AppRequestFailure[] = [];
   readonly silences: [from: number, to: number][] = [];
   private silentSince: number | null = null;
 
-  add(atMicros: number, command: Command | null, server: string | null, error: string | null = null): void {
+  add(atMicros: number, command: ObservedCommand | null, server: string | null, error: string | null = null): void {
     // A command in flight proves that the application was not idle, even if its failure is observed only later.
     this.silentSince = command === null ? (this.silentSince ?? atMicros) : null;
     const last = this.all.at(-1);

@@ -4,12 +4,12 @@ import { type Said, said } from '../../engine/core/said.ts';
 import { type Field, made } from '../schema/field.ts';
 import { readAs } from '../schema/readField.ts';
 import { FREE_TEXT, listOf } from '../schema/stored.ts';
-import { isOfLibrary, unifiedName } from './appCommands.ts';
+import { isHousekeepingCommand, unifiedName } from './appCommands.ts';
 
 export const PATTERNS_MAX = 32;
 const LENGTH_MAX = 200;
 
-export interface Pattern {
+export interface ProgressPattern {
   /** The lower-case command name. EVALSHA is normalised to `eval`, and PSUBSCRIBE and SSUBSCRIBE to `subscribe`. */
   readonly name: string;
   /** The glob for a key or channel, or null to match the command with any keys or none. */
@@ -19,7 +19,7 @@ export interface Pattern {
 const partsOf = (text: string): readonly string[] =>
   /^\s*([A-Za-z][\w.-]*)(?:\s+(\S+))?\s*$/.exec(text)?.slice(1) ?? [];
 
-export const patternOf = (text: string): Pattern => {
+export const patternOf = (text: string): ProgressPattern => {
   const [command = '', glob] = partsOf(text);
   const name = unifiedName(command.toLowerCase()).replace(/^[ps]subscribe$/, 'subscribe');
   return { name, glob: glob === undefined ? null : utf8(glob) };
@@ -30,19 +30,19 @@ export const patternProblem = (text: string): Said | null => {
   const { name } = patternOf(text);
   if (name === '' || text.length > LENGTH_MAX || /\p{Cc}/u.test(text))
     return said`expected a command and at most one key pattern, such as 'SET order:*', in at most ${LENGTH_MAX} characters`;
-  if (isOfLibrary(name) && name !== 'subscribe')
+  if (isHousekeepingCommand(name) && name !== 'subscribe')
     return said`client libraries send ${name.toUpperCase()} themselves, so it shows no work; name a command that reads or writes data`;
   return factOf(name).categories.length === 0 ? said`${name.toUpperCase()} is not a Redis command` : null;
 };
 
-/** Validates patterns and returns them without duplicates. Throws a `ScenarioError` prefixed with `place`. */
-export const checkedPatterns = (texts: readonly string[], place: string): readonly string[] => {
+/** Validates patterns and returns them without duplicates. Throws a `ScenarioError` prefixed with `location`. */
+export const checkedPatterns = (texts: readonly string[], location: string): readonly string[] => {
   for (const text of texts) {
     const problem = patternProblem(text);
-    if (problem !== null) throw new ScenarioError(said`${place} '${text.slice(0, LENGTH_MAX)}': ${problem}`);
+    if (problem !== null) throw new ScenarioError(said`${location} '${text.slice(0, LENGTH_MAX)}': ${problem}`);
   }
   if (texts.length > PATTERNS_MAX)
-    throw new ScenarioError(said`${place}: at most ${PATTERNS_MAX} patterns are allowed`);
+    throw new ScenarioError(said`${location}: at most ${PATTERNS_MAX} patterns are allowed`);
   return [...new Set(texts.map((text) => text.trim()))];
 };
 
@@ -53,7 +53,11 @@ export const PROGRESS: Field = made('', (value, path) =>
 /**
  * Returns the command's first key that matches the pattern, '' for a match without a key, or undefined for no match.
  */
-export const matchedKey = ({ name, glob }: Pattern, command: string, keys: readonly Bytes[]): Bytes | undefined => {
+export const matchedKey = (
+  { name, glob }: ProgressPattern,
+  command: string,
+  keys: readonly Bytes[],
+): Bytes | undefined => {
   if (command !== name) return undefined;
   return glob === null ? (keys[0] ?? ('' as Bytes)) : keys.find((key) => globMatch(glob, key));
 };

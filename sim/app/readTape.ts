@@ -53,7 +53,7 @@ const TURN = listOf(ANYTHING, CALLS_MAX);
  * The schema of an application's recording. Validation of each process start stops at its first invalid turn, because
  * there may be millions.
  */
-export const TAPE: Field = record(
+export const APP_RECORDING: Field = record(
   {
     name: name(''),
     zone: name(''),
@@ -69,9 +69,9 @@ export const TAPE: Field = record(
 );
 
 const readTurn = (value: unknown, path: string): TapedTurn => {
-  const [heard, ...calls] = readAs<unknown[]>(TURN, value, path);
-  if (!isNumber(heard)) throw new ScenarioError(said`${path}[0]: must be a number`);
-  return [heard, ...calls.map((call, index) => readCall(call, `${path}[${index + 1}]`))];
+  const [inputHash, ...calls] = readAs<unknown[]>(TURN, value, path);
+  if (!isNumber(inputHash)) throw new ScenarioError(said`${path}[0]: must be a number`);
+  return [inputHash, ...calls.map((call, index) => readCall(call, `${path}[${index + 1}]`))];
 };
 
 const readCall = (value: unknown, path: string): TapedCall => {

@@ -5,7 +5,7 @@
  */
 import { type Bytes, type Connection, type Host, bytes } from '../../engine/index.ts';
 import { withoutAnsi } from '../text/withoutAnsi.ts';
-import { type AppHost, endsOf } from './appHost.ts';
+import { type AppHost, connectionEndpointsOf } from './appHost.ts';
 import type { ClientSecrets } from './clientSecrets.ts';
 import { requestRewriter } from './requestRewriter.ts';
 
@@ -34,7 +34,7 @@ export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost =>
         port,
         keepAliveMs,
         {
-          onData: inData ? restoring(onData, secrets) : onData,
+          onData: inData ? restoringSecrets(onData, secrets) : onData,
           onWritable: () => handlers.onWritable(),
           onClose: (problem) => handlers.onClose(problem),
         },
@@ -74,7 +74,7 @@ export const redactingConnection = (connection: Connection, secrets: ClientSecre
     (text) => secrets.redactor.text(text),
   );
   return {
-    ...endsOf(connection),
+    ...connectionEndpointsOf(connection),
     write: (chunk) =>
       chunksFor(chunk)
         .map((one) => connection.write(one))
@@ -94,7 +94,7 @@ const CRLF = '\r\n';
  * Wraps `onData` to restore, in replies, the secrets that the application stored. A bulk string is buffered until it is
  * complete, because its length may change.
  */
-export const restoring = (onData: (chunk: Bytes) => void, secrets: ClientSecrets): ((chunk: Bytes) => void) => {
+export const restoringSecrets = (onData: (chunk: Bytes) => void, secrets: ClientSecrets): ((chunk: Bytes) => void) => {
   let input = '';
   let needed = 0;
   return (chunk) => {

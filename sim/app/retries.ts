@@ -8,14 +8,14 @@ import { bytes, toHex } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
 import type { Operation } from '../client/history.ts';
 import type { AppCalls } from './appCalls.ts';
-import { type Intent, append } from './command.ts';
+import { type LogicalRequest, append } from './command.ts';
 
 /** The longest command text that is stored in full. Longer texts are stored as a hash. */
 const TEXT_LENGTH_MAX = 200;
 
 /** An attempt that got no reply. */
-interface Orphan {
-  readonly intent: Intent;
+interface UnansweredAttempt {
+  readonly intent: LogicalRequest;
   readonly sentAt: number;
 }
 
@@ -24,18 +24,18 @@ export class Retries {
   count = 0;
   private readonly calls: AppCalls;
   /** The attempts that got no reply, by command text, oldest first. */
-  private readonly orphans: Map<string, Orphan[]> = new Map();
+  private readonly orphans: Map<string, UnansweredAttempt[]> = new Map();
   /** For each command text from an unknown client library, whether the application itself repeats it. */
   private readonly isRepeated: Map<string, boolean> = new Map();
   /** The requests that were or may have been retried. The value is the command text, or null for an announced retry. */
-  private readonly retried: Map<Intent, string | null> = new Map();
+  private readonly retried: Map<LogicalRequest, string | null> = new Map();
 
   constructor(calls: AppCalls) {
     this.calls = calls;
   }
 
   /** Returns the request that a command retries, or null if the command is new. `name` comes from `unifiedName`. */
-  repeated(name: string, text: string): Intent | null {
+  repeated(name: string, text: string): LogicalRequest | null {
     const isAnnounced = this.calls.announces(name);
     if (isAnnounced && this.calls.retries.size === 0) return null;
     const key = keyOf(text);
@@ -49,7 +49,7 @@ export class Retries {
   }
 
   /** Records an attempt that may be retried: it got no reply, or it was itself a retry and was rejected. */
-  orphaned(text: string, orphan: Orphan): void {
+  orphaned(text: string, orphan: UnansweredAttempt): void {
     append(this.orphans, keyOf(text), orphan);
   }
 
@@ -69,7 +69,7 @@ export class Retries {
       : all.reduce((sum, { executions }) => sum + Math.max(0, executions - 1), 0);
   }
 
-  private announced(name: string, orphans: readonly Orphan[]): number {
+  private announced(name: string, orphans: readonly UnansweredAttempt[]): number {
     for (const retry of this.calls.retries) {
       if (retry.name !== name) continue;
       // Match the earliest eligible attempt, so that a later call is not deprived of its only match.
@@ -82,7 +82,7 @@ export class Retries {
     return -1;
   }
 
-  private guessed(key: string, orphans: Orphan[]): number {
+  private guessed(key: string, orphans: UnansweredAttempt[]): number {
     const isRepeated = this.isRepeated.get(key);
     if (isRepeated === false && orphans.length > 0) return 0;
     this.isRepeated.set(key, isRepeated !== undefined);

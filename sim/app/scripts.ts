@@ -3,16 +3,16 @@ import { toHex } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
 import type { Bytes } from '../../engine/index.ts';
 import { LATE_MICROS, isScriptLoad } from './appCommands.ts';
-import type { Command } from './command.ts';
+import type { ObservedCommand } from './command.ts';
 
 /** A script call this soon after the reply to its SCRIPT LOAD is assumed to have waited for the load. */
 const FOLLOWS_MICROS = 100_000;
 /** The maximum number of NOSCRIPT failures, and of SCRIPT LOADs, that are remembered. */
 const PRELUDES_MAX = 1000;
 
-export class Scripts {
+export class AppScripts {
   /** When the application requested each command that got NOSCRIPT, by command text. */
-  private readonly refusedAsks: Map<string, number> = new Map();
+  private readonly noScriptCalls: Map<string, number> = new Map();
   /** The recently completed SCRIPT LOADs whose script has not been called yet. */
   private loads: { readonly hash: string | undefined; readonly askedAt: number; readonly answeredAt: number }[] = [];
   private readonly sources: Map<string, Bytes>;
@@ -47,17 +47,17 @@ export class Scripts {
   /**
    * Records a SCRIPT LOAD reply or a NOSCRIPT error, after which the same library call continues with another command.
    */
-  continues({ name, argv, text, askedAt }: Command & { readonly text: string }, nowMicros: number): void {
+  continues({ name, argv, text, askedAt }: ObservedCommand & { readonly text: string }, nowMicros: number): void {
     if (isScriptLoad(name, argv)) {
       const load = { hash: this.hashes.get(argv[2] as Bytes), askedAt, answeredAt: nowMicros };
       this.loads = [...this.loads.slice(-PRELUDES_MAX), load];
-    } else if (this.refusedAsks.size < PRELUDES_MAX) this.refusedAsks.set(text, askedAt);
+    } else if (this.noScriptCalls.size < PRELUDES_MAX) this.noScriptCalls.set(text, askedAt);
   }
 
   /** Returns when the library call began, if this command follows its SCRIPT LOAD or NOSCRIPT. Otherwise `Infinity`. */
   begunAt(hash: string, text: string, nowMicros: number): number {
-    const refusedAt = this.refusedAsks.get(text) ?? Infinity;
-    this.refusedAsks.delete(text);
+    const refusedAt = this.noScriptCalls.get(text) ?? Infinity;
+    this.noScriptCalls.delete(text);
     this.loads = this.loads.filter(({ answeredAt }) => nowMicros - answeredAt <= FOLLOWS_MICROS);
     const index = this.loads.findIndex((load) => load.hash === hash);
     const [load] = index < 0 ? [] : this.loads.splice(index, 1);

@@ -10,9 +10,9 @@ import { hashText, mix32 } from '../../engine/core/hash.ts';
 import type { AppHost } from './appHost.ts';
 
 /** The kinds of callback through which the simulation invokes an application. */
-export type Occasion = 'start' | 'timer' | 'resolved' | 'opened' | 'data' | 'writable' | 'closed' | 'terminate';
+export type AppCallbackKind = 'start' | 'timer' | 'resolved' | 'opened' | 'data' | 'writable' | 'closed' | 'terminate';
 
-const OCCASIONS: readonly Occasion[] = [
+const CALLBACK_KINDS: readonly AppCallbackKind[] = [
   'start',
   'timer',
   'resolved',
@@ -24,15 +24,17 @@ const OCCASIONS: readonly Occasion[] = [
 ];
 /**
  * The multiplier for timer, lookup and connection numbers in the input hash. Saved recordings depend on it, so only
- * callback kinds without a number may follow the first seven in `OCCASIONS`.
+ * callback kinds without a number may follow the first seven in `CALLBACK_KINDS`.
  */
-const NUMBERED = 7;
+const NUMBERED_CALLBACK_KINDS = 7;
 
 /** Hashes the input of one callback and the current time. `number` identifies the timer, DNS lookup or connection. */
-export const heard = (host: AppHost, occasion: Occasion, number: number, text: string): number =>
+export const hashCallbackInput = (host: AppHost, callbackKind: AppCallbackKind, number: number, text: string): number =>
   hashText(
     text,
-    mix32(number * NUMBERED + OCCASIONS.indexOf(occasion)) ^ mix32(host.monotonicMicros()) ^ mix32(host.wallMs()),
+    mix32(number * NUMBERED_CALLBACK_KINDS + CALLBACK_KINDS.indexOf(callbackKind)) ^
+      mix32(host.monotonicMicros()) ^
+      mix32(host.wallMs()),
   ) >>> 0;
 
 /** Returns the error with which a connection ended, or '' for a clean close. */

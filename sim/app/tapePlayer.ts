@@ -5,26 +5,26 @@
  */
 import { type Connection, type Timer, ms } from '../../engine/index.ts';
 import { type AppHost, type WatchedCall } from './appHost.ts';
-import { type Occasion, heard, problemText } from './tape.ts';
+import { type AppCallbackKind, hashCallbackInput, problemText } from './tape.ts';
 import type { TapedCall, TapedTurn } from '../results/recordings.ts';
 
-export class TapePlayer {
+export class RecordingPlayer {
   private readonly host: AppHost;
   private readonly turns: readonly TapedTurn[];
-  private readonly strayed: () => void;
+  private readonly onDiverged: () => void;
   private readonly timers: Timer[] = [];
   private readonly attempts: { cancel(): void }[] = [];
   private readonly connections: (Connection | null)[] = [];
   private readonly calls: WatchedCall[] = [];
   private next = 0;
-  private asked = 0;
+  private lookupCount = 0;
   private isSilent = false;
 
-  /** `strayed` is called once, when the input first differs from the recording. */
-  constructor(host: AppHost, turns: readonly TapedTurn[], strayed: () => void) {
+  /** `onDiverged` is called once, when the input first differs from the recording. */
+  constructor(host: AppHost, turns: readonly TapedTurn[], onDiverged: () => void) {
     this.host = host;
     this.turns = turns;
-    this.strayed = strayed;
+    this.onDiverged = onDiverged;
   }
 
   start(): void {
@@ -32,18 +32,18 @@ export class TapePlayer {
     this.turn('start', 0, '');
   }
 
-  private turn(occasion: Occasion, number: number, text: string): void {
+  private turn(callbackKind: AppCallbackKind, number: number, text: string): void {
     if (this.isSilent) return;
     const turn = this.turns[this.next++];
-    if (turn === undefined || turn[0] !== heard(this.host, occasion, number, text)) {
+    if (turn === undefined || turn[0] !== hashCallbackInput(this.host, callbackKind, number, text)) {
       this.isSilent = true;
-      this.strayed();
+      this.onDiverged();
       return;
     }
-    for (let place = 1; place < turn.length; place++) this.make(turn[place] as TapedCall);
+    for (let index = 1; index < turn.length; index++) this.replayCall(turn[index] as TapedCall);
   }
 
-  private make(call: TapedCall): void {
+  private replayCall(call: TapedCall): void {
     const { host } = this;
     switch (call[0]) {
       case 'timer': {
@@ -57,7 +57,7 @@ export class TapePlayer {
         break;
       }
       case 'resolve': {
-        const number = this.asked++;
+        const number = this.lookupCount++;
         host.resolve(call[1], (addresses) => this.turn('resolved', number, addresses.join()));
         break;
       }

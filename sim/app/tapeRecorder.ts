@@ -3,8 +3,8 @@
  * shows where the application depends on something outside the simulation.
  */
 import type { Connection, Timer } from '../../engine/index.ts';
-import { type AppHost, type AppWorkload, endsOf } from './appHost.ts';
-import { type Occasion, heard, problemText } from './tape.ts';
+import { type AppHost, type AppWorkload, connectionEndpointsOf } from './appHost.ts';
+import { type AppCallbackKind, hashCallbackInput, problemText } from './tape.ts';
 import type { AppTape, TapedCall, TapedTurn } from '../results/recordings.ts';
 
 /** The first call in a run that the other run did not make. */
@@ -34,16 +34,16 @@ export class Tapes {
     zone,
     restart = 'no',
     progress,
-  }: Pick<AppWorkload, 'name' | 'zone' | 'restart' | 'progress'>): TapeRecorder {
+  }: Pick<AppWorkload, 'name' | 'zone' | 'restart' | 'progress'>): AppRecorder {
     const starts: TapedTurn[][] = [];
     this.all.push({ name, zone, restart, ...(progress && { progress }), starts });
-    return new TapeRecorder(starts, this.earlier.find((tape) => tape.name === name) ?? null, (difference) => {
+    return new AppRecorder(starts, this.earlier.find((tape) => tape.name === name) ?? null, (difference) => {
       this.difference ??= difference;
     });
   }
 }
 
-export class TapeRecorder {
+export class AppRecorder {
   private readonly starts: TapedTurn[][];
   private readonly earlier: AppTape | null;
   private readonly differs: (difference: TapeDifference) => void;
@@ -72,7 +72,7 @@ export class TapeRecorder {
               atMs: host.monotonicMicros() / 1000,
               first: first ?? null,
               second: made,
-              made: placeOf(),
+              made: captureCallSite(),
             });
           },
     );
@@ -81,7 +81,7 @@ export class TapeRecorder {
 }
 
 /** Captures a deep stack trace, because client library frames lie between the application and its connection. */
-const placeOf = (): Error => {
+const captureCallSite = (): Error => {
   const errors = Error as { stackTraceLimit?: number };
   const { stackTraceLimit = 10 } = errors;
   errors.stackTraceLimit = FRAMES_MAX;
@@ -104,9 +104,9 @@ class RecordedStart {
    */
   private calls: [number, ...TapedCall[]] | null = null;
   private readonly timers = new Map<Timer, number>();
-  private armed = 0;
-  private asked = 0;
-  private calling = 0;
+  private timerCount = 0;
+  private lookupCount = 0;
+  private callCount = 0;
   private connections = 0;
 
   constructor(real: AppHost, turns: TapedTurn[], compare: Compare | null) {
@@ -115,8 +115,8 @@ class RecordedStart {
     this.compare = compare;
   }
 
-  turn(occasion: Occasion, number: number, text: string, call: () => void): void {
-    const calls: [number, ...TapedCall[]] = [heard(this.real, occasion, number, text)];
+  turn(callbackKind: AppCallbackKind, number: number, text: string, call: () => void): void {
+    const calls: [number, ...TapedCall[]] = [hashCallbackInput(this.real, callbackKind, number, text)];
     this.turns.push(calls);
     this.calls = calls;
     try {
@@ -141,7 +141,7 @@ class RecordedStart {
       entropy: (count) => real.entropy(count),
       onTerminate: (handler) => real.onTerminate(() => this.turn('terminate', 0, '', handler)),
       setTimer: (delayMs, callback) => {
-        const number = this.armed++;
+        const number = this.timerCount++;
         this.add(['timer', delayMs]);
         const timer = real.setTimer(delayMs, () => {
           this.timers.delete(timer);
@@ -157,7 +157,7 @@ class RecordedStart {
         real.clearTimer(timer);
       },
       resolve: (name, done) => {
-        const number = this.asked++;
+        const number = this.lookupCount++;
         this.add(['resolve', name]);
         real.resolve(name, (addresses) => this.turn('resolved', number, addresses.join(), () => done(addresses)));
       },
@@ -186,7 +186,7 @@ class RecordedStart {
         };
       },
       call: (command, role) => {
-        const number = this.calling++;
+        const number = this.callCount++;
         this.add([role ?? 'call', command]);
         const call = real.call(command, role);
         const settled = (error: string | null): void => {
@@ -225,7 +225,7 @@ const recordedConnection = (connection: Connection, number: number, start: Recor
     connection[what]?.();
   };
   return {
-    ...endsOf(connection),
+    ...connectionEndpointsOf(connection),
     close: recorded('close'),
     shutdown: recorded('shutdown'),
     reset: recorded('reset'),

@@ -12,7 +12,7 @@ export interface Route {
   readonly proxy: string | null;
 }
 
-export interface Wait {
+export interface AppWait {
   /** Identifies what the application waits for: the command name followed by its keys or channel. */
   readonly subject: string;
   readonly route: Route;
@@ -39,16 +39,16 @@ export interface Blocking {
 /** A wait that gets its reply within this time is discarded, because it is too short to contain a relevant outage. */
 const KEPT_MS_MIN = 500;
 
-export class Waits {
+export class AppWaits {
   private readonly now: () => number;
   /** The waits in progress, keyed by their command or subscription. */
-  private readonly open: Map<object, Wait & { readonly resumed: Wait | undefined }> = new Map();
-  private readonly past: Wait[] = [];
-  private readonly latest: WeakMap<object, Wait> = new WeakMap();
+  private readonly open: Map<object, AppWait & { readonly resumed: AppWait | undefined }> = new Map();
+  private readonly past: AppWait[] = [];
+  private readonly latest: WeakMap<object, AppWait> = new WeakMap();
   /** The waits that ended without a reply and were not resumed, by subject, oldest first. */
-  private readonly broken: Map<string, Wait[]> = new Map();
+  private readonly broken: Map<string, AppWait[]> = new Map();
   /** Subscriptions that the application has ended since it last subscribed. */
-  private readonly closed: Wait[] = [];
+  private readonly closed: AppWait[] = [];
 
   /** For each key, how many blocking commands waited on it, and when it was last waited on or popped. */
   private readonly keys: Map<string, { name: string; count: number; lastMs: number }> = new Map();
@@ -61,7 +61,7 @@ export class Waits {
     this.now = now;
   }
 
-  get all(): readonly Wait[] {
+  get all(): readonly AppWait[] {
     return [...this.past.map((wait) => ({ ...wait, isAbandoned: this.isAbandoned(wait) })), ...this.open.values()];
   }
 
@@ -73,7 +73,7 @@ export class Waits {
     );
   }
 
-  of(waiter: object): Wait | undefined {
+  of(waiter: object): AppWait | undefined {
     return this.open.get(waiter) ?? this.latest.get(waiter);
   }
 
@@ -132,7 +132,7 @@ export class Waits {
    * Returns whether the application never returned to a broken wait's keys. A single-use key, such as one for an RPC
    * reply, counts as replaced by the next wait.
    */
-  private isAbandoned({ command, resumedMs, toMs }: Wait): boolean {
+  private isAbandoned({ command, resumedMs, toMs }: AppWait): boolean {
     if (command === null || command.keys.length === 0 || resumedMs !== null || toMs === null) return false;
     const keys = command.keys.flatMap((key) => this.keys.get(key) ?? []);
     const isReplaced = keys.every(({ count }) => count === 1) && (this.sentMs.get(command.name) ?? 0) >= toMs;

@@ -1,11 +1,11 @@
 /** Wraps an application's Host to observe its connections and output. */
 import { type Connection, type Host, bytes } from '../../engine/index.ts';
 import type { AppCalls } from './appCalls.ts';
-import { type AppHost, endsOf } from './appHost.ts';
+import { type AppHost, connectionEndpointsOf } from './appHost.ts';
 import type { AppConnectionTraffic } from './appConnection.ts';
 import type { AppTraffic } from './appTraffic.ts';
 
-export interface Watching {
+export interface AppObservers {
   readonly traffic: AppTraffic;
   /** `address:port` of each sentinel. */
   readonly sentinels: ReadonlySet<string>;
@@ -18,7 +18,7 @@ export interface Watching {
 
 export const watchedHost = (
   host: Host,
-  { traffic, sentinels, calls, said, exits, onTerminate }: Watching,
+  { traffic, sentinels, calls, said, exits, onTerminate }: AppObservers,
 ): AppHost => ({
   pid: host.pid,
   onTerminate,
@@ -71,7 +71,7 @@ export const watchedHost = (
 });
 
 const watchedConnection = (connection: Connection, log: AppConnectionTraffic): Connection => ({
-  ...endsOf(connection),
+  ...connectionEndpointsOf(connection),
   keepAlive: (idleMs) => connection.keepAlive?.(idleMs),
   pause: () => connection.pause(),
   resume: () => connection.resume(),

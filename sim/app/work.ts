@@ -8,7 +8,7 @@ const CLOSE_MS = 1000;
 const TOGETHER_MS = 20;
 
 /** A streak of closely spaced attempts that failed or took over a second. */
-export interface Setback {
+export interface FailureStreak {
   /** When the first failed attempt began. `toMs` is when the last ended. */
   readonly fromMs: number;
   readonly toMs: number;
@@ -21,7 +21,7 @@ export interface Setback {
   readonly isMixed: boolean;
 }
 
-export const joined = (earlier: Setback, later: Setback): Setback => {
+export const mergeFailureStreaks = (earlier: FailureStreak, later: FailureStreak): FailureStreak => {
   const stepMs = later.toMs - earlier.toMs;
   const isAnother = stepMs > TOGETHER_MS;
   return {
@@ -34,34 +34,34 @@ export const joined = (earlier: Setback, later: Setback): Setback => {
   };
 };
 
-export class Work {
+export class WorkRecord {
   /** The work's name in reports: a command, a pattern, or a name chosen by the application. */
   readonly title: string;
   readonly successes: number[] = [];
-  readonly setbacks: Setback[] = [];
+  readonly setbacks: FailureStreak[] = [];
 
   constructor(title: string) {
     this.title = title;
   }
 
   /** Returns a copy with one more success, at `atMs`. */
-  succeeding(atMs: number): Work {
-    return Object.assign(new Work(this.title), { successes: [...this.successes, atMs], setbacks: this.setbacks });
+  succeeding(atMs: number): WorkRecord {
+    return Object.assign(new WorkRecord(this.title), { successes: [...this.successes, atMs], setbacks: this.setbacks });
   }
 
   failed(fromMs: number, toMs: number): void {
     const next = { fromMs, toMs, count: 1, stepMs: 0, successes: this.successes.length, isMixed: false };
     const last = this.setbacks.at(-1);
     if (last === undefined || fromMs - last.toMs > CLOSE_MS) this.setbacks.push(next);
-    else this.setbacks[this.setbacks.length - 1] = joined(last, next);
+    else this.setbacks[this.setbacks.length - 1] = mergeFailureStreaks(last, next);
   }
 }
 
-/** Returns the `Work` stored under `key`, creating it if necessary. */
-export const workIn = (works: Map<string, Work>, title: string, key: string = title): Work => {
+/** Returns the `WorkRecord` stored under `key`, creating it if necessary. */
+export const getOrCreateWork = (works: Map<string, WorkRecord>, title: string, key: string = title): WorkRecord => {
   const known = works.get(key);
   if (known !== undefined) return known;
-  const work = new Work(title);
+  const work = new WorkRecord(title);
   works.set(key, work);
   return work;
 };

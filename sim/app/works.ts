@@ -7,18 +7,18 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Operation } from '../client/history.ts';
 import { mayBlock, unifiedName } from './appCommands.ts';
 import type { AppConnectionTraffic } from './appConnection.ts';
-import type { Sent } from './appTraffic.ts';
+import type { SentCommand } from './appTraffic.ts';
 import { itemsOf, nameOf } from './command.ts';
-import { Failures } from './failures.ts';
-import { type Pattern, matchedKey, patternLike, patternOf } from './progress.ts';
-import { Work, workIn } from './work.ts';
+import { AppRequestFailures } from './failures.ts';
+import { type ProgressPattern, matchedKey, patternLike, patternOf } from './progress.ts';
+import { WorkRecord, getOrCreateWork } from './work.ts';
 
 /** The maximum number of key patterns tracked. Commands with further patterns are counted only by name. */
 const SHAPES_MAX = 1000;
 const KEYS_MAX = 32;
 
 /** Work that the user has declared with `--progress`, or that a client reports itself. */
-export class DeclaredWork extends Work {
+export class DeclaredWork extends WorkRecord {
   /** Whether the application has attempted this work. */
   isMatched = false;
   /** Whether the application reports the results itself. `finishedMs` is when it reported the work as finished. */
@@ -27,21 +27,21 @@ export class DeclaredWork extends Work {
   /** The connection and hash slot of each successful command. */
   readonly carriers: { readonly connection: AppConnectionTraffic; readonly slot: number }[] = [];
   readonly operations: Operation[] = [];
-  readonly failures: Failures = new Failures();
+  readonly failures: AppRequestFailures = new AppRequestFailures();
 }
 
 /** The successes of the commands that share a name and key pattern. `keys` holds the keys of the first such command. */
-export interface Shape extends Work {
+export interface KeyShapeWork extends WorkRecord {
   readonly name: string;
   readonly keys: readonly Bytes[];
   /** The hash slot of each successful command. */
   readonly slots: number[];
 }
 
-export class Works {
-  readonly byName: Map<string, Work> = new Map();
-  readonly declared: Map<DeclaredWork, Pattern>;
-  private readonly byShape: Map<string, Shape> = new Map();
+export class WorkTracker {
+  readonly byName: Map<string, WorkRecord> = new Map();
+  readonly declared: Map<DeclaredWork, ProgressPattern>;
+  private readonly byShape: Map<string, KeyShapeWork> = new Map();
   private readonly now: () => number;
   private readonly specs: Map<string, readonly KeySpec[]> = new Map();
 
@@ -51,7 +51,7 @@ export class Works {
   }
 
   /** The application's successful commands, grouped by the pattern of their first key, most frequent first. */
-  get shapes(): readonly Shape[] {
+  get shapes(): readonly KeyShapeWork[] {
     return [...this.byShape.values()].sort((left, right) => right.successes.length - left.successes.length);
   }
 
@@ -59,7 +59,7 @@ export class Works {
    * Returns a `--progress` pattern that matches only this work, or undefined if there is none. A queue's scripts share
    * most of their keys, and a producer's successes must not count for a worker.
    */
-  patternFor(work: Work): string | undefined {
+  patternFor(work: WorkRecord): string | undefined {
     const all = [...this.byShape.values()];
     const own = all.find((one) => one === work);
     if (own === undefined) return work.title.startsWith('EVAL') ? undefined : work.title;
@@ -70,7 +70,7 @@ export class Works {
     });
   }
 
-  sent({ argv }: Sent): void {
+  sent({ argv }: SentCommand): void {
     for (const [work] of this.matches(argv)) work.isMatched = true;
   }
 
@@ -85,7 +85,7 @@ export class Works {
   }
 
   /** Records a non-error reply as a success. The commands of an aborted transaction do not count as successes. */
-  answered(sent: Sent, reply: Reply): void {
+  answered(sent: SentCommand, reply: Reply): void {
     const { argv, connection, operation, hash, transaction } = sent;
     const nowMs = this.now() / MICROS_PER_MS;
     this.named(sent).successes.push(nowMs);
@@ -100,7 +100,7 @@ export class Works {
   }
 
   /** Records a command, due since `sinceMicros`, that was rejected, got no reply, or got a late reply. */
-  failed(sent: Sent, sinceMicros: number, error: string | null): void {
+  failed(sent: SentCommand, sinceMicros: number, error: string | null): void {
     const [fromMs, nowMs] = [sinceMicros / MICROS_PER_MS, this.now() / MICROS_PER_MS];
     this.named(sent).failed(fromMs, nowMs);
     for (const work of this.declaredIn(sent)) {
@@ -118,7 +118,7 @@ export class Works {
   }
 
   /** Returns the declared work whose patterns match this command or the commands of its transaction. */
-  declaredIn(sent: Sent): readonly DeclaredWork[] {
+  declaredIn(sent: SentCommand): readonly DeclaredWork[] {
     const commands = sent.transaction === 'queued' ? [sent] : [sent, ...sent.transaction];
     return commands.flatMap(({ argv }) => this.matches(argv).map(([work]) => work));
   }
@@ -135,7 +135,7 @@ export class Works {
     if (name !== 'exec' && this.byShape.size < SHAPES_MAX && !this.byShape.has(shape + hash))
       this.byShape.set(
         shape + hash,
-        Object.assign(new Work(shape), { name, keys: keys.slice(0, KEYS_MAX), slots: [] }),
+        Object.assign(new WorkRecord(shape), { name, keys: keys.slice(0, KEYS_MAX), slots: [] }),
       );
     const own = this.byShape.get(shape + hash);
     own?.successes.push(nowMs);
@@ -148,13 +148,13 @@ export class Works {
     }
   }
 
-  /** Returns the `Work` for a command's name. Queued commands count as EXEC, because rejecting one causes EXECABORT. */
-  named({ name, transaction }: Sent): Work {
-    return workIn(this.byName, (transaction === 'queued' ? 'exec' : unifiedName(name)).toUpperCase());
+  /** Returns the `WorkRecord` for a command's name. Queued commands count as EXEC, because rejecting one causes EXECABORT. */
+  named({ name, transaction }: SentCommand): WorkRecord {
+    return getOrCreateWork(this.byName, (transaction === 'queued' ? 'exec' : unifiedName(name)).toUpperCase());
   }
 
-  private script(hash: string): Work {
-    return workIn(this.byName, 'EVALSHA', hash);
+  private script(hash: string): WorkRecord {
+    return getOrCreateWork(this.byName, 'EVALSHA', hash);
   }
 
   private matches(argv: readonly Bytes[]): readonly (readonly [DeclaredWork, Bytes])[] {
@@ -171,12 +171,12 @@ export class Works {
     if (name === 'publish' || name === 'subscribe') return argv.slice(1, 2);
     const specs = this.specs.get(name) ?? factOf(name).keySpecs;
     if (this.specs.size < SHAPES_MAX) this.specs.set(name, specs);
-    return specs.flatMap((spec) => (placesOf(spec, argv) ?? []).flatMap((place) => argv[place] ?? []));
+    return specs.flatMap((spec) => (placesOf(spec, argv) ?? []).flatMap((position) => argv[position] ?? []));
   }
 }
 
 /** Returns whether the work is a subscription or blocking command, whose success rate depends on other clients. */
-export const isPassive = ({ title }: Work): boolean => {
+export const isPassive = ({ title }: WorkRecord): boolean => {
   const { name } = patternOf(title);
   return name === 'subscribe' || mayBlock(name);
 };

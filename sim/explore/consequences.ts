@@ -3,7 +3,7 @@
  * that step. Logs are compared because nearly every step immediately changes some TCP segment or timer, which explains
  * nothing.
  */
-import { passApplicationError } from '../app/applicationError.ts';
+import { rethrowApplicationError } from '../app/applicationError.ts';
 import type { ExpandedScenario, PlanEntry } from '../scenario.ts';
 import { withoutAnsi } from '../text/withoutAnsi.ts';
 import type { TraceRecord, TraceSink } from '../time/traceEvent.ts';
@@ -44,7 +44,7 @@ export const consequencesOf = (
     try {
       run({ ...scenario, plan }, { record: (record) => said.push(...logOf(record)) });
     } catch (error) {
-      passApplicationError(error);
+      rethrowApplicationError(error);
       // An internal error may be the failure under study, so keep the log lines written before it.
     }
     return said;

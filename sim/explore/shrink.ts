@@ -8,7 +8,7 @@
  * processes or clients than the input, and runs no longer. The same scenario, seed and limit give the same result,
  * because the limit counts runs and not time.
  */
-import { passApplicationError } from '../app/applicationError.ts';
+import { rethrowApplicationError } from '../app/applicationError.ts';
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
@@ -314,7 +314,7 @@ class Work implements Shrinking {
     try {
       return yield* outcomeOf(scenario);
     } catch (error) {
-      passApplicationError(error);
+      rethrowApplicationError(error);
       return { report: null, failures: [] };
     }
   }

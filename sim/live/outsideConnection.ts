@@ -2,10 +2,10 @@
  * The caller's side of an external client's connection. Each operation on it enters the run as a recorded `Arrival`.
  */
 import type { Bytes, Connection, ConnectionHandlers } from '../../engine/index.ts';
-import { endsOf } from '../app/appHost.ts';
+import { connectionEndpointsOf } from '../app/appHost.ts';
 import type { ClientSecrets } from '../app/clientSecrets.ts';
 import type { OutsideClient } from '../app/outside/outsideClient.ts';
-import { redactingConnection, restoring } from '../app/redactingHost.ts';
+import { redactingConnection, restoringSecrets } from '../app/redactingHost.ts';
 
 /** The number of written bytes waiting to enter the run at which backpressure starts. */
 const QUEUED_BYTES_MAX = 256 * 1024;
@@ -57,13 +57,13 @@ export const connectOutside = (
       const acts = { close: act('close'), reset: act('reset'), pause: act('pause'), resume: act('resume') };
       opened(
         redactingConnection(
-          { ...endsOf(inner), ...acts, shutdown: act('shutdown'), keepAlive, write },
+          { ...connectionEndpointsOf(inner), ...acts, shutdown: act('shutdown'), keepAlive, write },
           secrets,
           inData,
         ),
       );
     },
-    onData: inData ? restoring(onData, secrets) : onData,
+    onData: inData ? restoringSecrets(onData, secrets) : onData,
     onWritten: (length, isFree) => {
       queued -= length;
       hasRoom = isFree;

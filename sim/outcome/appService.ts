@@ -1,8 +1,8 @@
 /** Computes an application's downtime from the work that it has declared, or else from its observed attempts. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
-import { type Failure, commandText } from '../app/failures.ts';
-import type { Wait } from '../app/waits.ts';
+import { type AppRequestFailure, commandText } from '../app/failures.ts';
+import type { AppWait } from '../app/waits.ts';
 import type { DeclaredWork } from '../app/works.ts';
 import type { Operation } from '../client/history.ts';
 import type { OutageSource } from '../report.ts';
@@ -96,8 +96,8 @@ const servedBy = (
  */
 const sourcesOf = (
   { outages, discarded }: Service,
-  failures: readonly Failure[],
-  waits: readonly Wait[],
+  failures: readonly AppRequestFailure[],
+  waits: readonly AppWait[],
   surroundings: Surroundings,
 ): readonly OutageSource[] => {
   const lengthOf = (spans: readonly Span[], { fromMs, toMs }: Span): number =>

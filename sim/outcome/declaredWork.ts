@@ -7,7 +7,7 @@ import { said } from '../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
 import { ApplicationError } from '../app/applicationError.ts';
-import type { Failure } from '../app/failures.ts';
+import type { AppRequestFailure } from '../app/failures.ts';
 import type { DeclaredWork } from '../app/works.ts';
 import { groupBy } from '../groupBy.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
@@ -24,7 +24,7 @@ export interface Declared {
   /** Why the work's downtime is unknown, or null if it is known. */
   readonly doubt: Phrase | null;
   /** The failures on the connections that the work used. */
-  readonly failures: readonly Failure[];
+  readonly failures: readonly AppRequestFailure[];
 }
 
 const SUGGESTED_MAX = 5;

@@ -9,8 +9,8 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
 import type { AppActivity } from '../app/appHealth.ts';
 import { patternLike } from '../app/progress.ts';
-import type { Wait } from '../app/waits.ts';
-import { GAP_MS, type Work } from '../app/work.ts';
+import type { AppWait } from '../app/waits.ts';
+import { GAP_MS, type WorkRecord } from '../app/work.ts';
 import { isPassive } from '../app/works.ts';
 import { quoteArgument } from '../text/command.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
@@ -48,7 +48,7 @@ export class ObservedWork {
   /** When the application stopped trying during an outage that no success has ended, or null if it did not. */
   private readonly stoppedMs: number | null;
   /** Blocking reads and subscriptions that broke and were not resumed, but that the application may no longer need. */
-  private readonly dropped: readonly Wait[];
+  private readonly dropped: readonly AppWait[];
 
   constructor(ended: Ended, app: AppRun, around: Circumstances, surroundings: Surroundings) {
     const activity = app.activity();
@@ -191,7 +191,10 @@ export class ObservedWork {
     const overdueIn = (successes: readonly number[]): Overdue | undefined =>
       overdueOf(successes, troubles, idle, successes.at(-1) === lastServedMs ? stayedMs : untilMs);
     // Keys reach a shard irregularly, so only a shard that is never used again counts as abandoned.
-    const abandoned = ({ successes, slots = [] }: Work & { readonly slots?: readonly number[] }): Overdue | undefined =>
+    const abandoned = ({
+      successes,
+      slots = [],
+    }: WorkRecord & { readonly slots?: readonly number[] }): Overdue | undefined =>
       indexesByShard(this.ended, slots)
         .map((indexes) => overdueIn(indexes.map((index) => successes[index] ?? 0)))
         .find((one) => one?.resumedMs === null);

@@ -1,5 +1,5 @@
 /** Finds the periods in which an application's blocking command or subscription could not receive anything. */
-import type { Route, Wait } from '../app/waits.ts';
+import type { AppWait, Route } from '../app/waits.ts';
 import type { NodeHistory, Span } from '../results/outcome.ts';
 import { type Partition, separates } from './partitions.ts';
 import { LATE_MS, endOf } from './spans.ts';
@@ -39,7 +39,7 @@ export const faultsOn = (
 };
 
 /** Returns whether the application itself ended a blocking command on a reachable server, as on a client timeout. */
-export const isLeftFreely = (wait: Wait, surroundings: Surroundings): boolean =>
+export const isLeftFreely = (wait: AppWait, surroundings: Surroundings): boolean =>
   wait.command !== null &&
   wait.isInterrupted === false &&
   faultsOn(wait.route, wait.fromMs, surroundings).every(
@@ -50,7 +50,7 @@ export const isLeftFreely = (wait: Wait, surroundings: Surroundings): boolean =>
  * Returns the periods of a wait in which its server was unreachable. If only the end of the run closed an outside
  * client's connection, the last period stays open.
  */
-const unreachableIn = (wait: Wait, surroundings: Surroundings): readonly Span[] =>
+const unreachableIn = (wait: AppWait, surroundings: Surroundings): readonly Span[] =>
   faultsOn(wait.route, wait.fromMs, surroundings).flatMap((fault) => {
     const span = { fromMs: Math.max(fault.fromMs, wait.fromMs), toMs: Math.min(endOf(fault), endOf(wait)) };
     const isOpen = span.toMs === endOf(wait) && span.toMs >= surroundings.endMs;
@@ -58,17 +58,17 @@ const unreachableIn = (wait: Wait, surroundings: Surroundings): readonly Span[] 
   });
 
 /** Returns whether a wait's server was unreachable when the wait ended, or still is. */
-export const isStalled = (wait: Wait, surroundings: Surroundings): boolean =>
+export const isStalled = (wait: AppWait, surroundings: Surroundings): boolean =>
   unreachableIn(wait, surroundings).some(({ toMs }) => toMs === null || toMs === wait.toMs);
 
 /** Returns whether a fault ended a wait, or made the application abandon it. */
-export const isBroken = (wait: Wait, surroundings: Surroundings): boolean =>
+export const isBroken = (wait: AppWait, surroundings: Surroundings): boolean =>
   wait.isInterrupted === true || isStalled(wait, surroundings);
 
 /**
  * Returns the periods in which a wait stalled: while its server was unreachable, and from its failure until it resumed.
  */
-export const stallsOf = (wait: Wait, surroundings: Surroundings): readonly Span[] => {
+export const stallsOf = (wait: AppWait, surroundings: Surroundings): readonly Span[] => {
   const { toMs, resumedMs = null, isClosed } = wait;
   const isResumed = toMs !== null && resumedMs !== null && resumedMs > toMs;
   return [

@@ -1,5 +1,5 @@
 /** The outages of one piece of an application's work: from its failed attempts, and from the gaps between its successes. */
-import { GAP_MS, type Setback, type Work, joined } from '../app/work.ts';
+import { type FailureStreak, GAP_MS, type WorkRecord, mergeFailureStreaks } from '../app/work.ts';
 import type { Span } from '../results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin } from './spans.ts';
 
@@ -36,17 +36,17 @@ export interface Failing {
   /** The periods in which the work failed. The last period has no end if the work still fails. */
   readonly spans: readonly Span[];
   /** The last series of failures, if it is unknown whether that series is over. */
-  readonly unsettled?: Setback;
+  readonly unsettled?: FailureStreak;
 }
 
-export const failingOf = ({ successes, setbacks }: Work, around: Circumstances): Failing => {
-  const series: Setback[] = [];
+export const failingOf = ({ successes, setbacks }: WorkRecord, around: Circumstances): Failing => {
+  const series: FailureStreak[] = [];
   for (const setback of setbacks) {
     const last = series.at(-1);
     const isNew = (span: Span): boolean => span.fromMs > (last?.toMs ?? 0) && span.fromMs <= setback.fromMs + JITTER_MS;
     const isSame = last !== undefined && (last.successes === setback.successes || setback.fromMs - last.toMs <= GAP_MS);
     if (!isSame || around.disturbances.some(isNew)) series.push(setback);
-    else series[series.length - 1] = joined(last, setback);
+    else series[series.length - 1] = mergeFailureStreaks(last, setback);
   }
   const spans = series.map(({ fromMs, toMs, successes: before }): Span => {
     const nextMs = successes[before] ?? Infinity;
@@ -56,7 +56,7 @@ export const failingOf = ({ successes, setbacks }: Work, around: Circumstances):
   if (last === undefined) return { spans };
   const endless = { spans: [...spans, { fromMs: last.fromMs, toMs: null }] };
   const sinceMs = elapsedMs(around, last.toMs, around.endMs);
-  const isCalm = ({ toMs }: Setback): boolean => disturbedAt(around, toMs - NOTICED_MS, toMs) === undefined;
+  const isCalm = ({ toMs }: FailureStreak): boolean => disturbedAt(around, toMs - NOTICED_MS, toMs) === undefined;
   if (successes.length === last.successes) {
     if (last.count > 1 && sinceMs <= 2 * last.stepMs + LATE_MS) return endless;
     const hasWaited = last.toMs - last.fromMs > LATE_MS && sinceMs <= LATE_MS;

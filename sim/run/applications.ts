@@ -6,7 +6,7 @@ import { ClientSecrets } from '../app/clientSecrets.ts';
 import { OutsideClient } from '../app/outside/outsideClient.ts';
 import { translatingHost } from '../app/redactingHost.ts';
 import type { AppTape } from '../results/recordings.ts';
-import { Uses } from '../app/uses/uses.ts';
+import { UsageTrackers } from '../app/uses/uses.ts';
 import { every, ownClient } from '../client/ownClient.ts';
 import { recorderOf } from '../client/users.ts';
 import type { Recorder } from '../client/work/work.ts';
@@ -38,7 +38,7 @@ export class Applications {
   private readonly world: World;
   private readonly options: Options;
   private readonly runs: AppRun[] = [];
-  private readonly uses: Uses = new Uses((server, unixMs) => {
+  private readonly uses: UsageTrackers = new UsageTrackers((server, unixMs) => {
     const { now } = this.world.kernel;
     const clock = this.world.process(server ?? '')?.machine.clock;
     return clock === undefined ? now : now + unixMs * MICROS_PER_MS - clock.wallMicros(now);

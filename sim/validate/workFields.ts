@@ -1,7 +1,7 @@
 /** The schema of workloads: the kinds of clients, the fields of each kind, and how a client connects. */
 import { said } from '../../engine/core/said.ts';
 import { OUTSIDE, OUTSIDE_CLIENTS_MAX } from '../app/outside/arrivals.ts';
-import { TAPE } from '../app/readTape.ts';
+import { APP_RECORDING } from '../app/readTape.ts';
 import { readableKeys } from '../client/work/keys.ts';
 import { CLIENT_DEFAULTS } from '../client/usualClients.ts';
 import { flag, name, oneByteText, place, text, whole } from '../schema/parameters.ts';
@@ -345,7 +345,7 @@ export const WORKLOAD: ObjectField = object<WrittenWorkload>(
       PROBE,
     ),
     apps: made('recordings of the applications in a saved run', (value, path) =>
-      readAs(listOf(TAPE, APPS_MAX), value, path),
+      readAs(listOf(APP_RECORDING, APPS_MAX), value, path),
     ),
     outside: made('recordings of the outside clients of an interactive run', (value, path) =>
       readAs(listOf(OUTSIDE, OUTSIDE_CLIENTS_MAX), value, path),

@@ -1,7 +1,7 @@
 /** The runs of `explore --against`. The worker that finds a failing run immediately compares it with the base. */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { passApplicationError } from '../../../sim/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import {
   BASE_SEEDS,
   type BaseComparison,
@@ -47,7 +47,7 @@ export const compareWithBase = async (
       if (obstacle !== null) return notCompared(obstacle);
       reruns.push(rerun);
     } catch (error) {
-      passApplicationError(error);
+      rethrowApplicationError(error);
       return notCompared(
         error instanceof ConfigError || error instanceof ScenarioError ? error.said : messageOf(error),
       );

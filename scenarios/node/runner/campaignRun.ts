@@ -1,5 +1,5 @@
 /** One run of a campaign, reduced to its metrics and failures. An internal error is a failed run. */
-import { passApplicationError } from '../../../sim/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import { sometimesOf } from '../../../sim/explore/coverage.ts';
 import { type Excuse, excusesOf } from '../../../sim/explore/runSummary.ts';
 import { FIGURES } from '../../../sim/outcome/figures.ts';
@@ -75,7 +75,7 @@ export const campaignRun = async (
       sometimes: sometimesOf(report.verdicts),
     };
   } catch (error) {
-    passApplicationError(error);
+    rethrowApplicationError(error);
     return {
       seed,
       ok: false,

@@ -1,6 +1,6 @@
 /** The jobs of `faultline explore`: run a candidate and return its summary, or shrink a failure. */
 import { said } from '../../../engine/core/said.ts';
-import { passApplicationError } from '../../../sim/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import { type BaseComparison, comparisonOf } from '../../../sim/explore/baseComparison.ts';
 import { type Candidate, expandedOf, scenarioOf } from '../../../sim/explore/candidate.ts';
 import { type Consequence, consequencesOf } from '../../../sim/explore/consequences.ts';
@@ -67,7 +67,7 @@ const summarise = async (runner: Runner, scenario: ResolvedScenario, candidate: 
         : await comparedSummary(runner, base, scenario, candidate))
     );
   } catch (error) {
-    passApplicationError(error);
+    rethrowApplicationError(error);
     return {
       ...summaryOfError(error),
       detail: placedMessage(error),
@@ -94,7 +94,7 @@ const shrinkFailure = async (
       consequences: consequencesOf(shrunk.scenario, (one, sink) => trace(one, shrunk.seed, sink), isOver),
     };
   } catch (error) {
-    passApplicationError(error);
+    rethrowApplicationError(error);
     // The expanded plan does not reproduce the failure, so the report shows the original run.
     return null;
   }

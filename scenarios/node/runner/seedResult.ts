@@ -4,7 +4,7 @@
  * Invariant: an error in a run becomes that run's failure and does not end the search. Only an `ApplicationError` ends
  * it.
  */
-import { passApplicationError } from '../../../sim/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import type { OwnParts, RunReport } from '../../../sim/index.ts';
 import { runScenario } from '../../../sim/run/run.ts';
 import { messageOf } from '../../../sim/explore/failureClass.ts';
@@ -26,7 +26,7 @@ export const runSeed = (
   try {
     return { seed, report: runScenario(scenario, seed, { ...own, bugs }) };
   } catch (failure) {
-    passApplicationError(failure);
+    rethrowApplicationError(failure);
     return { seed, error: messageOf(failure), frames: ownFrames(failure) };
   }
 };

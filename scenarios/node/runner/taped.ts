@@ -2,7 +2,7 @@
  * Adds recordings of applications to a scenario before it is saved, so that the run can be replayed without the
  * applications.
  */
-import { passApplicationError } from '../../../sim/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import { Tapes } from '../../../sim/app/tapeRecorder.ts';
 import { type OwnParts, runScenario } from '../../../sim/index.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../../sim/scenario.ts';
@@ -37,7 +37,7 @@ export const tapedWith = (
   try {
     runScenario(scenario, seed, { ...parts, bugs, tapes });
   } catch (error) {
-    passApplicationError(error);
+    rethrowApplicationError(error);
     // The failure being saved may be this error. The recordings hold the events that led to it.
   }
   return withTapes(scenario, tapes);

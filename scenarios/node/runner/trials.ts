@@ -1,6 +1,6 @@
 /** Executes the trial runs of a search for causes (`--why`). */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
-import { passApplicationError } from '../../../sim/app/applicationError.ts';
+import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import type { AsyncRun } from '../../../sim/explore/shrink.ts';
 import type { Trial, Trials } from '../../../sim/why/lab.ts';
 import { observe } from '../../../sim/why/observation.ts';
@@ -20,7 +20,7 @@ export const observeTrial = async (run: AsyncRun, { scenario, seed }: Trial): Pr
   try {
     return observe(await run(scenario, seed));
   } catch (error) {
-    passApplicationError(error);
+    rethrowApplicationError(error);
     if (error instanceof ScenarioError || error instanceof ConfigError) return null;
     throw error;
   }

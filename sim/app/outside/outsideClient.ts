@@ -56,27 +56,27 @@ export class OutsideClient {
   connections = 0;
   arrived = 0;
   private readonly spec: OutsideSpec;
-  private readonly place: number;
+  private readonly clientIndex: number;
   private readonly links: Map<number, Link> = new Map();
   /** The recording of the client's activity, or null after `forget` has discarded it. */
   private recorded: { readonly arrivals: Arrival[]; readonly heard: number[]; readonly results: WorkResult[] } | null =
     { arrivals: [], heard: [], results: [] };
   private process: SimProcess | null = null;
   private host: AppHost | null = null;
-  private strayed: (() => void) | null = null;
+  private onDiverged: (() => void) | null = null;
   private isSilent = false;
   private hash = 0;
   private lastAt = 0;
   private unlinkedAt = 0;
 
-  /** `place` is this client's index among the external clients. */
-  constructor(spec: OutsideSpec, place: number) {
+  /** `clientIndex` is this client's index among the external clients. */
+  constructor(spec: OutsideSpec, clientIndex: number) {
     this.name = spec.name;
     this.zone = spec.zone;
     this.spec = spec;
     this.skipped = [...(spec.skipped ?? [])];
     this.progress = spec.progress ?? [];
-    this.place = place;
+    this.clientIndex = clientIndex;
     for (const result of spec.results ?? []) this.reported(result);
   }
 
@@ -86,10 +86,10 @@ export class OutsideClient {
     for (const arrival of this.spec.arrivals) this.arrive(arrival);
   }
 
-  /** The entry point of the client's process. `strayed` is called if the replies differ from those in its recording. */
-  start(host: AppHost, strayed: () => void): void {
+  /** The entry point of the client's process. `onDiverged` is called if the replies differ from those in its recording. */
+  start(host: AppHost, onDiverged: () => void): void {
     this.host = host;
-    this.strayed = strayed;
+    this.onDiverged = onDiverged;
   }
 
   /** The earliest time at which another socket operation can be scheduled. */
@@ -119,9 +119,9 @@ export class OutsideClient {
     this.recorded?.arrivals.push(arrival);
     this.recorded?.heard.push(this.hash);
     const event = new ClosureEvent(KIND.action, running.node, arrival[2], 0, () => {
-      if (!running.submitNow(() => this.take(arrival, index))) this.ended(arrival[2], 'reset');
+      if (!running.submitNow(() => this.perform(arrival, index))) this.ended(arrival[2], 'reset');
     });
-    const ordinal = (this.place + 1) * ARRIVALS_MAX + (index % ARRIVALS_MAX);
+    const ordinal = (this.clientIndex + 1) * ARRIVALS_MAX + (index % ARRIVALS_MAX);
     running.kernel.schedulePlan(event, micros(arrival[0]), ordinal);
     // External input has no cause within the run, even if a listener submitted it during an event.
     event.parent = NO_CAUSE;
@@ -185,11 +185,11 @@ export class OutsideClient {
     for (const number of [...this.listeners.keys()]) this.ended(number, 'reset');
   }
 
-  private take(arrival: Arrival, index: number): void {
+  private perform(arrival: Arrival, index: number): void {
     if (this.isSilent) return;
     if ((this.spec.heard?.[index] ?? this.hash) !== this.hash) {
       this.isSilent = true;
-      this.strayed?.();
+      this.onDiverged?.();
       return;
     }
     if (this.recorded !== null) this.recorded.heard[index] = this.hash;

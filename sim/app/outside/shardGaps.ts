@@ -16,24 +16,24 @@ export interface Shards {
   nodes(): readonly string[];
 }
 
-export interface Gap {
+export interface ShardGap {
   readonly server: string;
   readonly fromMicros: number;
 }
 
 export class ShardGaps {
-  readonly ended: (Gap & { readonly toMicros: number })[] = [];
+  readonly ended: (ShardGap & { readonly toMicros: number })[] = [];
   private readonly shards: Shards;
   /** For each primary that has served the client, one slot that identifies its shard. */
   private readonly slots: Map<string, number> = new Map();
-  private readonly gaps: Map<number, Gap> = new Map();
+  private readonly gaps: Map<number, ShardGap> = new Map();
 
   constructor(shards: Shards) {
     this.shards = shards;
   }
 
   /** The oldest shard outage that has not ended. */
-  get open(): Gap | undefined {
+  get open(): ShardGap | undefined {
     return this.gaps.values().next().value;
   }
 
@@ -51,7 +51,7 @@ export class ShardGaps {
   }
 
   /** Records a successful reply from a server, and returns the shard outages that it ends. */
-  served(server: string, toMicros: number): readonly Gap[] {
+  served(server: string, toMicros: number): readonly ShardGap[] {
     const slot = this.slots.has(server) ? null : this.shards.slotOf(server);
     if (slot !== null) this.slots.set(server, slot);
     const ended = [...this.gaps].filter(([lost]) => this.shards.ownerOf(lost) === server);

@@ -5,16 +5,16 @@
  */
 import { assert } from '../../../engine/index.ts';
 import type { AppJobsReport, AppReport } from '../../report.ts';
-import { type Fates, IN_FLIGHT_MICROS } from '../command.ts';
+import { IN_FLIGHT_MICROS, type WriteOutcomes } from '../command.ts';
 import type { Delivery, Job, QueueRecords } from './queues/job.ts';
 import type { ListRecords } from './queues/lists.ts';
 
 /** A job delivery, classified as the first run, a retry or a duplicate. */
-type Run = Delivery & { readonly is: 'first' | 'retried' | 'twice' };
+type JobRun = Delivery & { readonly is: 'first' | 'retried' | 'twice' };
 
 const isAcknowledged = ({ intents }: Job): boolean => intents.some((intent) => intent.isAcknowledged);
 
-const runsOf = (deliveries: readonly Delivery[]): readonly Run[] => {
+const runsOf = (deliveries: readonly Delivery[]): readonly JobRun[] => {
   const attempts = new Map<Job, Set<number>>();
   return deliveries.map((delivery) => {
     const { job, attempt } = delivery;
@@ -26,7 +26,7 @@ const runsOf = (deliveries: readonly Delivery[]): readonly Run[] => {
 };
 
 /** Throws `AssertionError` if the applications ran more jobs than they queued and repeated. */
-export const assertPossible = (reports: readonly AppJobsReport[]): void => {
+export const assertJobCountsConsistent = (reports: readonly AppJobsReport[]): void => {
   const surplus = reports.reduce(
     (sum, { run, runTwice, retried = 0, added, unacknowledged = 0 }) =>
       sum + run - runTwice - retried - added - unacknowledged,
@@ -40,7 +40,7 @@ export const jobsReport = (
   by: string,
   bull: QueueRecords,
   lists: ListRecords,
-  { survives, endAt }: Fates,
+  { survives, endAt }: WriteOutcomes,
 ): Pick<AppReport, 'jobs' | 'unmeasuredQueues'> => {
   const jobs = [...bull.jobs, ...lists.jobs];
   const runs = runsOf([...bull.deliveries, ...lists.deliveries]);
@@ -48,7 +48,7 @@ export const jobsReport = (
   const isKept = ({ intents }: Job): boolean => intents.some(({ operations }) => operations.some(survives));
   const missed = jobs.filter((job) => !delivered.has(job) && bull.removed?.has(job) !== true);
   const countsOf = (name: string): AppJobsReport => {
-    const count = (is: Run['is']): number => runs.filter((run) => run.by === name && run.is === is).length;
+    const count = (is: JobRun['is']): number => runs.filter((run) => run.by === name && run.is === is).length;
     const queued = jobs.filter((job) => job.by === name && !job.isRetry);
     const unacknowledged = queued.filter((job) => delivered.has(job) && !isAcknowledged(job)).length;
     const isWaitedFor = ({ queue }: Job): boolean => bull.consumed.has(queue) || lists.consumed.has(queue);
@@ -66,7 +66,7 @@ export const jobsReport = (
       ...(unacknowledged === 0 ? {} : { unacknowledged }),
     };
   };
-  assertPossible([...new Set([...jobs, ...runs].map((one) => one.by))].map(countsOf));
+  assertJobCountsConsistent([...new Set([...jobs, ...runs].map((one) => one.by))].map(countsOf));
   const [own, unmeasuredQueues] = [countsOf(by), lists.unmeasured(by)];
   return {
     ...(own.added + own.run + own.lost + (own.unacknowledged ?? 0) === 0 ? {} : { jobs: own }),

@@ -13,13 +13,13 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Operation } from '../../client/history.ts';
 import type { AppLocksReport } from '../../report.ts';
 import { LATE_MICROS } from '../appCommands.ts';
-import { type Command, type Fates, type Follower, append, nameOf } from '../command.ts';
+import { type ObservedCommand, type UsageTracker, type WriteOutcomes, append, nameOf } from '../command.ts';
 
 /** Converts a Unix time on a data node's clock to the run's time, in microseconds. */
-export type TimeOf = (server: string | null, unixMs: number) => number;
+export type ToRunTime = (server: string | null, unixMs: number) => number;
 
-interface Hold {
-  readonly command: Command;
+interface LockHold {
+  readonly command: ObservedCommand;
   readonly key: Bytes;
   readonly token: Bytes;
   readonly grantedAt: number;
@@ -46,21 +46,21 @@ const TESTS_ABSENCE = /["'](?:exists|nx|setnx)["']/i;
 const DELETES = /["'](?:del|unlink)["']/i;
 const WRITES = /["'](?:p?expire|set(?:nx)?)["']/i;
 
-export class Locks implements Follower {
-  private readonly holds: Map<Bytes, Hold[]> = new Map();
+export class Locks implements UsageTracker {
+  private readonly holds: Map<Bytes, LockHold[]> = new Map();
   /** The lock holds that have not been released and may still be in use, by key. */
-  private readonly open: Map<Bytes, Hold[]> = new Map();
+  private readonly open: Map<Bytes, LockHold[]> = new Map();
   private readonly grants: Map<Operation, Grant[]> = new Map();
-  private readonly freed: WeakMap<Operation, Hold> = new WeakMap();
-  private readonly timeOf: TimeOf;
+  private readonly freed: WeakMap<Operation, LockHold> = new WeakMap();
+  private readonly timeOf: ToRunTime;
   private readonly isIgnored: (key: Bytes) => boolean;
 
-  constructor(isIgnored: (key: Bytes) => boolean, timeOf: TimeOf) {
+  constructor(isIgnored: (key: Bytes) => boolean, timeOf: ToRunTime) {
     this.timeOf = timeOf;
     this.isIgnored = isIgnored;
   }
 
-  sent(command: Command): void {
+  sent(command: ObservedCommand): void {
     const { name, argv, script } = command;
     if (this.open.size === 0) return;
     if (name === 'del' || name === 'unlink') for (const key of argv.slice(1)) this.release(command, key, false);
@@ -72,7 +72,7 @@ export class Locks implements Follower {
       for (const key of argv) this.release(command, key, true);
   }
 
-  executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
+  executed(command: ObservedCommand, effect: readonly Bytes[], operation: Operation): void {
     const { name, argv, script, connection } = command;
     const [written, key, value] = [nameOf(effect), effect[1] as Bytes, effect[2] ?? null];
     // A function, or a script that also writes, can be recognised as a release only by its replicated DEL. A DEL caused
@@ -101,11 +101,11 @@ export class Locks implements Follower {
     });
   }
 
-  answered(command: Command, _reply: Reply, operation: Operation | null, now: number): void {
+  answered(command: ObservedCommand, _reply: Reply, operation: Operation | null, now: number): void {
     for (const { key, token, isConditional, expiresAt } of (operation === null ? [] : this.grants.get(operation)) ??
       []) {
       // An extension applies to an expired lock only if it names that lock's token.
-      const isMeant = (hold: Hold): boolean =>
+      const isMeant = (hold: LockHold): boolean =>
         token === null ? command.argv.includes(hold.token) || now < hold.expiresAt : token === hold.token;
       const own = this.open.get(key)?.findLast((hold) => hold.command.by === command.by && isMeant(hold));
       // A script that extends a lock sets it again with the same token.
@@ -142,17 +142,17 @@ export class Locks implements Follower {
   }
 
   /** Returns an application's lock statistics, or null if it acquired no lock. */
-  report(by: string, { endAt }: Fates): AppLocksReport | null {
-    const isReleased = ({ releasedAt }: Hold): boolean => releasedAt !== null;
+  report(by: string, { endAt }: WriteOutcomes): AppLocksReport | null {
+    const isReleased = ({ releasedAt }: LockHold): boolean => releasedAt !== null;
     const locks = [...this.holds]
       .filter(([key, holds]) => !this.isIgnored(key) && (LOCK_NAME.test(key) || holds.some(isReleased)))
       .map(([, holds]) => holds);
     const acquired = locks.flat().filter(({ command }) => command.by === by).length;
     if (acquired === 0) return null;
     const areLeases = !locks.flat().some(isReleased);
-    const latestEnd = ({ releasedAt, expiresAt }: Hold): number => Math.min(endAt, releasedAt ?? expiresAt);
+    const latestEnd = ({ releasedAt, expiresAt }: LockHold): number => Math.min(endAt, releasedAt ?? expiresAt);
     // A lease granted late is uncertain, because the application may have timed out before the reply.
-    const isCertain = (hold: Hold): boolean =>
+    const isCertain = (hold: LockHold): boolean =>
       isReleased(hold) || (areLeases && hold.grantedAt - hold.command.askedAt <= LATE_MICROS);
     const most = overlapsOf(locks, by, latestEnd);
     const least = overlapsOf(locks, by, (hold) =>
@@ -166,7 +166,11 @@ export class Locks implements Follower {
    * Marks a lock as released. Among matching holds, prefers the application's last on this connection, or else its
    * last.
    */
-  private release({ by, argv, connection, askedAt, isAskSeen }: Command, key: Bytes, needsToken: boolean): void {
+  private release(
+    { by, argv, connection, askedAt, isAskSeen }: ObservedCommand,
+    key: Bytes,
+    needsToken: boolean,
+  ): void {
     const own = (this.open.get(key) ?? []).filter(
       (hold) => hold.command.by === by && (!needsToken || argv.includes(hold.token)),
     );
@@ -181,21 +185,21 @@ export class Locks implements Follower {
     this.keepOpen(key, (one) => one !== hold);
   }
 
-  private keepOpen(key: Bytes, isKept: (hold: Hold) => boolean): void {
+  private keepOpen(key: Bytes, isKept: (hold: LockHold) => boolean): void {
     const kept = (this.open.get(key) ?? []).filter(isKept);
     if (kept.length === 0) this.open.delete(key);
     else this.open.set(key, kept);
   }
 }
 
-const hasNx = ({ name, argv }: Pick<Command, 'name' | 'argv'>, key: Bytes): boolean =>
+const hasNx = ({ name, argv }: Pick<ObservedCommand, 'name' | 'argv'>, key: Bytes): boolean =>
   name === 'set' && argv[1] === key && argv.slice(3).some((word) => word.toLowerCase() === 'nx');
 
 /** Counts the locks granted to one application while they were already held, and the total time of the overlaps. */
 const overlapsOf = (
-  locks: readonly (readonly Hold[])[],
+  locks: readonly (readonly LockHold[])[],
   by: string,
-  endOf: (hold: Hold) => number,
+  endOf: (hold: LockHold) => number,
 ): Pick<AppLocksReport, 'conflicts' | 'conflictMs'> => {
   const shared = locks.flatMap((holds) => {
     let heldUntil = 0;

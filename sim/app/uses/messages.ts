@@ -4,7 +4,13 @@
  */
 import { type Bytes, globMatch } from '../../../engine/index.ts';
 import type { AppMessagesReport } from '../../report.ts';
-import { type Command, type Fates, type Follower, IN_FLIGHT_MICROS, type Intent } from '../command.ts';
+import {
+  IN_FLIGHT_MICROS,
+  type LogicalRequest,
+  type ObservedCommand,
+  type UsageTracker,
+  type WriteOutcomes,
+} from '../command.ts';
 import { scriptChannels } from './scriptChannels.ts';
 
 /** `''` for a channel, `p` for a pattern, `s` for a shard channel. */
@@ -32,8 +38,8 @@ interface Published {
   readonly sentAt: number;
 }
 
-export class Messages implements Follower {
-  private readonly published: Map<Intent, Published> = new Map();
+export class Messages implements UsageTracker {
+  private readonly published: Map<LogicalRequest, Published> = new Map();
   /** The channels on which an application has tried to publish. */
   private readonly channels: Set<Bytes> = new Set();
   private readonly subscriptions: Subscription[] = [];
@@ -44,24 +50,24 @@ export class Messages implements Follower {
   private readonly scripted: Set<Bytes | null> = new Set();
   private readonly scriptUsers: Set<string> = new Set();
   /** The channels on which loaded functions may publish (null means any). */
-  private readonly ofFunctions: Set<Bytes | null> = new Set();
+  private readonly functionChannels: Set<Bytes | null> = new Set();
   /** The scripts known to contain no PUBLISH, cached so that each is searched only once. */
-  private readonly silent: Set<Bytes> = new Set();
+  private readonly scriptsWithoutPublish: Set<Bytes> = new Set();
 
-  sent({ by, name, argv, script }: Command): void {
+  sent({ by, name, argv, script }: ObservedCommand): void {
     const [, first] = argv;
     if ((name === 'publish' || name === 'spublish') && first !== undefined) this.channels.add(first);
     if (name === 'function' && first?.toLowerCase() === 'load')
-      for (const channel of scriptChannels(argv.at(-1) as Bytes, null)) this.ofFunctions.add(channel);
-    const ofScript = script === null || this.silent.has(script) ? [] : scriptChannels(script, argv);
-    if (script !== null && ofScript.length === 0) this.silent.add(script);
-    for (const channel of name.startsWith('fcall') ? this.ofFunctions : ofScript) {
+      for (const channel of scriptChannels(argv.at(-1) as Bytes, null)) this.functionChannels.add(channel);
+    const ofScript = script === null || this.scriptsWithoutPublish.has(script) ? [] : scriptChannels(script, argv);
+    if (script !== null && ofScript.length === 0) this.scriptsWithoutPublish.add(script);
+    for (const channel of name.startsWith('fcall') ? this.functionChannels : ofScript) {
       this.scripted.add(channel);
       this.scriptUsers.add(by);
     }
   }
 
-  answered({ by, name, argv: [, channel, payload], sentAt, intent }: Command): void {
+  answered({ by, name, argv: [, channel, payload], sentAt, intent }: ObservedCommand): void {
     if ((name !== 'publish' && name !== 'spublish') || channel === undefined || payload === undefined) return;
     this.published.set(intent, { by, kind: name === 'publish' ? '' : 's', channel, payload, sentAt });
   }
@@ -103,7 +109,11 @@ export class Messages implements Follower {
    * Returns an application's Pub/Sub statistics, or null if it used none. `isBroken` tests whether a subscription's
    * last connection is dead, or was when it closed.
    */
-  report(by: string, { endAt }: Fates, isBroken: (subscription: Subscription) => boolean): AppMessagesReport | null {
+  report(
+    by: string,
+    { endAt }: WriteOutcomes,
+    isBroken: (subscription: Subscription) => boolean,
+  ): AppMessagesReport | null {
     const all = [...this.published.values()];
     const own = this.subscriptions.filter((one) => one.by === by);
     const published = all.filter((one) => one.by === by).length;

@@ -8,12 +8,12 @@ import type { Bytes, Reply } from '../../../engine/index.ts';
 import type { Operation } from '../../client/history.ts';
 import type { AppStreamsReport } from '../../report.ts';
 import {
-  type Command,
-  Creations,
-  type Fates,
-  type Follower,
   IN_FLIGHT_MICROS,
-  type Intent,
+  type LogicalRequest,
+  type ObservedCommand,
+  RetryDeduplicator,
+  type UsageTracker,
+  type WriteOutcomes,
   append,
   isScript,
   itemsOf,
@@ -25,7 +25,7 @@ import { StreamTrims } from './streamTrims.ts';
 interface Entry {
   readonly by: string;
   readonly key: Bytes;
-  readonly intent: Intent;
+  readonly intent: LogicalRequest;
   readonly sentAt: number;
   /** The entry's position among the entries added to all streams. */
   readonly ordinal: number;
@@ -54,8 +54,8 @@ interface Taken {
 const ID = /^\d+-\d+$/;
 const READS: ReadonlySet<string> = new Set(['xreadgroup', 'xclaim', 'xautoclaim']);
 
-export class Streams implements Follower {
-  private readonly created: Creations<Entry> = new Creations();
+export class StreamTracker implements UsageTracker {
+  private readonly created: RetryDeduplicator<Entry> = new RetryDeduplicator();
   private readonly entries: Entry[] = [];
   /** The stream entries, keyed by ID and fields as they appear in replies. */
   private readonly byContent: Map<string, Entry[]> = new Map();
@@ -75,13 +75,13 @@ export class Streams implements Follower {
   private readonly doubtful: Set<Bytes> = new Set();
   private readonly trims: StreamTrims<Entry> = new StreamTrims();
 
-  sent({ by, name, argv }: Command): void {
+  sent({ by, name, argv }: ObservedCommand): void {
     if (name !== 'xreadgroup') return;
     const rest = argv.slice(argv.findIndex((word, index) => index > 3 && word.toLowerCase() === 'streams') + 1);
     for (const key of rest.slice(0, rest.length / 2)) this.readerOf(by, key, argv[2] as Bytes);
   }
 
-  executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
+  executed(command: ObservedCommand, effect: readonly Bytes[], operation: Operation): void {
     const name = nameOf(effect);
     const [, key, group] = effect;
     if (isScript(command) && name === 'xclaim' && key !== undefined && group !== undefined)
@@ -94,12 +94,13 @@ export class Streams implements Follower {
     else if (name === 'xclaim') this.claimOf(key, group, effect[5]).claims.push({ by: command.by, operation });
     else if (name === 'xack') for (const id of effect.slice(3)) this.claimOf(key, group, id).acks.push(operation);
     else if (name === 'xgroup' && key?.toLowerCase() === 'create') {
-      const place = `${effect[2]}\0${effect[3]}`;
-      if (!this.starts.has(place)) this.starts.set(place, /^0(?:-0)?$/.test(effect[4] ?? '') ? 0 : this.entries.length);
+      const mapKey = `${effect[2]}\0${effect[3]}`;
+      if (!this.starts.has(mapKey))
+        this.starts.set(mapKey, /^0(?:-0)?$/.test(effect[4] ?? '') ? 0 : this.entries.length);
     }
   }
 
-  answered(command: Command, reply: Reply, operation: Operation | null): void {
+  answered(command: ObservedCommand, reply: Reply, operation: Operation | null): void {
     const { by, name, argv } = command;
     if (operation !== null && isScript(command)) this.scriptAnswered(by, reply, operation);
     if (!READS.has(name)) return;
@@ -118,7 +119,7 @@ export class Streams implements Follower {
   }
 
   /** Returns an application's stream statistics, or null if it uses no stream that is read by a consumer group. */
-  report(by: string, { survives, endAt }: Fates): AppStreamsReport | null {
+  report(by: string, { survives, endAt }: WriteOutcomes): AppStreamsReport | null {
     const own = this.entries.filter(
       (entry) =>
         entry.by === by && entry.intent.isAcknowledged && this.groups.has(entry.key) && !this.doubtful.has(entry.key),
@@ -126,9 +127,9 @@ export class Streams implements Follower {
     const readers = [...(this.readers.get(by) ?? [])].flatMap(([key, one]) => (this.doubtful.has(key) ? [] : [one]));
     if (own.length === 0 && readers.length === 0) return null;
     const pending = new Map<string, string>();
-    for (const [place, { claims, acks }] of this.claimed) {
+    for (const [mapKey, { claims, acks }] of this.claimed) {
       const owner = acks.some(survives) ? undefined : claims.findLast(({ operation }) => survives(operation));
-      if (owner !== undefined) pending.set(place, owner.by);
+      if (owner !== undefined) pending.set(mapKey, owner.by);
     }
     const kept = this.trims.kept(survives);
     const missed = own.flatMap((entry) =>
@@ -184,7 +185,7 @@ export class Streams implements Follower {
     return reader;
   }
 
-  private add({ by, intent, sentAt }: Command, effect: readonly Bytes[], operation: Operation): void {
+  private add({ by, intent, sentAt }: ObservedCommand, effect: readonly Bytes[], operation: Operation): void {
     const key = effect[1] as Bytes;
     // Find the entry's ID, skipping a MINID threshold, which has the same form.
     const at = effect.findIndex(
@@ -202,9 +203,9 @@ export class Streams implements Follower {
   }
 
   private claimOf(...words: readonly (Bytes | undefined)[]): Claimed {
-    const place = words.join('\0');
-    const claimed = this.claimed.get(place) ?? { claims: [], acks: [] };
-    this.claimed.set(place, claimed);
+    const mapKey = words.join('\0');
+    const claimed = this.claimed.get(mapKey) ?? { claims: [], acks: [] };
+    this.claimed.set(mapKey, claimed);
     return claimed;
   }
 }

@@ -2,15 +2,15 @@
 import type { Bytes, Reply } from '../../../engine/index.ts';
 import type { Operation } from '../../client/history.ts';
 import type { AppJobsReport, AppReport, AppStreamsReport } from '../../report.ts';
-import type { Command, Fates, Follower } from '../command.ts';
+import type { ObservedCommand, UsageTracker, WriteOutcomes } from '../command.ts';
 import { jobsReport } from './jobs.ts';
-import { Locks, type TimeOf } from './locks.ts';
+import { Locks, type ToRunTime } from './locks.ts';
 import { Messages, type Subscription } from './messages.ts';
 import { BullQueues } from './queues/bull.ts';
 import { ListQueues } from './queues/lists.ts';
-import { Streams } from './streams.ts';
+import { StreamTracker } from './streams.ts';
 
-export class Uses implements Follower {
+export class UsageTrackers implements UsageTracker {
   readonly messages: Messages = new Messages();
   readonly locks: Locks;
   /** The sources of scripts by their hash. */
@@ -20,38 +20,38 @@ export class Uses implements Follower {
     (key) => this.bull.owns(key),
     (operation) => this.locks.tokenFreedBy(operation),
   );
-  private readonly streams: Streams = new Streams();
-  private readonly all: readonly Follower[];
+  private readonly streams: StreamTracker = new StreamTracker();
+  private readonly all: readonly UsageTracker[];
 
-  constructor(timeOf: TimeOf) {
+  constructor(timeOf: ToRunTime) {
     this.locks = new Locks((key) => this.bull.owns(key), timeOf);
     this.all = [this.bull, this.lists, this.streams, this.messages, this.locks];
   }
 
-  sent(command: Command): void {
-    for (const follower of this.all) follower.sent?.(command);
+  sent(command: ObservedCommand): void {
+    for (const tracker of this.all) tracker.sent?.(command);
   }
 
-  executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
-    for (const follower of this.all) follower.executed?.(command, effect, operation);
+  executed(command: ObservedCommand, effect: readonly Bytes[], operation: Operation): void {
+    for (const tracker of this.all) tracker.executed?.(command, effect, operation);
   }
 
-  answered(command: Command, reply: Reply, operation: Operation | null, now: number): void {
-    for (const follower of this.all) follower.answered?.(command, reply, operation, now);
+  answered(command: ObservedCommand, reply: Reply, operation: Operation | null, now: number): void {
+    for (const tracker of this.all) tracker.answered?.(command, reply, operation, now);
   }
 
   /** Builds the sections on jobs, streams, messages and locks that apply to this application's report. */
   report(
     by: string,
-    fates: Fates,
+    outcomes: WriteOutcomes,
     isBroken: (subscription: Subscription) => boolean,
   ): Pick<AppReport, 'jobs' | 'unmeasuredQueues' | 'streams' | 'messages' | 'locks'> {
-    const streams = this.streams.report(by, fates);
-    const ofQueues = jobsReport(by, this.bull, this.lists.records(fates), fates);
+    const streams = this.streams.report(by, outcomes);
+    const ofQueues = jobsReport(by, this.bull, this.lists.records(outcomes), outcomes);
     const jobs = withEntries(ofQueues.jobs ?? null, streams);
     const unmeasuredQueues = [...(ofQueues.unmeasuredQueues ?? []), ...this.streams.unmeasured(by)];
-    const messages = this.messages.report(by, fates, isBroken);
-    const locks = this.locks.report(by, fates);
+    const messages = this.messages.report(by, outcomes, isBroken);
+    const locks = this.locks.report(by, outcomes);
     return {
       ...ofQueues,
       ...(jobs === null ? {} : { jobs }),

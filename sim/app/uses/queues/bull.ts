@@ -4,7 +4,7 @@
  */
 import type { Bytes, Reply } from '../../../../engine/index.ts';
 import type { Operation } from '../../../client/history.ts';
-import { type Command, Creations, type Follower, append, itemsOf, nameOf } from '../../command.ts';
+import { type ObservedCommand, RetryDeduplicator, type UsageTracker, append, itemsOf, nameOf } from '../../command.ts';
 import { type Delivery, type Job, type QueueRecords, newJob } from './job.ts';
 
 const HASH_WRITES: ReadonlySet<string> = new Set(['hset', 'hmset']);
@@ -17,11 +17,11 @@ export const isBullWait = (name: string, [, key = '', target = '']: readonly str
 /** Matches the keys in which a Bull job waits for its next delivery. */
 const WAITING = /:(?:wait|paused|delayed|prioritized|waiting-children)$/;
 
-export class BullQueues implements Follower, QueueRecords {
+export class BullQueues implements UsageTracker, QueueRecords {
   readonly jobs: Job[] = [];
   readonly deliveries: Delivery[] = [];
   readonly consumed: Set<string> = new Set();
-  private readonly created: Creations<Job> = new Creations();
+  private readonly created: RetryDeduplicator<Job> = new RetryDeduplicator();
   /**
    * The jobs and their hash keys, by job timestamp. IDs alone are ambiguous, because they are reused after data loss.
    */
@@ -44,7 +44,7 @@ export class BullQueues implements Follower, QueueRecords {
     return false;
   }
 
-  executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
+  executed(command: ObservedCommand, effect: readonly Bytes[], operation: Operation): void {
     this.noteReturn(effect, operation);
     if (command.script === null) return;
     if (nameOf(effect) === 'del')
@@ -67,7 +67,7 @@ export class BullQueues implements Follower, QueueRecords {
     this.latest.set(key, job);
   }
 
-  answered({ by, script }: Command, reply: Reply): void {
+  answered({ by, script }: ObservedCommand, reply: Reply): void {
     const [hash, id] = script === null ? [] : itemsOf(reply);
     if (typeof id !== 'string') return;
     const values = fieldsOf(itemsOf(hash));

@@ -1,12 +1,12 @@
 /** The records that every kind of queue provides: its jobs, and the applications that received them. */
-import type { Command, Intent } from '../../command.ts';
+import type { LogicalRequest, ObservedCommand } from '../../command.ts';
 
 export interface Job {
   readonly by: string;
   /** The queue's name: a list key, or the key prefix of a Bull queue. */
   readonly queue: string;
   /** The requests that enqueued the job. There are several if the queue library published it again in another form. */
-  readonly intents: Intent[];
+  readonly intents: LogicalRequest[];
   readonly sentAt: number;
   /** Whether the job is the queue library's retry of a failed job. */
   readonly isRetry: boolean;
@@ -30,7 +30,7 @@ export interface QueueRecords {
   readonly removed?: ReadonlySet<Job>;
 }
 
-export const newJob = ({ by, intent, sentAt }: Command, queue: string, isRetry: boolean = false): Job => ({
+export const newJob = ({ by, intent, sentAt }: ObservedCommand, queue: string, isRetry: boolean = false): Job => ({
   by,
   queue,
   intents: [intent],

@@ -1,7 +1,7 @@
 /** The libraries that keep their jobs on lists, and how each identifies a job in an element. */
 
 /** The meaning of an element in a queue library's list. */
-export type Message =
+export type QueueMessage =
   /** A task. Elements with the same ID are one job. `isRestored` is set if a worker put it back, started or not. */
   | { readonly is: 'task'; readonly id: string; readonly isRetry: boolean; readonly isRestored: boolean }
   /** The ID of a job, which is queued again when the job is retried. */
@@ -10,7 +10,7 @@ export type Message =
   | { readonly is: 'internal' };
 
 /** Recognises a list element of one queue library. Returns null if the element does not belong to that library. */
-type ListLibrary = (list: string, element: string) => Message | null;
+type ListLibrary = (list: string, element: string) => QueueMessage | null;
 
 interface Envelope {
   readonly headers?: Partial<Record<'id' | 'task' | 'retries' | 'redelivered', unknown>> | null;
@@ -50,5 +50,5 @@ const rq: ListLibrary = (list) =>
 const LIBRARIES: readonly ListLibrary[] = [celery, rq];
 
 /** Interprets a list element of a known queue library. Returns null for an element of a plain list. */
-export const messageOf = (list: string, element: string): Message | null =>
-  LIBRARIES.reduce<Message | null>((found, library) => found ?? library(list, element), null);
+export const messageOf = (list: string, element: string): QueueMessage | null =>
+  LIBRARIES.reduce<QueueMessage | null>((found, library) => found ?? library(list, element), null);

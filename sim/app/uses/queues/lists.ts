@@ -11,17 +11,17 @@ import type { Bytes, Reply } from '../../../../engine/index.ts';
 import type { Operation } from '../../../client/history.ts';
 import { blockedKeys } from '../../appCommands.ts';
 import {
-  type Command,
-  Creations,
-  type Fates,
-  type Follower,
+  type ObservedCommand,
+  RetryDeduplicator,
+  type UsageTracker,
+  type WriteOutcomes,
   append,
   isScript,
   nameOf,
   textsIn,
 } from '../../command.ts';
 import { type Delivery, type Job, type QueueRecords, newJob } from './job.ts';
-import { type Message, messageOf } from './listLibraries.ts';
+import { type QueueMessage, messageOf } from './listLibraries.ts';
 
 type End = 'left' | 'right';
 
@@ -89,11 +89,11 @@ const isQueue = ({ kind, isAwaited, pushedAt, poppedAt }: List): boolean =>
     ? isAwaited || [...pushedAt].some((end) => poppedAt.has(end === 'left' ? 'right' : 'left'))
     : kind === 'ofLibrary';
 
-export class ListQueues implements Follower {
+export class ListQueues implements UsageTracker {
   private readonly isForeign: (key: string) => boolean;
   private readonly tokenFreedBy: (operation: Operation) => Bytes | null;
   private readonly lists: Map<string, List> = new Map();
-  private readonly created: Creations<Job> = new Creations();
+  private readonly created: RetryDeduplicator<Job> = new RetryDeduplicator();
   private readonly jobs: Job[] = [];
   /** The executed pushes of each job, keyed by list and element. */
   private readonly copies: Map<string, Copy[]> = new Map();
@@ -109,11 +109,11 @@ export class ListQueues implements Follower {
     this.isForeign = isForeign;
   }
 
-  sent({ name, argv }: Command): void {
+  sent({ name, argv }: ObservedCommand): void {
     if (BLOCKING.test(name)) for (const key of blockedKeys(name, argv)) this.list(key).isAwaited = true;
   }
 
-  executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
+  executed(command: ObservedCommand, effect: readonly Bytes[], operation: Operation): void {
     const [name, key = ''] = [nameOf(effect), effect[1]];
     const isKnown = PUSHES.has(name) || POPS.has(name) || MOVES.has(name);
     const edited = (isKnown ? effect[2] === key && MOVES.has(name) : !EXPIRIES.test(name)) && this.lists.get(key);
@@ -138,7 +138,7 @@ export class ListQueues implements Follower {
     });
   }
 
-  answered({ name }: Command, reply: Reply, operation: Operation | null): void {
+  answered({ name }: ObservedCommand, reply: Reply, operation: Operation | null): void {
     const pops = operation === null ? [] : (this.pops.get(operation) ?? []);
     if (pops.length === 0) return;
     for (const pop of pops) pop.elements ??= [];
@@ -152,9 +152,9 @@ export class ListQueues implements Follower {
     }
   }
 
-  records(fates: Fates): ListRecords {
+  records(outcomes: WriteOutcomes): ListRecords {
     const all = [...this.pops.values()].flat();
-    const { deliveries, doubtful } = this.deliveriesOf(all, fates);
+    const { deliveries, doubtful } = this.deliveriesOf(all, outcomes);
     const filled = new Set(this.jobs.map(({ queue }) => queue));
     // A script may hand out jobs in another form than they were queued in.
     for (const { list, isScripted, elements } of all)
@@ -172,7 +172,7 @@ export class ListQueues implements Follower {
         const own = queues.filter(([key, { users }]) => doubtful.has(key) && users.has(by));
         return [...new Set(own.map(([key]) => key.replace(DUE_TIME, '*')))];
       },
-      vanished: (by, missed) => vanished(by, pops, missed, filled, fates),
+      vanished: (by, missed) => vanished(by, pops, missed, filled, outcomes),
     };
   }
 
@@ -213,7 +213,7 @@ export class ListQueues implements Follower {
     return list;
   }
 
-  private pushed(command: Command, key: string, element: Bytes, operation: Operation): void {
+  private pushed(command: ObservedCommand, key: string, element: Bytes, operation: Operation): void {
     const message = messageOf(key, element);
     if (message !== null) this.list(key).kind = message.is === 'internal' ? 'internal' : 'ofLibrary';
     const isLiteral = element.length <= 1 || command.script?.includes(element) === true;
@@ -226,7 +226,7 @@ export class ListQueues implements Follower {
     });
   }
 
-  private jobOf(command: Command, key: string, element: Bytes, message: Message | null): Job {
+  private jobOf(command: ObservedCommand, key: string, element: Bytes, message: QueueMessage | null): Job {
     const known = message?.is === 'task' ? this.tasks.get(message.id) : undefined;
     known?.intents.push(command.intent);
     if (known !== undefined) return known;
@@ -245,7 +245,7 @@ export class ListQueues implements Follower {
    */
   private deliveriesOf(
     pops: readonly Pop[],
-    { survives, precedes }: Fates,
+    { survives, precedes }: WriteOutcomes,
   ): { readonly deliveries: readonly Delivery[]; readonly doubtful: Set<string> } {
     const waiting = new Map<string, Copy[]>();
     const taken = new Map<Copy, Operation[]>();
@@ -280,14 +280,14 @@ const vanished = (
   pops: readonly Pop[],
   missed: readonly Job[],
   filled: ReadonlySet<string>,
-  { survives }: Fates,
+  { survives }: WriteOutcomes,
 ): number => {
-  const unheard = new Map<string, Pop[]>();
+  const unanswered = new Map<string, Pop[]>();
   for (const pop of pops) {
-    const isUnheard = pop.elements === null && pop.operation.outcome !== 'pending';
-    if (pop.by === by && isUnheard && !pop.isMove && survives(pop.operation)) append(unheard, pop.list, pop);
+    const isUnanswered = pop.elements === null && pop.operation.outcome !== 'pending';
+    if (pop.by === by && isUnanswered && !pop.isMove && survives(pop.operation)) append(unanswered, pop.list, pop);
   }
-  return [...unheard].reduce((sum, [list, some]) => {
+  return [...unanswered].reduce((sum, [list, some]) => {
     const countMax = some.reduce((count, pop) => count + pop.countMax, 0);
     const waiting = missed.filter(({ queue }) => queue === list).length;
     return sum + (filled.has(list) ? Math.min(countMax, waiting) : some.length);

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes, encodeCommand } from '../../../../engine/index.ts';
 import { type Shape, shapeTopology } from '../../../../scenarios/authoring/shapes.ts';
-import { assertPossible } from '../../../../sim/app/uses/jobs.ts';
+import { assertJobCountsConsistent } from '../../../../sim/app/uses/jobs.ts';
 import { InteractiveRun, idleScenario, openScenario, runScenario } from '../../../../sim/index.ts';
 import { APP_FIGURES, UNKNOWN, harmsOf } from '../../../../sim/outcome/appFigures.ts';
 
@@ -235,9 +235,9 @@ test('a subscription whose server is still down at the end is reported as discon
 
 test('assertPossible rejects more job runs than added and repeated jobs can explain', () => {
   const totals = { added: 10, run: 11, runTwice: 0, lost: 0 };
-  expect(() => assertPossible([totals])).toThrow(/more jobs ran/);
+  expect(() => assertJobCountsConsistent([totals])).toThrow(/more jobs ran/);
   for (const more of [{ runTwice: 1 }, { retried: 1 }, { unacknowledged: 1 }])
-    expect(() => assertPossible([{ ...totals, ...more }])).not.toThrow();
+    expect(() => assertJobCountsConsistent([{ ...totals, ...more }])).not.toThrow();
 });
 
 test('a read that finds its key expired does not count as a write', () => {

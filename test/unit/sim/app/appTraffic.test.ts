@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { NO_CAUSE, bytes, encodeCommand } from '../../../../engine/index.ts';
 import { AppCalls } from '../../../../sim/app/appCalls.ts';
-import { Uses } from '../../../../sim/app/uses/uses.ts';
+import { UsageTrackers } from '../../../../sim/app/uses/uses.ts';
 import { AppTraffic } from '../../../../sim/app/appTraffic.ts';
 import { History } from '../../../../sim/client/history.ts';
 
@@ -13,7 +13,7 @@ const traffic = () => {
   const log = new AppTraffic({
     name: 'app',
     history: new History(),
-    uses: new Uses(() => now),
+    uses: new UsageTrackers(() => now),
     calls: new AppCalls(() => now),
     serverAt: () => null,
     gaps: null,

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { AppCalls } from '../../../../sim/app/appCalls.ts';
-import type { Intent } from '../../../../sim/app/command.ts';
+import type { LogicalRequest } from '../../../../sim/app/command.ts';
 import { Retries } from '../../../../sim/app/retries.ts';
 
 test('identical commands of several connections each count as retried, in whatever order they were lost', () => {
   const announced = new Set([10, 20].map((sinceAt) => ({ name: 'blpop', sinceAt })));
   const retries = new Retries({ announces: () => true, retries: announced } as unknown as AppCalls);
-  for (const sentAt of [20, 10]) retries.orphaned('blpop q 3', { intent: {} as Intent, sentAt });
+  for (const sentAt of [20, 10]) retries.orphaned('blpop q 3', { intent: {} as LogicalRequest, sentAt });
   retries.repeated('blpop', 'blpop q 3');
   retries.repeated('blpop', 'blpop q 3');
   expect(retries.count).toBe(2);
