@@ -5,8 +5,8 @@
  */
 import type { VersionName } from '../engine/index.ts';
 import type { DatasetSize } from './topology/size.ts';
-import type { AppTape, OutsideSpec } from './results/recordings.ts';
-import type { FigureName } from './results/figureName.ts';
+import type { AppRecording, OutsideSpec } from './results/recordings.ts';
+import type { MetricName } from './results/figureName.ts';
 import type { Dns } from './topology/dns.ts';
 import type { Topology } from './topology/topology.ts';
 import type { PlanValue } from './schema/parameters.ts';
@@ -263,7 +263,7 @@ export interface WorkloadSpec {
   /** Availability probes, one per zone and slot range. Each writes and reads every 100 ms with a timeout of 1 s. */
   readonly probes: readonly ProbeSpec[];
   /** Recordings of the applications that were part of a saved run. */
-  readonly apps?: readonly AppTape[];
+  readonly apps?: readonly AppRecording[];
   /** The clients outside the simulation, with their recorded actions. Present only in an interactive run. */
   readonly outside?: readonly OutsideSpec[];
 }
@@ -306,7 +306,7 @@ export interface LogExpectation {
  * - Service is available at the end (`service-restored`).
  * - No plan action is refused (`refused`).
  */
-export interface Expectations extends Readonly<Partial<Record<FigureName, Bounds>>> {
+export interface Expectations extends Readonly<Partial<Record<MetricName, Bounds>>> {
   readonly verdicts: Readonly<Record<string, ExpectedVerdict>>;
   /** The process that accepts writes at the end, or all such processes in a cluster. */
   readonly primary?: string | readonly string[];

@@ -12,7 +12,7 @@ import type { ClientSecrets } from './clientSecrets.ts';
 import { Crashes, lastErrorOf } from './crashes.ts';
 import type { DeclaredWork, WorkTracker } from './works.ts';
 import { redactingHost } from './redactingHost.ts';
-import type { AppTape, Skip } from '../results/recordings.ts';
+import type { AppRecording, SkippedPeriod } from '../results/recordings.ts';
 import { RecordingPlayer } from './tapePlayer.ts';
 import type { AppRecorder, Tapes } from './tapeRecorder.ts';
 import { watchedHost } from './watchedHost.ts';
@@ -69,7 +69,7 @@ export class AppRun {
   readonly crashes: Crashes = new Crashes();
   /** When the application's process exited, or null while it runs. */
   exitedMs: number | null = null;
-  private readonly app: AppWorkload | AppTape | OutsideClient;
+  private readonly app: AppWorkload | AppRecording | OutsideClient;
   private readonly recorder: Recorder;
   private readonly sentinels: ReadonlySet<string>;
   private readonly traffic: AppTraffic;
@@ -86,7 +86,7 @@ export class AppRun {
   private silentFromMs: number | null = null;
 
   /** `app` is a live application, a recording of one, or an external client. */
-  constructor(app: AppWorkload | AppTape | OutsideClient, recorder: Recorder, world: AppEnvironment) {
+  constructor(app: AppWorkload | AppRecording | OutsideClient, recorder: Recorder, world: AppEnvironment) {
     const { sentinels, uses, serverAt, tapes, secrets } = world;
     this.world = world;
     this.app = app;
@@ -211,7 +211,7 @@ export class AppRun {
   }
 
   /** The periods of simulated time that were fast-forwarded, and so did not pass for an external client. */
-  get skipped(): readonly Skip[] {
+  get skipped(): readonly SkippedPeriod[] {
     return this.app instanceof OutsideClient ? this.app.skipped : [];
   }
 

@@ -6,7 +6,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { RESTART_POLICIES } from '../topology/topology.ts';
 import { PROGRESS } from './progress.ts';
-import type { TapedCall, TapedTurn } from '../results/recordings.ts';
+import type { RecordedHostCall, RecordedTurn } from '../results/recordings.ts';
 import { ANYTHING, listOf, record } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';
 import { type Field, made } from '../schema/field.ts';
@@ -20,7 +20,7 @@ const NUMBER_MAX = 0xffff_ffff;
 type Kind = 'number' | 'bytes' | 'text';
 
 /** The argument types of each kind of recorded call. */
-const CALLS: Readonly<Record<TapedCall[0], readonly Kind[]>> = {
+const CALLS: Readonly<Record<RecordedHostCall[0], readonly Kind[]>> = {
   timer: ['number'],
   clear: ['number'],
   resolve: ['bytes'],
@@ -68,19 +68,19 @@ export const APP_RECORDING: Field = record(
   { progress: PROGRESS },
 );
 
-const readTurn = (value: unknown, path: string): TapedTurn => {
+const readTurn = (value: unknown, path: string): RecordedTurn => {
   const [inputHash, ...calls] = readAs<unknown[]>(TURN, value, path);
   if (!isNumber(inputHash)) throw new ScenarioError(said`${path}[0]: must be a number`);
   return [inputHash, ...calls.map((call, index) => readCall(call, `${path}[${index + 1}]`))];
 };
 
-const readCall = (value: unknown, path: string): TapedCall => {
+const readCall = (value: unknown, path: string): RecordedHostCall => {
   const [name, ...given]: readonly unknown[] = Array.isArray(value) ? value : [];
-  const kinds = typeof name === 'string' && Object.hasOwn(CALLS, name) ? CALLS[name as TapedCall[0]] : null;
+  const kinds = typeof name === 'string' && Object.hasOwn(CALLS, name) ? CALLS[name as RecordedHostCall[0]] : null;
   if (kinds === null || given.length !== kinds.length || !kinds.every((kind, index) => isOf(kind, given[index]))) {
     throw new ScenarioError(said`${path}: is not a valid application call`);
   }
-  return value as TapedCall;
+  return value as RecordedHostCall;
 };
 
 const isNumber = (value: unknown): value is number => typeof value === 'number' && value >= 0 && value <= NUMBER_MAX;

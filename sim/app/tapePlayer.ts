@@ -6,11 +6,11 @@
 import { type Connection, type Timer, ms } from '../../engine/index.ts';
 import { type AppHost, type WatchedCall } from './appHost.ts';
 import { type AppCallbackKind, hashCallbackInput, problemText } from './tape.ts';
-import type { TapedCall, TapedTurn } from '../results/recordings.ts';
+import type { RecordedHostCall, RecordedTurn } from '../results/recordings.ts';
 
 export class RecordingPlayer {
   private readonly host: AppHost;
-  private readonly turns: readonly TapedTurn[];
+  private readonly turns: readonly RecordedTurn[];
   private readonly onDiverged: () => void;
   private readonly timers: Timer[] = [];
   private readonly attempts: { cancel(): void }[] = [];
@@ -21,7 +21,7 @@ export class RecordingPlayer {
   private isSilent = false;
 
   /** `onDiverged` is called once, when the input first differs from the recording. */
-  constructor(host: AppHost, turns: readonly TapedTurn[], onDiverged: () => void) {
+  constructor(host: AppHost, turns: readonly RecordedTurn[], onDiverged: () => void) {
     this.host = host;
     this.turns = turns;
     this.onDiverged = onDiverged;
@@ -40,10 +40,10 @@ export class RecordingPlayer {
       this.onDiverged();
       return;
     }
-    for (let index = 1; index < turn.length; index++) this.replayCall(turn[index] as TapedCall);
+    for (let index = 1; index < turn.length; index++) this.replayCall(turn[index] as RecordedHostCall);
   }
 
-  private replayCall(call: TapedCall): void {
+  private replayCall(call: RecordedHostCall): void {
     const { host } = this;
     switch (call[0]) {
       case 'timer': {
@@ -114,7 +114,7 @@ export class RecordingPlayer {
     }
   }
 
-  private connect([, address, port, keepAliveMs]: Extract<TapedCall, readonly ['connect', ...unknown[]]>): void {
+  private connect([, address, port, keepAliveMs]: Extract<RecordedHostCall, readonly ['connect', ...unknown[]]>): void {
     const number = this.connections.length;
     this.connections.push(null);
     this.attempts.push(

@@ -5,27 +5,27 @@
 import type { Connection, Timer } from '../../engine/index.ts';
 import { type AppHost, type AppWorkload, connectionEndpointsOf } from './appHost.ts';
 import { type AppCallbackKind, hashCallbackInput, problemText } from './tape.ts';
-import type { AppTape, TapedCall, TapedTurn } from '../results/recordings.ts';
+import type { AppRecording, RecordedHostCall, RecordedTurn } from '../results/recordings.ts';
 
 /** The first call in a run that the other run did not make. */
 export interface TapeDifference {
   readonly app: string;
   /** The time on the clock of the application's machine, in simulated ms. */
   readonly atMs: number;
-  readonly first: TapedCall | null;
-  readonly second: TapedCall;
+  readonly first: RecordedHostCall | null;
+  readonly second: RecordedHostCall;
   /** An error whose stack trace shows where the application made the call. */
   readonly made: Error;
 }
 
 /** The application recordings of one run. Pass an instance to the run, which fills it in. */
 export class Tapes {
-  readonly all: AppTape[] = [];
+  readonly all: AppRecording[] = [];
   difference: TapeDifference | null = null;
-  private readonly earlier: readonly AppTape[];
+  private readonly earlier: readonly AppRecording[];
 
   /** `earlier` holds the recordings of the run to compare with. */
-  constructor(earlier: readonly AppTape[] = []) {
+  constructor(earlier: readonly AppRecording[] = []) {
     this.earlier = earlier;
   }
 
@@ -35,7 +35,7 @@ export class Tapes {
     restart = 'no',
     progress,
   }: Pick<AppWorkload, 'name' | 'zone' | 'restart' | 'progress'>): AppRecorder {
-    const starts: TapedTurn[][] = [];
+    const starts: RecordedTurn[][] = [];
     this.all.push({ name, zone, restart, ...(progress && { progress }), starts });
     return new AppRecorder(starts, this.earlier.find((tape) => tape.name === name) ?? null, (difference) => {
       this.difference ??= difference;
@@ -44,18 +44,18 @@ export class Tapes {
 }
 
 export class AppRecorder {
-  private readonly starts: TapedTurn[][];
-  private readonly earlier: AppTape | null;
+  private readonly starts: RecordedTurn[][];
+  private readonly earlier: AppRecording | null;
   private readonly differs: (difference: TapeDifference) => void;
 
-  constructor(starts: TapedTurn[][], earlier: AppTape | null, differs: (difference: TapeDifference) => void) {
+  constructor(starts: RecordedTurn[][], earlier: AppRecording | null, differs: (difference: TapeDifference) => void) {
     this.starts = starts;
     this.earlier = earlier;
     this.differs = differs;
   }
 
   start(host: AppHost, begin: (host: AppHost) => void): void {
-    const turns: TapedTurn[] = [];
+    const turns: RecordedTurn[] = [];
     const { earlier } = this;
     const before = earlier?.starts[this.starts.length];
     this.starts.push(turns);
@@ -65,7 +65,7 @@ export class AppRecorder {
       earlier === null
         ? null
         : (turn, call, made) => {
-            const first = before?.[turn]?.[call] as TapedCall | undefined;
+            const first = before?.[turn]?.[call] as RecordedHostCall | undefined;
             if (first !== undefined && JSON.stringify(first) === JSON.stringify(made)) return;
             this.differs({
               app: earlier.name,
@@ -92,31 +92,31 @@ const captureCallSite = (): Error => {
 
 const FRAMES_MAX = 200;
 
-type Compare = (turn: number, call: number, made: TapedCall) => void;
+type Compare = (turn: number, call: number, made: RecordedHostCall) => void;
 
 class RecordedStart {
   private readonly real: AppHost;
-  private readonly turns: TapedTurn[];
+  private readonly turns: RecordedTurn[];
   private readonly compare: Compare | null;
   /**
    * The current callback's input hash and calls. Null between callbacks, when calls come from outside the simulation
    * and are not recorded.
    */
-  private calls: [number, ...TapedCall[]] | null = null;
+  private calls: [number, ...RecordedHostCall[]] | null = null;
   private readonly timers = new Map<Timer, number>();
   private timerCount = 0;
   private lookupCount = 0;
   private callCount = 0;
   private connections = 0;
 
-  constructor(real: AppHost, turns: TapedTurn[], compare: Compare | null) {
+  constructor(real: AppHost, turns: RecordedTurn[], compare: Compare | null) {
     this.real = real;
     this.turns = turns;
     this.compare = compare;
   }
 
   turn(callbackKind: AppCallbackKind, number: number, text: string, call: () => void): void {
-    const calls: [number, ...TapedCall[]] = [hashCallbackInput(this.real, callbackKind, number, text)];
+    const calls: [number, ...RecordedHostCall[]] = [hashCallbackInput(this.real, callbackKind, number, text)];
     this.turns.push(calls);
     this.calls = calls;
     try {
@@ -126,7 +126,7 @@ class RecordedStart {
     }
   }
 
-  add(call: TapedCall): void {
+  add(call: RecordedHostCall): void {
     if (this.calls === null) return;
     this.calls.push(call);
     this.compare?.(this.turns.length - 1, this.calls.length - 1, call);

@@ -6,7 +6,7 @@
  */
 import { type ClassifiedFailure, failuresOf, plainFailure } from '../run/failures.ts';
 import { FIGURES } from '../outcome/figures.ts';
-import { type FigureName, RELEASED_FIGURES } from '../results/figureName.ts';
+import { type MetricName, RELEASED_METRIC_NAMES } from '../results/figureName.ts';
 import { PROPERTY_CHECK } from '../run/property.ts';
 import { type Wording, renderMessage } from '../text/phrase.ts';
 import { LEDGER_CHECK, followsFromViolation } from '../verify/evidence/failedVerdicts.ts';
@@ -59,7 +59,7 @@ export const labelsOf = ({ check, cause, label = cause }: FailureClass): Pick<Fa
   cause: label,
 });
 
-const checkOf = (figure: FigureName): string => RELEASED_FIGURES[figure] ?? figure;
+const checkOf = (figure: MetricName): string => RELEASED_METRIC_NAMES[figure] ?? figure;
 
 /** The `check` value for a run that ended with an internal error. */
 export const INTERNAL_CHECK = 'internal-error';
@@ -85,7 +85,7 @@ export const REPORT_EACH_KIND: readonly string[] = [
   'replica-data-matches',
   'aof-data-matches',
 ];
-const LOSS_FIGURES: readonly FigureName[] = ['lost', 'waitedLost'];
+const LOSS_FIGURES: readonly MetricName[] = ['lost', 'waitedLost'];
 
 /**
  * Returns each distinct way in which the run failed. Violations come first, sorted by event time, because the earliest

@@ -5,7 +5,7 @@
 import { downtimeLengths } from './availability.ts';
 import type { RunOutcome } from '../results/outcome.ts';
 import { type RunReport, clusterFailovers, sentinelFailovers } from '../report.ts';
-import type { FigureName } from '../results/figureName.ts';
+import type { MetricName } from '../results/figureName.ts';
 
 /** The parts of a run's report from which metrics are computed. They do not depend on the scenario's expectations. */
 export type Measured = Pick<
@@ -14,7 +14,7 @@ export type Measured = Pick<
 > & { readonly outcome?: Pick<RunOutcome, 'availability'> };
 
 export interface Figure {
-  readonly name: FigureName;
+  readonly name: MetricName;
   /** The metric's English label, which is printed before its value. */
   readonly what: string;
   /** A longer description for the JSON Schema, if the label in `what` is not enough. */

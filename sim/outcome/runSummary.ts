@@ -19,7 +19,7 @@ import { probesLostMs } from './availability.ts';
 import { LATE_MS } from './spans.ts';
 import { duration, instant, listPhrase } from '../text/wording.ts';
 import {
-  described,
+  describeMeasurement,
   downtimePhrase,
   extentPhrase,
   loopPhrase,
@@ -72,7 +72,7 @@ export const summarise = (facts: Facts, events: Events, servers: Servers): reado
     line(
       'redundancy',
       redundancy.measured && redundancy.value.state !== 'degraded' ? 'neutral' : 'warning',
-      phrase('summary.redundancy', { state: described(redundancy, redundancyPhrase) }),
+      phrase('summary.redundancy', { state: describeMeasurement(redundancy, redundancyPhrase) }),
     ),
     ...(unrestarted.length === 0
       ? []
@@ -153,7 +153,7 @@ const faultsOf = ({ strikes }: Events): Phrase => {
 
 const dataLine = ({ data, restarted, availability }: Facts, { ledger: { acknowledged } }: Events): Line => {
   const probedMs = probesLostMs(availability);
-  const loss = described(data, (value) =>
+  const loss = describeMeasurement(data, (value) =>
     value.extent === 'none'
       ? probedMs === 0
         ? phrase('loss.none', { acknowledged })
@@ -253,7 +253,7 @@ export const downtimeLine = (
   }
   const parts = alike.map((same): Phrase => {
     const [first] = same as [ClientGroup];
-    const time = described(first.downtime, downtimePhrase);
+    const time = describeMeasurement(first.downtime, downtimePhrase);
     const told =
       first.discarded.length === 0 || !first.downtime.measured ? time : phrase('downtime.discarded', { time });
     if (alike.length === 1 || !first.downtime.measured) return told;
@@ -263,7 +263,7 @@ export const downtimeLine = (
   const [rank, amount] = downtimeSeverity(worst?.downtime ?? downtime);
   const shown =
     parts.length === 0
-      ? described(downtime, downtimePhrase)
+      ? describeMeasurement(downtime, downtimePhrase)
       : joinMessages([
           ...parts.slice(0, GROUPS_MAX),
           ...(parts.length > GROUPS_MAX ? [phrase('downtime.others')] : []),

@@ -1,6 +1,6 @@
 /** The names of the metrics that a scenario can bound. */
 
-export type FigureName =
+export type MetricName =
   | 'acknowledged'
   | 'lost'
   | 'bugs'
@@ -16,7 +16,7 @@ export type FigureName =
   | 'downtimeMs';
 
 /** The `check` field of a failure for each metric that can be out of bounds. Unlisted metrics use their name. */
-export const RELEASED_FIGURES: Readonly<Partial<Record<FigureName, string>>> = {
+export const RELEASED_METRIC_NAMES: Readonly<Partial<Record<MetricName, string>>> = {
   acknowledged: 'writes acknowledged',
   lost: 'lost writes',
   bugs: 'writes lost without a permitted cause',

@@ -8,7 +8,10 @@ export const loopPhrase = ({ node, cause, attempts }: SyncLoop): Phrase =>
   phrase('size.loop', { node, cause: phrase(`size.${cause}`), attempts });
 
 /** Describes a measured value, or the reason why it could not be measured. */
-export const described = <Value>(measurement: Measurement<Value>, describe: (value: Value) => Phrase): Phrase =>
+export const describeMeasurement = <Value>(
+  measurement: Measurement<Value>,
+  describe: (value: Value) => Phrase,
+): Phrase =>
   measurement.measured ? describe(measurement.value) : phrase('unmeasured', { reason: measurement.reason.phrase });
 
 /** Describes the extent of a data loss as a noun phrase, such as `the whole dataset`. */

@@ -3,7 +3,7 @@ import type { RestartPolicy } from '../topology/topology.ts';
 import type { Bytes } from '../../engine/core/bytes.ts';
 
 /** A recorded call. Timers, DNS lookups, connections and calls are numbered from 0 on each start. */
-export type TapedCall =
+export type RecordedHostCall =
   | readonly ['timer', delayMs: number]
   | readonly ['clear', timer: number]
   | readonly ['resolve', name: Bytes]
@@ -21,15 +21,15 @@ export type TapedCall =
   | readonly ['settled', call: number, error: string]
   | readonly ['exit', status: number];
 
-export type TapedTurn = readonly [heard: number, ...calls: readonly TapedCall[]];
+export type RecordedTurn = readonly [heard: number, ...calls: readonly RecordedHostCall[]];
 
-export interface AppTape {
+export interface AppRecording {
   readonly name: string;
   readonly zone: string;
   readonly restart: RestartPolicy;
   /** The patterns of `--progress`. */
   readonly progress?: readonly string[];
-  readonly starts: readonly (readonly TapedTurn[])[];
+  readonly starts: readonly (readonly RecordedTurn[])[];
 }
 
 /** A socket operation of an external client on one of its connections, which are numbered from 0. */
@@ -40,7 +40,7 @@ export type Arrival =
   | readonly [atMicros: number, what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number];
 
 /** A period of simulated time that was fast-forwarded, while the external client's own clock hardly moved. */
-export type Skip = readonly [fromMicros: number, toMicros: number];
+export type SkippedPeriod = readonly [fromMicros: number, toMicros: number];
 
 /** The results that a client can report for an attempt at its work. `finished` means that no attempt follows. */
 export const WORK_RESULTS = ['ok', 'failed', 'finished'] as const;
@@ -60,7 +60,7 @@ export interface OutsideSpec {
    */
   readonly heard?: readonly number[];
   /** The fast-forwarded periods, which do not count as the client's downtime. */
-  readonly skipped?: readonly Skip[];
+  readonly skipped?: readonly SkippedPeriod[];
   /** The patterns of `--progress`. */
   readonly progress?: readonly string[];
   /** The work results that the client reported, in chronological order. */

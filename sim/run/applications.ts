@@ -5,7 +5,7 @@ import { AppRun } from '../app/appRun.ts';
 import { ClientSecrets } from '../app/clientSecrets.ts';
 import { OutsideClient } from '../app/outside/outsideClient.ts';
 import { translatingHost } from '../app/redactingHost.ts';
-import type { AppTape } from '../results/recordings.ts';
+import type { AppRecording } from '../results/recordings.ts';
 import { UsageTrackers } from '../app/uses/uses.ts';
 import { every, ownClient } from '../client/ownClient.ts';
 import { recorderOf } from '../client/users.ts';
@@ -139,7 +139,7 @@ export class Applications {
     client.enter(process);
   }
 
-  private addApp(app: AppWorkload | AppTape | OutsideClient): SimProcess {
+  private addApp(app: AppWorkload | AppRecording | OutsideClient): SimProcess {
     const { world, options } = this;
     const sentinels = new Set(
       world.sentinels.flatMap(({ process: { machine }, port }) => [

@@ -2,7 +2,7 @@
  * Classifies a report's failures by subject: an invariant, a metric out of bounds, a plan step or a user's property.
  * The message code identifies the subject. Version 1 reports have only English text, which is parsed instead.
  */
-import { type FigureName, RELEASED_FIGURES } from '../results/figureName.ts';
+import { type MetricName, RELEASED_METRIC_NAMES } from '../results/figureName.ts';
 import { FIGURES } from '../outcome/figures.ts';
 import { PROPERTY_CHECK } from './property.ts';
 import { type Phrase, type Wording, phrase } from '../text/phrase.ts';
@@ -20,7 +20,7 @@ export interface ClassifiedFailure {
   /** For a metric failure, whether the value is below its bounds rather than above. */
   readonly isBelow?: boolean;
   /** For a metric failure, the name of the metric. */
-  readonly figure?: FigureName;
+  readonly figure?: MetricName;
   /** For a failure of kind `other`, the text as a message code with values. */
   readonly message?: Phrase;
 }
@@ -72,7 +72,7 @@ const other = (text: string): Subject => ({ kind: 'other', about: text });
 /** Identifies a metric by its label. Stored reports may use the label of an earlier release. */
 const metricSubject = (about: string, isBelow: boolean): Subject => {
   const figure =
-    FIGURES.find(({ what }) => what === about) ?? FIGURES.find(({ name }) => RELEASED_FIGURES[name] === about);
+    FIGURES.find(({ what }) => what === about) ?? FIGURES.find(({ name }) => RELEASED_METRIC_NAMES[name] === about);
   return { kind: 'figure', about, isBelow, ...(figure === undefined ? {} : { figure: figure.name }) };
 };
 

@@ -13,7 +13,7 @@ import { FIGURES, type Measured } from '../outcome/figures.ts';
 import { downtimeLengths } from '../outcome/availability.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import type { RunOutcome } from '../results/outcome.ts';
-import { described, downtimePhrase } from '../results/outcomeText.ts';
+import { describeMeasurement, downtimePhrase } from '../results/outcomeText.ts';
 import { type Phrase, type Wording, phrase, renderMessage } from '../text/phrase.ts';
 import type { BoundReport, ClientReport, LedgerReport, RunReport, StrikeReport } from '../report.ts';
 import type { Bounds, Expectations, LogExpectation, Verdict } from '../scenario.ts';
@@ -121,7 +121,7 @@ const downtimeFailures = (
 ): readonly Phrase[] =>
   downtimeMs?.max === undefined || (downtime.measured && downtime.value.recovery !== 'never')
     ? []
-    : [phrase('failure.downtimeUnbounded', { downtime: described(downtime, downtimePhrase) })];
+    : [phrase('failure.downtimeUnbounded', { downtime: describeMeasurement(downtime, downtimePhrase) })];
 
 /** The final state of a run, for checking the expectations that are not metrics. */
 export interface RunEnding {

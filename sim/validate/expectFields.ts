@@ -2,7 +2,7 @@
 import { CHECKS } from '../verify/checkRows.ts';
 import { name, text, whole } from '../schema/parameters.ts';
 import { FIGURES } from '../outcome/figures.ts';
-import type { FigureName } from '../results/figureName.ts';
+import type { MetricName } from '../results/figureName.ts';
 import type {
   Bounds,
   ClientExpectation,
@@ -77,7 +77,7 @@ const NAMES = list('all of the primaries', PRIMARIES_MAX, NAME, 1);
 
 const FIGURE_FIELDS = Object.fromEntries(
   FIGURES.map((figure) => [figure.name, bounds(figure.description ?? figure.what)]),
-) as Described<Pick<Expectations, FigureName>>;
+) as Described<Pick<Expectations, MetricName>>;
 
 export const EXPECTS: ObjectField = or(
   { verdicts: {} },

@@ -14,7 +14,7 @@ import {
 import { failCell, lostCell } from '../../scenarios/check/summary/faultLines.ts';
 import { outageWords } from '../../scenarios/check/summary/rowWords.ts';
 import type { CheckReport, CheckRow } from '../../scenarios/check/table.ts';
-import { described, extentPhrase } from '../../sim/results/outcomeText.ts';
+import { describeMeasurement, extentPhrase } from '../../sim/results/outcomeText.ts';
 import type { Localize } from '../texts/spoken.ts';
 import { text } from '../texts/text.ts';
 import { type Child, element } from '../ui/dom.ts';
@@ -47,7 +47,7 @@ const describe = (row: CheckRow, localize: Localize): string =>
     verdict: localize(verdictLabel(shownVerdict(row))),
     recovered: row.recovered,
     runs: row.runs,
-    loss: described(row.outcome.data, extentPhrase),
+    loss: describeMeasurement(row.outcome.data, extentPhrase),
     downtime: localize(downtimeLabel(row.outcome.downtime)),
     inSync: localize(redundancyLabel(row.outcome.redundancy)),
     seed: row.seed,

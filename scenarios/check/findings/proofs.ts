@@ -4,7 +4,7 @@ import type { PlanEntry } from '../../../sim/scenario.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import { renderMessage } from '../../../sim/text/phrase.ts';
 import { type ProcessSpec, type Topology, hostOf } from '../../../sim/topology/topology.ts';
-import { described, extentPhrase } from '../../../sim/results/outcomeText.ts';
+import { describeMeasurement, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { at } from '../../authoring/plan.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { FAULT_MS, caseScenario, withinOf } from '../caseScenario.ts';
@@ -94,7 +94,7 @@ export const showsOutage = ({ availability, writeOutageMs, lost }: CaseOutcome):
 export const showsLoss = ({ lost, outcome: { data } }: CaseOutcome): Said =>
   lost === 0 && data.measured
     ? said`no data is lost`
-    : said`${lost} acknowledged {0|write|writes} lost: ${described(data, extentPhrase)}`;
+    : said`${lost} acknowledged {0|write|writes} lost: ${describeMeasurement(data, extentPhrase)}`;
 
 export const showsSwitches = ({ switches, lost, writeOutageMs }: CaseOutcome): Said =>
   said`${switches === 0 ? said`no failover` : switches === 1 ? said`1 failover` : said`${switches} failovers`}, ${msAsSeconds(writeOutageMs, 1)} s of write downtime, ${lost} {2|write|writes} lost`;

@@ -27,7 +27,7 @@ import {
 } from '../../../sim/outcome/severity.ts';
 import { duration, listPhrase } from '../../../sim/text/wording.ts';
 import {
-  described,
+  describeMeasurement,
   downtimePhrase,
   extentPhrase,
   scopePhrase,
@@ -218,7 +218,7 @@ const availabilityLines = ({ rows, withinMs }: CheckFacts): readonly Line[] => {
         ? phrase('gate.uninterrupted', counts)
         : phrase('gate.survives', {
             ...counts,
-            time: described(slowest.outcome.downtime, downtimePhrase),
+            time: describeMeasurement(slowest.outcome.downtime, downtimePhrase),
             fault: slowest.cell,
           });
   const stranded = rows.filter(({ outcome }) => outcome.stranded.length > 0);

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { phrase, renderMessage } from '../../../sim/text/phrase.ts';
-import { described, downtimePhrase, extentPhrase } from '../../../sim/results/outcomeText.ts';
+import { describeMeasurement, downtimePhrase, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { escapeControls } from '../../node/io/language.ts';
 import { type Outputs, checkOutput } from '../../node/io/outputs.ts';
 import type { Printed } from './printed.ts';
@@ -92,8 +92,8 @@ export const checkJunitText = (
     const lines = [
       ...problems,
       ...textsOf(regressions).map((text) => `This change ${text}`),
-      renderMessage(phrase('summary.data', { loss: described(data, extentPhrase) })),
-      renderMessage(phrase('summary.downtime', { downtime: described(downtime, downtimePhrase) })),
+      renderMessage(phrase('summary.data', { loss: describeMeasurement(data, extentPhrase) })),
+      renderMessage(phrase('summary.downtime', { downtime: describeMeasurement(downtime, downtimePhrase) })),
       `reproduce: ${show(cell)} --seed ${seed}`,
     ];
     const type = problems.length > 0 ? 'invariant' : regressions.length > 0 ? 'regression' : 'requirement';

@@ -1,7 +1,7 @@
 /** The JSON documents of `run --seeds` and `run --vary`. */
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
 import type { Distribution } from '../../../sim/explore/histogram.ts';
-import type { FigureName } from '../../../sim/results/figureName.ts';
+import type { MetricName } from '../../../sim/results/figureName.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
@@ -47,7 +47,7 @@ export interface CampaignReport {
   /** The seeds of the failed runs. */
   readonly failed: readonly number[];
   /** The distribution of each metric, by its name. */
-  readonly figures: Readonly<Partial<Record<FigureName, FigureSpread>>>;
+  readonly figures: Readonly<Partial<Record<MetricName, FigureSpread>>>;
   /** The metrics of all applications together; null if some run did not measure one. Absent without applications. */
   readonly apps?: Readonly<Record<string, FigureSpread | null>>;
   /** The violated invariants, most frequent first, including expected violations. */

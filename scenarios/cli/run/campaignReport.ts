@@ -4,7 +4,7 @@ import { plainFailure } from '../../../sim/run/failures.ts';
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
 import { distribution, histogram, tallyOf } from '../../../sim/explore/histogram.ts';
 import { FIGURES } from '../../../sim/outcome/figures.ts';
-import type { FigureName } from '../../../sim/results/figureName.ts';
+import type { MetricName } from '../../../sim/results/figureName.ts';
 import { excuseText } from '../output/excuseText.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
@@ -105,7 +105,7 @@ const violatedChecks = (runs: readonly CampaignRun[]): readonly ViolatedCheck[] 
 };
 
 /** The metrics in the campaign's summary table, each with its title and formatter. */
-const ROWS: readonly (readonly [name: FigureName, title: () => string, format: (value: number) => string])[] = [
+const ROWS: readonly (readonly [name: MetricName, title: () => string, format: (value: number) => string])[] = [
   ['lost', () => translate`lost writes`, grouped],
   ['downtimeMs', () => translate`downtime`, seconds],
   ['failovers', () => translate`failovers`, grouped],
@@ -115,7 +115,7 @@ const ROWS: readonly (readonly [name: FigureName, title: () => string, format: (
 ];
 
 /** The metrics that are shown even if they are 0 in all runs. */
-const SHOWN_ALWAYS: readonly FigureName[] = ['lost', 'downtimeMs'];
+const SHOWN_ALWAYS: readonly MetricName[] = ['lost', 'downtimeMs'];
 
 const figureRows = ({ figures }: CampaignReport): readonly (readonly string[])[] =>
   ROWS.flatMap(([name, title, format]) => {

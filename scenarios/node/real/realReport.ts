@@ -2,7 +2,7 @@
 import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
 import { judgeReads, staleness } from '../../../sim/verify/consistency/staleReads.ts';
 import type { Measured } from '../../../sim/outcome/figures.ts';
-import type { FigureName } from '../../../sim/results/figureName.ts';
+import type { MetricName } from '../../../sim/results/figureName.ts';
 import type { History } from '../../../sim/client/history.ts';
 import type { ProbeRecord } from '../../../sim/client/probe.ts';
 import { observedAvailability } from '../../../sim/outcome/observedAvailability.ts';
@@ -202,8 +202,8 @@ const endingOf = (
 });
 
 /** The metrics that cannot be measured from outside the servers. */
-const UNSEEN: readonly string[] = ['failovers', 'failoverMs'] satisfies readonly FigureName[];
-const LOSSES: readonly string[] = ['lost', 'waitedLost'] satisfies readonly FigureName[];
+const UNSEEN: readonly string[] = ['failovers', 'failoverMs'] satisfies readonly MetricName[];
+const LOSSES: readonly string[] = ['lost', 'waitedLost'] satisfies readonly MetricName[];
 
 /**
  * Checks the expected bounds of a real run's metrics. A register shows only its last value, so a superseded write may

@@ -3,7 +3,7 @@ import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import { sometimesOf } from '../../../sim/explore/coverage.ts';
 import { type Excuse, excusesOf } from '../../../sim/explore/runSummary.ts';
 import { FIGURES } from '../../../sim/outcome/figures.ts';
-import type { FigureName } from '../../../sim/results/figureName.ts';
+import type { MetricName } from '../../../sim/results/figureName.ts';
 import { type Caveat, caveatsOf } from '../../../sim/outcome/caveats.ts';
 import { type RunReport, type AppReport } from '../../../sim/report.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
@@ -16,7 +16,7 @@ export interface CampaignRun {
   readonly ok: boolean;
   readonly virtualMs: number;
   /** The metrics that could be measured. Empty if the run ended in an error. */
-  readonly figures: Readonly<Partial<Record<FigureName, number>>>;
+  readonly figures: Readonly<Partial<Record<MetricName, number>>>;
   /** The combined metrics of all applications, by the keys of `APP_FIGURES`. An unmeasured metric is null. */
   readonly apps?: Readonly<Record<string, number | null>>;
   /** Names of the checks that were violated, whether that was expected or not. */

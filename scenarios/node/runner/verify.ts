@@ -1,7 +1,7 @@
 /** Describes how two runs with the same seed differed. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Verification } from '../../../sim/index.ts';
-import type { TapedCall } from '../../../sim/results/recordings.ts';
+import type { RecordedHostCall } from '../../../sim/results/recordings.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { Sources, modulesOf } from '../app/js/sources.ts';
 import { ownFrames } from '../app/js/ownErrors.ts';
@@ -30,5 +30,5 @@ export const describeDifference = (
 
 const seconds = (ms: number): Said => said`${msAsSeconds(ms, 3)} s`;
 
-const callText = (call: TapedCall | null): Said | string =>
+const callText = (call: RecordedHostCall | null): Said | string =>
   call === null ? said`nothing` : JSON.stringify(call).slice(0, CALL_SHOWN_MAX);

@@ -10,7 +10,7 @@ import { type Parameter, name, text } from '../../schema/parameters.ts';
 import { readAs } from '../../schema/readField.ts';
 import { ANYTHING, count, listOf, record } from '../../schema/stored.ts';
 import { PROGRESS } from '../progress.ts';
-import { type Arrival, type Skip, WORK_RESULTS, type WorkResult } from '../../results/recordings.ts';
+import { type Arrival, type SkippedPeriod, WORK_RESULTS, type WorkResult } from '../../results/recordings.ts';
 
 export const OUTSIDE_CLIENTS_MAX = 16;
 /** The maximum number of recorded socket operations of one external client. */
@@ -41,7 +41,7 @@ const readArrivals = (value: unknown, path: string): readonly Arrival[] => {
   });
 };
 
-const readSkips = (value: unknown, path: string): readonly Skip[] =>
+const readSkips = (value: unknown, path: string): readonly SkippedPeriod[] =>
   readAs<number[][]>(listOf(listOf(count(0, Number.MAX_SAFE_INTEGER), 2), ARRIVALS_MAX), value, path).map(
     ([from = 0, to = 0], index) => {
       if (to <= from) throw new ScenarioError(said`${path}[${index}]: must be a time and a later one`);

@@ -25,7 +25,7 @@ import type { AppHost } from '../appHost.ts';
 import { PATTERNS_MAX } from '../progress.ts';
 import { DeclaredWork } from '../works.ts';
 import { ARRIVALS_MAX } from './arrivals.ts';
-import type { Arrival, OutsideSpec, Skip, WorkResult } from '../../results/recordings.ts';
+import type { Arrival, OutsideSpec, SkippedPeriod, WorkResult } from '../../results/recordings.ts';
 
 /** Receives the events of a simulated connection on behalf of the external client. */
 export interface OutsideListener extends ConnectionHandlers {
@@ -48,7 +48,7 @@ export class OutsideClient {
   readonly zone: string;
   /** The listener of each connection, by connection number. */
   readonly listeners: Map<number, OutsideListener> = new Map();
-  readonly skipped: Skip[];
+  readonly skipped: SkippedPeriod[];
   readonly progress: readonly string[];
   /** The work whose results the client reports itself, by name. */
   readonly works: Map<string, DeclaredWork> = new Map();
@@ -143,7 +143,7 @@ export class OutsideClient {
   }
 
   /** Records a fast-forwarded period, merging it with the previous period if they are adjacent. */
-  skip([from, to]: Skip): void {
+  skip([from, to]: SkippedPeriod): void {
     const isJoined = from - (this.skipped.at(-1)?.[1] ?? -Infinity) < SKIP_GAP_MICROS;
     this.skipped.push([(isJoined ? this.skipped.pop()?.[0] : undefined) ?? from, to]);
   }
