@@ -5,7 +5,7 @@
  * The method is colour refinement. Each process starts with a colour for its definition and for the faults that hit it.
  * Colours are then refined by those of related processes, until no more processes can be distinguished.
  */
-import { keptSlots } from '../../sim/client/work/keys.ts';
+import { finalReadSlots } from '../../sim/client/work/keys.ts';
 import { partsOf } from '../../sim/topology/clusterSetup.ts';
 import { type ProcessSpec, type Topology, hostOf } from '../../sim/topology/topology.ts';
 import { wholeScenario } from './caseScenario.ts';
@@ -121,7 +121,7 @@ class Colouring {
 
 /** Returns each cluster node's role. A primary that receives no writes cannot lose any, so it has a distinct role. */
 const clusterRoles = (topology: Topology): ReadonlyMap<string, string> => {
-  const slots = keptSlots(wholeScenario(topology).workload.clients);
+  const slots = finalReadSlots(wholeScenario(topology).workload.clients);
   return new Map(
     partsOf(topology).map((part, index) => [
       topology.cluster?.create[index] ?? '',

@@ -1,5 +1,5 @@
 /** Adjusts the setup and workload of a large cluster, so that `check` sees the same effects as in a small cluster. */
-import { keptSlots } from '../../sim/client/work/keys.ts';
+import { finalReadSlots } from '../../sim/client/work/keys.ts';
 import type { ClientSpec, WorkloadSpec } from '../../sim/scenario.ts';
 import { partsOf } from '../../sim/topology/clusterSetup.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -26,7 +26,7 @@ export const onEveryShard = (topology: Topology, workload: WorkloadSpec): Worklo
   );
   if (shards.length <= SMALL.shards) return workload;
   const reachesAll = (client: ClientSpec): boolean => {
-    const slots = keptSlots([client]);
+    const slots = finalReadSlots([client]);
     return shards.every((ranges) => ranges.some(({ first, last }) => slots.some((at) => first <= at && at <= last)));
   };
   const widened = (client: ClientSpec): ClientSpec => {

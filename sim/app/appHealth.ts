@@ -1,7 +1,7 @@
 /** Tracks when one application was served and when it was not, from the results of its commands and connections. */
 import type { Bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { Outage } from '../client/probe.ts';
+import { OutageTracker } from '../client/probe.ts';
 import { LATE_MICROS, blockMicrosOf } from './appCommands.ts';
 import type { AppConnectionTraffic } from './appConnection.ts';
 import type { AppTrafficContext, SentCommand } from './appTraffic.ts';
@@ -27,7 +27,7 @@ const CONSUMING_COMMAND = /pop|lmove|^xread/;
 
 /** The record of when an application was served. Times are in simulated ms, and null means never. */
 export interface AppActivity {
-  readonly outage: Outage;
+  readonly outage: OutageTracker;
   /**
    * The periods, in microseconds, in which a blocking command was overdue or a shard was lost, even if other
    * connections worked.
@@ -80,7 +80,7 @@ export class AppHealth {
   readonly works: WorkTracker;
   readonly waits: AppWaits;
   private readonly context: AppTrafficContext;
-  private readonly outage = new Outage();
+  private readonly outage = new OutageTracker();
   readonly failures: AppRequestFailures = new AppRequestFailures();
   private readonly connects: ConnectAttempts;
   private readonly unheardMs: number[] = [];

@@ -18,7 +18,7 @@ import {
   micros,
 } from '../../engine/index.ts';
 import { ErrorCounts } from '../client/errorCounts.ts';
-import type { History, Operation, Requests } from '../client/history.ts';
+import type { AppRequestIndex, History, Operation } from '../client/history.ts';
 import type { AppTrafficReport } from '../report.ts';
 import {
   LATE_MICROS,
@@ -83,7 +83,7 @@ export interface AppTrafficContext {
   cause(): CauseId;
 }
 
-export class AppTraffic implements Requests {
+export class AppTraffic implements AppRequestIndex {
   isTracking = true;
   commands = 0;
   readonly commandNames: Set<string> = new Set();

@@ -39,7 +39,7 @@ const FILLS_AT_ONCE = 32;
 const SET = bytes('SET');
 
 /** The progress of storing the declared dataset during the warm-up. */
-export interface Filling {
+export interface BallastFillProgress {
   /** The number of grains (placeholder values) that no server has acknowledged yet. */
   missing: number;
   /** The last error reply received while storing the dataset. */
@@ -50,7 +50,7 @@ export interface BallastDependencies {
   readonly topology: Topology;
   readonly size: RunSize;
   readonly locator: Locator;
-  readonly filling: Filling;
+  readonly filling: BallastFillProgress;
   readonly now: () => number;
   /** Returns when the writes stop, in simulated microseconds. The time may change during the run. */
   readonly stopAt: () => number;

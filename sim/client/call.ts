@@ -7,7 +7,7 @@
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import type { CauseId, Micros } from '../../engine/core/units.ts';
-import type { Outcome } from './history.ts';
+import type { OperationOutcome } from './history.ts';
 
 /** The data model of a key, which determines how calls on it are verified. */
 export type DataModel = 'register' | 'set' | 'queue' | 'counter' | 'lock';
@@ -55,7 +55,7 @@ export interface Call {
   readonly leaseMs: number;
   readonly invokedAt: Micros;
   completedAt: Micros | null;
-  outcome: Outcome;
+  outcome: OperationOutcome;
   /** The result. For `cas`, the value that was read is known before the outcome. */
   result: CallResult;
   /** The event that delivered the reply. */
@@ -63,7 +63,7 @@ export interface Call {
 }
 
 /** The request part of a call. All other fields are derived from it or from the reply. */
-export type Asked = Pick<Call, 'key' | 'model' | 'what' | 'argument'> & { readonly leaseMs?: number };
+export type CallRequest = Pick<Call, 'key' | 'model' | 'what' | 'argument'> & { readonly leaseMs?: number };
 
 const PADDING = /\.+$/;
 const SHOWN_MAX = 80;

@@ -1,10 +1,10 @@
 /** Wraps a client for one operation: enforces the operation's timeout, and records its first error. */
 import { type Bytes, ErrorReply, type Host, type Timer, ms } from '../../engine/index.ts';
 import { type ClientRecord, DISCONNECTED, TIMEOUT } from './clientRecord.ts';
-import type { Answer } from './redisClient.ts';
+import type { ReplyCallback } from './redisClient.ts';
 import type { ServerClient } from './serverClient.ts';
 
-export class HeardClient implements ServerClient {
+export class OperationClient implements ServerClient {
   readonly sendBehind?: NonNullable<ServerClient['sendBehind']>;
   readonly pinned?: NonNullable<ServerClient['pinned']>;
   private readonly host: Host;
@@ -27,7 +27,9 @@ export class HeardClient implements ServerClient {
     if (client.pinned !== undefined) {
       this.pinned = (key) => {
         const sender = client.pinned?.(key) ?? null;
-        return sender === null ? null : { send: (argv, answer): void => sender.send(argv, this.heard(answer)) };
+        return sender === null
+          ? null
+          : { send: (argv, answer): void => sender.send(argv, this.recordingErrors(answer)) };
       };
     }
   }
@@ -44,8 +46,8 @@ export class HeardClient implements ServerClient {
     this.client.open();
   }
 
-  send(argv: Parameters<ServerClient['send']>[0], answer: Answer): void {
-    this.client.send(argv, this.heard(answer));
+  send(argv: Parameters<ServerClient['send']>[0], answer: ReplyCallback): void {
+    this.client.send(argv, this.recordingErrors(answer));
   }
 
   close(reason: string, key?: Parameters<ServerClient['close']>[1]): void {
@@ -57,13 +59,13 @@ export class HeardClient implements ServerClient {
   }
 
   /** Called when the operation ends. Cancels its timeout, and adds its result to the client's record. */
-  over(record: ClientRecord, now: number): void {
+  finish(record: ClientRecord, now: number): void {
     if (this.timer !== null) this.host.clearTimer(this.timer);
     if (this.error === null) record.answered(now);
     else record.failed(this.error);
   }
 
-  private heard(answer: Answer): Answer {
+  private recordingErrors(answer: ReplyCallback): ReplyCallback {
     return (reply) => {
       if (reply === undefined) this.error ??= DISCONNECTED;
       else if (reply instanceof ErrorReply) this.error ??= reply.code;

@@ -10,10 +10,10 @@ import type { Bytes } from '../../engine/core/bytes.ts';
 import { assert } from '../../engine/core/errors.ts';
 import type { CauseId, Micros } from '../../engine/core/units.ts';
 import type { WriteKind } from '../scenario.ts';
-import type { Asked, Call, CallResult } from './call.ts';
+import type { Call, CallRequest, CallResult } from './call.ts';
 import { ClientRecord } from './clientRecord.ts';
 
-export type Outcome = 'pending' | 'ok' | 'failed' | 'unknown';
+export type OperationOutcome = 'pending' | 'ok' | 'failed' | 'unknown';
 
 export interface Operation {
   /** The zero-based index in the history. */
@@ -31,7 +31,7 @@ export interface Operation {
   readonly waitReplicas: number;
   readonly invokedAt: Micros;
   completedAt: Micros | null;
-  outcome: Outcome;
+  outcome: OperationOutcome;
   /** The event that delivered the reply. */
   completedBy: CauseId;
   /** The reply to WAIT, or `null` if there is none. */
@@ -50,7 +50,7 @@ export interface Read {
   readonly key: Bytes;
   readonly invokedAt: Micros;
   completedAt: Micros | null;
-  outcome: Outcome;
+  outcome: OperationOutcome;
   /** The value, once the read is `ok`. `null` if the key does not exist. */
   value: Bytes | null;
   completedBy: CauseId;
@@ -68,10 +68,10 @@ export const isWaited = ({ waitReplicas, acknowledgedBy }: Operation): boolean =
 const TOKEN_SHOWN_MAX = 80;
 
 /** Formats a token (a uniquely identifying written value) for display, without its padding. */
-export const shownToken = (token: Bytes): string => token.slice(0, TOKEN_SHOWN_MAX).replace(/\.+$/, '');
+export const formatToken = (token: Bytes): string => token.slice(0, TOKEN_SHOWN_MAX).replace(/\.+$/, '');
 
 export const describeOperation = ({ kind, key, token }: Operation): string =>
-  kind === 'command' ? shownToken(token) : `${kind} ${key} ${shownToken(token)}`;
+  kind === 'command' ? formatToken(token) : `${kind} ${key} ${formatToken(token)}`;
 
 /** The commands that a `commands` client has sent together. */
 export interface OpenCommands {
@@ -84,7 +84,7 @@ export interface OpenCommands {
 }
 
 /** The requests of one application. Used to identify the request that a node has executed. */
-export interface Requests {
+export interface AppRequestIndex {
   /**
    * Looks up a request by the application's port and the request number on that connection. Returns `null` if it is not
    * tracked.
@@ -110,7 +110,7 @@ export class History {
   /** The members of `calls` that belong to the final read at the end of the run. */
   readonly finalReads: Set<Call> = new Set();
   /** Application requests, keyed by machine address. */
-  readonly requests: Map<Bytes, Requests> = new Map();
+  readonly requests: Map<Bytes, AppRequestIndex> = new Map();
   /** Client records, keyed by client name. A client is absent until it starts. */
   readonly clients: Map<string, ClientRecord> = new Map();
   /** The commands of `commands` clients that a server rejected as unknown. */
@@ -197,7 +197,7 @@ export class History {
     return operation;
   }
 
-  complete(operation: Operation, outcome: Exclude<Outcome, 'pending'>, at: Micros, cause: CauseId): void {
+  complete(operation: Operation, outcome: Exclude<OperationOutcome, 'pending'>, at: Micros, cause: CauseId): void {
     assert(operation.outcome === 'pending', 'an operation completes once');
     operation.outcome = outcome;
     operation.completedAt = at;
@@ -236,7 +236,7 @@ export class History {
 
   completeRead(
     read: Read,
-    outcome: Exclude<Outcome, 'pending'>,
+    outcome: Exclude<OperationOutcome, 'pending'>,
     value: Bytes | null,
     at: Micros,
     cause: CauseId,
@@ -250,8 +250,8 @@ export class History {
   }
 
   /** Records the invocation of a call. `process` is the number of the client's connection. */
-  invokeCall(client: string, process: number, asked: Asked, at: Micros, cause: CauseId): Call {
-    const { key, model, what, argument, leaseMs = 0 } = asked;
+  invokeCall(client: string, process: number, request: CallRequest, at: Micros, cause: CauseId): Call {
+    const { key, model, what, argument, leaseMs = 0 } = request;
     const call: Call = {
       index: this.calls.length,
       client,
@@ -272,15 +272,21 @@ export class History {
   }
 
   /** Records the final read, which is not made by any workload client. Listeners are not called. */
-  found(client: string, asked: Asked, result: CallResult, askedAt: Micros, at: Micros, cause: CauseId): void {
-    const call = this.invokeCall(client, 0, asked, askedAt, cause);
+  found(client: string, request: CallRequest, result: CallResult, askedAt: Micros, at: Micros, cause: CauseId): void {
+    const call = this.invokeCall(client, 0, request, askedAt, cause);
     call.outcome = 'ok';
     call.result = result;
     call.completedAt = at;
     this.finalReads.add(call);
   }
 
-  completeCall(call: Call, outcome: Exclude<Outcome, 'pending'>, result: CallResult, at: Micros, cause: CauseId): void {
+  completeCall(
+    call: Call,
+    outcome: Exclude<OperationOutcome, 'pending'>,
+    result: CallResult,
+    at: Micros,
+    cause: CauseId,
+  ): void {
     assert(call.outcome === 'pending', 'a call completes once');
     call.outcome = outcome;
     call.result = result;

@@ -10,11 +10,11 @@ import { type Bytes, type Host, type Timer, ms } from '../../engine/index.ts';
 import type { ClientLibrary } from '../scenario.ts';
 import type { Locator } from '../topology/serviceWay.ts';
 import { freshLocator, locatedClient } from './locate.ts';
-import type { Answer } from './redisClient.ts';
+import type { ReplyCallback } from './redisClient.ts';
 import type { ServerClient, ServerClientEvents } from './serverClient.ts';
 import { SwitchListener } from './switchListener.ts';
 
-interface Habits {
+interface LibraryDefaults {
   readonly connectTimeoutMs: number;
   readonly listens: boolean;
   /** Pause before the next attempt to connect. */
@@ -22,22 +22,22 @@ interface Habits {
 }
 
 /** The default connection behaviour of each library. Source: ioredis 5 and node-redis 6. */
-const HABITS: Readonly<Record<ClientLibrary, Habits>> = {
+const LIBRARY_DEFAULTS: Readonly<Record<ClientLibrary, LibraryDefaults>> = {
   ioredis: { connectTimeoutMs: 10_000, listens: false, retryMs: 100 },
   'node-redis': { connectTimeoutMs: 5000, listens: true, retryMs: 1000 },
 };
 
 /** How long the client waits for `+switch-master` after `+sdown` before it queries the sentinels itself. */
-const NEWS_MS_MAX = 10_000;
+const SWITCH_WAIT_MS_MAX = 10_000;
 
 interface Request {
   readonly argv: readonly Bytes[];
-  readonly answer: Answer;
+  readonly answer: ReplyCallback;
 }
 
 export class LibraryClient implements ServerClient {
   private readonly host: Host;
-  private readonly habits: Habits;
+  private readonly defaults: LibraryDefaults;
   private readonly client: ServerClient;
   private readonly listener: SwitchListener | null;
   /** The requests that have no reply yet, in sending order. */
@@ -47,24 +47,24 @@ export class LibraryClient implements ServerClient {
 
   constructor(host: Host, like: ClientLibrary, locator: Locator, events: ServerClientEvents) {
     this.host = host;
-    this.habits = HABITS[like];
-    this.client = locatedClient(host, freshLocator(locator), this.habits.connectTimeoutMs, {
+    this.defaults = LIBRARY_DEFAULTS[like];
+    this.client = locatedClient(host, freshLocator(locator), this.defaults.connectTimeoutMs, {
       opened: () => {
         for (const request of this.requests) this.transmit(request);
         events.opened?.();
       },
       lost: () => {
-        if (this.timer === null) this.openAfter(this.habits.retryMs);
+        if (this.timer === null) this.openAfter(this.defaults.retryMs);
       },
     });
     this.listener =
-      locator.sentinel === undefined || !this.habits.listens
+      locator.sentinel === undefined || !this.defaults.listens
         ? null
         : new SwitchListener(
             host,
             locator.sentinel,
-            () => this.leave(this.habits.retryMs),
-            () => this.leave(NEWS_MS_MAX),
+            () => this.leave(this.defaults.retryMs),
+            () => this.leave(SWITCH_WAIT_MS_MAX),
           );
   }
 
@@ -82,7 +82,7 @@ export class LibraryClient implements ServerClient {
     this.client.open();
   }
 
-  send(argv: readonly Bytes[], answer: Answer): void {
+  send(argv: readonly Bytes[], answer: ReplyCallback): void {
     const request = { argv, answer };
     this.requests.push(request);
     if (this.client.isOpen) this.transmit(request);

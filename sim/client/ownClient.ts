@@ -23,9 +23,9 @@ import type { WriteKind } from '../scenario.ts';
 import type { Locator } from '../topology/serviceWay.ts';
 import { locatedClient } from './locate.ts';
 import type { ServerClient } from './serverClient.ts';
-import { type Recorder, endOfReply } from './work/work.ts';
+import { type Recorder, resultOfReply } from './work/work.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { notPromised } from './synchronous.ts';
+import { assertNotPromise } from './synchronous.ts';
 
 export interface OwnClientOptions {
   /**
@@ -75,7 +75,7 @@ export interface OwnClient {
 }
 
 /** The custom workload that a client belongs to, and the recorder for its writes. */
-export interface OwnerOfClient {
+export interface CustomClientOwner {
   readonly name: string;
   readonly recorder: Recorder;
   /** Called with the key of each write that the write ledger tracks. */
@@ -93,23 +93,23 @@ interface Request {
   isOver: boolean;
 }
 
-export const ownClient = (
+export const customClient = (
   host: Host,
-  owner: OwnerOfClient,
+  owner: CustomClientOwner,
   to: Locator,
   timeoutMs: number = TIMEOUT_MS_DEFAULT,
 ): OwnClient => new RequestClient(host, owner, to, timeoutMs);
 
 class RequestClient implements OwnClient {
   private readonly host: Host;
-  private readonly owner: OwnerOfClient;
+  private readonly owner: CustomClientOwner;
   private readonly timeoutMs: number;
   private readonly client: ServerClient;
   private waiting: Request[] = [];
   private retry: Timer | null = null;
   private isClosed = false;
 
-  constructor(host: Host, owner: OwnerOfClient, to: Locator, timeoutMs: number) {
+  constructor(host: Host, owner: CustomClientOwner, to: Locator, timeoutMs: number) {
     this.host = host;
     this.owner = owner;
     this.timeoutMs = timeoutMs;
@@ -179,7 +179,7 @@ class RequestClient implements OwnClient {
 
   private transmit(request: Request): void {
     this.client.send(request.argv, (reply) => {
-      const end = endOfReply(reply);
+      const end = resultOfReply(reply);
       if (end === 'ok') this.end(request, { outcome: 'ok', reply: plain(reply as Reply), error: null });
       else
         this.end(request, {
@@ -193,9 +193,9 @@ class RequestClient implements OwnClient {
   }
 
   private giveUp(request: Request): void {
-    const place = this.waiting.indexOf(request);
-    if (place >= 0) {
-      this.waiting.splice(place, 1);
+    const index = this.waiting.indexOf(request);
+    if (index >= 0) {
+      this.waiting.splice(index, 1);
       this.end(request, NEVER_SENT);
       return;
     }
@@ -208,7 +208,7 @@ class RequestClient implements OwnClient {
     if (request.isOver) return;
     request.isOver = true;
     this.host.clearTimer(request.timer);
-    notPromised('client', request.answered(answer));
+    assertNotPromise('client', request.answered(answer));
   }
 }
 
@@ -234,5 +234,5 @@ const plain = (reply: Reply): OwnReply => {
 export const every = (host: Host, recorder: Recorder, periodMs: number, tick: () => void): void => {
   if (recorder.now() >= recorder.stopAtMicros) return;
   host.setTimer(ms(periodMs), () => every(host, recorder, periodMs, tick));
-  notPromised('every', tick());
+  assertNotPromise('every', tick());
 };

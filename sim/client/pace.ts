@@ -4,9 +4,9 @@
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 
 /** How long a client sends every request after a failure. This is longer than it needs to use all of its keys. */
-const WARY_MICROS = 1.5 * MICROS_PER_SECOND;
+const FULL_RATE_MICROS = 1.5 * MICROS_PER_SECOND;
 
-export class Pace {
+export class RequestThinning {
   /** Maps the time of the last request before a run of skipped requests to the time of the first request after it. */
   readonly pauses: Map<number, number> = new Map();
   /** The times of the skipped requests. */
@@ -16,7 +16,7 @@ export class Pace {
   private readonly sendsEvery: number;
   private readonly isCalm: () => boolean;
   private sentAt = 0;
-  private troubledAt = 0;
+  private lastFailedAt = 0;
   private inARow = 0;
   private isSampling = false;
 
@@ -28,9 +28,9 @@ export class Pace {
 
   /** Returns whether to skip the request due now. `isServed` means that the client is connected and last succeeded. */
   skips(now: number, isServed: boolean): boolean {
-    if (!isServed) this.troubledAt = now;
+    if (!isServed) this.lastFailedAt = now;
     this.wasSurprised ||= !isServed && this.isSampling;
-    const mayPause = now - this.troubledAt >= WARY_MICROS && this.isCalm();
+    const mayPause = now - this.lastFailedAt >= FULL_RATE_MICROS && this.isCalm();
     const skips = mayPause && this.inARow < this.sendsEvery - 1;
     this.isSampling = mayPause && !skips;
     if (skips || this.inARow > 0) this.pauses.set(this.sentAt, now);

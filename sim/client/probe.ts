@@ -9,13 +9,13 @@ import type { ProbeSpec } from '../scenario.ts';
 import { locatedClient } from './locate.ts';
 import type { ServerClient } from './serverClient.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { Pace } from './pace.ts';
+import type { RequestThinning } from './pace.ts';
 
 export const PROBE_PERIOD_MS = 100;
 const TIMEOUT_MS = 1000;
 
 /** Tracks read or write outages. Times are in simulated microseconds. */
-export class Outage {
+export class OutageTracker {
   /** Total duration of the outages that have ended. */
   closedMicros = 0;
   count = 0;
@@ -77,8 +77,8 @@ export class Outage {
 
 export interface ProbeRecord {
   readonly spec: ProbeSpec;
-  readonly write: Outage;
-  readonly read: Outage;
+  readonly write: OutageTracker;
+  readonly read: OutageTracker;
   /**
    * The writes that were acknowledged in time, stored in columns because a long run has millions. `values` holds the
    * numbers written.
@@ -88,8 +88,8 @@ export interface ProbeRecord {
 
 export const newProbeRecord = (spec: ProbeSpec): ProbeRecord => ({
   spec,
-  write: new Outage(),
-  read: new Outage(),
+  write: new OutageTracker(),
+  read: new OutageTracker(),
   acknowledged: { values: [], invokedAt: [], completedAt: [] },
 });
 
@@ -98,7 +98,7 @@ export const probeKey = ({ key, name }: ProbeSpec): Bytes => bytes(key ?? `probe
 
 /** Returns an availability probe as a program for a Host. It runs until `stopAt`, which may change during the run. */
 export const probeClient =
-  (record: ProbeRecord, now: () => number, stopAt: () => number, pace?: Pace) =>
+  (record: ProbeRecord, now: () => number, stopAt: () => number, pace?: RequestThinning) =>
   (host: Host): void => {
     new Probe(record, now, stopAt, host, pace).start();
   };
@@ -121,11 +121,17 @@ class Probe {
   private readonly client: ServerClient;
   private readonly key: Bytes;
   private readonly pending: Pending[] = [];
-  private readonly pace: Pace | undefined;
+  private readonly pace: RequestThinning | undefined;
   private ordinal = 0;
   private connections = 0;
 
-  constructor(record: ProbeRecord, now: () => number, stopAt: () => number, host: Host, pace: Pace | undefined) {
+  constructor(
+    record: ProbeRecord,
+    now: () => number,
+    stopAt: () => number,
+    host: Host,
+    pace: RequestThinning | undefined,
+  ) {
     this.pace = pace;
     this.record = record;
     this.now = now;
@@ -174,14 +180,14 @@ class Probe {
       if (probe.isOver) return;
       if (!isRefusal(reply)) this.acknowledged(value, probe);
       if (probe.written) this.record.write.succeeded(probe.invokedAt, this.now());
-      else if (reply !== NOT_HEARD) this.record.write.failed(probe.invokedAt, reply);
+      else if (reply !== CONNECTION_LOST) this.record.write.failed(probe.invokedAt, reply);
     });
     this.client.send([bytes('GET'), key], (reply) => {
-      if (probe.isOver || reply === NOT_HEARD) return;
+      if (probe.isOver || reply === CONNECTION_LOST) return;
       probe.read = !isRefusal(reply);
       if (probe.read) this.record.read.succeeded(probe.invokedAt, this.now());
       else this.record.read.failed(probe.invokedAt);
-      this.over(probe);
+      this.finish(probe);
       // The server replies but rejects writes. Reconnect, because its name may now lead to the new primary.
       if (!probe.written) this.client.close('writes refused', this.key);
     });
@@ -202,20 +208,20 @@ class Probe {
       const probe = this.pending[0];
       if (!probe.written) this.record.write.failed(probe.invokedAt);
       if (!probe.read) this.record.read.failed(probe.invokedAt);
-      this.over(probe);
+      this.finish(probe);
       if (probe.connection === this.connections) isSilent = true;
     }
     if (isSilent && this.client.isOpen) this.client.close('no answer in time', this.key);
   }
 
-  private over(probe: Pending): void {
+  private finish(probe: Pending): void {
     probe.isOver = true;
-    const place = this.pending.indexOf(probe);
-    if (place >= 0) this.pending.splice(place, 1);
+    const index = this.pending.indexOf(probe);
+    if (index >= 0) this.pending.splice(index, 1);
   }
 }
 
 /** The reply value for a lost connection. The probe then waits for a new connection until it times out. */
-const NOT_HEARD = undefined;
+const CONNECTION_LOST = undefined;
 
-const isRefusal = (reply: Reply | undefined): boolean => reply === NOT_HEARD || reply instanceof ErrorReply;
+const isRefusal = (reply: Reply | undefined): boolean => reply === CONNECTION_LOST || reply instanceof ErrorReply;

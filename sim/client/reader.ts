@@ -10,7 +10,7 @@ import { type Bytes, ErrorReply, type Host, type Reply, bytes, micros, ms } from
 import type { ClientSpec } from '../scenario.ts';
 import type { Locator } from '../topology/serviceWay.ts';
 import { DISCONNECTED } from './clientRecord.ts';
-import { HeardClient } from './heardClient.ts';
+import { OperationClient } from './heardClient.ts';
 import { type Read, recordOf } from './history.ts';
 import { locatedClient } from './locate.ts';
 import { longestPeriodMs, periodMs } from './rates.ts';
@@ -112,9 +112,9 @@ class Reader {
       client?.open();
       return;
     }
-    const heard = new HeardClient(host, client, key, this.spec.timeoutMs);
-    heard.send([GET, key], (reply) => {
-      heard.over(record, recorder.now());
+    const operationClient = new OperationClient(host, client, key, this.spec.timeoutMs);
+    operationClient.send([GET, key], (reply) => {
+      operationClient.finish(record, recorder.now());
       this.answered(read, reply);
     });
   }

@@ -7,10 +7,10 @@
  */
 import type { Bytes, Connection, ConnectionHandlers, Host, NetError, Reply, Timer } from '../../engine/index.ts';
 import { ErrorReply, ProtocolError, ReplyDecoder, bytes, encodeCommand, ms } from '../../engine/index.ts';
-import { notPromised } from './synchronous.ts';
+import { assertNotPromise } from './synchronous.ts';
 
 /** Receives the reply to a request, or `undefined` if the connection was lost first. A nil reply is `null`. */
-export type Answer = (reply: Reply | undefined) => void;
+export type ReplyCallback = (reply: Reply | undefined) => void;
 
 export interface RedisClientEvents {
   /** Called when the connection is open. */
@@ -56,7 +56,7 @@ export class RedisClient implements ConnectionHandlers {
    * Callbacks for pending replies, from index `waitingHead` to `waitingEnd`. The array never shrinks while the
    * connection is open.
    */
-  private waiting: Answer[] = [];
+  private waiting: ReplyCallback[] = [];
   private waitingHead = 0;
   private waitingEnd = 0;
   private generation = 0;
@@ -112,7 +112,7 @@ export class RedisClient implements ConnectionHandlers {
   }
 
   /** Sends a request. The connection must be open. */
-  send(argv: readonly Bytes[], answer: Answer): void {
+  send(argv: readonly Bytes[], answer: ReplyCallback): void {
     this.waiting[this.waitingEnd++] = answer;
     this.connection?.write(encodeCommand(argv));
   }
@@ -130,19 +130,19 @@ export class RedisClient implements ConnectionHandlers {
     try {
       for (let reply = this.decoder.next(); reply !== undefined; reply = this.decoder.next()) {
         if (this.listens && isMessage(reply)) {
-          notPromised('RedisClient', this.events.message?.(reply[1], reply[2]));
+          assertNotPromise('RedisClient', this.events.message?.(reply[1], reply[2]));
           if (this.connection === null) return;
           continue;
         }
         // A server refuses a connection by sending an unsolicited error.
         if (this.waitingHead === this.waitingEnd)
           throw new ProtocolError(reply instanceof ErrorReply ? reply.text : 'an answer to nothing');
-        const answer = this.waiting[this.waitingHead++] as Answer;
+        const answer = this.waiting[this.waitingHead++] as ReplyCallback;
         if (this.waitingHead === this.waitingEnd) {
           this.waitingHead = 0;
           this.waitingEnd = 0;
         }
-        notPromised('RedisClient.send', answer(reply));
+        assertNotPromise('RedisClient.send', answer(reply));
         if (this.connection === null) return;
       }
     } catch (failure) {
@@ -185,7 +185,7 @@ export class RedisClient implements ConnectionHandlers {
 
   private greeted(): void {
     this.clearAttempt();
-    notPromised('RedisClient', this.events.opened?.());
+    assertNotPromise('RedisClient', this.events.opened?.());
   }
 
   private failed(reason: string): void {

@@ -72,18 +72,18 @@ export class ReplicaClients {
 
   private take(servers: readonly ServerName[]): void {
     const listed = new Map(servers.map((server) => [`${server.host}:${server.port}`, server]));
-    for (const [place, client] of this.clients) {
-      if (listed.has(place)) continue;
-      this.clients.delete(place);
+    for (const [endpoint, client] of this.clients) {
+      if (listed.has(endpoint)) continue;
+      this.clients.delete(endpoint);
       client.end('it is no replica any more');
     }
     // This replaces the earlier refresh that closing the old connections has just scheduled.
     this.refreshAfter(listed.size === 0 ? SENTINEL_RETRY_MS : REPLICAS_REFRESH_MS);
-    for (const [place, server] of listed) this.clientAt(place, server).open();
+    for (const [endpoint, server] of listed) this.clientAt(endpoint, server).open();
   }
 
-  private clientAt(place: string, server: ServerName): NamedClient {
-    const known = this.clients.get(place);
+  private clientAt(endpoint: string, server: ServerName): NamedClient {
+    const known = this.clients.get(endpoint);
     if (known !== undefined) return known;
     const client = new NamedClient(
       this.host,
@@ -92,7 +92,7 @@ export class ReplicaClients {
       { lost: () => this.refreshAfter(SENTINEL_RETRY_MS) },
       this.greetings,
     );
-    this.clients.set(place, client);
+    this.clients.set(endpoint, client);
     return client;
   }
 

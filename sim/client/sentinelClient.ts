@@ -13,7 +13,7 @@
 import { type Bytes, type Host, type Timer, ms } from '../../engine/index.ts';
 import type { FollowedService } from '../topology/serviceWay.ts';
 import { authGreetings, roleGreeting } from './greetings.ts';
-import { type Answer, RedisClient, type ServerName } from './redisClient.ts';
+import { RedisClient, type ReplyCallback, type ServerName } from './redisClient.ts';
 import { SENTINEL_RETRY_MS, Sentinels, sameServer } from './sentinels.ts';
 import { type ServerClient, type ServerClientEvents, remoteOf } from './serverClient.ts';
 import { SwitchListener } from './switchListener.ts';
@@ -66,7 +66,7 @@ export class SentinelClient implements ServerClient {
     this.begin();
   }
 
-  send(argv: readonly Bytes[], answer: Answer): void {
+  send(argv: readonly Bytes[], answer: ReplyCallback): void {
     this.client.send(argv, answer);
   }
 

@@ -6,7 +6,7 @@
 import type { Bytes, Host } from '../../engine/index.ts';
 import type { SentinelService } from '../topology/sentinelService.ts';
 import { authGreetings } from './greetings.ts';
-import { type Answer, RedisClient, type ServerName } from './redisClient.ts';
+import { RedisClient, type ReplyCallback, type ServerName } from './redisClient.ts';
 import { Sentinels } from './sentinels.ts';
 import { type ServerClient, type ServerClientEvents, remoteOf } from './serverClient.ts';
 
@@ -42,7 +42,7 @@ export class SentinelOnceClient implements ServerClient {
     else if (!this.isAsking) this.ask();
   }
 
-  send(argv: readonly Bytes[], answer: Answer): void {
+  send(argv: readonly Bytes[], answer: ReplyCallback): void {
     this.client.send(argv, answer);
   }
 

@@ -28,7 +28,7 @@ const SENTINEL: Bytes = bytes('SENTINEL');
 const REPLICAS: Bytes = bytes('REPLICAS');
 
 /** Flags of a replica that cannot be used. */
-const ABSENT: readonly string[] = ['s_down', 'o_down', 'disconnected'];
+const UNUSABLE_FLAGS: readonly string[] = ['s_down', 'o_down', 'disconnected'];
 
 export class Sentinels {
   private readonly host: Host;
@@ -78,8 +78,8 @@ export class Sentinels {
   ): void {
     assert(this.asking === null, 'one question at a time');
     const round = this.order;
-    const askNext = (place: number): void => {
-      const sentinel = round[place];
+    const askNext = (index: number): void => {
+      const sentinel = round[index];
       this.asking = null;
       if (sentinel === undefined) {
         done(null);
@@ -104,7 +104,7 @@ export class Sentinels {
             done(value);
           },
           lost: () => {
-            if (this.asking === client) askNext(place + 1);
+            if (this.asking === client) askNext(index + 1);
           },
         },
         [...this.greetings, question],
@@ -137,7 +137,7 @@ const readReplicas = (reply: Reply): readonly ServerName[] | null => {
     const fields = readFields(item);
     const server = readServer(fields.get('ip'), fields.get('port'));
     const flags = String(fields.get('flags') ?? '').split(',');
-    return server === null || flags.some((flag) => ABSENT.includes(flag)) ? [] : [server];
+    return server === null || flags.some((flag) => UNUSABLE_FLAGS.includes(flag)) ? [] : [server];
   });
 };
 

@@ -4,7 +4,13 @@
  * all of them.
  */
 import { type Bytes, type Host, bytes } from '../../engine/index.ts';
-import { type Answer, type Greeting, RedisClient, type RedisClientEvents, type ServerName } from './redisClient.ts';
+import {
+  type Greeting,
+  RedisClient,
+  type RedisClientEvents,
+  type ReplyCallback,
+  type ServerName,
+} from './redisClient.ts';
 
 export interface ServerClient {
   /** Whether requests can be sent. */
@@ -14,9 +20,9 @@ export interface ServerClient {
   /** Starts locating and connecting to the server, unless that is in progress or done. */
   open(): void;
   /** Sends a request. The connection must be open. */
-  send(argv: readonly Bytes[], answer: Answer): void;
+  send(argv: readonly Bytes[], answer: ReplyCallback): void;
   /** Sends a request on the same connection as the previous one. Only clients with several connections implement it. */
-  sendBehind?(argv: readonly Bytes[], answer: Answer): void;
+  sendBehind?(argv: readonly Bytes[], answer: ReplyCallback): void;
   /** Returns the connection for a key (see `pinnedTo`). Only clients with several connections implement it. */
   pinned?(key: Bytes): Sender | null;
   /**
@@ -38,7 +44,7 @@ export type ServerClientEvents = Pick<RedisClientEvents, 'opened' | 'lost'>;
  * Sends a request directly after the previous one on the same connection, as WAIT requires. If the previous request is
  * rejected or gets no reply, this one gets no reply either.
  */
-export const sendBehind = (client: ServerClient, argv: readonly Bytes[], answer: Answer): void => {
+export const sendBehind = (client: ServerClient, argv: readonly Bytes[], answer: ReplyCallback): void => {
   if (client.sendBehind === undefined) client.send(argv, answer);
   else client.sendBehind(argv, answer);
 };
@@ -82,7 +88,7 @@ export class NamedClient implements ServerClient {
     this.client.open(this.server);
   }
 
-  send(argv: readonly Bytes[], answer: Answer): void {
+  send(argv: readonly Bytes[], answer: ReplyCallback): void {
     this.client.send(argv, answer);
   }
 

@@ -23,7 +23,7 @@ const SWITCH: Bytes = bytes(SENTINEL_EVENT.switchPrimary);
 const DOWN: Bytes = bytes(SENTINEL_EVENT.sdown);
 
 /** The number of fields in a `+switch-master` message: `name old-host old-port new-host new-port`. */
-const SWITCH_WORDS = 5;
+const SWITCH_FIELDS = 5;
 
 /** Called with the new primary's address, and the sentinel that announced it. */
 export type SwitchHandler = (to: ServerName, sentinel: ServerName) => void;
@@ -35,7 +35,7 @@ export class SwitchListener {
   private readonly switched: SwitchHandler;
   private readonly down: (() => void) | null;
   private readonly client: RedisClient;
-  private place = 0;
+  private sentinelIndex = 0;
   private isStopped = true;
   private timer: Timer | null = null;
   private isPingOpen = false;
@@ -61,7 +61,7 @@ export class SwitchListener {
           this.setTimer(LISTENER_PING_PERIOD_MS, () => this.ping());
         },
         lost: () => this.lost(),
-        message: (channel, text) => this.heard(channel, text),
+        message: (channel, text) => this.onMessage(channel, text),
       },
       [...authGreetings(password), ...(down === null ? [SWITCH] : [SWITCH, DOWN]).map(subscribeGreeting)],
     );
@@ -80,12 +80,12 @@ export class SwitchListener {
   }
 
   private get sentinel(): ServerName {
-    return this.sentinels[this.place] as ServerName;
+    return this.sentinels[this.sentinelIndex] as ServerName;
   }
 
   private lost(): void {
     if (this.isStopped) return;
-    this.place = (this.place + 1) % this.sentinels.length;
+    this.sentinelIndex = (this.sentinelIndex + 1) % this.sentinels.length;
     this.setTimer(SENTINEL_RETRY_MS, () => this.client.open(this.sentinel));
   }
 
@@ -101,13 +101,13 @@ export class SwitchListener {
     this.setTimer(LISTENER_PING_PERIOD_MS, () => this.ping());
   }
 
-  private heard(channel: Bytes, text: Bytes): void {
+  private onMessage(channel: Bytes, text: Bytes): void {
     const words = text.split(' ');
     if (channel === DOWN) {
       if (words[0] === INSTANCE_WORD.primary && words[1] === this.name) this.down?.();
       return;
     }
-    if (words.length !== SWITCH_WORDS || words[0] !== this.name) return;
+    if (words.length !== SWITCH_FIELDS || words[0] !== this.name) return;
     const to = readServer(words[3], words[4]);
     if (to !== null) this.switched(to, this.sentinel);
   }

@@ -5,7 +5,7 @@ export const isThenable = <Value>(value: Value | PromiseLike<Value>): value is P
   typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
 
 /** Returns the result of the callback `name`. Throws `ScenarioError` if it is a promise. */
-export const notPromised = <Result>(name: string, result: Result): Result => {
+export const assertNotPromise = <Result>(name: string, result: Result): Result => {
   if (!isThenable(result)) return result;
   result.then(undefined, () => {});
   throw new ScenarioError(
@@ -20,11 +20,11 @@ const synchronous =
     callback: (...args: Args) => Result,
   ): ((...args: Args) => Result) =>
   (...args) =>
-    notPromised(name, callback(...args));
+    assertNotPromise(name, callback(...args));
 
 /** Wraps an object so that `ScenarioError` is thrown if it is a promise or any of its methods returns one. */
 export const withSynchronousMethods = <Owner extends object>(name: string, owner: Owner): Owner =>
-  new Proxy(Object.create(notPromised(name, owner)) as Owner, {
+  new Proxy(Object.create(assertNotPromise(name, owner)) as Owner, {
     get: (_, key) => {
       const value: unknown = Reflect.get(owner, key);
       return typeof value === 'function' ? synchronous(`${name}.${String(key)}`, value.bind(owner)) : value;

@@ -12,19 +12,19 @@ import { readerClient } from './reader.ts';
 import { readableKeys } from './work/keys.ts';
 import { type Recorder, isWriter, workloadClient } from './workload.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { Pace } from './pace.ts';
+import type { RequestThinning } from './pace.ts';
 
 /** Availability probes stop this long before the recovery phase ends, so that the nodes can converge. */
 const QUIET_MS = 2000;
 
-export interface User {
+export interface ClientProgram {
   readonly name: string;
   readonly zone: string;
   /** The client's entry point, which runs on a Host. */
   readonly program: (host: Host) => void;
 }
 
-export interface Usage {
+export interface ClientProgramContext {
   readonly history: History;
   readonly probes: readonly ProbeRecord[];
   /** Microseconds since the start of the run. */
@@ -32,7 +32,7 @@ export interface Usage {
   /** The seed for the clients' random choices. */
   readonly seed?: number;
   /** The request-skipping state of each client and probe that skips requests in quiet periods, by name. */
-  readonly paces?: ReadonlyMap<string, Pace> | undefined;
+  readonly paces?: ReadonlyMap<string, RequestThinning> | undefined;
   /** Returns the offset within the first second at which a client starts. */
   phaseMs(client: ClientSpec): number;
 }
@@ -53,16 +53,16 @@ export const recorderOf = (phases: Phases, parts: Omit<Recorder, 'stopAtMicros'>
 });
 
 /** Returns a scenario's clients, followed by its availability probes, which also run during the recovery phase. */
-export const usersOf = (
+export const clientProgramsOf = (
   scenario: ExpandedScenario,
-  { history, probes, now, seed, phaseMs, paces }: Usage,
-): readonly User[] => {
+  { history, probes, now, seed, phaseMs, paces }: ClientProgramContext,
+): readonly ClientProgram[] => {
   const { clients } = scenario.workload;
   const registers = readableKeys(clients);
   const recorder = recorderOf(scenario, { history, now, ...(seed === undefined ? {} : { seed }) });
   const probesStopAt = (): number => probesEndMicros(scenario);
   return [
-    ...clients.map((spec): User => ({
+    ...clients.map((spec): ClientProgram => ({
       name: spec.name,
       zone: spec.zone,
       program: during(spec, recorder, (until) =>
@@ -71,7 +71,7 @@ export const usersOf = (
           : readerClient(spec, registers, until, phaseMs(spec)),
       ),
     })),
-    ...probes.map((record): User => ({
+    ...probes.map((record): ClientProgram => ({
       name: record.spec.name,
       zone: record.spec.zone,
       program: probeClient(record, now, probesStopAt, paces?.get(record.spec.name)),
@@ -83,8 +83,8 @@ export const usersOf = (
 const during = (
   { fromMs, untilMs }: ClientSpec,
   recorder: Recorder,
-  programFor: (recorder: Recorder) => User['program'],
-): User['program'] => {
+  programFor: (recorder: Recorder) => ClientProgram['program'],
+): ClientProgram['program'] => {
   const program = programFor(
     untilMs === undefined
       ? recorder
@@ -101,13 +101,16 @@ const during = (
 };
 
 /** Returns the program that creates the topology's cluster. */
-export const creatorOf = ({ topology }: ExpandedScenario, heard: Pick<ClusterCreation, 'created' | 'waits'>): User => {
+export const creatorOf = (
+  { topology }: ExpandedScenario,
+  callbacks: Pick<ClusterCreation, 'created' | 'waits'>,
+): ClientProgram => {
   const first = topology.processes.find(({ name }) => name === topology.cluster?.create[0]);
   return {
     name: 'cluster-creator',
     zone: topology.machines.find(({ name }) => name === first?.machine)?.zone ?? 'operator',
     program: clusterCreator({
-      ...heard,
+      ...callbacks,
       nodes: clusterPlaces(topology),
       parts: partsOf(topology),
       meetsAll: topology.cluster?.meetsAll === true,

@@ -5,7 +5,7 @@
  */
 import { type Bytes, type Host, ms } from '../../engine/index.ts';
 import { type ClientRecord, DISCONNECTED } from './clientRecord.ts';
-import { HeardClient } from './heardClient.ts';
+import { OperationClient } from './heardClient.ts';
 import { recordOf } from './history.ts';
 import { LibraryClient } from './libraryClient.ts';
 import { locatedClient } from './locate.ts';
@@ -19,9 +19,15 @@ import { LOCK_DEFAULT, LockWork } from './work/lockWork.ts';
 import { MultiKeyWork } from './work/multiKeyWork.ts';
 import { QueueWork } from './work/queueWork.ts';
 import { SharedRegisterWork } from './work/sharedRegisterWork.ts';
-import type { Errand, ErrandEnd, Recorder, Work, Worker } from './work/work.ts';
+import type {
+  OperationResult,
+  OperationSource,
+  Recorder,
+  WorkloadClientContext,
+  WorkloadOperation,
+} from './work/work.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { Pace } from './pace.ts';
+import type { RequestThinning } from './pace.ts';
 
 export { type WriterSpec, isWriter, workloadKeys } from './work/keys.ts';
 export type { Recorder } from './work/work.ts';
@@ -30,12 +36,12 @@ export type { Recorder } from './work/work.ts';
  * Returns a workload client as a Host program. `phaseMs` delays its start, so that clients do not send simultaneously.
  */
 export const workloadClient =
-  (spec: WriterSpec, recorder: Recorder, phaseMs: number, pace?: Pace) =>
+  (spec: WriterSpec, recorder: Recorder, phaseMs: number, pace?: RequestThinning) =>
   (host: Host): void => {
     new WorkloadClient(spec, recorder, host, pace).start(phaseMs);
   };
 
-const workOf = (spec: WriterSpec, worker: Worker): Work => {
+const workOf = (spec: WriterSpec, worker: WorkloadClientContext): OperationSource => {
   switch (spec.kind) {
     case 'setAdd':
     case 'register':
@@ -60,15 +66,15 @@ class WorkloadClient {
   private readonly recorder: Recorder;
   private readonly host: Host;
   private readonly client: ServerClient;
-  private readonly work: Work;
-  private readonly pace: Pace | undefined;
+  private readonly work: OperationSource;
+  private readonly pace: RequestThinning | undefined;
   /** The client's latest operation, or null once that operation has succeeded. */
-  private unserved: Errand | null = null;
+  private unserved: WorkloadOperation | null = null;
   /** The number of the current or last connection. A cluster client uses one number for all its connections. */
   private connections = 0;
   private readonly tickLater = (): void => this.tick();
 
-  constructor(spec: WriterSpec, recorder: Recorder, host: Host, pace: Pace | undefined) {
+  constructor(spec: WriterSpec, recorder: Recorder, host: Host, pace: RequestThinning | undefined) {
     this.pace = pace;
     this.spec = spec;
     this.recorder = recorder;
@@ -104,21 +110,21 @@ class WorkloadClient {
       this.work.skip?.();
       return;
     }
-    const errand = this.work.next(this.connections);
-    this.unserved = errand;
-    if (errand === null) {
+    const operation = this.work.next(this.connections);
+    this.unserved = operation;
+    if (operation === null) {
       this.next();
       return;
     }
     const record = recordOf(this.recorder.history, this.spec.name, this.recorder.now(), longestPeriodMs(this.spec));
     if (!this.client.isOpen) {
       record.failed(DISCONNECTED);
-      errand.complete('failed');
+      operation.complete('failed');
       this.client.open();
       this.next();
       return;
     }
-    this.send(errand, record);
+    this.send(operation, record);
   }
 
   /** Schedules the next operation of a closed loop, after the previous one has ended. */
@@ -126,20 +132,20 @@ class WorkloadClient {
     if (this.isClosedLoop) this.host.setTimer(ms(this.spec.thinkMs ?? this.periodMs), this.tickLater);
   }
 
-  private send(errand: Errand, record: ClientRecord): void {
-    const heard = new HeardClient(this.host, this.client, errand.key, this.spec.timeoutMs);
-    errand.send(heard, (end) => {
-      heard.over(record, this.recorder.now());
-      this.answered(errand, end);
+  private send(operation: WorkloadOperation, record: ClientRecord): void {
+    const operationClient = new OperationClient(this.host, this.client, operation.key, this.spec.timeoutMs);
+    operation.send(operationClient, (end) => {
+      operationClient.finish(record, this.recorder.now());
+      this.answered(operation, end);
     });
   }
 
-  private answered(errand: Errand, end: ErrandEnd): void {
-    if (end === 'ok' && errand === this.unserved) this.unserved = null;
-    errand.complete(end);
+  private answered(operation: WorkloadOperation, end: OperationResult): void {
+    if (end === 'ok' && operation === this.unserved) this.unserved = null;
+    operation.complete(end);
     this.next();
     // A server that refuses writes is not the primary we want: look for another one.
-    if (end === 'refused') this.client.close('writes refused', errand.key);
+    if (end === 'refused') this.client.close('writes refused', operation.key);
   }
 
   private opened(): void {

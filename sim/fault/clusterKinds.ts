@@ -5,7 +5,7 @@
  */
 import { type Bytes, SLOTS, bytes } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
-import type { AdminFailure, Script } from '../client/cluster/clusterAdmin.ts';
+import type { AdminFailure, AdminScript } from '../client/cluster/clusterAdmin.ts';
 import { addNode, moveReplica, removeNode } from '../client/cluster/memberChanges.ts';
 import { KEYS_PER_MIGRATE, type MoveOptions, type Resharding, reshard } from '../client/cluster/resharder.ts';
 import { fixSlots } from '../client/cluster/slotFixer.ts';
@@ -94,7 +94,7 @@ type AdminScriptFactory = (
   parts: AdminDependencies,
   entry: PlanEntry,
   target: Bytes,
-) => (() => Script<Wording | AdminFailure>) | null;
+) => (() => AdminScript<Wording | AdminFailure>) | null;
 
 const clusterAction = (name: ActionName, scriptOf: AdminScriptFactory, traits: KindTraits): KindRow =>
   action(

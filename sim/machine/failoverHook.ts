@@ -11,7 +11,7 @@
  * `GeneratePreStopCommand` of OT-CONTAINER-KIT/redis-operator.
  */
 import { type Bytes, type Host, SENTINEL_COMMAND, bytes } from '../../engine/index.ts';
-import { AdminFailure, type Script, adminProgram, ask, rest } from '../client/cluster/clusterAdmin.ts';
+import { AdminFailure, type AdminScript, adminProgram, ask, sleepFor } from '../client/cluster/clusterAdmin.ts';
 import { type ReplicationInfo, replicationInfo } from '../client/replicationInfo.ts';
 import { LOOPBACK } from '../net/netStack.ts';
 import type { FailoverHook } from '../topology/platform.ts';
@@ -51,30 +51,30 @@ function* askSentinel({ host, served }: HookPod, hook: FailoverHook, command: st
   return chosen === undefined ? null : yield* ask(bytes(chosen), 'SENTINEL', command, hook.primaryName ?? '');
 }
 
-function* infoOf(place: Bytes): Script<ReplicationInfo | null> {
+function* infoOf(place: Bytes): AdminScript<ReplicationInfo | null> {
   const reply = yield* ask(place, 'INFO', 'replication');
   return reply instanceof AdminFailure ? null : replicationInfo(reply);
 }
 
-function* sleepAndSave(pod: HookPod, own: Bytes, hook: FailoverHook): Script<void> {
+function* sleepAndSave(pod: HookPod, own: Bytes, hook: FailoverHook): AdminScript<void> {
   const named = yield* askSentinel(pod, hook, SENTINEL_COMMAND.primaryAddress);
   if (Array.isArray(named) && named[0] === pod.address) {
     yield* askSentinel(pod, hook, 'FAILOVER');
-    yield* rest(hook.waitMs ?? 0);
+    yield* sleepFor(hook.waitMs ?? 0);
   }
   yield* ask(own, 'SAVE');
 }
 
-function* awaitDemotion(pod: HookPod, own: Bytes, hook: FailoverHook): Script<void> {
+function* awaitDemotion(pod: HookPod, own: Bytes, hook: FailoverHook): AdminScript<void> {
   if ((yield* infoOf(own))?.isPrimary !== true) return;
   yield* askSentinel(pod, hook, 'FAILOVER');
   for (let waitedMs = 0; waitedMs < (hook.waitMs ?? 0); waitedMs += LOOK_EVERY_MS) {
     if ((yield* infoOf(own))?.isPrimary === false) return;
-    yield* rest(LOOK_EVERY_MS);
+    yield* sleepFor(LOOK_EVERY_MS);
   }
 }
 
-function* promoteBestReplica(own: Bytes): Script<void> {
+function* promoteBestReplica(own: Bytes): AdminScript<void> {
   const info = yield* infoOf(own);
   const replicas = info?.isPrimary === true ? info.replicas : [];
   const best = replicas.find(({ offset }) => replicas.every((other) => other.offset <= offset));

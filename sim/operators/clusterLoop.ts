@@ -8,8 +8,8 @@
  * and `k8sutils/redis.go`.
  */
 import { said } from '../../engine/core/said.ts';
-import { type Script, rest, textOf } from '../client/cluster/clusterAdmin.ts';
-import { type ClusterMember, readMembers } from '../client/cluster/clusterMembers.ts';
+import { type AdminScript, sleepFor, textOf } from '../client/cluster/clusterAdmin.ts';
+import { type ClusterNodeInfo, readMembers } from '../client/cluster/clusterMembers.ts';
 import { parseServerName } from '../client/redisClient.ts';
 import { type ListedPod, type Loop, type Managed, type PassEnd, PassError, attempt, infoOf, send } from './pass.ts';
 
@@ -45,17 +45,17 @@ export const clusterLoop = (managed: Managed): Loop => ({
 });
 
 /** Reads a pod's CLUSTER NODES. Unlike redis-cli, the operator counts PFAIL as a failure. */
-function* membersOf(first: ListedPod): Script<readonly ClusterMember[]> {
+function* membersOf(first: ListedPod): AdminScript<readonly ClusterNodeInfo[]> {
   return readMembers(textOf(yield* send(first, 'CLUSTER', 'NODES')).replaceAll('fail?', 'fail'), first.place);
 }
 
 /** Finds a cluster node's pod. The operator uses the announced host name, which servers before Redis 7 do not have. */
-const podOf = (managed: Managed, { place }: ClusterMember): ListedPod | undefined =>
+const podOf = (managed: Managed, { place }: ClusterNodeInfo): ListedPod | undefined =>
   managed
     .list('redis')
     .find(({ addresses, spec }) => spec.version !== 'redis-6.2' && addresses.includes(parseServerName(place).host));
 
-function* meet(managed: Managed, first: ListedPod, member: ClusterMember): Script<void> {
+function* meet(managed: Managed, first: ListedPod, member: ClusterNodeInfo): AdminScript<void> {
   const pod = podOf(managed, member);
   if (pod === undefined) return;
   yield* send(first, 'CLUSTER', 'MEET', pod.address, pod.spec.port);
@@ -63,7 +63,7 @@ function* meet(managed: Managed, first: ListedPod, member: ClusterMember): Scrip
   yield* replicate(managed, pod, member);
 }
 
-function* replicate(managed: Managed, pod: ListedPod, { primaryId }: ClusterMember): Script<boolean> {
+function* replicate(managed: Managed, pod: ListedPod, { primaryId }: ClusterNodeInfo): AdminScript<boolean> {
   if (primaryId === null) return false;
   const at = pod.process.kernel.now;
   yield* send(pod, 'CLUSTER', 'REPLICATE', primaryId);
@@ -71,17 +71,17 @@ function* replicate(managed: Managed, pod: ListedPod, { primaryId }: ClusterMemb
   return true;
 }
 
-function* stillFailed(first: ListedPod): Script<number> {
+function* stillFailed(first: ListedPod): AdminScript<number> {
   let failed = 0;
   for (const pauseMs of RECHECKS_MS) {
-    yield* rest(pauseMs);
+    yield* sleepFor(pauseMs);
     failed = (yield* membersOf(first)).filter(({ isFailing }) => isFailing).length;
     if (failed === 0) break;
   }
   return failed;
 }
 
-function* relink(managed: Managed, first: ListedPod): Script<PassEnd> {
+function* relink(managed: Managed, first: ListedPod): AdminScript<PassEnd> {
   let isRepaired = false;
   for (const member of yield* membersOf(first)) {
     const pod = member.isFailing || member.isPrimary ? undefined : podOf(managed, member);

@@ -11,7 +11,7 @@
  * `service/heal.go`.
  */
 import { type Said, said } from '../../engine/core/said.ts';
-import type { Script } from '../client/cluster/clusterAdmin.ts';
+import type { AdminScript } from '../client/cluster/clusterAdmin.ts';
 import { LOOPBACK } from '../net/netStack.ts';
 import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
 import { type ListedPod, type Loop, type Managed, PassError, attempt, infoOf, send } from './pass.ts';
@@ -26,7 +26,7 @@ export const failoverLoop = (managed: Managed): Loop => ({
 });
 
 /** Runs one reconcile pass. Returns the reason if it stopped early. */
-function* heal(managed: Managed): Script<Said | undefined> {
+function* heal(managed: Managed): AdminScript<Said | undefined> {
   const nodes = managed.list('redis');
   const sentinels = managed.list('sentinel');
   const away = [...nodes, ...sentinels].find(({ phase }) => phase !== 'running');
@@ -51,14 +51,14 @@ function* heal(managed: Managed): Script<Said | undefined> {
   return undefined;
 }
 
-function* primariesAmong(nodes: readonly ListedPod[]): Script<readonly ListedPod[]> {
+function* primariesAmong(nodes: readonly ListedPod[]): AdminScript<readonly ListedPod[]> {
   const primaries: ListedPod[] = [];
   for (const pod of nodes) if ((yield* attempt(infoOf(pod)))?.isPrimary === true) primaries.push(pod);
   return primaries;
 }
 
 /** Returns why the operator must choose a primary itself, or undefined if it leaves that to the sentinels. */
-function* whyStepIn(nodes: readonly ListedPod[], sentinels: readonly ListedPod[]): Script<Said | undefined> {
+function* whyStepIn(nodes: readonly ListedPod[], sentinels: readonly ListedPod[]): AdminScript<Said | undefined> {
   if (nodes.length === 1) return said`the only pod`;
   let failing = 0;
   for (const sentinel of sentinels)
@@ -69,7 +69,7 @@ function* whyStepIn(nodes: readonly ListedPod[], sentinels: readonly ListedPod[]
   return restarted === nodes.length ? said`the oldest reachable pod, because all servers had restarted` : undefined;
 }
 
-function* promoteOldest(managed: Managed, nodes: readonly ListedPod[], why: Said): Script<void> {
+function* promoteOldest(managed: Managed, nodes: readonly ListedPod[], why: Said): AdminScript<void> {
   const byAge = [...nodes].sort(
     (left, right) => left.createdAt - right.createdAt || nodes.indexOf(left) - nodes.indexOf(right),
   );
@@ -83,14 +83,14 @@ function* promoteOldest(managed: Managed, nodes: readonly ListedPod[], why: Said
   if (primary === undefined) throw new PassError(said`no server could be promoted`);
 }
 
-function* promoted(managed: Managed, pod: ListedPod, why: Said): Script<true> {
+function* promoted(managed: Managed, pod: ListedPod, why: Said): AdminScript<true> {
   yield* managed.promote(pod, why);
   yield* managed.label(pod, true);
   return true;
 }
 
 /** Returns whether no pod replicates from a wrong address. Sets the role labels up to the first pod that does. */
-function* allFollow(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): Script<boolean> {
+function* allFollow(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): AdminScript<boolean> {
   for (const pod of nodes) {
     yield* managed.label(pod, pod === primary);
     if (((yield* infoOf(pod)).primaryHost ?? primary.address) !== primary.address) return false;
@@ -98,7 +98,7 @@ function* allFollow(managed: Managed, nodes: readonly ListedPod[], primary: List
   return true;
 }
 
-function* attachAll(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): Script<void> {
+function* attachAll(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): AdminScript<void> {
   for (const pod of nodes) {
     if (!(yield* infoOf(primary)).isPrimary) return;
     if (pod === primary) continue;
@@ -107,7 +107,7 @@ function* attachAll(managed: Managed, nodes: readonly ListedPod[], primary: List
   }
 }
 
-function* deleteOutdated(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): Script<void> {
+function* deleteOutdated(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): AdminScript<void> {
   const replicas = nodes.filter((pod) => pod !== primary);
   for (const pod of replicas) if (!(yield* infoOf(pod)).isLinkUp) return;
   const pod = [...replicas, primary].find(({ isOutdated }) => isOutdated);
@@ -117,7 +117,7 @@ function* deleteOutdated(managed: Managed, nodes: readonly ListedPod[], primary:
   yield* managed.did('delete', pod, what);
 }
 
-function* healSentinels(managed: Managed, sentinels: readonly ListedPod[], primary: ListedPod): Script<void> {
+function* healSentinels(managed: Managed, sentinels: readonly ListedPod[], primary: ListedPod): AdminScript<void> {
   for (const sentinel of sentinels) yield* monitor(managed, sentinel, primary);
   for (const counted of ['sentinels', 'replicas'] as const) {
     for (const sentinel of sentinels) {

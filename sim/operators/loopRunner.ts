@@ -10,7 +10,7 @@
 import { type Host, ms } from '../../engine/index.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { type Script, adminProgram } from '../client/cluster/clusterAdmin.ts';
+import { type AdminScript, adminProgram } from '../client/cluster/clusterAdmin.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
 import { passwordOf } from '../topology/topology.ts';
@@ -95,7 +95,7 @@ export class LoopRunner {
     })(host);
   }
 
-  private *guarded(): Script<PassEnd> {
+  private *guarded(): AdminScript<PassEnd> {
     const { process, managed } = this.place;
     if (managed.pods.heartbeats.isCutOff(process.machine))
       return { afterMs: RECONCILE_EVERY_MS, waits: said`it cannot reach the API server` };

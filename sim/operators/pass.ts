@@ -7,7 +7,7 @@
  */
 import { type Bytes, type Reply, bytes } from '../../engine/index.ts';
 import { type Said, said } from '../../engine/core/said.ts';
-import { AdminFailure, type Script, ask, tell, textOf } from '../client/cluster/clusterAdmin.ts';
+import { AdminFailure, type AdminScript, ask, reportStep, textOf } from '../client/cluster/clusterAdmin.ts';
 import { type ReplicationInfo, replicationInfo } from '../client/replicationInfo.ts';
 import type { PodStatus, Pods } from '../machine/pods.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
@@ -51,7 +51,7 @@ export interface PassEnd {
 
 /** The reconcile loop of one custom resource. */
 export interface Loop {
-  pass(): Script<PassEnd>;
+  pass(): AdminScript<PassEnd>;
   /** Returns a fingerprint of the watched state. A pass begins as soon as it changes. */
   watches?(): string;
   /** Whether the loop runs no pass until something changes. */
@@ -125,26 +125,31 @@ export class Managed {
   }
 
   /** Records an action, after which a plan can inject a fault. */
-  *did(kind: OperatorAction['kind'], pod: ListedPod, what: Said, at: number = pod.process.kernel.now): Script<void> {
+  *did(
+    kind: OperatorAction['kind'],
+    pod: ListedPod,
+    what: Said,
+    at: number = pod.process.kernel.now,
+  ): AdminScript<void> {
     this.record(kind, pod, what, at);
-    yield* tell(kind, null, bytes(pod.name));
+    yield* reportStep(kind, null, bytes(pod.name));
   }
 
-  *promote(pod: ListedPod, why: Said): Script<void> {
+  *promote(pod: ListedPod, why: Said): AdminScript<void> {
     const at = pod.process.kernel.now;
     yield* send(pod, 'REPLICAOF', 'NO', 'ONE');
     yield* this.did('promote', pod, said`promoted ${pod.name}, ${why}`, at);
   }
 
   /** Makes a pod a replica of `primary`. Records no action if it already was. */
-  *attach(pod: ListedPod, primary: ListedPod): Script<void> {
+  *attach(pod: ListedPod, primary: ListedPod): AdminScript<void> {
     const at = pod.process.kernel.now;
     if (textOf(yield* send(pod, 'REPLICAOF', primary.address, primary.spec.port)) === 'OK')
       yield* this.did('attach', pod, said`made ${pod.name} a replica of ${primary.name}`, at);
   }
 
   /** Sets the role label, which the primary's Service selects. */
-  *label(pod: ListedPod, isPrimary: boolean): Script<void> {
+  *label(pod: ListedPod, isPrimary: boolean): AdminScript<void> {
     const [service] = this.labelled;
     const { machine } = pod.process;
     const others = service === undefined ? [] : this.pods.selected(service);
@@ -158,7 +163,7 @@ export class Managed {
   }
 
   /** Applies the resource's settings to the running servers. */
-  *configure(pods: readonly ListedPod[]): Script<void> {
+  *configure(pods: readonly ListedPod[]): AdminScript<void> {
     for (const pod of pods)
       for (const [name = '', ...values] of this.operator.directives ?? [])
         yield* send(pod, 'CONFIG', 'SET', name, values.join(' '));
@@ -168,7 +173,7 @@ export class Managed {
 /**
  * Sends a command, and retries if there is no reply. Throws `PassError` for an error reply, or if all attempts fail.
  */
-export function* send(pod: ListedPod, ...words: readonly (string | number)[]): Script<Reply> {
+export function* send(pod: ListedPod, ...words: readonly (string | number)[]): AdminScript<Reply> {
   const command = words.slice(0, words[0] === 'REPLICAOF' || words[0] === 'INFO' ? 1 : 2).join(' ');
   // A pending pod has no address yet.
   if (pod.phase === 'pending') throw new PassError(said`${pod.name} is pending`);
@@ -181,7 +186,7 @@ export function* send(pod: ListedPod, ...words: readonly (string | number)[]): S
 }
 
 /** Runs a script without letting a `PassError` abort the pass. Returns its result, or undefined after an error. */
-export function* attempt<Result>(script: Script<Result>): Script<Result | undefined> {
+export function* attempt<Result>(script: AdminScript<Result>): AdminScript<Result | undefined> {
   try {
     return yield* script;
   } catch (error) {
@@ -191,6 +196,6 @@ export function* attempt<Result>(script: Script<Result>): Script<Result | undefi
 }
 
 /** Reads a data node's INFO replication. Throws `PassError` on failure. */
-export function* infoOf(pod: ListedPod): Script<ReplicationInfo> {
+export function* infoOf(pod: ListedPod): AdminScript<ReplicationInfo> {
   return replicationInfo(yield* send(pod, 'INFO', 'replication'));
 }

@@ -17,7 +17,7 @@
  * `redisreplication` and `redissentinel`, `common/redis` and `k8sutils/redis.go`.
  */
 import { type Said, said } from '../../engine/core/said.ts';
-import type { Script } from '../client/cluster/clusterAdmin.ts';
+import type { AdminScript } from '../client/cluster/clusterAdmin.ts';
 import type { ReplicationInfo } from '../client/replicationInfo.ts';
 import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
 import { type ListedPod, type Loop, type Managed, type PassEnd, attempt, infoOf } from './pass.ts';
@@ -31,7 +31,7 @@ interface Seen extends ReplicationInfo {
 }
 
 /** Reads INFO replication from every data node whose pod is ready. */
-function* rolesOf(managed: Managed): Script<readonly Seen[]> {
+function* rolesOf(managed: Managed): AdminScript<readonly Seen[]> {
   const seen: Seen[] = [];
   for (const pod of managed.list('redis')) if (pod.isReady) seen.push({ pod, ...(yield* infoOf(pod)) });
   return seen;
@@ -86,7 +86,7 @@ const whyNoLinks = (managed: Managed, seen: readonly Seen[], primary: ListedPod 
     : said`there is no primary, and it never promotes a replica`;
 };
 
-function* link(managed: Managed, seen: readonly Seen[], primary: ListedPod, isEmbedded: boolean): Script<true> {
+function* link(managed: Managed, seen: readonly Seen[], primary: ListedPod, isEmbedded: boolean): AdminScript<true> {
   const others = seen.filter(({ pod }) => pod !== primary);
   const rivals = others.filter(({ isPrimary }) => isPrimary);
   const isAlone = !isEmbedded && seen.some(({ pod, replicas }) => pod === primary && replicas.length === 0);
@@ -94,7 +94,7 @@ function* link(managed: Managed, seen: readonly Seen[], primary: ListedPod, isEm
   return true;
 }
 
-function* healSentinel(managed: Managed, sentinel: ListedPod, primary: ListedPod): Script<void> {
+function* healSentinel(managed: Managed, sentinel: ListedPod, primary: ListedPod): AdminScript<void> {
   yield* monitor(managed, sentinel, primary);
   yield* applySettings(sentinel);
   const counts = yield* countsOf(sentinel);
@@ -103,7 +103,7 @@ function* healSentinel(managed: Managed, sentinel: ListedPod, primary: ListedPod
 }
 
 /** Updates the resource's status and the role labels. A changed status triggers the next pass immediately. */
-function* updateStatus(managed: Managed): Script<PassEnd> {
+function* updateStatus(managed: Managed): AdminScript<PassEnd> {
   const seen = yield* rolesOf(managed);
   const before = managed.recordedPrimary;
   managed.recordedPrimary = evidentPrimary(seen)?.name ?? '';

@@ -4,7 +4,7 @@
  */
 import { SENTINEL_COMMAND } from '../../engine/index.ts';
 import { type Said, said } from '../../engine/core/said.ts';
-import { type Script, textOf } from '../client/cluster/clusterAdmin.ts';
+import { type AdminScript, textOf } from '../client/cluster/clusterAdmin.ts';
 import { type ListedPod, type Managed, attempt, send } from './pass.ts';
 
 const SETTINGS: readonly string[] = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs'];
@@ -20,7 +20,7 @@ export const primaryNameOf = (sentinel: ListedPod): string => optionOf(sentinel,
  * Makes the sentinel monitor the primary, unless it already does. The sentinel forgets its epoch, settings, replicas
  * and peers. Without a primary, it rejects the empty address and is left monitoring nothing.
  */
-export function* monitor(managed: Managed, sentinel: ListedPod, primary: ListedPod | undefined): Script<void> {
+export function* monitor(managed: Managed, sentinel: ListedPod, primary: ListedPod | undefined): AdminScript<void> {
   const [name = '', , port = '', quorum = ''] = optionOf(sentinel, 'monitor');
   const address = primary?.address ?? '';
   const named = yield* attempt(send(sentinel, 'SENTINEL', SENTINEL_COMMAND.primaryAddress, name));
@@ -36,7 +36,7 @@ export function* monitor(managed: Managed, sentinel: ListedPod, primary: ListedP
 }
 
 /** Applies the resource's Sentinel settings with SENTINEL SET. */
-export function* applySettings(sentinel: ListedPod): Script<void> {
+export function* applySettings(sentinel: ListedPod): AdminScript<void> {
   for (const option of SETTINGS) {
     const [name = '', value] = optionOf(sentinel, option);
     if (value !== undefined) yield* send(sentinel, 'SENTINEL', 'SET', name, option, value);
@@ -51,7 +51,7 @@ export interface Counts {
 }
 
 /** Reads INFO sentinel. */
-export function* countsOf(sentinel: ListedPod): Script<Counts> {
+export function* countsOf(sentinel: ListedPod): AdminScript<Counts> {
   const text = textOf(yield* send(sentinel, 'INFO', 'sentinel'));
   const [, status, replicas = 0, sentinels = 0] =
     /status=(\w+),address=[^,]*,\w+=(\d+),sentinels=(\d+)/.exec(text) ?? [];
@@ -68,7 +68,7 @@ export const wrongCount = (managed: Managed, counts: Counts, of: 'replicas' | 's
 };
 
 /** Sends SENTINEL RESET, so that the sentinel forgets its replicas and peers, and abandons any running failover. */
-export function* reset(managed: Managed, sentinel: ListedPod, why: Said): Script<void> {
+export function* reset(managed: Managed, sentinel: ListedPod, why: Said): AdminScript<void> {
   yield* send(sentinel, 'SENTINEL', 'RESET', primaryNameOf(sentinel));
   yield* managed.did('reset', sentinel, said`reset ${sentinel.name}: ${why}`);
 }

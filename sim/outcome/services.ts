@@ -5,20 +5,20 @@
 import type { Bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type History, type Operation, isWaited } from '../client/history.ts';
-import { type Outage, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.ts';
+import { type OutageTracker, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.ts';
 import { groupBy } from '../groupBy.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import type { AvailabilityEvidence, ClientService, Service, ZonedService } from './availability.ts';
 import type { Span } from '../results/outcome.ts';
 import { type Attempt, LATE_MS, after, discardedSpans, outagesOf, unionOf, without } from './spans.ts';
-import type { Pace } from '../client/pace.ts';
+import type { RequestThinning } from '../client/pace.ts';
 
 export interface Witness {
   readonly history: History;
   readonly probes: readonly ProbeRecord[];
   readonly workload: ResolvedScenario['workload'];
   /** The pacing of the clients and probes that skip requests, by name. */
-  readonly paces?: ReadonlyMap<string, Pace> | undefined;
+  readonly paces?: ReadonlyMap<string, RequestThinning> | undefined;
   /** When the first step of the plan took effect; Infinity if none did. */
   readonly firstStepMs: number;
   /** When the recovery phase ended. */
@@ -55,7 +55,7 @@ export const acknowledgedOf = ({
 }: ProbeRecord): readonly Record<'value' | 'invokedAt' | 'completedAt', number>[] =>
   values.map((value, index) => ({ value, invokedAt: invokedAt[index] ?? 0, completedAt: completedAt[index] ?? 0 }));
 
-export const spansOf = ({ spans, openSince }: Outage): readonly Span[] => [
+export const spansOf = ({ spans, openSince }: OutageTracker): readonly Span[] => [
   ...spans.map(([from, to]) => ({ fromMs: from / MICROS_PER_MS, toMs: to / MICROS_PER_MS })),
   ...(openSince === null ? [] : [{ fromMs: openSince / MICROS_PER_MS, toMs: null }]),
 ];

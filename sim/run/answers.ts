@@ -1,13 +1,13 @@
 /** Adds a trace record whenever a client's call completes, with or without a reply. */
 import { type CauseId, InvariantError } from '../../engine/index.ts';
 import { describeCall, describeResult } from '../client/call.ts';
-import { type History, type Outcome, describeOperation } from '../client/history.ts';
+import { type History, type OperationOutcome, describeOperation } from '../client/history.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import type { TraceDetail } from '../time/traceEvent.ts';
 
-const OUTCOMES: readonly Outcome[] = ['pending', 'ok', 'failed', 'unknown'];
+const OUTCOMES: readonly OperationOutcome[] = ['pending', 'ok', 'failed', 'unknown'];
 
 export interface CompletionTraceDependencies {
   readonly kernel: Kernel;
@@ -20,7 +20,7 @@ export interface CompletionTraceDependencies {
 interface CompletedCall {
   readonly client: string;
   readonly index: number;
-  readonly outcome: Outcome;
+  readonly outcome: OperationOutcome;
   readonly invokedAt: number;
 }
 

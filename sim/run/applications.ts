@@ -7,7 +7,7 @@ import { OutsideClient } from '../app/outside/outsideClient.ts';
 import { translatingHost } from '../app/redactingHost.ts';
 import type { AppRecording } from '../results/recordings.ts';
 import { UsageTrackers } from '../app/uses/uses.ts';
-import { every, ownClient } from '../client/ownClient.ts';
+import { customClient, every } from '../client/ownClient.ts';
 import { recorderOf } from '../client/users.ts';
 import type { Recorder } from '../client/work/work.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
@@ -112,7 +112,7 @@ export class Applications {
         every: (host, periodMs, tick) => every(host, recorder, periodMs, tick),
         connect: (host, { to = serviceWay(scenario.topology), timeoutMs } = {}) => {
           if (to instanceof ScenarioError) throw to;
-          return ownClient(host, { name: made.name, recorder, wrote }, to, timeoutMs);
+          return customClient(host, { name: made.name, recorder, wrote }, to, timeoutMs);
         },
       }),
     );

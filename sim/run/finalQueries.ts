@@ -12,7 +12,7 @@ import { type Inventory, inventoryTask, newInventory } from '../verify/ledger/ke
 import type { NodeView } from '../verify/views/nodeView.ts';
 import { NO_SERVING_PRIMARY, type Serving, servedByOne, servedByRanges } from '../verify/views/serving.ts';
 import { adminProgram, type AdminTask } from '../client/cluster/clusterAdmin.ts';
-import { keptKeys } from '../client/work/keys.ts';
+import { finalReadKeys } from '../client/work/keys.ts';
 import { isWriter } from '../client/workload.ts';
 import { type Locator, serviceWay } from '../topology/serviceWay.ts';
 import { clusterPassword } from '../topology/clusterSetup.ts';
@@ -74,8 +74,8 @@ export const readBack = (world: World): FinalReadResult => {
   const isAlone =
     world.servers.some(({ hasRunBinary }) => hasRunBinary) &&
     world.scenario.topology.processes.some((process) => directiveOf(process, 'maxmemory') !== null);
-  const keys = [...world.applications.ownKeys.values(), ...keptKeys(clients), ...keysOfUnreadSlots(world)].map((key) =>
-    isAlone ? { ...key, isAlone } : key,
+  const keys = [...world.applications.ownKeys.values(), ...finalReadKeys(clients), ...keysOfUnreadSlots(world)].map(
+    (key) => (isAlone ? { ...key, isAlone } : key),
   );
   const {
     kernel,
@@ -116,7 +116,7 @@ const primaryOfOutside = ({ applications, history, observers, views }: World, { 
  */
 const keysOfUnreadSlots = ({ history, scenario: { topology, workload } }: World): readonly KeyToRead[] => {
   if (topology.cluster === undefined) return [];
-  const read = new Set(keptKeys(workload.clients).map(({ key }) => key));
+  const read = new Set(finalReadKeys(workload.clients).map(({ key }) => key));
   // Include the probes' keys, because outside clients may have written nothing.
   const probed = workload.outside === undefined ? [] : workload.probes.map(probeKey);
   const keys = [...probed, ...history.operations.flatMap(({ key }) => (read.has(key) ? [] : [key]))];

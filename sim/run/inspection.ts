@@ -7,7 +7,7 @@
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { Script } from '../client/cluster/clusterAdmin.ts';
+import type { AdminScript } from '../client/cluster/clusterAdmin.ts';
 import { commandText } from '../schema/commandWords.ts';
 import { passwordOf } from '../topology/topology.ts';
 import type { FinalState } from '../verify/check.ts';
@@ -116,13 +116,13 @@ export const inspectionScripts = (
   world: World,
   serving: Serving,
   inspection: Inspection,
-): readonly Script<string>[] => [
+): readonly AdminScript<string>[] => [
   inspect(world, serving, inspection),
   ...(evaluates(world, AOF_DATA_CHECK) ? [copyAofs(world, inspection)] : []),
   ...(waitingClients(world).length > 0 ? [inspectClients(world, inspection)] : []),
 ];
 
-function* copyAofs(world: World, { aofs }: Inspection): Script<string> {
+function* copyAofs(world: World, { aofs }: Inspection): AdminScript<string> {
   for (const view of runningNodes(world)) {
     const copy = yield* copyAof(view, endpointOf(view));
     if (copy !== null) aofs.push(copy);
@@ -130,7 +130,7 @@ function* copyAofs(world: World, { aofs }: Inspection): Script<string> {
   return 'asked';
 }
 
-function* inspectClients(world: World, { clients }: Inspection): Script<string> {
+function* inspectClients(world: World, { clients }: Inspection): AdminScript<string> {
   const { ledger, places } = world.observers;
   const seen: WaitingWorld = {
     nodes: runningNodes(world),
@@ -143,7 +143,7 @@ function* inspectClients(world: World, { clients }: Inspection): Script<string> 
   return 'asked';
 }
 
-function* inspect(world: World, serving: Serving, inspection: Inspection): Script<string> {
+function* inspect(world: World, serving: Serving, inspection: Inspection): AdminScript<string> {
   const { sentinels, observers } = world;
   const running = runningNodes(world);
   // Skip the comparison if replicas are writable, because writes to a replica are not replicated.

@@ -4,7 +4,7 @@
  */
 import { type Bytes, bytes, micros } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { type Script, adminProgram, rest } from '../client/cluster/clusterAdmin.ts';
+import { type AdminScript, adminProgram, sleepFor } from '../client/cluster/clusterAdmin.ts';
 import { Machine } from '../machine/machine.ts';
 import { serverProgram } from '../machine/serverProgram.ts';
 import { SimProcess } from '../machine/simProcess.ts';
@@ -29,9 +29,9 @@ const OVERRIDES: ProcessSpec['directives'] = [
 const CRASH = /is not true|^Guru Meditation|crashed by signal/;
 const ABOUT_DATA = /\bAOF\b|\bRDB\b|append.only/i;
 
-function* readWhenLoaded(endpoint: Bytes): Script<Dataset | null> {
+function* readWhenLoaded(endpoint: Bytes): AdminScript<Dataset | null> {
   for (let waitedMs = 0; waitedMs < RESTART_MS_MAX; waitedMs += STEP_MS) {
-    yield* rest(STEP_MS);
+    yield* sleepFor(STEP_MS);
     if ((yield* readInfo(endpoint)).get('loading') === '0') return yield* readDataset(endpoint);
   }
   return null;

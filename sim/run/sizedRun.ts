@@ -9,8 +9,8 @@
 import { type Note, ScenarioError, micros } from '../../engine/index.ts';
 import { MICROS_PER_MS, MS_PER_MINUTE } from '../../engine/core/units.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
-import { type Filling, ballastClient } from '../client/ballastClient.ts';
-import { type User, probesEndMicros } from '../client/users.ts';
+import { type BallastFillProgress, ballastClient } from '../client/ballastClient.ts';
+import { type ClientProgram, probesEndMicros } from '../client/users.ts';
 import type { ProcessEnd } from '../machine/simProcess.ts';
 import type { RunSize } from '../net/network.ts';
 import { type SizeOutcome, statement } from '../results/outcome.ts';
@@ -56,7 +56,7 @@ export class SizedRun {
   private readonly world: World;
   private readonly size: RunSize;
   private readonly phases: Phases;
-  private readonly filling: Filling = { missing: 0, refusal: null };
+  private readonly filling: BallastFillProgress = { missing: 0, refusal: null };
   private extendedMs = 0;
 
   /** `phases` must be the world's scenario object, whose phase lengths this class extends in place. */
@@ -73,7 +73,7 @@ export class SizedRun {
   }
 
   /** The client that stores the dataset and keeps up the write rate. Throws `ScenarioError` if it has no server. */
-  get client(): User {
+  get client(): ClientProgram {
     const { world, size, phases, filling } = this;
     const { topology, workload } = world.scenario;
     const way = serviceWay(topology);

@@ -6,7 +6,7 @@
  * Invariant: a thinned run is valid only if every failure and every loss falls in a period with no skipped requests.
  */
 import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
-import { Pace } from '../client/pace.ts';
+import { RequestThinning } from '../client/pace.ts';
 import { PROBE_PERIOD_MS } from '../client/probe.ts';
 import { operationsIn } from '../client/rates.ts';
 import { CLIENT_DEFAULTS } from '../client/usualClients.ts';
@@ -36,7 +36,7 @@ const BACKLOG_BYTES_DEFAULT = BYTES_PER_MIB;
 
 export class Thinning {
   /** The request pacing of each client and probe, by name. */
-  readonly paces: ReadonlyMap<string, Pace>;
+  readonly paces: ReadonlyMap<string, RequestThinning>;
   private readonly world: World;
   private readonly stepsMs: readonly number[];
   /** How long a primary takes to start refusing writes after losing its replicas. No event reports that change. */
@@ -53,10 +53,13 @@ export class Thinning {
     this.stepsMs = [durationMs, ...plan.flatMap(({ when }) => ('atMs' in when ? when.atMs : []))];
     // Do not thin clients that the plan names: they may be partitioned with a primary that later loses their writes.
     const named = JSON.stringify(plan);
-    const paced = (users: readonly { readonly name: string }[], sendsEvery: number): readonly [string, Pace][] =>
+    const paced = (
+      users: readonly { readonly name: string }[],
+      sendsEvery: number,
+    ): readonly [string, RequestThinning][] =>
       users
         .filter(({ name }) => !named.includes(`"${name}"`))
-        .map(({ name }) => [name, new Pace(sendsEvery, () => this.isQuiet())]);
+        .map(({ name }) => [name, new RequestThinning(sendsEvery, () => this.isQuiet())]);
     this.paces = new Map(
       canThin(world.scenario) && !dependsOnShutdownTiming(world.scenario)
         ? [...paced(workload.clients, CLIENT_SENDS_EVERY), ...paced(workload.probes, PROBE_SENDS_EVERY)]

@@ -13,7 +13,7 @@ import { disprovedAssumptionsOf } from '../verify/ledger/doubt.ts';
 import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
 import { NOTHING_MOVED, keysInPlace } from '../verify/ledger/keysInPlace.ts';
 import { probeKey } from '../client/probe.ts';
-import { keptKeys } from '../client/work/keys.ts';
+import { finalReadKeys } from '../client/work/keys.ts';
 import { type FinalQueryResults } from './finalQueries.ts';
 import { inspectionResults } from './inspection.ts';
 import { EXCUSE_CHECK, SERVED_CHECK, SERVICE_CHECK, firstFaultMs } from './judge.ts';
@@ -147,7 +147,9 @@ const whyUnserved = ({ scenario, clusterWaitsFor }: World, read: FinalReadResult
 /** Returns the keys that the ledger does not track, because other invariants check them. */
 const judgedByOthers = ({ workload }: ExpandedScenario): ReadonlySet<Bytes> =>
   new Set(
-    keptKeys(workload.clients.filter(({ kind }) => kind !== 'setAdd' && kind !== 'register')).map(({ key }) => key),
+    finalReadKeys(workload.clients.filter(({ kind }) => kind !== 'setAdd' && kind !== 'register')).map(
+      ({ key }) => key,
+    ),
   );
 
 /** Changes a violation to `unknown` if a node loaded corrupt data, since its expected contents are then undefined. */
@@ -221,7 +223,7 @@ const stalledWorld = (world: World, strikes: readonly StrikeReport[]): StalledWo
 const serviceRestored = (world: World, { serving }: FinalState): CheckResult => {
   const { primaries } = serving;
   if (primaries.length === 0) return resultOf('violated', phrase('service.noPrimary'));
-  const unserved = [...world.history.operations, ...keptKeys(world.scenario.workload.clients)].find(
+  const unserved = [...world.history.operations, ...finalReadKeys(world.scenario.workload.clients)].find(
     ({ key }) => serving.of(key) === null,
   );
   if (unserved !== undefined) return resultOf('violated', phrase('service.unserved', { key: unserved.key }));

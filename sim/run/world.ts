@@ -14,7 +14,7 @@ import { type AdminTask, adminProgram } from '../client/cluster/clusterAdmin.ts'
 import { History } from '../client/history.ts';
 import { Operator } from '../client/operator.ts';
 import { type ProbeRecord, newProbeRecord } from '../client/probe.ts';
-import { type User, creatorOf, usersOf } from '../client/users.ts';
+import { type ClientProgram, clientProgramsOf, creatorOf } from '../client/users.ts';
 import { matchesEventPattern } from '../fault/eventPatterns.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
 import { DisruptionLog } from '../verify/causes/hindrances.ts';
@@ -460,7 +460,7 @@ export class World {
   private addUsers(): void {
     const { kernel, history, probes } = this;
     const seed = kernel.streams.named('workloads').below(WORKLOAD_SEEDS);
-    const users = usersOf(this.scenario, {
+    const users = clientProgramsOf(this.scenario, {
       history,
       probes,
       seed,
@@ -500,14 +500,14 @@ export class World {
   }
 
   /** Adds a client whose process has a restart policy. */
-  addRestarted(user: User, restart: RestartPolicy = 'no'): SimProcess {
+  addRestarted(user: ClientProgram, restart: RestartPolicy = 'no'): SimProcess {
     const process = this.addUser(user);
     process.onExit = (ended, end) => this.restarts.ended(ended, end);
     this.restarts.set(process, restart);
     return process;
   }
 
-  private addUser({ name, zone, program }: User): SimProcess {
+  private addUser({ name, zone, program }: ClientProgram): SimProcess {
     const process = this.addClientProcess(name, zone, program);
     if (this.scenario.topology.cluster !== undefined) this.waiting.push(process);
     return process;

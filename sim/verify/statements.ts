@@ -8,7 +8,7 @@ import type { CauseId } from '../../engine/index.ts';
 import { phrase } from '../text/phrase.ts';
 import { type CheckResult, Violations, resultOf } from './check.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { notPromised } from '../client/synchronous.ts';
+import { assertNotPromise } from '../client/synchronous.ts';
 
 export interface Statements {
   /** Asserts that `condition` is true on every call. Otherwise the run fails, with `detail` as the reason. */
@@ -55,7 +55,7 @@ export class AssertionRecorder implements Statements {
   readonly always = (name: string, condition: boolean, detail?: string): void => {
     const one = this.of(name, false);
     one.made++;
-    if (notPromised('always', condition)) return;
+    if (assertNotPromise('always', condition)) return;
     const atMs = Math.floor(this.clock.now / MICROS_PER_MS);
     one.broken.add(
       detail === undefined ? phrase('stated.broken', { atMs }) : phrase('stated.brokenBy', { detail, atMs }),
@@ -67,7 +67,7 @@ export class AssertionRecorder implements Statements {
   readonly sometimes = (name: string, condition: boolean): void => {
     const one = this.of(name, true);
     one.made++;
-    if (notPromised('sometimes', condition)) one.held++;
+    if (assertNotPromise('sometimes', condition)) one.held++;
   };
 
   /** Returns the assertions' results in order of first use. Throws `ScenarioError` if a name is also in `checks`. */

@@ -11,7 +11,7 @@ import { readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
 import { withBinaryVersions } from '../../scenarios/node/binary/binaryVersions.ts';
 import { serverCommandsOf } from '../../scenarios/node/binary/commands/serverCommands.ts';
 import { testedBinaries } from '../../scenarios/node/binary/selfTest.ts';
-import { fillWord } from '../../sim/client/work/placeholders.ts';
+import { expandPlaceholder } from '../../sim/client/work/placeholders.ts';
 import type { Reached } from '../../sim/explore/reach.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
@@ -69,7 +69,7 @@ const derived = (): void => {
       );
       const sent = replies(
         binary,
-        forms.map(({ form }) => form.split(' ').flatMap((word) => fillWord(word, FILLING))),
+        forms.map(({ form }) => form.split(' ').flatMap((word) => expandPlaceholder(word, FILLING))),
       );
       const accepted = forms.filter(
         (_, index) => !/syntax|number of arg|unknown|invalid/i.test(sent[index]?.outcome ?? 'unknown'),

@@ -14,7 +14,7 @@ import {
   valueOf,
 } from '../../../sim/verify/ledger/finalRead.ts';
 import { observedLedger } from '../../../sim/verify/ledger/observedLedger.ts';
-import { keptKeys } from '../../../sim/client/work/keys.ts';
+import { finalReadKeys } from '../../../sim/client/work/keys.ts';
 import { isWriter } from '../../../sim/client/workload.ts';
 import { zoneOutages } from '../../../sim/outcome/releasedFigures.ts';
 import { ErrorReply, type Reply, micros } from '../../../engine/index.ts';
@@ -179,7 +179,7 @@ const readBack = async (world: RealWorld): Promise<FinalReadResult> => {
 };
 
 const wantedKeys = (world: RealWorld): readonly KeyToRead[] =>
-  keptKeys(world.scenario.workload.clients.filter(isWriter));
+  finalReadKeys(world.scenario.workload.clients.filter(isWriter));
 
 const livingOf = (world: RealWorld, kind: 'redis' | 'sentinel'): readonly RealProcess[] =>
   [...world.processes.values()].filter((process) => process.spec.kind === kind && process.state === 'running');

@@ -14,7 +14,7 @@ import { History } from '../../../sim/client/history.ts';
 import { Operator } from '../../../sim/client/operator.ts';
 import { type ProbeRecord, newProbeRecord } from '../../../sim/client/probe.ts';
 import { type AdminTask, adminProgram } from '../../../sim/client/cluster/clusterAdmin.ts';
-import { creatorOf, usersOf } from '../../../sim/client/users.ts';
+import { clientProgramsOf, creatorOf } from '../../../sim/client/users.ts';
 import { isAdminKind } from '../../../sim/fault/clusterKinds.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { clusterPassword } from '../../../sim/topology/clusterSetup.ts';
@@ -384,7 +384,7 @@ export class RealWorld {
 
   private async addUsers(): Promise<void> {
     const { scenario, history, probes } = this;
-    const users = usersOf(scenario, {
+    const users = clientProgramsOf(scenario, {
       history,
       probes,
       now: () => this.now(),

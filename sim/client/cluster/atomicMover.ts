@@ -4,8 +4,8 @@
  */
 import { type Reply } from '../../../engine/index.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';
-import { AdminFailure, type Script, ask, rest, textOf } from './clusterAdmin.ts';
-import type { ClusterMember } from './clusterMembers.ts';
+import { AdminFailure, type AdminScript, ask, sleepFor, textOf } from './clusterAdmin.ts';
+import type { ClusterNodeInfo } from './clusterMembers.ts';
 
 const POLL_MS = 100;
 /** The maximum number of status polls, which amounts to one hour. */
@@ -19,10 +19,10 @@ const fieldsOf = (job: Reply): ReadonlyMap<string, string> => {
 };
 
 export function* moveAtomically(
-  source: ClusterMember,
-  target: ClusterMember,
+  source: ClusterNodeInfo,
+  target: ClusterNodeInfo,
   slots: readonly number[],
-): Script<Wording | AdminFailure> {
+): AdminScript<Wording | AdminFailure> {
   const ranges: [first: number, last: number][] = [];
   for (const slot of slots) {
     const last = ranges.at(-1);
@@ -34,7 +34,7 @@ export function* moveAtomically(
   const rangesText = ranges.map((range) => range.join('-')).join(' ');
   let state = '';
   for (let poll = 0; poll < POLLS_MAX; poll++) {
-    yield* rest(POLL_MS);
+    yield* sleepFor(POLL_MS);
     const jobs = yield* ask(source.place, 'CLUSTER', 'GETSLOTMIGRATIONS');
     if (jobs instanceof AdminFailure) return jobs;
     // The newest job comes first.

@@ -9,7 +9,7 @@
  */
 import { type Bytes, ErrorReply, type Host, type Reply, Status, bytes, ms } from '../../../engine/index.ts';
 import { type Wording, phrase, renderMessage } from '../../text/phrase.ts';
-import { type ClusterMember, ownership, readMembers } from './clusterMembers.ts';
+import { type ClusterNodeInfo, readMembers, slotOwnershipKey } from './clusterMembers.ts';
 import { authGreetings } from '../greetings.ts';
 import { RedisClient, parseServerName } from '../redisClient.ts';
 
@@ -25,7 +25,7 @@ export type AdminStep =
   | { readonly kind: 'rest'; readonly forMs: number }
   | { readonly kind: 'tell'; readonly step: string; readonly slot: number | null; readonly node: Bytes };
 
-export type Script<Result> = Generator<AdminStep, Result, Reply | undefined>;
+export type AdminScript<Result> = Generator<AdminStep, Result, Reply | undefined>;
 
 /** The reason why a script cannot continue: a message or a server error. */
 export class AdminFailure {
@@ -49,7 +49,7 @@ export interface AdminTask {
   /** How long the script waits for a reply. Default: 30 s, which approximates redis-cli. */
   readonly answerTimeoutMs?: number;
   /** The script to run. Its result describes what was done. */
-  script(): Script<Wording | AdminFailure>;
+  script(): AdminScript<Wording | AdminFailure>;
   ended(outcome: Wording, isRefused: boolean): void;
 }
 
@@ -63,9 +63,9 @@ export const adminProgram =
 class Admin {
   private readonly host: Host;
   private readonly task: AdminTask;
-  private readonly script: Script<Wording | AdminFailure>;
+  private readonly script: AdminScript<Wording | AdminFailure>;
   private readonly clients: Map<Bytes, RedisClient> = new Map();
-  private told = 0;
+  private stepCount = 0;
 
   constructor(host: Host, task: AdminTask) {
     this.host = host;
@@ -74,10 +74,10 @@ class Admin {
   }
 
   start(): void {
-    this.goOn(undefined);
+    this.resume(undefined);
   }
 
-  private goOn(reply: Reply | undefined): void {
+  private resume(reply: Reply | undefined): void {
     let answer = reply;
     for (;;) {
       const { done, value } = this.script.next(answer);
@@ -90,12 +90,12 @@ class Admin {
       if (value.kind === 'ask') return this.ask(value.node, [value.argv], ([only]) => only);
       if (value.kind === 'askAll') return this.ask(value.node, value.commands, (replies) => replies);
       if (value.kind === 'rest') {
-        this.host.setTimer(ms(value.forMs), () => this.goOn(undefined));
+        this.host.setTimer(ms(value.forMs), () => this.resume(undefined));
         return;
       }
       const { step, slot, node } = value;
-      this.told++;
-      this.host.note({ kind: 'step', task: this.task.name, step, number: this.told, slot, node });
+      this.stepCount++;
+      this.host.note({ kind: 'step', task: this.task.name, step, number: this.stepCount, slot, node });
       answer = undefined;
     }
   }
@@ -110,7 +110,7 @@ class Admin {
       if (isOver) return;
       isOver = true;
       this.host.clearTimer(timer);
-      this.goOn(reply);
+      this.resume(reply);
     };
     const replies: Reply[] = [];
     const answered = (reply: Reply | undefined): void => {
@@ -141,7 +141,7 @@ class Admin {
 }
 
 /** Sends one command. Returns the reply, or an `AdminFailure` if it is an error or does not arrive. */
-export function* ask(node: Bytes, ...words: readonly (string | number)[]): Script<Reply | AdminFailure> {
+export function* ask(node: Bytes, ...words: readonly (string | number)[]): AdminScript<Reply | AdminFailure> {
   const reply = yield { kind: 'ask', node, argv: words.map((word) => bytes(String(word))) };
   if (reply === undefined)
     return new AdminFailure(phrase('admin.noAnswer', { command: words.slice(0, 2).join(' '), node }));
@@ -152,7 +152,7 @@ export function* ask(node: Bytes, ...words: readonly (string | number)[]): Scrip
 export function* askAll(
   node: Bytes,
   commands: readonly (readonly (string | number)[])[],
-): Script<readonly Reply[] | null> {
+): AdminScript<readonly Reply[] | null> {
   if (commands.length === 0) return [];
   const replies = yield {
     kind: 'askAll',
@@ -162,21 +162,21 @@ export function* askAll(
   return replies === undefined ? null : (replies as readonly Reply[]);
 }
 
-export function* rest(forMs: number): Script<void> {
+export function* sleepFor(forMs: number): AdminScript<void> {
   if (forMs > 0) yield { kind: 'rest', forMs };
 }
 
 /** Emits an instrumentation event for a completed step, so that a plan can inject a fault after it. */
-export function* tell(step: string, slot: number | null, node: Bytes): Script<void> {
+export function* reportStep(step: string, slot: number | null, node: Bytes): AdminScript<void> {
   yield { kind: 'tell', step, slot, node };
 }
 
 /** The cluster as redis-cli sees it. */
-export interface ClusterPicture {
+export interface AdminClusterView {
   /**
    * The nodes that replied: first the node initially contacted, then the others in the order in which it listed them.
    */
-  readonly members: readonly ClusterMember[];
+  readonly members: readonly ClusterNodeInfo[];
   /** The number of primaries that did not reply, or that the first node reports as failing. */
   readonly unreachable: number;
   /** Whether all reachable nodes agree on slot ownership. */
@@ -184,11 +184,11 @@ export interface ClusterPicture {
 }
 
 /** Asks one node for the members, and then each member for its own slots. */
-export function* loadCluster(first: Bytes): Script<ClusterPicture | AdminFailure> {
+export function* loadCluster(first: Bytes): AdminScript<AdminClusterView | AdminFailure> {
   const reply = yield* ask(first, 'CLUSTER', 'NODES');
   if (reply instanceof AdminFailure) return reply;
   const listed = readMembers(textOf(reply), first);
-  const maps = new Set([ownership(textOf(reply))]);
+  const maps = new Set([slotOwnershipKey(textOf(reply))]);
   const members = listed.filter(({ isMyself }) => isMyself);
   let unreachable = 0;
   for (const member of listed) {
@@ -203,7 +203,7 @@ export function* loadCluster(first: Bytes): Script<ClusterPicture | AdminFailure
       continue;
     }
     members.push(itself);
-    maps.add(ownership(textOf(own)));
+    maps.add(slotOwnershipKey(textOf(own)));
   }
   return { members, unreachable, agrees: maps.size === 1 };
 }

@@ -5,17 +5,17 @@
  */
 import { SLOTS } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
-import type { ClusterPicture } from './clusterAdmin.ts';
+import type { AdminClusterView } from './clusterAdmin.ts';
 
 /** Returns the slots that no reachable node claims. */
-export const uncoveredSlots = ({ members }: ClusterPicture): readonly number[] => {
+export const uncoveredSlots = ({ members }: AdminClusterView): readonly number[] => {
   const isCovered = new Uint8Array(SLOTS);
   for (const { slots } of members) for (const slot of slots) isCovered[slot] = 1;
   return Array.from({ length: SLOTS }, (_, slot) => slot).filter((slot) => isCovered[slot] === 0);
 };
 
 /** Returns the cluster's first problem (disagreement, open slots or uncovered slots), or null if it is healthy. */
-export const clusterProblem = (picture: ClusterPicture): Phrase | null => {
+export const clusterProblem = (picture: AdminClusterView): Phrase | null => {
   if (!picture.agrees) return phrase('admin.disagree');
   if (picture.members.some(({ importing, migrating }) => importing.size + migrating.size > 0))
     return phrase('admin.openSlots');

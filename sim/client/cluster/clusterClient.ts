@@ -24,9 +24,9 @@ import {
   ms,
 } from '../../../engine/index.ts';
 import { authGreetings } from '../greetings.ts';
-import { type Answer, type Greeting, RedisClient, type ServerName, parseServerName } from '../redisClient.ts';
+import { type Greeting, RedisClient, type ReplyCallback, type ServerName, parseServerName } from '../redisClient.ts';
 import type { Sender, ServerClient, ServerClientEvents } from '../serverClient.ts';
-import { SlotMap, placeOf } from './slotMap.ts';
+import { SlotMap, formatServerName } from './slotMap.ts';
 
 /** How often a request is sent, or postponed because no node is known for it, before the client gives up. */
 export const CLUSTER_TRIES_MAX = 16;
@@ -37,7 +37,7 @@ const ASKING: Bytes = bytes('ASKING');
 /** The error of a request that was never sent. */
 const UNSENT: ErrorReply = new ErrorReply(bytes('CLUSTERDOWN no node for this slot could be reached'));
 /** The prefixes of temporary errors, after which a request is retried. */
-const PASSING: readonly string[] = ['CLUSTERDOWN ', 'TRYAGAIN ', 'LOADING '];
+const TEMPORARY_ERRORS: readonly string[] = ['CLUSTERDOWN ', 'TRYAGAIN ', 'LOADING '];
 
 interface Request {
   readonly argv: readonly Bytes[];
@@ -45,7 +45,7 @@ interface Request {
   /** The request's current number of consecutive MOVED and ASK replies. `hopsMost` is the maximum so far. */
   hops: number;
   hopsMost: number;
-  readonly answer: Answer;
+  readonly answer: ReplyCallback;
   tries: number;
   /** The last error that the request got. */
   refused: ErrorReply;
@@ -56,7 +56,7 @@ interface Request {
   isServed: boolean;
   transmissions: number;
   /** A follow-up command, such as WAIT, that must be sent directly after this request, to the same node. */
-  behind: { readonly argv: readonly Bytes[]; readonly answer: Answer } | null;
+  behind: { readonly argv: readonly Bytes[]; readonly answer: ReplyCallback } | null;
 }
 
 /** The connection to one node, and the requests that wait for it to open. */
@@ -66,7 +66,7 @@ interface NodeLink {
   waiting: { readonly request: Request; readonly isAsking: boolean }[];
 }
 
-const newRequest = (argv: readonly Bytes[], slot: number, answer: Answer): Request => ({
+const newRequest = (argv: readonly Bytes[], slot: number, answer: ReplyCallback): Request => ({
   argv,
   slot,
   answer,
@@ -123,7 +123,7 @@ export class ClusterClient implements ServerClient {
 
   /** The `address:port` of the node that sent the last reply. */
   get answeredBy(): Bytes | null {
-    return this.answering === null ? null : placeOf(this.answering.server);
+    return this.answering === null ? null : formatServerName(this.answering.server);
   }
 
   open(): void {
@@ -131,7 +131,7 @@ export class ClusterClient implements ServerClient {
   }
 
   /** Sends a command to the owner of its key, which must be its first argument. */
-  send(argv: readonly Bytes[], answer: Answer): void {
+  send(argv: readonly Bytes[], answer: ReplyCallback): void {
     const request = newRequest(argv, keySlot(argv[1] as Bytes), answer);
     this.last = request;
     this.requests.add(request);
@@ -142,7 +142,7 @@ export class ClusterClient implements ServerClient {
    * Sends a command directly after the last request, following it to whichever node serves it. `answer` receives only
    * this command's reply.
    */
-  sendBehind(argv: readonly Bytes[], answer: Answer): void {
+  sendBehind(argv: readonly Bytes[], answer: ReplyCallback): void {
     const { last } = this;
     if (last === null || last.isOver) {
       answer(undefined);
@@ -205,7 +205,7 @@ export class ClusterClient implements ServerClient {
   }
 
   private renewMap(): void {
-    if (this.state.kind !== 'open' || this.isFresh || this.map.isAsking) return;
+    if (this.state.kind !== 'open' || this.isFresh || this.map.isRefreshing) return;
     this.map.refresh(() => {
       this.isFresh = true;
       this.host.setTimer(ms(CLUSTER_RETRY_MS), () => {
@@ -278,7 +278,7 @@ export class ClusterClient implements ServerClient {
     this.transmitBehind(link, request);
   }
 
-  private sendPinned(link: NodeLink, slot: number, argv: readonly Bytes[], answer: Answer): void {
+  private sendPinned(link: NodeLink, slot: number, argv: readonly Bytes[], answer: ReplyCallback): void {
     const request = newRequest(argv, slot, answer);
     request.sentTo = link;
     this.requests.add(request);
@@ -291,8 +291,8 @@ export class ClusterClient implements ServerClient {
 
   /** Updates the slot map after MOVED or CLUSTERDOWN, which mean that it has the wrong owner for the slot, or none. */
   private learn({ slot }: Request, { text }: ErrorReply): void {
-    const [word, , place] = text.split(' ');
-    const server = word === 'MOVED' ? parseServerName(place ?? '') : null;
+    const [word, , endpoint] = text.split(' ');
+    const server = word === 'MOVED' ? parseServerName(endpoint ?? '') : null;
     if (server !== null && server.host !== '' && Number.isSafeInteger(server.port)) this.map.moved(slot, server);
     if (word === 'MOVED' || word === 'CLUSTERDOWN') this.renewMap();
   }
@@ -321,14 +321,14 @@ export class ClusterClient implements ServerClient {
       return;
     }
     request.refused = reply;
-    const [word, , place] = reply.text.split(' ');
-    if (word === 'MOVED' || word === 'ASK') this.redirected(request, word === 'ASK', place ?? '');
-    else if (PASSING.some((beginning) => reply.text.startsWith(beginning))) this.tryLater(request);
+    const [word, , endpoint] = reply.text.split(' ');
+    if (word === 'MOVED' || word === 'ASK') this.redirected(request, word === 'ASK', endpoint ?? '');
+    else if (TEMPORARY_ERRORS.some((beginning) => reply.text.startsWith(beginning))) this.tryLater(request);
     else this.finish(request, reply);
   }
 
-  private redirected(request: Request, isAsking: boolean, place: string): void {
-    const server = parseServerName(place);
+  private redirected(request: Request, isAsking: boolean, endpoint: string): void {
+    const server = parseServerName(endpoint);
     if (server.host === '' || !Number.isSafeInteger(server.port)) {
       this.finish(request, request.refused);
       return;

@@ -159,7 +159,7 @@ class ClusterCreator {
   private replicate(): void {
     const { parts } = this.creation;
     const names: Bytes[] = [];
-    const isTold = (reply: Reply | undefined, index: number): boolean => {
+    const recordNodeId = (reply: Reply | undefined, index: number): boolean => {
       if (typeof reply !== 'string') return false;
       names[index] = reply;
       return true;
@@ -168,7 +168,7 @@ class ClusterCreator {
     this.until(
       phrase('creation.saysId'),
       () => words('CLUSTER', 'MYID'),
-      isTold,
+      recordNodeId,
       () =>
         this.until(
           phrase('creation.follows'),
@@ -217,7 +217,7 @@ class ClusterCreator {
             phrase('creation.waits', {
               node: this.creation.nodes[late] ?? '',
               state: what,
-              reply: this.saidBy(late, replies[late]),
+              reply: this.describeNodeReply(late, replies[late]),
             }),
           );
           this.later(round);
@@ -252,7 +252,7 @@ class ClusterCreator {
   }
 
   /** Describes the reply or connection error of a node that is not ready yet. */
-  private saidBy(index: number, reply: Reply | undefined): Wording {
+  private describeNodeReply(index: number, reply: Reply | undefined): Wording {
     if (reply === undefined) return this.refusals[index] ?? phrase('creation.noAnswer');
     const known = typeof reply === 'string' ? /cluster_known_nodes:\d+|cluster_state:\w+/g.exec(reply) : null;
     return known?.[0] ?? describeReply(reply);

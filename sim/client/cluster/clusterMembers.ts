@@ -4,7 +4,7 @@
  */
 import { type Bytes, bytes, roleOfWord } from '../../../engine/index.ts';
 
-export interface ClusterMember {
+export interface ClusterNodeInfo {
   readonly id: string;
   /** The address, as `address:port`. */
   readonly place: Bytes;
@@ -23,19 +23,19 @@ export interface ClusterMember {
 }
 
 /**
- * Parses a CLUSTER NODES reply. `asked` is used as the replying node's address, which the node itself does not know
+ * Parses a CLUSTER NODES reply. `queriedNode` is used as the replying node's address, which the node itself does not know
  * until it has met another.
  */
-export const readMembers = (text: string, asked: Bytes): readonly ClusterMember[] =>
+export const readMembers = (text: string, queriedNode: Bytes): readonly ClusterNodeInfo[] =>
   text
     .split('\n')
     .filter((line) => line !== '')
-    .map((line) => readMember(line.split(' '), asked));
+    .map((line) => readMember(line.split(' '), queriedNode));
 
 const readMember = (
   [id = '', address = '', flagText = '', primary = '', , , , link = '', ...slotWords]: readonly string[],
-  asked: Bytes,
-): ClusterMember => {
+  queriedNode: Bytes,
+): ClusterNodeInfo => {
   const flags = flagText.split(',');
   const isMyself = flags.includes('myself');
   const slots = new Set<number>();
@@ -45,7 +45,7 @@ const readMember = (
   return {
     id,
     isMyself,
-    place: isMyself ? asked : bytes(address.split('@')[0] ?? ''),
+    place: isMyself ? queriedNode : bytes(address.split('@')[0] ?? ''),
     busPort: Number(/@(\d+)/.exec(address)?.[1] ?? 0),
     isPrimary: flags.some((flag) => roleOfWord(flag) === 'primary'),
     isFailing: link === 'disconnected' || ['fail', 'noaddr', 'handshake'].some((flag) => flags.includes(flag)),
@@ -57,7 +57,7 @@ const readMember = (
 };
 
 /** Returns a canonical string of the slot ownership in a CLUSTER NODES reply, for comparing two nodes' views. */
-export const ownership = (text: string): string =>
+export const slotOwnershipKey = (text: string): string =>
   text
     .split('\n')
     .flatMap((line) => {

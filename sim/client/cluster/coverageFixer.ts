@@ -10,8 +10,8 @@
  */
 import { ErrorReply } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
-import { AdminFailure, type Script, ask, tell } from './clusterAdmin.ts';
-import type { ClusterMember } from './clusterMembers.ts';
+import { AdminFailure, type AdminScript, ask, reportStep } from './clusterAdmin.ts';
+import type { ClusterNodeInfo } from './clusterMembers.ts';
 import { type MoveOptions, moveSlot } from './resharder.ts';
 
 /**
@@ -21,7 +21,11 @@ import { type MoveOptions, moveSlot } from './resharder.ts';
 const SLOTS_A_SECOND = 1024;
 
 /** Makes a node the slot's owner, and bumps its epoch so that the others accept that. `closes` adds SETSLOT STABLE. */
-export function* makeOwner({ place }: ClusterMember, slot: number, closes: boolean): Script<AdminFailure | null> {
+export function* makeOwner(
+  { place }: ClusterNodeInfo,
+  slot: number,
+  closes: boolean,
+): AdminScript<AdminFailure | null> {
   const claims: readonly (readonly (string | number)[])[] = [
     ['MULTI'],
     ['CLUSTER', 'DELSLOTS', slot],
@@ -37,19 +41,19 @@ export function* makeOwner({ place }: ClusterMember, slot: number, closes: boole
     const added: unknown = words[0] === 'EXEC' && Array.isArray(reply) ? reply[1] : null;
     if (added instanceof ErrorReply) return new AdminFailure(added.text);
   }
-  yield* tell('owner', slot, place);
+  yield* reportStep('owner', slot, place);
   return null;
 }
 
 /** Assigns an owner to every uncovered slot. Returns null on success. */
 export function* coverSlots(
   uncovered: readonly number[],
-  primaries: readonly ClusterMember[],
+  primaries: readonly ClusterNodeInfo[],
   options: MoveOptions,
-): Script<AdminFailure | null> {
-  const withKeys = new Map<number, readonly ClusterMember[]>();
+): AdminScript<AdminFailure | null> {
+  const withKeys = new Map<number, readonly ClusterNodeInfo[]>();
   for (const slot of uncovered) {
-    const holders: ClusterMember[] = [];
+    const holders: ClusterNodeInfo[] = [];
     for (const member of primaries) {
       const keys = yield* ask(member.place, 'CLUSTER', 'GETKEYSINSLOT', slot, 1);
       if (keys instanceof AdminFailure) return keys;
@@ -61,23 +65,23 @@ export function* coverSlots(
   for (const [slot, holders] of [...withKeys].sort(
     ([, left], [, right]) => Math.min(left.length, 2) - Math.min(right.length, 2),
   )) {
-    const anybody = primaries[Math.floor(slot / SLOTS_A_SECOND) % primaries.length];
+    const fallback = primaries[Math.floor(slot / SLOTS_A_SECOND) % primaries.length];
     const covered =
-      holders.length > 1 ? yield* gatherKeys(slot, holders, options) : yield* giveTo(holders[0] ?? anybody, slot);
+      holders.length > 1 ? yield* gatherKeys(slot, holders, options) : yield* giveTo(holders[0] ?? fallback, slot);
     if (covered !== null) return new AdminFailure(phrase('admin.slot', { slot, why: covered.why }));
   }
   return null;
 }
 
-function* giveTo(member: ClusterMember | undefined, slot: number): Script<AdminFailure | null> {
+function* giveTo(member: ClusterNodeInfo | undefined, slot: number): AdminScript<AdminFailure | null> {
   return member === undefined ? new AdminFailure(phrase('admin.unowned')) : yield* makeOwner(member, slot, false);
 }
 
 function* gatherKeys(
   slot: number,
-  holders: readonly ClusterMember[],
+  holders: readonly ClusterNodeInfo[],
   options: MoveOptions,
-): Script<AdminFailure | null> {
+): AdminScript<AdminFailure | null> {
   const target = yield* withMostKeys(slot, holders);
   if (target instanceof AdminFailure) return target;
   const claimed = yield* makeOwner(target, slot, true);
@@ -100,8 +104,8 @@ function* gatherKeys(
 /** Returns the node with the most keys in the slot. The first node wins a tie. */
 export function* withMostKeys(
   slot: number,
-  [first, ...others]: readonly ClusterMember[],
-): Script<ClusterMember | AdminFailure> {
+  [first, ...others]: readonly ClusterNodeInfo[],
+): AdminScript<ClusterNodeInfo | AdminFailure> {
   if (first === undefined) return new AdminFailure(phrase('admin.unowned'));
   let [most, greatest] = [first, yield* ask(first.place, 'CLUSTER', 'COUNTKEYSINSLOT', slot)];
   if (greatest instanceof AdminFailure) return greatest;

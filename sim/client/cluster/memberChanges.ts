@@ -13,17 +13,17 @@
 import { type Bytes, SLOTS } from '../../../engine/index.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';
 import {
+  type AdminClusterView,
   AdminFailure,
-  type ClusterPicture,
-  type Script,
+  type AdminScript,
   ask,
   loadCluster,
-  rest,
-  tell,
+  reportStep,
+  sleepFor,
   textOf,
 } from './clusterAdmin.ts';
 import { clusterProblem } from './clusterCheck.ts';
-import type { ClusterMember } from './clusterMembers.ts';
+import type { ClusterNodeInfo } from './clusterMembers.ts';
 import { parseServerName } from '../redisClient.ts';
 import { type MoveOptions, reshard } from './resharder.ts';
 
@@ -41,7 +41,7 @@ export interface NodeAddition {
   readonly follows: Bytes | null;
 }
 
-export function* addNode({ node, member, follows }: NodeAddition): Script<Wording | AdminFailure> {
+export function* addNode({ node, member, follows }: NodeAddition): AdminScript<Wording | AdminFailure> {
   const cluster = yield* loadCluster(member);
   if (cluster instanceof AdminFailure) return cluster;
   const problem = clusterProblem(cluster);
@@ -51,7 +51,7 @@ export function* addNode({ node, member, follows }: NodeAddition): Script<Wordin
   const isEmpty = alone.members.length === 1 && alone.members[0]?.slots.size === 0;
   if (!isEmpty) return new AdminFailure(phrase('admin.notAlone'));
   // Only a new primary needs the function libraries copied. A replica gets them from its primary.
-  const given = follows === null ? yield* giveFunctions(member, node) : null;
+  const given = follows === null ? yield* copyFunctions(member, node) : null;
   if (given !== null) return given;
   const { host, port } = parseServerName(member);
   const busPort = cluster.members[0]?.busPort ?? 0;
@@ -64,23 +64,23 @@ export function* addNode({ node, member, follows }: NodeAddition): Script<Wordin
     ...(busPort === 0 || busPort === port + BUS_PORT_OFFSET ? [] : [busPort]),
   );
   if (met instanceof AdminFailure) return met;
-  yield* tell('met', null, node);
+  yield* reportStep('met', null, node);
   const id = alone.members[0]?.id ?? '';
   const known = yield* waitUntil(node, ({ members }) =>
     follows === null ? members.length > 1 : members.some(({ place }) => place === follows),
   );
   if (known instanceof AdminFailure) return known;
-  yield* tell('joined', null, node);
+  yield* reportStep('joined', null, node);
   if (follows === null) return phrase('strike.joined', { node: id.slice(0, 8) });
   const primary = known.members.find(({ place }) => place === follows)?.id ?? '';
   const following = yield* ask(node, 'CLUSTER', 'REPLICATE', primary);
   if (following instanceof AdminFailure) return following;
-  yield* tell('follows', null, node);
+  yield* reportStep('follows', null, node);
   return phrase('strike.joinedAs', { node: id.slice(0, 8), primary: primary.slice(0, 8) });
 }
 
 /** Copies the cluster's function libraries to a new node. Does nothing if the servers do not support FUNCTION. */
-function* giveFunctions(from: Bytes, to: Bytes): Script<AdminFailure | null> {
+function* copyFunctions(from: Bytes, to: Bytes): AdminScript<AdminFailure | null> {
   const functions = yield* ask(from, 'FUNCTION', 'DUMP');
   if (functions instanceof AdminFailure) return null;
   const own = yield* ask(to, 'FUNCTION', 'LIST');
@@ -90,23 +90,26 @@ function* giveFunctions(from: Bytes, to: Bytes): Script<AdminFailure | null> {
   return restored instanceof AdminFailure ? restored : null;
 }
 
-function* waitUntil(node: Bytes, isSo: (picture: ClusterPicture) => boolean): Script<ClusterPicture | AdminFailure> {
+function* waitUntil(
+  node: Bytes,
+  isSo: (picture: AdminClusterView) => boolean,
+): AdminScript<AdminClusterView | AdminFailure> {
   for (let poll = 0; poll < POLLS_MAX; poll++) {
     const picture = yield* loadCluster(node);
     if (!(picture instanceof AdminFailure) && isSo(picture)) return picture;
-    yield* rest(POLL_MS);
+    yield* sleepFor(POLL_MS);
   }
   return new AdminFailure(phrase('admin.unknown'));
 }
 
 /** Points a replica at another primary. It keeps its old data until the new primary's snapshot arrives. */
-export function* moveReplica(node: Bytes, to: Bytes): Script<Wording | AdminFailure> {
+export function* moveReplica(node: Bytes, to: Bytes): AdminScript<Wording | AdminFailure> {
   const id = yield* ask(to, 'CLUSTER', 'MYID');
   if (id instanceof AdminFailure) return id;
   const primary = textOf(id);
   const following = yield* ask(node, 'CLUSTER', 'REPLICATE', primary);
   if (following instanceof AdminFailure) return following;
-  yield* tell('follows', null, node);
+  yield* reportStep('follows', null, node);
   return phrase('strike.followsNow', { primary: primary.slice(0, 8) });
 }
 
@@ -117,11 +120,11 @@ export interface NodeRemoval {
   readonly options: MoveOptions;
 }
 
-export function* removeNode({ node, to, options }: NodeRemoval): Script<Wording | AdminFailure> {
+export function* removeNode({ node, to, options }: NodeRemoval): AdminScript<Wording | AdminFailure> {
   if (to !== null) {
     const moved = yield* reshard({ from: node, to, slots: SLOTS, options });
     if (moved instanceof AdminFailure) return moved;
-    yield* tell('emptied', null, node);
+    yield* reportStep('emptied', null, node);
     // The emptied node is now a replica of the node that got its last slot, and rejects most commands while loading.
     yield* waitUntilLoaded(node);
   }
@@ -140,26 +143,26 @@ export function* removeNode({ node, to, options }: NodeRemoval): Script<Wording 
     }
     const forgotten = yield* ask(other.place, 'CLUSTER', 'FORGET', leaving.id);
     if (forgotten instanceof AdminFailure) return forgotten;
-    yield* tell('forgotten', null, other.place);
-    yield* rest(options.pauseMs);
+    yield* reportStep('forgotten', null, other.place);
+    yield* sleepFor(options.pauseMs);
   }
   const reset = yield* ask(node, 'CLUSTER', 'RESET', 'SOFT');
   if (reset instanceof AdminFailure) return reset;
-  yield* tell('reset', null, node);
+  yield* reportStep('reset', null, node);
   return phrase('strike.forgotten', { node: leaving.id.slice(0, 8), count: others.length });
 }
 
-function* waitUntilLoaded(node: Bytes): Script<void> {
+function* waitUntilLoaded(node: Bytes): AdminScript<void> {
   for (let poll = 0; poll < POLLS_MAX; poll++) {
-    yield* rest(POLL_MS);
+    yield* sleepFor(POLL_MS);
     if (!((yield* ask(node, 'PING')) instanceof AdminFailure)) return;
   }
 }
 
 /** The primary with the fewest replicas. */
-const leastReplicated = (members: readonly ClusterMember[]): ClusterMember | null => {
-  const count = ({ id }: ClusterMember): number => members.filter(({ primaryId }) => primaryId === id).length;
-  let least: ClusterMember | null = null;
+const leastReplicated = (members: readonly ClusterNodeInfo[]): ClusterNodeInfo | null => {
+  const count = ({ id }: ClusterNodeInfo): number => members.filter(({ primaryId }) => primaryId === id).length;
+  let least: ClusterNodeInfo | null = null;
   for (const member of members) {
     if (member.isPrimary && (least === null || count(member) < count(least))) least = member;
   }

@@ -17,24 +17,24 @@ import { type Bytes, ErrorReply, type Reply, bytes } from '../../../engine/index
 import { type Wording, phrase } from '../../text/phrase.ts';
 import { moveAtomically } from './atomicMover.ts';
 import {
+  type AdminClusterView,
   AdminFailure,
-  type ClusterPicture,
-  type Script,
+  type AdminScript,
   ask,
   loadCluster,
-  rest,
-  tell,
+  reportStep,
+  sleepFor,
   textOf,
 } from './clusterAdmin.ts';
 import { clusterProblem } from './clusterCheck.ts';
-import { type ClusterMember, readMembers } from './clusterMembers.ts';
+import { type ClusterNodeInfo, readMembers } from './clusterMembers.ts';
 import { parseServerName } from '../redisClient.ts';
 
 /** Defaults of redis-cli: `--cluster-pipeline`, `--cluster-timeout`. */
 export const KEYS_PER_MIGRATE = 10;
 const MIGRATE_TIMEOUT_MS = 60_000;
 /** The maximum number of GETKEYSINSLOT batches for one slot. */
-const PORTIONS_MAX = 100_000;
+const BATCHES_MAX = 100_000;
 
 export interface MoveOptions {
   /** Pause before every step but the first. */
@@ -45,13 +45,13 @@ export interface MoveOptions {
   readonly password: string | undefined;
 }
 
-export interface Move {
-  readonly source: ClusterMember;
-  readonly target: ClusterMember;
+export interface SlotMove {
+  readonly source: ClusterNodeInfo;
+  readonly target: ClusterNodeInfo;
   readonly slot: number;
   readonly options: MoveOptions;
   /** The other primaries, which are informed of the new owner with SETSLOT NODE. */
-  readonly others: readonly ClusterMember[];
+  readonly others: readonly ClusterNodeInfo[];
   /**
    * The kind of move. `cold` moves only the keys, without changing slot states. `fixes` may also assign the target a
    * slot that the source sees as unowned.
@@ -70,12 +70,12 @@ export interface Resharding {
   readonly isAtomic?: boolean;
 }
 
-export function* reshard({ from, to, slots, options, isAtomic }: Resharding): Script<Wording | AdminFailure> {
+export function* reshard({ from, to, slots, options, isAtomic }: Resharding): AdminScript<Wording | AdminFailure> {
   const picture = yield* loadCluster(from);
   if (picture instanceof AdminFailure) return picture;
   const problem = clusterProblem(picture);
   if (problem !== null) return new AdminFailure(problem);
-  const ends = endsOf(picture, from, to);
+  const ends = sourceAndTarget(picture, from, to);
   if (ends instanceof AdminFailure) return ends;
   const { source, target } = ends;
   const moving = chosenSlots(source, slots);
@@ -92,11 +92,11 @@ export function* reshard({ from, to, slots, options, isAtomic }: Resharding): Sc
 }
 
 /** Finds the source and target nodes, or returns the reason why redis-cli would refuse to start. */
-const endsOf = (
-  { members }: ClusterPicture,
+const sourceAndTarget = (
+  { members }: AdminClusterView,
   from: Bytes,
   to: Bytes,
-): Pick<Move, 'source' | 'target'> | AdminFailure => {
+): Pick<SlotMove, 'source' | 'target'> | AdminFailure => {
   const source = members.find(({ place }) => place === from);
   const target = members.find(({ place }) => place === to);
   if (source === undefined || !source.isPrimary) return new AdminFailure(phrase('admin.noSource'));
@@ -104,7 +104,7 @@ const endsOf = (
   return source === target ? new AdminFailure(phrase('admin.sameNode')) : { source, target };
 };
 
-const chosenSlots = ({ slots }: ClusterMember, wanted: Resharding['slots']): readonly number[] => {
+const chosenSlots = ({ slots }: ClusterNodeInfo, wanted: Resharding['slots']): readonly number[] => {
   const owned = [...slots];
   return typeof wanted === 'number'
     ? owned.slice(0, wanted)
@@ -112,7 +112,7 @@ const chosenSlots = ({ slots }: ClusterMember, wanted: Resharding['slots']): rea
 };
 
 /** Moves one slot; returns the number of keys that were moved. */
-export function* moveSlot(move: Move): Script<number | AdminFailure> {
+export function* moveSlot(move: SlotMove): AdminScript<number | AdminFailure> {
   const {
     source,
     target,
@@ -138,8 +138,8 @@ export function* moveSlot(move: Move): Script<number | AdminFailure> {
     const told = yield* ask(place, 'CLUSTER', 'SETSLOT', slot, 'NODE', target.id);
     if (told instanceof AdminFailure) return told;
   }
-  yield* tell('others', slot, target.place);
-  yield* rest(pauseMs);
+  yield* reportStep('others', slot, target.place);
+  yield* sleepFor(pauseMs);
   return keys;
 }
 
@@ -151,41 +151,41 @@ function* step(
   slot: number,
   pauseMs: number,
   ...words: readonly string[]
-): Script<Reply | AdminFailure> {
+): AdminScript<Reply | AdminFailure> {
   const reply = yield* ask(node, 'CLUSTER', 'SETSLOT', slot, ...words);
   if (reply instanceof AdminFailure) return reply;
-  yield* tell(name, slot, node);
-  yield* rest(pauseMs);
+  yield* reportStep(name, slot, node);
+  yield* sleepFor(pauseMs);
   return reply;
 }
 
-function* moveKeys(move: Move): Script<number | AdminFailure> {
+function* moveKeys(move: SlotMove): AdminScript<number | AdminFailure> {
   const {
     source,
     slot,
     options: { perMigrate, pauseMs },
   } = move;
   let moved = 0;
-  for (let portion = 0; portion < PORTIONS_MAX; portion++) {
+  for (let portion = 0; portion < BATCHES_MAX; portion++) {
     const reply = yield* ask(source.place, 'CLUSTER', 'GETKEYSINSLOT', slot, perMigrate);
     if (reply instanceof AdminFailure) return reply;
     const keys = Array.isArray(reply) ? (reply as readonly Bytes[]) : [];
     if (keys.length === 0) {
-      yield* tell('empty', slot, source.place);
-      yield* rest(pauseMs);
+      yield* reportStep('empty', slot, source.place);
+      yield* sleepFor(pauseMs);
       return moved;
     }
     const gone = yield* migrate(move, keys);
     if (gone instanceof AdminFailure) return gone;
     moved += keys.length;
-    yield* tell('keys', slot, source.place);
-    yield* rest(pauseMs);
+    yield* reportStep('keys', slot, source.place);
+    yield* sleepFor(pauseMs);
   }
   return new AdminFailure(phrase('admin.neverEmpty'));
 }
 
 /** Sends MIGRATE, and repeats it after errors that redis-cli can handle. */
-function* migrate(move: Move, keys: readonly Bytes[]): Script<Reply | AdminFailure> {
+function* migrate(move: SlotMove, keys: readonly Bytes[]): AdminScript<Reply | AdminFailure> {
   const { source, target, slot, options, mode } = move;
   const first = yield* migrateOnce(move, keys, false);
   if (!(first instanceof AdminFailure)) return first;
@@ -202,10 +202,10 @@ function* migrate(move: Move, keys: readonly Bytes[]): Script<Reply | AdminFailu
 }
 
 function* migrateOnce(
-  { source, target, options: { password } }: Move,
+  { source, target, options: { password } }: SlotMove,
   keys: readonly Bytes[],
   replaces: boolean,
-): Script<Reply | AdminFailure> {
+): AdminScript<Reply | AdminFailure> {
   const { host, port } = parseServerName(target.place);
   return yield* ask(
     source.place,
@@ -226,7 +226,7 @@ function* migrateOnce(
  * Checks that keys have equal values on both nodes, so that they may be overwritten. Fails if they differ, or if DEBUG
  * is disabled, as it is by default.
  */
-function* compareValues(source: Bytes, target: Bytes, keys: readonly Bytes[]): Script<AdminFailure | null> {
+function* compareValues(source: Bytes, target: Bytes, keys: readonly Bytes[]): AdminScript<AdminFailure | null> {
   const here = yield* ask(source, 'DEBUG', 'DIGEST-VALUE', ...keys);
   const there = yield* ask(target, 'DEBUG', 'DIGEST-VALUE', ...keys);
   for (const reply of [here, there]) {
@@ -238,7 +238,7 @@ function* compareValues(source: Bytes, target: Bytes, keys: readonly Bytes[]): S
   return digests[0] === digests[1] ? null : new AdminFailure(phrase('admin.valuesDiffer'));
 }
 
-function* isServed(node: Bytes, slot: number): Script<boolean> {
+function* isServed(node: Bytes, slot: number): AdminScript<boolean> {
   const reply = yield { kind: 'ask', node, argv: [bytes('CLUSTER'), bytes('NODES')] };
   return (
     reply !== undefined &&

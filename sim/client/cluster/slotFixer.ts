@@ -16,9 +16,9 @@
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';
-import { AdminFailure, type Script, ask, loadCluster, tell } from './clusterAdmin.ts';
+import { AdminFailure, type AdminScript, ask, loadCluster, reportStep } from './clusterAdmin.ts';
 import { uncoveredSlots } from './clusterCheck.ts';
-import type { ClusterMember } from './clusterMembers.ts';
+import type { ClusterNodeInfo } from './clusterMembers.ts';
 import { coverSlots, makeOwner, withMostKeys } from './coverageFixer.ts';
 import { type MoveOptions, moveSlot } from './resharder.ts';
 
@@ -30,7 +30,7 @@ export interface SlotFix {
   readonly withUnreachable: boolean;
 }
 
-export function* fixSlots({ first, options, withUnreachable }: SlotFix): Script<Wording | AdminFailure> {
+export function* fixSlots({ first, options, withUnreachable }: SlotFix): AdminScript<Wording | AdminFailure> {
   const picture = yield* loadCluster(first);
   if (picture instanceof AdminFailure) return picture;
   const primaries = picture.members.filter(({ isPrimary }) => isPrimary);
@@ -48,7 +48,7 @@ export function* fixSlots({ first, options, withUnreachable }: SlotFix): Script<
       failure = new AdminFailure(phrase('admin.slot', { slot, why: fixed.why }));
       break;
     }
-    yield* tell('fixed', slot, first);
+    yield* reportStep('fixed', slot, first);
   }
   if (uncovered.size === 0) return failure ?? phrase('strike.fixed', { slots: open.size });
   return (yield* coverSlots([...uncovered], primaries, options)) ?? phrase('strike.covered', { slots: uncovered.size });
@@ -57,30 +57,30 @@ export function* fixSlots({ first, options, withUnreachable }: SlotFix): Script<
 /** A slot, with the state that each primary has for it. */
 class OpenSlot {
   readonly slot: number;
-  readonly primaries: readonly ClusterMember[];
+  readonly primaries: readonly ClusterNodeInfo[];
   readonly options: MoveOptions;
-  readonly keys: Map<ClusterMember, number> = new Map();
-  owner: ClusterMember | null = null;
-  migrating: readonly ClusterMember[] = [];
-  importing: readonly ClusterMember[] = [];
+  readonly keys: Map<ClusterNodeInfo, number> = new Map();
+  owner: ClusterNodeInfo | null = null;
+  migrating: readonly ClusterNodeInfo[] = [];
+  importing: readonly ClusterNodeInfo[] = [];
 
-  constructor(slot: number, primaries: readonly ClusterMember[], options: MoveOptions) {
+  constructor(slot: number, primaries: readonly ClusterNodeInfo[], options: MoveOptions) {
     this.slot = slot;
     this.primaries = primaries;
     this.options = options;
   }
 
-  keysOf(member: ClusterMember): number {
+  keysOf(member: ClusterNodeInfo): number {
     return this.keys.get(member) ?? 0;
   }
 
-  without(members: readonly ClusterMember[], one: ClusterMember): readonly ClusterMember[] {
+  without(members: readonly ClusterNodeInfo[], one: ClusterNodeInfo): readonly ClusterNodeInfo[] {
     return members.filter((member) => member !== one);
   }
 }
 
 /** Closes one open slot. Returns null on success. */
-function* fixSlot(open: OpenSlot): Script<AdminFailure | null> {
+function* fixSlot(open: OpenSlot): AdminScript<AdminFailure | null> {
   const { slot, primaries } = open;
   for (const member of primaries) {
     const count = yield* ask(member.place, 'CLUSTER', 'COUNTKEYSINSLOT', slot);
@@ -88,7 +88,7 @@ function* fixSlot(open: OpenSlot): Script<AdminFailure | null> {
     open.keys.set(member, Number(count));
   }
   const owners = primaries.filter((member) => member.slots.has(slot) || open.keysOf(member) > 0);
-  open.owner = owners.length === 1 ? (owners[0] as ClusterMember) : null;
+  open.owner = owners.length === 1 ? (owners[0] as ClusterNodeInfo) : null;
   open.migrating = primaries.filter(({ migrating }) => migrating.has(slot));
   open.importing = primaries.filter(
     (member) =>
@@ -100,7 +100,7 @@ function* fixSlot(open: OpenSlot): Script<AdminFailure | null> {
 }
 
 /** Makes the node with the most keys (the first in a tie) the owner, and sets the other candidates to importing. */
-function* chooseOwner(open: OpenSlot, owners: readonly ClusterMember[]): Script<AdminFailure | null> {
+function* chooseOwner(open: OpenSlot, owners: readonly ClusterNodeInfo[]): AdminScript<AdminFailure | null> {
   const { slot, primaries } = open;
   const most = yield* withMostKeys(slot, primaries);
   if (most instanceof AdminFailure) return most;
@@ -124,7 +124,7 @@ function* chooseOwner(open: OpenSlot, owners: readonly ClusterMember[]): Script<
   return null;
 }
 
-function* closeSlot(open: OpenSlot): Script<AdminFailure | null> {
+function* closeSlot(open: OpenSlot): AdminScript<AdminFailure | null> {
   const {
     slot,
     migrating: [source],
@@ -148,7 +148,7 @@ function* closeSlot(open: OpenSlot): Script<AdminFailure | null> {
 }
 
 /** Moves all keys to the owner. */
-function* gather(open: OpenSlot): Script<AdminFailure | null> {
+function* gather(open: OpenSlot): AdminScript<AdminFailure | null> {
   const { slot, owner, options, primaries } = open;
   if (owner === null) return new AdminFailure(phrase('admin.unowned'));
   for (const source of open.without(open.importing, owner)) {
@@ -164,7 +164,7 @@ function* gather(open: OpenSlot): Script<AdminFailure | null> {
   return null;
 }
 
-function* setStable(members: readonly ClusterMember[], slot: number): Script<AdminFailure | null> {
+function* setStable(members: readonly ClusterNodeInfo[], slot: number): AdminScript<AdminFailure | null> {
   for (const { place } of members) {
     const reply = yield* ask(place, 'CLUSTER', 'SETSLOT', slot, 'STABLE');
     if (reply instanceof AdminFailure) return reply;

@@ -15,7 +15,7 @@ const SLOTS_TIMEOUT_MS = 300;
 const CLUSTER_SLOTS: readonly Bytes[] = [bytes('CLUSTER'), bytes('SLOTS')];
 
 /** Formats a server as `host:port`, which identifies its connection. */
-export const placeOf = ({ host, port }: ServerName): Bytes => bytes(`${host}:${port}`);
+export const formatServerName = ({ host, port }: ServerName): Bytes => bytes(`${host}:${port}`);
 
 export class SlotMap {
   private readonly host: Host;
@@ -36,7 +36,7 @@ export class SlotMap {
     this.order = [...this.seeds];
   }
 
-  get isAsking(): boolean {
+  get isRefreshing(): boolean {
     return this.asking !== null;
   }
 
@@ -106,11 +106,12 @@ export class SlotMap {
   private take(ranges: readonly SlotRange[]): void {
     this.servers = [null];
     this.owners.fill(0);
-    const known = new Map(this.order.map((server) => [placeOf(server), server]));
+    const known = new Map(this.order.map((server) => [formatServerName(server), server]));
     for (const { first, last, servers } of ranges) {
       const [owner] = servers;
       if (owner !== undefined) this.owners.fill(this.numberOf(owner), first, last + 1);
-      for (const server of servers) if (!known.has(placeOf(server))) known.set(placeOf(server), server);
+      for (const server of servers)
+        if (!known.has(formatServerName(server))) known.set(formatServerName(server), server);
     }
     this.order = [...known.values()];
   }

@@ -9,8 +9,15 @@ import { type Bytes, ErrorReply, type Reply, bytes } from '../../../engine/index
 import { hashText, mix32 } from '../../../engine/core/hash.ts';
 import type { ClientSpec } from '../../scenario.ts';
 import { type ServerClient, pinnedTo } from '../serverClient.ts';
-import { type Filling, fillWord } from './placeholders.ts';
-import { type Errand, type ErrandEnd, type Work, type Worker, choose, endOfReply } from './work.ts';
+import { type PlaceholderContext, expandPlaceholder } from './placeholders.ts';
+import {
+  type OperationResult,
+  type OperationSource,
+  type WorkloadClientContext,
+  type WorkloadOperation,
+  choose,
+  resultOfReply,
+} from './work.ts';
 
 /** Separates commands that are sent together, as those of a transaction. */
 const SEPARATOR = ' ; ';
@@ -29,15 +36,15 @@ const nameOf = ([first = '', second = '']: Words): string => (/^[A-Z]+$/.test(se
 const INFO: readonly string[] = ['INFO', 'persistence'];
 const changesIn = (info: unknown): number => Number(/rdb_changes_since_last_save:(\d+)/.exec(String(info))?.[1]);
 
-export class CommandsWork implements Work {
-  private readonly worker: Worker;
+export class CommandsWork implements OperationSource {
+  private readonly worker: WorkloadClientContext;
   private readonly spec: CommandsSpec;
   private readonly lines: readonly { readonly hash: number; readonly commands: readonly (readonly string[])[] }[];
   private readonly prefix: string;
   private readonly replies: Map<string, Words> = new Map();
   private sent = 0;
 
-  constructor(worker: Worker, spec: CommandsSpec) {
+  constructor(worker: WorkloadClientContext, spec: CommandsSpec) {
     this.worker = worker;
     this.spec = spec;
     this.prefix = `data:{${spec.hashTag ?? 'data'}}:`;
@@ -47,7 +54,7 @@ export class CommandsWork implements Work {
     }));
   }
 
-  next(): Errand | null {
+  next(): WorkloadOperation | null {
     const ordinal = this.sent++;
     let draw = choose(this.worker, ordinal, CHOICES);
     const rankOf = ({ hash }: { readonly hash: number }): number => mix32(hash ^ draw) >>> 0;
@@ -59,20 +66,20 @@ export class CommandsWork implements Work {
     const [only] = commands;
     const isMeasured = this.spec.countsChanges === true && commands.length === 1 && mix32(draw) % MEASURED_ONE_IN === 0;
     const sent = isMeasured ? [['MULTI'], INFO, ...commands, INFO, ['EXEC']] : commands;
-    const filled = sent.map((words) => words.flatMap((word) => fillWord(word, filling)).map(bytes));
+    const filled = sent.map((words) => words.flatMap((word) => expandPlaceholder(word, filling)).map(bytes));
     const key = bytes(this.prefix);
-    const heard = (index: number, reply: Reply | undefined): void => {
+    const onReply = (index: number, reply: Reply | undefined): void => {
       if (isMeasured && Array.isArray(reply)) this.measured(only ?? [], reply);
       else this.answered(sent[index] ?? [], reply);
     };
     return {
       key,
       complete: () => undefined,
-      send: (client, over) => sendAll(client, key, filled, this.worker, heard, over),
+      send: (client, over) => sendAll(client, key, filled, this.worker, onReply, over),
     };
   }
 
-  private fillingOf(ordinal: number, below: Filling['below']): Filling {
+  private fillingOf(ordinal: number, below: PlaceholderContext['below']): PlaceholderContext {
     const { keys = KEYS_DEFAULT, valueBytes = 0, newKeysAfter = Infinity } = this.spec;
     const firstKey = keys * Math.floor(ordinal / newKeysAfter);
     return {
@@ -107,20 +114,20 @@ const sendAll = (
   client: ServerClient,
   key: Bytes,
   commands: readonly (readonly Bytes[])[],
-  { name, recorder }: Worker,
-  heard: (index: number, reply: Reply | undefined) => void,
-  over: (end: ErrandEnd) => void,
+  { name, recorder }: WorkloadClientContext,
+  onReply: (index: number, reply: Reply | undefined) => void,
+  over: (end: OperationResult) => void,
 ): void => {
   const sender = commands.length === 1 && commands[0]?.[1]?.startsWith(key) === true ? client : pinnedTo(client, key);
   if (sender === null) return over('failed');
-  const ends: ErrandEnd[] = [];
+  const ends: OperationResult[] = [];
   const open = { sentAt: recorder.now(), unanswered: [...commands], isLast: false };
   recorder.history.openCommands.set(name, open);
   for (const [index, argv] of commands.entries())
     sender.send(argv, (reply) => {
       open.unanswered.shift();
       if (open.isLast) return;
-      heard(index, reply);
-      if (ends.push(endOfReply(reply)) === commands.length) over(ends.includes('refused') ? 'refused' : 'ok');
+      onReply(index, reply);
+      if (ends.push(resultOfReply(reply)) === commands.length) over(ends.includes('refused') ? 'refused' : 'ok');
     });
 };

@@ -5,7 +5,7 @@
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import { type ServerClient, pinnedTo } from '../serverClient.ts';
-import { type ErrandEnd, bulkOf, endOfReply } from './work.ts';
+import { type OperationResult, bulkOf, resultOfReply } from './work.ts';
 
 const WATCH: Bytes = bytes('WATCH');
 const UNWATCH: Bytes = bytes('UNWATCH');
@@ -16,23 +16,23 @@ const EXEC: Bytes = bytes('EXEC');
 const ignore = (): void => {};
 
 /** Changes a key under WATCH. `change` receives its value and returns the command to run, or null to fail instead. */
-export const exchange = (
+export const compareAndSet = (
   client: ServerClient,
   key: Bytes,
   change: (value: Bytes | null) => readonly Bytes[] | null,
-  over: (end: ErrandEnd) => void,
+  over: (end: OperationResult) => void,
 ): void => {
   const connection = pinnedTo(client, key);
   if (connection === null) {
     over('failed');
     return;
   }
-  let watched: ErrandEnd = 'failed';
+  let watched: OperationResult = 'failed';
   connection.send([WATCH, key], (reply) => {
-    watched = endOfReply(reply);
+    watched = resultOfReply(reply);
   });
   connection.send([GET, key], (reply) => {
-    const found = watched === 'ok' ? endOfReply(reply) : watched;
+    const found = watched === 'ok' ? resultOfReply(reply) : watched;
     if (found !== 'ok') {
       // Only reads have been sent so far, so the outcome is a definite failure rather than `unknown`.
       over(found === 'refused' ? 'refused' : 'failed');
@@ -52,18 +52,18 @@ export const exchange = (
 export const transact = (
   connection: Pick<ServerClient, 'send'>,
   commands: readonly (readonly Bytes[])[],
-  over: (end: ErrandEnd, replies: readonly Reply[]) => void,
+  over: (end: OperationResult, replies: readonly Reply[]) => void,
 ): void => {
-  let queued: ErrandEnd = 'ok';
+  let queued: OperationResult = 'ok';
   connection.send([MULTI], ignore);
   for (const argv of commands) {
     connection.send(argv, (reply) => {
-      const end = endOfReply(reply);
+      const end = resultOfReply(reply);
       if (end !== 'ok') queued = end;
     });
   }
   connection.send([EXEC], (reply) => {
-    const end = endOfReply(reply);
+    const end = resultOfReply(reply);
     if (end === 'ok' && Array.isArray(reply)) over(endOfAll(reply as readonly Reply[]), reply as readonly Reply[]);
     // EXECABORT means that a queued command was rejected. That command's own reply gives the reason.
     else over(end === 'failed' && queued === 'refused' ? 'refused' : end === 'ok' ? 'failed' : end, []);
@@ -71,8 +71,8 @@ export const transact = (
 };
 
 /** Returns a transaction's outcome from its replies. It is `unknown` if some commands failed and others did not. */
-const endOfAll = (replies: readonly Reply[]): ErrandEnd => {
-  const ends = replies.map(endOfReply);
+const endOfAll = (replies: readonly Reply[]): OperationResult => {
+  const ends = replies.map(resultOfReply);
   if (ends.every((end) => end === 'ok')) return 'ok';
   return ends.some((end) => end === 'ok' || end === 'unknown') ? 'unknown' : 'failed';
 };

@@ -53,7 +53,7 @@ export const groupKeys = (group: Bytes): readonly Bytes[] =>
   Array.from({ length: GROUP_KEYS }, (_, index) => inSameSlot(group, String(index)));
 
 /** Returns the key of a consumer's processing list, which holds the elements that it took with LMOVE. */
-export const takenKey = (queue: Bytes, client: string): Bytes => inSameSlot(queue, client);
+export const processingListKey = (queue: Bytes, client: string): Bytes => inSameSlot(queue, client);
 
 /**
  * Returns the keys that readers read: those of `register` and `sharedRegister` clients. Keys with a TTL are excluded,
@@ -67,34 +67,34 @@ export const readableKeys = (clients: readonly ClientSpec[]): readonly Bytes[] =
   );
 
 /** A key that is read back at the end of the run, and its type. */
-export interface KeptKey {
+export interface FinalReadKey {
   readonly key: Bytes;
   readonly isSet: boolean;
   readonly isList: boolean;
 }
 
 /** A logical key that a client leaves in the dataset at the end of the run, and its data model. */
-export interface LeftKeys {
+export interface FinalKeyGroup {
   readonly key: Bytes;
   readonly model: DataModel;
   /** The Redis keys to read back: a single key, or all keys of a `multiKey` group. */
-  readonly parts: readonly KeptKey[];
+  readonly parts: readonly FinalReadKey[];
   /** Whether `parts` is a consumer's processing list, holding elements taken from the queue `key`. */
   readonly isTaken: boolean;
 }
 
 /** Returns a client's keys to read back at the end of the run. Expiring keys, including locks, are not read. */
-export const leftKeysOf = (spec: ClientSpec): readonly LeftKeys[] => {
+export const finalKeyGroupsOf = (spec: ClientSpec): readonly FinalKeyGroup[] => {
   if (spec.ttlMs !== undefined) return [];
   const keys = workloadKeys(spec);
   switch (spec.kind) {
     case 'setAdd':
       return keys.map((key) => ({ key, model: 'set', parts: [kept(key, 'set')], isTaken: false }));
     case 'queue':
-      return keys.flatMap((key): readonly LeftKeys[] => [
+      return keys.flatMap((key): readonly FinalKeyGroup[] => [
         { key, model: 'queue', parts: [kept(key, 'list')], isTaken: false },
         ...(spec.queue?.takesBy === 'LMOVE'
-          ? [{ key, model: 'queue', parts: [kept(takenKey(key, spec.name), 'list')], isTaken: true } as const]
+          ? [{ key, model: 'queue', parts: [kept(processingListKey(key, spec.name), 'list')], isTaken: true } as const]
           : []),
       ]);
     case 'counter':
@@ -116,24 +116,24 @@ export const leftKeysOf = (spec: ClientSpec): readonly LeftKeys[] => {
   }
 };
 
-const kept = (key: Bytes, type: 'string' | 'set' | 'list'): KeptKey => ({
+const kept = (key: Bytes, type: 'string' | 'set' | 'list'): FinalReadKey => ({
   key,
   isSet: type === 'set',
   isList: type === 'list',
 });
 
 /** Returns all keys to read back at the end of the run, without duplicates. */
-export const keptKeys = (clients: readonly ClientSpec[]): readonly KeptKey[] => [
+export const finalReadKeys = (clients: readonly ClientSpec[]): readonly FinalReadKey[] => [
   ...new Map(
     clients
-      .flatMap(leftKeysOf)
+      .flatMap(finalKeyGroupsOf)
       .flatMap(({ parts }) => parts)
       .map((part) => [part.key, part]),
   ).values(),
 ];
 
 /** Returns the hash slots of the keys that are read back at the end of the run. */
-export const keptSlots = (clients: readonly ClientSpec[]): readonly number[] =>
-  keptKeys(clients).map(({ key }) => keySlot(key));
+export const finalReadSlots = (clients: readonly ClientSpec[]): readonly number[] =>
+  finalReadKeys(clients).map(({ key }) => keySlot(key));
 
 const distinct = (keys: readonly Bytes[]): readonly Bytes[] => [...new Set(keys)];

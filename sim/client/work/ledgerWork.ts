@@ -5,19 +5,19 @@ import { type Bytes, ErrorReply, type Reply, bytes, micros } from '../../../engi
 import type { ClientSpec, WriteKind } from '../../scenario.ts';
 import type { Operation } from '../history.ts';
 import { type ServerClient, sendBehind } from '../serverClient.ts';
-import type { Errand, ErrandEnd, Work, Worker } from './work.ts';
+import type { OperationResult, OperationSource, WorkloadClientContext, WorkloadOperation } from './work.ts';
 
 /** The character that pads written values. Unpadded values end with a digit, so padding keeps them unique. */
 const PADDING = '.';
 
 type LedgerSpec = Pick<ClientSpec, 'name' | 'wait' | 'valueBytes' | 'ttlMs'> & { readonly kind: WriteKind };
 
-export class LedgerWork implements Work {
-  private readonly worker: Worker;
+export class LedgerWork implements OperationSource {
+  private readonly worker: WorkloadClientContext;
   private readonly spec: LedgerSpec;
   private sent = 0;
 
-  constructor(worker: Worker, spec: LedgerSpec) {
+  constructor(worker: WorkloadClientContext, spec: LedgerSpec) {
     this.worker = worker;
     this.spec = spec;
   }
@@ -26,7 +26,7 @@ export class LedgerWork implements Work {
     this.sent++;
   }
 
-  next(): Errand {
+  next(): WorkloadOperation {
     const { recorder, host, keys } = this.worker;
     const { name, kind, wait, valueBytes } = this.spec;
     const key = keys[this.sent % keys.length] as Bytes;
@@ -40,24 +40,24 @@ export class LedgerWork implements Work {
       host.cause(),
       wait?.replicas ?? 0,
     );
-    return new LedgerErrand(this.worker, this.spec, operation);
+    return new LedgerOperation(this.worker, this.spec, operation);
   }
 }
 
-class LedgerErrand implements Errand {
+class LedgerOperation implements WorkloadOperation {
   readonly key: Bytes;
-  private readonly worker: Worker;
+  private readonly worker: WorkloadClientContext;
   private readonly spec: LedgerSpec;
   private readonly operation: Operation;
 
-  constructor(worker: Worker, spec: LedgerSpec, operation: Operation) {
+  constructor(worker: WorkloadClientContext, spec: LedgerSpec, operation: Operation) {
     this.worker = worker;
     this.spec = spec;
     this.operation = operation;
     this.key = operation.key;
   }
 
-  send(client: ServerClient, over: (end: ErrandEnd) => void): void {
+  send(client: ServerClient, over: (end: OperationResult) => void): void {
     const { kind, wait, ttlMs } = this.spec;
     const argv = [bytes(kind === 'setAdd' ? 'SADD' : 'SET'), this.key, this.operation.token];
     if (ttlMs !== undefined) argv.push(bytes('PX'), bytes(String(ttlMs)));
@@ -80,14 +80,14 @@ class LedgerErrand implements Errand {
     }
   }
 
-  complete(end: ErrandEnd): void {
+  complete(end: OperationResult): void {
     const { recorder, host } = this.worker;
     recorder.history.complete(this.operation, end === 'refused' ? 'failed' : end, micros(recorder.now()), host.cause());
   }
 }
 
 /** Returns a write's outcome. Any error counts as `refused`, so that the client looks for another primary. */
-const endOf = (reply: Reply | undefined): ErrandEnd => {
+const endOf = (reply: Reply | undefined): OperationResult => {
   if (reply === undefined) return 'unknown';
   return reply instanceof ErrorReply ? 'refused' : 'ok';
 };

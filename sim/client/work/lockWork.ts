@@ -6,8 +6,15 @@
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import type { LockSpec } from '../../scenario.ts';
 import type { ServerClient } from '../serverClient.ts';
-import { exchange } from './exchange.ts';
-import { CallErrand, type Errand, type ErrandEnd, SimpleErrand, type Work, type Worker } from './work.ts';
+import { compareAndSet } from './exchange.ts';
+import {
+  CallOperation,
+  type OperationResult,
+  type OperationSource,
+  SingleRequestOperation,
+  type WorkloadClientContext,
+  type WorkloadOperation,
+} from './work.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export const LOCK_DEFAULT: LockSpec = { leaseMs: 5000, holdMs: 2000 };
@@ -20,19 +27,19 @@ interface Hold {
   readonly overAt: number;
 }
 
-export class LockWork implements Work {
-  private readonly worker: Worker;
+export class LockWork implements OperationSource {
+  private readonly worker: WorkloadClientContext;
   private readonly spec: LockSpec;
   private hold: Hold | null = null;
   private isAsking = false;
   private sent = 0;
 
-  constructor(worker: Worker, spec: LockSpec) {
+  constructor(worker: WorkloadClientContext, spec: LockSpec) {
     this.worker = worker;
     this.spec = spec;
   }
 
-  next(process: number): Errand | null {
+  next(process: number): WorkloadOperation | null {
     const { worker, hold } = this;
     const now = worker.recorder.now();
     if (this.isAsking || (hold !== null && now < Math.min(hold.doneAt, hold.overAt))) return null;
@@ -60,11 +67,11 @@ export class LockWork implements Work {
   }
 }
 
-class Acquire extends SimpleErrand {
+class Acquire extends SingleRequestOperation {
   private readonly ended: (isHeld: boolean) => void;
 
   constructor(
-    worker: Worker,
+    worker: WorkloadClientContext,
     process: number,
     key: Bytes,
     token: Bytes,
@@ -82,28 +89,28 @@ class Acquire extends SimpleErrand {
     this.ended = ended;
   }
 
-  override complete(end: ErrandEnd): void {
+  override complete(end: OperationResult): void {
     super.complete(end);
     this.ended(end === 'ok' && this.result !== null);
   }
 }
 
-class Release extends CallErrand {
+class Release extends CallOperation {
   private readonly token: Bytes;
   private readonly ended: () => void;
 
-  constructor(worker: Worker, process: number, { key, token }: Hold, ended: () => void) {
+  constructor(worker: WorkloadClientContext, process: number, { key, token }: Hold, ended: () => void) {
     super(worker, process, { key, model: 'lock', what: 'release', argument: token });
     this.token = token;
     this.ended = ended;
   }
 
-  send(client: ServerClient, over: (end: ErrandEnd) => void): void {
+  send(client: ServerClient, over: (end: OperationResult) => void): void {
     // Delete the lock only if it still has this token, because another client may hold it by now.
-    exchange(client, this.key, (found) => (found === this.token ? [bytes('DEL'), this.key] : null), over);
+    compareAndSet(client, this.key, (found) => (found === this.token ? [bytes('DEL'), this.key] : null), over);
   }
 
-  override complete(end: ErrandEnd): void {
+  override complete(end: OperationResult): void {
     super.complete(end);
     this.ended();
   }

@@ -7,19 +7,27 @@ import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import { type ServerClient, pinnedTo } from '../serverClient.ts';
 import { transact } from './exchange.ts';
 import { groupKeys } from './keys.ts';
-import { CallErrand, type Errand, type ErrandEnd, SimpleErrand, type Work, type Worker, choose } from './work.ts';
+import {
+  CallOperation,
+  type OperationResult,
+  type OperationSource,
+  SingleRequestOperation,
+  type WorkloadClientContext,
+  type WorkloadOperation,
+  choose,
+} from './work.ts';
 
 const CHOICES = 4;
 
-export class MultiKeyWork implements Work {
-  private readonly worker: Worker;
+export class MultiKeyWork implements OperationSource {
+  private readonly worker: WorkloadClientContext;
   private sent = 0;
 
-  constructor(worker: Worker) {
+  constructor(worker: WorkloadClientContext) {
     this.worker = worker;
   }
 
-  next(process: number): Errand {
+  next(process: number): WorkloadOperation {
     const { worker } = this;
     const ordinal = this.sent++;
     const key = worker.keys[ordinal % worker.keys.length] as Bytes;
@@ -27,14 +35,14 @@ export class MultiKeyWork implements Work {
     const keys = groupKeys(key);
     switch (choose(worker, ordinal, CHOICES)) {
       case 0:
-        return new SimpleErrand(worker, process, { key, model: 'register', what: 'write', argument: value }, [
+        return new SingleRequestOperation(worker, process, { key, model: 'register', what: 'write', argument: value }, [
           bytes('MSET'),
           ...keys.flatMap((each) => [each, value]),
         ]);
       case 1:
         return new Transaction(worker, process, key, value);
       default:
-        return new SimpleErrand(
+        return new SingleRequestOperation(
           worker,
           process,
           { key, model: 'register', what: 'read', argument: null },
@@ -45,15 +53,15 @@ export class MultiKeyWork implements Work {
   }
 }
 
-class Transaction extends CallErrand {
+class Transaction extends CallOperation {
   private readonly value: Bytes;
 
-  constructor(worker: Worker, process: number, key: Bytes, value: Bytes) {
+  constructor(worker: WorkloadClientContext, process: number, key: Bytes, value: Bytes) {
     super(worker, process, { key, model: 'register', what: 'write', argument: value });
     this.value = value;
   }
 
-  send(client: ServerClient, over: (end: ErrandEnd) => void): void {
+  send(client: ServerClient, over: (end: OperationResult) => void): void {
     const keys = groupKeys(this.key);
     const connection = pinnedTo(client, keys[0] as Bytes);
     if (connection === null) over('failed');

@@ -2,7 +2,7 @@
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 /** The inputs from which one operation fills its placeholders. */
-export interface Filling {
+export interface PlaceholderContext {
   /** Returns a random integer from 0 to `count - 1`. */
   below(count: number): number;
   key(name: string): string;
@@ -20,35 +20,36 @@ const TTLS_SECONDS: readonly number[] = [1, 3, 600];
 /** The value of a `<reply:…>` placeholder before any reply has arrived. It is a valid stream ID. */
 const NO_REPLY = '0-1';
 
-const pick = <Item>(filling: Filling, items: readonly Item[]): Item => items[filling.below(items.length)] as Item;
+const pick = <Item>(context: PlaceholderContext, items: readonly Item[]): Item =>
+  items[context.below(items.length)] as Item;
 
 /** Returns a random absolute expiry time, which may be in the past. */
-const expiryMs = (filling: Filling): number => filling.nowMs + pick(filling, [-MS_PER_SECOND, ...TTLS_MS]);
+const expiryMs = (context: PlaceholderContext): number => context.nowMs + pick(context, [-MS_PER_SECOND, ...TTLS_MS]);
 
-type Filler = (filling: Filling, argument: string) => string | number | readonly number[];
+type Filler = (context: PlaceholderContext, argument: string) => string | number | readonly number[];
 
 /** The value generator of each placeholder. The first match applies. Sizes have few digits, to limit allocations. */
 const FILLERS: readonly (readonly [RegExp, Filler])[] = [
   [/^<value>$/, ({ value, valueBytes }) => value.padEnd(valueBytes, '.')],
-  [/^<member>$/, (filling) => `m${filling.below(MEMBERS)}`],
-  [/^<number>$/, (filling) => 1 + filling.below(MEMBERS)],
-  [/^<ms>$/, (filling) => pick(filling, TTLS_MS)],
-  [/^<seconds>$/, (filling) => pick(filling, TTLS_SECONDS)],
-  [/^<([a-z]+)>$/, (filling, name) => filling.key(name)],
+  [/^<member>$/, (context) => `m${context.below(MEMBERS)}`],
+  [/^<number>$/, (context) => 1 + context.below(MEMBERS)],
+  [/^<ms>$/, (context) => pick(context, TTLS_MS)],
+  [/^<seconds>$/, (context) => pick(context, TTLS_SECONDS)],
+  [/^<([a-z]+)>$/, (context, name) => context.key(name)],
   [/^<at-ms>$/, expiryMs],
-  [/^<at-seconds>$/, (filling) => Math.ceil(expiryMs(filling) / MS_PER_SECOND)],
+  [/^<at-seconds>$/, (context) => Math.ceil(expiryMs(context) / MS_PER_SECOND)],
   [/^<bytes:(\d{1,6})>$/, ({ value }, length) => value.padEnd(Number(length), '.').slice(0, Number(length))],
   [/^<numbers:(\d{1,4})>$/, (_, count) => Array.from({ length: Number(count) }, (_one, index) => index + 1)],
-  [/^<reply:(.+)>$/, (filling, name) => pick(filling, filling.replies.get(name.replace('-', ' ')) ?? [NO_REPLY])],
+  [/^<reply:(.+)>$/, (context, name) => pick(context, context.replies.get(name.replace('-', ' ')) ?? [NO_REPLY])],
   [/^<lua-library>$/, ({ value }) => `#!lua name=lib\nredis.register_function('f', function() return '${value}' end)`],
-  [/^<(.*\|.*)>$/, (filling, words) => pick(filling, words.split('|'))],
+  [/^<(.*\|.*)>$/, (context, words) => pick(context, words.split('|'))],
 ];
 
 /** Expands one argument of a command. A placeholder may yield several arguments, and other text is unchanged. */
-export const fillWord = (word: string, filling: Filling): readonly string[] => {
+export const expandPlaceholder = (word: string, context: PlaceholderContext): readonly string[] => {
   for (const [pattern, fill] of word.startsWith('<') ? FILLERS : []) {
     const match = pattern.exec(word);
-    if (match !== null) return [fill(filling, match[1] ?? '')].flat().map(String);
+    if (match !== null) return [fill(context, match[1] ?? '')].flat().map(String);
   }
   return [word];
 };

@@ -5,14 +5,22 @@
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import type { ClientSpec, QueueSpec } from '../../scenario.ts';
-import type { Asked, CallResult } from '../call.ts';
+import type { CallRequest, CallResult } from '../call.ts';
 import type { ServerClient } from '../serverClient.ts';
-import { takenKey } from './keys.ts';
-import { type Errand, type ErrandEnd, SimpleErrand, type Work, type Worker, bulkOf, endOfReply } from './work.ts';
+import { processingListKey } from './keys.ts';
+import {
+  type OperationResult,
+  type OperationSource,
+  SingleRequestOperation,
+  type WorkloadClientContext,
+  type WorkloadOperation,
+  bulkOf,
+  resultOfReply,
+} from './work.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
-export class QueueWork implements Work {
-  private readonly worker: Worker;
+export class QueueWork implements OperationSource {
+  private readonly worker: WorkloadClientContext;
   private readonly takesBy: QueueSpec['takesBy'] | null;
   private readonly blockSeconds: Bytes;
   private sent = 0;
@@ -23,31 +31,33 @@ export class QueueWork implements Work {
   /** The delivered element that the consumer has not yet removed from its processing list, if any. */
   private delivered: { readonly queue: Bytes; readonly element: Bytes } | null = null;
 
-  constructor(worker: Worker, { queue, timeoutMs }: Pick<ClientSpec, 'queue' | 'timeoutMs'>) {
+  constructor(worker: WorkloadClientContext, { queue, timeoutMs }: Pick<ClientSpec, 'queue' | 'timeoutMs'>) {
     this.worker = worker;
     this.takesBy = queue?.side === 'consumer' ? (queue.takesBy ?? 'LPOP') : null;
     // BLPOP waits for half of the client's timeout, so that an empty queue does not look like a lost connection.
     this.blockSeconds = bytes(String(timeoutMs / 2 / MS_PER_SECOND));
   }
 
-  next(process: number): Errand | null {
+  next(process: number): WorkloadOperation | null {
     const { worker, takesBy } = this;
     if (this.isBusy) return null;
     const key = worker.keys[this.sent % worker.keys.length] as Bytes;
     const ordinal = this.sent++;
     if (takesBy === null) {
       const element = bytes(`${worker.name}:${ordinal}`);
-      return new SimpleErrand(worker, process, { key, model: 'queue', what: 'push', argument: element }, [
+      return new SingleRequestOperation(worker, process, { key, model: 'queue', what: 'push', argument: element }, [
         bytes('RPUSH'),
         key,
         element,
       ]);
     }
-    const pop: Asked = { key, model: 'queue', what: 'pop', argument: null };
-    if (takesBy === 'LPOP') return new SimpleErrand(worker, process, pop, [bytes('LPOP'), key], bulkOf);
+    const pop: CallRequest = { key, model: 'queue', what: 'pop', argument: null };
+    if (takesBy === 'LPOP') return new SingleRequestOperation(worker, process, pop, [bytes('LPOP'), key], bulkOf);
     this.isBusy = true;
     if (takesBy === 'BLPOP')
-      return new Taking(worker, process, pop, [bytes('BLPOP'), key, this.blockSeconds], secondOf, () => this.free());
+      return new TakeOperation(worker, process, pop, [bytes('BLPOP'), key, this.blockSeconds], secondOf, () =>
+        this.free(),
+      );
     return this.reliable(process, key, pop);
   }
 
@@ -55,69 +65,83 @@ export class QueueWork implements Work {
     this.isBusy = false;
   }
 
-  private reliable(process: number, key: Bytes, pop: Asked): Errand {
+  private reliable(process: number, key: Bytes, pop: CallRequest): WorkloadOperation {
     const { worker, inDoubt, delivered } = this;
     if (delivered !== null) {
-      const own = takenKey(delivered.queue, worker.name);
+      const own = processingListKey(delivered.queue, worker.name);
       return new Removal(delivered.queue, [bytes('LREM'), own, bytes('1'), delivered.element], (end) => {
         this.free();
         if (end === 'unknown') inDoubt.add(delivered.queue);
         if (end === 'ok' || end === 'unknown') this.delivered = null;
       });
     }
-    const ended = (end: ErrandEnd, element: CallResult): void => {
+    const ended = (end: OperationResult, element: CallResult): void => {
       this.free();
       if (end === 'unknown') inDoubt.add(key);
       else if (end === 'ok' && isRedelivery) inDoubt.delete(key);
       if (end === 'ok' && typeof element === 'string') this.delivered = { queue: key, element };
     };
     const isRedelivery = inDoubt.has(key);
-    const own = takenKey(key, worker.name);
+    const own = processingListKey(key, worker.name);
     return isRedelivery
-      ? new Taking(worker, process, { ...pop, what: 'redeliver' }, [bytes('LINDEX'), own, bytes('0')], bulkOf, ended)
-      : new Taking(worker, process, pop, [bytes('LMOVE'), key, own, bytes('LEFT'), bytes('RIGHT')], bulkOf, ended);
+      ? new TakeOperation(
+          worker,
+          process,
+          { ...pop, what: 'redeliver' },
+          [bytes('LINDEX'), own, bytes('0')],
+          bulkOf,
+          ended,
+        )
+      : new TakeOperation(
+          worker,
+          process,
+          pop,
+          [bytes('LMOVE'), key, own, bytes('LEFT'), bytes('RIGHT')],
+          bulkOf,
+          ended,
+        );
   }
 }
 
 /** An operation that takes an element from a queue. `ended` receives the outcome and the element. */
-class Taking extends SimpleErrand {
-  private readonly ended: (end: ErrandEnd, element: CallResult) => void;
+class TakeOperation extends SingleRequestOperation {
+  private readonly ended: (end: OperationResult, element: CallResult) => void;
 
   constructor(
-    worker: Worker,
+    worker: WorkloadClientContext,
     process: number,
-    asked: Asked,
+    asked: CallRequest,
     argv: readonly Bytes[],
     read: (reply: Reply) => CallResult,
-    ended: (end: ErrandEnd, element: CallResult) => void,
+    ended: (end: OperationResult, element: CallResult) => void,
   ) {
     super(worker, process, asked, argv, read);
     this.ended = ended;
   }
 
-  override complete(end: ErrandEnd): void {
+  override complete(end: OperationResult): void {
     super.complete(end);
     this.ended(end, this.result);
   }
 }
 
 /** Removes a delivered element from the consumer's processing list. It is not recorded in the history. */
-class Removal implements Errand {
+class Removal implements WorkloadOperation {
   readonly key: Bytes;
   private readonly argv: readonly Bytes[];
-  private readonly ended: (end: ErrandEnd) => void;
+  private readonly ended: (end: OperationResult) => void;
 
-  constructor(key: Bytes, argv: readonly Bytes[], ended: (end: ErrandEnd) => void) {
+  constructor(key: Bytes, argv: readonly Bytes[], ended: (end: OperationResult) => void) {
     this.key = key;
     this.argv = argv;
     this.ended = ended;
   }
 
-  send(client: ServerClient, over: (end: ErrandEnd) => void): void {
-    client.send(this.argv, (reply) => over(endOfReply(reply)));
+  send(client: ServerClient, over: (end: OperationResult) => void): void {
+    client.send(this.argv, (reply) => over(resultOfReply(reply)));
   }
 
-  complete(end: ErrandEnd): void {
+  complete(end: OperationResult): void {
     this.ended(end);
   }
 }

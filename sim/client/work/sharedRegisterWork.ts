@@ -4,31 +4,31 @@
  */
 import { type Bytes, bytes } from '../../../engine/index.ts';
 import type { ServerClient } from '../serverClient.ts';
-import { exchange } from './exchange.ts';
+import { compareAndSet } from './exchange.ts';
 import {
-  CallErrand,
-  type Errand,
-  type ErrandEnd,
-  SimpleErrand,
-  type Work,
-  type Worker,
+  CallOperation,
+  type OperationResult,
+  type OperationSource,
+  SingleRequestOperation,
+  type WorkloadClientContext,
+  type WorkloadOperation,
   bulkOf,
   choose,
 } from './work.ts';
 
 const CHOICES = 4;
 
-export class SharedRegisterWork implements Work {
-  private readonly worker: Worker;
+export class SharedRegisterWork implements OperationSource {
+  private readonly worker: WorkloadClientContext;
   private sent = 0;
   /** Whether a compare-and-set is in progress. Only one can be, because EXEC clears every WATCH of its connection. */
   private isExchanging = false;
 
-  constructor(worker: Worker) {
+  constructor(worker: WorkloadClientContext) {
     this.worker = worker;
   }
 
-  next(process: number): Errand {
+  next(process: number): WorkloadOperation {
     const { worker } = this;
     const ordinal = this.sent++;
     const key = worker.keys[ordinal % worker.keys.length] as Bytes;
@@ -41,12 +41,12 @@ export class SharedRegisterWork implements Work {
       });
     }
     return choice <= 1
-      ? new SimpleErrand(worker, process, { key, model: 'register', what: 'write', argument: value }, [
+      ? new SingleRequestOperation(worker, process, { key, model: 'register', what: 'write', argument: value }, [
           bytes('SET'),
           key,
           value,
         ])
-      : new SimpleErrand(
+      : new SingleRequestOperation(
           worker,
           process,
           { key, model: 'register', what: 'read', argument: null },
@@ -57,23 +57,23 @@ export class SharedRegisterWork implements Work {
 }
 
 /** Replaces the current value, unless another client changes it first. */
-class CompareAndSet extends CallErrand {
+class CompareAndSet extends CallOperation {
   private readonly value: Bytes;
   private readonly ended: () => void;
 
-  constructor(worker: Worker, process: number, key: Bytes, value: Bytes, ended: () => void) {
+  constructor(worker: WorkloadClientContext, process: number, key: Bytes, value: Bytes, ended: () => void) {
     super(worker, process, { key, model: 'register', what: 'cas', argument: value });
     this.value = value;
     this.ended = ended;
   }
 
-  override complete(end: ErrandEnd): void {
+  override complete(end: OperationResult): void {
     super.complete(end);
     this.ended();
   }
 
-  send(client: ServerClient, over: (end: ErrandEnd) => void): void {
-    exchange(
+  send(client: ServerClient, over: (end: OperationResult) => void): void {
+    compareAndSet(
       client,
       this.key,
       (found) => {

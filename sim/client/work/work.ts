@@ -7,7 +7,7 @@
 import { type Bytes, ErrorReply, type Host, type Reply } from '../../../engine/index.ts';
 import { mix32 } from '../../../engine/core/hash.ts';
 import { micros } from '../../../engine/core/units.ts';
-import type { Asked, Call, CallResult } from '../call.ts';
+import type { Call, CallRequest, CallResult } from '../call.ts';
 import type { History } from '../history.ts';
 import type { ServerClient } from '../serverClient.ts';
 
@@ -22,20 +22,20 @@ export interface Recorder {
 }
 
 /** The outcome of an operation. `refused` means that it was not executed, and the server would reject the next too. */
-export type ErrandEnd = 'ok' | 'failed' | 'refused' | 'unknown';
+export type OperationResult = 'ok' | 'failed' | 'refused' | 'unknown';
 
 /** One operation of a workload, ready to be sent. Its invocation has already been recorded. */
-export interface Errand {
+export interface WorkloadOperation {
   readonly key: Bytes;
   /** Sends the operation's requests over an open connection, and calls `over` once with the outcome. */
-  send(client: ServerClient, over: (end: ErrandEnd) => void): void;
+  send(client: ServerClient, over: (end: OperationResult) => void): void;
   /** Records the outcome. Also called if nothing was sent. */
-  complete(end: ErrandEnd): void;
+  complete(end: OperationResult): void;
 }
 
-export interface Work {
+export interface OperationSource {
   /** Returns the next operation, or null if there is nothing to do now. `process` is the client's connection number. */
-  next(process: number): Errand | null;
+  next(process: number): WorkloadOperation | null;
   /** Skips the next operation without changing the operations after it. */
   skip?(): void;
 }
@@ -58,7 +58,7 @@ const REFUSALS: ReadonlySet<string> = new Set([
 const FAILURES: ReadonlySet<string> = new Set(['ERR', 'EXECABORT', 'WRONGTYPE', 'BUSY', 'NOPERM', 'CROSSSLOT']);
 
 /** Returns the outcome that a reply implies, for workloads without a rule of their own. */
-export const endOfReply = (reply: Reply | undefined): ErrandEnd => {
+export const resultOfReply = (reply: Reply | undefined): OperationResult => {
   if (reply === undefined) return 'unknown';
   if (!(reply instanceof ErrorReply)) return 'ok';
   if (REFUSALS.has(reply.code)) return 'refused';
@@ -66,7 +66,7 @@ export const endOfReply = (reply: Reply | undefined): ErrandEnd => {
 };
 
 /** The context of a workload: the client's name, Host, recorder and keys. */
-export interface Worker {
+export interface WorkloadClientContext {
   readonly name: string;
   readonly host: Host;
   readonly recorder: Recorder;
@@ -74,22 +74,22 @@ export interface Worker {
 }
 
 /** A workload operation that is recorded as one call in the history. */
-export abstract class CallErrand implements Errand {
+export abstract class CallOperation implements WorkloadOperation {
   readonly key: Bytes;
-  protected readonly worker: Worker;
+  protected readonly worker: WorkloadClientContext;
   protected readonly call: Call;
   protected result: CallResult = null;
 
-  constructor(worker: Worker, process: number, asked: Asked) {
+  constructor(worker: WorkloadClientContext, process: number, request: CallRequest) {
     const { name, host, recorder } = worker;
     this.worker = worker;
-    this.key = asked.key;
-    this.call = recorder.history.invokeCall(name, process, asked, micros(recorder.now()), host.cause());
+    this.key = request.key;
+    this.call = recorder.history.invokeCall(name, process, request, micros(recorder.now()), host.cause());
   }
 
-  abstract send(client: ServerClient, over: (end: ErrandEnd) => void): void;
+  abstract send(client: ServerClient, over: (end: OperationResult) => void): void;
 
-  complete(end: ErrandEnd): void {
+  complete(end: OperationResult): void {
     const { recorder, host } = this.worker;
     recorder.history.completeCall(
       this.call,
@@ -102,25 +102,25 @@ export abstract class CallErrand implements Errand {
 }
 
 /** An operation that consists of a single request. `read` extracts its result from a non-error reply. */
-export class SimpleErrand extends CallErrand {
+export class SingleRequestOperation extends CallOperation {
   private readonly argv: readonly Bytes[];
   private readonly read: (reply: Reply) => CallResult;
 
   constructor(
-    worker: Worker,
+    worker: WorkloadClientContext,
     process: number,
-    asked: Asked,
+    request: CallRequest,
     argv: readonly Bytes[],
     read: (reply: Reply) => CallResult = nothing,
   ) {
-    super(worker, process, asked);
+    super(worker, process, request);
     this.argv = argv;
     this.read = read;
   }
 
-  send(client: ServerClient, over: (end: ErrandEnd) => void): void {
+  send(client: ServerClient, over: (end: OperationResult) => void): void {
     client.send(this.argv, (reply) => {
-      const end = endOfReply(reply);
+      const end = resultOfReply(reply);
       if (end === 'ok') this.result = this.read(reply as Reply);
       over(end);
     });
@@ -136,8 +136,8 @@ export const bulkOf = (reply: Reply | undefined): Bytes | null => (typeof reply 
  * Returns a pseudo-random integer below `count`. It depends only on the seed, the client's name and `ordinal`, so other
  * clients and operations do not affect it.
  */
-export const choose = ({ name, recorder }: Worker, ordinal: number, count: number): number => {
+export const choose = ({ name, recorder }: WorkloadClientContext, ordinal: number, count: number): number => {
   let hash = recorder.seed ?? 0;
-  for (let place = 0; place < name.length; place++) hash = mix32(hash ^ name.charCodeAt(place));
+  for (let index = 0; index < name.length; index++) hash = mix32(hash ^ name.charCodeAt(index));
   return (mix32(hash + Math.imul(ordinal, 0x9e3779b1)) >>> 0) % count;
 };

@@ -5,7 +5,7 @@
 import { type Bytes, type Micros, NO_CAUSE, micros } from '../../../engine/index.ts';
 import type { Call, CallResult, DataModel } from '../../client/call.ts';
 import type { History, Operation, Read } from '../../client/history.ts';
-import { leftKeysOf } from '../../client/work/keys.ts';
+import { finalKeyGroupsOf } from '../../client/work/keys.ts';
 import { oneValue } from '../../client/work/multiKeyWork.ts';
 import type { ClientSpec } from '../../scenario.ts';
 import type { FinalReadResult } from '../ledger/finalRead.ts';
@@ -88,7 +88,7 @@ export const recordFinalReads = (
   now: Micros,
 ): void => {
   const done = new Set<Bytes>();
-  for (const { key, model, parts, isTaken } of clients.flatMap(leftKeysOf)) {
+  for (const { key, model, parts, isTaken } of clients.flatMap(finalKeyGroupsOf)) {
     const [first] = parts;
     if (first === undefined || done.has(first.key) || !parts.every((part) => values.has(part.key))) continue;
     done.add(first.key);

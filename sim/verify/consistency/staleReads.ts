@@ -7,7 +7,7 @@
  * because it is an ordinary cache miss.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type History, type Operation, type Read, shownToken } from '../../client/history.ts';
+import { type History, type Operation, type Read, formatToken } from '../../client/history.ts';
 import type { Call } from '../../client/call.ts';
 import { phrase } from '../../text/phrase.ts';
 import type { StalenessReport } from '../../report.ts';
@@ -154,7 +154,7 @@ export class FreshReads implements Check {
     if (worst.staleMicros === 0)
       return resultOf('holds', phrase('reads.newest', { count: judged.length }), judged.length);
     const { read } = worst;
-    const value = read.value === null ? phrase('found.nothing') : shownToken(read.value);
+    const value = read.value === null ? phrase('found.nothing') : formatToken(read.value);
     const stale = phrase('reads.stale', {
       client: read.client,
       key: read.key,

@@ -3,7 +3,7 @@
  * other invariants hold. The check also fails if clients send a command that the server does not know.
  */
 import type { Micros } from '../../../engine/index.ts';
-import type { History, Outcome } from '../../client/history.ts';
+import type { History, OperationOutcome } from '../../client/history.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -13,7 +13,7 @@ type Requests = Pick<History, 'operations' | 'reads' | 'calls' | 'finalReads' | 
 
 interface ClientRequestOutcome {
   readonly client: string;
-  readonly outcome: Outcome;
+  readonly outcome: OperationOutcome;
   readonly completedAt: Micros | null;
 }
 

@@ -2,7 +2,7 @@
 import type { HistoryNote, LeaderNote, VoteNote, WriteNote } from '../../../engine/index.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';
 import { type Call, describeCall, describeResult } from '../../client/call.ts';
-import { describeOperation, shownToken } from '../../client/history.ts';
+import { describeOperation, formatToken } from '../../client/history.ts';
 import { operationText } from '../../client/operationText.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
@@ -45,7 +45,7 @@ export const observeStart = (server: Server, { parent, parentOffset }: HistoryNo
 const WORDS_MAX = 3;
 
 export const observeExecution = (server: Server, { argv, id, offset }: WriteNote, event: number): Observation => {
-  const command = commandText(argv.slice(0, WORDS_MAX).map((word) => shownToken(word)));
+  const command = commandText(argv.slice(0, WORDS_MAX).map((word) => formatToken(word)));
   return observe(
     server,
     phrase('seen.executes', { node: server.name, command, place: positionPhrase(id, offset) }),

@@ -6,7 +6,7 @@
  * rewritten, nodes that CLUSTER RESET has emptied, and keys of slots that the node does not serve.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type Script, rest } from '../../client/cluster/clusterAdmin.ts';
+import { type AdminScript, sleepFor } from '../../client/cluster/clusterAdmin.ts';
 import { SimDirectory } from '../../disk/dataDirectory.ts';
 import { joinMessages, phrase } from '../../text/phrase.ts';
 import type { DefectName, DefectTracker } from '../excuses/defects.ts';
@@ -44,7 +44,7 @@ export interface ComparedAof {
 }
 
 /** Copies a server's data and files. Returns null if it has no complete AOF, or the AOF kept changing. */
-export function* copyAof(view: NodeView, endpoint: Bytes): Script<AofCopy | null> {
+export function* copyAof(view: NodeView, endpoint: Bytes): AdminScript<AofCopy | null> {
   const { process } = view;
   if (process.machine.disk.isDamaged || view.wasReset) return null;
   for (let reads = 0; reads < READS_MAX; reads++) {
@@ -57,7 +57,7 @@ export function* copyAof(view: NodeView, endpoint: Bytes): Script<AofCopy | null
     const after = yield* readInfo(endpoint);
     if (hasCompleteAof(after) && ['run_id', 'aof_current_size'].every((name) => before.get(name) === after.get(name)))
       return { view, data, files };
-    yield* rest(NEXT_READ_MS);
+    yield* sleepFor(NEXT_READ_MS);
   }
   return null;
 }

@@ -4,7 +4,7 @@
  *
  * Invariant: a result's first statement names the aspect and the type but no key, because failures are grouped by it.
  */
-import { shownToken } from '../../client/history.ts';
+import { formatToken } from '../../client/history.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import { comparedAll, resultOf } from '../check.ts';
@@ -128,7 +128,7 @@ export const findingOf = (
   const stored = keyOf(difference);
   if (stored === undefined) return { detail: first, rank: KNOWN_TYPES.length, defect };
   const { database, type = '' } = stored;
-  const key = shownToken(stored.key);
+  const key = formatToken(stored.key);
   const place = database === 0 ? phrase('dataset.key', { key }) : phrase('dataset.keyInDatabase', { key, database });
   const rank = KNOWN_TYPES.includes(type) ? KNOWN_TYPES.indexOf(type) : KNOWN_TYPES.length;
   return { detail: joinMessages([first, place]), rank, defect };

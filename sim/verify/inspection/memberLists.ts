@@ -8,8 +8,8 @@
  * compared.
  */
 import { type Bytes, bytes } from '../../../engine/index.ts';
-import { type Script, askAll, textOf } from '../../client/cluster/clusterAdmin.ts';
-import { type ClusterMember, readMembers } from '../../client/cluster/clusterMembers.ts';
+import { type AdminScript, askAll, textOf } from '../../client/cluster/clusterAdmin.ts';
+import { type ClusterNodeInfo, readMembers } from '../../client/cluster/clusterMembers.ts';
 import { type Phrase, type Wording, phrase } from '../../text/phrase.ts';
 import { type CheckResult, comparedAll, resultOf, violated } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -28,9 +28,12 @@ export interface ListComparison {
 export function* compareMembers(
   views: readonly NodeView[],
   endpointOf: (view: NodeView) => Bytes,
-): Script<ListComparison> {
-  const lists: { readonly name: string; readonly own: ClusterMember; readonly members: readonly ClusterMember[] }[] =
-    [];
+): AdminScript<ListComparison> {
+  const lists: {
+    readonly name: string;
+    readonly own: ClusterNodeInfo;
+    readonly members: readonly ClusterNodeInfo[];
+  }[] = [];
   for (const view of views) {
     const [reply] = (yield* askAll(endpointOf(view), [['CLUSTER', 'NODES']])) ?? [];
     const members = typeof reply === 'string' ? readMembers(reply, endpointOf(view)) : [];
@@ -38,7 +41,7 @@ export function* compareMembers(
     // A node that knows only itself was never added, or has lost its nodes.conf.
     if (own !== undefined && members.length > 1) lists.push({ name: view.name, own, members });
   }
-  const roleOf = ({ isPrimary, primaryId }: ClusterMember): Wording =>
+  const roleOf = ({ isPrimary, primaryId }: ClusterNodeInfo): Wording =>
     isPrimary
       ? phrase('stall.aPrimary')
       : phrase('stall.replicaOf', {
@@ -63,7 +66,7 @@ export function* compareSentinelLists(
   nodes: readonly NodeView[],
   places: EndpointLookup,
   endpointOf: (view: SentinelView) => Bytes,
-): Script<ListComparison> {
+): AdminScript<ListComparison> {
   const differences: Phrase[] = [];
   let compared = 0;
   for (const sentinel of sentinels) {

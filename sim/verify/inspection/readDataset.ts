@@ -1,6 +1,6 @@
 /** Reads all data of one server with ordinary commands: the keys of every database, and the function libraries. */
 import { type Bytes, ErrorReply, type Reply } from '../../../engine/index.ts';
-import { type Script, askAll, textOf } from '../../client/cluster/clusterAdmin.ts';
+import { type AdminScript, askAll, textOf } from '../../client/cluster/clusterAdmin.ts';
 import { type Content, type InspectionCommand, fieldsOf, listOf, readerOf } from './readContent.ts';
 
 /** The compared properties of a key. Only its name is known if the server lists it but does not serve its slot. */
@@ -22,7 +22,7 @@ export interface Dataset {
 }
 
 /** The fields of INFO. Empty if the server did not reply. */
-export function* readInfo(node: Bytes): Script<ReadonlyMap<string, string>> {
+export function* readInfo(node: Bytes): AdminScript<ReadonlyMap<string, string>> {
   const [info = null] = (yield* askAll(node, [['INFO']])) ?? [];
   return new Map([...textOf(info).matchAll(/^(\w+):(.*)$/gm)].map(([, name = '', value = '']) => [name, value]));
 }
@@ -44,14 +44,14 @@ const clockOf = (reply: Reply | undefined): number => {
 function* askGroups(
   node: Bytes,
   groups: readonly (readonly InspectionCommand[])[],
-): Script<readonly (readonly Reply[])[] | null> {
+): AdminScript<readonly (readonly Reply[])[] | null> {
   const replies = yield* askAll(node, groups.flat());
   let end = 0;
   return replies === null ? null : groups.map(({ length }) => replies.slice(end, (end += length)));
 }
 
 /** Reads the given keys of the selected database. Returns null if the server did not reply. */
-function* readKeys(node: Bytes, database: number, keys: readonly Bytes[]): Script<readonly StoredKey[] | null> {
+function* readKeys(node: Bytes, database: number, keys: readonly Bytes[]): AdminScript<readonly StoredKey[] | null> {
   const types = yield* askAll(
     node,
     keys.map((key) => ['TYPE', key]),
@@ -82,7 +82,7 @@ function* readKeys(node: Bytes, database: number, keys: readonly Bytes[]): Scrip
 }
 
 /** Reads all of a server's data. Returns null if the server did not reply or refused to list its keys. */
-export function* readDataset(node: Bytes): Script<Dataset | null> {
+export function* readDataset(node: Bytes): AdminScript<Dataset | null> {
   // Outside a cluster READONLY is an error, and is not needed.
   const [, info] = (yield* askAll(node, [['READONLY'], ['INFO', 'keyspace']])) ?? [];
   if (typeof info !== 'string') return null;

@@ -6,7 +6,7 @@
  * replicas of Redis 8.8 do not list.
  */
 import { type Bytes, keySlot } from '../../../engine/index.ts';
-import { type Script, rest } from '../../client/cluster/clusterAdmin.ts';
+import { type AdminScript, sleepFor } from '../../client/cluster/clusterAdmin.ts';
 import { phrase } from '../../text/phrase.ts';
 import type { DefectName, DefectTracker } from '../excuses/defects.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
@@ -33,11 +33,11 @@ export function* compareReplica(
   replica: NodeView,
   endpointOf: (view: NodeView) => Bytes,
   ignored: readonly ContentAspect[],
-): Script<ComparedReplica | null> {
+): AdminScript<ComparedReplica | null> {
   const importing = primary.process.server?.importingSlots() ?? [];
   const counts = ({ own, copy }: Difference): boolean =>
     own === undefined || copy !== undefined || !importing.includes(keySlot(own.key));
-  function* read(): Script<ComparedReplica | null> {
+  function* read(): AdminScript<ComparedReplica | null> {
     const own = yield* readDataset(endpointOf(primary));
     const copy = yield* readDataset(endpointOf(replica));
     if (own === null || copy === null) return null;
@@ -46,7 +46,7 @@ export function* compareReplica(
   }
   const first = yield* read();
   if (first === null || first.differences.length === 0) return first;
-  yield* rest(SECOND_READ_MS);
+  yield* sleepFor(SECOND_READ_MS);
   const second = yield* read();
   const found = new Set(first.differences.map((one) => keyOf(one)?.key));
   return second === null

@@ -8,8 +8,8 @@
  */
 import { type Bytes, ErrorReply, INFO_REPLICATION, keySlot } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { type Script, askAll, rest, textOf } from '../../client/cluster/clusterAdmin.ts';
-import { type OpenCommands, shownToken } from '../../client/history.ts';
+import { type AdminScript, askAll, sleepFor, textOf } from '../../client/cluster/clusterAdmin.ts';
+import { type OpenCommands, formatToken } from '../../client/history.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phrase.ts';
 import { comparedAll, violated } from '../check.ts';
@@ -56,7 +56,7 @@ function* blockedOn(
   world: WaitingWorld,
   view: NodeView,
   clients: readonly WaitingClient[],
-): Script<readonly Blocked[]> {
+): AdminScript<readonly Blocked[]> {
   const endpoint = world.endpointOf(view);
   const connections = clients.flatMap((client) =>
     [...client.process.machine.stack.sockets]
@@ -76,7 +76,7 @@ function* blockedOn(
   });
 }
 
-function* keyReason(world: WaitingWorld, { view, database }: Blocked, wait: KeyWait): Script<Phrase | null> {
+function* keyReason(world: WaitingWorld, { view, database }: Blocked, wait: KeyWait): AdminScript<Phrase | null> {
   const [node, endpoint] = [view.name, world.endpointOf(view)];
   const { type, keys, ids = [], group } = wait;
   // Redis 6.2 leaves the readers of a deleted stream blocked.
@@ -115,13 +115,13 @@ function* keyReason(world: WaitingWorld, { view, database }: Blocked, wait: KeyW
 }
 
 /** Whether the server fsyncs all its writes to the AOF within a second. */
-function* syncsAof(endpoint: Bytes, info: ReadonlyMap<string, string>): Script<boolean> {
+function* syncsAof(endpoint: Bytes, info: ReadonlyMap<string, string>): AdminScript<boolean> {
   if (!hasCompleteAof(info) || info.get('rdb_bgsave_in_progress') !== '0') return false;
   const [setting] = (yield* askAll(endpoint, [['CONFIG', 'GET', 'appendfsync']])) ?? [];
   return ['always', 'everysec'].includes(textOf(listOf(setting)[1] ?? null));
 }
 
-function* replicaReason(world: WaitingWorld, { view }: Blocked, wait: ReplicaWait): Script<Phrase | null> {
+function* replicaReason(world: WaitingWorld, { view }: Blocked, wait: ReplicaWait): AdminScript<Phrase | null> {
   const info = yield* readInfo(world.endpointOf(view));
   if (info.size === 0 || (wait.needsOwnAof && !(yield* syncsAof(world.endpointOf(view), info)))) return null;
   const links = [...info.values()].filter((value) => /^ip=.*,state=/.test(value));
@@ -141,7 +141,7 @@ function* replicaReason(world: WaitingWorld, { view }: Blocked, wait: ReplicaWai
 }
 
 /** Returns why the client should no longer be blocked, assuming that the server is not paused, or null. */
-function* reasonOf(world: WaitingWorld, blocked: Blocked): Script<Phrase | null> {
+function* reasonOf(world: WaitingWorld, blocked: Blocked): AdminScript<Phrase | null> {
   const { view, argv, open } = blocked;
   const node = view.name;
   const wait = waitOf(argv);
@@ -162,19 +162,19 @@ function* reasonOf(world: WaitingWorld, blocked: Blocked): Script<Phrase | null>
 /**
  * Tests that the server is not paused by sending PUBLISH, which every kind of pause blocks and which changes no data.
  */
-function* isUnpaused(endpoint: Bytes): Script<boolean> {
+function* isUnpaused(endpoint: Bytes): AdminScript<boolean> {
   const [receivers] = (yield* askAll(endpoint, [['PUBLISH', 'faultline:inspection', '']])) ?? [];
   return typeof receivers === 'number';
 }
 
-function* lastingReason(world: WaitingWorld, blocked: Blocked): Script<Phrase | null> {
+function* lastingReason(world: WaitingWorld, blocked: Blocked): AdminScript<Phrase | null> {
   const { view, open, argv } = blocked;
   const reason = yield* reasonOf(world, blocked);
   if (reason === null || !(yield* isUnpaused(world.endpointOf(view)))) return null;
   // A pause or the network may have delayed the start of the timeout until now.
   const graceMs = GRACE_MS + (reason.code === 'waiting.timedOut' ? (waitOf(argv)?.timeoutMs ?? 0) : 0);
   for (let waitedMs = 0; waitedMs < graceMs && open.unanswered.includes(argv); waitedMs += STEP_MS)
-    yield* rest(STEP_MS);
+    yield* sleepFor(STEP_MS);
   if ((yield* reasonOf(world, blocked))?.code !== reason.code || !(yield* isUnpaused(world.endpointOf(view))))
     return null;
   return (yield* blockedOn(world, view, [blocked])).some((one) => one.argv === argv) ? reason : null;
@@ -185,13 +185,13 @@ export function* examineClients(
   world: WaitingWorld,
   clients: readonly WaitingClient[],
   examined: ExaminedClients,
-): Script<void> {
+): AdminScript<void> {
   for (const view of world.nodes) {
     for (const blocked of yield* blockedOn(world, view, clients)) {
       examined.blocked++;
       const reason = yield* lastingReason(world, blocked);
       if (reason === null) continue;
-      const command = blocked.argv.map(shownToken).join(' ');
+      const command = blocked.argv.map(formatToken).join(' ');
       examined.stuck = joinMessages([reason, phrase('waiting.client', { client: blocked.process.name, command })]);
       return;
     }

@@ -9,7 +9,7 @@
  * compared.
  */
 import type { Bytes } from '../../../engine/index.ts';
-import { type History, type Operation, shownToken } from '../../client/history.ts';
+import { type History, type Operation, formatToken } from '../../client/history.ts';
 import { type Phrase, type Wording, phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import { inventedValues } from '../consistency/inventedValues.ts';
@@ -66,10 +66,10 @@ interface Expected {
 const NOTHING: Readonly<Expected> = { sure: [], late: [] };
 
 const setDifference = (key: Bytes, found: ReadonlySet<Bytes>, { sure, late }: Expected): Phrase | null => {
-  for (const token of sure) if (!found.has(token)) return phrase('ledger.lacks', { key, element: shownToken(token) });
+  for (const token of sure) if (!found.has(token)) return phrase('ledger.lacks', { key, element: formatToken(token) });
   const known = new Set([...sure, ...late]);
   for (const token of found) {
-    if (!known.has(token)) return phrase('ledger.holds', { key, element: shownToken(token) });
+    if (!known.has(token)) return phrase('ledger.holds', { key, element: formatToken(token) });
   }
   return null;
 };
@@ -81,4 +81,4 @@ const registerDifference = (key: Bytes, found: Bytes | null, { sure, late }: Exp
     : phrase('ledger.differs', { key, value: shownValue(found), expected: shownValue(last) });
 };
 
-const shownValue = (value: Bytes | null): Wording => (value === null ? phrase('found.gone') : shownToken(value));
+const shownValue = (value: Bytes | null): Wording => (value === null ? phrase('found.gone') : formatToken(value));

@@ -6,7 +6,7 @@ import type { Bytes } from '../../../engine/index.ts';
 import { keySlot } from '../../../engine/index.ts';
 import { AdminFailure, type AdminTask, ask, textOf } from '../../client/cluster/clusterAdmin.ts';
 import { readMembers } from '../../client/cluster/clusterMembers.ts';
-import { shownToken } from '../../client/history.ts';
+import { formatToken } from '../../client/history.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type CheckResult, resultOf } from '../check.ts';
 import type { WriteRecord } from './ledger.ts';
@@ -73,7 +73,7 @@ export const keysInPlace = (
       seen++;
       const slot = keySlot(key);
       if (!slots.has(slot) && !openSlots.has(slot)) {
-        return resultOf('violated', phrase('slots.strayKey', { node: view.name, key: shownToken(key), slot }), seen);
+        return resultOf('violated', phrase('slots.strayKey', { node: view.name, key: formatToken(key), slot }), seen);
       }
     }
   }
@@ -82,7 +82,7 @@ export const keysInPlace = (
   } of surviving) {
     const owner = serving.of(key);
     if (owner !== null && held.get(owner)?.keys.has(key) === false) {
-      return resultOf('violated', phrase('slots.missingKey', { node: owner.name, key: shownToken(key) }), seen);
+      return resultOf('violated', phrase('slots.missingKey', { node: owner.name, key: formatToken(key) }), seen);
     }
   }
   if (moved === 0) return resultOf('not exercised', phrase('slots.noKeyMoved'), 0);

@@ -3,18 +3,18 @@
  * successful probe.
  */
 import { describe, expect, test } from 'vitest';
-import { Outage } from '../../../../sim/client/probe.ts';
+import { OutageTracker } from '../../../../sim/client/probe.ts';
 
 describe('Outage', () => {
   test('there is no outage if no probe failed', () => {
-    const outage = new Outage();
+    const outage = new OutageTracker();
     outage.succeeded(0, 5);
     expect(outage).toMatchObject({ isOpen: false, count: 0, successes: 1, failures: 0 });
     expect(outage.totalMicros(1000)).toBe(0);
   });
 
   test("an outage lasts from the first failed probe's start to the next successful probe's end", () => {
-    const outage = new Outage();
+    const outage = new OutageTracker();
     outage.succeeded(0, 5);
     outage.failed(100);
     outage.failed(200);
@@ -26,7 +26,7 @@ describe('Outage', () => {
   });
 
   test('an outage starts at the earliest failed probe, even if failures are reported out of order', () => {
-    const outage = new Outage();
+    const outage = new OutageTracker();
     outage.failed(200);
     outage.failed(100);
     outage.succeeded(300, 310);
@@ -34,14 +34,14 @@ describe('Outage', () => {
   });
 
   test('a failed probe that started before the last successful probe opens no outage', () => {
-    const outage = new Outage();
+    const outage = new OutageTracker();
     outage.succeeded(300, 310);
     outage.failed(200);
     expect(outage).toMatchObject({ isOpen: false, count: 0, failures: 1 });
   });
 
   test('a successful probe that started before an outage does not end it', () => {
-    const outage = new Outage();
+    const outage = new OutageTracker();
     outage.failed(200);
     outage.succeeded(100, 400);
     expect(outage.isOpen).toBe(true);
@@ -50,7 +50,7 @@ describe('Outage', () => {
   });
 
   test('the durations of several outages are summed', () => {
-    const outage = new Outage();
+    const outage = new OutageTracker();
     outage.failed(100);
     outage.succeeded(200, 210);
     outage.failed(1000);

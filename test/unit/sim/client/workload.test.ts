@@ -1,7 +1,7 @@
 /** Tests workload clients against a fake server: WAIT after each write, padded values, and readers. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes, error } from '../../../../engine/index.ts';
-import { History, type Operation, describeOperation, isWaited, shownToken } from '../../../../sim/client/history.ts';
+import { History, type Operation, describeOperation, formatToken, isWaited } from '../../../../sim/client/history.ts';
 import { readerClient, readerLocators } from '../../../../sim/client/reader.ts';
 import { type Recorder, isWriter, workloadClient, workloadKeys } from '../../../../sim/client/workload.ts';
 import type { ClientSpec, ClientWork } from '../../../../sim/scenario.ts';
@@ -97,7 +97,7 @@ describe('a writer', () => {
     expect(tokens.every((token) => token.length === 1000)).toBe(true);
     expect(new Set(tokens).size).toBe(tokens.length);
     expect(describeOperation(history.operations[3] as Operation)).toBe('setAdd set:C1 C1:3');
-    expect(shownToken(bytes('C.1:42'))).toBe('C.1:42');
+    expect(formatToken(bytes('C.1:42'))).toBe('C.1:42');
   });
 
   test('a value that is longer than valueBytes is not truncated', () => {

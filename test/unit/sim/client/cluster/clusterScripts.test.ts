@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Reply, bytes, error } from '../../../../../engine/index.ts';
 import { OK } from '../../../../../engine/protocol/reply.ts';
-import { AdminFailure, type Script } from '../../../../../sim/client/cluster/clusterAdmin.ts';
+import { AdminFailure, type AdminScript } from '../../../../../sim/client/cluster/clusterAdmin.ts';
 import { readMembers } from '../../../../../sim/client/cluster/clusterMembers.ts';
 import { addNode, removeNode } from '../../../../../sim/client/cluster/memberChanges.ts';
 import { type MoveOptions, reshard } from '../../../../../sim/client/cluster/resharder.ts';
@@ -46,7 +46,7 @@ type Says = (name: string, words: readonly string[]) => Reply | undefined | 'as 
  * reported, and the final message.
  */
 const play = (
-  script: Script<Wording | AdminFailure>,
+  script: AdminScript<Wording | AdminFailure>,
   nodes: Readonly<Record<string, Node>>,
   says: Says = () => 'as usual',
 ): { asked: string[]; told: string[]; outcome: string } => {

@@ -4,7 +4,7 @@ import { type Bytes, type Connection, type Reply, bytes, error, keySlot } from '
 import { Status } from '../../../../../engine/protocol/reply.ts';
 import type { Call } from '../../../../../sim/client/call.ts';
 import { History } from '../../../../../sim/client/history.ts';
-import { groupKeys, keptKeys, takenKey, workloadKeys } from '../../../../../sim/client/work/keys.ts';
+import { finalReadKeys, groupKeys, processingListKey, workloadKeys } from '../../../../../sim/client/work/keys.ts';
 import { oneValue } from '../../../../../sim/client/work/multiKeyWork.ts';
 import { type WriterSpec, workloadClient } from '../../../../../sim/client/workload.ts';
 import { PORT, SECOND, makeWorld } from '../../echo.ts';
@@ -218,7 +218,8 @@ test('the keys of a multi-key write share a slot, and a partial write reads as a
   for (const fields of [{}, { hashTag: 't' }]) {
     const [group] = workloadKeys(spec({ kind: 'multiKey', ...fields }));
     expect(
-      new Set([group as Bytes, ...groupKeys(group as Bytes), takenKey(group as Bytes, 'C9')].map(keySlot)).size,
+      new Set([group as Bytes, ...groupKeys(group as Bytes), processingListKey(group as Bytes, 'C9')].map(keySlot))
+        .size,
     ).toBe(1);
   }
   expect(oneValue([bytes('a'), bytes('a')])).toBe('a');
@@ -232,7 +233,7 @@ test('keptKeys lists a key that several clients share only once for the final re
     spec({ name: 'C2', kind: 'queue', queue: { side: 'consumer', takesBy: 'LMOVE' } }),
     spec({ name: 'C3', kind: 'lock' }),
   ];
-  expect(keptKeys(clients)).toEqual([
+  expect(finalReadKeys(clients)).toEqual([
     { key: 'queue:0', isSet: false, isList: true },
     { key: '{queue:0}:C2', isSet: false, isList: true },
   ]);
