@@ -36,23 +36,23 @@ export class SimDirectory {
   }
 
   find(path: Bytes): Inode | null {
-    return this.files.get(plain(path)) ?? null;
+    return this.files.get(normalisePath(path)) ?? null;
   }
 
   exists(path: Bytes): boolean {
-    const name = plain(path);
+    const name = normalisePath(path);
     return this.files.has(name) || this.directories.has(name);
   }
 
   /**
-   * Returns the file with the given name. If it does not exist, creates it if `isMade` is set, and throws otherwise.
+   * Returns the file with the given name. If it does not exist, creates it if `mayCreate` is set, and throws otherwise.
    */
-  open(path: Bytes, isMade: boolean): Inode {
-    const name = plain(path);
+  open(path: Bytes, mayCreate: boolean): Inode {
+    const name = normalisePath(path);
     if (this.directories.has(name)) throw fileError('isDirectory', path);
     const known = this.files.get(name);
     if (known !== undefined) return known;
-    if (!isMade || !this.directories.has(parentOf(name))) throw fileError('notFound', path);
+    if (!mayCreate || !this.directories.has(parentOf(name))) throw fileError('notFound', path);
     const inode = new Inode();
     this.files.set(name, inode);
     this.changes.push({ kind: 'create', path: name, inode });
@@ -61,7 +61,7 @@ export class SimDirectory {
 
   /** Returns the entries of a directory, sorted by name. */
   list(path: Bytes): readonly Bytes[] {
-    const directory = plain(path);
+    const directory = normalisePath(path);
     if (!this.directories.has(directory)) throw fileError('notFound', path);
     const names: Bytes[] = [];
     for (const name of [...this.files.keys(), ...this.directories]) {
@@ -81,15 +81,15 @@ export class SimDirectory {
   }
 
   makeDirectory(path: Bytes): void {
-    const name = plain(path);
+    const name = normalisePath(path);
     if (this.files.has(name)) throw fileError('exists', path);
     if (!this.directories.has(parentOf(name))) throw fileError('notFound', path);
     this.directories.add(name);
   }
 
   rename(from: Bytes, to: Bytes): void {
-    const source = plain(from);
-    const target = plain(to);
+    const source = normalisePath(from);
+    const target = normalisePath(to);
     const inode = this.files.get(source);
     if (inode === undefined) throw fileError('notFound', from);
     if (this.directories.has(target)) throw fileError('isDirectory', to);
@@ -100,7 +100,7 @@ export class SimDirectory {
   }
 
   remove(path: Bytes): void {
-    const name = plain(path);
+    const name = normalisePath(path);
     if (this.directories.has(name)) {
       if (this.list(name).length > 0) throw fileError('exists', path);
       this.directories.delete(name);
@@ -161,7 +161,7 @@ export class SimDirectory {
     this.hasLostRename ||= this.changes.some(({ kind }) => kind === 'rename');
     this.changes = [];
     this.files = new Map(this.durableFiles);
-    const keptEnds = isOutOfOrder ? null : this.drawCut(draws);
+    const keptEnds = isOutOfOrder ? null : this.chooseSurvivingWrites(draws);
     for (const inode of this.files.values())
       inode.losePower(draws, keptEnds === null ? null : (keptEnds.get(inode) ?? inode.durable));
   }
@@ -169,7 +169,7 @@ export class SimDirectory {
   /**
    * Chooses a random prefix of the non-durable writes to survive. Returns the end of the surviving data for each file.
    */
-  private drawCut(draws: RandomStream): ReadonlyMap<Inode, number> {
+  private chooseSurvivingWrites(draws: RandomStream): ReadonlyMap<Inode, number> {
     const writes = [...new Set(this.files.values())]
       .flatMap((inode) => inode.pending.map((write) => ({ inode, ...write })))
       .sort((left, right) => left.order - right.order);
@@ -220,7 +220,7 @@ export const fileError = (code: FileError, path: string): HostFileError => new H
 const NOT_PLAIN = /(?:^|\/)\.?(?:\/|$)/;
 
 /** Normalises a path by removing `./`, repeated slashes and a trailing slash. The root becomes the empty string. */
-const plain = (path: Bytes): Bytes =>
+const normalisePath = (path: Bytes): Bytes =>
   NOT_PLAIN.test(path)
     ? bytes(
         path
