@@ -1,6 +1,6 @@
 /** Decodes the domain events of data nodes: role changes, replication and cluster failovers. */
 import { type Bytes, CLUSTER_BY_HAND, type ClusterNote, type Note, type Obstacle } from '../../engine/index.ts';
-import type { Happening, Origin, Peer, Refusal, RoleChange } from './domainEvent.ts';
+import type { DomainEventBody, EventPeer, Origin, Refusal, RoleChange } from './domainEvent.ts';
 
 type NoteOf<Kind extends Note['kind']> = Extract<Note, { readonly kind: Kind }>;
 
@@ -19,7 +19,7 @@ const MARKS: Readonly<Record<string, 'tooOld' | 'ASK' | 'MOVED' | Refusal>> = {
 
 const SHARE = /^(\d+) of (\d+)/;
 
-const NOTHING: readonly Happening[] = [];
+const NOTHING: readonly DomainEventBody[] = [];
 
 type Overflow = Obstacle & { readonly kind: 'overflowed' };
 
@@ -42,14 +42,14 @@ interface NodeState {
 }
 
 export class DataNodeDecoder {
-  private readonly peerAt: (address: Bytes) => Peer;
+  private readonly peerAt: (address: Bytes) => EventPeer;
   private readonly nodes: Map<string, NodeState> = new Map();
 
-  constructor(peerAt: (address: Bytes) => Peer) {
+  constructor(peerAt: (address: Bytes) => EventPeer) {
     this.peerAt = peerAt;
   }
 
-  decode({ node, atMs }: Origin, note: Note): readonly Happening[] {
+  decode({ node, atMs }: Origin, note: Note): readonly DomainEventBody[] {
     switch (note.kind) {
       case 'role':
         return [this.ofRole(this.stateOf(node), note)];
@@ -128,7 +128,7 @@ export class DataNodeDecoder {
     return { kind: 'role', change, isPrimary, wasPrimary, primary, address, former, isEmpty };
   }
 
-  private ofCluster({ event, node, detail, epoch, isReplaced }: ClusterNote): Happening {
+  private ofCluster({ event, node, detail, epoch, isReplaced }: ClusterNote): DomainEventBody {
     if (event === 'ok' || event === 'down')
       return { kind: event === 'ok' ? 'clusterUp' : 'clusterDown', address: node };
     const peer = this.peerAt(node);
@@ -154,7 +154,7 @@ export class DataNodeDecoder {
 const ofHistory = (
   state: NodeState,
   { reason, id, offset, digestLo, digestHi }: NoteOf<'history'>,
-): readonly Happening[] => {
+): readonly DomainEventBody[] => {
   const isFull = reason === 'full-sync';
   const discards = (isFull || reason === 'emptied') && !state.hasDiscarded;
   state.isEmpty = reason === 'start' && digestLo === 0 && digestHi === 0;
@@ -165,7 +165,7 @@ const ofHistory = (
   ];
 };
 
-const ofLink = (state: NodeState, { state: link, detail: text }: NoteOf<'sync'>): Happening => {
+const ofLink = (state: NodeState, { state: link, detail: text }: NoteOf<'sync'>): DomainEventBody => {
   const before = state.link;
   state.link = link;
   if (link === 'connected') return { kind: 'linked', text };
@@ -176,19 +176,14 @@ const ofLink = (state: NodeState, { state: link, detail: text }: NoteOf<'sync'>)
   return { kind: link === 'connect' && before === 'connected' ? 'linkLost' : 'connecting', text };
 };
 
-export const voted = ({ epoch, voter, candidate }: NoteOf<'vote'>): Happening => ({
+export const voted = ({ epoch, voter, candidate }: NoteOf<'vote'>): DomainEventBody => ({
   kind: 'voted',
   epoch,
   voter,
   candidate,
 });
 
-export const elected = (peer: Peer, { epoch, votes, known, quorum, isForced }: NoteOf<'leader'>): Happening => ({
-  kind: 'elected',
-  ...peer,
-  epoch,
-  votes,
-  known,
-  quorum,
-  isForced,
-});
+export const elected = (
+  peer: EventPeer,
+  { epoch, votes, known, quorum, isForced }: NoteOf<'leader'>,
+): DomainEventBody => ({ kind: 'elected', ...peer, epoch, votes, known, quorum, isForced });

@@ -9,7 +9,7 @@
 import type { Phrase } from '../text/phrase.ts';
 
 /** How a process terminated. `why` is the platform's reason for terminating it. */
-export interface Ending {
+export interface ProcessTermination {
   readonly kind: 'exit' | 'kill' | 'power';
   readonly status?: number;
   readonly why?: Phrase | undefined;
@@ -21,7 +21,7 @@ export const REFUSALS = ['NOREPLICAS', 'MISCONF', 'LOADING', 'READONLY'] as cons
 export type Refusal = (typeof REFUSALS)[number];
 
 /** The node that an event is about. */
-export interface Peer {
+export interface EventPeer {
   /** The node's process name, or its `address` if no process has that address. */
   readonly other: string;
   /** The identifier by which the reporting server knows the node: `host:port`, or a cluster node ID. */
@@ -51,16 +51,16 @@ export interface RoleChange {
   readonly isEmpty: boolean;
 }
 
-type OfProcess =
+type ProcessEventBody =
   | RoleChange
-  | { readonly kind: 'ended'; readonly end: Ending }
+  | { readonly kind: 'ended'; readonly end: ProcessTermination }
   | { readonly kind: 'sentinelUp' | 'tilt' | 'tiltEnded' | 'memoryFull' | 'memoryFreed' | Refusal };
 
 /**
  * The events of a replica's link. `syncBegan` starts a full sync, `linked` means that replication is running,
  * `connectFailed` is a failure before a sync began, and `connecting` is any other step.
  */
-type OfReplication =
+type ReplicationEventBody =
   | { readonly kind: 'connecting' | 'connectFailed' | 'syncBegan' | 'syncFailed' | 'linked' | 'linkLost' }
   /**
    * The replica discarded its dataset for a primary's snapshot. `isEarly` is set if it had not loaded the snapshot yet.
@@ -72,7 +72,7 @@ type OfReplication =
  * Failure detection events: `suspected` is SDOWN or PFAIL, `agreed` is ODOWN, and `failed` is FAIL. `isPrimary`
  * describes the other node, and is absent for a FAIL read from a log.
  */
-type OfDetection = Peer &
+type DetectionEventBody = EventPeer &
   (
     | { readonly kind: 'suspected'; readonly isPrimary: boolean; readonly quorum?: number; readonly timeoutMs?: number }
     | { readonly kind: 'cleared'; readonly isPrimary: boolean }
@@ -92,24 +92,24 @@ type OfDetection = Peer &
  * Failover events. The peer is the primary being replaced, except in `selected` (the chosen replica) and `announced`
  * (the new primary).
  */
-type OfFailover =
+type FailoverEventBody =
   | { readonly kind: 'voted'; readonly epoch: number; readonly voter: string; readonly candidate: string }
-  | (Peer &
+  | (EventPeer &
       (
         | { readonly kind: 'candidate'; readonly epoch: number; readonly isManual: boolean }
         | ({ readonly kind: 'elected'; readonly epoch: number; readonly isForced: boolean } & Votes)
         | ({ readonly kind: 'notElected' } & Votes)
         | { readonly kind: 'noGoodReplica' | 'timedOut' | 'delayed' | 'selected' | 'switched' | 'failoverEnded' }
-        | { readonly kind: 'announced'; readonly former: Peer | null }
+        | { readonly kind: 'announced'; readonly former: EventPeer | null }
       ));
 
-type OfSentinelSetup =
+type SentinelSetupEventBody =
   | { readonly kind: 'monitoring' | 'quorumSet'; readonly quorum: number }
   | { readonly kind: 'sentinelFound' | 'sentinelDropped'; readonly id: string }
-  | ({ readonly kind: 'replicaFound' } & Partial<Peer>)
+  | ({ readonly kind: 'replicaFound' } & Partial<EventPeer>)
   | { readonly kind: 'reset' };
 
-type OfCluster =
+type ClusterEventBody =
   /** The node's cluster state became ok or fail. `address` is the node's own ID. */
   | { readonly kind: 'clusterUp' | 'clusterDown'; readonly address: string }
   | { readonly kind: 'tooOld' | 'ASK' | 'MOVED' | 'newId' }
@@ -123,10 +123,10 @@ type OfCluster =
     };
 
 /** Events that explain a problem: a crash, an action that failed with a peer, or a change in a proxy's routing. */
-type OfObstacle =
+type ObstacleEventBody =
   | { readonly kind: 'crashed'; readonly reason: string }
   | { readonly kind: 'routed'; readonly servers: readonly string[] }
-  | (Peer &
+  | (EventPeer &
       (
         | { readonly kind: 'orderRefused'; readonly command: string; readonly error: string }
         | { readonly kind: 'pingRefused'; readonly error: string }
@@ -136,14 +136,14 @@ type OfObstacle =
         | { readonly kind: 'overflowed'; readonly bytes: number; readonly limitBytes: number }
       ));
 
-export type Happening = (
-  | OfProcess
-  | OfReplication
-  | OfDetection
-  | OfFailover
-  | OfSentinelSetup
-  | OfCluster
-  | OfObstacle
+export type DomainEventBody = (
+  | ProcessEventBody
+  | ReplicationEventBody
+  | DetectionEventBody
+  | FailoverEventBody
+  | SentinelSetupEventBody
+  | ClusterEventBody
+  | ObstacleEventBody
 ) & {
   /** For a sentinel's event, the name under which the sentinel monitors the primary. */
   readonly monitored?: string;
@@ -161,7 +161,7 @@ export interface Origin {
   readonly event: number;
 }
 
-export type DomainEvent = Origin & Happening;
+export type DomainEvent = Origin & DomainEventBody;
 
 export type EventOf<Kind extends DomainEvent['kind']> = DomainEvent & { readonly kind: Kind };
 

@@ -4,7 +4,7 @@
  */
 
 /** The regular expression that replaces each `<name>` placeholder in `PATTERNS`. */
-const PARTS: Readonly<Record<string, string>> = {
+const PATTERN_FRAGMENTS: Readonly<Record<string, string>> = {
   primary: '(?:MASTER|PRIMARY|[Mm]aster|[Pp]rimary)',
   replica: '(?:REPLICA|SLAVE|[Rr]eplica|[Ss]lave)',
   sync: '(?:MASTER|PRIMARY) <-> (?:REPLICA|SLAVE) sync',
@@ -128,14 +128,14 @@ const PATTERNS = {
 
 export type MessageName = keyof typeof PATTERNS;
 
-export interface Message {
+export interface DecodedLogMessage {
   readonly name: MessageName;
   /** The capture groups of the message's pattern. A group that did not match is an empty string. */
   readonly groups: readonly string[];
 }
 
 const anchored = (source: string): RegExp =>
-  new RegExp(`^(?:${source.replace(/<(\w+)>/g, (_, name: string) => PARTS[name] ?? '')})`);
+  new RegExp(`^(?:${source.replace(/<(\w+)>/g, (_, name: string) => PATTERN_FRAGMENTS[name] ?? '')})`);
 
 const GROUP_SIZE = 10;
 const ENTRIES = Object.entries(PATTERNS);
@@ -161,7 +161,7 @@ const GROUPS: readonly (readonly [RegExp, readonly (readonly [MessageName, RegEx
 export const isMessage = (message: string): boolean => ANY.test(message);
 
 /** Identifies a log line, given without its prefix. Returns null if it is not a known message. */
-export const decodeMessage = (message: string): Message | null => {
+export const decodeMessage = (message: string): DecodedLogMessage | null => {
   const group = GROUPS.find(([any]) => any.test(message));
   for (const [name, pattern] of group?.[1] ?? []) {
     const found: readonly (string | undefined)[] | null = pattern.exec(message);
@@ -171,9 +171,9 @@ export const decodeMessage = (message: string): Message | null => {
 };
 
 /** Handlers for log messages by name. Each receives the capture groups of its message's pattern. */
-export type Rules = { readonly [Name in MessageName]?: (...groups: string[]) => void };
+export type LogMessageHandlers = { readonly [Name in MessageName]?: (...groups: string[]) => void };
 
-export const applyRules = (rules: Rules, message: string): void => {
+export const dispatchLogMessage = (rules: LogMessageHandlers, message: string): void => {
   const decoded = decodeMessage(message);
   if (decoded !== null) rules[decoded.name]?.(...decoded.groups);
 };

@@ -6,20 +6,20 @@
 import type { Bytes, Note, Obstacle, StepNote } from '../../engine/index.ts';
 import { BETWEEN_SERVERS } from '../proxy/proxyConfig.ts';
 import { DataNodeDecoder } from './dataNodeDecoder.ts';
-import type { Ending, Happening, Origin, Peer, Subscriber } from './domainEvent.ts';
+import type { DomainEventBody, EventPeer, Origin, ProcessTermination, Subscriber } from './domainEvent.ts';
 import { SentinelDecoder } from './sentinelDecoder.ts';
 
 /** Returns the name of the process with a given `host:port` or cluster node ID, or null if there is none. */
-export type NameOf = (placeOrId: Bytes) => string | null;
+export type ProcessNameLookup = (endpointOrId: Bytes) => string | null;
 
 export class NoteDecoder {
   private readonly subscribers: Set<Subscriber> = new Set();
-  private readonly peerAt: (address: Bytes) => Peer;
+  private readonly peerAt: (address: Bytes) => EventPeer;
   private readonly dataNodes: DataNodeDecoder;
   private readonly sentinels: SentinelDecoder;
   private readonly tools: Set<string> = new Set();
 
-  constructor(nameOf: NameOf) {
+  constructor(nameOf: ProcessNameLookup) {
     this.peerAt = (address) => ({ other: nameOf(address) ?? address, address });
     this.dataNodes = new DataNodeDecoder(this.peerAt);
     this.sentinels = new SentinelDecoder(this.peerAt);
@@ -57,19 +57,19 @@ export class NoteDecoder {
     this.emit(origin, [{ ...rest, ...this.peerAt(instance) }]);
   }
 
-  /** Emits a proxy's routing change. `places` lists the addresses of the servers that may get its next connection. */
-  routed(origin: Origin, places: Bytes | null): void {
-    const servers = (places?.split(BETWEEN_SERVERS) ?? []).map((place) => this.peerAt(place as Bytes).other);
+  /** Emits a proxy's routing change. `endpoints` lists the addresses of the servers that may get its next connection. */
+  routed(origin: Origin, endpoints: Bytes | null): void {
+    const servers = (endpoints?.split(BETWEEN_SERVERS) ?? []).map((endpoint) => this.peerAt(endpoint as Bytes).other);
     this.emit(origin, [{ kind: 'routed', servers }]);
   }
 
-  ended(origin: Origin, end: Ending): void {
+  ended(origin: Origin, end: ProcessTermination): void {
     this.dataNodes.ended(origin.node);
     this.sentinels.ended(origin.node);
     this.emit(origin, [{ kind: 'ended', end }]);
   }
 
-  private emit(origin: Origin, happenings: readonly Happening[]): void {
+  private emit(origin: Origin, happenings: readonly DomainEventBody[]): void {
     for (const happening of happenings) {
       const event = { ...origin, ...happening };
       for (const subscriber of this.subscribers) subscriber(event);

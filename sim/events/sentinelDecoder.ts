@@ -1,7 +1,7 @@
 /** Decodes the domain events of sentinels from their instrumentation events. */
 import { type Bytes, INSTANCE_WORD, type Note, SENTINEL_EVENT, type SentinelNote } from '../../engine/index.ts';
 import { elected, voted } from './dataNodeDecoder.ts';
-import type { Happening, Peer } from './domainEvent.ts';
+import type { DomainEventBody, EventPeer } from './domainEvent.ts';
 
 /** Maps the sentinel events that carry no data except their instance to domain event kinds. */
 export const PLAIN_EVENTS: Readonly<
@@ -19,23 +19,23 @@ export const PLAIN_EVENTS: Readonly<
 /** The state that a sentinel has reported for one monitored name. */
 interface Watch {
   /** The primary that the sentinel currently announces. */
-  primary: Peer | null;
+  primary: EventPeer | null;
   epoch: number;
 }
 
 export class SentinelDecoder {
-  private readonly peerAt: (address: Bytes) => Peer;
+  private readonly peerAt: (address: Bytes) => EventPeer;
   private readonly running: Set<string> = new Set();
   /** The announced primary and epoch, keyed by sentinel and monitored name. */
   private readonly watches: Map<string, Watch> = new Map();
   /** The primary that each sentinel last marked ODOWN. */
-  private readonly lastDown: Map<string, Peer> = new Map();
+  private readonly lastDown: Map<string, EventPeer> = new Map();
 
-  constructor(peerAt: (address: Bytes) => Peer) {
+  constructor(peerAt: (address: Bytes) => EventPeer) {
     this.peerAt = peerAt;
   }
 
-  decode(node: string, note: Note): readonly Happening[] {
+  decode(node: string, note: Note): readonly DomainEventBody[] {
     const happening = this.ofNote(node, note);
     const found = happening === null ? [] : [happening];
     if (this.running.has(node)) return found;
@@ -47,7 +47,7 @@ export class SentinelDecoder {
     this.running.delete(node);
   }
 
-  private ofNote(node: string, note: Note): Happening | null {
+  private ofNote(node: string, note: Note): DomainEventBody | null {
     if (note.kind === 'mark') {
       // The coverage point does not name its primary, so use the primary that was last marked ODOWN.
       const peer = note.name === 'sentinelFailoverDelayed' ? this.lastDown.get(node) : undefined;
@@ -65,7 +65,7 @@ export class SentinelDecoder {
     return { ...happening, monitored: note.name, ...(note.kind === 'sentinel' ? { text: textOf(note) } : {}) };
   }
 
-  private ofDecision(watch: Watch, note: Note): Happening | null {
+  private ofDecision(watch: Watch, note: Note): DomainEventBody | null {
     const { primary } = watch;
     if (note.kind === 'vote') return voted(note);
     if (note.kind === 'selected') return { kind: 'selected', ...this.peerAt(note.replica) };
@@ -78,12 +78,12 @@ export class SentinelDecoder {
     return note.kind === 'leader' ? elected(primary, note) : null;
   }
 
-  private ofEvent(watch: Watch, { event, instance, detail, tally }: SentinelNote): Happening | null {
+  private ofEvent(watch: Watch, { event, instance, detail, tally }: SentinelNote): DomainEventBody | null {
     // Keep using the primary's process name even if it no longer has the address that the sentinel monitors.
-    const peer = (): Peer => {
-      const found = instance === null ? NOBODY : this.peerAt(instance);
+    const peer = (): EventPeer => {
+      const found = instance === null ? UNKNOWN_PEER : this.peerAt(instance);
       const isOwn = instance === null || (found.other === instance && watch.primary?.address === instance);
-      return isOwn ? (watch.primary ?? NOBODY) : found;
+      return isOwn ? (watch.primary ?? UNKNOWN_PEER) : found;
     };
     const words = (): readonly string[] => detail.split(' ');
     const isPrimary = detail.startsWith(INSTANCE_WORD.primary);
@@ -126,6 +126,6 @@ export class SentinelDecoder {
   }
 }
 
-const NOBODY: Peer = { other: '', address: '' };
+const UNKNOWN_PEER: EventPeer = { other: '', address: '' };
 
 const textOf = ({ event, detail }: SentinelNote): string => `${event} ${detail}`;

@@ -1,6 +1,6 @@
 /** Decodes a data node's log into events. */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { Peer, RoleChange } from '../../events/domainEvent.ts';
+import type { EventPeer, RoleChange } from '../../events/domainEvent.ts';
 import type { Aliases } from './aliases.ts';
 import type { Entry } from '../read/logCollector.ts';
 import { type Loaded, type LogHappening, UNSERVED } from './logEvent.ts';
@@ -105,7 +105,7 @@ export class DataNodeLog {
     );
   }
 
-  private peer(address: string): Peer {
+  private peer(address: string): EventPeer {
     return { other: this.aliases.name(address), address };
   }
 
@@ -377,7 +377,7 @@ export class DataNodeLog {
     { name, groups: [first = '', second = ''], ms }: Entry,
     index: number,
   ): readonly LogHappening[] | null {
-    const about = (id: string): Peer & { readonly subject: string } => ({
+    const about = (id: string): EventPeer & { readonly subject: string } => ({
       ...this.peer(id),
       subject: this.aliases.name(id),
     });

@@ -2,7 +2,7 @@
  * The events decoded from logs: the domain events of a simulated run, plus facts that a run knows without needing an
  * event.
  */
-import type { Happening, Origin, Peer } from '../../events/domainEvent.ts';
+import type { DomainEventBody, EventPeer, Origin } from '../../events/domainEvent.ts';
 import type { Entry } from '../read/logCollector.ts';
 import type { Instance } from './sentinelEvent.ts';
 
@@ -39,19 +39,19 @@ type OfReplication =
       readonly offset: number;
     }
   | { readonly kind: 'snapshotStarted' | 'resumeRefused' }
-  | (Peer & { readonly kind: 'lagging' | 'ahead'; readonly bytes: number })
-  | (Peer & {
+  | (EventPeer & { readonly kind: 'lagging' | 'ahead'; readonly bytes: number })
+  | (EventPeer & {
       readonly kind: 'replicaLost' | 'replicaTimedOut' | 'replicaOnline' | 'resumeAccepted' | 'backlogLacking';
     })
   /** A replica requested a partial resync with a replication ID that its primary does not have. */
-  | (Peer & { readonly kind: 'otherHistory' });
+  | (EventPeer & { readonly kind: 'otherHistory' });
 
 /**
  * Failover events: another node observed a promotion (`promotionSeen`), a sentinel turned a primary into a replica
  * (`converted`), or a client requested a failover (`requested`).
  */
 type OfFailover =
-  | (Peer & { readonly kind: 'rebooted' | 'promotionSeen' | 'converted' })
+  | (EventPeer & { readonly kind: 'rebooted' | 'promotionSeen' | 'converted' })
   /** A manual failover request. `receiver` is the node that received the command, if another node logged it. */
   | { readonly kind: 'requested'; readonly receiver?: string }
   | { readonly kind: 'voteSeen'; readonly voter: string; readonly candidate: string }
@@ -60,8 +60,8 @@ type OfFailover =
   | { readonly kind: 'downAfterSet'; readonly timeoutMs: number };
 
 export type LogHappening = (
-  | Happening
-  | ((OfProcess | OfReplication | OfFailover) & Pick<Happening, 'monitored' | 'text'>)
+  | DomainEventBody
+  | ((OfProcess | OfReplication | OfFailover) & Pick<DomainEventBody, 'monitored' | 'text'>)
 ) & {
   /**
    * The primary that the event concerns: the logging node itself, or the primary of that sentinel or replica. Empty if

@@ -13,7 +13,7 @@ import {
 } from '../../../../engine/index.ts';
 import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import type { ConnectionWitness } from '../kernel/witness.ts';
-import type { Rules } from '../../../../sim/events/logMessages.ts';
+import type { LogMessageHandlers } from '../../../../sim/events/logMessages.ts';
 
 /**
  * The layout of a cluster bus message header: its signature, field offsets and size, and the message type of a vote.
@@ -51,7 +51,7 @@ const membersIn = (text: string): readonly Member[] =>
   });
 
 export class ClusterNode {
-  readonly rules: Rules;
+  readonly rules: LogMessageHandlers;
   importing: readonly number[] = [];
   migrating: readonly number[] = [];
   private readonly host: Host;

@@ -23,7 +23,7 @@ import type { ConnectionWitness, Position, Witness } from '../kernel/witness.ts'
 import { ClusterNode } from './clusterNode.ts';
 import { History } from './history.ts';
 import type { LogLine } from '../../../../engine/core/logLine.ts';
-import { type Rules, applyRules } from '../../../../sim/events/logMessages.ts';
+import { type LogMessageHandlers, dispatchLogMessage } from '../../../../sim/events/logMessages.ts';
 import { Migrations } from './migrations.ts';
 import { Requests } from './requests.ts';
 import { type Contents, Storage } from './storage.ts';
@@ -56,7 +56,7 @@ export class DataNode implements Witness {
   private readonly migrations: Migrations;
   private readonly storage: Storage;
   private readonly cluster: ClusterNode | null;
-  private readonly rules: Rules;
+  private readonly rules: LogMessageHandlers;
   private readonly port: number;
   /** The hard and soft limit of a replica's output buffer. */
   private readonly bufferLimits: readonly string[];
@@ -103,7 +103,7 @@ export class DataNode implements Witness {
   logged({ role, message }: LogLine): void {
     if (role === 'C') return;
     if (role !== '') this.history.role = role === 'M' ? 'primary' : 'replica';
-    applyRules(this.rules, message);
+    dispatchLogMessage(this.rules, message);
     this.cluster?.logged(message, this.history.place !== null);
     // Keep the RDB format error as the last message, because the next line only reports that loading failed.
     if (!(this.lastMessage.startsWith(WRONG_FORMAT) && message.startsWith('Failed trying to load')))
@@ -226,7 +226,7 @@ export class DataNode implements Witness {
     };
   }
 
-  private replicaRules(): Rules {
+  private replicaRules(): LogMessageHandlers {
     const { history, storage } = this;
     const synced = (reason: 'full-sync' | 'partial-sync') => (): void => {
       this.isFlushed = false;
@@ -268,7 +268,7 @@ export class DataNode implements Witness {
     };
   }
 
-  private primaryRules(): Rules {
+  private primaryRules(): LogMessageHandlers {
     const { history, host } = this;
     const replica =
       (event: ReplicaNote['event']) =>

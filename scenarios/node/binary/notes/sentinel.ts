@@ -14,7 +14,7 @@ import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import { ordersWitness } from './orders.ts';
 import type { ConnectionWitness, Witness } from '../kernel/witness.ts';
 import type { LogLine } from '../../../../engine/core/logLine.ts';
-import { type Rules, applyRules } from '../../../../sim/events/logMessages.ts';
+import { type LogMessageHandlers, dispatchLogMessage } from '../../../../sim/events/logMessages.ts';
 
 /** The default `down-after-milliseconds`, which a sentinel omits when it rewrites its configuration. */
 const DOWN_AFTER_MS_DEFAULT = 30_000;
@@ -44,7 +44,7 @@ export class Sentinel implements Witness {
   private readonly votes: Map<string, string> = new Map();
   /** The time of each instance's last valid PING reply, by address. */
   private readonly aliveMs: Map<string, number> = new Map();
-  private readonly rules: Rules;
+  private readonly rules: LogMessageHandlers;
   private id: Bytes = EMPTY;
   private epoch = 0;
   /** Whether the last SENTINEL FAILOVER that the sentinel received had the COORDINATED option. */
@@ -66,7 +66,7 @@ export class Sentinel implements Witness {
   }
 
   logged({ message }: LogLine): void {
-    applyRules(this.rules, message);
+    dispatchLogMessage(this.rules, message);
   }
 
   connected(connection: Connection, isAccepted: boolean): ConnectionWitness {
