@@ -49,7 +49,7 @@ const violationOf = ({ verdicts }: RunReport, check: string): VerdictReport | un
   verdicts.find(({ name, verdict, excuse }) => name === check && verdict === 'violated' && excuse === undefined);
 
 /** Returns why the base binary could not execute the run, or null if it did. */
-export const obstacleIn = (base: RunReport, own: RunReport): Wording | null => {
+export const whyBaseCouldNotRun = (base: RunReport, own: RunReport): Wording | null => {
   const unserved = violationOf(base, SERVED_CHECK);
   if (unserved?.phrase?.code === 'service.unknownCommand')
     return said`it does not know the command ${String(unserved.phrase.values['command'])}; a module is loaded with --against-module`;
@@ -67,7 +67,7 @@ const failedChecks = (report: RunReport): readonly string[] =>
   failuresOf(report).flatMap(({ kind, about }) => (kind === 'check' ? [about] : []));
 
 /** Returns the run's failures that the reruns on the base binary do not reproduce. */
-export const unmatched = (
+export const failuresNotInBase = (
   run: RunReport,
   failures: readonly FailureClass[],
   reruns: readonly RunReport[],

@@ -15,15 +15,22 @@ import {
   type FailureGroup,
   NEW_CAMPAIGN,
   type Tallies,
-  detailIn,
+  pickDetail,
   sameGroup,
   tallyFrom,
 } from './campaignState.ts';
 import { type Candidate, expandedOf } from './candidate.ts';
 import { mergeCoverage } from './coverage.ts';
-import { type FailureClass, classIn, sameFailure } from './failureClass.ts';
+import { type FailureClass, pickFailureClass, sameFailure } from './failureClass.ts';
 import { mutatePlan } from './mutatePlan.ts';
-import { type Best, type Interesting, OBJECTIVES, type Objective, interestingOf, remember } from './objectives.ts';
+import {
+  type BestRuns,
+  type InterestingRun,
+  OBJECTIVES,
+  type Objective,
+  interestingOf,
+  updateBestRuns,
+} from './objectives.ts';
 import type { Excuse, RunSummary } from './runSummary.ts';
 
 /** The runs per round: enough that workers rarely idle at its end, and few enough that the search adapts quickly. */
@@ -55,7 +62,7 @@ export interface CampaignSetup {
 
 export class Campaign {
   private readonly setup: CampaignSetup;
-  private known: CampaignState;
+  private current: CampaignState;
   private readonly features: Map<string, number>;
   private readonly signatures: Map<string, number>;
   private readonly tallies: Readonly<Record<keyof Tallies, Map<number, number>>>;
@@ -63,7 +70,7 @@ export class Campaign {
   /** Starts a search, or resumes it from a saved `state`. */
   constructor(setup: CampaignSetup, state: CampaignState = NEW_CAMPAIGN) {
     this.setup = setup;
-    this.known = state;
+    this.current = state;
     this.features = new Map(Object.entries(state.features));
     this.signatures = new Map(Object.entries(state.signatures));
     const { lost, unavailableMs, downtimeMs, failoverMs } = state.tallies;
@@ -79,7 +86,7 @@ export class Campaign {
   get state(): CampaignState {
     const { lost, unavailableMs, downtimeMs, failoverMs } = this.tallies;
     return {
-      ...this.known,
+      ...this.current,
       features: sortedRecord(this.features),
       signatures: sortedRecord(this.signatures),
       tallies: {
@@ -95,7 +102,7 @@ export class Campaign {
    * Returns the next round's candidates, limited so that the total stays within `runsMax`. Empty if the search is over.
    */
   nextRound(runsMax: number): readonly Candidate[] {
-    const { rounds, runs } = this.known;
+    const { rounds, runs } = this.current;
     const size = Math.min(this.setup.roundRuns ?? ROUND_RUNS, runsMax - runs);
     const round: Candidate[] = [];
     for (let index = 0; index < size; index++) {
@@ -109,20 +116,20 @@ export class Campaign {
   absorb(round: readonly Candidate[], results: readonly RunSummary[]): void {
     assert(round.length === results.length, 'a round has as many results as candidates');
     for (const [index, candidate] of round.entries()) this.add(candidate, results[index] as RunSummary);
-    this.known = { ...this.known, rounds: this.known.rounds + 1 };
+    this.current = { ...this.current, rounds: this.current.rounds + 1 };
   }
 
   private fresh(): Candidate {
     const { firstSeed, shard, shards } = this.setup;
-    const seed = firstSeed + shard + this.known.fresh * shards;
-    this.known = { ...this.known, fresh: this.known.fresh + 1 };
+    const seed = firstSeed + shard + this.current.fresh * shards;
+    this.current = { ...this.current, fresh: this.current.fresh + 1 };
     return { seed };
   }
 
   /** Returns an interesting run's seed with a mutated plan, or null if the chosen objective has no run yet. */
   private mutant(index: number): Candidate | null {
     const { scenario, firstSeed, shard, shards } = this.setup;
-    const stream = new RandomStream(`${firstSeed}/explore/${shard}/${shards}/${this.known.rounds}/${index}`);
+    const stream = new RandomStream(`${firstSeed}/explore/${shard}/${shards}/${this.current.rounds}/${index}`);
     const objective =
       this.setup.objective !== null && stream.below(2) === 0 ? this.setup.objective : stream.pick(OBJECTIVES);
     const parent = this.parent(objective, stream);
@@ -138,21 +145,21 @@ export class Campaign {
 
   /** Picks a run to mutate: the less often used of two random runs from the objective's list. */
   private parent(objective: Objective, stream: RandomStream): Candidate | null {
-    const list = this.known.best[objective];
+    const list = this.current.best[objective];
     if (list.length === 0) return null;
     const [first, second] = [stream.pick(list), stream.pick(list)];
     const chosen = second.tried < first.tried ? second : first;
-    const best: Best = {
-      ...this.known.best,
+    const best: BestRuns = {
+      ...this.current.best,
       [objective]: list.map((one) => (one === chosen ? { ...one, tried: one.tried + 1 } : one)),
     };
-    this.known = { ...this.known, best };
+    this.current = { ...this.current, best };
     return candidateOf(chosen);
   }
 
   private add(candidate: Candidate, run: RunSummary): void {
-    const { known } = this;
-    const isFirst = known.firsts.length < FIRSTS_MAX && run.features.some((feature) => !this.features.has(feature));
+    const { current } = this;
+    const isFirst = current.firsts.length < FIRSTS_MAX && run.features.some((feature) => !this.features.has(feature));
     for (const feature of run.features) count(this.features, feature);
     count(this.signatures, run.signature);
     count(this.tallies.lost, run.lost);
@@ -162,27 +169,27 @@ export class Campaign {
     const [failure] = run.failures;
     const added = (found: readonly Excuse[], groups: readonly ExcuseGroup[] = []): readonly ExcuseGroup[] =>
       found.reduce((all, one) => addExcuse(all, candidate, one), groups);
-    this.known = {
-      ...known,
-      runs: known.runs + 1,
-      failedRuns: known.failedRuns + (failure === undefined ? 0 : 1),
-      virtualMs: known.virtualMs + run.virtualMs,
-      events: known.events + run.events,
-      bugs: known.bugs + run.bugs,
-      coverage: mergeCoverage(known.coverage, run.coverage),
-      caveats: (run.caveats ?? []).reduce((all, one) => ({ ...all, [one]: (all[one] ?? 0) + 1 }), known.caveats),
-      best: remember(known.best, candidate, run, this.features),
-      firsts: isFirst ? [...known.firsts, interestingOf(candidate, run)] : known.firsts,
-      groups: failure === undefined ? known.groups : addToGroups(known.groups, candidate, run, failure),
-      excuses: added(run.excuses, known.excuses),
-      ...(run.alreadyInBase && { alreadyInBase: added(run.alreadyInBase, known.alreadyInBase) }),
-      ...(run.laterFailures && { laterFailures: added(run.laterFailures, known.laterFailures) }),
+    this.current = {
+      ...current,
+      runs: current.runs + 1,
+      failedRuns: current.failedRuns + (failure === undefined ? 0 : 1),
+      virtualMs: current.virtualMs + run.virtualMs,
+      events: current.events + run.events,
+      bugs: current.bugs + run.bugs,
+      coverage: mergeCoverage(current.coverage, run.coverage),
+      caveats: (run.caveats ?? []).reduce((all, one) => ({ ...all, [one]: (all[one] ?? 0) + 1 }), current.caveats),
+      best: updateBestRuns(current.best, candidate, run, this.features),
+      firsts: isFirst ? [...current.firsts, interestingOf(candidate, run)] : current.firsts,
+      groups: failure === undefined ? current.groups : addToGroups(current.groups, candidate, run, failure),
+      excuses: added(run.excuses, current.excuses),
+      ...(run.alreadyInBase && { alreadyInBase: added(run.alreadyInBase, current.alreadyInBase) }),
+      ...(run.laterFailures && { laterFailures: added(run.laterFailures, current.laterFailures) }),
     };
   }
 }
 
 /** Returns only the seed and plan, without the search's bookkeeping fields. */
-export const candidateOf = ({ seed, plan }: Candidate | Interesting): Candidate =>
+export const candidateOf = ({ seed, plan }: Candidate | InterestingRun): Candidate =>
   plan === undefined ? { seed } : { seed, plan };
 
 const count = <Key>(counts: Map<Key, number>, key: Key): void => {
@@ -197,15 +204,15 @@ const addToGroups = (
   failure: FailureClass,
 ): readonly FailureGroup[] => {
   const failed = { ...candidateOf(candidate), traceHash: run.traceHash, entries: run.entries };
-  const smallest = { ...failed, ...detailIn(run), ...(run.comparison && { comparison: run.comparison }) };
-  const place = groups.findIndex((group) => sameGroup(group, { ...failure, smallest }));
-  if (place < 0) {
+  const smallest = { ...failed, ...pickDetail(run), ...(run.comparison && { comparison: run.comparison }) };
+  const groupIndex = groups.findIndex((group) => sameGroup(group, { ...failure, smallest }));
+  if (groupIndex < 0) {
     return groups.length >= GROUPS_MAX
       ? groups
-      : [...groups, { ...classIn(failure), ...detailIn(run), count: 1, runs: [failed], smallest }];
+      : [...groups, { ...pickFailureClass(failure), ...pickDetail(run), count: 1, runs: [failed], smallest }];
   }
   return groups.map((group, index) =>
-    index !== place
+    index !== groupIndex
       ? group
       : {
           ...group,
@@ -223,10 +230,10 @@ export const addExcuse = (
   excuse: Excuse,
 ): readonly ExcuseGroup[] => {
   const seeds = plan === undefined ? [seed] : [];
-  const place = groups.findIndex((group) => sameFailure(group, excuse));
-  if (place < 0) return groups.length >= GROUPS_MAX ? groups : [...groups, { ...excuse, count: 1, seeds }];
+  const groupIndex = groups.findIndex((group) => sameFailure(group, excuse));
+  if (groupIndex < 0) return groups.length >= GROUPS_MAX ? groups : [...groups, { ...excuse, count: 1, seeds }];
   return groups.map((group, index) =>
-    index !== place
+    index !== groupIndex
       ? group
       : {
           ...group,

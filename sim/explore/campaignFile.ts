@@ -11,7 +11,7 @@ import {
   type CampaignState,
   type FailureGroup,
   NEW_CAMPAIGN,
-  detailIn,
+  pickDetail,
 } from './campaignState.ts';
 import { NO_COVERAGE } from './coverage.ts';
 
@@ -48,7 +48,7 @@ const GROUP: ObjectField = {
     ...group,
     smallest: group.smallest ?? {
       ...group.runs.reduce((least, run) => (run.entries < least.entries ? run : least)),
-      ...detailIn(group),
+      ...pickDetail(group),
     },
   }),
 };

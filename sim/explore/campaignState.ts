@@ -7,7 +7,7 @@ import type { CampaignSetup } from './campaign.ts';
 import type { Candidate } from './candidate.ts';
 import { type Coverage, NO_COVERAGE } from './coverage.ts';
 import { type Detail, type FailureClass, sameFailure } from './failureClass.ts';
-import { type Best, type Interesting, NOTHING_YET } from './objectives.ts';
+import { type BestRuns, type InterestingRun, NO_BEST_RUNS } from './objectives.ts';
 import type { RunSummary } from './runSummary.ts';
 import { proxiesWithoutOrigins } from '../topology/proxies.ts';
 import { LATER_FIELDS } from '../topology/topology.ts';
@@ -70,11 +70,11 @@ export interface CampaignState {
   readonly tallies: Tallies;
   /** How many runs had each caveat. */
   readonly caveats: Readonly<Record<string, number>>;
-  readonly best: Best;
+  readonly best: BestRuns;
   /**
    * The runs that were the first to show some feature. They therefore include the first run with the rarest feature.
    */
-  readonly firsts: readonly Interesting[];
+  readonly firsts: readonly InterestingRun[];
   readonly groups: readonly FailureGroup[];
   readonly excuses: readonly ExcuseGroup[];
   /** The failures that also occur on the base binary of `--against`. Absent if no run was compared. */
@@ -97,7 +97,7 @@ export const NEW_CAMPAIGN: CampaignState = {
   coverage: NO_COVERAGE,
   tallies: { lost: {}, unavailableMs: {}, downtimeMs: {}, failoverMs: {} },
   caveats: {},
-  best: NOTHING_YET,
+  best: NO_BEST_RUNS,
   firsts: [],
   groups: [],
   excuses: [],
@@ -115,7 +115,7 @@ export const tallyFrom = (counts: Readonly<Record<string, number>>): Map<number,
 export const setupDigest = (
   setup: CampaignSetup,
   more: readonly string[],
-  ignored: readonly string[] = OF_SCOPE,
+  ignored: readonly string[] = SCOPE_FIELDS,
 ): string => {
   const {
     teaches: _teaches,
@@ -140,7 +140,7 @@ const textWithout = (setup: unknown, fields: readonly string[]): string =>
   JSON.stringify(setup, (name, value: unknown) => (fields.includes(name) ? undefined : value));
 
 /** Topology fields that the setup hash ignores. They only describe a result's scope or an application's `localhost`. */
-const OF_SCOPE: readonly string[] = [
+const SCOPE_FIELDS: readonly string[] = [
   'omissions',
   'chart',
   'chartVersion',
@@ -152,10 +152,10 @@ const OF_SCOPE: readonly string[] = [
   'exposure',
 ];
 
-const NOT_IN_EARLIER: readonly string[] = [...OF_SCOPE, ...LATER_FIELDS];
+const NOT_IN_EARLIER: readonly string[] = [...SCOPE_FIELDS, ...LATER_FIELDS];
 
 /** Returns whether a saved digest belongs to this setup. Releases 7248f32 and fa176cb also hashed descriptive text. */
-export const isOfSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean =>
+export const matchesSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean =>
   digest === setupDigest(setup, more) ||
   digest === setupDigest(setup, more, NOT_IN_EARLIER) ||
   digest === digestOf([textWithout(setup, NOT_IN_EARLIER), ...more]);
@@ -195,7 +195,7 @@ export interface SavedCampaign {
 }
 
 /** Returns only the `Detail` fields of an object. */
-export const detailIn = ({ detail, detailPhrase }: Detail): Detail => ({
+export const pickDetail = ({ detail, detailPhrase }: Detail): Detail => ({
   detail,
   ...(detailPhrase === undefined ? {} : { detailPhrase }),
 });

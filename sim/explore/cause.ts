@@ -25,7 +25,7 @@ export interface Cause {
 export const CAUSE_LENGTH_MAX = 160;
 /** The maximum length of a cause's code, which is the limit for text in saved runs. */
 const CODE_LENGTH_MAX = 400;
-const PLACES = /\{(\w+)\}/g;
+const PLACEHOLDER_PATTERN = /\{(\w+)\}/g;
 
 /**
  * The prefix of the code of a finding about a key or a process exit. Older files use another code for the same finding.
@@ -83,8 +83,8 @@ export const lossKeyOf = ({ cause, phrase }: LostWrite): string =>
 const releasedText = (message: Wording | number, later: (message: Phrase) => string = renderMessage): string => {
   if (typeof message !== 'object') return String(message);
   return (
-    RELEASED_TEMPLATES[message.code]?.replace(PLACES, (place, name: string) =>
-      releasedText(message.values[name] ?? place, later),
+    RELEASED_TEMPLATES[message.code]?.replace(PLACEHOLDER_PATTERN, (placeholder, name: string) =>
+      releasedText(message.values[name] ?? placeholder, later),
     ) ?? later(message)
   );
 };
@@ -105,7 +105,7 @@ const codeOf = (
   const names =
     template === null
       ? Object.keys(message.values).sort()
-      : [...template.matchAll(PLACES)].map(([, name = '']) => name);
+      : [...template.matchAll(PLACEHOLDER_PATTERN)].map(([, name = '']) => name);
   const values = names
     .map((name) => codeOf(message.values[name] ?? '', part, mask))
     .filter((code) => code !== '')

@@ -14,20 +14,20 @@ export interface Consequence {
   /** The plan step whose effect is described. */
   readonly entry: PlanEntry;
   /** The first log line that differs, or `null` if none does. */
-  readonly first: Said | null;
+  readonly first: NodeLogLine | null;
   /** The log line at the same position in the run without the step, or `null` if there is none. */
-  readonly instead: Said | null;
+  readonly instead: NodeLogLine | null;
 }
 
 /** A log line of a node. */
-export interface Said {
+export interface NodeLogLine {
   readonly atMs: number;
   readonly node: string;
   readonly message: string;
 }
 
 /** The longest plan whose steps are explained. Each step costs a run, and a longer plan should be shrunk first. */
-const ENTRIES_MAX = 4;
+const STEPS_MAX = 4;
 /** Identical log lines count as the same event only if their times differ by less than this. */
 const SAME_WITHIN_MS = 100;
 
@@ -39,8 +39,8 @@ export const consequencesOf = (
   run: (scenario: ExpandedScenario, sink: TraceSink) => unknown,
   isOver: () => boolean = () => false,
 ): readonly Consequence[] => {
-  const saidIn = (plan: readonly PlanEntry[]): readonly Said[] => {
-    const said: Said[] = [];
+  const logLinesOf = (plan: readonly PlanEntry[]): readonly NodeLogLine[] => {
+    const said: NodeLogLine[] = [];
     try {
       run({ ...scenario, plan }, { record: (record) => said.push(...logOf(record)) });
     } catch (error) {
@@ -49,26 +49,29 @@ export const consequencesOf = (
     }
     return said;
   };
-  if (scenario.plan.length === 0 || scenario.plan.length > ENTRIES_MAX || isOver()) return [];
-  const whole = saidIn(scenario.plan);
+  if (scenario.plan.length === 0 || scenario.plan.length > STEPS_MAX || isOver()) return [];
+  const whole = logLinesOf(scenario.plan);
   const found: Consequence[] = [];
   for (const entry of scenario.plan) {
     if (isOver()) break;
-    found.push({ entry, ...firstDifference(whole, saidIn(scenario.plan.filter((one) => one !== entry))) });
+    found.push({ entry, ...firstDifference(whole, logLinesOf(scenario.plan.filter((one) => one !== entry))) });
   }
   return found;
 };
 
-const logOf = ({ kind, at, node, detail }: TraceRecord): readonly Said[] =>
+const logOf = ({ kind, at, node, detail }: TraceRecord): readonly NodeLogLine[] =>
   kind !== 'log' ? [] : [{ atMs: at / MICROS_PER_MS, node, message: withoutAnsi(String(detail?.['message'] ?? '')) }];
 
-const firstDifference = (whole: readonly Said[], without: readonly Said[]): Pick<Consequence, 'first' | 'instead'> => {
-  const place = whole.findIndex((said, index) => !isSame(said, without[index]));
-  const at = place < 0 ? whole.length : place;
+const firstDifference = (
+  whole: readonly NodeLogLine[],
+  without: readonly NodeLogLine[],
+): Pick<Consequence, 'first' | 'instead'> => {
+  const differingIndex = whole.findIndex((said, index) => !isSame(said, without[index]));
+  const at = differingIndex < 0 ? whole.length : differingIndex;
   return { first: whole[at] ?? null, instead: without[at] ?? null };
 };
 
-const isSame = (left: Said, right: Said | undefined): boolean =>
+const isSame = (left: NodeLogLine, right: NodeLogLine | undefined): boolean =>
   right !== undefined &&
   left.node === right.node &&
   left.message === right.message &&

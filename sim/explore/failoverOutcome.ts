@@ -40,7 +40,7 @@ export interface FailoverQuestion {
  */
 const NO_TRY_MS = 15_000;
 /** The time after SDOWN by which a sentinel has queried the others, which it does once a second. */
-const ASKED_MS = 3000;
+const QUERY_SETTLE_MS = 3000;
 /** The length of one round of failover attempts, which ends when its election has timed out. */
 const ROUND_MS = 12_000;
 const STEP_MS = 100;
@@ -55,7 +55,7 @@ export const observeFailover = ({ scenario, strikeMs, triesMax }: FailoverQuesti
     kernel,
     observers: { tree, watch, events },
   } = world;
-  const observed = new Observed(() => kernel.now / MICROS_PER_MS, strikeMs, triesMax);
+  const observed = new FailoverObserver(() => kernel.now / MICROS_PER_MS, strikeMs, triesMax);
   events.subscribe((event) => observed.add(event));
   world.start();
   kernel.runUntil(micros(strikeMs * MICROS_PER_MS));
@@ -83,7 +83,7 @@ export const observeFailover = ({ scenario, strikeMs, triesMax }: FailoverQuesti
   };
 };
 
-class Observed {
+class FailoverObserver {
   odown = false;
   authorised = false;
   failoverMs: number | null = null;
@@ -133,7 +133,7 @@ class Observed {
   isOver(living: number): boolean {
     if (this.failoverMs !== null || this.votes >= living) return true;
     const nowMs = this.nowMs();
-    const asked = [...this.suspicions.values()].filter((atMs) => nowMs - atMs > ASKED_MS).length;
+    const asked = [...this.suspicions.values()].filter((atMs) => nowMs - atMs > QUERY_SETTLE_MS).length;
     if (this.tries === 0) return (asked >= living && !this.odown) || nowMs - this.strikeMs > NO_TRY_MS;
     return this.tries >= this.triesMax && nowMs - this.lastTryMs > ROUND_MS;
   }

@@ -48,7 +48,7 @@ const coversDifference = (old: FailureClass, current: FailureClass): boolean =>
   old.code?.startsWith('copy.') === true && current.code?.includes('dataset.ofReplica') === true;
 
 /** Returns only the `FailureClass` fields of an object. */
-export const classIn = ({ check, cause, code = '', label = cause }: FailureClass): FailureClass => ({
+export const pickFailureClass = ({ check, cause, code = '', label = cause }: FailureClass): FailureClass => ({
   check,
   ...causeWith(cause, code, label),
 });
@@ -85,7 +85,7 @@ export const REPORT_EACH_KIND: readonly string[] = [
   'replica-data-matches',
   'aof-data-matches',
 ];
-const LOSS_FIGURES: readonly MetricName[] = ['lost', 'waitedLost'];
+const LOSS_METRICS: readonly MetricName[] = ['lost', 'waitedLost'];
 
 /**
  * Returns each distinct way in which the run failed. Violations come first, sorted by event time, because the earliest
@@ -122,7 +122,9 @@ export const failureClasses = (report: RunReport): readonly FailureClass[] => {
  */
 export const followsFromAnother = (report: RunReport, failure: FailureClass): boolean =>
   failure.check === LEDGER_CHECK &&
-  unexplainedLosses(report).some((write) => followsFromViolation(report, write) && sameFailure(ofLoss(write), failure));
+  unexplainedLosses(report).some(
+    (write) => followsFromViolation(report, write) && sameFailure(classOfLoss(write), failure),
+  );
 
 /** A human-readable description of a failure, taken from the report. */
 export interface Detail {
@@ -137,7 +139,10 @@ export interface Detail {
 export const detailOf = (report: RunReport, wanted: FailureClass): Detail | null => {
   const all = failuresOf(report).flatMap((failure, index) => {
     const lines = plainFailure(report.failurePhrases?.[index] ?? failure.text);
-    return classesOf(report, failure).map((one, place) => ({ one, line: lines[place] ?? lines[0] ?? failure.text }));
+    return classesOf(report, failure).map((one, position) => ({
+      one,
+      line: lines[position] ?? lines[0] ?? failure.text,
+    }));
   });
   const found = all.find(({ one }) => sameFailure(one, wanted)) ?? all.find(({ one }) => one.check === wanted.check);
   if (found === undefined) return null;
@@ -154,9 +159,9 @@ const classesOf = (report: RunReport, failure: ClassifiedFailure): readonly Fail
   const { kind, about, message = about } = failure;
   switch (kind) {
     case 'check':
-      return ofVerdict(report, verdictOf(report, failure));
+      return classesOfVerdict(report, verdictOf(report, failure));
     case 'figure':
-      return [ofFigure(report, failure)];
+      return [classOfMetric(report, failure)];
     case 'entry':
       return [{ check: PLAN_CHECK, cause: `${about} was not exercised`, code: `entry(${about})` }];
     case 'property':
@@ -166,12 +171,12 @@ const classesOf = (report: RunReport, failure: ClassifiedFailure): readonly Fail
   }
 };
 
-const ofVerdict = (report: RunReport, found: VerdictReport | undefined): readonly FailureClass[] => {
+const classesOfVerdict = (report: RunReport, found: VerdictReport | undefined): readonly FailureClass[] => {
   if (found === undefined) return [];
   const { name: check, verdict, detail, phrase: message = detail } = found;
-  if (check === LEDGER_CHECK && report.ledger.bugs > 0) return unexplainedLosses(report).map(ofLoss);
+  if (check === LEDGER_CHECK && report.ledger.bugs > 0) return unexplainedLosses(report).map(classOfLoss);
   if (verdict === 'violated') return findingsIn(message).map((one) => ({ check, ...findingCauseOf(one, report) }));
-  return [{ check, ...within(causeOf(message, report), (words) => `${verdict}: ${words}`, verdict) }];
+  return [{ check, ...wrapCause(causeOf(message, report), (words) => `${verdict}: ${words}`, verdict) }];
 };
 
 /** Returns the first lost write for each cause of loss that is not expected under the configuration. */
@@ -180,20 +185,20 @@ const unexplainedLosses = ({ ledger }: RunReport): readonly LostWrite[] =>
     .sort(byKey)
     .map(({ write }) => write);
 
-const ofLoss = (write: LostWrite): FailureClass => ({
+const classOfLoss = (write: LostWrite): FailureClass => ({
   check: LEDGER_CHECK,
-  ...within(lossCauseOf(write), (words) => `bug: ${words}`, 'bug'),
+  ...wrapCause(lossCauseOf(write), (words) => `bug: ${words}`, 'bug'),
 });
 
-const ofFigure = ({ ledger }: RunReport, { about, figure, isBelow }: ClassifiedFailure): FailureClass => {
+const classOfMetric = ({ ledger }: RunReport, { about, figure, isBelow }: ClassifiedFailure): FailureClass => {
   const check = figure === undefined ? about : checkOf(figure);
   const [side, code] = isBelow === true ? ['fewer than expected', 'below'] : ['more than expected', 'above'];
-  const [most] = figure !== undefined && LOSS_FIGURES.includes(figure) ? byFrequency(ledger.lostWrites) : [];
+  const [most] = figure !== undefined && LOSS_METRICS.includes(figure) ? byFrequency(ledger.lostWrites) : [];
   if (most === undefined) return { check, cause: side, code };
   const { write } = most;
   return {
     check,
-    ...within(
+    ...wrapCause(
       lossCauseOf(write),
       (words) => `${side}: mostly ${words}, ${permission(write)}`,
       `${code}.${write.permitted ? 'permitted' : 'bug'}`,
@@ -202,7 +207,7 @@ const ofFigure = ({ ledger }: RunReport, { about, figure, isBelow }: ClassifiedF
 };
 
 /** Wraps a cause in additional text and an outer code. The result has no code if the inner cause has none. */
-const within = ({ cause, code, label = cause }: Cause, text: (words: string) => string, outer: string): Cause =>
+const wrapCause = ({ cause, code, label = cause }: Cause, text: (words: string) => string, outer: string): Cause =>
   causeWith(text(cause), code === undefined ? '' : `${outer}(${code})`, text(label));
 
 /** Lost writes of one cause: the first of them, and how many there are. */

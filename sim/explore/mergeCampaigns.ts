@@ -8,7 +8,7 @@ import { EXCUSED_SEEDS_MAX, FIRSTS_MAX, GROUPS_MAX, GROUP_RUNS_MAX, ROUND_RUNS }
 import { type CampaignState, type ExcuseGroup, type FailureGroup, NEW_CAMPAIGN, sameGroup } from './campaignState.ts';
 import { mergeCoverage } from './coverage.ts';
 import type { FailureClass } from './failureClass.ts';
-import { type Best, type Interesting, KEPT_MAX, byDowntime } from './objectives.ts';
+import { type BestRuns, type InterestingRun, KEPT_MAX, byDowntime } from './objectives.ts';
 
 type Counts = Readonly<Record<string, number>>;
 
@@ -62,7 +62,7 @@ const bySeed = (left: { readonly seed: number }, right: { readonly seed: number 
  * Merges the shards' lists of best runs. `rare` stays empty, because only each shard knows its first run with a
  * signature. Rare runs are found by their features instead.
  */
-const mergeBest = (shards: readonly Best[]): Best => ({
+const mergeBest = (shards: readonly BestRuns[]): BestRuns => ({
   loss: shards
     .flatMap(({ loss }) => loss)
     .sort((left, right) => right.lost - left.lost || bySeed(left, right))
@@ -74,7 +74,7 @@ const mergeBest = (shards: readonly Best[]): Best => ({
   rare: [],
 });
 
-const firstsOf = (runs: readonly Interesting[]): readonly Interesting[] => {
+const firstsOf = (runs: readonly InterestingRun[]): readonly InterestingRun[] => {
   const seen = new Set<string>();
   return [...runs]
     .sort(bySeed)
@@ -94,9 +94,9 @@ const mergeClasses = <Group extends FailureClass>(
 ): readonly Group[] => {
   const merged: Group[] = [];
   for (const group of [...groups].sort((left, right) => first(left) - first(right))) {
-    const place = merged.findIndex((known) => sameGroup(known, group));
-    if (place < 0) merged.push(group);
-    else merged[place] = add(merged[place] as Group, group);
+    const index = merged.findIndex((known) => sameGroup(known, group));
+    if (index < 0) merged.push(group);
+    else merged[index] = add(merged[index] as Group, group);
   }
   return merged.slice(0, GROUPS_MAX);
 };

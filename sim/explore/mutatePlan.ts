@@ -17,7 +17,7 @@ const STEP_MS = 100;
 const SHIFT_MS_MAX = 10_000;
 const FOR_MS_MIN = 100;
 
-interface Surroundings {
+interface MutationContext {
   readonly stream: RandomStream;
   readonly durationMs: number;
   readonly topology: Topology;
@@ -36,41 +36,34 @@ export const mutatePlan = (
   stream: RandomStream,
 ): readonly PlanEntry[] => {
   const { durationMs, topology } = scenario;
-  const surroundings = {
-    stream,
-    durationMs,
-    topology,
-    targets: targetsOf(topology),
-    drawn: [...plan, ...other],
-    other,
-  };
+  const context = { stream, durationMs, topology, targets: targetsOf(topology), drawn: [...plan, ...other], other };
   let mutated = plan;
   const changes = stream.between(1, CHANGES_MAX);
-  for (let change = 0; change < changes; change++) mutated = stream.pick(CHANGES)(mutated, surroundings);
+  for (let change = 0; change < changes; change++) mutated = stream.pick(CHANGES)(mutated, context);
   return mutated.slice(0, MUTATED_ENTRIES_MAX);
 };
 
-type Change = (plan: readonly PlanEntry[], surroundings: Surroundings) => readonly PlanEntry[];
+type Change = (plan: readonly PlanEntry[], context: MutationContext) => readonly PlanEntry[];
 
 /** Builds a mutation that applies `change` to one random step. An empty plan stays empty. */
-const onOne =
-  (change: (entry: PlanEntry, surroundings: Surroundings) => readonly PlanEntry[]): Change =>
-  (plan, surroundings) => {
+const mutateOneStep =
+  (change: (entry: PlanEntry, context: MutationContext) => readonly PlanEntry[]): Change =>
+  (plan, context) => {
     if (plan.length === 0) return plan;
-    const place = surroundings.stream.below(plan.length);
-    return [...plan.slice(0, place), ...change(plan[place] as PlanEntry, surroundings), ...plan.slice(place + 1)];
+    const index = context.stream.below(plan.length);
+    return [...plan.slice(0, index), ...change(plan[index] as PlanEntry, context), ...plan.slice(index + 1)];
   };
 
 const CHANGES: readonly Change[] = [
-  onOne(() => []),
-  onOne((entry, surroundings) => [entry, { ...entry, when: shifted(entry.when, surroundings) }]),
-  onOne((entry, surroundings) => [{ ...entry, when: shifted(entry.when, surroundings) }]),
-  onOne((entry, { stream }) =>
+  mutateOneStep(() => []),
+  mutateOneStep((entry, context) => [entry, { ...entry, when: shifted(entry.when, context) }]),
+  mutateOneStep((entry, context) => [{ ...entry, when: shifted(entry.when, context) }]),
+  mutateOneStep((entry, { stream }) =>
     entry.forMs === undefined
       ? [entry]
       : [{ ...entry, forMs: Math.max(FOR_MS_MIN, Math.floor(entry.forMs * stream.pick([0.25, 0.5, 2, 4]))) }],
   ),
-  onOne((entry, { stream, targets, drawn, topology }) => {
+  mutateOneStep((entry, { stream, targets, drawn, topology }) => {
     // Only network faults may target clients, so additional targets are taken only from steps of the same kind.
     const alike = drawn.filter((one) => one.do === entry.do).flatMap(({ target }) => target ?? []);
     const choice = otherTargets(entry.do, [...new Set([...alike, ...targets])], topology);
@@ -83,7 +76,7 @@ const CHANGES: readonly Change[] = [
   },
 ];
 
-const shifted = (when: PlanTime, { stream, durationMs }: Surroundings): PlanTime => {
+const shifted = (when: PlanTime, { stream, durationMs }: MutationContext): PlanTime => {
   const byMs = stream.between(-SHIFT_MS_MAX / STEP_MS, SHIFT_MS_MAX / STEP_MS) * STEP_MS;
   const within = (ms: number): number => Math.max(0, Math.min(durationMs - 1, ms));
   if ('waitsFor' in when) return { ...when, atMs: within(when.atMs + byMs) };

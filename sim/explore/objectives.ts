@@ -18,13 +18,13 @@ export type Objective = (typeof OBJECTIVES)[number];
 export const KEPT_MAX = 16;
 
 /** A run's downtime metrics and caveats. They are optional, because state files from earlier releases lack them. */
-export interface Harm extends Partial<DowntimeLengths> {
+export interface RunImpact extends Partial<DowntimeLengths> {
   /** Caveats about effects that the run's metrics do not show. Absent if there are none. */
   readonly caveats?: readonly Caveat[];
 }
 
 /** A run that the search keeps for mutation. */
-export interface Interesting extends Candidate, Harm {
+export interface InterestingRun extends Candidate, RunImpact {
   readonly traceHash: string;
   readonly entries: number;
   readonly lost: number;
@@ -35,39 +35,49 @@ export interface Interesting extends Candidate, Harm {
   readonly tried: number;
 }
 
-export type Best = Readonly<Record<Objective, readonly Interesting[]>>;
+export type BestRuns = Readonly<Record<Objective, readonly InterestingRun[]>>;
 
-export const NOTHING_YET: Best = { loss: [], outage: [], rare: [] };
+export const NO_BEST_RUNS: BestRuns = { loss: [], outage: [], rare: [] };
 
 /** Returns how many runs had the rarest of `features`. `counts` holds the number of runs so far with each feature. */
 export const rarityOf = (features: readonly Feature[], counts: ReadonlyMap<Feature, number>): number =>
   features.reduce((rarest, feature) => Math.min(rarest, counts.get(feature) ?? 0), Number.MAX_SAFE_INTEGER);
 
-export const interestingOf = (candidate: Candidate, run: RunSummary): Interesting => {
+export const interestingOf = (candidate: Candidate, run: RunSummary): InterestingRun => {
   const { traceHash, entries, lost, unavailableMs, signature, features } = run;
-  return { ...candidate, traceHash, entries, lost, unavailableMs, ...harmIn(run), signature, features, tried: 0 };
+  return {
+    ...candidate,
+    traceHash,
+    entries,
+    lost,
+    unavailableMs,
+    ...pickRunImpact(run),
+    signature,
+    features,
+    tried: 0,
+  };
 };
 
 /** Returns only the downtime and caveat fields of an object. */
-export const harmIn = ({ downtimeMs, cutOffMs, caveats }: Harm): Harm => ({
+export const pickRunImpact = ({ downtimeMs, cutOffMs, caveats }: RunImpact): RunImpact => ({
   ...(downtimeMs === undefined ? {} : { downtimeMs }),
   ...(cutOffMs === undefined ? {} : { cutOffMs }),
   ...(caveats === undefined ? {} : { caveats }),
 });
 
 /** Returns the downtime by which a run is ranked. If it is unknown, uses the least affected zone's as a lower bound. */
-const rankedMs = ({ downtimeMs, unavailableMs }: Interesting): number => downtimeMs ?? unavailableMs;
+const rankedMs = ({ downtimeMs, unavailableMs }: InterestingRun): number => downtimeMs ?? unavailableMs;
 
 /** Orders runs by downtime, longest first. */
-export const byDowntime = (left: Interesting, right: Interesting): number => rankedMs(right) - rankedMs(left);
+export const byDowntime = (left: InterestingRun, right: InterestingRun): number => rankedMs(right) - rankedMs(left);
 
 /** Returns the lists of best runs, updated with one more run. `counts` must already include its features. */
-export const remember = (
-  best: Best,
+export const updateBestRuns = (
+  best: BestRuns,
   candidate: Candidate,
   run: RunSummary,
   counts: ReadonlyMap<Feature, number>,
-): Best => {
+): BestRuns => {
   const { lost, signature } = run;
   const one = interestingOf(candidate, run);
   return {
@@ -82,6 +92,6 @@ export const remember = (
 
 /** Returns the best `KEPT_MAX` runs. The sort is stable, so the earlier of two equal runs comes first. */
 const keep = (
-  list: readonly Interesting[],
-  order: (left: Interesting, right: Interesting) => number,
-): readonly Interesting[] => [...list].sort(order).slice(0, KEPT_MAX);
+  list: readonly InterestingRun[],
+  order: (left: InterestingRun, right: InterestingRun) => number,
+): readonly InterestingRun[] => [...list].sort(order).slice(0, KEPT_MAX);

@@ -20,8 +20,8 @@ export const rounderMsBelow = (ms: number): readonly number[] =>
 /** How round a time is; 0 is the roundest. Shrinking only makes times rounder. */
 const roughness = (ms: number): number => {
   const steps = [10_000, 5000, MS_PER_SECOND, 500, 100, 10, 1];
-  const place = steps.findIndex((step) => ms % step === 0);
-  return place < 0 ? steps.length : place;
+  const index = steps.findIndex((step) => ms % step === 0);
+  return index < 0 ? steps.length : index;
 };
 
 /** The nearest times that are rounder than `ms`, the roundest first, smaller before larger. */

@@ -16,16 +16,9 @@ import { SAFETY_ONLY } from '../run/judge.ts';
 import type { RunReport, StrikeReport } from '../report.ts';
 import type { ExpandedScenario, Expectations, PlanEntry, ResolvedScenario } from '../scenario.ts';
 import { type Detail, type FailureClass, detailOf, errorClass, failureClasses, sameFailure } from './failureClass.ts';
-import {
-  earlierTimes,
-  fewerEntries,
-  plainTimes,
-  plainerParameters,
-  plainerTargets,
-  rounderTimes,
-} from './shrinkPlan.ts';
+import { earlierTimes, fewerSteps, fixedTimes, rounderTimes, simplerParameters, simplerTargets } from './shrinkPlan.ts';
 import { fewerCommands, fewerSettings } from './shrinkSettings.ts';
-import { fewerClients, fewerNodes, plainerClients, shorterRun, shorterSettling } from './shrinkWorld.ts';
+import { fewerClients, fewerNodes, shorterRecovery, shorterRun, simplerClients } from './shrinkWorld.ts';
 import { REPLICA_DATA_CHECK } from '../verify/inspection/replicaData.ts';
 import { isThenable } from '../client/synchronous.ts';
 
@@ -91,7 +84,7 @@ export const SHRINK_RUNS_MAX = 400;
 const ROUNDS_MAX = 4;
 
 /** The state and operations available to a shrinking pass. */
-export interface Shrinking {
+export interface ShrinkContext {
   /** The smallest scenario so far that fails. */
   readonly scenario: ExpandedScenario;
   /** The outcome of each plan step in the run of `scenario`. */
@@ -105,21 +98,21 @@ export interface Shrinking {
   attempt(scenario: ExpandedScenario): Attempts<boolean>;
 }
 
-const PASSES: readonly (readonly [string, (shrinking: Shrinking) => Attempts])[] = [
-  ['fewer steps', fewerEntries],
-  ['shorter recovery phase', shorterSettling],
+const PASSES: readonly (readonly [string, (shrinking: ShrinkContext) => Attempts])[] = [
+  ['fewer steps', fewerSteps],
+  ['shorter recovery phase', shorterRecovery],
   ['shorter run', shorterRun],
   ['fewer clients', fewerClients],
   ['fewer nodes', fewerNodes],
   ['fewer commands', fewerCommands],
   ['fewer settings', fewerSettings],
-  ['fixed times', plainTimes],
+  ['fixed times', fixedTimes],
   ['earlier times', earlierTimes],
   ['shorter run', shorterRun],
   ['rounded times', rounderTimes],
-  ['simpler targets', plainerTargets],
-  ['simpler parameters', plainerParameters],
-  ['simpler clients', plainerClients],
+  ['simpler targets', simplerTargets],
+  ['simpler parameters', simplerParameters],
+  ['simpler clients', simplerClients],
 ];
 
 /**
@@ -158,12 +151,12 @@ function* search(
   failure: FailureClass | null,
   options: ShrinkOptions,
 ): Attempts<Shrunk> {
-  const work = new Work(scenario, seed, failure, yield* outcomeOf(scenario), options);
+  const work = new Shrinker(scenario, seed, failure, yield* outcomeOf(scenario), options);
   yield* work.narrow();
   for (let round = 0; round < ROUNDS_MAX; round++) {
     const before = work.steps.length;
     for (const [name, pass] of PASSES) yield* work.pass(name, pass);
-    if (work.steps.length === before || work.isSpent) break;
+    if (work.steps.length === before || work.isBudgetSpent) break;
   }
   return work.result();
 }
@@ -195,10 +188,10 @@ const withRuns = <Result>(
   return step.value;
 };
 
-class Work implements Shrinking {
+class Shrinker implements ShrinkContext {
   scenario: ExpandedScenario;
   readonly steps: ShrinkStep[] = [];
-  private outcome: Outcome;
+  private outcome: AttemptOutcome;
   private readonly target: FailureClass;
   private readonly seed: number;
   private readonly runsMax: number;
@@ -214,7 +207,7 @@ class Work implements Shrinking {
     scenario: ExpandedScenario,
     seed: number,
     failure: FailureClass | null,
-    first: Outcome,
+    first: AttemptOutcome,
     options: ShrinkOptions,
   ) {
     this.scenario = scenario;
@@ -252,7 +245,7 @@ class Work implements Shrinking {
     );
   }
 
-  get isSpent(): boolean {
+  get isBudgetSpent(): boolean {
     return this.runs >= this.runsMax || this.isOver();
   }
 
@@ -261,20 +254,20 @@ class Work implements Shrinking {
     this.name = 'only the failing expectations';
     const { scenario } = this;
     const topology = { ...scenario.topology, warnings: [] };
-    for (const expects of narrowed(scenario.expects, this.target.check)) {
-      const plan = this.keeps.includes('plan') ? scenario.plan : scenario.plan.map(injectedOrNot);
+    for (const expects of simplerExpectations(scenario.expects, this.target.check)) {
+      const plan = this.keeps.includes('plan') ? scenario.plan : scenario.plan.map(withoutMayMiss);
       if (yield* this.attempt({ ...scenario, topology, expects, plan })) return;
     }
   }
 
-  *pass(name: string, pass: (shrinking: Shrinking) => Attempts): Attempts {
+  *pass(name: string, pass: (shrinking: ShrinkContext) => Attempts): Attempts {
     this.name = name;
     yield* pass(this);
   }
 
   *attempt(scenario: ExpandedScenario): Attempts<boolean> {
     const text = JSON.stringify(scenario);
-    if (this.isSpent || this.tried.has(text) || this.keeps.some((part) => !isSame(part, this.scenario, scenario)))
+    if (this.isBudgetSpent || this.tried.has(text) || this.keeps.some((part) => !isSame(part, this.scenario, scenario)))
       return false;
     this.tried.add(text);
     this.runs++;
@@ -310,7 +303,7 @@ class Work implements Shrinking {
   }
 
   /** Runs a candidate. If its setup fails, shrinking removed something that it needs, so no failure is reported. */
-  private *outcomeOf(scenario: ExpandedScenario): Attempts<Outcome> {
+  private *outcomeOf(scenario: ExpandedScenario): Attempts<AttemptOutcome> {
     try {
       return yield* outcomeOf(scenario);
     } catch (error) {
@@ -323,7 +316,7 @@ class Work implements Shrinking {
 /**
  * Runs a scenario. Rethrows setup errors (`ScenarioError`, `ConfigError`); any other error counts as the run's failure.
  */
-function* outcomeOf(scenario: ExpandedScenario): Attempts<Outcome> {
+function* outcomeOf(scenario: ExpandedScenario): Attempts<AttemptOutcome> {
   try {
     const report = yield scenario;
     return { report, failures: failureClasses(report) };
@@ -360,13 +353,13 @@ const partOf = (part: ShrinkPart, { topology, workload, plan, durationMs, settli
 };
 
 /** Removes `mayMiss` from a plan step. Shrinking drops the steps that find no target, so the flag is not needed. */
-const injectedOrNot = (entry: PlanEntry): PlanEntry => {
+const withoutMayMiss = (entry: PlanEntry): PlanEntry => {
   const { mayMiss: _, ...plain } = entry;
   return plain;
 };
 
 /** The result of a run; without a report if it ended in an error. */
-interface Outcome {
+interface AttemptOutcome {
   readonly report: RunReport | null;
   readonly failures: readonly FailureClass[];
 }
@@ -375,7 +368,7 @@ interface Outcome {
  * Returns simpler expectations to try, simplest first: none (safety is always checked), only `check`, then each bound
  * alone.
  */
-const narrowed = (expects: Expectations, check: string): readonly Expectations[] => {
+const simplerExpectations = (expects: Expectations, check: string): readonly Expectations[] => {
   const { verdicts, ...bounds } = expects;
   const named = verdicts[check];
   const { [check]: _, ...others } = SAFETY_ONLY.verdicts;

@@ -7,7 +7,7 @@ import type { ExpandedScenario, PlanEntry, PlanTime } from '../scenario.ts';
 import type { PlanValue } from '../schema/parameters.ts';
 import { minimise } from './minimise.ts';
 import { rounderBelow, rounderMs, rounderMsBelow } from './roundNumbers.ts';
-import type { Attempts, Shrinking } from './shrink.ts';
+import type { Attempts, ShrinkContext } from './shrink.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 const timeMs = (when: PlanTime): number | null => {
@@ -21,13 +21,13 @@ const movedTo = (entry: PlanEntry, atMs: number): PlanEntry => ({
   when: 'waitsFor' in entry.when ? { ...entry.when, atMs } : { atMs },
 });
 
-const withEntry = (scenario: ExpandedScenario, place: number, entry: PlanEntry): ExpandedScenario => ({
+const withEntry = (scenario: ExpandedScenario, stepIndex: number, entry: PlanEntry): ExpandedScenario => ({
   ...scenario,
-  plan: scenario.plan.map((known, index) => (index === place ? entry : known)),
+  plan: scenario.plan.map((known, index) => (index === stepIndex ? entry : known)),
 });
 
 /** Removes all plan steps that had no effect, then minimises the rest by delta debugging. */
-export function* fewerEntries(shrinking: Shrinking): Attempts {
+export function* fewerSteps(shrinking: ShrinkContext): Attempts {
   const injected = shrinking.strikes.filter(({ resolved }) => resolved !== null).map(({ entry }) => entry);
   if (injected.length < shrinking.scenario.plan.length)
     yield* shrinking.attempt({ ...shrinking.scenario, plan: injected });
@@ -36,25 +36,25 @@ export function* fewerEntries(shrinking: Shrinking): Attempts {
 }
 
 /** Gives event-triggered plan steps the fixed time at which they fired. All times become whole milliseconds. */
-export function* plainTimes(shrinking: Shrinking): Attempts {
-  for (const [place, step] of shrinking.strikes.entries()) {
+export function* fixedTimes(shrinking: ShrinkContext): Attempts {
+  for (const [stepIndex, step] of shrinking.strikes.entries()) {
     const { atMs } = step;
-    const entry = shrinking.scenario.plan[place];
+    const entry = shrinking.scenario.plan[stepIndex];
     if ('atMs' in step.entry.when || atMs === null || entry === undefined) continue;
     for (const ms of [Math.floor(atMs), Math.ceil(atMs)]) {
-      if (yield* shrinking.attempt(withEntry(shrinking.scenario, place, { ...entry, when: { atMs: ms } }))) break;
+      if (yield* shrinking.attempt(withEntry(shrinking.scenario, stepIndex, { ...entry, when: { atMs: ms } }))) break;
     }
   }
 }
 
 /** Moves all plan steps together towards the start, then moves each step towards the previous step. */
-export function* earlierTimes(shrinking: Shrinking): Attempts {
+export function* earlierTimes(shrinking: ShrinkContext): Attempts {
   const order = (): readonly number[] =>
     [...new Set(shrinking.scenario.plan.flatMap(({ when }) => timeMs(when) ?? []))].sort((left, right) => left - right);
-  for (let place = 0; place < order().length; place++) {
+  for (let stepIndex = 0; stepIndex < order().length; stepIndex++) {
     const times = order();
-    const from = times[place] as number;
-    const before = place === 0 ? 0 : (times[place - 1] as number);
+    const from = times[stepIndex] as number;
+    const before = stepIndex === 0 ? 0 : (times[stepIndex - 1] as number);
     for (const gap of rounderMsBelow(from - before)) {
       if (yield* moveFrom(shrinking, from, before + gap - from)) break;
     }
@@ -62,7 +62,7 @@ export function* earlierTimes(shrinking: Shrinking): Attempts {
 }
 
 /** Tries moving every plan step at `fromMs` or later by `byMs`. */
-const moveFrom = (shrinking: Shrinking, fromMs: number, byMs: number): Attempts<boolean> =>
+const moveFrom = (shrinking: ShrinkContext, fromMs: number, byMs: number): Attempts<boolean> =>
   shrinking.attempt({
     ...shrinking.scenario,
     plan: shrinking.scenario.plan.map((entry) => {
@@ -72,35 +72,40 @@ const moveFrom = (shrinking: Shrinking, fromMs: number, byMs: number): Attempts<
   });
 
 /** Rounds the time of each plan step, and shortens or rounds its duration. */
-export function* rounderTimes(shrinking: Shrinking): Attempts {
-  for (let place = 0; place < shrinking.scenario.plan.length; place++) {
-    const { when, forMs } = shrinking.scenario.plan[place] as PlanEntry;
+export function* rounderTimes(shrinking: ShrinkContext): Attempts {
+  for (let stepIndex = 0; stepIndex < shrinking.scenario.plan.length; stepIndex++) {
+    const { when, forMs } = shrinking.scenario.plan[stepIndex] as PlanEntry;
     const ms = timeMs(when);
-    if (ms !== null) yield* tryEach(shrinking, place, rounderMs(ms), movedTo);
+    if (ms !== null) yield* tryEach(shrinking, stepIndex, rounderMs(ms), movedTo);
     if (forMs === undefined) continue;
     // Try removing the duration first: a fault without `forMs` is the simplest.
-    yield* tryEach(shrinking, place, [undefined, ...rounderMsBelow(forMs), ...rounderMs(forMs)], (entry, shorter) => {
-      const { forMs: _, ...rest } = entry;
-      return shorter === undefined ? rest : shorter === 0 ? entry : { ...rest, forMs: shorter };
-    });
+    yield* tryEach(
+      shrinking,
+      stepIndex,
+      [undefined, ...rounderMsBelow(forMs), ...rounderMs(forMs)],
+      (entry, shorter) => {
+        const { forMs: _, ...rest } = entry;
+        return shorter === undefined ? rest : shorter === 0 ? entry : { ...rest, forMs: shorter };
+      },
+    );
   }
 }
 
 /** Applies each value to a plan step in turn, and keeps the first with which the scenario still fails. */
 function* tryEach<Value>(
-  shrinking: Shrinking,
-  place: number,
+  shrinking: ShrinkContext,
+  stepIndex: number,
   values: readonly Value[],
   change: (entry: PlanEntry, value: Value) => PlanEntry,
 ): Attempts {
   for (const value of values) {
-    const entry = shrinking.scenario.plan[place] as PlanEntry;
-    if (yield* shrinking.attempt(withEntry(shrinking.scenario, place, change(entry, value)))) return;
+    const entry = shrinking.scenario.plan[stepIndex] as PlanEntry;
+    if (yield* shrinking.attempt(withEntry(shrinking.scenario, stepIndex, change(entry, value)))) return;
   }
 }
 
 /** Patterns of targets, each with the simpler targets to try in its stead, simplest first. */
-const PLAINER: readonly (readonly [RegExp, readonly string[]])[] = [
+const SIMPLER_TARGETS: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^the (?:primary as .+ believes)$/, ['the primary']],
   [/^(?:replica \d+|the (?:most|least) advanced replica)$/, ['a replica']],
   [/^(?:sentinel \d+|the sentinel leader)$/, ['a sentinel']],
@@ -108,15 +113,16 @@ const PLAINER: readonly (readonly [RegExp, readonly string[]])[] = [
 ];
 
 /** Replaces targets with simpler roles. For a node's name, it tries `the primary`. */
-export function* plainerTargets(shrinking: Shrinking): Attempts {
-  for (let place = 0; place < shrinking.scenario.plan.length; place++) {
-    const { target } = shrinking.scenario.plan[place] as PlanEntry;
+export function* simplerTargets(shrinking: ShrinkContext): Attempts {
+  for (let stepIndex = 0; stepIndex < shrinking.scenario.plan.length; stepIndex++) {
+    const { target } = shrinking.scenario.plan[stepIndex] as PlanEntry;
     if (target === undefined || target === 'the primary') continue;
     const roles =
-      PLAINER.find(([pattern]) => pattern.test(target))?.[1] ?? (target.startsWith('a ') ? [] : ['the primary']);
+      SIMPLER_TARGETS.find(([pattern]) => pattern.test(target))?.[1] ??
+      (target.startsWith('a ') ? [] : ['the primary']);
     yield* tryEach(
       shrinking,
-      place,
+      stepIndex,
       roles.filter((role) => role !== target),
       (entry, role) => ({ ...entry, target: role }),
     );
@@ -124,16 +130,16 @@ export function* plainerTargets(shrinking: Shrinking): Attempts {
 }
 
 /** Rounds the numeric parameters of plan steps, and shortens their lists of groups. */
-export function* plainerParameters(shrinking: Shrinking): Attempts {
-  for (let place = 0; place < shrinking.scenario.plan.length; place++) {
-    for (const name of Object.keys((shrinking.scenario.plan[place] as PlanEntry).with ?? {})) {
-      yield* plainerParameter(shrinking, place, name);
+export function* simplerParameters(shrinking: ShrinkContext): Attempts {
+  for (let stepIndex = 0; stepIndex < shrinking.scenario.plan.length; stepIndex++) {
+    for (const name of Object.keys((shrinking.scenario.plan[stepIndex] as PlanEntry).with ?? {})) {
+      yield* simplerParameter(shrinking, stepIndex, name);
     }
   }
 }
 
-function* plainerParameter(shrinking: Shrinking, place: number, name: string): Attempts {
-  const value = (shrinking.scenario.plan[place] as PlanEntry).with?.[name];
+function* simplerParameter(shrinking: ShrinkContext, stepIndex: number, name: string): Attempts {
+  const value = (shrinking.scenario.plan[stepIndex] as PlanEntry).with?.[name];
   const set = (entry: PlanEntry, changed: PlanValue): PlanEntry => ({
     ...entry,
     with: { ...entry.with, [name]: changed },
@@ -142,18 +148,18 @@ function* plainerParameter(shrinking: Shrinking, place: number, name: string): A
     const sign = value < 0 ? -1 : 1;
     yield* tryEach(
       shrinking,
-      place,
+      stepIndex,
       rounderBelow(Math.abs(value)).map((round) => round * sign),
       set,
     );
   } else if (isGroups(value)) {
-    const entry = (): PlanEntry => shrinking.scenario.plan[place] as PlanEntry;
+    const entry = (): PlanEntry => shrinking.scenario.plan[stepIndex] as PlanEntry;
     const groups = (): readonly (readonly string[])[] => entry().with?.[name] as string[][];
     for (const index of value.keys()) {
       yield* minimise(groups()[index] ?? [], function* (members): Attempts<boolean> {
         if (members.length === 0) return false;
         const changed = groups().map((group, at) => (at === index ? members : group));
-        return yield* shrinking.attempt(withEntry(shrinking.scenario, place, set(entry(), changed)));
+        return yield* shrinking.attempt(withEntry(shrinking.scenario, stepIndex, set(entry(), changed)));
       });
     }
   }

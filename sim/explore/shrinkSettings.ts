@@ -1,7 +1,7 @@
 /** Shrinking passes that remove server settings and client commands. */
 import type { ClientSpec, ExpandedScenario } from '../scenario.ts';
 import { minimise } from './minimise.ts';
-import type { Attempts, Shrinking } from './shrink.ts';
+import type { Attempts, ShrinkContext } from './shrink.ts';
 
 /**
  * Directives that define the deployment and are never removed. Without them it would fail for another reason that looks
@@ -17,7 +17,7 @@ const STRUCTURAL =
 const TIMERS: readonly string[] = ['repl-timeout', 'repl-ping-replica-period'];
 
 /** Removes optional settings, each from all data nodes together, so that the defaults apply. */
-export function* fewerSettings(shrinking: Shrinking): Attempts {
+export function* fewerSettings(shrinking: ShrinkContext): Attempts {
   const base = shrinking.scenario;
   const { processes } = base.topology;
   const names = new Set(processes.flatMap(({ directives }) => directives.map(([name = '']) => name)));
@@ -38,15 +38,15 @@ export function* fewerSettings(shrinking: Shrinking): Attempts {
   );
 }
 
-export function* fewerCommands(shrinking: Shrinking): Attempts {
-  for (const [place, { commands = [] }] of shrinking.scenario.workload.clients.entries()) {
+export function* fewerCommands(shrinking: ShrinkContext): Attempts {
+  for (const [clientIndex, { commands = [] }] of shrinking.scenario.workload.clients.entries()) {
     const base = shrinking.scenario;
     const withCommands = (kept: readonly string[]): ExpandedScenario => ({
       ...base,
       workload: {
         ...base.workload,
         clients: base.workload.clients.map((client, index): ClientSpec =>
-          index === place ? { ...client, commands: kept } : client,
+          index === clientIndex ? { ...client, commands: kept } : client,
         ),
       },
     });

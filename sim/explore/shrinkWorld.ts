@@ -10,13 +10,13 @@ import type { PlanValue } from '../schema/parameters.ts';
 import { type Entrypoint, type Topology, isClusterNode, type ClusterSetup } from '../topology/topology.ts';
 import { minimise } from './minimise.ts';
 import { rounderBelow, rounderMsBelow } from './roundNumbers.ts';
-import type { Attempts, Shrinking } from './shrink.ts';
+import type { Attempts, ShrinkContext } from './shrink.ts';
 import { allProcesses, isProxied } from '../topology/proxies.ts';
 
-const SETTLINGS_MS: readonly number[] = [0, 1000, 5000, 10_000, 20_000, 30_000];
+const RECOVERY_PHASES_MS: readonly number[] = [0, 1000, 5000, 10_000, 20_000, 30_000];
 
 /** Shortens the fault phase, but not below the time of the last plan step. */
-export function* shorterRun(shrinking: Shrinking): Attempts {
+export function* shorterRun(shrinking: ShrinkContext): Attempts {
   const { plan, durationMs } = shrinking.scenario;
   const last = Math.max(
     0,
@@ -31,45 +31,45 @@ export function* shorterRun(shrinking: Shrinking): Attempts {
  * Shortens the recovery phase, but only if the failure is detected during the run. If the failure concerns the final
  * state, the nodes need that time to converge.
  */
-export function* shorterSettling(shrinking: Shrinking): Attempts {
+export function* shorterRecovery(shrinking: ShrinkContext): Attempts {
   if (!shrinking.isOnline) return;
-  for (const settlingMs of SETTLINGS_MS) {
+  for (const settlingMs of RECOVERY_PHASES_MS) {
     if (settlingMs < shrinking.scenario.settlingMs && (yield* shrinking.attempt({ ...shrinking.scenario, settlingMs })))
       break;
   }
 }
 
-export function* fewerClients(shrinking: Shrinking): Attempts {
+export function* fewerClients(shrinking: ShrinkContext): Attempts {
   const base = shrinking.scenario;
   yield* minimise(base.workload.probes, (probes) =>
     shrinking.attempt(
-      withoutNames({ ...base, workload: { ...base.workload, probes } }, namesLeft(base.workload.probes, probes)),
+      withoutNames({ ...base, workload: { ...base.workload, probes } }, removedNames(base.workload.probes, probes)),
     ),
   );
   const now = shrinking.scenario;
   yield* minimise(now.workload.clients, (clients) =>
     shrinking.attempt(
-      withoutNames({ ...now, workload: { ...now.workload, clients } }, namesLeft(now.workload.clients, clients)),
+      withoutNames({ ...now, workload: { ...now.workload, clients } }, removedNames(now.workload.clients, clients)),
     ),
   );
 }
 
-const namesLeft = (
+const removedNames = (
   before: readonly { readonly name: string }[],
   after: readonly { readonly name: string }[],
 ): readonly string[] => before.filter((one) => !after.includes(one)).map(({ name }) => name);
 
 /** Simplifies each client: removes optional settings, and lowers the number of keys and the request rate. */
-export function* plainerClients(shrinking: Shrinking): Attempts {
-  for (let place = 0; place < shrinking.scenario.workload.clients.length; place++) {
-    const { operationsPerSecond, keys } = shrinking.scenario.workload.clients[place] as ClientSpec;
+export function* simplerClients(shrinking: ShrinkContext): Attempts {
+  for (let clientIndex = 0; clientIndex < shrinking.scenario.workload.clients.length; clientIndex++) {
+    const { operationsPerSecond, keys } = shrinking.scenario.workload.clients[clientIndex] as ClientSpec;
     const change = (changed: (client: ClientSpec) => ClientSpec): Attempts<boolean> => {
       const { workload } = shrinking.scenario;
-      const clients = workload.clients.map((client, index) => (index === place ? changed(client) : client));
+      const clients = workload.clients.map((client, index) => (index === clientIndex ? changed(client) : client));
       return shrinking.attempt({ ...shrinking.scenario, workload: { ...workload, clients } });
     };
     for (const field of ['wait', 'valueBytes', 'keys', 'rates', 'countsChanges'] as const) {
-      if ((shrinking.scenario.workload.clients[place] as ClientSpec)[field] === undefined) continue;
+      if ((shrinking.scenario.workload.clients[clientIndex] as ClientSpec)[field] === undefined) continue;
       yield* change((client) => {
         const { [field]: _, ...rest } = client;
         return rest as ClientSpec;
@@ -83,7 +83,7 @@ export function* plainerClients(shrinking: Shrinking): Attempts {
 }
 
 /** Tries removing all removable nodes together, and if that fails, one group at a time. */
-export function* fewerNodes(shrinking: Shrinking): Attempts {
+export function* fewerNodes(shrinking: ShrinkContext): Attempts {
   const base = shrinking.scenario;
   const groups = removable(base, shrinking.isOnline);
   const all = groups.flat();
@@ -215,16 +215,16 @@ const without = (list: readonly string[], gone: readonly string[]): readonly str
   return left.length === 0 ? list : left;
 };
 
-const locatorWithout = <Whoever extends Locator>(whoever: Whoever, hosts: readonly string[]): Whoever => {
-  const { sentinel, sentinelOnce, cluster } = whoever;
+const locatorWithout = <Whoever extends Locator>(locator: Whoever, hosts: readonly string[]): Whoever => {
+  const { sentinel, sentinelOnce, cluster } = locator;
   if (sentinel !== undefined)
-    return { ...whoever, sentinel: { ...sentinel, sentinels: without(sentinel.sentinels, hosts) } };
+    return { ...locator, sentinel: { ...sentinel, sentinels: without(sentinel.sentinels, hosts) } };
   if (sentinelOnce !== undefined) {
-    return { ...whoever, sentinelOnce: { ...sentinelOnce, sentinels: without(sentinelOnce.sentinels, hosts) } };
+    return { ...locator, sentinelOnce: { ...sentinelOnce, sentinels: without(sentinelOnce.sentinels, hosts) } };
   }
   return cluster === undefined
-    ? whoever
-    : { ...whoever, cluster: { ...cluster, nodes: without(cluster.nodes, hosts) } };
+    ? locator
+    : { ...locator, cluster: { ...cluster, nodes: without(cluster.nodes, hosts) } };
 };
 
 /** Removes the names from lists in the plan. */

@@ -29,7 +29,7 @@ export const featuresOf = (report: RunReport): readonly Feature[] => {
     ...(report.failovers ?? []).map(({ outcome }) => `failover:${outcome}`),
     `failovers~${magnitude(report.failovers?.length ?? 0)}`,
     // Only the number of nodes in each state counts, not their names.
-    ...endings(report).map(([ending, count]) => `ended:${ending}~${count}`),
+    ...finalStateCounts(report).map(([ending, count]) => `ended:${ending}~${count}`),
   ]);
   return [...features].sort();
 };
@@ -47,7 +47,7 @@ const counted = (what: string, counts: Readonly<Record<string, number>>): readon
 /** Rounds a count down to zero or a power of two: 0, 1, 2, 4, 8, … */
 const magnitude = (count: number): number => (count <= 0 ? 0 : 1 << (31 - Math.clz32(count)));
 
-const endings = ({ nodes }: RunReport): readonly (readonly [string, number])[] => {
+const finalStateCounts = ({ nodes }: RunReport): readonly (readonly [string, number])[] => {
   const counts = new Map<string, number>();
   for (const { state, role } of nodes) {
     const ending = `${state} ${role ?? 'nothing'}`;

@@ -3,7 +3,7 @@ import type { BaseComparison } from '../../../sim/explore/baseComparison.ts';
 import type { SearchReach } from '../../../sim/explore/reach.ts';
 import type { Detail, FailureClass } from '../../../sim/explore/failureClass.ts';
 import type { Distribution } from '../../../sim/explore/histogram.ts';
-import type { Harm, Objective } from '../../../sim/explore/objectives.ts';
+import type { Objective, RunImpact } from '../../../sim/explore/objectives.ts';
 import type { ShrinkStep } from '../../../sim/explore/shrink.ts';
 import type { Consequence } from '../../../sim/explore/consequences.ts';
 import type { CampaignState, ExcuseGroup } from '../../../sim/explore/campaignState.ts';
@@ -43,7 +43,7 @@ export interface FailedRow extends FailureClass, Detail {
   readonly comparison?: BaseComparison;
 }
 
-export interface WorstRow extends Harm {
+export interface WorstRow extends RunImpact {
   readonly seed: number;
   readonly lost: number;
   /** How long the least affected zone had no write acknowledged. */

@@ -1,5 +1,5 @@
 /** Describes the effect of each step of a shrunk plan. */
-import type { Consequence, Said } from '../../../sim/explore/consequences.ts';
+import type { Consequence, NodeLogLine } from '../../../sim/explore/consequences.ts';
 import { targetText, translate } from '../../node/io/language.ts';
 import { seconds } from '../../node/io/tables.ts';
 
@@ -15,7 +15,7 @@ export const consequenceLines = (consequences: readonly Consequence[]): readonly
 /** The number of characters at which log messages are truncated. `--json` prints them in full. */
 const MESSAGE_SHOWN_MAX = 120;
 
-const told = (one: Said | null): string => {
+const told = (one: NodeLogLine | null): string => {
   if (one === null) return translate`nothing more is logged`;
   const { atMs, node, message } = one;
   return translate`at ${seconds(atMs)} ${node} logs "${message.length > MESSAGE_SHOWN_MAX ? `${message.slice(0, MESSAGE_SHOWN_MAX)}…` : message}"`;

@@ -2,14 +2,20 @@
  * The JSON report of `explore`, from which its other outputs are rendered. It depends only on the runs, never on wall
  * time.
  */
-import { type CampaignState, detailIn, tallyFrom } from '../../../sim/explore/campaignState.ts';
+import { type CampaignState, pickDetail, tallyFrom } from '../../../sim/explore/campaignState.ts';
 import { candidateOf } from '../../../sim/explore/campaign.ts';
 import { expandedOf } from '../../../sim/explore/candidate.ts';
 import { reachOf } from '../../../sim/explore/reach.ts';
 import { neverExercised } from '../../../sim/explore/coverage.ts';
-import { INTERNAL_CHECK, classIn, sameFailure } from '../../../sim/explore/failureClass.ts';
+import { INTERNAL_CHECK, pickFailureClass, sameFailure } from '../../../sim/explore/failureClass.ts';
 import { distribution } from '../../../sim/explore/histogram.ts';
-import { type Interesting, OBJECTIVES, type Objective, harmIn, rarityOf } from '../../../sim/explore/objectives.ts';
+import {
+  type InterestingRun,
+  OBJECTIVES,
+  type Objective,
+  pickRunImpact,
+  rarityOf,
+} from '../../../sim/explore/objectives.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import type { Explored } from './exploreRun.ts';
 import { replayFile, writeFailure, writeInteresting } from '../../node/runner/failureFiles.ts';
@@ -97,7 +103,7 @@ const failedRow = async (
   { options, outputs, used }: Writing,
 ): Promise<FailedRow> => {
   const { check, smallest: run } = group;
-  const said = detailIn(run);
+  const said = pickDetail(run);
   // For an error in custom code, keep the detail from the search, which includes the error's location.
   const saved =
     shrunk !== null
@@ -106,7 +112,7 @@ const failedRow = async (
           scenario: expandedOf(scenario, candidateOf(run)),
           seed: run.seed,
           traceHash: run.traceHash,
-          ...classIn(group),
+          ...pickFailureClass(group),
           ...said,
         };
   const key = `${check} ${run.seed}`;
@@ -115,7 +121,7 @@ const failedRow = async (
   const files = await writeFailure(options.out, saved, options, outputs, ordinal);
   return {
     seed: run.seed,
-    ...classIn(group),
+    ...pickFailureClass(group),
     detail: saved.detail,
     ...(saved.detailPhrase === undefined ? {} : { detailPhrase: saved.detailPhrase }),
     runs: group.count,
@@ -176,7 +182,7 @@ const worstRow = async (
     seed,
     lost,
     unavailableMs,
-    ...harmIn(worst),
+    ...pickRunImpact(worst),
     entries,
     signature,
     rarity: rarity(worst, state.features),
@@ -185,14 +191,14 @@ const worstRow = async (
 };
 
 /** Returns the top run for an objective. Rarity is recomputed from the final counts of the whole search. */
-const worstOf = ({ best, firsts, features }: CampaignState, objective: Objective): Interesting | undefined => {
+const worstOf = ({ best, firsts, features }: CampaignState, objective: Objective): InterestingRun | undefined => {
   if (objective !== 'rare') return best[objective][0];
   const [first, ...others] = firsts;
   return others.reduce(
-    (rarest, one) => (rarity(one, features) < rarity(rarest as Interesting, features) ? one : rarest),
+    (rarest, one) => (rarity(one, features) < rarity(rarest as InterestingRun, features) ? one : rarest),
     first,
   );
 };
 
-const rarity = ({ features }: Interesting, counts: Readonly<Record<string, number>>): number =>
+const rarity = ({ features }: InterestingRun, counts: Readonly<Record<string, number>>): number =>
   rarityOf(features, new Map(Object.entries(counts)));

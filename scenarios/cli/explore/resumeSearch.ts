@@ -18,7 +18,7 @@ import {
   NEW_CAMPAIGN,
   type SavedCampaign,
   type SearchSources,
-  isOfSetup,
+  matchesSetup,
   setupDigest,
 } from '../../../sim/explore/campaignState.ts';
 import { scenarioOf } from '../../../sim/explore/candidate.ts';
@@ -145,7 +145,7 @@ const resumed = async (
   const input = timersOf(scenario) === timersOf(given.scenario) ? given : { ...given, scenario, isStored: true };
   const setup = setupOf(input.scenario, search);
   let start = startOf(input, search, sources, progress);
-  if (!isOfSetup(digest, setup, decisiveFlags(search))) {
+  if (!matchesSetup(digest, setup, decisiveFlags(search))) {
     if (before === undefined) {
       await checkUnverified(input, setup, saved, file);
       const runs = saved.state.runs + (saved.begun ?? []).filter((result) => result !== null).length;

@@ -6,7 +6,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type AppFlags, appsOf, deploymentIn } from '../options/appFlags.ts';
 import { type Consequence, consequencesOf } from '../../../sim/explore/consequences.ts';
-import { type FailureClass, classIn, labelsOf } from '../../../sim/explore/failureClass.ts';
+import { type FailureClass, labelsOf, pickFailureClass } from '../../../sim/explore/failureClass.ts';
 import {
   SHRINK_PARTS,
   SHRINK_RUNS_MAX,
@@ -130,7 +130,7 @@ const document = (
   entriesFound: number,
 ): Omit<JsonDocuments['shrink'], 'consequences'> => ({
   seed: result.seed,
-  ...classIn(result),
+  ...pickFailureClass(result),
   detail: result.detail,
   shrunk: files.file,
   test: files.test,

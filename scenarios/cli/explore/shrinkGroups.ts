@@ -1,6 +1,6 @@
 /** Shrinks one run of each group of failures, on the workers of a search. */
 import type { CampaignState, FailureGroup } from '../../../sim/explore/campaignState.ts';
-import { classIn } from '../../../sim/explore/failureClass.ts';
+import { pickFailureClass } from '../../../sim/explore/failureClass.ts';
 import type { Budget } from '../../node/io/budget.ts';
 import type { ExploreProgress } from '../output/progress.ts';
 import type { JobPool } from '../../node/io/workerPool.ts';
@@ -37,7 +37,7 @@ export const shrinkGroups = async (
     kind: 'shrink',
     scenario: place,
     candidate: group.smallest,
-    failure: classIn(group),
+    failure: pickFailureClass(group),
     comparison: group.smallest.comparison,
     endsAtWall: budget.endsAtWall,
   }));

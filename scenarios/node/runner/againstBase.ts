@@ -7,8 +7,8 @@ import {
   type BaseComparison,
   type ComparedFailures,
   comparisonOf,
-  obstacleIn,
-  unmatched,
+  failuresNotInBase,
+  whyBaseCouldNotRun,
 } from '../../../sim/explore/baseComparison.ts';
 import { type Candidate, expandedOf, scenarioOf } from '../../../sim/explore/candidate.ts';
 import {
@@ -43,7 +43,7 @@ export const compareWithBase = async (
   while (left.failures.length > 0 && reruns.length < BASE_SEEDS) {
     try {
       const rerun = await runBase(run.seed + reruns.length);
-      const obstacle = obstacleIn(rerun, run);
+      const obstacle = whyBaseCouldNotRun(rerun, run);
       if (obstacle !== null) return notCompared(obstacle);
       reruns.push(rerun);
     } catch (error) {
@@ -52,7 +52,7 @@ export const compareWithBase = async (
         error instanceof ConfigError || error instanceof ScenarioError ? error.said : messageOf(error),
       );
     }
-    left = unmatched(run, failures, reruns);
+    left = failuresNotInBase(run, failures, reruns);
   }
   return left;
 };

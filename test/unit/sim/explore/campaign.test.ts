@@ -7,7 +7,7 @@ import {
   CAMPAIGN_VERSION,
   type CampaignState,
   NEW_CAMPAIGN,
-  isOfSetup,
+  matchesSetup,
   setupDigest,
 } from '../../../../sim/explore/campaignState.ts';
 import { mergeCampaigns } from '../../../../sim/explore/mergeCampaigns.ts';
@@ -238,7 +238,7 @@ describe('a campaign state file', () => {
     const text = readFileSync(new URL(`../../../compat/v1/scenarios/${name}.json`, import.meta.url), 'utf8');
     const scenario = resolve(validateScenario(JSON.parse(text), name), noOtherFiles);
     const setup: CampaignSetup = { scenario, firstSeed: 1, shard: 0, shards: 1, objective: null, mutates: true };
-    expect(isOfSetup(digest, setup, [])).toBe(true);
-    expect(isOfSetup(digest, { ...setup, firstSeed: 2 }, [])).toBe(false);
+    expect(matchesSetup(digest, setup, [])).toBe(true);
+    expect(matchesSetup(digest, { ...setup, firstSeed: 2 }, [])).toBe(false);
   });
 });

@@ -1,6 +1,6 @@
 /** Tests finding the first effect of a plan step by comparing the nodes' logs with and without the step. */
 import { expect, test } from 'vitest';
-import { type Said, consequencesOf } from '../../../../sim/explore/consequences.ts';
+import { type NodeLogLine, consequencesOf } from '../../../../sim/explore/consequences.ts';
 import { expandScenario } from '../../../../sim/fault/expandPlan.ts';
 import type { ExpandedScenario } from '../../../../sim/scenario.ts';
 import type { TraceRecord, TraceSink } from '../../../../sim/time/traceEvent.ts';
@@ -11,7 +11,7 @@ const [kill, clog, pause] = ['kill', 'clog', 'pause'].map((kind) => ({
   do: kind,
   target: 'n1',
 })) as [never, never, never];
-const said = (atMs: number, node: string, message: string): Said => ({ atMs, node, message });
+const said = (atMs: number, node: string, message: string): NodeLogLine => ({ atMs, node, message });
 
 /** A fake run in which a kill adds a log line on n2, a pause delays a log line on n3, and `clog` changes no log. */
 const run = ({ plan }: ExpandedScenario, sink: TraceSink): void => {
