@@ -4,7 +4,7 @@
  */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said, type Sentence } from '../../engine/core/said.ts';
-import { withWarnings, recording } from '../../sim/importers/warnings.ts';
+import { withWarnings, withWarningsOnError } from '../../sim/importers/warnings.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
 import {
   type DeploymentChoice,
@@ -34,7 +34,7 @@ import type { RequirementSearch } from './findings/meetRequirements.ts';
 import { platformOf } from './findings/platform.ts';
 import { type SideEffect, sideEffectsOf } from './findings/sideEffects.ts';
 import { chooseFixes } from './findings/chooseFixes.ts';
-import type { Deployment } from '../../sim/importers/fix/withFix.ts';
+import type { DeploymentSources } from '../../sim/importers/fix/withFix.ts';
 import { downtimeHarm, lossHarm } from './summary/harms.ts';
 
 /** Options for loading deployment files. */
@@ -130,7 +130,7 @@ export interface DeploymentCheck {
    * how to apply them together. `null` if no fix can be applied safely.
    */
   readonly fixed: {
-    readonly deployment: Deployment;
+    readonly deployment: DeploymentSources;
     readonly report: CheckReport;
     readonly included: readonly string[];
     readonly rollout: Rollout;
@@ -158,8 +158,8 @@ export const checkDeployment = async (
 ): Promise<DeploymentCheck> => {
   const requirements = options.require === undefined ? null : parseRequirements(options.require);
   const plan = planOf(options, requirements);
-  const deployment: Deployment = { files, place: options.place?.text ?? null, read: options.read };
-  const load = (given: Deployment): Topology => loadDeployment(given, options);
+  const deployment: DeploymentSources = { files, place: options.place?.text ?? null, read: options.read };
+  const load = (given: DeploymentSources): Topology => loadDeployment(given, options);
   const topology = loaded ?? load(deployment);
   if (topology.managed !== undefined)
     throw new ConfigError(
@@ -247,7 +247,7 @@ const tableOf = async (
 };
 
 /** Imports the topology that a check runs, with placeholders for its passwords. Throws `ScenarioError`. */
-export const loadDeployment = ({ files, place, variables }: Deployment, options: LoadOptions): Topology => {
+export const loadDeployment = ({ files, place, variables }: DeploymentSources, options: LoadOptions): Topology => {
   const choice = { ...options, variables: { ...options.variables, ...variables } };
   const { read = noOtherFiles, unreadFiles = [], unreadOverride } = options;
   const unread = new Set(unreadFiles);
@@ -256,7 +256,9 @@ export const loadDeployment = ({ files, place, variables }: Deployment, options:
     return read(file);
   };
   const skipped = (): readonly Sentence[] => skippedFileWarnings(files, [...unread], unreadOverride);
-  const given = recording(skipped, () => redactTopology(importDeployment(files, reading, options.services, choice)));
+  const given = withWarningsOnError(skipped, () =>
+    redactTopology(importDeployment(files, reading, options.services, choice)),
+  );
   const told = withWarnings(given, skipped());
   const imported = applySize(formedInTime(withSupervisor(told, options.supervised === true)), options);
   const placed = place === null ? imported : applyPlacement(imported, place, options.place?.file ?? 'placement');

@@ -20,7 +20,7 @@ export interface DeployedApplication {
 }
 
 /** Returns the error for a service that is not in the file. `choices` lists the file's services. */
-export const noService = (service: string, file: string, choices: readonly string[]): ScenarioError => {
+export const unknownServiceError = (service: string, file: string, choices: readonly string[]): ScenarioError => {
   const near = nearest(service, choices);
   const missing = said`no service '${service}' in ${file}`;
   return new ScenarioError(

@@ -6,11 +6,11 @@
  * only if the real program is known to exit. A limit of an importer, or a file that was not passed, is a plain error.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
-import { type SourceLocation, asLine, placedError } from './placed.ts';
+import { type SourceLocation, asLine, locatedError } from './placed.ts';
 import { ImportError } from './warnings.ts';
 
 /** The reason why a program exits at start-up, and the fix. */
-export interface Exit {
+export interface StartupExit {
   /** The description of the problem. It is printed after `file:line: key:`, like any other error message. */
   readonly why: Sentence;
   /** The program's error output, verbatim. Absent if the program prints none or the output is unknown. */
@@ -20,7 +20,7 @@ export interface Exit {
 }
 
 /** A start-up exit with its location in the user's files. `why` begins with that location. */
-export interface StartFailure extends Exit {
+export interface StartFailure extends StartupExit {
   readonly file: string;
   readonly line: number;
 }
@@ -45,12 +45,16 @@ export class CannotStartError extends ImportError {
 }
 
 /** Creates the error for a deployment that cannot start. `mainFile` is used if the location has no file name. */
-export const cannotStart = (place: SourceLocation, mainFile: string, { why, output, fix }: Exit): CannotStartError => {
+export const cannotStart = (
+  place: SourceLocation,
+  mainFile: string,
+  { why, output, fix }: StartupExit,
+): CannotStartError => {
   const { file = mainFile, line } = place.writtenBy?.at ?? place;
   return new CannotStartError({
     file,
     line,
-    why: placedError(place, mainFile, why).said,
+    why: locatedError(place, mainFile, why).said,
     output: output === undefined ? output : asLine(output),
     fix: asLine(fix),
   });
@@ -72,5 +76,5 @@ export interface CannotStart {
  * Converts a `CannotStartError` to a plain error, for cases where something unknown to the importer may prevent the
  * exit.
  */
-export const unproven = ({ failure: { why, output }, warnings }: CannotStartError): ImportError =>
+export const asPlainImportError = ({ failure: { why, output }, warnings }: CannotStartError): ImportError =>
   new ImportError(output === undefined ? why : said`${why}: ${output}`, warnings);

@@ -112,7 +112,7 @@ export class ImageVersions {
   /** Returns the simulated version if it is exactly the image's version, or null if they may differ. */
   exactly(image: TaggedImage): VersionName | null {
     const version = this.versionOf(image);
-    const isExact = (this.as ?? version) === version && !this.isEarlier && !isFloating(image);
+    const isExact = (this.as ?? version) === version && !this.isLegacyImport && !isFloating(image);
     return isExact && !isSubstituted(image, version) ? version : null;
   }
 
@@ -125,7 +125,7 @@ export class ImageVersions {
    * Whether the import reproduces an earlier Faultline release, which had no substitution messages and ignored chart
    * versions.
    */
-  get isEarlier(): boolean {
+  get isLegacyImport(): boolean {
     return this.without.length > 0;
   }
 
@@ -137,7 +137,7 @@ export class ImageVersions {
       return isSubstituted(image, version) ? [{ image: `${image.product} ${release}`, version }] : [];
     });
     const distinct = [...new Map(images.map((one) => [one.image, one])).values()];
-    return this.as !== null || this.isEarlier || distinct.length === 0 ? {} : { substitutedImages: distinct };
+    return this.as !== null || this.isLegacyImport || distinct.length === 0 ? {} : { substitutedImages: distinct };
   }
 
   /** One message for each unsupported release in an image tag, naming the version that is simulated instead. */
@@ -167,13 +167,13 @@ export class ImageVersions {
     if (images.length === 0)
       return [said`everything runs as ${TITLES[VERSION_DEFAULT]}: no file specifies a version; use --as to choose one`];
     const found = VERSION_NAMES.filter((name) => images.some((image) => this.versionOf(image) === name));
-    const silent = images.filter((image) => tagOf(image) === undefined);
+    const unversioned = images.filter((image) => tagOf(image) === undefined);
     return [
       said`the images correspond to ${found.map((name) => TITLES[name]).join(', ')}`,
-      ...[...new Map(silent.map((image) => [`${image.product}:${image.tag}`, image])).values()].map(
+      ...[...new Map(unversioned.map((image) => [`${image.product}:${image.tag}`, image])).values()].map(
         (image) => said`${nameOf(image)} does not identify a version; assuming ${TITLES[this.versionOf(image)]}`,
       ),
-      ...(this.isEarlier ? [] : [...this.nearestNotes, ...this.floatingNotes]),
+      ...(this.isLegacyImport ? [] : [...this.nearestNotes, ...this.floatingNotes]),
       ...olderNotes(images, found.includes('redis-6.2')),
     ];
   }

@@ -16,19 +16,27 @@ export const SECONDS_MAX = 3600;
 const FAILURES_MAX = 10_000;
 
 /** The prefixes of all replies to PING, including errors. */
-export const ANY_ANSWER: readonly string[] = ['PONG', 'NOAUTH', 'LOADING', 'MASTERDOWN', 'WRONGPASS', 'ERR', 'DENIED'];
+export const ANY_PING_REPLY: readonly string[] = [
+  'PONG',
+  'NOAUTH',
+  'LOADING',
+  'MASTERDOWN',
+  'WRONGPASS',
+  'ERR',
+  'DENIED',
+];
 
 /** Converts a command that runs `redis-cli ping` to a probe check. Returns null for any other command. */
 export const pingIn = (command: string): HealthQuestion | null =>
   !/(?:redis|valkey)-cli\b[^|&;]*\bping\b/i.test(command)
     ? null
-    : { command: ['PING'], wants: /\bPONG\b/.test(command) ? ['PONG'] : ANY_ANSWER };
+    : { command: ['PING'], wants: /\bPONG\b/.test(command) ? ['PONG'] : ANY_PING_REPLY };
 
 /** The reader methods needed to parse probes and hooks: warning at a source location, and validating an integer. */
-export type PlaceReader = Pick<ComposeReader, 'warn' | 'integer'>;
+export type ProbeReader = Pick<ComposeReader, 'warn' | 'integer'>;
 
 /** Reads a Kubernetes probe. Returns undefined if it is unsupported or can have no effect. */
-export const readProbe = (reader: PlaceReader, entry: YamlEntry, path: string): HealthProbe | undefined => {
+export const readProbe = (reader: ProbeReader, entry: YamlEntry, path: string): HealthProbe | undefined => {
   if (entryAt(entry.value, 'tcpSocket') !== null) {
     const timing = probeTiming(reader, entry, path);
     return /liveness/i.test(path) ? undefined : { asks: [], ...timing };
@@ -48,7 +56,7 @@ export const readProbe = (reader: PlaceReader, entry: YamlEntry, path: string): 
 };
 
 /** The times and thresholds of a probe of any kind. */
-export const probeTiming = (reader: PlaceReader, entry: YamlEntry, path: string): Omit<HealthProbe, 'asks'> => {
+export const probeTiming = (reader: ProbeReader, entry: YamlEntry, path: string): Omit<HealthProbe, 'asks'> => {
   const seconds = (field: string, otherwise: number, min: number, max: number = SECONDS_MAX): number =>
     reader.integer(
       {
@@ -69,7 +77,7 @@ export const probeTiming = (reader: PlaceReader, entry: YamlEntry, path: string)
 };
 
 /** Reads a preStop hook. Returns null if it has no effect in the simulation. */
-export const readPreStop = (reader: PlaceReader, hook: YamlEntry, path: string): PreStop | null => {
+export const readPreStop = (reader: ProbeReader, hook: YamlEntry, path: string): PreStop | null => {
   const command = commandIn(hook.value);
   const slept =
     textAt(hook.value, 'sleep', 'seconds') ||

@@ -21,24 +21,27 @@ export interface ScriptLine {
 export type WrittenBy = (text: string) => ScriptLine | undefined;
 
 /** A string with its source location. */
-export interface Placed extends SourceLocation {
+export interface LocatedText extends SourceLocation {
   readonly text: string;
 }
 
-export const placeOf = ({ file, line, key }: SourceLocation, mainFile: string): string =>
+export const formatLocation = ({ file, line, key }: SourceLocation, mainFile: string): string =>
   `${file ?? mainFile}:${line}: ${key}`;
 
-export const placedError = (placed: SourceLocation, mainFile: string, message: Sentence): ScenarioError =>
+export const locatedError = (placed: SourceLocation, mainFile: string, message: Sentence): ScenarioError =>
   placed.writtenBy === undefined
-    ? new ScenarioError(asLine(said`${placeOf(placed, mainFile)}: ${message}`))
-    : placedError(
+    ? new ScenarioError(asLine(said`${formatLocation(placed, mainFile)}: ${message}`))
+    : locatedError(
         placed.writtenBy.at,
         mainFile,
         said`line ${placed.writtenBy.line} of the script: ${placed.key === placed.writtenBy.at.key ? message : said`${placed.key}: ${message}`}`,
       );
 
 /** Returns the error for a file that cannot be combined with `whole`, which already describes a complete deployment. */
-export const doesNotGo = ({ file }: { readonly file: string }, whole: { readonly file: string }): ScenarioError =>
+export const cannotCombineError = (
+  { file }: { readonly file: string },
+  whole: { readonly file: string },
+): ScenarioError =>
   new ScenarioError(said`${file}:1: file: cannot be combined with ${whole.file}, which describes a whole deployment`);
 
 /** The maximum length of a message, in characters. */
@@ -59,12 +62,12 @@ export const asLine = (sentence: Sentence): Sentence => {
  * Pads embedded text with empty lines, so that its line numbers match the enclosing file. A block starts on the line
  * after its key.
  */
-export const movedToLine = (text: string, line: number): string =>
+export const padToLine = (text: string, line: number): string =>
   '\n'.repeat(text.trimEnd().includes('\n') ? line : Math.max(0, line - 1)) + text;
 
 const isAbsolute = (path: string): boolean => /^(?:[A-Za-z]:)?\//.test(path);
 
-/** Returns `path` relative to the directory of `file`. This is the inverse of `besideFile`. */
+/** Returns `path` relative to the directory of `file`. This is the inverse of `resolveFromFile`. */
 export const pathFrom = (file: string, path: string): string => {
   if (isAbsolute(path)) return path;
   const directory = file.split('/').slice(0, -1);
@@ -75,7 +78,7 @@ export const pathFrom = (file: string, path: string): string => {
 };
 
 /** Resolves `path` against the directory of `file`. */
-export const besideFile = (file: string, path: string): string => {
+export const resolveFromFile = (file: string, path: string): string => {
   if (isAbsolute(path)) return path;
   const parts: string[] = [];
   for (const [index, part] of [...file.split('/').slice(0, -1), ...path.split('/')].entries()) {

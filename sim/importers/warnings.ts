@@ -38,7 +38,7 @@ export class ImportError extends ScenarioError {
 const RECORDED_MAX = 10;
 
 /** Calls `load`, and adds the warnings so far to its `ScenarioError`. */
-export const recording = <Result>(warnings: () => readonly Sentence[], load: () => Result): Result => {
+export const withWarningsOnError = <Result>(warnings: () => readonly Sentence[], load: () => Result): Result => {
   try {
     return load();
   } catch (error) {
@@ -67,7 +67,7 @@ export class Warnings {
 }
 
 /** Converts warnings and remarks to the corresponding fields of a `Topology`. */
-export const told = (
+export const warningFields = (
   warnings: readonly Sentence[],
   notes: readonly Sentence[],
 ): Pick<Topology, 'warnings' | 'notes' | 'phrases' | 'omissions'> => {
@@ -88,7 +88,7 @@ export const told = (
 export const withWarnings = (topology: Topology, warnings: readonly Sentence[]): Topology => {
   const added = warnings.filter((warning) => !topology.warnings.includes(String(warning)));
   if (added.length === 0) return topology;
-  const more = told(added, []);
+  const more = warningFields(added, []);
   const omissions = [...(topology.omissions ?? []), ...(more.omissions ?? [])];
   return {
     ...topology,

@@ -15,7 +15,7 @@ import type { Document, Node, Pair, YAMLMap } from 'yaml';
 import type { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { withoutPrompts } from './pastedText.ts';
-import { type SourceLocation, placedError } from './placed.ts';
+import { type SourceLocation, locatedError } from './placed.ts';
 
 /** The maximum size of a YAML file, in characters. */
 export const YAML_SIZE_MAX = 1_048_576;
@@ -62,11 +62,13 @@ export const peek = (leaf: YamlLeaf): YamlScalar => (leaf instanceof WatchedLeaf
 /**
  * Returns all keys and values of a tree, one per line, without marking them as read. Skips the top-level key `except`.
  */
-export const wordsIn = (value: YamlValue | undefined, except?: string): string => {
+export const flattenToText = (value: YamlValue | undefined, except?: string): string => {
   if (value === undefined) return '';
   if (value.kind === 'scalar') return String(peek(value));
-  if (value.kind === 'list') return value.items.map((item) => wordsIn(item)).join('\n');
-  return [...value.entries].map(([key, entry]) => (key === except ? '' : `${key}\n${wordsIn(entry.value)}`)).join('\n');
+  if (value.kind === 'list') return value.items.map((item) => flattenToText(item)).join('\n');
+  return [...value.entries]
+    .map(([key, entry]) => (key === except ? '' : `${key}\n${flattenToText(entry.value)}`))
+    .join('\n');
 };
 
 export const isUnread = (leaf: YamlLeaf): boolean => leaf instanceof WatchedLeaf && !leaf.state.isRead;
@@ -105,7 +107,7 @@ export interface YamlMap {
 
 /** Builds the one-line error of an importer. */
 export const yamlError = (file: string, line: number, key: string, message: Sentence): ScenarioError =>
-  placedError({ line, key }, file, message);
+  locatedError({ line, key }, file, message);
 
 /** Parses a single YAML document. Throws `ScenarioError` if it is invalid, or empty and so has nothing to deploy. */
 export const readYaml = (given: string, file: string): YamlValue => {
@@ -122,7 +124,7 @@ export const readYaml = (given: string, file: string): YamlValue => {
 export const readStrictYaml = (text: string, file: string): YamlValue => {
   const tree = readYaml(text, file);
   const [place] = repeatedKeys(tree);
-  if (place !== undefined) throw placedError(place, file, said`is specified twice`);
+  if (place !== undefined) throw locatedError(place, file, said`is specified twice`);
   return tree;
 };
 
@@ -172,7 +174,7 @@ const boundText = (text: string, file: string): void => {
       said`is a Markdown code fence; remove it`,
     );
   boundDepth(text, file);
-  refuseBlanks(text, file);
+  refuseNonBreakingSpaces(text, file);
 };
 
 const refuseBroken = ({ errors: [problem] }: Document.Parsed, lines: LineCounter, file: string): void => {
@@ -208,7 +210,7 @@ const boundDepth = (text: string, file: string): void => {
  * Rejects misplaced non-breaking spaces. They come from web pages and word processors, and look like spaces, but YAML
  * reads them as text.
  */
-const refuseBlanks = (text: string, file: string): void => {
+const refuseNonBreakingSpaces = (text: string, file: string): void => {
   const { index } = /^[ \u00a0]*\u00a0|^[^\n#'"]*:\u00a0/m.exec(text) ?? {};
   if (index === undefined) return;
   throw yamlError(

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ShellProblem } from '../../sim/shell/shellSyntax.ts';
-import { followStart } from '../../sim/importers/shell/startScript.ts';
+import { interpretStart } from '../../sim/importers/shell/startScript.ts';
 import { UnknownStatus } from '../../sim/shell/shellText.ts';
 import { Rehearsal, Stalled } from '../../sim/importers/shell/rehearsal.ts';
 import { ShellRun } from '../../sim/shell/shellRun.ts';
@@ -116,7 +116,7 @@ test('a random sequence of shell tokens runs or throws a ShellProblem', () => {
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...PIECES), { maxLength: 40 }), (pieces) => {
       try {
-        followStart(['sh', '-c', pieces.join(' ')], container);
+        interpretStart(['sh', '-c', pieces.join(' ')], container);
       } catch (error) {
         expect(error).toBeInstanceOf(ShellProblem);
         expect(error).not.toBeInstanceOf(UnknownStatus);

@@ -9,9 +9,9 @@ import type { Found, FindingsTools, CombinedFix } from './findFindings.ts';
 import type { Rollout } from './finding.ts';
 import { type Checked, type RequirementSearch, type SearchTools, meetRequirements } from './meetRequirements.ts';
 import { findRollouts } from './rollout.ts';
-import { type Loaded, withFixes } from '../../../sim/importers/fix/withFix.ts';
+import { type LoadedDeployment, withFixes } from '../../../sim/importers/fix/withFix.ts';
 
-interface Chosen extends Loaded {
+interface Chosen extends LoadedDeployment {
   readonly fixes: readonly CombinedFix[];
   readonly rollout: Rollout;
 }

@@ -24,7 +24,7 @@ import {
 } from './findingRules.ts';
 import { type RolloutTools, type ShownLoss, findRollouts } from './rollout.ts';
 import { renderMessage } from '../../../sim/text/phrase.ts';
-import { type Load, type Loaded, withFixes } from '../../../sim/importers/fix/withFix.ts';
+import { type Load, type LoadedDeployment, withFixes } from '../../../sim/importers/fix/withFix.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { aligned } from './change.ts';
 import { type Coverage, coverHarms } from './coverHarms.ts';
@@ -45,7 +45,7 @@ export interface FindingsTools extends Omit<RolloutTools, 'shown'> {
 export interface CombinedFix {
   readonly id: string;
   readonly fixes: readonly Fix[];
-  readonly fixed: Loaded;
+  readonly fixed: LoadedDeployment;
   /** How to apply the fix, or null if time ran out before that was known. */
   readonly rollout: Rollout | null;
 }
@@ -69,18 +69,19 @@ const PROOF_SEEDS = 5;
 /** The maximum number of rounds of follow-up fixes. For example, added sentinels may need fixes of their own. */
 const ROUNDS_MAX = 2;
 
-export const findFindings = (given: Loaded, tools: FindingsTools): Promise<Found> => new Search(given, tools).run();
+export const findFindings = (given: LoadedDeployment, tools: FindingsTools): Promise<Found> =>
+  new Search(given, tools).run();
 
 const lossIn = (fault: string, { outcome: { data } }: Pick<CaseOutcome, 'outcome'>): readonly ShownLoss[] =>
   data.measured && data.value.extent !== 'none' ? [{ fault, loss: data.value }] : [];
 
 class Search {
-  private readonly given: Loaded;
+  private readonly given: LoadedDeployment;
   private readonly tools: FindingsTools;
   private readonly unfinished: Set<string> = new Set();
-  private readonly loaded: Map<string, Loaded | null> = new Map();
+  private readonly loaded: Map<string, LoadedDeployment | null> = new Map();
 
-  constructor(given: Loaded, tools: FindingsTools) {
+  constructor(given: LoadedDeployment, tools: FindingsTools) {
     this.given = given;
     this.tools = tools;
   }
@@ -141,14 +142,17 @@ class Search {
     };
   }
 
-  private withFixes(fixes: readonly Fix[]): Loaded | null {
+  private withFixes(fixes: readonly Fix[]): LoadedDeployment | null {
     const key = JSON.stringify(fixes);
     if (!this.loaded.has(key)) this.loaded.set(key, withFixes(this.given, fixes, this.tools.load));
     return this.loaded.get(key) ?? null;
   }
 
   /** Finds the suspected problems whose outage also occurs in their control run. Returns that run's name by rule ID. */
-  private async masked(suspects: readonly Suspect[], { topology }: Loaded): Promise<ReadonlyMap<string, string>> {
+  private async masked(
+    suspects: readonly Suspect[],
+    { topology }: LoadedDeployment,
+  ): Promise<ReadonlyMap<string, string>> {
     const controls = suspects.flatMap(({ id, suspicion }) => {
       const control = suspicion.control?.(topology);
       return control ? [{ id, ...control, seeds: () => 1 }] : [];
@@ -201,7 +205,7 @@ class Search {
   }
 
   /** Applies each problem's fix to `start`, and reruns its proof. */
-  private async verify(problems: readonly Problem[], start: Loaded): Promise<void> {
+  private async verify(problems: readonly Problem[], start: LoadedDeployment): Promise<void> {
     const { load } = this.tools;
     const tried = problems.flatMap((problem) => {
       const loaded = start === this.given ? this.withFixes(problem.fixes) : withFixes(start, problem.fixes, load);
@@ -229,7 +233,10 @@ class Search {
     const good = problems.filter(isFixed);
     // Apply manual fixes last: some other fixes can only be applied to the files, which lack the manual changes.
     const ordered = good.toSorted((left, right) => Number(!right.fixed.isManual) - Number(!left.fixed.isManual));
-    const all = ordered.reduce((loaded: Loaded, { fixes }) => withFixes(loaded, fixes, tools.load) ?? loaded, given);
+    const all = ordered.reduce(
+      (loaded: LoadedDeployment, { fixes }) => withFixes(loaded, fixes, tools.load) ?? loaded,
+      given,
+    );
     if (all === given) return false;
     const known = problems.flatMap((problem) => [problem, ...problem.folded]).map(({ finding }) => finding.id);
     const suspects = suspectsOf(all.topology, tools.isCache).filter(({ id }) => ![...known, ...masked].includes(id));
@@ -251,7 +258,7 @@ class Search {
   /** Returns the first fix that causes the problem alone, or else the last fix after which its rule suspects it. */
   private async causeOf({ finding }: Problem, fixes: readonly Problem[]): Promise<Problem> {
     const candidates = fixes.flatMap((fix) =>
-      suspectsOf((fix.fixed as Loaded).topology).flatMap((suspect) =>
+      suspectsOf((fix.fixed as LoadedDeployment).topology).flatMap((suspect) =>
         suspect.id === finding.id ? [{ fix, suspect }] : [],
       ),
     );

@@ -14,7 +14,7 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { type Breach, type Requirements, breachesOf } from '../requirements.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { type Remedy, remediesFor, whyUnavoidable } from './remedies.ts';
-import { type Load, type Loaded, withFixes } from '../../../sim/importers/fix/withFix.ts';
+import { type Load, type LoadedDeployment, withFixes } from '../../../sim/importers/fix/withFix.ts';
 
 /** The result of the search by `--fix` for settings that meet the requirements. */
 export interface RequirementSearch {
@@ -25,7 +25,7 @@ export interface RequirementSearch {
 }
 
 /** A loaded deployment with its check report. */
-export interface Checked extends Loaded {
+export interface Checked extends LoadedDeployment {
   readonly report: CheckReport;
 }
 
@@ -56,7 +56,7 @@ export const meetRequirements = async (
 ): Promise<Checked & { readonly fixes: readonly Fix[]; readonly search: RequirementSearch }> => {
   const breachesIn = ({ faults }: CheckReport): readonly RowBreach[] =>
     faults.flatMap((row) => breachesOf(requirements, row).map((breach) => ({ ...breach, row })));
-  const remediesOf = (breach: RowBreach, { topology }: Loaded): readonly Remedy[] =>
+  const remediesOf = (breach: RowBreach, { topology }: LoadedDeployment): readonly Remedy[] =>
     remediesFor(breach, breach.row, requirements, topology);
   let current = start;
   const kept: Remedy[] = [];

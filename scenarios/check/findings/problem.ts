@@ -8,7 +8,7 @@ import type { VariedOutcome } from '../races.ts';
 import { type Finding, type FoldedFinding, type Rollout, urgencyOf } from './finding.ts';
 import { type Suspect, type Verification, findingOf, fixesOf, suspectOfHarm } from './findingRules.ts';
 import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
-import { type Loaded, changedFiles } from '../../../sim/importers/fix/withFix.ts';
+import { type LoadedDeployment, changedFiles } from '../../../sim/importers/fix/withFix.ts';
 import { assert } from '../../../engine/core/errors.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { Covered } from './coverHarms.ts';
@@ -28,10 +28,11 @@ export interface Problem {
   /** The new problems that this problem's fix introduces. */
   readonly folded: Problem[];
   /** The fixed deployment and its verification, or null if there is no fix or it was not run. */
-  fixed: (Loaded & Verification) | null;
+  fixed: (LoadedDeployment & Verification) | null;
 }
 
-export const isFixed = (problem: Problem): problem is Problem & { fixed: Loaded } => problem.fixed?.verified === true;
+export const isFixed = (problem: Problem): problem is Problem & { fixed: LoadedDeployment } =>
+  problem.fixed?.verified === true;
 
 /**
  * Builds the problem of rule `id`, or returns null. Its severity and fixes follow from the losses and downtimes that it
@@ -69,7 +70,7 @@ export const problemOf = (
 export const reported = (
   { finding, fixes, folded, fixed }: Problem,
   rollout: Rollout | null,
-  given: Loaded,
+  given: LoadedDeployment,
   { redactor, placeFile }: FindingsTools,
 ): Finding => {
   if (fixed === null) return { ...finding, mend: null };

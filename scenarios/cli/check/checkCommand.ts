@@ -53,7 +53,7 @@ import { unreadOverride } from '../ci/findDeployment.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
 import { NOTHING_OWN, type OwnModules } from '../../node/runner/ownModules.ts';
-import type { Deployment } from '../../../sim/importers/fix/withFix.ts';
+import type { DeploymentSources } from '../../../sim/importers/fix/withFix.ts';
 import { CannotStartError } from '../../../sim/importers/cannotStart.ts';
 import { type Unstarted, unstartedReport } from '../../check/unstartedReport.ts';
 import { judgeRequirements, parseRequirements } from '../../check/requirements.ts';
@@ -68,7 +68,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const paths = [...settings.paths.files, ...settings.paths.overrides];
   const files = await readDeployment(settings.paths);
   const place = readPlacement(settings);
-  const deployment: Deployment = { files, place: place?.text ?? null };
+  const deployment: DeploymentSources = { files, place: place?.text ?? null };
   // Files, and the files that they refer to, are identified by the paths that the user typed.
   const { read, found } = remembering(readerBeside('.'));
   const choice = choiceOf(flags);
@@ -151,7 +151,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
  * throw.
  */
 const load = (
-  deployment: Deployment,
+  deployment: DeploymentSources,
   loading: LoadOptions,
   { show, upgradeTo }: CheckFlags,
 ): { readonly topology: Topology; readonly unstarted: Unstarted | null } => {

@@ -12,7 +12,7 @@ import { checkOutput, writeTextFiles } from '../../node/io/outputs.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { styleFor } from '../../node/io/tables.ts';
 import { fixText, unwrittenLines } from './findingsText.ts';
-import { type Deployment, changedFiles, newPlaceFile } from '../../../sim/importers/fix/withFix.ts';
+import { type DeploymentSources, changedFiles, newPlaceFile } from '../../../sim/importers/fix/withFix.ts';
 import type { Written } from '../ci/printed.ts';
 
 /** The paths that `--fix` needs in order to write its results. */
@@ -42,7 +42,7 @@ export const fixTargets = (files: readonly string[], place: string | null): FixT
 };
 
 /** Writes the fixed copies and the patch, either all or none. Prints a warning if there is no fix to write. */
-export const writeFixed = (before: Deployment, result: DeploymentCheck, targets: FixTargets): Written => {
+export const writeFixed = (before: DeploymentSources, result: DeploymentCheck, targets: FixTargets): Written => {
   const { fixed, report } = result;
   const findings = result.findings.filter(({ mend }) => isUsable(mend) && !mend.isManual);
   // Warnings go to stderr, so that with `--json` stdout contains only the JSON document.

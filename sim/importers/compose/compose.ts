@@ -18,7 +18,12 @@ import type { LeftOut, ProcessSpec, PublishedPort, ReadText, Topology } from '..
 import type { YamlMap } from '../yamlTree.ts';
 import { checkReached } from './composeApplication.ts';
 import { withBaseImage, buildOf, withImage } from './composeBuild.ts';
-import { type Bystander, bystanderOf, leftOut, tellBystanders } from './composeBystander.ts';
+import {
+  type IgnoredService,
+  ignoreBuiltService,
+  ignoredServiceOf,
+  warnOfIgnoredServices,
+} from './composeBystander.ts';
 import { announceNotes, checkAgainstEachOther, checkNames } from './composeChecks.ts';
 import { clusterOf } from './composeCluster.ts';
 import { withExtended } from './composeExtends.ts';
@@ -33,18 +38,18 @@ import {
   portOf,
   readNode,
 } from './composeNode.ts';
-import { entrypointOf, followDirective } from './composePrimary.ts';
+import { entrypointOf, replicaofDirective } from './composePrimary.ts';
 import { type ComposeProject, readProject, type ReadProject } from './composeProject.ts';
 import { reachableByVersion, servedLines, servedPort } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { checkSentinels, watchDirectives } from './composeSentinels.ts';
 import { type ComposeService, readService, warnOfUnreadKeys } from './composeService.ts';
 import { withExtraHosts } from './extraHosts.ts';
-import { told, recording } from '../warnings.ts';
+import { warningFields, withWarningsOnError } from '../warnings.ts';
 import { hasTls } from '../images/bitnamiVariables.ts';
 import { withTls } from '../tlsLines.ts';
 import { proxyServices, withComposeProxies } from './composeProxies.ts';
-import { FROZEN, Installation, type Member } from '../images/installation.ts';
+import { Installation, type InstallationMember, SCRIPT_NOT_RERUN } from '../images/installation.ts';
 import { alwaysResolves } from '../images/officialImage.ts';
 import { FirstStart, Postponed } from '../shell/firstStart.ts';
 import { warnOfSharedFiles } from '../images/dataDirectory.ts';
@@ -61,7 +66,7 @@ export const importCompose = (
   versions: ImageVersions,
 ): Topology => {
   const whole = readProject(project, read);
-  return recording(
+  return withWarningsOnError(
     () => whole.reader.warnings,
     () => deployProject(whole, read, applications, versions),
   );
@@ -123,7 +128,11 @@ const deployProject = (
     ...(unplaced.length < 2 ? {} : { unplaced }),
     ...(published.length === 0 ? {} : { published }),
     ...(proxies.found.length === 0 ? exposureOf(nodes) : {}),
-    ...told(reader.warnings, [...versions.notes, ...placementNotes(nodes), ...announceNotes(nodes, processes)]),
+    ...warningFields(reader.warnings, [
+      ...versions.notes,
+      ...placementNotes(nodes),
+      ...announceNotes(nodes, processes),
+    ]),
   };
 };
 
@@ -229,7 +238,8 @@ export const readNodes = (
     const unbuilt = built.get(service);
     const giveUp =
       unbuilt &&
-      ((error: ScenarioError): void => tellBystanders(reader, bystanders.slice(bystanders.push(unbuilt(error)) - 1)));
+      ((error: ScenarioError): void =>
+        warnOfIgnoredServices(reader, bystanders.slice(bystanders.push(unbuilt(error)) - 1)));
     installation.add({ ...memberOf(reader, service, services, read), giveUp });
   }
   const found = installation.finish().filter((one) => one !== null);
@@ -249,7 +259,7 @@ const memberOf = (
   service: ComposeService,
   all: readonly ComposeService[],
   read: ReadText,
-): Member => {
+): InstallationMember => {
   const { name, line, path, place, dependsOn, extraHosts = [] } = service;
   const owner = all.find((other) => other.name === place.beside?.text) ?? service;
   return {
@@ -274,9 +284,9 @@ const memberOf = (
 
 interface KnownServices {
   readonly services: readonly ComposeService[];
-  readonly bystanders: Bystander[];
+  readonly bystanders: IgnoredService[];
   /** For each service built from source, a function that turns it into an ignored service if it cannot be analysed. */
-  readonly built: ReadonlyMap<ComposeService, (error: ScenarioError) => Bystander>;
+  readonly built: ReadonlyMap<ComposeService, (error: ScenarioError) => IgnoredService>;
 }
 
 const readServices = (
@@ -293,8 +303,8 @@ const readServices = (
     throw reader.error(tree.line, lacking.length === 1 ? lacking.join() : 'services', said`is missing`);
   }
   const services: ComposeService[] = [];
-  const bystanders: Bystander[] = [];
-  const built = new Map<ComposeService, (error: ScenarioError) => Bystander>();
+  const bystanders: IgnoredService[] = [];
+  const built = new Map<ComposeService, (error: ScenarioError) => IgnoredService>();
   for (const [name, service] of reader.map(entry, 'services').entries) {
     if (!/^[A-Za-z0-9._-]{1,63}$/.test(name))
       throw reader.error(service.line, `services.${name}`, said`is not a valid Compose service name`);
@@ -304,11 +314,11 @@ const readServices = (
       continue;
     }
     const build = buildOf(reader, map, `services.${name}`, read);
-    const unbuilt = (error: ScenarioError): Bystander =>
-      leftOut(reader, name, service.line, map, map.entries.get('build')?.value ?? map, read, error.said);
+    const unbuilt = (error: ScenarioError): IgnoredService =>
+      ignoreBuiltService(reader, name, service.line, map, map.entries.get('build')?.value ?? map, read, error.said);
     const known =
       build === null
-        ? (bystanderOf(reader, tree, name, service.line, map, read) ??
+        ? (ignoredServiceOf(reader, tree, name, service.line, map, read) ??
           readService(reader, tree, name, service, map, read))
         : readBuilt(
             reader,
@@ -320,7 +330,7 @@ const readServices = (
     else services.push(known);
     if (build !== null && !('leftOut' in known)) built.set(known, unbuilt);
   }
-  tellBystanders(reader, bystanders);
+  warnOfIgnoredServices(reader, bystanders);
   return { services, bystanders, built };
 };
 
@@ -331,9 +341,9 @@ const readServices = (
 const readBuilt = (
   reader: ComposeReader,
   serviceOf: () => ComposeService,
-  unbuilt: (error: ScenarioError) => Bystander,
+  unbuilt: (error: ScenarioError) => IgnoredService,
   read: ReadText,
-): ComposeService | Bystander => {
+): ComposeService | IgnoredService => {
   try {
     const service = serviceOf();
     readNode(reader, { ...service, firstStart: new FirstStart(null) }, read);
@@ -357,7 +367,7 @@ const scriptOf = (
   if (script === undefined) return {};
   if (nodes.every((node) => servedPort(node) === portOf(node)))
     return { entrypoint: { ask: null, waitForPrimaryMs: 0, script } };
-  reader.warn(service.line, service.path, FROZEN);
+  reader.warn(service.line, service.path, SCRIPT_NOT_RERUN);
   return {};
 };
 
@@ -378,7 +388,7 @@ const deploy = (reader: ComposeReader, node: ComposeNode, nodes: readonly Compos
     ? node.cluster
     : {
         ...node.redis,
-        directives: [...node.redis.directives, ...followDirective(reader, node, nodes)],
+        directives: [...node.redis.directives, ...replicaofDirective(reader, node, nodes)],
         entrypoint: entrypointOf(reader, node, nodes),
       };
   return {

@@ -6,12 +6,12 @@
  * environment sets it.
  */
 import { said } from '../../../engine/core/said.ts';
-import { type DeployedApplication, noService } from '../application.ts';
+import { type DeployedApplication, unknownServiceError } from '../application.ts';
 import { knownImage } from '../images/images.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { YamlMap } from '../yamlTree.ts';
 import { dockerfileOf, plainText } from './composeBuild.ts';
-import { readPlace, readReplicas, readRestart } from './composeDeploy.ts';
+import { readPlacement, readReplicas, readRestart } from './composeDeploy.ts';
 import { readEnvironment } from './composeEnvironment.ts';
 import { withExtended } from './composeExtends.ts';
 import { interpolate } from '../shell/interpolation.ts';
@@ -27,7 +27,7 @@ export const composeApplication = (project: ComposeProject, service: string, rea
   const services = tree.entries.get('services')?.value;
   const known = services?.kind === 'map' ? services.entries : new Map<string, never>();
   const entry = known.get(service);
-  if (entry === undefined) throw noService(service, file, [...known.keys()]);
+  if (entry === undefined) throw unknownServiceError(service, file, [...known.keys()]);
   return readApplication(reader, tree, service, withExtended(reader, tree, file, service, entry, read), read);
 };
 
@@ -46,7 +46,7 @@ const readApplication = (
   }
   const replicas = readReplicas(reader, map, path);
   if (replicas === 0) throw reader.error(map.line, path, said`has no replicas, so the application would not run`);
-  const { machine, zone, isOnHost, beside } = readPlace(reader, map, path);
+  const { machine, zone, isOnHost, beside } = readPlacement(reader, map, path);
   const environment = [...readEnvironment(reader, map, path, read)].filter(
     ([variable]) => !isUnset(reader, map, variable),
   );

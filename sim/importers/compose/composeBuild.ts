@@ -6,11 +6,11 @@
  */
 import { textOrNull } from '../images/mounts.ts';
 import { knownImage } from '../images/images.ts';
-import { type Placed, besideFile } from '../placed.ts';
+import { type LocatedText, resolveFromFile } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
-import type { ComposeService, PlacedWords } from './composeService.ts';
+import type { ComposeService, LocatedArgv } from './composeService.ts';
 import { type BuiltImage, readDockerfile } from './dockerfile.ts';
 
 export interface Build {
@@ -35,7 +35,7 @@ export const dockerfileOf = (reader: ComposeReader, build: YamlValue, read: Read
   const inline = plainText(build, 'dockerfile_inline');
   if (inline !== '') return inline;
   return textOrNull(
-    besideFile(reader.file, `${contextOf(build)}/${plainText(build, 'dockerfile') || 'Dockerfile'}`),
+    resolveFromFile(reader.file, `${contextOf(build)}/${plainText(build, 'dockerfile') || 'Dockerfile'}`),
     read,
   );
 };
@@ -56,7 +56,9 @@ export const buildOf = (reader: ComposeReader, map: YamlMap, path: string, read:
       : { image, line: build.line, context: contextOf(build.value) };
   };
   // Try a throwaway reader first, so that the arguments of non-Redis builds cause no warning or error.
-  return builtBy(reader.aside()) === null && !/^\s*FROM\b.*(?:redis|valkey)/im.test(text) ? null : builtBy(reader);
+  return builtBy(reader.scratchReader()) === null && !/^\s*FROM\b.*(?:redis|valkey)/im.test(text)
+    ? null
+    : builtBy(reader);
 };
 
 /** Returns the service definition with `build` replaced by the base image. */
@@ -68,7 +70,7 @@ export const withImage = (map: YamlMap, { image, line }: Build): YamlMap => {
 /** Adds the built image's settings to the service. The service's own settings take precedence. */
 export const withBaseImage = (service: ComposeService, { image, line, context }: Build): ComposeService => {
   const key = `${service.path}.build`;
-  const words = (said: readonly string[] | null): PlacedWords | null =>
+  const words = (said: readonly string[] | null): LocatedArgv | null =>
     said === null ? null : { at: { line, key, text: said.join(' ') }, words: said };
   const copies = image.copies.map(({ source, target }) => ({
     target,
@@ -81,7 +83,7 @@ export const withBaseImage = (service: ComposeService, { image, line, context }:
     line,
     key,
   }));
-  const variables = [...image.environment].map(([name, text]): readonly [string, Placed] => [
+  const variables = [...image.environment].map(([name, text]): readonly [string, LocatedText] => [
     name,
     { line, key: `${key}.${name}`, text },
   ]);
@@ -95,7 +97,7 @@ export const withBaseImage = (service: ComposeService, { image, line, context }:
       ? {}
       : { workingDirectory: image.workingDirectory }),
     builtVolumes: image.volumes,
-    environment: new Map<string, Placed>([...variables, ...service.environment]),
+    environment: new Map<string, LocatedText>([...variables, ...service.environment]),
     mounts: [...copies.filter(({ target }) => !isCovered(target)), ...service.mounts],
   };
 };

@@ -9,7 +9,7 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { isLikeRedis, knownImage } from '../images/images.ts';
 import type { LeftOut, ProcessKind, ReadText } from '../../topology/topology.ts';
 import { routine } from '../warnings.ts';
-import { type YamlMap, type YamlValue, entryAt, wordsIn } from '../yamlTree.ts';
+import { type YamlMap, type YamlValue, entryAt, flattenToText } from '../yamlTree.ts';
 import { contextOf, dockerfileOf, plainText } from './composeBuild.ts';
 import { interpolate } from '../shell/interpolation.ts';
 import type { ComposeReader } from './composeReader.ts';
@@ -19,7 +19,7 @@ import { mountedText } from '../images/mounts.ts';
 import { mayConfigureProxy, mayProxyRedis } from '../images/proxyImages.ts';
 import { readMounts } from './composeMounts.ts';
 
-export interface Bystander {
+export interface IgnoredService {
   readonly name: string;
   /** The Redis process that this ignored service may run, or null if it certainly does not run Redis. */
   readonly leftOut: LeftOut | null;
@@ -28,13 +28,13 @@ export interface Bystander {
 }
 
 /** The maximum number of ignored services that get a warning each. Above it, one warning lists them all. */
-const TOLD_MAX = 3;
+const SEPARATE_WARNINGS_MAX = 3;
 
 /** Warns about the services that are ignored because their images are not Redis. */
-export const tellBystanders = (reader: ComposeReader, bystanders: readonly Bystander[]): void => {
+export const warnOfIgnoredServices = (reader: ComposeReader, bystanders: readonly IgnoredService[]): void => {
   const plain = bystanders.flatMap(({ name, note }) => (note === undefined ? [] : [{ name, ...note }]));
   const [first] = plain;
-  if (first !== undefined && plain.length > TOLD_MAX)
+  if (first !== undefined && plain.length > SEPARATE_WARNINGS_MAX)
     reader.warn(
       first.line,
       'services',
@@ -46,14 +46,14 @@ export const tellBystanders = (reader: ComposeReader, bystanders: readonly Bysta
 };
 
 /** Describes a service that the simulation ignores. Returns null if the image is Redis or looks like Redis. */
-export const bystanderOf = (
+export const ignoredServiceOf = (
   reader: ComposeReader,
   tree: YamlMap,
   name: string,
   line: number,
   map: YamlMap,
   read: ReadText,
-): Bystander | null => {
+): IgnoredService | null => {
   const path = `services.${name}`;
   const image = plainText(map, 'image');
   const shown = interpolate(image, reader.valueOf).text;
@@ -64,7 +64,7 @@ export const bystanderOf = (
     const isNamed = map.entries.has('image');
     // Services in an override file list only their changes and may have no image, so judge by the service name.
     const kind = isNamed || !isLikeRedis(name) ? null : isSentinel(name) ? 'sentinel' : 'redis';
-    if (isNamed && !mayProxyRedis(shown, map, () => configurationsOf(reader.aside(), tree, map, shown, read)))
+    if (isNamed && !mayProxyRedis(shown, map, () => configurationsOf(reader.scratchReader(), tree, map, shown, read)))
       return { name, leftOut: null, note: { line, runs: shown === '' ? image : shown } };
     const warning = isNamed
       ? said`runs ${shown} and is ignored: if it is a proxy in front of Redis, note that simulated clients connect directly to the servers`
@@ -73,7 +73,7 @@ export const bystanderOf = (
     reader.warn(line, path, omission === null ? warning : omitted(omission, warning));
     return { name, leftOut: kind === null ? null : { name: path, kind } };
   }
-  return leftOut(reader, name, line, map, build, read, null);
+  return ignoreBuiltService(reader, name, line, map, build, read, null);
 };
 
 /**
@@ -90,7 +90,7 @@ const configurationsOf = (
   const services = entryAt(tree, 'services')?.value;
   const labels = [...(services?.kind === 'map' && image.includes('traefik') ? services.entries : [])]
     .filter(([name, { value }]) => isLikeRedis(name) || /redis|valkey/i.test(plainText(value, 'image')))
-    .flatMap(([, { value }]) => wordsIn(value).match(/traefik\.tcp\..*/g) ?? []);
+    .flatMap(([, { value }]) => flattenToText(value).match(/traefik\.tcp\..*/g) ?? []);
   try {
     const mounts = readMounts(reader, tree, map, '').filter(({ target }) => mayConfigureProxy(target));
     return [...labels, ...mounts.map((mount) => mountedText(reader, mount, read))];
@@ -104,7 +104,7 @@ const configurationsOf = (
  * Warns that a service built from source is ignored, and describes it. `reason` is why analysing the build failed, or
  * null if that was not tried.
  */
-export const leftOut = (
+export const ignoreBuiltService = (
   reader: ComposeReader,
   name: string,
   line: number,
@@ -112,7 +112,7 @@ export const leftOut = (
   build: YamlValue,
   read: ReadText,
   reason: Sentence | null,
-): Bystander => {
+): IgnoredService => {
   const path = `services.${name}`;
   const kind = builtKind(reader, name, map, build, read);
   const left =

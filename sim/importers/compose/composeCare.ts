@@ -18,7 +18,7 @@ import { readDockerDns } from './composeDns.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { omitted } from '../omitted.ts';
 
-export type Care = Pick<
+export type ContainerSupervision = Pick<
   ProcessSpec,
   'memoryBytesMax' | 'probes' | 'restartDelays' | 'graceMs' | 'dockerDns' | 'wrapper'
 >;
@@ -56,7 +56,7 @@ const durationAt = (reader: ComposeReader, map: YamlMap, name: string, path: str
 };
 
 /** Whether an `autoheal` service restarts this container, because of its label or because it watches all containers. */
-const isHealed = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): boolean => {
+const isAutohealed = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): boolean => {
   const services = tree.entries.get('services')?.value;
   const healer =
     services?.kind !== 'map'
@@ -78,7 +78,7 @@ const isHealed = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: stri
  */
 const readLiveness = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): HealthProbe | null => {
   const entry = map.entries.get('healthcheck');
-  if (entry === undefined || (swarmKeyOf(tree, map) === null && !isHealed(reader, tree, map, path))) return null;
+  if (entry === undefined || (swarmKeyOf(tree, map) === null && !isAutohealed(reader, tree, map, path))) return null;
   const at = `${path}.healthcheck`;
   const check = reader.map(entry, at);
   const test = check.entries.get('test')?.value;
@@ -140,7 +140,12 @@ const readMemoryMax = (reader: ComposeReader, map: YamlMap, path: string): numbe
     : checkMemory(placed.text, dockerBytes(placed.text), (message) => reader.errorAt(placed, message));
 };
 
-export const readCare = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): Care => {
+export const readSupervision = (
+  reader: ComposeReader,
+  tree: YamlMap,
+  map: YamlMap,
+  path: string,
+): ContainerSupervision => {
   const memoryBytesMax = readMemoryMax(reader, map, path);
   const restartDelays = readRestartDelays(reader, tree, map, path);
   const liveness = readLiveness(reader, tree, map, path);

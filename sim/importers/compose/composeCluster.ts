@@ -8,12 +8,12 @@ import { said } from '../../../engine/core/said.ts';
 import { CLUSTER_PRIMARIES_MIN } from '../../topology/clusterSetup.ts';
 import type { ClusterCreateCommand } from '../images/containers.ts';
 import type { ClusterSetup } from '../../topology/topology.ts';
-import type { ClusterMember, ClusterTool, ComposeNode } from './composeNode.ts';
+import type { ClusterTool, ComposeClusterNode, ComposeNode } from './composeNode.ts';
 import { containerNames, isClusterMember } from './composeNode.ts';
 import { checkReachable, containersAt, isAtHost, portAt } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService } from './composeService.ts';
-import { unproven } from '../cannotStart.ts';
+import { asPlainImportError } from '../cannotStart.ts';
 
 /**
  * Returns the cluster setup, or null if no service runs a cluster node. `tools` are services that run redis-cli to
@@ -39,7 +39,7 @@ export const clusterOf = (
     ...tools.map(({ service, order }) => ({ service, order, port: 6379 })),
   ];
   const [creator, second] = orders;
-  if (creator === undefined) return unordered(reader, first, members);
+  if (creator === undefined) return assumedClusterSetup(reader, first, members);
   if (second !== undefined) {
     const {
       service: { line, path },
@@ -50,7 +50,7 @@ export const clusterOf = (
     throw reader.error(line, key, said`is also set by ${creator.service.name}`);
   }
   const { nodes: named, replicas } = creator.order;
-  const create = namedBy(reader, creator, members);
+  const create = containersListedBy(reader, creator, members);
   const primaries = Math.floor(create.length / (replicas + 1));
   if (primaries < CLUSTER_PRIMARIES_MIN) {
     const error = reader.cannotStart(named, {
@@ -59,7 +59,7 @@ export const clusterOf = (
       fix: said`list at least ${CLUSTER_PRIMARIES_MIN * (replicas + 1)} nodes`,
     });
     // A script that was not understood may list more nodes.
-    throw reader.unknown.has(named.key) ? unproven(error) : error;
+    throw reader.unknown.has(named.key) ? asPlainImportError(error) : error;
   }
   const [one = first] = members;
   for (const member of members) checkReachable(reader, member, one, said`a node in its cluster`);
@@ -70,7 +70,11 @@ export const clusterOf = (
  * Returns the setup when no service creates the cluster, assuming that an operator runs redis-cli. Throws for Bitnami's
  * image, whose nodes wait for a creator.
  */
-const unordered = (reader: ComposeReader, first: ClusterMember, members: readonly ClusterMember[]): ClusterSetup => {
+const assumedClusterSetup = (
+  reader: ComposeReader,
+  first: ComposeClusterNode,
+  members: readonly ComposeClusterNode[],
+): ClusterSetup => {
   const { service, image } = first;
   if (image.kind === 'bitnamiCluster') {
     throw reader.error(
@@ -104,10 +108,10 @@ interface Creator {
 }
 
 /** Resolves and validates the cluster creator's list of nodes, and returns the container names. */
-const namedBy = (
+const containersListedBy = (
   reader: ComposeReader,
   { service, order: { nodes }, port: standard }: Creator,
-  members: readonly ClusterMember[],
+  members: readonly ComposeClusterNode[],
 ): readonly string[] => {
   const create: string[] = [];
   const [first] = members;

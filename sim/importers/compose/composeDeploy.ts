@@ -5,19 +5,19 @@
  * Source: compose-spec, "Compose Deploy Specification".
  */
 import { said } from '../../../engine/core/said.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import type { RestartPolicy } from '../../topology/topology.ts';
 import type { YamlMap } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
 /** The placement of a container, as far as the Compose file specifies it. */
-export interface ComposePlace {
+export interface ComposePlacement {
   readonly machine: string | null;
   readonly zone: string | null;
   /** Whether the container uses the host's network (`network_mode: host`). */
   readonly isOnHost: boolean;
   /** The service whose network, and therefore machine, the container shares (`network_mode: service:NAME`). */
-  readonly beside: Placed | null;
+  readonly beside: LocatedText | null;
 }
 
 const REPLICAS_MAX = 100;
@@ -48,7 +48,7 @@ export const readReplicas = (reader: ComposeReader, map: YamlMap, path: string):
 };
 
 /** Keys of `deploy` that only a swarm reads. */
-const OF_SWARM: readonly string[] = ['mode', 'endpoint_mode', 'placement', 'update_config', 'rollback_config'];
+const SWARM_KEYS: readonly string[] = ['mode', 'endpoint_mode', 'placement', 'update_config', 'rollback_config'];
 
 /**
  * Returns the first swarm-only `deploy` key of this service, or else of any service, since a file is deployed as a
@@ -59,7 +59,7 @@ export const swarmKeyOf = (tree: YamlMap, map: YamlMap): string | null => {
   const all = services?.kind === 'map' ? [...services.entries.values()].map(({ value }) => value) : [];
   for (const service of [map, ...all]) {
     const deploy = service.kind === 'map' ? service.entries.get('deploy')?.value : undefined;
-    const key = OF_SWARM.find(
+    const key = SWARM_KEYS.find(
       (one) => deploy?.kind === 'map' && deploy.entries.has(one) && (one !== 'mode' || service === map),
     );
     if (key !== undefined) return `deploy.${key}`;
@@ -114,7 +114,7 @@ export const readRestartsMax = (reader: ComposeReader, tree: YamlMap, map: YamlM
 const NAME = /^[A-Za-z0-9._-]{1,63}$/;
 
 /** Reads the labels `faultline.zone` and `faultline.machine`, a swarm's placement, and `network_mode`. */
-export const readPlace = (reader: ComposeReader, map: YamlMap, path: string): ComposePlace => {
+export const readPlacement = (reader: ComposeReader, map: YamlMap, path: string): ComposePlacement => {
   const deploy = deployOf(reader, map, path);
   const ofLabel = (name: string): string | null => {
     const placed =

@@ -5,9 +5,9 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { type Mount, mountedText, readOrRefuse, textOrNull } from '../images/mounts.ts';
-import { type Placed, besideFile } from '../placed.ts';
+import { type LocatedText, resolveFromFile } from '../placed.ts';
 import { ASSUMED_PASSWORDS, type ReadText } from '../../topology/topology.ts';
-import { type YamlMap, wordsIn } from '../yamlTree.ts';
+import { type YamlMap, flattenToText } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { readEnvFile } from './envFile.ts';
 import { isSecretName } from '../../secrets/secretNames.ts';
@@ -16,7 +16,7 @@ import { omitted } from '../omitted.ts';
 
 /** The image and mounts of a container, which determine the password variables that it reads. */
 interface Container {
-  readonly image: Placed;
+  readonly image: LocatedText;
   readonly mounts: readonly Mount[];
 }
 
@@ -30,13 +30,13 @@ export const readEnvironment = (
   path: string,
   read: ReadText,
   container: Container | null = null,
-): ReadonlyMap<string, Placed> => {
+): ReadonlyMap<string, LocatedText> => {
   const own = reader.pairs(map, 'environment', path);
-  const all = new Map<string, Placed>();
+  const all = new Map<string, LocatedText>();
   const key = `${path}.env_file`;
-  let missing: Placed | null = null;
+  let missing: LocatedText | null = null;
   for (const { file: named, line, isRequired } of environmentFiles(reader, map, key)) {
-    const file = besideFile(reader.file, named);
+    const file = resolveFromFile(reader.file, named);
     const place = { line, key, text: named };
     const text = isRequired && container === null ? readOrRefuse(reader, file, read, place) : textOrNull(file, read);
     if (text === null) {
@@ -62,7 +62,7 @@ export const readEnvironment = (
   const passwords = passwordsRead(reader, map, container, all, read).filter(
     (name) => !all.has(name) && !all.has(`${name}_FILE`),
   );
-  for (const name of passwords) all.set(name, reader.placed({ ...missing, text: ASSUMED_PASSWORDS.ofSecret }));
+  for (const name of passwords) all.set(name, reader.locate({ ...missing, text: ASSUMED_PASSWORDS.ofSecret }));
   if (passwords.length > 0)
     reader.warnAt(missing, said`assuming that ${missing.text} has a password in ${passwords.join(', ')}`);
   return all;
@@ -73,10 +73,10 @@ const passwordsRead = (
   reader: ComposeReader,
   map: YamlMap,
   container: Container,
-  known: ReadonlyMap<string, Placed>,
+  known: ReadonlyMap<string, LocatedText>,
   read: ReadText,
 ): readonly string[] => {
-  const commands = ['entrypoint', 'command'].map((key) => wordsIn(map.entries.get(key)?.value)).join('\n');
+  const commands = ['entrypoint', 'command'].map((key) => flattenToText(map.entries.get(key)?.value)).join('\n');
   const files = container.mounts.map((mount) => mountedText(reader, mount, read) ?? '').join('\n');
   const used = [...commands.matchAll(/\$\$\{?(\w+)/g), ...files.matchAll(/\$\{?(\w+)/g)].map(([, name = '']) => name);
   return [...new Set([...used.filter(isSecretName), ...neededPasswords(container, [...known.keys()])])];

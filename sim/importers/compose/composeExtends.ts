@@ -7,12 +7,12 @@
  * target, the last one counts, wherever it comes from (`composeMounts.ts`).
  */
 import { said } from '../../../engine/core/said.ts';
-import { type Placed, besideFile } from '../placed.ts';
+import { type LocatedText, resolveFromFile } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { YamlEntry, YamlMap } from '../yamlTree.ts';
 import { mergeMaps } from './composeMerge.ts';
 import type { ComposeReader } from './composeReader.ts';
-import { movedTo, relocated, treeOf } from './otherFile.ts';
+import { treeOf, withLineNumber, withRebasedPaths } from './otherFile.ts';
 
 const EXTENDS_MAX = 16;
 
@@ -44,8 +44,8 @@ export const withExtended = (
     : reader.text(extended.value, extended.line, key);
   if (service === undefined) throw reader.error(extended.line, `${key}.service`, said`is missing`);
   const from = isMap ? reader.optionalText(reader.map(extended, key), 'file', key) : null;
-  const baseFile = from === null ? file : besideFile(file, from.text);
-  const place: Placed = { line: extended.line, key, text: service };
+  const baseFile = from === null ? file : resolveFromFile(file, from.text);
+  const place: LocatedText = { line: extended.line, key, text: service };
   const baseTree = baseFile === file ? tree : treeOf(reader, baseFile, read, place);
   const found = servicesOf(baseTree)?.entries.get(service);
   if (found === undefined)
@@ -53,8 +53,8 @@ export const withExtended = (
       place,
       said`'${service}' is not a service in ${baseFile === file ? said`this file` : baseFile}`,
     );
-  const moved = movedTo(found, baseFile === reader.file ? null : extended.line);
-  const base = relocated(
+  const moved = withLineNumber(found, baseFile === reader.file ? null : extended.line);
+  const base = withRebasedPaths(
     withExtended(reader, baseTree, baseFile, service, moved, read, [...chain, link]),
     baseFile,
     file,

@@ -11,14 +11,14 @@ import { joinServers } from '../conf/confTopology.ts';
 import type { ConfLine } from '../conf/redisConf.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { Directives } from '../images/containers.ts';
-import { type Placed, placedError } from '../placed.ts';
+import { type LocatedText, locatedError } from '../placed.ts';
 import type { ReadText, Topology } from '../../topology/topology.ts';
-import { Warnings, recording } from '../warnings.ts';
+import { Warnings, withWarningsOnError } from '../warnings.ts';
 import { readNodes } from './compose.ts';
 import { type ComposeNode, namesOf, portOf } from './composeNode.ts';
 import { type ComposeProject, readProject } from './composeProject.ts';
 import type { ComposeReader } from './composeReader.ts';
-import { FROZEN } from '../images/installation.ts';
+import { SCRIPT_NOT_RERUN } from '../images/installation.ts';
 
 const PORT = 6379;
 
@@ -32,7 +32,7 @@ export const importComposeHosts = (
   const servers: ConfServer[] = [];
   for (const [index, project] of projects.entries()) {
     const { reader, tree, profiles } = readProject(project, read);
-    const { nodes } = recording(
+    const { nodes } = withWarningsOnError(
       () => reader.warnings,
       () => readNodes(reader, tree, read, [], profiles),
     );
@@ -47,14 +47,14 @@ export const importComposeHosts = (
           node.service.path,
           said`has ${node.service.replicas} replicas; with one file per machine, each container needs its own service`,
         );
-      if (node.script !== undefined) reader.warn(node.service.line, node.service.path, FROZEN);
+      if (node.script !== undefined) reader.warn(node.service.line, node.service.path, SCRIPT_NOT_RERUN);
       servers.push(serverOnHost(reader, node, nodes, machine, versions));
     }
     for (const warning of reader.warnings) warnings.add(warning);
   }
   const [first] = projects.flatMap(({ files }) => files);
   if (servers.length === 0)
-    throw placedError(
+    throw locatedError(
       { line: 1, key: 'services' },
       first?.file ?? '',
       said`no Redis or Valkey container found in any of the files: nothing to run`,
@@ -95,12 +95,12 @@ const serverOnHost = (
     place,
     hostPorts: [published],
   } = node.service;
-  const at = reader.placed<Placed>({ line, key: path, text: '' });
+  const at = reader.locate<LocatedText>({ line, key: path, text: '' });
   // Other machines connect to the port that is published on the host.
   const port = Number(place.isOnHost ? portOf(node) : (/:(\d+)\//.exec(published?.text ?? '')?.[1] ?? portOf(node)));
   // Docker's DNS does not apply between machines, where names refer to hosts.
   const { dockerDns: _dockerDns, ...care } = node.service.care;
-  const container: HostedContainer = { machine, restart, ...keepingOf(node), ...care, ...versions.of(node.image) };
+  const container: HostedContainer = { machine, restart, ...storageOf(node), ...care, ...versions.of(node.image) };
   const isBeside = (host: string): boolean =>
     nodes.some((other) => other !== node && namesOf(other.service, other.service.name).includes(host));
   const lines = [...linesOf(node).filter(([word]) => word !== 'port'), ['port', String(port)]].map(
@@ -122,7 +122,7 @@ const serverOnHost = (
   });
 };
 
-const keepingOf = (node: ComposeNode): Pick<HostedContainer, 'configFile' | 'persistentData'> => {
+const storageOf = (node: ComposeNode): Pick<HostedContainer, 'configFile' | 'persistentData'> => {
   const { configFile, persistentData } =
     node.kind === 'redis' ? node.redis : node.kind === 'sentinel' ? node.sentinel : node.cluster;
   return { configFile, persistentData };

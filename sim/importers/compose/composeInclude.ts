@@ -5,12 +5,12 @@
  * over earlier ones. It is an error for two files to declare the same name.
  */
 import { said } from '../../../engine/core/said.ts';
-import { type Placed, besideFile } from '../placed.ts';
+import { type LocatedText, resolveFromFile } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
 import { mergeMaps } from './composeMerge.ts';
 import type { ComposeReader } from './composeReader.ts';
-import { movedTo, relocated, treeOf } from './otherFile.ts';
+import { treeOf, withLineNumber, withRebasedPaths } from './otherFile.ts';
 
 const INCLUDES_MAX = 16;
 /** The top-level sections that are copied from an included file. */
@@ -32,19 +32,19 @@ export const withIncluded = (
   let all: YamlMap = { ...tree, entries: new Map([...tree.entries].filter(([key]) => key !== 'include')) };
   for (const item of reader.list(include, 'include')) {
     const others = pathsOf(reader, item).map((place) => {
-      const path = besideFile(file, place.text);
+      const path = resolveFromFile(file, place.text);
       if (path === file || open.includes(path)) throw reader.errorAt(place, said`circular include between files`);
       if (open.length === INCLUDES_MAX)
         throw reader.errorAt(place, said`includes are nested more than ${INCLUDES_MAX} levels deep`);
       const other = withIncluded(reader, treeOf(reader, path, read, place), path, read, [...open, file]);
-      return taken(other, path, file, place.line);
+      return includedSections(other, path, file, place.line);
     });
     all = joined(reader, all, others.reduce(mergeMaps), item.line);
   }
   return all;
 };
 
-const pathsOf = (reader: ComposeReader, item: YamlValue): readonly Placed[] => {
+const pathsOf = (reader: ComposeReader, item: YamlValue): readonly LocatedText[] => {
   const path = item.kind === 'map' ? item.entries.get('path') : undefined;
   if (item.kind === 'map' && path === undefined) throw reader.error(item.line, 'include.path', said`is missing`);
   const value = path?.value ?? item;
@@ -53,13 +53,16 @@ const pathsOf = (reader: ComposeReader, item: YamlValue): readonly Placed[] => {
 };
 
 /** Returns the sections of the included file `from`, with paths made relative to the including file `to`. */
-const taken = (tree: YamlMap, from: string, to: string, line: number): YamlMap => {
+const includedSections = (tree: YamlMap, from: string, to: string, line: number): YamlMap => {
   const entries = new Map<string, YamlEntry>();
   for (const [section, entry] of tree.entries) {
     if (!SECTIONS.includes(section) || entry.value.kind !== 'map') continue;
     const items = [...entry.value.entries].map(([name, item]): [string, YamlEntry] => {
       const { value } = item;
-      return [name, movedTo(value.kind === 'map' ? { ...item, value: relocated(value, from, to) } : item, line)];
+      return [
+        name,
+        withLineNumber(value.kind === 'map' ? { ...item, value: withRebasedPaths(value, from, to) } : item, line),
+      ];
     });
     entries.set(section, { line, value: { kind: 'map', line, entries: new Map(items) } });
   }

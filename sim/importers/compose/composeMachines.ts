@@ -8,10 +8,10 @@
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { addressAt, isAddress } from '../../topology/addresses.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import { type MachineSpec, type ProcessSpec, TOPOLOGY_MACHINES_MAX } from '../../topology/topology.ts';
 import { type ComposeNode, containerNames, portOf } from './composeNode.ts';
-import { announcedPlace, servedPort } from './composeReach.ts';
+import { announcedEndpoint, servedPort } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 
 const ZONE = 'zone-a';
@@ -24,7 +24,7 @@ export interface Machines {
   readonly machineOf: ReadonlyMap<string, string>;
 }
 
-interface Draft {
+interface MachineDraft {
   readonly name: string;
   host: string | null;
   zone: string | null;
@@ -33,7 +33,7 @@ interface Draft {
 }
 
 export const placeContainers = (reader: ComposeReader, nodes: readonly ComposeNode[]): Machines => {
-  const drafts = new Map<string, Draft>();
+  const drafts = new Map<string, MachineDraft>();
   const machineOf = new Map<string, string>();
   for (const node of nodes) {
     for (const container of containerNames(node.service)) {
@@ -49,16 +49,20 @@ export const placeContainers = (reader: ComposeReader, nodes: readonly ComposeNo
       if (drafts.size > TOPOLOGY_MACHINES_MAX) {
         throw reader.error(node.service.line, node.service.path, said`more than ${TOPOLOGY_MACHINES_MAX} containers`);
       }
-      settle(reader, node, container, draft);
+      addContainer(reader, node, container, draft);
       machineOf.set(container, name);
     }
   }
-  settleHosts(reader, nodes, [...drafts.values()]);
+  resolveHostZones(reader, nodes, [...drafts.values()]);
   return { machines: withAddresses([...drafts.values()]), machineOf };
 };
 
 /** Gives containers without a zone the zone of their host. Throws if a host would be in two zones. */
-const settleHosts = (reader: ComposeReader, nodes: readonly ComposeNode[], drafts: readonly Draft[]): void => {
+const resolveHostZones = (
+  reader: ComposeReader,
+  nodes: readonly ComposeNode[],
+  drafts: readonly MachineDraft[],
+): void => {
   for (const draft of drafts) {
     const { host } = draft;
     const zones = new Set(
@@ -89,8 +93,8 @@ const machineName = (
 ): string => {
   const { isOnHost, beside } = node.service.place;
   if (isOnHost) return HOST;
-  const address = announcedPlace(node)?.address;
-  if (address !== undefined && nodes.some((other) => other !== node && announcedPlace(other)?.address === address))
+  const address = announcedEndpoint(node)?.address;
+  if (address !== undefined && nodes.some((other) => other !== node && announcedEndpoint(other)?.address === address))
     return address;
   if (beside === null) return container;
   const other = nodes.find((node) => node.service.name === beside.text);
@@ -103,7 +107,7 @@ const machineName = (
   return machineName(reader, other, first, nodes);
 };
 
-const settle = (reader: ComposeReader, node: ComposeNode, container: string, draft: Draft): void => {
+const addContainer = (reader: ComposeReader, node: ComposeNode, container: string, draft: MachineDraft): void => {
   const { service } = node;
   const { zone } = service.place;
   if (zone !== null && draft.zone !== null && zone !== draft.zone) {
@@ -135,7 +139,7 @@ const settle = (reader: ComposeReader, node: ComposeNode, container: string, dra
   draft.ports.set(port, container);
 };
 
-const addressOf = (reader: ComposeReader, { service }: ComposeNode): Placed | null => {
+const addressOf = (reader: ComposeReader, { service }: ComposeNode): LocatedText | null => {
   const [first] = service.addresses;
   if (first === undefined) return null;
   if (!isAddress(first.text)) throw reader.errorAt(first, said`'${first.text}' is not an IPv4 address`);
@@ -147,9 +151,9 @@ const addressOf = (reader: ComposeReader, { service }: ComposeNode): Placed | nu
  * Returns the address that a node announces, or null. Throws if it announces a different port that is not published,
  * because Docker forwards only published ports.
  */
-const announcedAddress = (reader: ComposeReader, node: ComposeNode): Placed | null => {
+const announcedAddress = (reader: ComposeReader, node: ComposeNode): LocatedText | null => {
   const { service } = node;
-  const announced = announcedPlace(node);
+  const announced = announcedEndpoint(node);
   if (announced === null) return null;
   const { address, port } = announced;
   const placed = { line: service.line, key: service.path, text: address };
@@ -164,7 +168,7 @@ const announcedAddress = (reader: ComposeReader, node: ComposeNode): Placed | nu
 };
 
 /** Builds the machine specifications, giving each machine without an address the next free address. */
-const withAddresses = (drafts: readonly Draft[]): readonly MachineSpec[] => {
+const withAddresses = (drafts: readonly MachineDraft[]): readonly MachineSpec[] => {
   const taken = new Set(drafts.map(({ address }) => address));
   let index = 0;
   const next = (): string => {

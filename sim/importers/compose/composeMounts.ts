@@ -5,7 +5,7 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import type { Mount } from '../images/mounts.ts';
-import { type Placed, movedToLine } from '../placed.ts';
+import { type LocatedText, padToLine } from '../placed.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, textAt } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
@@ -144,10 +144,16 @@ const contentOf = (reader: ComposeReader, declared: YamlMap, path: string): stri
   const variable = reader.optionalText(declared, 'environment', path);
   if (variable !== null) return reader.valueOf(variable.text) ?? null;
   const placed = reader.optionalText(declared, 'content', path);
-  return placed === null ? null : movedToLine(placed.text, reader.placed(placed).line);
+  return placed === null ? null : padToLine(placed.text, reader.locate(placed).line);
 };
 
-const declaredIn = (reader: ComposeReader, tree: YamlMap, section: string, name: string, place: Placed): YamlMap => {
+const declaredIn = (
+  reader: ComposeReader,
+  tree: YamlMap,
+  section: string,
+  name: string,
+  place: LocatedText,
+): YamlMap => {
   const all = tree.entries.get(section)?.value;
   const declared: YamlEntry | undefined = all?.kind === 'map' ? all.entries.get(name) : undefined;
   if (declared === undefined)

@@ -16,11 +16,11 @@ import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService } from './composeService.ts';
 import type { StartScript } from '../../topology/startScript.ts';
-import { CannotStartError, unproven } from '../cannotStart.ts';
+import { CannotStartError, asPlainImportError } from '../cannotStart.ts';
 import { NO_SUCH_FILE } from '../conf/serverExits.ts';
 import { omitted } from '../omitted.ts';
 
-export interface DataNode {
+export interface ComposeDataNode {
   readonly kind: 'redis';
   readonly service: ComposeService;
   readonly image: KnownImage;
@@ -35,7 +35,7 @@ export interface SentinelNode {
 }
 
 /** A node of a cluster. */
-export interface ClusterMember {
+export interface ComposeClusterNode {
   readonly kind: 'cluster';
   readonly service: ComposeService;
   readonly image: KnownImage;
@@ -45,7 +45,7 @@ export interface ClusterMember {
 /**
  * A Compose service that runs Redis. Each of its containers has its own machine, unless the file specifies a placement.
  */
-export type ComposeNode = (DataNode | SentinelNode | ClusterMember) & {
+export type ComposeNode = (ComposeDataNode | SentinelNode | ComposeClusterNode) & {
   /** The node's start script, if the script runs again on restarts. */
   readonly script?: StartScript;
 };
@@ -79,7 +79,9 @@ export const readNode = (
   try {
     return nodeOf(reader, service, image, read);
   } catch (error) {
-    throw error instanceof CannotStartError && mayStart(reader, service, image, error) ? unproven(error) : error;
+    throw error instanceof CannotStartError && mayStart(reader, service, image, error)
+      ? asPlainImportError(error)
+      : error;
   }
 };
 
@@ -149,11 +151,11 @@ const nodeOf = (
   }
 };
 
-export const isDataNode = (node: ComposeNode): node is DataNode => node.kind === 'redis';
+export const isDataNode = (node: ComposeNode): node is ComposeDataNode => node.kind === 'redis';
 
 export const isSentinelNode = (node: ComposeNode): node is SentinelNode => node.kind === 'sentinel';
 
-export const isClusterMember = (node: ComposeNode): node is ClusterMember => node.kind === 'cluster';
+export const isClusterMember = (node: ComposeNode): node is ComposeClusterNode => node.kind === 'cluster';
 
 export const portOf = (node: ComposeNode): number => {
   switch (node.kind) {

@@ -4,12 +4,12 @@
  * Source: compose-spec, "ports", short and long form.
  */
 import { said } from '../../../engine/core/said.ts';
-import type { Placed, SourceLocation } from '../placed.ts';
+import type { LocatedText, SourceLocation } from '../placed.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
 /** A published host port, and the container port to which it is forwarded. */
-export interface HostPort extends Placed {
+export interface HostPort extends LocatedText {
   readonly port: number;
   readonly target: number;
 }

@@ -7,30 +7,30 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { PORT_MAX } from '../images/bitnamiVariables.ts';
-import type { KeysOfPrimary, MonitorDirective } from '../images/containers.ts';
-import type { Placed } from '../placed.ts';
+import type { MonitorDirective, PrimarySettingLocations } from '../images/containers.ts';
+import type { LocatedText } from '../placed.ts';
 import type { Entrypoint } from '../../topology/topology.ts';
-import type { ComposeNode, DataNode, SentinelNode } from './composeNode.ts';
+import type { ComposeDataNode, ComposeNode, SentinelNode } from './composeNode.ts';
 import { containerNames, isDataNode, isSentinelNode, portOf } from './composeNode.ts';
 import { checkReachable, containersAt, hostAt, nodeAt, portAt, servedPort } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 
 /** The primary that a replica or sentinel refers to, and the host name that it uses. */
-export interface Followed {
-  readonly primary: DataNode;
+export interface ResolvedPrimary {
+  readonly primary: ComposeDataNode;
   readonly hostName: string;
   /** The port on which the primary is reachable under `hostName`. */
   readonly port: number;
 }
 
 /** `replicaof` for a replica; empty for a primary. */
-export const followDirective = (
+export const replicaofDirective = (
   reader: ComposeReader,
-  node: DataNode,
+  node: ComposeDataNode,
   nodes: readonly ComposeNode[],
 ): readonly (readonly string[])[] => {
   if (node.redis.role === 'primary') return [];
-  const followed = followedBy(reader, node, nodes);
+  const followed = primaryOfReplica(reader, node, nodes);
   const { primary, hostName } = followed;
   checkEndsAtPrimary(reader, node, nodes);
   checkPort(reader, node.redis.keys, node.redis.primaryPort, followed);
@@ -48,7 +48,7 @@ export const followDirective = (
 /** Returns the steps that the image's entrypoint runs before it starts a replica, or null if there are none. */
 export const entrypointOf = (
   reader: ComposeReader,
-  node: DataNode,
+  node: ComposeDataNode,
   nodes: readonly ComposeNode[],
 ): Entrypoint | null => {
   if (node.redis.role === 'primary') return null;
@@ -70,7 +70,7 @@ export const entrypointOf = (
 };
 
 /** Finds and validates the sentinel service that a replica queries at start-up. */
-const askedSentinels = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): SentinelNode => {
+const askedSentinels = (reader: ComposeReader, node: ComposeDataNode, nodes: readonly ComposeNode[]): SentinelNode => {
   const { sentinel, primaryHost } = node.redis;
   if (sentinel === null) throw reader.error(node.service.line, node.service.path, said`has no sentinel to query`);
   const { host, port, primaryName } = sentinel;
@@ -98,28 +98,32 @@ const askedSentinels = (reader: ComposeReader, node: DataNode, nodes: readonly C
  * Returns a replica's primary: the configured host, else the primary that its sentinels monitor, else the file's only
  * primary.
  */
-const followedBy = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): Followed => {
+const primaryOfReplica = (
+  reader: ComposeReader,
+  node: ComposeDataNode,
+  nodes: readonly ComposeNode[],
+): ResolvedPrimary => {
   const { primaryHost, primaryPort, sentinel, keys } = node.redis;
   if (primaryHost !== null) return namedPrimary(reader, node, nodes, primaryHost, primaryPort);
   if (sentinel === null) return inferPrimary(reader, keys, nodes);
   const asked = askedSentinels(reader, node, nodes);
   const watch = asked.sentinel.watches.find(({ name }) => name.text === sentinel.primaryName.text);
-  return watch === undefined ? inferPrimary(reader, keys, nodes) : watchedFirst(reader, asked, watch, nodes);
+  return watch === undefined ? inferPrimary(reader, keys, nodes) : initialMonitoredPrimary(reader, asked, watch, nodes);
 };
 
 /** The primary that a sentinel monitors. */
-export const watchedFirst = (
+export const initialMonitoredPrimary = (
   reader: ComposeReader,
   node: SentinelNode,
   watch: MonitorDirective,
   nodes: readonly ComposeNode[],
-): Followed =>
+): ResolvedPrimary =>
   watch.host === null
     ? inferPrimary(reader, node.sentinel.keys, nodes)
     : namedPrimary(reader, node, nodes, watch.host, watch.port);
 
 /** Throws if a chain of replicas forms a loop instead of ending at a primary. */
-const checkEndsAtPrimary = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): void => {
+const checkEndsAtPrimary = (reader: ComposeReader, node: ComposeDataNode, nodes: readonly ComposeNode[]): void => {
   let current = node;
   for (let steps = 0; current.redis.role === 'replica'; steps++) {
     if (steps > nodes.length) {
@@ -128,15 +132,15 @@ const checkEndsAtPrimary = (reader: ComposeReader, node: DataNode, nodes: readon
         said`forms a replication loop with no primary`,
       );
     }
-    current = followedBy(reader, current, nodes).primary;
+    current = primaryOfReplica(reader, current, nodes).primary;
   }
 };
 
 const inferPrimary = (
   reader: ComposeReader,
-  { host: place }: KeysOfPrimary,
+  { host: place }: PrimarySettingLocations,
   nodes: readonly ComposeNode[],
-): Followed => {
+): ResolvedPrimary => {
   const primaries = nodes
     .filter(isDataNode)
     .filter((other) => other.redis.role === 'primary' && other.service.replicas > 0);
@@ -154,9 +158,9 @@ const namedPrimary = (
   reader: ComposeReader,
   node: ComposeNode,
   nodes: readonly ComposeNode[],
-  host: Placed,
-  port: Placed | null,
-): Followed => {
+  host: LocatedText,
+  port: LocatedText | null,
+): ResolvedPrimary => {
   const primary = nodeAt(reader, node.service, nodes, host, port === null ? null : Number(port.text));
   if (!isDataNode(primary)) {
     throw reader.errorAt(
@@ -175,9 +179,9 @@ const namedPrimary = (
 
 export const checkPort = (
   reader: ComposeReader,
-  keys: KeysOfPrimary,
-  port: Placed | null,
-  followed: Followed,
+  keys: PrimarySettingLocations,
+  port: LocatedText | null,
+  followed: ResolvedPrimary,
 ): void => {
   const { hostName, port: wanted } = followed;
   if (port !== null && reader.integer(port, 1, PORT_MAX) !== wanted) {
@@ -192,9 +196,9 @@ export const checkPort = (
 /** Validates the password used to connect to a primary. Credentials of non-default users are tested only by the run. */
 export const checkPassword = (
   reader: ComposeReader,
-  keys: KeysOfPrimary,
+  keys: PrimarySettingLocations,
   { password, user }: Pick<MonitorDirective, 'password' | 'user'>,
-  primary: DataNode,
+  primary: ComposeDataNode,
   by: 'masterauth' | 'sentinel auth-pass',
 ): void => {
   if (user !== null && user.text !== 'default') return;

@@ -45,7 +45,7 @@ export const readProject = (project: ComposeProject, read: ReadText): ReadProjec
     projects.flatMap((own) => own.map(() => own[0]?.file ?? '')),
   );
   const treeOf = (one: DeploymentFile): YamlMap => {
-    const tree = movedBy(readStrictYaml(one.text, one.file), all.indexOf(one) * FILE_LINES);
+    const tree = withLineOffset(readStrictYaml(one.text, one.file), all.indexOf(one) * FILE_LINES);
     if (tree.kind !== 'map') throw reader.error(tree.line, 'file', said`must be a map that contains services`);
     return withIncluded(reader, tree, one.file, read);
   };
@@ -72,7 +72,8 @@ export const joinedByNetwork = (projects: readonly ComposeProject[], read: ReadT
 };
 
 /** Returns a YAML value with `lines` added to all its line numbers. */
-export const movedBy = <Value extends YamlValue>(value: Value, lines: number): Value => moved(value, lines) as Value;
+export const withLineOffset = <Value extends YamlValue>(value: Value, lines: number): Value =>
+  moved(value, lines) as Value;
 
 const moved = (value: YamlValue, lines: number): YamlValue => {
   if (lines === 0) return value;

@@ -52,7 +52,7 @@ export interface ProxyServices {
 
 /** Reads the configuration of a container or pod. Throws `ScenarioError` if it is not in the files. */
 export const configOf = (reader: ComposeReader, service: ComposeService, read: ReadText): Configured => {
-  const at = { file: reader.file, ...reader.placed({ line: service.line, key: service.path, text: '' }) };
+  const at = { file: reader.file, ...reader.locate({ line: service.line, key: service.path, text: '' }) };
   const command = [service.entrypoint, service.command].flatMap((one) => one?.words ?? []).join(' ');
   const given = [...command.matchAll(/(?:^|\s)-f\s+["']?(\/[^\s"';&|]+)/g)].map(([, path = '']) => path);
   const mounted = (path: string): ReturnType<typeof findMounted> =>
@@ -90,7 +90,7 @@ export const proxyServices = (
     if (!runsHaproxy(reader, map, read)) return [];
     names.push(name);
     try {
-      if (isUnrelated(reader.aside(), tree, name, entry, map, read)) {
+      if (isUnrelated(reader.scratchReader(), tree, name, entry, map, read)) {
         reader.warn(entry.line, `services.${name}`, UNRELATED);
         return [];
       }
@@ -162,13 +162,17 @@ const serviceOf = (
   return withBaseImage(readService(reader, tree, name, entry, withImage(map, built), read), built);
 };
 
-type Placed = Deployed & Required<Pick<Topology, 'unplaced' | 'published'>>;
+type PlacedDeployment = Deployed & Required<Pick<Topology, 'unplaced' | 'published'>>;
 
 /**
  * Adds the HAProxy containers, with their placement on the Docker host and their published ports, to the deployed
  * servers.
  */
-export const withComposeProxies = (reader: ComposeReader, servers: Placed, { found }: ProxyServices): Placed => {
+export const withComposeProxies = (
+  reader: ComposeReader,
+  servers: PlacedDeployment,
+  { found }: ProxyServices,
+): PlacedDeployment => {
   for (const { service } of found) warnOfUnreadKeys(reader, service, true);
   const groups = found.map(({ service, ...configured }): ProxyGroup => ({
     ...configured,

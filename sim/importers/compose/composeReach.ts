@@ -10,14 +10,14 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { isAddress, isLoopback } from '../../topology/addresses.ts';
 import type { Directives } from '../images/containers.ts';
 import type { ImageVersions } from '../imageVersions.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import { type ComposeNode, containerNames, namesOf, portOf } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService } from './composeService.ts';
 
 const PORT_DEFAULT = 6379;
 
-export interface AnnouncedPlace {
+export interface AnnouncedEndpoint {
   readonly address: string;
   readonly port: number;
 }
@@ -26,7 +26,7 @@ export interface AnnouncedPlace {
  * Returns the address and port that a node announces. Returns null if it announces no IP address, or a loopback address
  * outside the host's network, since each container has its own loopback.
  */
-export const announcedPlace = (node: ComposeNode): AnnouncedPlace | null => {
+export const announcedEndpoint = (node: ComposeNode): AnnouncedEndpoint | null => {
   const [address, port] = announcement(node);
   if (address === undefined || !isAddress(address) || (isLoopback(address) && !node.service.place.isOnHost))
     return null;
@@ -34,14 +34,14 @@ export const announcedPlace = (node: ComposeNode): AnnouncedPlace | null => {
 };
 
 /** Returns the port on which a node listens in the simulation: its announced port, or else its configured port. */
-export const servedPort = (node: ComposeNode): number => announcedPlace(node)?.port ?? portOf(node);
+export const servedPort = (node: ComposeNode): number => announcedEndpoint(node)?.port ?? portOf(node);
 
 /**
  * Returns the simulated address for `host`. A container's network address is replaced by its announced address, if it
  * has one.
  */
 export const hostAt = (node: ComposeNode, host: string): string =>
-  node.service.addresses.some(({ text }) => text === host) ? (announcedPlace(node)?.address ?? host) : host;
+  node.service.addresses.some(({ text }) => text === host) ? (announcedEndpoint(node)?.address ?? host) : host;
 
 /** Returns a node's directives with `port` set to the port on which it listens in the simulation. */
 export const servedLines = (node: ComposeNode, lines: Directives): Directives =>
@@ -86,7 +86,7 @@ export const containersAt = ({ service }: ComposeNode, host: string): readonly s
  */
 export const isAtHost = (asking: ComposeService, other: ComposeNode, host: string, port: number | null): boolean => {
   if (isLoopback(host)) return loopbackOf(asking) === loopbackOf(other.service) && port === portOf(other);
-  const announced = announcedPlace(other);
+  const announced = announcedEndpoint(other);
   return announced !== null && announced.address === host && announced.port === (port ?? PORT_DEFAULT);
 };
 
@@ -96,7 +96,7 @@ const loopbackOf = ({ name, place: { isOnHost, beside } }: ComposeService): stri
 
 /** Returns the port on which `node` is reachable under the name or address `host`. */
 export const portAt = (node: ComposeNode, host: string): number =>
-  announcedPlace(node)?.address === host ? servedPort(node) : portOf(node);
+  announcedEndpoint(node)?.address === host ? servedPort(node) : portOf(node);
 
 /**
  * Returns the node that `host` refers to, using `port` if several nodes share an address. Throws `ScenarioError` if
@@ -106,7 +106,7 @@ export const nodeAt = (
   reader: ComposeReader,
   asking: ComposeService,
   nodes: readonly ComposeNode[],
-  host: Placed,
+  host: LocatedText,
   port: number | null,
 ): ComposeNode => {
   const found = nodes.find(

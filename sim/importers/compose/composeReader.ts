@@ -5,13 +5,13 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type Placed, type SourceLocation, besideFile, placeOf, placedError } from '../placed.ts';
+import { type LocatedText, type SourceLocation, formatLocation, locatedError, resolveFromFile } from '../placed.ts';
 import { ASSUMED_PASSWORDS, type ReadText, UnreadableFileError } from '../../topology/topology.ts';
-import { type YamlEntry, type YamlMap, type YamlValue, wordsIn } from '../yamlTree.ts';
+import { type YamlEntry, type YamlMap, type YamlValue, flattenToText } from '../yamlTree.ts';
 import { Warnings, routine } from '../warnings.ts';
-import { type ValueOf, type Variables, interpolate } from '../shell/interpolation.ts';
+import { type ComposeVariables, type ValueOf, interpolate } from '../shell/interpolation.ts';
 import { readEnvFile } from './envFile.ts';
-import { type CannotStartError, type Exit, cannotStart } from '../cannotStart.ts';
+import { type CannotStartError, type StartupExit, cannotStart } from '../cannotStart.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import type { ConfLine } from '../conf/redisConf.ts';
 import type { TaggedImage } from '../imageVersions.ts';
@@ -20,7 +20,7 @@ import { isSecretName } from '../../secrets/secretNames.ts';
 import { secretsInVariable } from '../secrets/findSecrets.ts';
 
 /** Variables and labels that importers use. */
-const READ = /^(?:(?:REDIS|VALKEY|ALLOW_EMPTY)_|faultline\.)/;
+const RELEVANT_NAMES = /^(?:(?:REDIS|VALKEY|ALLOW_EMPTY)_|faultline\.)/;
 
 /**
  * The offset between the line numbers of consecutive files, larger than any file. The second file starts at `FILE_LINES
@@ -44,11 +44,11 @@ export class ComposeReader {
   private readonly files: readonly string[];
   private readonly read: ReadText;
   /** The variables that the user passes from the shell or with `--env`. */
-  private readonly given: Variables;
+  private readonly userVariables: ComposeVariables;
   /** For each file, the first file of its project. */
   private readonly roots: readonly string[];
   /** The variables of each `.env` file read so far, keyed by the first Compose file of its project. */
-  private readonly variables: Map<string, Variables> = new Map();
+  private readonly variables: Map<string, ComposeVariables> = new Map();
   /** The services whose build could not be understood, with the reason. */
   readonly unbuilt: Map<string, Sentence> = new Map();
   /** The source line of each user-written directive, keyed by the directive's argument array. */
@@ -81,15 +81,15 @@ export class ComposeReader {
     this.file = files[0] ?? '';
     this.files = files;
     this.read = read;
-    this.given = new Map(Object.entries(given));
+    this.userVariables = new Map(Object.entries(given));
   }
 
   /**
    * Returns a throwaway reader for a service that may be unrelated to Redis. It has separate warnings and allows unset
    * variables.
    */
-  aside(): ComposeReader {
-    const reader = new ComposeReader(this.files, this.read, Object.fromEntries(this.given), this.roots);
+  scratchReader(): ComposeReader {
+    const reader = new ComposeReader(this.files, this.read, Object.fromEntries(this.userVariables), this.roots);
     reader.isLenient = true;
     return reader;
   }
@@ -103,7 +103,7 @@ export class ComposeReader {
 
   /** The value of a variable in the project that has this line. */
   private valueAt(name: string, line: number): string | undefined {
-    if (this.given.has(name)) return this.given.get(name);
+    if (this.userVariables.has(name)) return this.userVariables.get(name);
     const root = this.projectAt(line);
     const variables = this.variables.get(root) ?? this.readVariables(root);
     this.variables.set(root, variables);
@@ -112,7 +112,7 @@ export class ComposeReader {
   }
 
   /** Converts a location with a project-wide line number to the actual file and the line within that file. */
-  placed<Where extends SourceLocation>(place: Where): Where {
+  locate<Where extends SourceLocation>(place: Where): Where {
     const file = this.files[Math.floor(place.line / FILE_LINES)];
     return place.line < FILE_LINES || file === undefined ? place : { ...place, file, line: place.line % FILE_LINES };
   }
@@ -127,7 +127,7 @@ export class ComposeReader {
 
   warnAt(placed: SourceLocation, message: Sentence): void {
     if (['script', 'file'].includes(omissionIn(message) ?? '')) this.unknown.add(placed.key);
-    this.note(said`${placeOf(this.placed(placed), this.file)}: ${message}`);
+    this.note(said`${formatLocation(this.locate(placed), this.file)}: ${message}`);
   }
 
   /** Adds a warning whose text already includes its location. */
@@ -140,12 +140,12 @@ export class ComposeReader {
   }
 
   errorAt(placed: SourceLocation, message: Sentence): ScenarioError {
-    return placedError(this.placed(placed), this.file, message);
+    return locatedError(this.locate(placed), this.file, message);
   }
 
   /** The error for a container whose real server, image or script would exit. */
-  cannotStart(placed: SourceLocation, exit: Exit): CannotStartError {
-    return cannotStart(this.placed(placed), this.file, exit);
+  cannotStart(placed: SourceLocation, exit: StartupExit): CannotStartError {
+    return cannotStart(this.locate(placed), this.file, exit);
   }
 
   /**
@@ -172,7 +172,7 @@ export class ComposeReader {
     const template = String(value.value);
     const assumed = new Map<string, string>();
     const valueOf: ValueOf = (name) => {
-      const isNew = isRead && this.given.has(name) && !this.usedFromOutside.has(name);
+      const isNew = isRead && this.userVariables.has(name) && !this.usedFromOutside.has(name);
       if (isNew) this.warn(line, key, said`variable ${name} takes its value from the shell or --env`);
       if (isNew) this.usedFromOutside.add(name);
       return assumed.get(name) ?? this.valueAt(name, line);
@@ -201,15 +201,15 @@ export class ComposeReader {
     return text;
   }
 
-  optionalText(map: YamlMap, name: string, path: string): Placed | null {
+  optionalText(map: YamlMap, name: string, path: string): LocatedText | null {
     const entry = map.entries.get(name);
     if (entry === undefined) return null;
     const key = `${path}.${name}`;
-    return this.placed<Placed>({ line: entry.line, key, text: this.text(entry.value, entry.line, key) });
+    return this.locate<LocatedText>({ line: entry.line, key, text: this.text(entry.value, entry.line, key) });
   }
 
   /** Parses a decimal integer from `min` to `max`. Throws `ScenarioError` otherwise. */
-  integer(placed: Placed, min: number, max: number): number {
+  integer(placed: LocatedText, min: number, max: number): number {
     const value = /^\d{1,9}$/.test(placed.text) ? Number(placed.text) : -1;
     if (value < min || value > max) {
       throw this.errorAt(placed, said`must be an integer from ${min} to ${max}, not '${placed.text}'`);
@@ -218,15 +218,15 @@ export class ComposeReader {
   }
 
   /** Reads a list of strings or the keys of a map, as in `depends_on` and `networks`. */
-  names(map: YamlMap, name: string, path: string): readonly Placed[] {
+  names(map: YamlMap, name: string, path: string): readonly LocatedText[] {
     const entry = map.entries.get(name);
     if (entry === undefined) return [];
     const key = `${path}.${name}`;
     if (entry.value.kind === 'map') {
-      return [...entry.value.entries].map(([text, item]) => this.placed<Placed>({ line: item.line, key, text }));
+      return [...entry.value.entries].map(([text, item]) => this.locate<LocatedText>({ line: item.line, key, text }));
     }
     return this.list(entry, key).map((item) =>
-      this.placed<Placed>({ line: item.line, key, text: this.text(item, item.line, key) }),
+      this.locate<LocatedText>({ line: item.line, key, text: this.text(item, item.line, key) }),
     );
   }
 
@@ -240,8 +240,8 @@ export class ComposeReader {
    * Reads `environment` or `labels`, as `- NAME=value` or `NAME: value`. A name without a value takes it from the shell
    * or `.env`.
    */
-  pairs(map: YamlMap, name: string, path: string): ReadonlyMap<string, Placed> {
-    const pairs = new Map<string, Placed>();
+  pairs(map: YamlMap, name: string, path: string): ReadonlyMap<string, LocatedText> {
+    const pairs = new Map<string, LocatedText>();
     const entry = map.entries.get(name);
     if (entry === undefined) return pairs;
     const key = `${path}.${name}`;
@@ -251,20 +251,20 @@ export class ComposeReader {
         const place = `${key}.${variable}`;
         const text = empty
           ? this.inherited(variable, item.line, place, entry)
-          : this.text(item.value, item.line, place, READ.test(variable));
-        pairs.set(variable, this.placed({ line: item.line, key: place, text }));
+          : this.text(item.value, item.line, place, RELEVANT_NAMES.test(variable));
+        pairs.set(variable, this.locate({ line: item.line, key: place, text }));
       }
       return pairs;
     }
     for (const item of this.list(entry, key)) {
-      const line = this.text(item, item.line, key, item.kind !== 'scalar' || READ.test(String(item.value)));
+      const line = this.text(item, item.line, key, item.kind !== 'scalar' || RELEVANT_NAMES.test(String(item.value)));
       const equals = line.indexOf('=');
       const variable = equals < 0 ? line : line.slice(0, equals);
       const place = `${key}.${variable}`;
       if (pairs.has(variable)) this.warn(item.line, place, said`is specified twice; the last value is used`);
       pairs.set(
         variable,
-        this.placed({
+        this.locate({
           line: item.line,
           key: place,
           text: equals < 0 ? this.inherited(variable, item.line, place, entry) : line.slice(equals + 1),
@@ -290,21 +290,21 @@ export class ComposeReader {
   private inherited(name: string, line: number, key: string, pairs: YamlEntry): string {
     const value = this.valueAt(name, line);
     if (value !== undefined) return value;
-    if (isSecretName(name) && !wordsIn(pairs.value).includes('ALLOW_EMPTY_PASSWORD'))
+    if (isSecretName(name) && !flattenToText(pairs.value).includes('ALLOW_EMPTY_PASSWORD'))
       return this.assumePassword(name, line, key);
     this.unknown.add(key);
     return '';
   }
 
   /** Reads the `.env` file next to `root`. Returns no variables if the file does not exist. */
-  private readVariables(root: string): Variables {
-    const file = besideFile(root, '.env');
+  private readVariables(root: string): ComposeVariables {
+    const file = resolveFromFile(root, '.env');
     try {
       const found = readEnvFile(
         this.read(file),
         () => undefined,
         (line, key, message) => {
-          const warning = said`${placeOf({ line, key }, file)}: ${message}`;
+          const warning = said`${formatLocation({ line, key }, file)}: ${message}`;
           if (key === 'file') this.note(warning);
           else this.pending.set(key, [...(this.pending.get(key) ?? []), warning]);
         },

@@ -10,12 +10,12 @@ import { PRIMARY_HOST_DEFAULT } from '../images/bitnamiSentinel.ts';
 import type { Directives, MonitorDirective } from '../images/containers.ts';
 import type { ComposeNode, SentinelNode } from './composeNode.ts';
 import { isDataNode, isSentinelNode, portOf } from './composeNode.ts';
-import type { Followed } from './composePrimary.ts';
-import { checkPassword, checkPort, watchedFirst } from './composePrimary.ts';
+import type { ResolvedPrimary } from './composePrimary.ts';
+import { checkPassword, checkPort, initialMonitoredPrimary } from './composePrimary.ts';
 import { checkReachable, containersAt, servedPort } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { UNRESOLVED } from '../conf/serverExits.ts';
-import { spelled } from '../images/bitnamiVariables.ts';
+import { imageVariableName } from '../images/bitnamiVariables.ts';
 
 /** The lines of the configuration file at a sentinel's first start, written by the image or mounted. */
 export const watchDirectives = (
@@ -35,7 +35,7 @@ export const watchDirectives = (
       throw reader.cannotStart(sentinel.resolvesNamesAt, {
         why: said`the primary is specified by hostname (${hostName}), but the sentinel does not resolve hostnames`,
         output: UNRESOLVED,
-        fix: said`set ${`${spelled(node.service, 'SENTINEL_RESOLVE_HOSTNAMES')}=yes`}`,
+        fix: said`set ${`${imageVariableName(node.service, 'SENTINEL_RESOLVE_HOSTNAMES')}=yes`}`,
       });
     }
     return { name: watch.name.text, host: hostName, port: servedPort(primary) };
@@ -55,7 +55,7 @@ const watchedBy = (
   node: SentinelNode,
   watch: MonitorDirective,
   nodes: readonly ComposeNode[],
-): Followed => {
+): ResolvedPrimary => {
   const { service, image } = node;
   const byDefault =
     watch.host === null && image.kind === 'bitnamiSentinel'
@@ -64,7 +64,7 @@ const watchedBy = (
   const followed =
     byDefault !== undefined
       ? { primary: byDefault, hostName: PRIMARY_HOST_DEFAULT, port: portOf(byDefault) }
-      : watchedFirst(reader, node, watch, nodes);
+      : initialMonitoredPrimary(reader, node, watch, nodes);
   if (followed.primary.redis.role === 'replica') {
     throw reader.errorAt(
       watch.host ?? { line: service.line, key: service.path },

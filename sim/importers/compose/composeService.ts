@@ -10,14 +10,14 @@ import { said } from '../../../engine/core/said.ts';
 import type { Mount } from '../images/mounts.ts';
 import type { FirstStart } from '../shell/firstStart.ts';
 import { splitShellWords } from '../../shell/shellWords.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import type { ReadText, RestartPolicy } from '../../topology/topology.ts';
 import { type UnreadKey, unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
-import { type YamlEntry, type YamlMap, peek, wordsIn } from '../yamlTree.ts';
-import { type Care, readCare } from './composeCare.ts';
+import { type YamlEntry, type YamlMap, flattenToText, peek } from '../yamlTree.ts';
+import { type ContainerSupervision, readSupervision } from './composeCare.ts';
 import {
-  type ComposePlace,
-  readPlace,
+  type ComposePlacement,
+  readPlacement,
   readReplicas,
   readRestart,
   readRestartsMax,
@@ -34,37 +34,37 @@ export interface ComposeService {
   /** The service's key path in the file, `services.<name>`. */
   readonly path: string;
   readonly line: number;
-  readonly image: Placed;
+  readonly image: LocatedText;
   /** The location of the `build` key, or null if there is none. If set, `image` names the result of the build. */
-  readonly build: Placed | null;
+  readonly build: LocatedText | null;
   /** The container's entrypoint, or null to use the image's default. */
-  readonly entrypoint: PlacedWords | null;
-  readonly command: PlacedWords | null;
-  readonly containerName: Placed | null;
-  readonly hostname: Placed | null;
+  readonly entrypoint: LocatedArgv | null;
+  readonly command: LocatedArgv | null;
+  readonly containerName: LocatedText | null;
+  readonly hostname: LocatedText | null;
   /** The container's fully qualified host name, as seen from inside. Absent if it has no domain. */
   readonly fullName?: string;
   /** Set if the container belongs to a Kubernetes pod. */
   readonly isPod?: true;
   /** The extra context that a start script needs when the container is in a pod. */
-  readonly inPod?: InPod;
+  readonly inPod?: PodScriptContext;
   /** The first-start attempt in which the start script runs. If absent, the other servers are assumed to be running. */
   readonly firstStart?: FirstStart;
-  readonly environment: ReadonlyMap<string, Placed>;
+  readonly environment: ReadonlyMap<string, LocatedText>;
   readonly replicas: number;
   readonly restart: RestartPolicy;
   /** The maximum number of restarts, or null for no limit. */
   readonly restartsMax: number | null;
   /** How the platform supervises the container: memory limit, probes, grace period and restart delays. */
-  readonly care: Care;
+  readonly care: ContainerSupervision;
   /** The service's profiles. If there are any, the service starts only when one of them is active. */
-  readonly profiles: readonly Placed[];
-  readonly place: ComposePlace;
-  readonly dependsOn: readonly Placed[];
-  readonly networks: readonly Placed[];
+  readonly profiles: readonly LocatedText[];
+  readonly place: ComposePlacement;
+  readonly dependsOn: readonly LocatedText[];
+  readonly networks: readonly LocatedText[];
   readonly networkAliases: readonly string[];
   /** The service's static `ipv4_address` in each network. */
-  readonly addresses: readonly Placed[];
+  readonly addresses: readonly LocatedText[];
   /** The `extra_hosts` entries, as addresses by host name. */
   readonly extraHosts?: ReadonlyMap<string, string>;
   readonly mounts: readonly Mount[];
@@ -89,7 +89,7 @@ export interface ComposeService {
   readonly unread?: readonly UnreadKey[];
 }
 
-interface InPod {
+interface PodScriptContext {
   readonly name: string;
   /** The variables that Kubernetes adds for Services. */
   variables(): ReadonlyMap<string, string>;
@@ -100,13 +100,13 @@ interface InPod {
 }
 
 /** The arguments of a command, with their location in the source file. */
-export interface PlacedWords {
-  readonly at: Placed;
+export interface LocatedArgv {
+  readonly at: LocatedText;
   readonly words: readonly string[];
 }
 
 /** Unsupported service keys. They are errors, because they would change what runs or which containers can connect. */
-const NOT_BUILT: readonly string[] = ['external_links', 'volumes_from'];
+const UNSUPPORTED_KEYS: readonly string[] = ['external_links', 'volumes_from'];
 
 /** Reads one Compose service. `tree` is the whole file, and `map` is the service definition with `extends` resolved. */
 export const readService = (
@@ -151,15 +151,15 @@ export const readService = (
     hostPorts,
     openPorts: readOpenPorts(reader, map, path),
     build: build === undefined ? null : { line: build.line, key: `${path}.build`, text: '' },
-    entrypoint: readWords(reader, map, 'entrypoint', path),
-    command: readWords(reader, map, 'command', path),
+    entrypoint: readArgv(reader, map, 'entrypoint', path),
+    command: readArgv(reader, map, 'command', path),
     hostname: reader.optionalText(map, 'hostname', path),
     environment: readEnvironment(reader, map, path, read, { image, mounts }),
     restart: readRestart(reader, tree, map, path),
     restartsMax: readRestartsMax(reader, tree, map, path),
-    care: readCare(reader, tree, map, path),
+    care: readSupervision(reader, tree, map, path),
     profiles: reader.names(map, 'profiles', path),
-    place: readPlace(reader, map, path),
+    place: readPlacement(reader, map, path),
     dependsOn: reader.names(map, 'depends_on', path),
     networks: reader.names(map, 'networks', path),
     networkAliases: readNetworkAliases(reader, map, path),
@@ -187,7 +187,7 @@ export const warnOfUnreadKeys = (
 
 const checkKeys = (reader: ComposeReader, map: YamlMap, path: string): void => {
   for (const [key, entry] of map.entries)
-    if (NOT_BUILT.includes(key)) throw reader.error(entry.line, `${path}.${key}`, said`not supported yet`);
+    if (UNSUPPORTED_KEYS.includes(key)) throw reader.error(entry.line, `${path}.${key}`, said`not supported yet`);
   const alias = reader.names(map, 'links', path).find(({ text }) => new Set(text.split(':')).size > 1);
   if (alias !== undefined) {
     throw reader.errorAt(
@@ -200,20 +200,20 @@ const checkKeys = (reader: ComposeReader, map: YamlMap, path: string): void => {
 /**
  * Reads `command` or `entrypoint` as arguments. A string is split as a shell would split it; a list is used as it is.
  */
-const readWords = (reader: ComposeReader, map: YamlMap, name: string, path: string): PlacedWords | null => {
+const readArgv = (reader: ComposeReader, map: YamlMap, name: string, path: string): LocatedArgv | null => {
   const entry = map.entries.get(name);
   if (entry === undefined || (entry.value.kind === 'scalar' && entry.value.value === null)) return null;
   const key = `${path}.${name}`;
   if (entry.value.kind === 'list') {
     const words = entry.value.items.map((item, index, all) =>
-      reader.text(item, item.line, key, true, wordsIn(all[index - 1])),
+      reader.text(item, item.line, key, true, flattenToText(all[index - 1])),
     );
-    return { at: reader.placed({ line: entry.line, key, text: words.join(' ') }), words };
+    return { at: reader.locate({ line: entry.line, key, text: words.join(' ') }), words };
   }
   const text = reader.text(entry.value, entry.line, key);
   const words = splitShellWords(text);
   if (words === null) throw reader.error(entry.line, key, said`unterminated quote`);
-  return { at: reader.placed({ line: entry.line, key, text }), words };
+  return { at: reader.locate({ line: entry.line, key, text }), words };
 };
 
 const readNetworkAliases = (reader: ComposeReader, map: YamlMap, path: string): readonly string[] => {
@@ -228,7 +228,7 @@ const readNetworkAliases = (reader: ComposeReader, map: YamlMap, path: string): 
   return aliases;
 };
 
-const readAddresses = (reader: ComposeReader, map: YamlMap, path: string): readonly Placed[] => {
+const readAddresses = (reader: ComposeReader, map: YamlMap, path: string): readonly LocatedText[] => {
   const networks = map.entries.get('networks')?.value;
   if (networks?.kind !== 'map') return [];
   return [...networks.entries].flatMap(([network, entry]) => {

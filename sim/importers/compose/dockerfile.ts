@@ -90,9 +90,9 @@ const builtFrom = (stage: Stage, stages: readonly Stage[], args: ValueOf): Built
     if (word === 'ENV') for (const [name, value] of pairsOf(said)) environment.set(name, value);
     else if (word === 'WORKDIR') workingDirectory = joined(workingDirectory ?? '/', unquoted(said));
     else if (word === 'VOLUME') volumes.push(...pathsOf(said));
-    else if (word === 'CMD') command = wordsOf(rest);
+    else if (word === 'CMD') command = argvOf(rest);
     else if (word === 'ENTRYPOINT') {
-      entrypoint = wordsOf(rest);
+      entrypoint = argvOf(rest);
       // A new ENTRYPOINT removes the CMD of the base image.
       command = stage.instructions.some(([other]) => other === 'CMD') ? command : [];
     } else if ((word === 'COPY' || word === 'ADD') && !rest.includes('--from='))
@@ -103,7 +103,7 @@ const builtFrom = (stage: Stage, stages: readonly Stage[], args: ValueOf): Built
 };
 
 /** Parses a `CMD` or `ENTRYPOINT` in exec form (`["a", "b"]`) or shell form. */
-const wordsOf = (text: string): readonly string[] => {
+const argvOf = (text: string): readonly string[] => {
   if (!text.startsWith('[')) return ['/bin/sh', '-c', text];
   try {
     const words: unknown = JSON.parse(text);
@@ -127,7 +127,7 @@ const joined = (directory: string, path: string): string =>
 
 /** Parses a list of paths written as `["a", "b"]` or `a b`. */
 const pathsOf = (text: string): readonly string[] =>
-  text.startsWith('[') ? wordsOf(text) : (splitShellWords(text) ?? []);
+  text.startsWith('[') ? argvOf(text) : (splitShellWords(text) ?? []);
 
 const copiesOf = (text: string, directory: string): BuiltImage['copies'] => {
   const words = pathsOf(text).filter((word) => !word.startsWith('--'));

@@ -7,7 +7,7 @@
 import { said } from '../../../engine/core/said.ts';
 import { isAddress } from '../../topology/addresses.ts';
 import type { Directives } from '../images/containers.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import type { YamlMap } from '../yamlTree.ts';
 import type { ClusterTool, ComposeNode } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';
@@ -48,7 +48,10 @@ export const withExtraHosts = (node: ComposeNode | ClusterTool): ComposeNode | C
   const { extraHosts = new Map<string, string>() } = node.service;
   if (extraHosts.size === 0) return node;
   const resolved = (name: string): string => extraHosts.get(name.toLowerCase()) ?? name;
-  const inText = (placed: Placed): Placed => ({ ...placed, text: placed.text.replace(/[^\s,:]+/g, resolved) });
+  const inText = (placed: LocatedText): LocatedText => ({
+    ...placed,
+    text: placed.text.replace(/[^\s,:]+/g, resolved),
+  });
   const inLines = (lines: Directives): Directives =>
     lines.map((words) => words.map((word, index) => (index === hostIndex(words) ? resolved(word) : word)));
   switch (node.kind) {

@@ -4,21 +4,21 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { readOrRefuse } from '../images/mounts.ts';
-import { type Placed, besideFile, pathFrom } from '../placed.ts';
+import { type LocatedText, pathFrom, resolveFromFile } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, readStrictYaml, leafAt } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
-export const treeOf = (reader: ComposeReader, file: string, read: ReadText, place: Placed): YamlMap => {
+export const treeOf = (reader: ComposeReader, file: string, read: ReadText, place: LocatedText): YamlMap => {
   const tree = readStrictYaml(readOrRefuse(reader, file, read, place), file);
   if (tree.kind !== 'map') throw reader.errorAt(place, said`${file} is not a map that contains services`);
   return tree;
 };
 
 /** Converts the paths in a service, config or secret of the file `from` to paths relative to the file `to`. */
-export const relocated = (map: YamlMap, from: string, to: string): YamlMap => {
+export const withRebasedPaths = (map: YamlMap, from: string, to: string): YamlMap => {
   if (from === to) return map;
-  const moved = (path: string): string => pathFrom(to, besideFile(from, path));
+  const moved = (path: string): string => pathFrom(to, resolveFromFile(from, path));
   const inText = (value: YamlValue, pattern: RegExp): YamlValue =>
     value.kind !== 'scalar' || typeof value.value !== 'string'
       ? value
@@ -56,7 +56,7 @@ const REFERENCES: readonly (readonly [string, RegExp, string])[] = [
 ];
 
 /** Sets the line number of an entry and all its nested values. Does nothing if `line` is null. */
-export const movedTo = (entry: YamlEntry, line: number | null): YamlEntry =>
+export const withLineNumber = (entry: YamlEntry, line: number | null): YamlEntry =>
   line === null ? entry : { line, value: movedValue(entry.value, line) };
 
 const movedValue = (value: YamlValue, line: number): YamlValue => {
@@ -65,6 +65,6 @@ const movedValue = (value: YamlValue, line: number): YamlValue => {
   return {
     kind: 'map',
     line,
-    entries: new Map([...value.entries].map(([name, entry]) => [name, movedTo(entry, line)])),
+    entries: new Map([...value.entries].map(([name, entry]) => [name, withLineNumber(entry, line)])),
   };
 };

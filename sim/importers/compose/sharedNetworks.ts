@@ -11,7 +11,7 @@ import { type YamlEntry, type YamlMap, type YamlValue, entryAt, textAt } from '.
 import { withExtended } from './composeExtends.ts';
 import { readHostPorts } from './composePorts.ts';
 import type { ComposeReader } from './composeReader.ts';
-import { relocated } from './otherFile.ts';
+import { withRebasedPaths } from './otherFile.ts';
 
 export interface ProjectTree {
   /** The project's first file. */
@@ -98,12 +98,12 @@ export const joinProjects = (reader: ComposeReader, given: readonly ProjectTree[
     for (const [key, name] of networks)
       sections.get('networks')?.set(name, entryAt(tree, 'networks', key) ?? nothingAt(tree.line));
     for (const [name, entry] of entriesAt(tree, 'services')) {
-      const service = relocated(withExtended(reader, tree, file, name, entry, read), file, reader.file);
+      const service = withRebasedPaths(withExtended(reader, tree, file, name, entry, read), file, reader.file);
       sections.get('services')?.set(name, { ...entry, value: inNetworks(service, networks) });
     }
     for (const section of ['volumes', 'configs', 'secrets'])
       for (const [name, entry] of entriesAt(tree, section)) {
-        const value = entry.value.kind === 'map' ? relocated(entry.value, file, reader.file) : entry.value;
+        const value = entry.value.kind === 'map' ? withRebasedPaths(entry.value, file, reader.file) : entry.value;
         const other = sections.get(section)?.get(name)?.value;
         if (other !== undefined && sourceOf(other) !== sourceOf(value))
           throw reader.error(entry.line, `${section}.${name}`, said`differs from that of another file; rename one`);

@@ -19,7 +19,7 @@ import {
   versionOf,
 } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type Placed, placeOf, placedError } from '../placed.ts';
+import { type LocatedText, formatLocation, locatedError } from '../placed.ts';
 import { mapDirective } from '../../secrets/passwordPlaces.ts';
 import { REDACTED } from '../../secrets/secretNames.ts';
 import { withKnownPassword } from './confPasswords.ts';
@@ -27,7 +27,7 @@ import type { ConfLine } from './redisConf.ts';
 import { trySentinel } from './trialSentinel.ts';
 import { ignoredDirective } from './knownDirectives.ts';
 import { omitted } from '../omitted.ts';
-import { cannotStart, unproven } from '../cannotStart.ts';
+import { asPlainImportError, cannotStart } from '../cannotStart.ts';
 import { type TaggedImage, isFloating, isNewer, nearestVersion } from '../imageVersions.ts';
 import { BAD_DIRECTIVE, NOT_A_SENTINEL, PLACEHOLDER, isLeftToModules, rejectedLine } from './serverExits.ts';
 
@@ -36,7 +36,7 @@ const WORD_MAX = 400;
 const WORDS_MAX = 64;
 
 /** Matches the settings of the modules bundled with Redis 8, and `module.setting` for other modules. */
-const OF_MODULES = /^(?:(?:bf|cf|search|ts)-|[a-z]\w*\.[a-z][\w.-]*$)/i;
+const MODULE_SETTING = /^(?:(?:bf|cf|search|ts)-|[a-z]\w*\.[a-z][\w.-]*$)/i;
 /** Directives that name the user's scripts, which are not available here. */
 const SCRIPTS: readonly string[] = ['notification-script', 'client-reconfig-script'];
 
@@ -60,12 +60,12 @@ export const checkLines = (
   return kept;
 };
 
-const checkWords = (words: readonly string[], at: Placed, mainFile: string): void => {
-  if (words.length > WORDS_MAX) throw placedError(at, mainFile, said`has more than ${WORDS_MAX} words`);
+const checkWords = (words: readonly string[], at: LocatedText, mainFile: string): void => {
+  if (words.length > WORDS_MAX) throw locatedError(at, mainFile, said`has more than ${WORDS_MAX} words`);
   const wrong = words.find((word) => word.length > WORD_MAX || /[\u0000-\u001f\u007f]/.test(word));
   if (wrong === undefined) return;
   const isPassword = mapDirective(words, () => REDACTED)[words.indexOf(wrong)] !== wrong;
-  throw placedError(
+  throw locatedError(
     at,
     mainFile,
     said`'${isPassword ? REDACTED : wrong}' is longer than ${WORD_MAX} characters or contains control characters`,
@@ -82,7 +82,7 @@ const isKept = (
 ): boolean => {
   if (name === 'aclfile' && (values[0] ?? '') !== '') {
     warn(
-      said`${placeOf(at, mainFile)}: the users in '${values.join(' ')}' are not loaded; the default user is assumed to be the same as without that file`,
+      said`${formatLocation(at, mainFile)}: the users in '${values.join(' ')}' are not loaded; the default user is assumed to be the same as without that file`,
     );
     return false;
   }
@@ -91,20 +91,23 @@ const isKept = (
     const script = SCRIPTS.find((word) => word === values[0]?.toLowerCase());
     if (script !== undefined)
       warn(
-        omitted('script', said`${placeOf(at, mainFile)}: ${script} is ignored: the simulation does not run scripts`),
+        omitted(
+          'script',
+          said`${formatLocation(at, mainFile)}: ${script} is ignored: the simulation does not run scripts`,
+        ),
       );
     return script === undefined;
   }
   if (name === 'loadmodule') {
     warn(
-      said`${placeOf(at, mainFile)}: the module ${values[0] ?? ''} is not loaded: the results are those of the server without it, and its commands and data types are unavailable`,
+      said`${formatLocation(at, mainFile)}: the module ${values[0] ?? ''} is not loaded: the results are those of the server without it, and its commands and data types are unavailable`,
     );
     return false;
   }
   const problem = directiveProblem(config, [name, ...values]);
   if (problem === null) return true;
-  const place = placeOf(at, mainFile);
-  if (OF_MODULES.test(name)) {
+  const place = formatLocation(at, mainFile);
+  if (MODULE_SETTING.test(name)) {
     warn(said`${place}: ${name} is ignored: ${said`modules are not modelled`}`);
     return false;
   }
@@ -178,7 +181,7 @@ const refusalOf = (
     : exit.fix;
   const error = cannotStart(at, mainFile, { ...exit, fix });
   // A tool or a chart's script may fill in a template before the server reads it.
-  return image === null && words.some((word) => PLACEHOLDER.test(word)) ? unproven(error) : error;
+  return image === null && words.some((word) => PLACEHOLDER.test(word)) ? asPlainImportError(error) : error;
 };
 
 /**

@@ -8,21 +8,21 @@ import { protectsWhenBound } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { isLoopback } from '../../topology/addresses.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
-import { type Placed, placeOf, placedError } from '../placed.ts';
+import { type LocatedText, formatLocation, locatedError } from '../placed.ts';
 import type { ConfMachines } from './confMachines.ts';
-import { wantedPassword } from './confPasswords.ts';
+import { requiredPassword } from './confPasswords.ts';
 import type { ConfServer, Reference } from './confServer.ts';
 import { type ConfLine, lastLine, lastValue } from './redisConf.ts';
 import { omitted } from '../omitted.ts';
 
-export const checkPlaces = (servers: readonly ConfServer[], { machineOf }: ConfMachines): void => {
+export const checkPortConflicts = (servers: readonly ConfServer[], { machineOf }: ConfMachines): void => {
   const taken = new Map<string, ConfServer>();
   for (const server of servers) {
     const machine = machineOf.get(server)?.name ?? '';
     const other = taken.get(`${machine}:${server.port}`);
     const at = server.lines.findLast(({ words: [name] }) => name === 'port')?.at ?? { line: 1, key: 'port' };
     if (other !== undefined)
-      throw placedError(at, server.file, said`port ${server.port} is also used by ${other.file} on the same machine`);
+      throw locatedError(at, server.file, said`port ${server.port} is also used by ${other.file} on the same machine`);
     taken.set(`${machine}:${server.port}`, server);
   }
 };
@@ -45,7 +45,7 @@ export const warnOfSharedFiles = (
     const other = owners.get(key);
     if (other !== undefined) {
       warn(
-        said`${placeOf(directory, server.file)}: ${path} is also used by ${other.file} on the same machine; in the simulation each has its own copy`,
+        said`${formatLocation(directory, server.file)}: ${path} is also used by ${other.file} on the same machine; in the simulation each has its own copy`,
       );
     }
     owners.set(key, other ?? server);
@@ -61,34 +61,34 @@ export const checkReference = (
   withoutImage: Pick<ProcessSpec, 'version'>,
 ): void => {
   const { at, host, port, kind } = reference;
-  const meant = meantBy.get(reference) ?? null;
-  if (meant === null) {
+  const target = meantBy.get(reference) ?? null;
+  if (target === null) {
     warn(
       omitted(
         'file',
-        said`${placeOf(at, server.file)}: ${host}:${port} matches none of the given files and is ignored`,
+        said`${formatLocation(at, server.file)}: ${host}:${port} matches none of the given files and is ignored`,
       ),
     );
     return;
   }
   if (kind === 'peer') return;
-  if (meant.kind === 'sentinel')
-    throw placedError(at, server.file, said`${host}:${port} is ${meant.file}, which is a sentinel, not a data node`);
-  checkPassword(server, reference, meant, warn);
+  if (target.kind === 'sentinel')
+    throw locatedError(at, server.file, said`${host}:${port} is ${target.file}, which is a sentinel, not a data node`);
+  checkPassword(server, reference, target, warn);
   if (isLoopback(host)) return;
-  if (meant.loopbackOnly !== null && machineOf.get(meant) !== machineOf.get(server)) {
-    throw placedError(
-      meant.loopbackOnly,
-      meant.file,
+  if (target.loopbackOnly !== null && machineOf.get(target) !== machineOf.get(server)) {
+    throw locatedError(
+      target.loopbackOnly,
+      target.file,
       said`listens only on the loopback interface, but ${server.file} is on another machine`,
     );
   }
-  if (lastLine(meant.lines, 'bind') !== null && !protectsWhenBound((meant.container ?? withoutImage).version)) return;
-  const mode = meant.lines.findLast(({ words: [name] }) => name === 'protected-mode');
-  if (mode?.words[1] !== 'no' && wantedPassword(meant.lines) === null) {
-    throw placedError(
-      mode?.at ?? { file: meant.file, line: 1, key: 'protected-mode' },
-      meant.file,
+  if (lastLine(target.lines, 'bind') !== null && !protectsWhenBound((target.container ?? withoutImage).version)) return;
+  const mode = target.lines.findLast(({ words: [name] }) => name === 'protected-mode');
+  if (mode?.words[1] !== 'no' && requiredPassword(target.lines) === null) {
+    throw locatedError(
+      mode?.at ?? { file: target.file, line: 1, key: 'protected-mode' },
+      target.file,
       mode === undefined
         ? said`is on by default and there is no password, so all non-loopback connections are rejected, including those from ${server.file}`
         : said`is on and there is no password, so all non-loopback connections are rejected, including those from ${server.file}`,
@@ -102,26 +102,26 @@ export const checkReference = (
 const checkPassword = (
   { file, lines }: ConfServer,
   { at, kind }: Reference,
-  meant: ConfServer,
+  target: ConfServer,
   warn: (warning: Sentence) => void,
 ): void => {
   const user = kind === 'follows' ? lastValue(lines, 'masteruser') : monitorOption(lines, at, 'auth-user');
   if (user !== null && user.text !== 'default') return;
-  const wanted = wantedPassword(meant.lines);
+  const wanted = requiredPassword(target.lines);
   const given = kind === 'follows' ? lastValue(lines, 'masterauth') : monitorOption(lines, at, 'auth-pass');
   const what = kind === 'follows' ? 'masterauth' : 'sentinel auth-pass';
   if (wanted !== null && given === null)
-    throw placedError(at, file, said`${meant.file} requires a password, but ${what} is not set`);
+    throw locatedError(at, file, said`${target.file} requires a password, but ${what} is not set`);
   if (wanted !== null && given?.text !== wanted.text)
-    throw placedError(given ?? at, file, said`does not match the password of ${meant.file}`);
+    throw locatedError(given ?? at, file, said`does not match the password of ${target.file}`);
   if (wanted !== null || given === null) return;
   // If AUTH fails because the primary has no password, a sentinel continues, but a replica aborts the handshake.
-  if (kind === 'follows') throw placedError(given, file, said`is set, but ${meant.file} has no password`);
-  warn(said`${placeOf(given, file)}: is set, but ${meant.file} has no password`);
+  if (kind === 'follows') throw locatedError(given, file, said`is set, but ${target.file} has no password`);
+  warn(said`${formatLocation(given, file)}: is set, but ${target.file} has no password`);
 };
 
 /** Returns a per-primary option, such as `auth-pass`, for the `sentinel monitor` line at `monitor`. */
-const monitorOption = (lines: readonly ConfLine[], monitor: Placed, option: string): Placed | null => {
+const monitorOption = (lines: readonly ConfLine[], monitor: LocatedText, option: string): LocatedText | null => {
   const name = lines.find(({ at }) => at === monitor)?.words[2];
   const line = lines.findLast(
     ({ words }) => words[0] === 'sentinel' && words[1]?.toLowerCase() === option && words[2] === name,
@@ -129,7 +129,7 @@ const monitorOption = (lines: readonly ConfLine[], monitor: Placed, option: stri
   return line === undefined ? null : { ...line.at, text: line.words[3] ?? '' };
 };
 
-export const checkCircles = (servers: readonly ConfServer[], { meantBy }: ConfMachines): void => {
+export const checkReplicationLoops = (servers: readonly ConfServer[], { meantBy }: ConfMachines): void => {
   for (const server of servers) {
     let current = server;
     for (let steps = 0; steps <= servers.length; steps++) {
@@ -138,7 +138,7 @@ export const checkCircles = (servers: readonly ConfServer[], { meantBy }: ConfMa
       if (next === null) break;
       const own = server.references.find(({ kind }) => kind === 'follows');
       if (steps === servers.length && own !== undefined)
-        throw placedError(own.at, server.file, said`forms a replication loop with no primary`);
+        throw locatedError(own.at, server.file, said`forms a replication loop with no primary`);
       current = next;
     }
   }
@@ -148,7 +148,7 @@ interface Watching {
   readonly server: ConfServer;
   readonly name: string;
   readonly quorum: string;
-  readonly at: Placed;
+  readonly at: LocatedText;
 }
 
 /** Throws if two sentinels have the same ID. Warns if their quorums differ or can never be reached. */
@@ -160,7 +160,7 @@ export const checkSentinels = (servers: readonly ConfServer[], warn: (warning: S
       if (first === 'sentinel' && second.toLowerCase() === 'myid') {
         const other = ids.get(third);
         if (other !== undefined)
-          throw placedError(
+          throw locatedError(
             at,
             server.file,
             said`is also the ID of ${other.file}: the two would be treated as one sentinel`,
@@ -174,13 +174,15 @@ export const checkSentinels = (servers: readonly ConfServer[], warn: (warning: S
     const all = watching.filter((one) => one.name === name);
     const other = all.find((one) => one.quorum !== quorum);
     if (other !== undefined && all[0]?.server !== server) {
-      warn(said`${placeOf(at, server.file)}: the quorum is ${quorum}, but ${other.server.file} sets ${other.quorum}`);
+      warn(
+        said`${formatLocation(at, server.file)}: the quorum is ${quorum}, but ${other.server.file} sets ${other.quorum}`,
+      );
     }
     if (Number(quorum) > all.length) {
       warn(
         all.length === 1
-          ? said`${placeOf(at, server.file)}: the quorum is ${quorum}, but only 1 sentinel monitors ${name}, so it can never be reached`
-          : said`${placeOf(at, server.file)}: the quorum is ${quorum}, but only ${all.length} sentinels monitor ${name}, so it can never be reached`,
+          ? said`${formatLocation(at, server.file)}: the quorum is ${quorum}, but only 1 sentinel monitors ${name}, so it can never be reached`
+          : said`${formatLocation(at, server.file)}: the quorum is ${quorum}, but only ${all.length} sentinels monitor ${name}, so it can never be reached`,
       );
     }
   }

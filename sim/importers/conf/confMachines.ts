@@ -8,7 +8,7 @@
  */
 import { type Sentence, oneOf, said } from '../../../engine/core/said.ts';
 import { addressAt, isAddress, isLoopback } from '../../topology/addresses.ts';
-import { placeOf, placedError } from '../placed.ts';
+import { formatLocation, locatedError } from '../placed.ts';
 import type { MachineSpec } from '../../topology/topology.ts';
 import type { ConfServer, Reference } from './confServer.ts';
 import { isLocal } from './oneMachine.ts';
@@ -41,17 +41,17 @@ export const placeServers = (servers: readonly ConfServer[], warn: (warning: Sen
   const meantBy = new Map<Reference, ConfServer | null>();
   for (const server of servers) {
     for (const reference of server.references) {
-      const meant = meantIn(server, reference, servers, groups, inferred, warn);
-      if (meant === null && reference.kind !== 'peer') {
-        throw placedError(
+      const target = resolveReference(server, reference, servers, groups, inferred, warn);
+      if (target === null && reference.kind !== 'peer') {
+        throw locatedError(
           reference.at,
           server.file,
           said`${reference.host}:${reference.port} matches none of the given files (${listOf(servers)})`,
         );
       }
-      if (meant === server)
-        throw placedError(reference.at, server.file, said`${reference.host}:${reference.port} is the server itself`);
-      meantBy.set(reference, meant);
+      if (target === server)
+        throw locatedError(reference.at, server.file, said`${reference.host}:${reference.port} is the server itself`);
+      meantBy.set(reference, target);
     }
   }
   const aliasesOf = new Map(
@@ -90,7 +90,7 @@ const groupByAddress = (servers: readonly ConfServer[]): Group[] => {
 const groupOf = (groups: readonly Group[], server: ConfServer): Group => {
   const group = groups.find(({ servers }) => servers.includes(server));
   if (group === undefined)
-    throw placedError({ line: 1, key: 'file' }, server.file, said`is not assigned to any machine`);
+    throw locatedError({ line: 1, key: 'file' }, server.file, said`is not assigned to any machine`);
   return group;
 };
 
@@ -124,7 +124,7 @@ const join = (groups: Group[], own: Group, other: Group): void => {
   groups.splice(groups.indexOf(other), 1);
 };
 
-const meantIn = (
+const resolveReference = (
   server: ConfServer,
   reference: Reference,
   servers: readonly ConfServer[],
@@ -154,22 +154,22 @@ const meantIn = (
   );
   const primaries = open.filter(({ references }) => !references.some((one) => one.kind === 'follows'));
   const candidates = kind === 'peer' || open.length === 1 ? open : primaries;
-  const [meant, second] = candidates;
-  if (meant === undefined) return null;
+  const [target, second] = candidates;
+  if (target === undefined) return null;
   if (second !== undefined) {
     if (kind === 'peer') return null;
-    throw placedError(
+    throw locatedError(
       at,
       server.file,
       said`${host}:${port} is ambiguous and could be ${oneOf(candidates.map(({ name }) => name))}: set bind or replica-announce-ip in their files`,
     );
   }
-  inferred.set(host, meant);
-  if (isAddress(host)) groupOf(groups, meant).addresses.add(host);
+  inferred.set(host, target);
+  if (isAddress(host)) groupOf(groups, target).addresses.add(host);
   warn(
-    said`${placeOf(at, server.file)}: assuming that ${host}:${port} is ${meant.name} (${meant.file}), which does not specify its address`,
+    said`${formatLocation(at, server.file)}: assuming that ${host}:${port} is ${target.name} (${target.file}), which does not specify its address`,
   );
-  return meant;
+  return target;
 };
 
 const wantedKind = ({ kind, at }: Reference): ConfServer['kind'] =>

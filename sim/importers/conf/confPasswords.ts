@@ -7,12 +7,12 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { toHex, utf8 } from '../../../engine/core/bytes.ts';
 import { sha256 } from '../../../engine/core/sha256.ts';
-import { type Placed, placeOf, placedError } from '../placed.ts';
+import { type LocatedText, formatLocation, locatedError } from '../placed.ts';
 import { ASSUMED_PASSWORDS, passwordOf } from '../../topology/topology.ts';
 import type { ConfLine } from './redisConf.ts';
 
 /** Returns the password that the server requires, with the location of its line, or null if none is required. */
-export const wantedPassword = (lines: readonly ConfLine[]): Placed | null => {
+export const requiredPassword = (lines: readonly ConfLine[]): LocatedText | null => {
   const text = passwordOf({ directives: lines.map(({ words }) => words) });
   const line =
     lines.findLast(({ words: [word, name] }) => word === 'user' && name === 'default') ??
@@ -21,7 +21,7 @@ export const wantedPassword = (lines: readonly ConfLine[]): Placed | null => {
 };
 
 /** The placeholder for a password of which only the hash is known. All simulated clients use it. */
-const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofHash;
+const PLACEHOLDER_PASSWORD = ASSUMED_PASSWORDS.ofHash;
 
 /**
  * Replaces the default user's password hash, as written by Redis, with a password that clients can send. Uses a
@@ -39,7 +39,7 @@ export const withKnownPassword = (
     } = line;
     if (word !== 'user' || name !== 'default') return line;
     if (rules.findLast((rule) => /^(?:on|off|reset)$/i.test(rule))?.toLowerCase() !== 'on') {
-      throw placedError(
+      throw locatedError(
         at,
         mainFile,
         said`disables the default user; clients that authenticate as another user are not supported yet`,
@@ -53,10 +53,10 @@ export const withKnownPassword = (
     const known = passwords.find((password) => rules.includes(`#${toHex(sha256(utf8(password)))}`));
     if (known === undefined)
       warn(
-        said`${placeOf(at, mainFile)}: the password is given as a hash; using '${STAND_IN_PASSWORD}' as a placeholder`,
+        said`${formatLocation(at, mainFile)}: the password is given as a hash; using '${PLACEHOLDER_PASSWORD}' as a placeholder`,
       );
     return {
       at,
-      words: [word, name, ...rules.map((rule) => (isHash(rule) ? `>${known ?? STAND_IN_PASSWORD}` : rule))],
+      words: [word, name, ...rules.map((rule) => (isHash(rule) ? `>${known ?? PLACEHOLDER_PASSWORD}` : rule))],
     };
   });

@@ -11,7 +11,7 @@ import { isLoopback } from '../../topology/addresses.ts';
 import { serversAt } from '../../topology/proxies.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import type { DeploymentChoice, DeploymentFile } from '../deployment/deploymentFile.ts';
-import { placeOf } from '../placed.ts';
+import { formatLocation } from '../placed.ts';
 import { type ProxyGroup, deployProxies, locatedAt } from '../proxy/deployProxies.ts';
 import { type ProxyLine, proxyLines } from '../proxy/proxyFile.ts';
 import { Warnings, withWarnings } from '../warnings.ts';
@@ -75,7 +75,7 @@ const inferredHosts = (
     listed.add(meant);
     hosts.set(`${host}:${port}`, meant);
     warn(
-      said`${placeOf(at, at.file)}: assuming that ${host}:${port} is ${meant.name} (${meant.origin}), which does not specify its address`,
+      said`${formatLocation(at, at.file)}: assuming that ${host}:${port} is ${meant.name} (${meant.origin}), which does not specify its address`,
     );
   }
   return hosts;

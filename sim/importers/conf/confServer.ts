@@ -7,8 +7,8 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { Sentence } from '../../../engine/core/said.ts';
 import { isAddress, isLoopback } from '../../topology/addresses.ts';
-import type { Care } from '../compose/composeCare.ts';
-import { type Placed, besideFile, placedError } from '../placed.ts';
+import type { ContainerSupervision } from '../compose/composeCare.ts';
+import { type LocatedText, locatedError, resolveFromFile } from '../placed.ts';
 import type { ProcessKind, ProcessSpec, ReadText } from '../../topology/topology.ts';
 import { boundAddresses } from './containerOfLines.ts';
 import { checkLines } from './checkLines.ts';
@@ -25,7 +25,7 @@ export interface ConfServer {
   /** The host names that the server announces. */
   readonly names: readonly string[];
   /** The location of the `bind` line if the server listens only on the loopback interface, otherwise null. */
-  readonly loopbackOnly: Placed | null;
+  readonly loopbackOnly: LocatedText | null;
   /** The other servers that the file refers to: its primary, or a sentinel's monitored primaries and known peers. */
   readonly references: readonly Reference[];
   /** The server's container, or null if only its configuration file is known. */
@@ -34,7 +34,7 @@ export interface ConfServer {
 
 /** A server's container, which a Compose file starts on a machine of its own. */
 export interface HostedContainer
-  extends Pick<ProcessSpec, 'configFile' | 'persistentData' | 'restart' | 'version'>, Care {
+  extends Pick<ProcessSpec, 'configFile' | 'persistentData' | 'restart' | 'version'>, ContainerSupervision {
   readonly machine: string;
 }
 
@@ -44,7 +44,7 @@ export type ConfSource = Pick<ConfServer, 'name' | 'file' | 'kind' | 'lines' | '
 export interface Reference {
   readonly host: string;
   readonly port: number;
-  readonly at: Placed;
+  readonly at: LocatedText;
   /** The source of the reference: `replicaof` (follows), `sentinel monitor` (watches) or `sentinel known-*` (peer). */
   readonly kind: 'follows' | 'watches' | 'peer';
 }
@@ -65,7 +65,7 @@ export const readConfServer = (
   warn: (warning: Sentence) => void,
 ): ConfServer => {
   const all = readConf(text, file, (path, from) => {
-    const found = besideFile(from, path);
+    const found = resolveFromFile(from, path);
     try {
       return { file: found, text: read(found) };
     } catch (error) {
@@ -108,7 +108,7 @@ export const serverOf = (source: ConfSource): ConfServer => {
 const isOwnAddress = (text: string): boolean => isAddress(text) && text !== '0.0.0.0' && !isLoopback(text);
 
 const portOf = (lines: readonly ConfLine[], kind: ProcessKind, file: string): number =>
-  clientPort(lines, (at, message) => placedError(at, file, message)) ?? (kind === 'sentinel' ? SENTINEL_PORT : PORT);
+  clientPort(lines, (at, message) => locatedError(at, file, message)) ?? (kind === 'sentinel' ? SENTINEL_PORT : PORT);
 
 const referencesOf = ({ words, at }: ConfLine): readonly Reference[] => {
   const [name = '', second = '', third = '', fourth = '', fifth = ''] = words;

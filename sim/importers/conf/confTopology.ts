@@ -12,21 +12,27 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { CLUSTER_PRIMARIES_MIN, withParts } from '../../topology/clusterSetup.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { placeOf, placedError } from '../placed.ts';
+import { formatLocation, locatedError } from '../placed.ts';
 import type { ClusterSetup, ProcessSpec, ReadText, Topology } from '../../topology/topology.ts';
 import { TOPOLOGY_MACHINES_MAX } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
-import { checkCircles, checkPlaces, checkReference, checkSentinels, warnOfSharedFiles } from './confChecks.ts';
+import {
+  checkPortConflicts,
+  checkReference,
+  checkReplicationLoops,
+  checkSentinels,
+  warnOfSharedFiles,
+} from './confChecks.ts';
 import { type ConfMachines, placeServers } from './confMachines.ts';
 import { type ConfServer, type HostedContainer, readConfServer } from './confServer.ts';
-import { ON_ONE_MACHINE, atAddress, isLocal, openedAt } from './oneMachine.ts';
+import { ON_ONE_MACHINE, isLocal, withLoopbackReplaced, withRemoteAccess } from './oneMachine.ts';
 import { lastValue } from './redisConf.ts';
-import { Warnings, told, recording } from '../warnings.ts';
+import { Warnings, warningFields, withWarningsOnError } from '../warnings.ts';
 
 /** Converts configuration files to a topology, which is named after the first file. Throws `ScenarioError`. */
 export const importConf = (files: readonly DeploymentFile[], read: ReadText, versions: ImageVersions): Topology => {
   const warnings = new Warnings();
-  return recording(
+  return withWarningsOnError(
     () => warnings.all,
     () => joinServers(readServers(files, read, warnings), warnings, versions),
   );
@@ -37,7 +43,7 @@ const readServers = (files: readonly DeploymentFile[], read: ReadText, warnings:
   const servers: ConfServer[] = [];
   for (const { file, text } of files) {
     if (servers.length === TOPOLOGY_MACHINES_MAX) {
-      throw placedError({ line: 1, key: 'file' }, file, said`more than ${TOPOLOGY_MACHINES_MAX} files`);
+      throw locatedError({ line: 1, key: 'file' }, file, said`more than ${TOPOLOGY_MACHINES_MAX} files`);
     }
     if (text.trim() === '') warn(said`${file}: is empty; using the Redis defaults`);
     servers.push(readConfServer(file, text, read, new Set(servers.map(({ name }) => name)), warn));
@@ -49,11 +55,11 @@ const readServers = (files: readonly DeploymentFile[], read: ReadText, warnings:
 export const joinServers = (servers: readonly ConfServer[], warnings: Warnings, versions: ImageVersions): Topology => {
   const warn = (warning: Sentence): void => warnings.add(warning);
   const placed = placeServers(servers, warn);
-  checkPlaces(servers, placed);
+  checkPortConflicts(servers, placed);
   warnOfSharedFiles(servers, placed, warn);
   for (const server of servers)
     for (const reference of server.references) checkReference(server, reference, placed, warn, versions.withoutImage());
-  checkCircles(servers, placed);
+  checkReplicationLoops(servers, placed);
   checkSentinels(servers, warn);
   const cluster = clusterOf(servers, warn);
   const processes = servers.map((server) => ({ ...versions.withoutImage(), ...processOf(server, placed) }));
@@ -65,7 +71,7 @@ export const joinServers = (servers: readonly ConfServer[], warnings: Warnings, 
       ? { isLocal: true }
       : {}),
     ...(cluster === null ? {} : { cluster: withParts(cluster, processes) }),
-    ...told(warnings.all, [...versions.notes, ...notesOf(servers, placed)]),
+    ...warningFields(warnings.all, [...versions.notes, ...notesOf(servers, placed)]),
   };
 };
 
@@ -83,7 +89,7 @@ const processOf = (server: ConfServer, placed: ConfMachines): ProcessSpec => {
     server.references.filter((reference) => placed.meantBy.get(reference) === null).map(({ at }) => at),
   );
   const lines = server.lines.filter(({ at }) => !left.has(at)).map(({ words }) => words);
-  const moved = isLocal(server) ? openedAt : atAddress;
+  const moved = isLocal(server) ? withRemoteAccess : withLoopbackReplaced;
   const directives = isAlone && machine !== undefined ? moved(machine.address, lines) : lines;
   return {
     name: server.name,
@@ -119,14 +125,14 @@ const clusterOf = (servers: readonly ConfServer[], warn: (warning: Sentence) => 
   };
   const other = servers.find((server) => !nodes.includes(server));
   if (other !== undefined) {
-    throw placedError(
+    throw locatedError(
       { line: 1, key: 'cluster-enabled' },
       other.file,
       said`is not set in this file, but ${first.file} is a cluster node`,
     );
   }
   if (nodes.length < CLUSTER_PRIMARIES_MIN) {
-    throw placedError(
+    throw locatedError(
       at,
       first.file,
       said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, but there {1|is|are} only ${nodes.length} {1|node|nodes}; pass a nodes.conf to describe the others`,
@@ -134,7 +140,7 @@ const clusterOf = (servers: readonly ConfServer[], warn: (warning: Sentence) => 
   }
   const replicas = nodes.length >= 2 * CLUSTER_PRIMARIES_MIN && nodes.length % 2 === 0 ? 1 : 0;
   warn(
-    said`${placeOf(at, first.file)}: assuming a cluster of ${nodes.length} nodes with ${replicas} {2|replica|replicas} per primary; pass a nodes.conf to override this`,
+    said`${formatLocation(at, first.file)}: assuming a cluster of ${nodes.length} nodes with ${replicas} {2|replica|replicas} per primary; pass a nodes.conf to override this`,
   );
   return { create: nodes.map(({ name }) => name), replicas };
 };

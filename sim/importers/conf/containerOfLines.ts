@@ -7,7 +7,7 @@ import { isAddress, isLoopback } from '../../topology/addresses.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import type { DataContainer, Directives, Unreachable } from '../images/containers.ts';
-import { wantedPassword } from './confPasswords.ts';
+import { requiredPassword } from './confPasswords.ts';
 import { type ConfLine, clientPort, lastLine, lastValue } from './redisConf.ts';
 
 const PORT = 6379;
@@ -31,7 +31,7 @@ export const containerOfLines = (
     ...common,
     role: follows ? 'replica' : 'primary',
     port: portOf(reader, lines, PORT),
-    password: wantedPassword(lines),
+    password: requiredPassword(lines),
     directives: [...first, ...lines.map(({ words }) => words)].filter(([name]) => name !== 'replicaof'),
     primaryHost: follows ? { ...replicaof.at, text: host } : null,
     primaryPort: follows ? { ...replicaof.at, text: port } : null,
@@ -70,7 +70,7 @@ const unreachableOf = (
   if (bind !== null && other !== undefined)
     throw reader.errorAt(bind.at, said`${other} is not an address of this container`);
   const mode = lastValue(lines, 'protected-mode');
-  if (mode?.text === 'yes' && wantedPassword(lines) === null) {
+  if (mode?.text === 'yes' && requiredPassword(lines) === null) {
     return {
       at: mode,
       isSinceRedis7: bind !== null,

@@ -8,18 +8,18 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { addressAt, isAddress, isLoopback } from '../../topology/addresses.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { placedError } from '../placed.ts';
+import { locatedError } from '../placed.ts';
 import type { ClusterPart, MachineSpec, ProcessSpec, ReadText, Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { type ConfServer, readConfServer } from './confServer.ts';
-import { ON_ONE_MACHINE, isLocal, openedAt } from './oneMachine.ts';
+import { ON_ONE_MACHINE, isLocal, withRemoteAccess } from './oneMachine.ts';
 import { type Node, readCluster } from './nodesFile.ts';
 import { lastValue } from './redisConf.ts';
-import { Warnings, told } from '../warnings.ts';
+import { Warnings, warningFields } from '../warnings.ts';
 
 const ZONE = 'zone-a';
 /** Per-node directives, which are ignored when one redis.conf is shared by all nodes. */
-const OWN: readonly string[] = ['port', 'bind', 'cluster-port'];
+const PER_NODE_DIRECTIVES: readonly string[] = ['port', 'bind', 'cluster-port'];
 
 /**
  * Builds a cluster topology from the first nodes.conf in `files` and the redis.conf files in `confs`. Throws
@@ -40,13 +40,13 @@ export const importNodesConf = (
     const server = readConfServer(conf.file, conf.text, read, names, warn);
     names.add(server.name);
     if (server.kind === 'sentinel')
-      throw placedError(
+      throw locatedError(
         { line: 1, key: 'file' },
         conf.file,
         said`configures a sentinel, but a cluster has no sentinels`,
       );
     if (lastValue(server.lines, 'cluster-enabled')?.text !== 'yes') {
-      throw placedError(
+      throw locatedError(
         { line: 1, key: 'cluster-enabled' },
         conf.file,
         said`is not yes, but ${file} lists this server as a cluster node`,
@@ -58,7 +58,9 @@ export const importNodesConf = (
   const [only] = machines.size === 1 && servers.some(isLocal) ? machines.values() : [];
   const processes = nodes.map((node): ProcessSpec => {
     const process = { ...processOf(node, machines, servers, file), ...versions.withoutImage() };
-    return only === undefined ? process : { ...process, directives: openedAt(only.address, process.directives) };
+    return only === undefined
+      ? process
+      : { ...process, directives: withRemoteAccess(only.address, process.directives) };
   });
   const parts = nodes.map((node): ClusterPart =>
     node.follows === null
@@ -72,7 +74,7 @@ export const importNodesConf = (
     processes,
     ...(only === undefined ? {} : { isLocal: true }),
     cluster: { create: processes.map(({ name }) => name), replicas: Math.max(...followers), parts },
-    ...told(warnings.all, [
+    ...warningFields(warnings.all, [
       ...versions.notes,
       said`node IDs and epochs are regenerated: only slot assignments and replication roles are taken from the file`,
       ...(only === undefined ? [] : [ON_ONE_MACHINE]),
@@ -117,11 +119,11 @@ const processOf = (
     ? servers[0]
     : servers.find((one) => one.port === port && (one.addresses.length === 0 || one.addresses.includes(host)));
   if (servers.length > 1 && server === undefined) {
-    throw placedError(node.at, file, said`none of the given redis.conf files matches ${host}:${port}`);
+    throw locatedError(node.at, file, said`none of the given redis.conf files matches ${host}:${port}`);
   }
   const lines = server?.lines ?? [];
   const own = isShared
-    ? lines.filter(({ words: [name = ''] }) => !OWN.includes(name) && !/announce/.test(name))
+    ? lines.filter(({ words: [name = ''] }) => !PER_NODE_DIRECTIVES.includes(name) && !/announce/.test(name))
     : lines.filter(({ words: [name] }) => name !== 'port');
   const name = hostname === '' ? `${machine?.name ?? 'node'}-${port}` : hostname;
   return {

@@ -7,7 +7,7 @@
 import { SLOTS, roleOfWord } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { type Placed, placeOf, placedError } from '../placed.ts';
+import { type LocatedText, formatLocation, locatedError } from '../placed.ts';
 import type { SlotRange } from '../../topology/topology.ts';
 import { TOPOLOGY_MACHINES_MAX } from '../../topology/topology.ts';
 import { CONF_SIZE_MAX } from './redisConf.ts';
@@ -21,7 +21,7 @@ export interface Node {
   /** The node ID of this node's primary, or null if this node is a primary. */
   readonly follows: string | null;
   readonly slots: readonly SlotRange[];
-  readonly at: Placed;
+  readonly at: LocatedText;
 }
 
 const BUS_PORT_ABOVE = 10_000;
@@ -35,7 +35,7 @@ const UNKNOWN: readonly string[] = ['handshake', 'noaddr'];
  */
 export const readCluster = (files: readonly DeploymentFile[], warn: (warning: Sentence) => void): readonly Node[] => {
   const [first, ...others] = files;
-  if (first === undefined) throw placedError({ line: 1, key: 'file' }, '', said`no nodes.conf was given`);
+  if (first === undefined) throw locatedError({ line: 1, key: 'file' }, '', said`no nodes.conf was given`);
   const nodes = ordered(readNodes(first, warn), first.file);
   for (const other of others) checkSameCluster(nodes, readNodes(other, warn), first.file, other.file);
   return nodes;
@@ -43,16 +43,16 @@ export const readCluster = (files: readonly DeploymentFile[], warn: (warning: Se
 
 const readNodes = ({ file, text }: DeploymentFile, warn: (warning: Sentence) => void): readonly Node[] => {
   if (text.length > CONF_SIZE_MAX)
-    throw placedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
+    throw locatedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
   const nodes: Node[] = [];
   for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
     const words = line.trim().split(/\s+/);
     if (line.trim() === '' || words[0] === 'vars' || line.startsWith('#')) continue;
     const node = readNode(words, { file, line: index + 1, key: (words[0] ?? '').slice(0, 12), text: line }, warn);
     if (node === null) continue;
-    if (nodes.some(({ id }) => id === node.id)) throw placedError(node.at, file, said`is listed twice`);
+    if (nodes.some(({ id }) => id === node.id)) throw locatedError(node.at, file, said`is listed twice`);
     if (nodes.length === TOPOLOGY_MACHINES_MAX)
-      throw placedError(node.at, file, said`more than ${TOPOLOGY_MACHINES_MAX} nodes`);
+      throw locatedError(node.at, file, said`more than ${TOPOLOGY_MACHINES_MAX} nodes`);
     nodes.push(node);
   }
   return nodes;
@@ -61,13 +61,13 @@ const readNodes = ({ file, text }: DeploymentFile, warn: (warning: Sentence) => 
 /**
  * Parses one line of nodes.conf. Returns null, with a warning, for a node in handshake or without an address or role.
  */
-const readNode = (words: readonly string[], at: Placed, warn: (warning: Sentence) => void): Node | null => {
+const readNode = (words: readonly string[], at: LocatedText, warn: (warning: Sentence) => void): Node | null => {
   const [id = '', address = '', flagText = '', primary = ''] = words;
   const file = at.file ?? '';
   const [, host = '', port = '', busPort = '', hostname = ''] =
     /^(.*):(\d{1,5})(?:@(\d{1,5}))?(?:,([^,]*).*)?$/.exec(address) ?? [];
   if (!/^[0-9a-f]{40}$/.test(id) || port === '' || Number(port) > PORT_MAX || words.length < 8)
-    throw placedError(at, file, said`is not a valid nodes.conf line`);
+    throw locatedError(at, file, said`is not a valid nodes.conf line`);
   const flags = flagText.split(',');
   const role = flags.map(roleOfWord).find((word) => word !== null);
   if (flags.some((flag) => UNKNOWN.includes(flag)) || role === undefined) {
@@ -76,7 +76,7 @@ const readNode = (words: readonly string[], at: Placed, warn: (warning: Sentence
   }
   // Before Redis 4 the port of the bus was not written.
   if (busPort !== '' && Number(busPort) !== Number(port) + BUS_PORT_ABOVE) {
-    throw placedError(
+    throw locatedError(
       at,
       file,
       said`bus port ${busPort} is not ${port} + ${BUS_PORT_ABOVE}, which is not supported yet`,
@@ -85,7 +85,7 @@ const readNode = (words: readonly string[], at: Placed, warn: (warning: Sentence
   if (flags.includes('fail') || flags.includes('fail?'))
     warn(said`${file}:${at.line}: ${at.key}: was down (${flagText}), but is running in the simulation`);
   if (role === 'replica' && !/^[0-9a-f]{40}$/.test(primary))
-    throw placedError(at, file, said`is a replica without a primary`);
+    throw locatedError(at, file, said`is a replica without a primary`);
   return {
     id,
     host,
@@ -98,15 +98,15 @@ const readNode = (words: readonly string[], at: Placed, warn: (warning: Sentence
   };
 };
 
-const slotRange = (word: string, at: Placed, warn: (warning: Sentence) => void): readonly SlotRange[] => {
+const slotRange = (word: string, at: LocatedText, warn: (warning: Sentence) => void): readonly SlotRange[] => {
   if (word.startsWith('[')) {
-    warn(said`${placeOf(at, '')}: slot ${word} was being migrated; the migration is ignored`);
+    warn(said`${formatLocation(at, '')}: slot ${word} was being migrated; the migration is ignored`);
     return [];
   }
   const [, from = '', to = from] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(word) ?? [];
   const [first, last] = [Number(from), Number(to)];
   if (from === '' || first > last || last >= SLOTS)
-    throw placedError(at, at.file ?? '', said`'${word}' is not a valid slot range`);
+    throw locatedError(at, at.file ?? '', said`'${word}' is not a valid slot range`);
   return [{ first, last }];
 };
 
@@ -115,7 +115,7 @@ const ordered = (nodes: readonly Node[], file: string): readonly Node[] => {
   const owner = new Map<number, Node>();
   for (const node of nodes) {
     if (node.follows !== null && nodes.find(({ id }) => id === node.follows)?.follows !== null) {
-      throw placedError(
+      throw locatedError(
         node.at,
         file,
         said`replicates from ${node.follows.slice(0, 12)}, which is not a primary in this file`,
@@ -125,14 +125,14 @@ const ordered = (nodes: readonly Node[], file: string): readonly Node[] => {
       for (let slot = first; slot <= last; slot++) {
         const other = owner.get(slot);
         if (other !== undefined)
-          throw placedError(node.at, file, said`slot ${slot} is also assigned to ${other.at.key}`);
+          throw locatedError(node.at, file, said`slot ${slot} is also assigned to ${other.at.key}`);
         owner.set(slot, node);
       }
     }
   }
   for (let slot = 0; slot < SLOTS; slot++) {
     if (!owner.has(slot)) {
-      throw placedError(
+      throw locatedError(
         { line: 1, key: 'slots' },
         file,
         said`slot ${slot} is not assigned to any node, so the cluster would not come up`,
@@ -149,7 +149,7 @@ const ordered = (nodes: readonly Node[], file: string): readonly Node[] => {
 };
 
 const checkSameCluster = (nodes: readonly Node[], others: readonly Node[], file: string, otherFile: string): void => {
-  const stranger = others.find(({ id }) => !nodes.some((node) => node.id === id));
-  if (stranger !== undefined)
-    throw placedError(stranger.at, otherFile, said`is not in ${file}: the two files are not from the same cluster`);
+  const unknownNode = others.find(({ id }) => !nodes.some((node) => node.id === id));
+  if (unknownNode !== undefined)
+    throw locatedError(unknownNode.at, otherFile, said`is not in ${file}: the two files are not from the same cluster`);
 };

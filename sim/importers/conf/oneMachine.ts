@@ -15,11 +15,11 @@ export const isLocal = ({ loopbackOnly, lines }: ConfServer): boolean =>
   loopbackOnly !== null || isLoopback(lastValue(lines, 'cluster-announce-ip')?.text ?? '');
 
 /** Returns the directives with loopback addresses replaced by `address`, and without `bind`. */
-export const atAddress = (address: string, directives: Directives): Directives =>
+export const withLoopbackReplaced = (address: string, directives: Directives): Directives =>
   directives
     .filter(([name]) => name !== 'bind')
     .map((words) => words.map((word, index) => (index > 0 && isLoopback(word) ? address : word)));
 
-/** Like `atAddress`, but also removes `protected-mode`, which would never refuse the real clients on the loopback. */
-export const openedAt = (address: string, directives: Directives): Directives =>
-  atAddress(address, directives).filter(([name]) => name !== 'protected-mode');
+/** Like `withLoopbackReplaced`, but also removes `protected-mode`, which would never refuse the real clients on the loopback. */
+export const withRemoteAccess = (address: string, directives: Directives): Directives =>
+  withLoopbackReplaced(address, directives).filter(([name]) => name !== 'protected-mode');

@@ -8,7 +8,7 @@
 import { type Directive, ConfigError, parseConfigText, utf8 } from '../../../engine/index.ts';
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type Placed, type WrittenBy, placedError } from '../placed.ts';
+import { type LocatedText, type WrittenBy, locatedError } from '../placed.ts';
 import { UnreadableFileError } from '../../topology/topology.ts';
 import { canonical } from '../../startup/serverLines.ts';
 import { cannotStart } from '../cannotStart.ts';
@@ -20,7 +20,7 @@ import { BAD_DIRECTIVE, BYTE_ORDER_MARK, missingFile, rejectedLine } from './ser
  */
 export interface ConfLine {
   readonly words: readonly string[];
-  readonly at: Placed;
+  readonly at: LocatedText;
 }
 
 /**
@@ -50,7 +50,7 @@ export const readConf = (
 ): readonly ConfLine[] => {
   const lines = expand(text, file, find, [file], key, writtenBy);
   if (lines.length > LINES_MAX)
-    throw placedError({ line: 1, key: 'file' }, file, said`more than ${LINES_MAX} directives`);
+    throw locatedError({ line: 1, key: 'file' }, file, said`more than ${LINES_MAX} directives`);
   return lines;
 };
 
@@ -63,9 +63,9 @@ const expand = (
   writtenBy?: WrittenBy,
 ): readonly ConfLine[] => {
   if (text.length > CONF_SIZE_MAX)
-    throw placedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
+    throw locatedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
   if (!text.includes('\n') && /\r./.test(text))
-    throw placedError(
+    throw locatedError(
       { line: 1, key: 'file' },
       file,
       said`ends its lines with carriage returns only, so redis-server reads it as one line; save it with LF or CRLF`,
@@ -73,7 +73,7 @@ const expand = (
   const lines: ConfLine[] = [];
   for (const directive of parse(text, file, key, writtenBy)) {
     const origin = writtenBy?.(directive.written?.text ?? '');
-    const at: Placed = {
+    const at: LocatedText = {
       file,
       line: lineOf(directive),
       key: key ?? (directive.name.startsWith(BYTE_ORDER_MARK) ? 'file' : directive.name),
@@ -81,7 +81,7 @@ const expand = (
       ...(origin === undefined ? {} : { writtenBy: origin }),
     };
     lines.push(...includedLines({ words: canonical(directive.name, directive.values), at }, file, find, open));
-    if (lines.length > LINES_MAX) throw placedError(at, file, said`more than ${LINES_MAX} directives`);
+    if (lines.length > LINES_MAX) throw locatedError(at, file, said`more than ${LINES_MAX} directives`);
   }
   return lines;
 };
@@ -97,7 +97,7 @@ const includedLines = (
     words: [name, path, ...others],
     at,
   } = line;
-  if (name !== 'include' && !namesUsers(line)) return [line];
+  if (name !== 'include' && !isAclFileLine(line)) return [line];
   if (path === undefined || others.length > 0)
     throw cannotStart(
       at,
@@ -105,15 +105,15 @@ const includedLines = (
       rejectedLine(line.words, name === 'include' ? BAD_DIRECTIVE : 'wrong number of arguments'),
     );
   if (/[*?[]/.test(path))
-    throw placedError(at, file, said`'${path}': wildcards are not supported; list the files by name`);
-  const found = namesUsers(line) ? foundOrUnknown(() => find(path, file)) : find(path, file);
+    throw locatedError(at, file, said`'${path}': wildcards are not supported; list the files by name`);
+  const found = isAclFileLine(line) ? foundOrUnknown(() => find(path, file)) : find(path, file);
   // Keep the `aclfile` line, so that `checkLines` warns that its users are not loaded.
-  if (namesUsers(line) && found === 'unknown') return [line];
+  if (isAclFileLine(line) && found === 'unknown') return [line];
   // Only a missing absolute path is certain to fail: a relative path depends on the server's working directory.
-  if (found === null && path.startsWith('/')) throw cannotStart(at, file, missingFile(path, namesUsers(line)));
-  if (found === null || found === 'unknown') throw placedError(at, file, said`'${path}' not found`);
-  if (open.includes(found.file)) throw placedError(at, file, said`'${path}' includes itself`);
-  if (open.length > INCLUDE_DEPTH_MAX) throw placedError(at, file, said`includes are nested too deeply`);
+  if (found === null && path.startsWith('/')) throw cannotStart(at, file, missingFile(path, isAclFileLine(line)));
+  if (found === null || found === 'unknown') throw locatedError(at, file, said`'${path}' not found`);
+  if (open.includes(found.file)) throw locatedError(at, file, said`'${path}' includes itself`);
+  if (open.length > INCLUDE_DEPTH_MAX) throw locatedError(at, file, said`includes are nested too deeply`);
   return expand(found.text, found.file, find, [...open, found.file], null, found.writtenBy);
 };
 
@@ -126,7 +126,7 @@ const foundOrUnknown = <Found>(find: () => Found): Found | 'unknown' => {
   }
 };
 
-const namesUsers = ({ words: [name, path = ''] }: ConfLine): boolean => name === 'aclfile' && path !== '';
+const isAclFileLine = ({ words: [name, path = ''] }: ConfLine): boolean => name === 'aclfile' && path !== '';
 
 /** Expands the includes among command-line options. `mainFile` is used for locations without a file name. */
 export const withIncluded = (options: readonly ConfLine[], mainFile: string, find: FindIncluded): readonly ConfLine[] =>
@@ -148,7 +148,7 @@ const parse = (text: string, file: string, key: string | null, writtenBy?: Writt
 const lineOf = ({ written }: Directive): number => written?.number ?? 1;
 
 /** Creates a configuration line from arguments that come from a command or an image, not from a file. */
-export const lineOfWords = (words: readonly string[], at: Placed): ConfLine => {
+export const lineOfWords = (words: readonly string[], at: LocatedText): ConfLine => {
   const [name = '', ...values] = words.map(utf8);
   return { words: canonical(name, values), at };
 };
@@ -163,7 +163,7 @@ export const lastLine = (lines: readonly ConfLine[], name: string): ConfLine | n
  */
 export const clientPort = (
   lines: readonly ConfLine[],
-  errorAt: (at: Placed, message: Sentence) => ScenarioError,
+  errorAt: (at: LocatedText, message: Sentence) => ScenarioError,
 ): number | null => {
   const port = lastLine(lines, 'port');
   if (port === null) return null;
@@ -173,7 +173,7 @@ export const clientPort = (
 };
 
 /** Returns the value of the last line with this directive, or null if it is missing or empty. */
-export const lastValue = (lines: readonly ConfLine[], name: string): Placed | null => {
+export const lastValue = (lines: readonly ConfLine[], name: string): LocatedText | null => {
   const line = lastLine(lines, name);
   const text = line?.words.slice(1).join(' ') ?? '';
   return line === null || text === '' || text === '""' ? null : { ...line.at, text };

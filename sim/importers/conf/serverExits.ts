@@ -5,7 +5,7 @@
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { VersionName } from '../../../engine/index.ts';
-import type { Exit } from '../cannotStart.ts';
+import type { StartupExit } from '../cannotStart.ts';
 
 export const BAD_DIRECTIVE = 'Bad directive or wrong number of arguments';
 export const NO_SUCH_FILE = 'No such file or directory';
@@ -42,7 +42,7 @@ const fixOf = (words: readonly string[], reason: string): Sentence => {
 };
 
 /** Describes the exit caused by a rejected configuration line. `reason` is the engine's error message. */
-export const rejectedLine = (words: readonly string[], reason: string, version?: VersionName): Exit => ({
+export const rejectedLine = (words: readonly string[], reason: string, version?: VersionName): StartupExit => ({
   output: outputOf(words, reason, version),
   ...(words[0]?.startsWith(BYTE_ORDER_MARK) === true
     ? {
@@ -53,32 +53,32 @@ export const rejectedLine = (words: readonly string[], reason: string, version?:
 });
 
 /** Describes the exit caused by a configuration or ACL file that is missing from the container. */
-export const missingFile = (path: string, isOfUsers: boolean = false): Exit => ({
+export const missingFile = (path: string, isOfUsers: boolean = false): StartupExit => ({
   why: said`'${path}' is not in the image, and nothing is mounted there`,
   output: `${isOfUsers ? 'Error loading ACLs, opening file' : "Fatal error, can't open config file"} '${path}': ${NO_SUCH_FILE}`,
   fix: said`mount the file there, or correct the path`,
 });
 
-export const missingDirectory = (path: string, isOfLog: boolean): Exit => ({
+export const missingDirectory = (path: string, isOfLog: boolean): StartupExit => ({
   why: missingFile(path).why,
   output: isOfLog ? `Can't open the log file: ${NO_SUCH_FILE}` : NO_SUCH_FILE,
   fix: said`set ${isOfLog ? 'logfile ""' : 'dir /data'}`,
 });
 
-export const readOnlySentinel = (path: string): Exit => ({
+export const readOnlySentinel = (path: string): StartupExit => ({
   why: said`'${path}' is mounted read-only, and a sentinel does not start when it cannot write its configuration`,
   // The real message continues with a reason that depends on the file's owner, so that part is omitted.
   output: `Sentinel config file ${path} is not writable`,
   fix: said`copy the file to a writable volume at the first start, and start the sentinel with that copy`,
 });
 
-export const SENTINEL_WITHOUT_FILE: Exit = {
+export const SENTINEL_WITHOUT_FILE: StartupExit = {
   why: said`a sentinel does not start without a configuration file`,
   output: 'Sentinel needs config file on disk to save state. Exiting...',
   fix: said`pass a writable configuration file as the first argument`,
 };
 
-export const NOT_A_SENTINEL: Exit = {
+export const NOT_A_SENTINEL: StartupExit = {
   why: said`'sentinel' directive in the configuration of a server that is not started as a sentinel`,
   output: 'sentinel directive while not in sentinel mode',
   fix: said`start the server with --sentinel, or remove this directive`,

@@ -6,7 +6,7 @@ import { type Directive, type Host, type VersionName, NO_CAUSE, bytes, startSent
 
 /** Starts a sentinel with these directives to validate them. Throws `ConfigError` for the first rejected line. */
 export const trySentinel = (directives: readonly Directive[], version: VersionName = 'redis-7.0'): void => {
-  startSentinel(DEAF_HOST, directives, { configFile: bytes('sentinel.conf'), version });
+  startSentinel(NOOP_HOST, directives, { configFile: bytes('sentinel.conf'), version });
 };
 
 const nothing = (): void => {};
@@ -16,7 +16,7 @@ const never = (): never => {
 const TIMER = Object.freeze({ timer: true }) as ReturnType<Host['setTimer']>;
 const MOMENT = 0 as ReturnType<Host['wallMs']>;
 
-const DEAF_HOST: Host = Object.freeze({
+const NOOP_HOST: Host = Object.freeze({
   pid: 1,
   wallMs: () => MOMENT,
   wallMicros: () => 0,

@@ -6,10 +6,10 @@
  */
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { placedError } from '../placed.ts';
+import { locatedError } from '../placed.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 
-const SIGNS: readonly RegExp[] = [
+const ANSIBLE_PATTERNS: readonly RegExp[] = [
   // An INI inventory: a group with a host or variable below it, or a host with its connection.
   /^\[[\w.-]+(?::(?:vars|children))?\][ \t]*\r?\n\s{0,200}[\w[#;]/m,
   /^[\w.[\]:-]+[ \t][^\n#]{0,200}\bansible_(?:host|user|port|connection|ssh_\w+)=/m,
@@ -19,10 +19,10 @@ const SIGNS: readonly RegExp[] = [
 ];
 
 export const isAnsible = ({ file, text }: DeploymentFile): boolean =>
-  /\.j2$/i.test(file) || SIGNS.some((sign) => sign.test(text));
+  /\.j2$/i.test(file) || ANSIBLE_PATTERNS.some((sign) => sign.test(text));
 
 export const refusalOfAnsible = ({ file }: DeploymentFile): ScenarioError =>
-  placedError(
+  locatedError(
     { line: 1, key: 'file' },
     file,
     said`Ansible inventories, playbooks and templates are not read; pass the redis.conf and sentinel.conf files that Ansible generates on each host`,

@@ -5,7 +5,7 @@ import { type DatasetSize, resized, shardsOf } from '../../topology/size.ts';
 import { type WrittenSize, parseAmount, readSize } from '../../topology/sizeFields.ts';
 import { sizeProblem } from '../../topology/sizeProblem.ts';
 import type { Topology } from '../../topology/topology.ts';
-import { told } from '../warnings.ts';
+import { warningFields } from '../warnings.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 import { readInfoSize } from './infoSize.ts';
 
@@ -29,16 +29,16 @@ export const applySize = (
 ): Topology => {
   if (info.length === 0 && Object.keys(given).length === 0) return topology;
   const read = info.length === 0 ? null : readInfoSize(info, given.writeRate === undefined, given.data === undefined);
-  const known = read === null ? topology.size : ofShards(read.size, shardsOf(topology));
-  const wrong = (field: string, what: Sentence): never => {
+  const known = read === null ? topology.size : scaledToShards(read.size, shardsOf(topology));
+  const reject = (field: string, what: Sentence): never => {
     throw new ScenarioError(said`${nameOf(field)}: ${what}`);
   };
-  const data = given.data ?? known?.data ?? wrong('data', said`is required with a write rate, keys or speeds`);
+  const data = given.data ?? known?.data ?? reject('data', said`is required with a write rate, keys or speeds`);
   const merged = readSize(
     { ...keepingKeySize(known, given), ...given, data, speeds: { ...known?.speeds, ...given.speeds } },
-    wrong,
+    reject,
   );
-  const { notes = [], phrases } = told([], read?.notes ?? []);
+  const { notes = [], phrases } = warningFields([], read?.notes ?? []);
   const sized = {
     ...topology,
     size: merged,
@@ -51,7 +51,7 @@ export const applySize = (
   return sized;
 };
 
-const ofShards = (shard: DatasetSize, shards: number): DatasetSize => ({
+const scaledToShards = (shard: DatasetSize, shards: number): DatasetSize => ({
   ...shard,
   data: shard.data * shards,
   writeRate: shard.writeRate * shards,

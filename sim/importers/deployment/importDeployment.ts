@@ -17,7 +17,7 @@ import { importKubernetes } from './importKubernetes.ts';
 import { isKustomization } from '../kubernetes/kustomize.ts';
 import { isManifest } from '../kubernetes/manifests.ts';
 import { withPinnedPods } from '../pinnedNode.ts';
-import { asLine, doesNotGo, placeOf } from '../placed.ts';
+import { asLine, cannotCombineError, formatLocation } from '../placed.ts';
 import { SourceTexts } from '../secrets/sourceTexts.ts';
 import { type ReadText, type Topology, VERSION_DEFAULT } from '../../topology/topology.ts';
 import { withWarnings } from '../warnings.ts';
@@ -131,21 +131,24 @@ const importFiles = (
     return withConfProxies(servers, proxies, choice);
   }
   const other = files.find((file) => !yaml.includes(file));
-  if (other !== undefined) throw doesNotGo(other, document);
+  if (other !== undefined) throw cannotCombineError(other, document);
   if (yaml.some((file) => isManifest(file) || isKustomization(file)))
-    return withWarnings(importKubernetes(yaml, read, applications, versions, choice.chart), yaml.flatMap(repeatsIn));
+    return withWarnings(
+      importKubernetes(yaml, read, applications, versions, choice.chart),
+      yaml.flatMap(duplicateKeyWarnings),
+    );
   if (choice.chart === undefined ? isHelmValues(yaml) : !isCompose(document))
-    return withWarnings(importHelmValues(yaml, versions, choice.chart), yaml.flatMap(repeatsIn));
+    return withWarnings(importHelmValues(yaml, versions, choice.chart), yaml.flatMap(duplicateKeyWarnings));
   const projects = joinedByNetwork(projectsOf(yaml, choice), read);
   const [project] = projects;
   if (project === undefined || projects.length > 1) return importComposeHosts(projects, read, versions);
   return importCompose(project, read, applications, versions);
 };
 
-const repeatsIn = ({ file, text }: DeploymentFile): readonly Sentence[] =>
+const duplicateKeyWarnings = ({ file, text }: DeploymentFile): readonly Sentence[] =>
   readYamlDocuments(text, file)
     .flatMap((tree) => repeatedKeys(tree))
-    .map((place) => asLine(said`${placeOf(place, file)}: ${said`is specified twice; the last value is used`}`));
+    .map((place) => asLine(said`${formatLocation(place, file)}: ${said`is specified twice; the last value is used`}`));
 
 /** Whether a YAML file is a Compose file. Helm values may also have a `services` key, but with no images under it. */
 const isCompose = ({ file, text }: DeploymentFile): boolean => {
@@ -154,7 +157,7 @@ const isCompose = ({ file, text }: DeploymentFile): boolean => {
 };
 
 /** Whether a Compose file is an override file: it has a service without `image`, `build` or `extends`. */
-const isChange = ({ file, text }: DeploymentFile): boolean => {
+const isOverrideFile = ({ file, text }: DeploymentFile): boolean => {
   const tree = readYaml(text, file);
   const services = tree.kind === 'map' ? tree.entries.get('services')?.value : undefined;
   return (
@@ -175,7 +178,7 @@ export const projectsOf = (
   const projects: DeploymentFile[][] = [];
   for (const file of files) {
     const last = projects.at(-1);
-    if (last !== undefined && (file.isChange === true || isChange(file))) last.push(file);
+    if (last !== undefined && (file.isChange === true || isOverrideFile(file))) last.push(file);
     else projects.push([file]);
   }
   return projects.map((together) => ({ files: together, variables, profiles }));

@@ -3,10 +3,10 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { ReadText, Topology } from '../../topology/topology.ts';
-import { doesNotGo } from '../placed.ts';
-import { Warnings, recording } from '../warnings.ts';
+import { cannotCombineError } from '../placed.ts';
+import { Warnings, withWarningsOnError } from '../warnings.ts';
 import { importRelease } from '../kubernetes/importRelease.ts';
-import { importOperated } from '../kubernetes/importOperated.ts';
+import { importOperatorResource } from '../kubernetes/importOperated.ts';
 import { importPods } from '../kubernetes/importPods.ts';
 import { isKustomization, kustomized } from '../kubernetes/kustomize.ts';
 import { isManifest, refuse } from '../kubernetes/manifests.ts';
@@ -33,8 +33,8 @@ export const importKubernetes = (
   const others = given.filter((file) => !own.includes(file));
   const { files, manifests } = kustomized(own, read, warn);
   const releases = releasesIn(manifests, { given: others, read }, warn);
-  const stranger = others.find(({ file }) => !releases.some(({ valueFiles }) => valueFiles?.includes(file)));
-  if (stranger !== undefined) throw doesNotGo(stranger, own[0] ?? stranger);
+  const unrelatedFile = others.find(({ file }) => !releases.some(({ valueFiles }) => valueFiles?.includes(file)));
+  if (unrelatedFile !== undefined) throw cannotCombineError(unrelatedFile, own[0] ?? unrelatedFile);
   const withProxies = (servers: Topology): Topology =>
     withPodProxies(servers, objectsOf(files, read, manifests), read, applications);
   if (releases.length > 0) return withProxies(importRelease(releases, warnings.all, versions, chart));
@@ -43,10 +43,10 @@ export const importKubernetes = (
   const objects = objectsOf(files, read, manifests);
   for (const warning of warnings.all) objects.reader.note(warning);
   return withProxies(
-    recording(
+    withWarningsOnError(
       () => objects.reader.warnings,
       () =>
-        importOperated(objects, versions) ??
+        importOperatorResource(objects, versions) ??
         importRendered(objects, versions) ??
         importRenderedOfficial(objects, versions) ??
         importPods(objects, read, applications, versions),

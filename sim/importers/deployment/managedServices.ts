@@ -9,11 +9,11 @@
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { FAULTLINE } from '../../text/command.ts';
-import { placedError } from '../placed.ts';
+import { locatedError } from '../placed.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 
 /** The node layout of a Terraform resource. A field is null if it depends on an expression. */
-interface Shape {
+interface NodeLayout {
   /** The number of shards, or 0 without cluster mode. */
   readonly shards: number | null;
   /** The number of replicas per primary. `some` means at least one. */
@@ -30,16 +30,16 @@ interface Service {
    * Derives the node layout from the resource's arguments, or is a message that explains why nothing similar can be
    * simulated.
    */
-  readonly shape: ((argument: Argument) => Shape) | Sentence;
+  readonly shape: ((argument: Argument) => NodeLayout) | Sentence;
 }
 
-const ALONE: Shape = { shards: 0, replicas: 0, failsOver: false };
-const UNKNOWN: Shape = { shards: null, replicas: null, failsOver: null };
+const STANDALONE: NodeLayout = { shards: 0, replicas: 0, failsOver: false };
+const UNKNOWN: NodeLayout = { shards: null, replicas: null, failsOver: null };
 
 const count = (text: string | null | undefined, otherwise: number): number | null =>
   text === undefined ? otherwise : text !== null && /^\d{1,4}$/.test(text) ? Number(text) : null;
 
-const ofReplicationGroup = (argument: Argument): Shape => {
+const ofReplicationGroup = (argument: Argument): NodeLayout => {
   const switches = [argument('automatic_failover_enabled'), argument('multi_az_enabled')];
   const failsOver = switches.includes('true') || (switches.includes(null) ? null : false);
   const groups = count(argument('num_node_groups'), 1);
@@ -60,10 +60,10 @@ const ofReplicationGroup = (argument: Argument): Shape => {
 };
 
 /** Returns the node layout for a service tier. The tier `single` has no replicas; other tiers fail over to replicas. */
-const byTier = (tier: string | null, single: string, shards: number | null, replicas: number | null): Shape =>
-  tier === null ? UNKNOWN : tier === single ? ALONE : { shards, replicas: replicas || 'some', failsOver: true };
+const byTier = (tier: string | null, single: string, shards: number | null, replicas: number | null): NodeLayout =>
+  tier === null ? UNKNOWN : tier === single ? STANDALONE : { shards, replicas: replicas || 'some', failsOver: true };
 
-const ofGoogleCluster = (argument: Argument): Shape => ({
+const ofGoogleCluster = (argument: Argument): NodeLayout => ({
   shards: argument('mode') === 'CLUSTER_DISABLED' ? 0 : count(argument('shard_count'), 1),
   replicas: count(argument('replica_count'), 0),
   failsOver: true,
@@ -75,7 +75,7 @@ const SERVICES: Readonly<Record<string, Service>> = {
   aws_elasticache_replication_group: { provider: 'AWS', shape: ofReplicationGroup },
   aws_elasticache_cluster: {
     provider: 'AWS',
-    shape: (argument) => (argument('replication_group_id') === undefined ? ALONE : UNKNOWN),
+    shape: (argument) => (argument('replication_group_id') === undefined ? STANDALONE : UNKNOWN),
   },
   aws_elasticache_serverless_cache: { provider: 'AWS', shape: said`the provider chooses its nodes` },
   aws_memorydb_cluster: {
@@ -86,7 +86,7 @@ const SERVICES: Readonly<Record<string, Service>> = {
     provider: 'Google',
     shape: (argument) =>
       argument('tier') === undefined
-        ? ALONE
+        ? STANDALONE
         : byTier(
             argument('tier') ?? null,
             'BASIC',
@@ -130,9 +130,9 @@ export const refusalOfTerraform = ({ file, text }: DeploymentFile): ScenarioErro
   );
   const chart = resources.find(({ kind, body }) => kind === 'helm_release' && /redis|valkey/i.test(body));
   if (managed !== undefined)
-    return placedError(managed, file, nearest(SERVICES[managed.kind] as Service, managed.body));
-  if (chart !== undefined) return placedError(chart, file, said`installs a chart: pass its values in a separate file`);
-  return placedError({ line: 1, key: 'file' }, file, said`is a Terraform file with no recognised Redis resource`);
+    return locatedError(managed, file, suggestAlternative(SERVICES[managed.kind] as Service, managed.body));
+  if (chart !== undefined) return locatedError(chart, file, said`installs a chart: pass its values in a separate file`);
+  return locatedError({ line: 1, key: 'file' }, file, said`is a Terraform file with no recognised Redis resource`);
 };
 
 const argumentIn =
@@ -144,7 +144,7 @@ const argumentIn =
     return quoted ?? plain ?? null;
   };
 
-const nearest = ({ provider, shape }: Service, body: string): Sentence => {
+const suggestAlternative = ({ provider, shape }: Service, body: string): Sentence => {
   if (typeof shape !== 'function')
     return said`is a managed service from ${provider}, and no simulated deployment behaves like it: ${shape}`;
   const found = shape(argumentIn(body));
@@ -153,7 +153,7 @@ const nearest = ({ provider, shape }: Service, body: string): Sentence => {
   return said`is a managed service from ${provider}, whose failover logic is not public; you can simulate ${deploymentLike(found)} instead: write it as a scenario's topology`;
 };
 
-const deploymentLike = ({ shards, replicas }: Shape): Sentence => {
+const deploymentLike = ({ shards, replicas }: NodeLayout): Sentence => {
   const unknown = said`a deployment with the nodes that its variables specify`;
   if (shards === null || replicas === null) return unknown;
   if (shards > 0)

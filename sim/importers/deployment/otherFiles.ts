@@ -8,7 +8,7 @@ import { Config, directiveProblem } from '../../../engine/index.ts';
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Said, said } from '../../../engine/core/said.ts';
 import { withoutPrompts } from '../pastedText.ts';
-import { placedError } from '../placed.ts';
+import { locatedError } from '../placed.ts';
 import { type DeploymentFile, deploymentKind } from './deploymentFile.ts';
 import { FORMATS, UNSUPPORTED_FORMAT } from '../formats.ts';
 
@@ -46,7 +46,7 @@ export const refusalOfOtherFile = ({ file, text }: DeploymentFile): ScenarioErro
     const index = lines.findIndex(
       (line) => !/^\s*#(?! [+-])/.test(line) && patterns.some((pattern) => pattern.test(line)),
     );
-    return index < 0 ? null : placedError({ line: index + 1, key: 'file' }, file, message);
+    return index < 0 ? null : locatedError({ line: index + 1, key: 'file' }, file, message);
   };
   // Skip Compose files and manifests, which may quote log or INFO lines, for example in a script.
   if (/^["']?(?:services|apiVersion)["']?:/m.test(text)) return null;
@@ -56,7 +56,7 @@ export const refusalOfOtherFile = ({ file, text }: DeploymentFile): ScenarioErro
       INFO_LINES,
       said`is output of INFO, which does not describe the deployment; pass ${FORMATS}, and add a data node's INFO with --info to use its size and write rate`,
     ) ??
-    (isPlainText({ file, text }, lines) ? placedError({ line: 1, key: 'file' }, file, UNSUPPORTED_FORMAT) : null)
+    (isPlainText({ file, text }, lines) ? locatedError({ line: 1, key: 'file' }, file, UNSUPPORTED_FORMAT) : null)
   );
 };
 

@@ -9,7 +9,7 @@
  * a container has its own address on any host.
  */
 import { allOf, said } from '../../../engine/core/said.ts';
-import { type Placed, placedError } from '../placed.ts';
+import { type LocatedText, locatedError } from '../placed.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { type YamlMap, type YamlValue, readStrictYaml } from '../yamlTree.ts';
 import { allProcesses } from '../../topology/proxies.ts';
@@ -18,16 +18,16 @@ const NAME = /^[A-Za-z0-9._-]{1,63}$/;
 const SECTIONS: readonly string[] = ['machines', 'zones'];
 
 /** The members of each machine or zone, by its name, with their source locations. */
-type Lists = ReadonlyMap<string, readonly Placed[]>;
+type Lists = ReadonlyMap<string, readonly LocatedText[]>;
 
 /** Applies the placement in `text` to a topology. `file` is the name used in messages. Throws `ScenarioError`. */
 export const applyPlacement = (topology: Topology, text: string, file: string): Topology => {
   const tree = readStrictYaml(text, file);
   if (tree.kind !== 'map')
-    throw placedError({ line: tree.line, key: 'file' }, file, said`must be a map with machines and zones`);
+    throw locatedError({ line: tree.line, key: 'file' }, file, said`must be a map with machines and zones`);
   for (const [key, { line }] of tree.entries) {
     if (!SECTIONS.includes(key))
-      throw placedError({ line, key }, file, said`unknown key; a placement file has ${allOf(SECTIONS)}`);
+      throw locatedError({ line, key }, file, said`unknown key; a placement file has ${allOf(SECTIONS)}`);
   }
   return withZones(
     withMachines(topology, readLists(tree, 'machines', file), file),
@@ -43,22 +43,22 @@ const readLists = (tree: YamlMap, section: string, file: string): Lists => {
   const entry = tree.entries.get(section);
   if (entry === undefined) return new Map();
   if (entry.value.kind !== 'map')
-    throw placedError({ line: entry.line, key: section }, file, said`must be a map of lists`);
+    throw locatedError({ line: entry.line, key: section }, file, said`must be a map of lists`);
   const seen = new Map<string, string>();
-  const lists = new Map<string, readonly Placed[]>();
+  const lists = new Map<string, readonly LocatedText[]>();
   for (const [name, { line, value }] of entry.value.entries) {
     const key = `${section}.${name}`;
-    if (!NAME.test(name)) throw placedError({ line, key }, file, said`'${name}' is not a valid name`);
+    if (!NAME.test(name)) throw locatedError({ line, key }, file, said`'${name}' is not a valid name`);
     const items: readonly YamlValue[] = value.kind === 'list' ? value.items : [value];
     lists.set(
       name,
       items.map((item) => {
         if (item.kind !== 'scalar' || item.value === null)
-          throw placedError({ line: item.line, key }, file, said`must be a list of names`);
+          throw locatedError({ line: item.line, key }, file, said`must be a list of names`);
         const text = String(item.value);
         const other = seen.get(text);
         if (other !== undefined)
-          throw placedError({ line: item.line, key }, file, said`'${text}' is already in ${section}.${other}`);
+          throw locatedError({ line: item.line, key }, file, said`'${text}' is already in ${section}.${other}`);
         seen.set(text, name);
         return { file, line: item.line, key, text };
       }),
@@ -69,12 +69,12 @@ const readLists = (tree: YamlMap, section: string, file: string): Lists => {
 
 /** Assigns processes to hosts. Containers keep their addresses, and share only the host and its power supply. */
 const withMachines = (topology: Topology, wanted: Lists, file: string): Topology => {
-  const hostOf = new Map<string, Placed & { readonly process: string }>();
+  const hostOf = new Map<string, LocatedText & { readonly process: string }>();
   for (const [host, names] of wanted) {
     for (const placed of names) {
       const process = allProcesses(topology).find(({ name }) => name === placed.text);
       if (process === undefined) {
-        throw placedError(
+        throw locatedError(
           placed,
           file,
           said`'${placed.text}' is not a process in this deployment (available: ${namesOf(allProcesses(topology))})`,
@@ -82,7 +82,7 @@ const withMachines = (topology: Topology, wanted: Lists, file: string): Topology
       }
       const other = hostOf.get(process.machine);
       if (other !== undefined && other.text !== host) {
-        throw placedError(
+        throw locatedError(
           placed,
           file,
           said`${other.process} and ${process.name} share a pod or an address, so they cannot be on different machines`,
@@ -111,7 +111,7 @@ const withZones = (topology: Topology, wanted: Lists, file: string): Topology =>
   for (const [zone, names] of wanted) {
     for (const placed of names) {
       if (!zoneOf.has(placed.text)) {
-        throw placedError(
+        throw locatedError(
           placed,
           file,
           said`'${placed.text}' is not a machine in this deployment (available: ${[...zoneOf.keys()].join(', ')})`,

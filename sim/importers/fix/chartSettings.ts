@@ -58,7 +58,7 @@ const setIn = (pods: readonly PodKeys[], words: readonly string[]): boolean => {
  * Sets a directive in a Bitnami chart. For each kind of pod, `sections` names the values sections with its
  * configuration and its flags.
  */
-const ofBitnami = (
+const setBitnamiDirective = (
   values: ValuesEdit,
   words: readonly string[],
   common: string,
@@ -66,7 +66,7 @@ const ofBitnami = (
   sections: readonly (readonly [string, string])[],
 ): boolean => {
   const shared = textKey(values, common);
-  const isOwnCommon = values.reader.says(common);
+  const isOwnCommon = values.reader.has(common);
   // With sentinels, the chart's default common configuration is read after the section's configuration, and overrides
   // it.
   const isInDefault = hasDirective(COMMON_CONFIGURATION, words);
@@ -82,7 +82,7 @@ const ofBitnami = (
 };
 
 /** Sets a directive in the redis-ha chart, which has one key per directive. The key's value may be a list. */
-const ofHa = (values: ValuesEdit, words: readonly string[]): boolean => {
+const setRedisHaDirective = (values: ValuesEdit, words: readonly string[]): boolean => {
   const [name = '', ...rest] = words;
   const config = values.reader.find('redis.config')?.value;
   const keys =
@@ -111,7 +111,7 @@ export const setChartDirective = (values: ValuesEdit, words: readonly string[]):
   const inOne = (added: Key, ...others: readonly Key[]): boolean => setIn([{ added, others }], words);
   switch (values.chart.kind) {
     case 'redis':
-      return ofBitnami(
+      return setBitnamiDirective(
         values,
         words,
         'commonConfiguration',
@@ -126,7 +126,7 @@ export const setChartDirective = (values: ValuesEdit, words: readonly string[]):
         sections[0] === 'slave'
           ? [['master', 'slave'] as const, ['slave', 'slave'] as const]
           : sections.map((section) => [section, section] as const);
-      return ofBitnami(values, words, 'configmap', 'configmap', pods);
+      return setBitnamiDirective(values, words, 'configmap', 'configmap', pods);
     }
     // The cluster image sets `appendonly` from an environment variable.
     case 'cluster':
@@ -134,7 +134,7 @@ export const setChartDirective = (values: ValuesEdit, words: readonly string[]):
         ? values.set('redis.useAOFPersistence', words[1])
         : inOne(textKey(values, 'redis.configmap'));
     case 'ha':
-      return ofHa(values, words);
+      return setRedisHaDirective(values, words);
     case 'valkey':
     case 'valkey1':
       return inOne(textKey(values, 'valkeyConfig'));

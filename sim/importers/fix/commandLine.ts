@@ -7,7 +7,7 @@ import { SENTINEL_PROGRAM, SERVER_PROGRAM } from '../../shell/programs.ts';
 import { replaces } from './fix.ts';
 
 /** A command-line argument, including its quotes, with its offsets in the source text. */
-export interface Word {
+export interface CommandLineToken {
   readonly text: string;
   readonly start: number;
   readonly end: number;
@@ -17,7 +17,7 @@ const QUOTED = String.raw`"(?:\\[^]|[^"\\])*"|'[^']*'|\$\{[^}]*\}`;
 const SUBSTITUTED = String.raw`\$\((?:[^()]|\([^()]*\))*\)|\x60[^\x60]*\x60|\\.`;
 
 /** Splits a command line into arguments, without interpreting shell operators. */
-export const wordsIn = (line: string): readonly Word[] =>
+export const tokenizeCommandLine = (line: string): readonly CommandLineToken[] =>
   [...line.matchAll(new RegExp(String.raw`(?:${QUOTED}|\S)+`, 'g'))].map(({ 0: text, index }) => ({
     text,
     start: index,
@@ -61,7 +61,11 @@ export const withArguments = (args: readonly string[], option: readonly string[]
 /**
  * Returns `text` with a server option replaced or appended. `words` are the arguments of the server command in `text`.
  */
-export const withOption = (text: string, option: readonly string[], words: readonly Word[] = wordsIn(text)): string => {
+export const withOption = (
+  text: string,
+  option: readonly string[],
+  words: readonly CommandLineToken[] = tokenizeCommandLine(text),
+): string => {
   const [first, end] =
     rangeOf(
       words.map((word) => word.text),
@@ -87,7 +91,7 @@ const START =
   /(?<=(?:^|[;&|({]|\b(?:exec|then|else|do|gosu \w+|su-exec \w+)|entrypoint\.sh)[ \t]{0,200})(?:\/\S*\/)?(?:redis(?:-stack)?|valkey)-(?:server|sentinel)(?![\w.-])/gm;
 
 /** Returns the arguments of each command in a shell script that starts a server. */
-export const serverCommands = (script: string): readonly (readonly Word[])[] =>
+export const serverCommands = (script: string): readonly (readonly CommandLineToken[])[] =>
   [...script.matchAll(START)]
     .map(({ index }) => {
       const next = new RegExp(
@@ -95,7 +99,7 @@ export const serverCommands = (script: string): readonly (readonly Word[])[] =>
         'y',
       );
       next.lastIndex = index;
-      const words: Word[] = [];
+      const words: CommandLineToken[] = [];
       for (let found = next.exec(script); found !== null; found = next.exec(script)) {
         const [, text = ''] = found;
         words.push({ text, start: next.lastIndex - text.length, end: next.lastIndex });

@@ -5,16 +5,16 @@
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { knownImage } from '../images/images.ts';
 import { interpolate } from '../shell/interpolation.ts';
-import type { Container } from './editContainer.ts';
+import type { EditableContainer } from './editContainer.ts';
 import { YamlEdit } from './yamlEdit.ts';
 import { serviceOf } from '../roles.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
 
 const EXTENDS_MAX = 16;
 
-export class Service implements Container {
+export class EditableService implements EditableContainer {
   readonly name: string;
-  readonly image: Container['image'];
+  readonly image: EditableContainer['image'];
   /** The YAML document that first defines the service. */
   readonly document: YamlEdit;
   private readonly documents: readonly YamlEdit[];
@@ -90,7 +90,7 @@ export class Service implements Container {
 }
 
 /** Identifies an image by name, ignoring a registry or tag that is a variable without a default. */
-const imageNamed = (text: string): Container['image'] =>
+const imageNamed = (text: string): EditableContainer['image'] =>
   knownImage(interpolate(text, () => undefined).text.replace(/^\/|:$/g, ''));
 
 const layersOf = (document: YamlEdit, name: string, depth: number): readonly YamlEdit[] => {
@@ -103,14 +103,14 @@ const layersOf = (document: YamlEdit, name: string, depth: number): readonly Yam
 export const servicesOf = (
   projects: readonly { readonly files: readonly DeploymentFile[] }[],
   editOf: (file: string) => YamlEdit,
-): readonly Service[] =>
+): readonly EditableService[] =>
   projects.flatMap(({ files }) => {
     const documents = files.map(({ file }) => editOf(file));
     return documents.flatMap((document, index) =>
       document
         .keys(['services'])
         .filter((name) => !documents.slice(0, index).some((earlier) => earlier.has(['services', name])))
-        .map((name) => new Service(name, document, documents)),
+        .map((name) => new EditableService(name, document, documents)),
     );
   });
 

@@ -1,15 +1,15 @@
 /** Applies fixes to Compose files, by editing server settings and Compose's own keys. */
-import { wordsIn } from './commandLine.ts';
-import type { Service } from './composeServices.ts';
+import { tokenizeCommandLine } from './commandLine.ts';
+import type { EditableService } from './composeServices.ts';
 import {
   type Role,
   editSentinel,
   hasServerOption,
-  isSetUp,
   rolesOf,
   setExec,
   setPasswordOptions,
   setServerOption,
+  usesBitnamiSetup,
   variableName,
 } from './editContainer.ts';
 import { editResolver } from './editResolver.ts';
@@ -25,61 +25,65 @@ const PASSWORD = `\${${PASSWORD_VARIABLE}:?}`;
  * Applies a fix to the services, and returns false if that is impossible. Roles come from `topology`, or else from each
  * service's command.
  */
-export const editCompose = (services: readonly Service[], fix: Fix, topology: Topology | undefined): boolean => {
+export const editCompose = (
+  services: readonly EditableService[],
+  fix: Fix,
+  topology: Topology | undefined,
+): boolean => {
   const primaries = monitoredNames(topology?.processes ?? []);
-  const runs = ({ name }: Service, kind: ProcessSpec['kind']): boolean | undefined =>
+  const runs = ({ name }: EditableService, kind: ProcessSpec['kind']): boolean | undefined =>
     topology && allProcesses(topology).some((process) => process.kind === kind && serviceOf(process) === name);
-  const withRole = (role: Role): readonly Service[] =>
+  const withRole = (role: Role): readonly EditableService[] =>
     services.filter((service) => runs(service, role === 'data' ? 'redis' : role) ?? rolesOf(service).includes(role));
   const [data, sentinels] = [withRole('data'), withRole('sentinel')];
   const servers = [...new Set([...data, ...sentinels])];
   switch (fix.kind) {
     case 'directive':
-      return each(data, (service) => setServerOption(service, 'data', fix.words));
+      return changeAll(data, (service) => setServerOption(service, 'data', fix.words));
     case 'appendOnly':
-      return each(data, setAppendOnly);
+      return changeAll(data, setAppendOnly);
     case 'quorum':
     case 'downAfter':
     case 'failoverTimeout':
-      return each(sentinels, (service) => editSentinel(service, fix, primaries));
+      return changeAll(sentinels, (service) => editSentinel(service, fix, primaries));
     case 'sentinels':
       return sentinels.length === 0
         ? addSentinels(data, fix)
         : scale(sentinels, fix.count) &&
-            each(sentinels, (service) => editSentinel(service, { kind: 'quorum', quorum: fix.quorum }, primaries));
+            changeAll(sentinels, (service) => editSentinel(service, { kind: 'quorum', quorum: fix.quorum }, primaries));
     case 'replicas':
       return scale(data.filter(isReplica), fix.count);
     case 'restart':
-      return each([...servers, ...services.filter((service) => runs(service, 'proxy'))], (service) =>
+      return changeAll([...servers, ...services.filter((service) => runs(service, 'proxy'))], (service) =>
         service.at('deploy', 'restart_policy').has()
           ? service.at('deploy', 'restart_policy', 'condition').set([], 'any')
           : service.at('restart').set([], 'unless-stopped'),
       );
     // The containers of one service cannot share a data directory.
     case 'volume':
-      return each(
+      return changeAll(
         data.filter((service) => countOf(service) === 1),
         (service) => addVolume(service, fix.directory),
       );
     case 'password':
       return (
-        each(servers, (service) => setPassword(service, sentinels.includes(service))) &&
+        changeAll(servers, (service) => setPassword(service, sentinels.includes(service))) &&
         services.filter((service) => service.image !== null && !servers.includes(service)).every(setToolPassword)
       );
     case 'exec':
-      return each(data, setExec);
+      return changeAll(data, setExec);
     case 'masterauth':
-      return each(data, addMasterauth);
+      return changeAll(data, addMasterauth);
     case 'memory':
-      return each(data, (service) =>
+      return changeAll(data, (service) =>
         [service.at('deploy', 'resources', 'limits', 'memory'), service.at('mem_limit')]
           .filter((limit) => limit.has())
           .every((limit) => limit.set([], memoryQuantity(fix.bytes).slice(0, -1))),
       );
     case 'grace':
-      return each(data, (service) => service.at('stop_grace_period').set([], `${fix.seconds}s`));
+      return changeAll(data, (service) => service.at('stop_grace_period').set([], `${fix.seconds}s`));
     case 'resolver':
-      return each(
+      return changeAll(
         services.filter(({ name }) => fix.services.includes(name)),
         (service) => editResolver((key) => service.at(key)),
       );
@@ -94,13 +98,13 @@ export const editCompose = (services: readonly Service[], fix: Fix, topology: To
 };
 
 /** Applies `change` to each service. Returns true if there is at least one service and every change succeeded. */
-const each = (services: readonly Service[], change: (service: Service) => boolean): boolean =>
+const changeAll = (services: readonly EditableService[], change: (service: EditableService) => boolean): boolean =>
   services.length > 0 && services.every(change);
 
-const setBitnami = (service: Service, name: string, value: string): boolean =>
+const setBitnami = (service: EditableService, name: string, value: string): boolean =>
   service.setVariable(variableName(service, name), value);
 
-const mountsOf = (service: Service): readonly string[] =>
+const mountsOf = (service: EditableService): readonly string[] =>
   ['volumes', 'configs'].flatMap((key) =>
     service
       .at(key)
@@ -112,19 +116,21 @@ const mountsOf = (service: Service): readonly string[] =>
  * Enables the AOF through Bitnami's variable, or through a server option if options or mounted files would override the
  * variable.
  */
-const setAppendOnly = (service: Service): boolean => {
+const setAppendOnly = (service: EditableService): boolean => {
   const words = ['appendonly', 'yes'];
   const isOverridden =
     hasServerOption(service, words) || mountsOf(service).some((mount) => mount.includes('/mounted-etc'));
-  return isSetUp(service) && !isOverridden
+  return usesBitnamiSetup(service) && !isOverridden
     ? setBitnami(service, 'AOF_ENABLED', 'yes')
     : setServerOption(service, 'data', words);
 };
 
 /** Adds `--masterauth` with the value of `--requirepass` copied verbatim, since that may be a variable. */
-const addMasterauth = (service: Service): boolean => {
+const addMasterauth = (service: EditableService): boolean => {
   const { command } = service;
-  const words = command.isList() ? (command.texts() ?? []) : wordsIn(command.scalar() ?? '').map(({ text }) => text);
+  const words = command.isList()
+    ? (command.texts() ?? [])
+    : tokenizeCommandLine(command.scalar() ?? '').map(({ text }) => text);
   const password = words.includes('--requirepass') ? words[words.lastIndexOf('--requirepass') + 1] : undefined;
   return (
     words.includes('--masterauth') ||
@@ -132,21 +138,24 @@ const addMasterauth = (service: Service): boolean => {
   );
 };
 
-const countOf = (service: Service): number =>
+const countOf = (service: EditableService): number =>
   Number(service.at('deploy', 'replicas').scalar() ?? service.at('scale').scalar() ?? 1);
 
 /** Sets the number of containers. This works only if there is exactly one service and it uses a Bitnami image. */
-const scale = ([first, ...others]: readonly Service[], count: number): boolean =>
+const scale = ([first, ...others]: readonly EditableService[], count: number): boolean =>
   first !== undefined &&
   others.length === 0 &&
-  isSetUp(first) &&
+  usesBitnamiSetup(first) &&
   (first.at('scale').has() ? first.at('scale') : first.at('deploy', 'replicas')).set([], count);
 
-const isReplica = (service: Service): boolean =>
+const isReplica = (service: EditableService): boolean =>
   /^(?:slave|replica|secondary)$/i.test(service.variable(variableName(service, 'REPLICATION_MODE')) ?? '');
 
 /** Adds a sentinel service to a deployment of Bitnami data nodes. */
-const addSentinels = (data: readonly Service[], { count, quorum }: Extract<Fix, { kind: 'sentinels' }>): boolean => {
+const addSentinels = (
+  data: readonly EditableService[],
+  { count, quorum }: Extract<Fix, { kind: 'sentinels' }>,
+): boolean => {
   const primary = data.find((service) => service.image?.kind === 'bitnami' && !isReplica(service));
   if (primary === undefined) return false;
   const prefix = primary.image?.product === 'valkey' ? 'VALKEY' : 'REDIS';
@@ -175,7 +184,7 @@ const addSentinels = (data: readonly Service[], { count, quorum }: Extract<Fix, 
  * Mounts a named volume on the data directory. An existing volume there is kept, unless it is shared through a YAML
  * anchor.
  */
-const addVolume = (service: Service, given: string | undefined): boolean => {
+const addVolume = (service: EditableService, given: string | undefined): boolean => {
   const { name, image, own, document } = service;
   const directory = given ?? (image === null || image.kind === 'official' ? '/data' : `/bitnami/${image.product}/data`);
   const volume = `${name}-data`;
@@ -193,16 +202,16 @@ const addVolume = (service: Service, given: string | undefined): boolean => {
   );
 };
 
-const setPassword = (service: Service, isSentinel: boolean): boolean => {
+const setPassword = (service: EditableService, isSentinel: boolean): boolean => {
   // With this variable, redis-cli in a health check logs in.
   if (service.at('healthcheck').has()) service.setVariable('REDISCLI_AUTH', PASSWORD);
-  if (!isSetUp(service)) return !isSentinel && setPasswordOptions(service, PASSWORD);
+  if (!usesBitnamiSetup(service)) return !isSentinel && setPasswordOptions(service, PASSWORD);
   const names = isSentinel ? ['MASTER_PASSWORD'] : isReplica(service) ? ['PASSWORD', 'MASTER_PASSWORD'] : ['PASSWORD'];
   return names.every((name) => setBitnami(service, name, PASSWORD)) && service.removeVariable('ALLOW_EMPTY_PASSWORD');
 };
 
 /** Adds the password to the redis-cli command of the service that creates the cluster. */
-const setToolPassword = ({ command }: Service): boolean => {
+const setToolPassword = ({ command }: EditableService): boolean => {
   const words = command.texts() ?? [];
   return (
     /^(?:redis|valkey)-cli\b/.test(words[0] ?? '') &&

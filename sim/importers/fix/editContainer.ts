@@ -5,21 +5,21 @@
 import type { KnownImage } from '../images/images.ts';
 import { TOOL_PROGRAM, prefixed } from '../../shell/programs.ts';
 import {
-  type Word,
+  type CommandLineToken,
   hasOption,
   isServerProgram,
   serverCommands,
   startsSentinel,
+  tokenizeCommandLine,
   withArguments,
   withOption,
-  wordsIn,
 } from './commandLine.ts';
 import { sentinelNames, withSentinelLine, withSentinelValues } from './editConf.ts';
 import { type Fix, sentinelOptionOf } from './fix.ts';
 import type { YamlEdit } from './yamlEdit.ts';
 import { withExec } from './withExec.ts';
 
-export interface Container {
+export interface EditableContainer {
   readonly name: string;
   /** The container's image, or null if it is unrecognised or built from a Dockerfile. */
   readonly image: KnownImage | null;
@@ -35,15 +35,15 @@ export interface Container {
 export type Role = 'data' | 'sentinel';
 
 const argumentsOf = (part: YamlEdit): readonly string[] =>
-  part.isList() ? (part.texts() ?? []) : wordsIn(part.scalar() ?? '').map(({ text }) => text);
+  part.isList() ? (part.texts() ?? []) : tokenizeCommandLine(part.scalar() ?? '').map(({ text }) => text);
 
-const commandOf = ({ entrypoint, command }: Container): readonly string[] => [
+const commandOf = ({ entrypoint, command }: EditableContainer): readonly string[] => [
   ...argumentsOf(entrypoint),
   ...argumentsOf(command),
 ];
 
 /** Whether the container starts the server directly, without a script. */
-const startsDirectly = (container: Container): boolean => {
+const startsDirectly = (container: EditableContainer): boolean => {
   const words = commandOf(container);
   const isPrefixed = container.image?.kind === 'official' && !container.entrypoint.has();
   const first = (isPrefixed ? prefixed(words, 'redis-server') : words).findIndex(isServerProgram);
@@ -54,27 +54,27 @@ const startsDirectly = (container: Container): boolean => {
 /** A text that may be a script, and the commands in it that start a server. */
 interface Script {
   readonly text: YamlEdit;
-  readonly commands: readonly (readonly Word[])[];
+  readonly commands: readonly (readonly CommandLineToken[])[];
 }
 
-const scriptsOf = ({ entrypoint, command }: Container): readonly Script[] =>
+const scriptsOf = ({ entrypoint, command }: EditableContainer): readonly Script[] =>
   [entrypoint, command].flatMap((part) =>
     part.isList()
       ? part.items().map(scriptIn)
-      : [{ text: part, commands: wordsIn(part.scalar() ?? '').flatMap(quotedCommands) }],
+      : [{ text: part, commands: tokenizeCommandLine(part.scalar() ?? '').flatMap(quotedCommands) }],
   );
 
 const scriptIn = (text: YamlEdit): Script => ({ text, commands: serverCommands(text.scalar() ?? '') });
 
 /** Finds the server commands inside a quoted argument, as in `sh -c "redis-server"`. */
-const quotedCommands = ({ text, start }: Word): Script['commands'] =>
+const quotedCommands = ({ text, start }: CommandLineToken): Script['commands'] =>
   /^["']/.test(text)
     ? serverCommands(text.slice(1, -1)).map((words) =>
         words.map((word) => ({ ...word, start: word.start + start + 1, end: word.end + start + 1 })),
       )
     : [];
 
-const textsOf = (words: readonly Word[]): readonly string[] => words.map(({ text }) => text);
+const textsOf = (words: readonly CommandLineToken[]): readonly string[] => words.map(({ text }) => text);
 
 const roleOf = (words: readonly string[]): Role => (startsSentinel(words) ? 'sentinel' : 'data');
 
@@ -82,7 +82,7 @@ const roleOf = (words: readonly string[]): Role => (startsSentinel(words) ? 'sen
  * Returns the roles of the servers that a container starts, judged by its command or else its name. A container that
  * only runs redis-cli has no role.
  */
-export const rolesOf = (container: Container): readonly Role[] => {
+export const rolesOf = (container: EditableContainer): readonly Role[] => {
   const { name, image } = container;
   const words = commandOf(container);
   if (startsDirectly(container)) return [roleOf(words)];
@@ -94,13 +94,13 @@ export const rolesOf = (container: Container): readonly Role[] => {
 };
 
 /** Returns the full name of a Bitnami variable, with the `REDIS_` or `VALKEY_` prefix that the container uses. */
-export const variableName = (container: Container, name: string): string => {
+export const variableName = (container: EditableContainer, name: string): string => {
   const [own, other] = container.image?.product === 'valkey' ? ['VALKEY', 'REDIS'] : ['REDIS', 'VALKEY'];
   return `${container.variable(`${other}_${name}`) === null ? own : other}_${name}`;
 };
 
 /** Whether Bitnami's setup configures the server. */
-export const isSetUp = (container: Container): boolean => {
+export const usesBitnamiSetup = (container: EditableContainer): boolean => {
   const words = commandOf(container);
   return (
     container.image !== null &&
@@ -112,8 +112,8 @@ export const isSetUp = (container: Container): boolean => {
 /**
  * Returns the name of the variable whose value the image appends to the server's arguments, or null if there is none.
  */
-const flagsVariable = (container: Container): string | null => {
-  if (isSetUp(container)) return variableName(container, 'EXTRA_FLAGS');
+const flagsVariable = (container: EditableContainer): string | null => {
+  if (usesBitnamiSetup(container)) return variableName(container, 'EXTRA_FLAGS');
   if (container.image?.isStack === true && commandOf(container).length === 0) return 'REDIS_ARGS';
   return container.image?.product === 'valkey' && container.variable('VALKEY_EXTRA_FLAGS') !== null
     ? 'VALKEY_EXTRA_FLAGS'
@@ -139,7 +139,7 @@ const inPart = (part: YamlEdit): Arguments => ({
  * Returns the server arguments in the container's scripts, last command first, so that an edit does not shift the
  * remaining offsets.
  */
-const inScripts = (container: Container, role: Role): readonly Arguments[] => {
+const inScripts = (container: EditableContainer, role: Role): readonly Arguments[] => {
   const own = scriptsOf(container);
   const scripts = own.some(({ commands }) => commands.length > 0) ? own : container.files.map(scriptIn);
   return scripts.flatMap(({ text, commands }) =>
@@ -153,12 +153,15 @@ const inScripts = (container: Container, role: Role): readonly Arguments[] => {
   );
 };
 
-const inVariable = (container: Container, name: string): Arguments => {
+const inVariable = (container: EditableContainer, name: string): Arguments => {
   const text = container.variable(name) ?? '';
-  return { words: textsOf(wordsIn(text)), set: (option) => container.setVariable(name, withOption(text, option)) };
+  return {
+    words: textsOf(tokenizeCommandLine(text)),
+    set: (option) => container.setVariable(name, withOption(text, option)),
+  };
 };
 
-const inCommand = (container: Container, role: Role): readonly Arguments[] => {
+const inCommand = (container: EditableContainer, role: Role): readonly Arguments[] => {
   const { entrypoint, command, image } = container;
   if (commandOf(container).length === 0 && image !== null)
     return [{ words: [], set: (option) => command.set([], withArguments([`${image.product}-server`], option)) }];
@@ -167,7 +170,7 @@ const inCommand = (container: Container, role: Role): readonly Arguments[] => {
 };
 
 /** Whether the server's arguments have the option, with any value. */
-export const hasServerOption = (container: Container, option: readonly string[]): boolean =>
+export const hasServerOption = (container: EditableContainer, option: readonly string[]): boolean =>
   hasOption(commandOf(container), option) ||
   hasOption(inVariable(container, flagsVariable(container) ?? '').words, option);
 
@@ -176,7 +179,7 @@ export const hasServerOption = (container: Container, option: readonly string[])
  * Returns false if that is impossible.
  */
 export const setServerOption = (
-  container: Container,
+  container: EditableContainer,
   role: Role,
   option: readonly string[],
   isAdded: boolean = true,
@@ -193,11 +196,11 @@ export const setServerOption = (
 };
 
 /** Adds `exec` to the container's start scripts, so that the server replaces the shell. */
-export const setExec = (container: Container): boolean => {
+export const setExec = (container: EditableContainer): boolean => {
   const { entrypoint, command, files } = container;
   const inScript = (script: string): string => withExec(script) ?? script;
   const inLine = (line: string): string =>
-    wordsIn(line)
+    tokenizeCommandLine(line)
       .filter(({ text }) => /^["']/.test(text))
       .reduceRight(
         (all, { text, start, end }) => all.slice(0, start + 1) + inScript(text.slice(1, -1)) + all.slice(end - 1),
@@ -216,7 +219,7 @@ export const setExec = (container: Container): boolean => {
  * Sets `--requirepass` and `--masterauth`. Fails if a script starts the server, since the shell would interpret the
  * password.
  */
-export const setPasswordOptions = (container: Container, password: string): boolean =>
+export const setPasswordOptions = (container: EditableContainer, password: string): boolean =>
   startsDirectly(container) &&
   ['requirepass', 'masterauth'].every((name) => setServerOption(container, 'data', [name, password]));
 
@@ -230,9 +233,9 @@ const SENTINEL_VARIABLES: Readonly<Partial<Record<Fix['kind'], string>>> = {
  * Changes a sentinel's quorum or an option. `primaries` lists the monitored names, in case its configuration file is
  * unavailable.
  */
-export const editSentinel = (container: Container, fix: Fix, primaries: readonly string[]): boolean => {
+export const editSentinel = (container: EditableContainer, fix: Fix, primaries: readonly string[]): boolean => {
   const option = sentinelOptionOf(fix);
-  if (isSetUp(container)) {
+  if (usesBitnamiSetup(container)) {
     const name = SENTINEL_VARIABLES[fix.kind];
     return (
       name !== undefined &&

@@ -12,14 +12,14 @@ import { readValues } from '../helm/valuesFiles.ts';
 import { findRelease } from '../kubernetes/importRelease.ts';
 import { isKustomization } from '../kubernetes/kustomize.ts';
 import { isManifest } from '../kubernetes/manifests.ts';
-import { SETS } from '../kubernetes/workloads.ts';
+import { WORKLOAD_KINDS } from '../kubernetes/workloads.ts';
 import { splitPasted } from '../pastedText.ts';
 import { entryAt } from '../yamlTree.ts';
 import { servicesOf } from './composeServices.ts';
 import { editCompose } from './editCompose.ts';
 import { editRedisConf, editSentinelConf, isSentinelConf } from './editConf.ts';
 import { editHelm } from './editHelm.ts';
-import { editOperated, isOperated } from './editOperated.ts';
+import { editOperatorResource, isOperatorResource } from './editOperated.ts';
 import { editPods } from './editPods.ts';
 import { editRelease } from './editRelease.ts';
 import { manifestEdits } from './manifestEdits.ts';
@@ -30,7 +30,7 @@ import { ValuesEdit } from './valuesEdit.ts';
 import { YamlEdit } from './yamlEdit.ts';
 
 /** The imported topology and the reader of referenced files. Fewer fixes are possible without them. */
-export interface Imported {
+export interface ImportContext {
   readonly topology?: Topology;
   readonly read?: ReadText | undefined;
 }
@@ -43,7 +43,7 @@ export const editFiles = (
   files: readonly DeploymentFile[],
   fix: Fix,
   chart?: string,
-  imported: Imported = {},
+  imported: ImportContext = {},
 ): readonly DeploymentFile[] | null => {
   const { topology } = imported;
   // Skip a directive that is already in effect, possibly through a default that the files do not show.
@@ -63,14 +63,14 @@ export const editFiles = (
   if (texts === null || texts.every((text, index) => text === plain[index]?.text)) return null;
   return files.map((one, index) => ({
     ...one,
-    text: spelledLike(one.text, `${parts[index]?.head}${texts[index]}${parts[index]?.tail}`),
+    text: restoreLineEndings(one.text, `${parts[index]?.head}${texts[index]}${parts[index]?.tail}`),
   }));
 };
 
 const LINE_END = /\r\n|\r|\n/g;
 
 /** Restores the byte-order mark of the original, and the ending of each of its lines. */
-const spelledLike = (original: string, text: string): string => {
+const restoreLineEndings = (original: string, text: string): string => {
   const mark = original.startsWith('\uFEFF') ? '\uFEFF' : '';
   if (!original.includes('\r')) return mark + text;
   const endings = original.match(LINE_END) ?? [];
@@ -93,7 +93,7 @@ const editYaml = (
   files: readonly DeploymentFile[],
   fix: Fix,
   wanted: string | undefined,
-  { topology, read }: Imported,
+  { topology, read }: ImportContext,
 ): readonly string[] | null => {
   const edits = new Map(files.map(({ file, text }) => [file, YamlEdit.of(text)]));
   const editOf = (file: string): YamlEdit => edits.get(file) ?? YamlEdit.of('');
@@ -107,10 +107,12 @@ const editYaml = (
       wanted,
     );
     if (found !== null) return editRelease(found, fix, all, (file) => edits.get(file) ?? null);
-    const operated = all.filter(isOperated);
+    const operated = all.filter(isOperatorResource);
     return operated.length > 0
-      ? operated.map((one) => editOperated(one, fix, all)).includes(true)
-      : all.filter(({ manifest }) => SETS.includes(manifest.kind)).every((one) => editPods(one, fix, all, primaries));
+      ? operated.map((one) => editOperatorResource(one, fix, all)).includes(true)
+      : all
+          .filter(({ manifest }) => WORKLOAD_KINDS.includes(manifest.kind))
+          .every((one) => editPods(one, fix, all, primaries));
   };
   const inValuesOrCompose = (): boolean => {
     const chart = findChart(readValues(files), wanted);

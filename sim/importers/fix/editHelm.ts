@@ -37,7 +37,7 @@ const setMemory = (values: ValuesEdit, section: string, bytes: number): boolean 
     ([path, value]) => values.set(`${section}.resources.${path}`, value),
   );
 
-const ofBitnami: Fixer = (values, fix) => {
+const fixBitnami: Fixer = (values, fix) => {
   const hasSentinels = values.reader.boolean('sentinel.enabled', false);
   const inDataPods = (path: string, value: unknown): boolean =>
     dataSections(values).every((section) => values.set(`${section}.${path}`, value));
@@ -83,13 +83,13 @@ const ofBitnami: Fixer = (values, fix) => {
   }
 };
 
-const ofOlder: Fixer = (values, fix) => {
+const fixOlderBitnami: Fixer = (values, fix) => {
   const hasSentinels = values.reader.boolean('sentinel.enabled', false);
   switch (fix.kind) {
     case 'quorum':
     case 'downAfter':
     case 'failoverTimeout':
-      return ofBitnami(values, fix);
+      return fixBitnami(values, fix);
     case 'sentinels':
       return (
         values.set('sentinel.enabled', true) &&
@@ -99,7 +99,7 @@ const ofOlder: Fixer = (values, fix) => {
     case 'replicas':
       return values.set('cluster.slaveCount', fix.count + (hasSentinels ? 1 : 0));
     case 'volume':
-      return ofBitnami(values, fix);
+      return fixBitnami(values, fix);
     case 'password':
       return values.set('usePassword', true) && values.setDefault('existingSecret', PASSWORD_SECRET);
     default:
@@ -107,7 +107,7 @@ const ofOlder: Fixer = (values, fix) => {
   }
 };
 
-const ofCluster: Fixer = (values, fix) => {
+const fixBitnamiCluster: Fixer = (values, fix) => {
   switch (fix.kind) {
     case 'volume':
       return values.set('persistence.enabled', true);
@@ -120,7 +120,7 @@ const ofCluster: Fixer = (values, fix) => {
   }
 };
 
-const ofHa: Fixer = (values, fix) => {
+const fixRedisHa: Fixer = (values, fix) => {
   switch (fix.kind) {
     case 'quorum':
       return values.set('sentinel.quorum', fix.quorum);
@@ -157,7 +157,7 @@ const VOLUME_SIZE = '8Gi';
 const EVERYTHING = '~* &* +@all';
 
 /** Applies a fix to the values of the Valkey chart versions that have no sentinels. */
-const ofValkey: Fixer = (values, fix) => {
+const fixValkey: Fixer = (values, fix) => {
   switch (fix.kind) {
     case 'replicas':
       return values.set('replica.enabled', true) && values.set('replica.replicas', fix.count);
@@ -176,12 +176,12 @@ const ofValkey: Fixer = (values, fix) => {
   }
 };
 
-const ofValkey1: Fixer = (values, fix) => {
+const fixValkey1: Fixer = (values, fix) => {
   switch (fix.kind) {
     case 'quorum':
     case 'downAfter':
     case 'failoverTimeout':
-      return ofBitnami(values, fix);
+      return fixBitnami(values, fix);
     case 'sentinels':
       return (
         values.reader.boolean('sentinel.enabled', false) &&
@@ -190,13 +190,13 @@ const ofValkey1: Fixer = (values, fix) => {
       );
     // In this chart version, the replica count includes the primary.
     case 'replicas':
-      return ofValkey(values, { ...fix, count: fix.count + 1 });
+      return fixValkey(values, { ...fix, count: fix.count + 1 });
     default:
-      return ofValkey(values, fix);
+      return fixValkey(values, fix);
   }
 };
 
-const ofCloudPirates: Fixer = (values, fix) => {
+const fixCloudPirates: Fixer = (values, fix) => {
   const replicated = (pods: number): boolean =>
     values.reader.text('architecture', '') !== 'cluster' &&
     values.set('architecture', 'replication') &&
@@ -206,7 +206,7 @@ const ofCloudPirates: Fixer = (values, fix) => {
     case 'downAfter':
     case 'failoverTimeout':
     case 'password':
-      return ofBitnami(values, fix);
+      return fixBitnami(values, fix);
     case 'sentinels':
       return replicated(fix.count) && values.set('sentinel.enabled', true) && values.set('sentinel.quorum', fix.quorum);
     case 'replicas':
@@ -229,11 +229,11 @@ const ofCloudPirates: Fixer = (values, fix) => {
 };
 
 const FIXERS: Readonly<Record<ChartKind, Fixer>> = {
-  redis: ofBitnami,
-  older: ofOlder,
-  cluster: ofCluster,
-  ha: ofHa,
-  valkey: ofValkey,
-  valkey1: ofValkey1,
-  cloudPirates: ofCloudPirates,
+  redis: fixBitnami,
+  older: fixOlderBitnami,
+  cluster: fixBitnamiCluster,
+  ha: fixRedisHa,
+  valkey: fixValkey,
+  valkey1: fixValkey1,
+  cloudPirates: fixCloudPirates,
 };

@@ -1,19 +1,22 @@
 /** Applies fixes to the custom resources of Kubernetes operators, and to the ConfigMaps that they reference. */
 import { SENTINEL_CONFIG } from '../kubernetes/redisFailover.ts';
 import { withDirective } from './editConf.ts';
-import { setApart } from './editPods.ts';
+import { addAntiAffinity } from './editPods.ts';
 import { type ManifestEdit, filesOf } from './manifestEdits.ts';
 import { type Fix, directiveOfFix, memoryQuantity, sentinelOptionOf, withLine } from './fix.ts';
 import type { YamlEdit } from './yamlEdit.ts';
 
-export const isOperated = ({ manifest }: ManifestEdit): boolean => Object.hasOwn(OPERATED, manifest.kind);
+export const isOperatorResource = ({ manifest }: ManifestEdit): boolean => Object.hasOwn(FIXERS_BY_KIND, manifest.kind);
 
 /**
  * Applies a fix to an operator's resource, and returns false if that is impossible. `all` holds the objects of all
  * files.
  */
-export const editOperated = ({ manifest, edit }: ManifestEdit, fix: Fix, all: readonly ManifestEdit[]): boolean =>
-  OPERATED[manifest.kind]?.(edit.at('spec'), fix, manifest.name, all) === true;
+export const editOperatorResource = (
+  { manifest, edit }: ManifestEdit,
+  fix: Fix,
+  all: readonly ManifestEdit[],
+): boolean => FIXERS_BY_KIND[manifest.kind]?.(edit.at('spec'), fix, manifest.name, all) === true;
 
 /** Applies a fix to the `spec` of the resource called `name`, and returns whether it succeeded. */
 type Fixer = (spec: YamlEdit, fix: Fix, name: string, all: readonly ManifestEdit[]) => boolean;
@@ -25,7 +28,7 @@ type Fixer = (spec: YamlEdit, fix: Fix, name: string, all: readonly ManifestEdit
 const putLine = (list: YamlEdit, words: readonly string[], byDefault: readonly string[] = []): boolean =>
   list.rewrite([], withLine(list.items().length === 0 ? byDefault : (list.texts() ?? []), words));
 
-const ofFailover: Fixer = (spec, fix) => {
+const fixRedisFailover: Fixer = (spec, fix) => {
   const [words, option] = [directiveOfFix(fix), sentinelOptionOf(fix)];
   if (words !== null) return putLine(spec.at('redis', 'customConfig'), words);
   switch (fix.kind) {
@@ -49,7 +52,7 @@ const setTimeouts = (config: YamlEdit, fix: Fix): boolean =>
   (fix.kind === 'downAfter' || fix.kind === 'failoverTimeout') &&
   config.set([fix.kind === 'downAfter' ? 'downAfterMilliseconds' : 'failoverTimeout'], String(fix.ms));
 
-const ofServers: Fixer = (spec, fix, _name, all) => {
+const fixServers: Fixer = (spec, fix, _name, all) => {
   const words = directiveOfFix(fix);
   if (words !== null) {
     // Edit the ConfigMap files too: a server starts with them, and gets `dynamicConfig` only later.
@@ -66,12 +69,12 @@ const ofServers: Fixer = (spec, fix, _name, all) => {
   return fix.kind === 'minReady' && spec.set(['kubernetesConfig', 'minReadySeconds'], fix.seconds);
 };
 
-const ofReplication: Fixer = (spec, fix, name, all) =>
+const fixRedisReplication: Fixer = (spec, fix, name, all) =>
   fix.kind === 'replicas'
     ? spec.set(['clusterSize'], fix.count + 1)
-    : (spec.has(['sentinel']) && setTimeouts(spec.at('sentinel'), fix)) || ofServers(spec, fix, name, all);
+    : (spec.has(['sentinel']) && setTimeouts(spec.at('sentinel'), fix)) || fixServers(spec, fix, name, all);
 
-const ofSentinel: Fixer = (spec, fix, name) => {
+const fixRedisSentinel: Fixer = (spec, fix, name) => {
   const config = spec.at('redisSentinelConfig');
   switch (fix.kind) {
     case 'quorum':
@@ -79,17 +82,17 @@ const ofSentinel: Fixer = (spec, fix, name) => {
     case 'sentinels':
       return spec.set(['clusterSize'], fix.count) && config.set(['quorum'], String(fix.quorum));
     case 'apart':
-      return setApart(spec, { app: `${name}-sentinel` });
+      return addAntiAffinity(spec, { app: `${name}-sentinel` });
     default:
       return setTimeouts(config, fix);
   }
 };
 
 /** The function that applies fixes to each kind of custom resource. */
-const OPERATED: Readonly<Record<string, Fixer>> = {
-  RedisFailover: ofFailover,
-  Redis: ofServers,
-  RedisReplication: ofReplication,
-  RedisCluster: ofServers,
-  RedisSentinel: ofSentinel,
+const FIXERS_BY_KIND: Readonly<Record<string, Fixer>> = {
+  RedisFailover: fixRedisFailover,
+  Redis: fixServers,
+  RedisReplication: fixRedisReplication,
+  RedisCluster: fixServers,
+  RedisSentinel: fixRedisSentinel,
 };

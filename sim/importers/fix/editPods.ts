@@ -5,7 +5,7 @@ import { isSelected, labelsIn } from '../kubernetes/workloads.ts';
 import { claimVolume } from './claimVolume.ts';
 import { editRedisConf, isSentinelConf } from './editConf.ts';
 import {
-  type Container,
+  type EditableContainer,
   type Role,
   editSentinel,
   rolesOf,
@@ -13,12 +13,12 @@ import {
   setPasswordOptions,
   setServerOption,
 } from './editContainer.ts';
-import { type HeldFile, type ManifestEdit, filesOf } from './manifestEdits.ts';
+import { type EmbeddedFile, type ManifestEdit, filesOf } from './manifestEdits.ts';
 import { type Fix, directiveOfFix, memoryQuantity } from './fix.ts';
 import type { YamlEdit } from './yamlEdit.ts';
 
 /** Adds an anti-affinity rule to the pod spec, so that pods with these labels run on separate nodes. */
-export const setApart = (pod: YamlEdit, labels: Readonly<Record<string, string>>): boolean => {
+export const addAntiAffinity = (pod: YamlEdit, labels: Readonly<Record<string, string>>): boolean => {
   const terms = pod.at('affinity', 'podAntiAffinity', 'requiredDuringSchedulingIgnoredDuringExecution');
   const topologyKey = 'kubernetes.io/hostname';
   return (
@@ -32,7 +32,7 @@ export const setApart = (pod: YamlEdit, labels: Readonly<Record<string, string>>
   );
 };
 
-interface PodContainer extends Container {
+interface PodContainer extends EditableContainer {
   readonly edit: YamlEdit;
   /** The container's redis.conf files, a subset of `files`. */
   readonly confs: readonly YamlEdit[];
@@ -91,7 +91,7 @@ export const editPods = (
       );
     }
     case 'apart':
-      return servers.length === 0 || labels.size === 0 || setApart(pod, Object.fromEntries(labels));
+      return servers.length === 0 || labels.size === 0 || addAntiAffinity(pod, Object.fromEntries(labels));
     case 'budget':
       return sentinels.length === 0 || labels.size === 0 || setBudget(own, labels, fix.away, all);
     case 'liveness':
@@ -147,7 +147,7 @@ const mountedBy = (
   containers: readonly YamlEdit[],
   pod: YamlEdit,
   all: readonly ManifestEdit[],
-): readonly HeldFile[] => {
+): readonly EmbeddedFile[] => {
   const names = containers
     .flatMap((container) => container.items(['volumeMounts']))
     .map((mount) => mount.scalar(['name']));
@@ -165,7 +165,7 @@ const mountedBy = (
 };
 
 /** Applies a volume's `items`, which selects keys and gives each a file path. */
-const renamed = (source: YamlEdit, files: readonly HeldFile[]): readonly HeldFile[] =>
+const renamed = (source: YamlEdit, files: readonly EmbeddedFile[]): readonly EmbeddedFile[] =>
   source.has(['items'])
     ? source
         .items(['items'])

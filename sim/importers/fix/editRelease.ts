@@ -2,7 +2,7 @@
  * Applies a fix to the Helm values of a release that Flux, Argo CD or K3s installs, wherever those values are defined.
  */
 import type { FoundRelease } from '../kubernetes/importRelease.ts';
-import type { ReleasePart, ValuesPlace } from '../kubernetes/release.ts';
+import type { ReleasePart, ValuesLocation } from '../kubernetes/release.ts';
 import { editHelm } from './editHelm.ts';
 import type { ManifestEdit } from './manifestEdits.ts';
 import type { Fix } from './fix.ts';
@@ -19,7 +19,7 @@ export const editRelease = (
   manifests: readonly ManifestEdit[],
   givenEdit: (file: string) => YamlEdit | null,
 ): boolean => {
-  const editAt = ({ manifest, path, form }: ValuesPlace): YamlEdit | null => {
+  const editAt = ({ manifest, path, form }: ValuesLocation): YamlEdit | null => {
     const edit = manifests.find((one) => one.manifest === manifest)?.edit.at(...path) ?? null;
     return form === 'text' ? (edit?.embedded() ?? null) : edit;
   };

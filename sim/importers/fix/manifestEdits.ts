@@ -27,7 +27,7 @@ const objectsIn = (edit: YamlEdit): readonly YamlEdit[] =>
     : [edit];
 
 /** A file stored in a ConfigMap, or in a Secret's `stringData`. */
-export interface HeldFile {
+export interface EmbeddedFile {
   readonly name: string;
   readonly text: YamlEdit;
 }
@@ -36,7 +36,7 @@ export const filesOf = (
   all: readonly ManifestEdit[],
   kind: 'ConfigMap' | 'Secret',
   holder: string | null,
-): readonly HeldFile[] =>
+): readonly EmbeddedFile[] =>
   all
     .filter(({ manifest }) => manifest.kind === kind && manifest.name === holder)
     .map(({ edit }) => edit.at(kind === 'Secret' ? 'stringData' : 'data'))

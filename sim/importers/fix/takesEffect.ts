@@ -10,14 +10,14 @@ import { applyFix } from './applyFix.ts';
 /** Whether a fix is in effect. `before` and `after` are the topologies imported without and with the edit. */
 export const takesEffect = (fix: Fix, before: Topology, after: Topology): boolean =>
   after.processes.length >= before.processes.length &&
-  (after.processes.some((process) => wantedOf(fix, process).length > 0)
+  (after.processes.some((process) => expectedDirectives(fix, process).length > 0)
     ? hasSetting(fix, before, after)
     : JSON.stringify(applyFix(after, fix) ?? after) === JSON.stringify(after));
 
 /** Whether every server that the fix concerns has the new value, and has kept its other directives. */
 const hasSetting = (fix: Fix, before: Topology, after: Topology): boolean =>
   after.processes.every((process) => {
-    const wanted = wantedOf(fix, process);
+    const wanted = expectedDirectives(fix, process);
     const lines = linesOf(process);
     const old = before.processes.find(({ name }) => name === process.name);
     const isOf = (line: string, words: readonly string[]): boolean =>
@@ -48,7 +48,7 @@ const isLast = (lines: readonly string[], [name, first = '', ...rest]: readonly 
   return `${own.at(-1)} `.includes(` ${[first, ...rest].join(' ').toLowerCase()} `);
 };
 
-const wantedOf = (fix: Fix, process: ProcessSpec): readonly (readonly string[])[] => {
+const expectedDirectives = (fix: Fix, process: ProcessSpec): readonly (readonly string[])[] => {
   const [words, option] = [directiveOfFix(fix), fix.kind === 'password' ? null : sentinelOptionOf(fix)];
   if (process.kind === 'redis') return words === null ? [] : [withCurrentName(words)];
   return option === null ? [] : monitoredNames([process]).map((name) => ['sentinel', option.name, name, option.value]);

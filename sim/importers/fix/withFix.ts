@@ -10,7 +10,7 @@ import type { ReadText, Topology } from '../../topology/topology.ts';
 import { applyFix } from './applyFix.ts';
 
 /** A deployment as described by its files. `place` is the text of the placement file, or `null` if there is none. */
-export interface Deployment {
+export interface DeploymentSources {
   readonly files: readonly DeploymentFile[];
   readonly place: string | null;
   /** Reads the files that the deployment files reference. */
@@ -20,10 +20,10 @@ export interface Deployment {
 }
 
 /** Imports a deployment as a topology. Throws `ScenarioError` if the input is invalid. */
-export type Load = (deployment: Deployment) => Topology;
+export type Load = (deployment: DeploymentSources) => Topology;
 
-export interface Loaded {
-  readonly deployment: Deployment;
+export interface LoadedDeployment {
+  readonly deployment: DeploymentSources;
   readonly topology: Topology;
   /**
    * Set if a fix was applied only to the topology, because no file edit produces it. The user must apply it manually.
@@ -35,7 +35,7 @@ export interface Loaded {
  * Applies a fix. Prefers editing and re-importing the files, which also updates settings that a chart derives from a
  * value. Returns null if neither the topology nor the files can express the fix.
  */
-export const withFix = (start: Loaded, fix: Fix, load: Load): Loaded | null => {
+export const withFix = (start: LoadedDeployment, fix: Fix, load: Load): LoadedDeployment | null => {
   const topology = applyFix(start.topology, fix);
   if (topology === null && fix.kind === 'place') return null;
   if (topology !== null && takesEffect(fix, start.topology, start.topology)) return start;
@@ -53,8 +53,8 @@ const editsFor = (fix: Fix): readonly Fix[] => {
   return fix.mount !== undefined ? [moved] : fix.directory === '/' ? [{ kind: 'volume' }, moved] : [fix];
 };
 
-const withEdit = ({ deployment, topology }: Loaded, fix: Fix, load: Load): Loaded | null => {
-  const files = editsFor(fix).reduce<Deployment['files'] | null>(
+const withEdit = ({ deployment, topology }: LoadedDeployment, fix: Fix, load: Load): LoadedDeployment | null => {
+  const files = editsFor(fix).reduce<DeploymentSources['files'] | null>(
     (some, edit) => some && editFiles(some, edit, chartChoiceOf(topology), { topology, read: deployment.read }),
     deployment.files,
   );
@@ -78,8 +78,8 @@ const withEdit = ({ deployment, topology }: Loaded, fix: Fix, load: Load): Loade
  * Applies the fixes in order. Returns null if any is impossible, so that a partial change is never evaluated as the
  * whole.
  */
-export const withFixes = (start: Loaded, fixes: readonly Fix[], load: Load): Loaded | null =>
-  fixes.reduce<Loaded | null>((loaded, fix) => loaded && withFix(loaded, fix, load), start);
+export const withFixes = (start: LoadedDeployment, fixes: readonly Fix[], load: Load): LoadedDeployment | null =>
+  fixes.reduce<LoadedDeployment | null>((loaded, fix) => loaded && withFix(loaded, fix, load), start);
 
 /** The placement file that a fix creates, next to the deployment's first file. */
 export const newPlaceFile = (first: string): string => first.replace(/[^/\\]*$/, 'place.yaml');
@@ -89,8 +89,8 @@ export const newPlaceFile = (first: string): string => first.replace(/[^/\\]*$/,
  * there is none.
  */
 export const changedFiles = (
-  before: Deployment,
-  after: Deployment,
+  before: DeploymentSources,
+  after: DeploymentSources,
   placeFile: string | null,
 ): readonly ChangedFile[] => {
   const place = {

@@ -1,18 +1,18 @@
 /**
  * Identifies a chart by the keys in its values, and refuses the values of charts that are not supported.
  *
- * Source: the `values.yaml` of each chart in `CHARTS` and `OTHERS`.
+ * Source: the `values.yaml` of each chart in `CHARTS` and `UNSUPPORTED_CHARTS`.
  */
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type YamlMap, entryAt, textAt, yamlError } from '../yamlTree.ts';
 import { BITNAMI_KEYS } from './helmValues.ts';
-import { RENDER_IT } from './renderCommand.ts';
+import { HELM_TEMPLATE_HINT } from './renderCommand.ts';
 import type { ChartKind } from './knownCharts.ts';
 import type { Values } from './valuesFiles.ts';
 
 /** Value paths that CloudPirates' `valkey` chart has and its `redis` chart lacks. */
-export const OF_CLOUDPIRATES_VALKEY: readonly string[] = [
+export const CLOUDPIRATES_VALKEY_PATHS: readonly string[] = [
   'externalReplica',
   'config.maxMemory',
   'config.maxMemoryPolicy',
@@ -20,7 +20,7 @@ export const OF_CLOUDPIRATES_VALKEY: readonly string[] = [
   'sentinel.masterProxy',
 ];
 
-interface Marks {
+interface IdentifyingKeys {
   /** Paths that only this chart has. */
   readonly own: readonly string[];
   /** Paths that other charts have too. Two matches are enough to identify the chart. */
@@ -32,7 +32,7 @@ interface Marks {
 }
 
 /** The identifying keys of each chart. The order matters: keys overlap between charts, and the first match wins. */
-const CHARTS: readonly (readonly [ChartKind, Marks])[] = [
+const CHARTS: readonly (readonly [ChartKind, IdentifyingKeys])[] = [
   [
     'cloudPirates',
     {
@@ -42,7 +42,7 @@ const CHARTS: readonly (readonly [ChartKind, Marks])[] = [
         'config.content',
         'config.mountPath',
         'sentinel.config.announceHostnames',
-        ...OF_CLOUDPIRATES_VALKEY,
+        ...CLOUDPIRATES_VALKEY_PATHS,
       ],
       shared: ['architecture', 'replicaCount', 'sentinel.masterName'],
       not: ['master', 'primary', 'replica', 'commonConfiguration'],
@@ -127,7 +127,7 @@ const CHARTS: readonly (readonly [ChartKind, Marks])[] = [
 ];
 
 /** Charts that are refused, with keys that only they have. */
-const OTHERS: readonly (readonly [string, readonly string[]])[] = [
+const UNSUPPORTED_CHARTS: readonly (readonly [string, readonly string[]])[] = [
   ["groundhog2k's redis or valkey chart", ['haMode', 'redisConfig', 'sentinelConfig', 'useDeploymentWhenNonHA']],
   ["Enapter's keydb chart", ['activeReplicas', 'multiMaster']],
   [
@@ -158,15 +158,21 @@ const refusal = (values: Values, map: YamlMap, path: string, key: string, messag
 
 /** Throws `ScenarioError` if the map at `path` has a key of a chart that is known and not supported. */
 export const refuseOtherChart = (values: Values, map: YamlMap, path: string): void => {
-  for (const [chart, marks] of OTHERS) {
+  for (const [chart, marks] of UNSUPPORTED_CHARTS) {
     const key = marks.find((one) => map.entries.has(one));
     if (key !== undefined)
-      throw refusal(values, map, path, key, said`belongs to ${chart}, whose values are not supported; ${RENDER_IT}`);
+      throw refusal(
+        values,
+        map,
+        path,
+        key,
+        said`belongs to ${chart}, whose values are not supported; ${HELM_TEMPLATE_HINT}`,
+      );
   }
 };
 
 /** Keys with which other charts choose the topology. Ignoring one would check a different deployment. */
-const OF_TOPOLOGY =
+const TOPOLOGY_KEY =
   /^(?:mode|deployment(?:Mode|Type)|replication|replicaCount|nodes|shards|ha|highAvailability|sentinels)$/;
 /** Keys that users of Bitnami's chart often put at the top by mistake. */
 const MISPLACED: readonly string[] = [
@@ -191,13 +197,13 @@ export const refuseUnknownKeys = (values: Values, map: YamlMap, path: string): v
   const keys = [...map.entries.keys()];
   const foreign = keys.filter((key) => !BITNAMI_KEYS.includes(key) && !MISPLACED.includes(key));
   const isMostlyForeign = foreign.length >= FOREIGN_MIN && foreign.length * 2 > keys.length;
-  const key = foreign.find((one) => OF_TOPOLOGY.test(one)) ?? (isMostlyForeign ? foreign[0] : undefined);
+  const key = foreign.find((one) => TOPOLOGY_KEY.test(one)) ?? (isMostlyForeign ? foreign[0] : undefined);
   if (key !== undefined)
     throw refusal(
       values,
       map,
       path,
       key,
-      said`belongs to a chart that is not recognised; name the chart with --chart, or ${RENDER_IT}`,
+      said`belongs to a chart that is not recognised; name the chart with --chart, or ${HELM_TEMPLATE_HINT}`,
     );
 };

@@ -24,7 +24,7 @@ export const chartChoiceOf = ({ chart, chartVersion = '' }: Naming): string | un
 
 export const chartNotes = (reader: HelmReader, { kind, product, version, isAssumed }: Chart): readonly Said[] => {
   const known = knownChart(kind, product);
-  const shared = isAssumed && kind === 'redis' && !['master', 'replica'].some((key) => reader.says(key));
+  const shared = isAssumed && kind === 'redis' && !['master', 'replica'].some((key) => reader.has(key));
   const foreign = shared ? reader.keysBesides(BITNAMI_KEYS).filter((key) => CLOUDPIRATES_KEYS.includes(key)) : [];
   return [
     ...(foreign.length === 0

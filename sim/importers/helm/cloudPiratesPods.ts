@@ -16,7 +16,7 @@ import type { HealthQuestion, PreStop } from '../../topology/platform.ts';
 import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { AskSentinels, ClusterSetup, ProcessSpec, Topology } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
-import { ANY_ANSWER } from '../ownProbes.ts';
+import { ANY_PING_REPLY } from '../ownProbes.ts';
 import { readUpdate, strategyAt } from '../podUpdate.ts';
 import type { Chart } from './helmChart.ts';
 import { PING, type ProbeDefaults, budgetOf, graceMsOf, podOf, probesOf } from './helmHealth.ts';
@@ -26,7 +26,7 @@ import {
   confLines,
   extraFlags,
   linesOfText,
-  placesWithoutPreset,
+  placementWithoutPreset,
   readName,
   readPassword,
   readQuorum,
@@ -50,7 +50,7 @@ export const CLOUDPIRATES_KEYS: readonly string[] = `
   .split(/\s+/);
 
 /** A PING that accepts any reply, since the chart's liveness probe does not check the reply. */
-const ANSWERS: HealthQuestion = { command: ['PING'], wants: ANY_ANSWER };
+const PING_ANY_REPLY: HealthQuestion = { command: ['PING'], wants: ANY_PING_REPLY };
 const PROBES: Readonly<
   Record<Chart['product'], Readonly<Record<'startup' | 'liveness' | 'readiness', ProbeDefaults>>>
 > = {
@@ -94,7 +94,7 @@ export const cloudPiratesPods = (
 ): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
   const release = releaseOf(reader, chart);
   const { name, pods, ask } = release;
-  const { places, mayShare } = placesWithoutPreset(reader, '');
+  const { places, mayShare } = placementWithoutPreset(reader, '');
   const budget = reader.boolean('pdb.enabled', false) ? budgetOf(reader, 'pdb', pods.length, pods.length - 1) : null;
   const update = readUpdate(
     reader,
@@ -204,8 +204,8 @@ const dataNode = (release: Release, pod: string): ProcessSpec => {
     origin: `${reader.file}: pod ${pod}`,
     ...memoryOf(reader, ''),
     ...probesOf(reader, '', {
-      startup: { asks: [ANSWERS], defaults: probes.startup },
-      liveness: { asks: [ANSWERS], defaults: probes.liveness },
+      startup: { asks: [PING_ANY_REPLY], defaults: probes.startup },
+      liveness: { asks: [PING_ANY_REPLY], defaults: probes.liveness },
       readiness: { asks: [PING], defaults: probes.readiness },
     }),
     ...serverHook(release),

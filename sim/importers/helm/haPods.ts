@@ -15,24 +15,24 @@ import { sha256 } from '../../../engine/core/sha256.ts';
 import { addressAt } from '../../topology/addresses.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { type ConfLine, lineOfWords, readConf } from '../conf/redisConf.ts';
-import { movedToLine } from '../placed.ts';
+import { padToLine } from '../placed.ts';
 import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { HealthQuestion } from '../../topology/platform.ts';
 import type { Entrypoint, MachineSpec, ProcessSpec } from '../../topology/topology.ts';
 import type { Chart } from './helmChart.ts';
 import {
-  LIVES,
+  LIVENESS_PING,
   PING,
   type ProbeDefaults,
   budgetOf,
   graceMsOf,
-  preStopOf,
   podOf as podIn,
+  preStopOf,
   probesOf,
   updateOf,
 } from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, podPlaces, readName, readPassword } from './helmPods.ts';
+import { NAMESPACE, podPlacement, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { MS_MAX, PODS_MAX, PORT_MAX } from './helmValues.ts';
 import { SECONDS_MAX } from '../ownProbes.ts';
@@ -55,15 +55,15 @@ const CONFIG: Readonly<Record<string, string>> = {
 const TRIES = 3;
 const PAUSE_MS = 5000;
 const ID_LENGTH = 40;
-const PROBED: ProbeDefaults = { delay: 30, every: 15, timeout: 15, failures: 5 };
+const PROBE_DEFAULTS: ProbeDefaults = { delay: 30, every: 15, timeout: 15, failures: 5 };
 /** A probe check that passes for a primary, or for a replica that is connected to its primary. */
-const IN_STEP: HealthQuestion = { command: ['ROLE'], wants: ['master', ' connected '] };
+const PRIMARY_OR_CONNECTED: HealthQuestion = { command: ['ROLE'], wants: ['master', ' connected '] };
 /** How long the preStop hook waits for the failover that it requests. */
 const HOOK_MS = 30_000;
 /** The number of rounds without a reply after which the sidecar resets a sentinel. */
 const RESET_AFTER = 5;
 
-export interface Ha {
+export interface RedisHaRelease {
   readonly name: string;
   readonly hosts: readonly string[];
   readonly port: number;
@@ -84,7 +84,7 @@ export const haPods = (reader: HelmReader, chart: Chart): Deployed => {
   const group = reader.text('redis.masterGroupName', 'mymaster');
   if (!/^[\w.-]{1,63}$/.test(group))
     throw reader.error('redis.masterGroupName', said`'${group}' is not a valid primary name for Sentinel`);
-  const ha: Ha = {
+  const ha: RedisHaRelease = {
     name,
     group,
     announcesNames,
@@ -101,7 +101,7 @@ export const haPods = (reader: HelmReader, chart: Chart): Deployed => {
     persistentData: reader.boolean('persistentVolume.enabled', true) || reader.text('hostPath.path', '') !== '',
   };
   const config = configLines(reader);
-  const places = podPlaces(reader, '', (path) =>
+  const places = podPlacement(reader, '', (path) =>
     path === 'affinity'
       ? /topologyKey:\s*\S*zone/.test(reader.text(path, ''))
       : reader.boolean(`${path}.enabled`, false) && /^$|zone$/.test(reader.text(`${path}.topologyKey`, '')),
@@ -131,7 +131,7 @@ export const haPods = (reader: HelmReader, chart: Chart): Deployed => {
 
 const dataNode = (
   reader: HelmReader,
-  ha: Ha,
+  ha: RedisHaRelease,
   config: ProcessSpec['directives'],
   pod: string,
   index: number,
@@ -173,9 +173,9 @@ const dataNode = (
     ...common(reader, ha, pod),
     ...memoryOf(reader, 'redis'),
     ...probesOf(reader, 'redis', {
-      startup: { asks: [PING, IN_STEP], defaults: PROBED },
-      liveness: { asks: [LIVES], defaults: PROBED },
-      readiness: { asks: [PING, IN_STEP], defaults: PROBED },
+      startup: { asks: [PING, PRIMARY_OR_CONNECTED], defaults: PROBE_DEFAULTS },
+      liveness: { asks: [LIVENESS_PING], defaults: PROBE_DEFAULTS },
+      readiness: { asks: [PING, PRIMARY_OR_CONNECTED], defaults: PROBE_DEFAULTS },
     }),
     ...preStopOf(reader, 'redis.lifecycle', {
       handOver: {
@@ -196,7 +196,7 @@ const dataNode = (
   };
 };
 
-const sentinel = (reader: HelmReader, ha: Ha, pod: string, index: number): ProcessSpec => {
+const sentinel = (reader: HelmReader, ha: RedisHaRelease, pod: string, index: number): ProcessSpec => {
   const {
     name,
     group,
@@ -232,9 +232,9 @@ const sentinel = (reader: HelmReader, ha: Ha, pod: string, index: number): Proce
     ...common(reader, ha, pod),
     ...memoryOf(reader, 'sentinel'),
     ...probesOf(reader, 'sentinel', {
-      startup: { asks: [PING], defaults: { ...PROBED, delay: 5, every: 10, failures: 3 } },
-      liveness: { asks: [PING], defaults: PROBED },
-      readiness: { asks: [PING], defaults: { ...PROBED, successes: 3 } },
+      startup: { asks: [PING], defaults: { ...PROBE_DEFAULTS, delay: 5, every: 10, failures: 3 } },
+      liveness: { asks: [PING], defaults: PROBE_DEFAULTS },
+      readiness: { asks: [PING], defaults: { ...PROBE_DEFAULTS, successes: 3 } },
     }),
     ...preStopOf(reader, 'sentinel.lifecycle', null),
   };
@@ -243,7 +243,7 @@ const sentinel = (reader: HelmReader, ha: Ha, pod: string, index: number): Proce
 /** Returns the settings that a pod's server and sentinel containers share. */
 const common = (
   reader: HelmReader,
-  ha: Ha,
+  ha: RedisHaRelease,
   pod: string,
 ): Pick<ProcessSpec, 'configFile' | 'entrypoint' | 'restart' | 'persistentData' | 'origin'> => {
   const entrypoint: Entrypoint = {
@@ -270,7 +270,7 @@ const common = (
 
 /** Converts `redis.config` to directives as the chart does: sorted by name, with one line per item of a list. */
 const configLines = (reader: HelmReader): ProcessSpec['directives'] => {
-  const at = reader.placed('redis.config');
+  const at = reader.locate('redis.config');
   const given = reader.find('redis.config')?.value;
   if (given !== undefined && given.kind !== 'map') throw reader.error('redis.config', said`must be a map`);
   const names = [...new Set([...Object.keys(CONFIG), ...(given?.entries.keys() ?? [])])].sort();
@@ -282,7 +282,7 @@ const configLines = (reader: HelmReader): ProcessSpec['directives'] => {
       if (item.kind !== 'scalar') throw reader.error(`redis.config.${name}`, said`must be a single value`);
       return item.value === null
         ? []
-        : readConf(movedToLine(`${name} ${item.value}`, item.line), at.file, () => 'unknown', `${at.key}.${name}`);
+        : readConf(padToLine(`${name} ${item.value}`, item.line), at.file, () => 'unknown', `${at.key}.${name}`);
     });
   });
   return checkLines(lines, 'redis', at.file, (warning) => reader.note(warning)).map(({ words }) => words);

@@ -14,13 +14,13 @@ import { timeMs } from '../../proxy/configValues.ts';
 import { escaped } from '../../proxy/configWords.ts';
 import { type HealthProbe, KUBERNETES_DELAYS } from '../../topology/platform.ts';
 import { pingCheck, roleCheck } from '../../topology/writtenProxies.ts';
-import { movedToLine } from '../placed.ts';
+import { padToLine } from '../placed.ts';
 import { strategyAt } from '../podUpdate.ts';
-import { type Deployed, type ProxyInstance, bypassed, deployProxies, httpQuestion } from '../proxy/deployProxies.ts';
+import { type Deployed, type ProxyInstance, bypassed, deployProxies, httpHealthCheck } from '../proxy/deployProxies.ts';
 import { type ProxyLine, proxyLines } from '../proxy/proxyFile.ts';
-import type { Ha } from './haPods.ts';
+import type { RedisHaRelease } from './haPods.ts';
 import { budgetOf, podOf, preStopOf, updateOf } from './helmHealth.ts';
-import { NAMESPACE, type PodPlaces } from './helmPods.ts';
+import { NAMESPACE, type PodPlacement } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { PODS_MAX, PORT_MAX } from './helmValues.ts';
 
@@ -34,7 +34,7 @@ const GRACE_MS = 30_000;
 const FALL_MAX = 1000;
 const TIMEOUTS = { connect: '4s', server: '330s', client: '330s', check: '2s', tunnel: '1h' } as const;
 const PROBE: HealthProbe = {
-  asks: [httpQuestion(HEALTH_PORT)],
+  asks: [httpHealthCheck(HEALTH_PORT)],
   delayMs: 5000,
   everyMs: 3000,
   timeoutMs: 1000,
@@ -45,9 +45,14 @@ const PROBE: HealthProbe = {
 /**
  * Adds the chart's HAProxy pods to `servers` if `haproxy.enabled` is set. `placeOf` gives a pod's placement by index.
  */
-export const withHaProxies = (reader: HelmReader, ha: Ha, servers: Deployed, placeOf: PodPlaces): Deployed => {
+export const withHaProxies = (
+  reader: HelmReader,
+  ha: RedisHaRelease,
+  servers: Deployed,
+  placeOf: PodPlacement,
+): Deployed => {
   if (!reader.boolean('haproxy.enabled', false)) return servers;
-  const at = reader.placed('haproxy.enabled');
+  const at = reader.locate('haproxy.enabled');
   const custom = reader.text('haproxy.customConfig', '');
   if (custom.includes('{{')) {
     reader.warn(
@@ -68,7 +73,7 @@ export const withHaProxies = (reader: HelmReader, ha: Ha, servers: Deployed, pla
   return deployProxies(servers, [group], (warning) => reader.note(warning));
 };
 
-const instancesOf = (reader: HelmReader, ha: Ha, placeOf: PodPlaces): readonly ProxyInstance[] => {
+const instancesOf = (reader: HelmReader, ha: RedisHaRelease, placeOf: PodPlacement): readonly ProxyInstance[] => {
   const set = `${ha.name}-haproxy`;
   const count = reader.integer('haproxy.replicas', 3, 0, PODS_MAX);
   const { pod } = podOf(
@@ -102,15 +107,15 @@ const instancesOf = (reader: HelmReader, ha: Ha, placeOf: PodPlaces): readonly P
  * Returns the text that the init container substitutes for `REPLACE_ANNOUNCE<n>`. The CRLF keeps 10.0.0.1 from matching
  * 10.0.0.10.
  */
-const announced = ({ name, resolvesNames }: Ha, { machines }: Deployed, index: number): string =>
+const announced = ({ name, resolvesNames }: RedisHaRelease, { machines }: Deployed, index: number): string =>
   resolvesNames ? `${name}-announce-${index}.${NAMESPACE}.svc` : escaped(`${machines[index]?.address}\r\n`);
 
 /**
  * Reads the user's HAProxy configuration at `path`, substituting the init container's placeholders and the pod's
  * variables.
  */
-const linesAt = (reader: HelmReader, ha: Ha, servers: Deployed, path: string): readonly ProxyLine[] => {
-  const { file, line } = reader.placed(path);
+const linesAt = (reader: HelmReader, ha: RedisHaRelease, servers: Deployed, path: string): readonly ProxyLine[] => {
+  const { file, line } = reader.locate(path);
   const variables = new Map([
     ['AUTH', ha.password],
     ['SENTINELAUTH', ha.sentinelPassword],
@@ -124,12 +129,12 @@ const linesAt = (reader: HelmReader, ha: Ha, servers: Deployed, path: string): r
         /^[\w-]+-announce-(\d{1,3})(?:\.[\w.-]+)?(?=:\d+$)/,
         (_, index: string) => `${ha.name}-announce-${index}`,
       );
-  return proxyLines(file, movedToLine(reader.text(path, ''), line), (name) => variables.get(name) ?? undefined).map(
+  return proxyLines(file, padToLine(reader.text(path, ''), line), (name) => variables.get(name) ?? undefined).map(
     (one) => ({ ...one, words: one.words.map(completed) }),
   );
 };
 
-const chartLines = (reader: HelmReader, ha: Ha, servers: Deployed): Lines => {
+const chartLines = (reader: HelmReader, ha: RedisHaRelease, servers: Deployed): Lines => {
   const time = (path: string, otherwise: string): string => {
     const value = reader.text(`haproxy.${path}`, otherwise);
     if (timeMs(value) === null)

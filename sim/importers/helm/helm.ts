@@ -11,7 +11,7 @@ import type { SourceLocation } from '../placed.ts';
 import { withOrder } from '../podUpdate.ts';
 import { warnOfMesh, warnOfProbePorts } from '../unread/podSurroundings.ts';
 import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
-import { told, recording } from '../warnings.ts';
+import { warningFields, withWarningsOnError } from '../warnings.ts';
 import { chartNotes, namingOf } from './chartNaming.ts';
 import { cloudPiratesPods } from './cloudPiratesPods.ts';
 import { haPods } from './haPods.ts';
@@ -46,10 +46,10 @@ export const importHelmValues = (
  * result.
  */
 export const importChart = (chart: Chart, warnings: readonly Sentence[], versions: ImageVersions): Topology => {
-  const defaults = versions.isEarlier ? {} : defaultsOf(knownChart(chart.kind, chart.product), chart.version);
+  const defaults = versions.isLegacyImport ? {} : defaultsOf(knownChart(chart.kind, chart.product), chart.version);
   const reader = new HelmReader(chart.place, defaults);
   for (const warning of warnings) reader.note(warning);
-  return recording(
+  return withWarningsOnError(
     () => reader.warnings,
     () => deployChart(reader, chart, defaults['image.tag'] ?? '', versions),
   );
@@ -72,9 +72,9 @@ const deployChart = (reader: HelmReader, chart: Chart, tag: string, versions: Im
   }
   const version = versions.of({ product: chart.product, tag: reader.text('image.tag', '') || tag });
   const secured = reader.boolean('tls.enabled', false) ? processes.map(withTls) : processes;
-  const notes = [...versions.notes, ...(versions.isEarlier ? [] : chartNotes(reader, chart))];
+  const notes = [...versions.notes, ...(versions.isLegacyImport ? [] : chartNotes(reader, chart))];
   const warn = ({ key }: SourceLocation, message: Sentence): void => reader.warn(key, message);
-  const machines = withOrder(pods.machines, hasOrderedPods(reader, chart) && !versions.isEarlier);
+  const machines = withOrder(pods.machines, hasOrderedPods(reader, chart) && !versions.isLegacyImport);
   warnOfSharedClaims(reader, chart, processes.filter(({ kind }) => kind === 'redis').length);
   warnOfProbePorts(chart.place.root, secured, warn);
   warnOfMesh(chart.place.root, warn);
@@ -91,7 +91,7 @@ const deployChart = (reader: HelmReader, chart: Chart, tag: string, versions: Im
       ...version,
     })),
     ...(proxies === undefined ? {} : { proxies }),
-    ...told(reader.warnings, notes),
+    ...warningFields(reader.warnings, notes),
   };
 };
 

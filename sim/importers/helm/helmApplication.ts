@@ -5,7 +5,7 @@
  * Source: Kubernetes, "Define Environment Variables for a Container". A pod that exits is restarted.
  */
 import { said } from '../../../engine/core/said.ts';
-import { type DeployedApplication, noService } from '../application.ts';
+import { type DeployedApplication, unknownServiceError } from '../application.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { findChart } from './helmChart.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, yamlError } from '../yamlTree.ts';
@@ -31,7 +31,7 @@ export const helmApplication = (
     ),
   );
   const map = applications.get(service);
-  if (map === undefined) throw noService(service, file, [...applications.keys()]);
+  if (map === undefined) throw unknownServiceError(service, file, [...applications.keys()]);
   const environment: Record<string, string> = {};
   for (const name of VARIABLES) {
     const entry = map.entries.get(name);

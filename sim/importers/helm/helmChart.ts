@@ -8,14 +8,14 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { unknownName } from '../../text/nearest.ts';
 import { type YamlEntry, type YamlMap, yamlError, peek } from '../yamlTree.ts';
-import { OF_CLOUDPIRATES_VALKEY, chartByKeys, hasAt, refuseOtherChart, refuseUnknownKeys } from './chartKeys.ts';
-import type { ChartPlace } from './helmReader.ts';
+import { CLOUDPIRATES_VALKEY_PATHS, chartByKeys, hasAt, refuseOtherChart, refuseUnknownKeys } from './chartKeys.ts';
+import type { ChartLocation } from './helmReader.ts';
 import { CHART_NAMES, type ChartKind, type KnownChart, chartsNamed, isPinned } from './knownCharts.ts';
 import type { Values } from './valuesFiles.ts';
-import { RENDER_IT } from './renderCommand.ts';
+import { HELM_TEMPLATE_HINT } from './renderCommand.ts';
 
 export interface Chart {
-  readonly place: ChartPlace;
+  readonly place: ChartLocation;
   readonly kind: ChartKind;
   readonly product: 'redis' | 'valkey';
   /** The base name of the pods, unless the values override it. */
@@ -52,7 +52,7 @@ const VALKEY_NAMES: Readonly<Record<string, string>> = {
   getMasterTimeout: 'getPrimaryTimeout',
 };
 
-const OF_BITNAMI_VALKEY: readonly string[] = [
+const BITNAMI_VALKEY_PATHS: readonly string[] = [
   'sentinel.primarySet',
   'sentinel.primaryService',
   'sentinel.externalPrimary',
@@ -64,7 +64,7 @@ const OF_BITNAMI_VALKEY: readonly string[] = [
 ];
 
 /** Top-level keys that suggest Bitnami's `redis` chart when no key identifies a chart with certainty. */
-const WEAK: readonly string[] = [
+const INCONCLUSIVE_KEYS: readonly string[] = [
   'architecture',
   'auth',
   'master',
@@ -96,8 +96,8 @@ export const findChart = (values: Values, wanted?: string): Chart | null => {
   checkVersion(wanted);
   const { tree } = values;
   if (tree.entries.has('services') && wanted === undefined) return null;
-  const below = chartsBelow(values);
-  const own = isOtherProduct(tree) ? null : (toldBy(tree) ?? (isHaAlone(tree) ? assumed('ha') : null));
+  const below = subchartsOf(values);
+  const own = isOtherProduct(tree) ? null : (identifyByKeys(tree) ?? (isHaAlone(tree) ? assumed('ha') : null));
   const isBelow = below.some(({ isGuessed }) => !isGuessed) || (own === null && below.length > 0);
   if (wanted !== undefined)
     return chosenIn(
@@ -106,8 +106,8 @@ export const findChart = (values: Values, wanted?: string): Chart | null => {
       wanted,
     );
   if (isBelow) return checked(onlyOne(below));
-  const told = own ?? weakKind(tree);
-  if (told !== null) return checked(chartIn(values, '', told));
+  const identity = own ?? weakKind(tree);
+  if (identity !== null) return checked(chartIn(values, '', identity));
   refuseOtherChart(values, tree, '');
   if (!COMPOSE_KEYS.some((key) => tree.entries.has(key)) && VALUES_KEYS.some((key) => tree.entries.has(key)))
     throw unknownValues(values);
@@ -143,7 +143,7 @@ const unknownValues = ({ file, tree }: Values): ScenarioError =>
     file,
     tree.line,
     'file',
-    said`contains no values for a supported chart; name the chart with --chart, or ${RENDER_IT}`,
+    said`contains no values for a supported chart; name the chart with --chart, or ${HELM_TEMPLATE_HINT}`,
   );
 
 /** Returns `chart`, or throws if its values belong to an unsupported chart. */
@@ -177,7 +177,7 @@ const chosenIn = (values: Values, rootPath: string, wanted: string): Chart => {
 /** Looks up a known chart. If its versions use different keys and no version is given, the keys in `root` decide. */
 const rowFor = (root: YamlMap, name: string, version: string): KnownChart | undefined => {
   const rows = chartsNamed(name, version);
-  const kind = name === 'valkey/valkey' ? projectKind(root) : toldBy(root)?.kind;
+  const kind = name === 'valkey/valkey' ? projectKind(root) : identifyByKeys(root)?.kind;
   return rows.find((row) => row.kind === kind) ?? rows.at(-1);
 };
 
@@ -188,9 +188,9 @@ const projectKind = (root: YamlMap): ChartKind =>
     ? 'valkey1'
     : 'valkey';
 
-const chartsBelow = (values: Values): readonly Chart[] =>
+const subchartsOf = (values: Values): readonly Chart[] =>
   [...values.tree.entries].flatMap(([name, entry]): readonly Chart[] => {
-    const kind = kindBelow(name, entry);
+    const kind = identifySubchart(name, entry);
     return kind === null ? [] : [chartIn(values, name, kind)];
   });
 
@@ -205,14 +205,14 @@ export interface ReleasedChart {
 }
 
 /** Maps patterns of repository URLs to the publisher prefix of known chart names. */
-const MAKERS: readonly (readonly [RegExp, string])[] = [
+const PUBLISHERS: readonly (readonly [RegExp, string])[] = [
   [/bitnami/i, 'bitnami'],
   [/cloudpirates/i, 'cloudpirates'],
   [/valkey[.-]io\b/i, 'valkey'],
 ];
 
-export const makerOf = (repository: string): string | undefined =>
-  MAKERS.find(([pattern]) => pattern.test(repository))?.[1];
+export const publisherOf = (repository: string): string | undefined =>
+  PUBLISHERS.find(([pattern]) => pattern.test(repository))?.[1];
 
 /**
  * Returns the Redis chart that a release installs, directly or as a subchart, or null. See `findChart` for `wanted`.
@@ -223,7 +223,7 @@ export const chartOfRelease = (values: Values, released: ReleasedChart, wanted?:
   const { repository, version, key = '' } = released;
   const name = released.name.toLowerCase();
   if (!CHART_NAME.test(name)) {
-    const installed = chartsBelow(values).filter((chart) => !isOff(chart.place.root));
+    const installed = subchartsOf(values).filter((chart) => !isOff(chart.place.root));
     if (installed.length === 0) return null;
     const chart = onlyOne(installed);
     return wanted === undefined ? checked(chart) : chosenIn(values, chart.place.rootPath, wanted);
@@ -234,13 +234,13 @@ export const chartOfRelease = (values: Values, released: ReleasedChart, wanted?:
     const product = name === 'redis-ha' ? 'redis' : 'valkey';
     return chartIn(values, key, { kind: 'ha', product, version, isGuessed: false, isAssumed: product === 'valkey' });
   }
-  const maker = makerOf(repository);
+  const maker = publisherOf(repository);
   if (CHART_NAMES.includes(`${maker}/${name}`)) return chosenIn(values, key, `${maker}/${name}@${version}`);
   // An unknown repository may mirror any publisher, so identify the chart by its keys.
-  const told = toldBy(key === '' ? values.tree : mapOf(values.tree.entries.get(key)));
-  const byKeys = `${told?.kind === 'cloudPirates' ? 'cloudpirates' : told?.kind.startsWith('valkey') === true ? 'valkey' : 'bitnami'}/${name}`;
+  const identity = identifyByKeys(key === '' ? values.tree : mapOf(values.tree.entries.get(key)));
+  const byKeys = `${identity?.kind === 'cloudPirates' ? 'cloudpirates' : identity?.kind.startsWith('valkey') === true ? 'valkey' : 'bitnami'}/${name}`;
   const chart = chosenIn(values, key, `${CHART_NAMES.includes(byKeys) ? byKeys : `bitnami/${name}`}@${version}`);
-  return checked({ ...chart, isAssumed: told?.isAssumed ?? true });
+  return checked({ ...chart, isAssumed: identity?.isAssumed ?? true });
 };
 
 /** Like `findChart`, but throws if the values contain no supported chart. */
@@ -251,29 +251,30 @@ export const chartOf = (values: Values, wanted?: string): Chart => {
 };
 
 /** The result of identifying a chart. If `product` is absent, it is inferred from the keys. */
-type Told = Pick<Chart, 'kind' | 'isGuessed' | 'isAssumed'> & Partial<Pick<Chart, 'product' | 'version'>>;
+type ChartIdentity = Pick<Chart, 'kind' | 'isGuessed' | 'isAssumed'> & Partial<Pick<Chart, 'product' | 'version'>>;
 
-const assumed = (kind: ChartKind, isGuessed: boolean = false): Told => ({ kind, isGuessed, isAssumed: true });
+const assumed = (kind: ChartKind, isGuessed: boolean = false): ChartIdentity => ({ kind, isGuessed, isAssumed: true });
 
 /**
  * Identifies the subchart under the top-level key `name`. Returns null for a section of a chart, or for an unrelated
  * chart.
  */
-const kindBelow = (name: string, entry: YamlEntry): Told | null => {
+const identifySubchart = (name: string, entry: YamlEntry): ChartIdentity | null => {
   const { value } = entry;
-  if (WEAK.includes(name) || ['global', 'image', 'metrics', 'cluster', 'haproxy'].includes(name)) return null;
+  if (INCONCLUSIVE_KEYS.includes(name) || ['global', 'image', 'metrics', 'cluster', 'haproxy'].includes(name))
+    return null;
   const isNull = value.kind === 'scalar' && peek(value) === null;
   if (value.kind !== 'map' && !(isNull && CHART_NAME.test(name))) return null;
   const map = mapOf(entry);
   const isNamed = /redis|valkey/i.test(`${name} ${repositoryOf(map)}`);
-  const told = isNamed
-    ? (toldBy(map) ?? (WEAK.some((mark) => map.entries.has(mark)) ? assumed('redis') : null))
+  const identity = isNamed
+    ? (identifyByKeys(map) ?? (INCONCLUSIVE_KEYS.some((mark) => map.entries.has(mark)) ? assumed('redis') : null))
     : // If neither the key nor the image names Redis or Valkey, require keys that unrelated charts do not have.
       ['replica', 'commonConfiguration'].some((mark) => map.entries.has(mark)) &&
         map.entries.get('sentinel')?.value.kind === 'map'
       ? assumed('redis')
       : null;
-  if (told !== null) return told;
+  if (identity !== null) return identity;
   if (!CHART_NAME.test(name) || CONNECTION.some((key) => map.entries.has(key))) return null;
   const isOlder = ['usePassword', 'password'].some((key) => map.entries.has(key));
   return {
@@ -310,16 +311,17 @@ const isHaAlone = (map: YamlMap): boolean =>
     ].includes(key),
   );
 
-const toldBy = (map: YamlMap): Told | null => {
+const identifyByKeys = (map: YamlMap): ChartIdentity | null => {
   const found = chartByKeys(map);
   return found && { ...found, kind: found.kind === 'valkey' ? projectKind(map) : found.kind, isGuessed: false };
 };
 
 /** Guesses the chart from inconclusive top-level keys. An empty file means a release with the chart's defaults. */
-const weakKind = (map: YamlMap): Told | null => {
+const weakKind = (map: YamlMap): ChartIdentity | null => {
   if (isOtherProduct(map)) return null;
   const keys = [...map.entries.keys()].filter((key) => key !== 'global');
-  if (keys.length === 0 || keys.some((key) => WEAK.includes(key))) return assumed('redis', keys.length === 0);
+  if (keys.length === 0 || keys.some((key) => INCONCLUSIVE_KEYS.includes(key)))
+    return assumed('redis', keys.length === 0);
   // Among Bitnami's charts, only the cluster chart has a top-level `persistence`.
   return keys.includes('persistence') &&
     keys.every((key) => ['persistence', 'image', 'fullnameOverride', 'nameOverride', 'password'].includes(key))
@@ -366,16 +368,16 @@ const onlyOne = (charts: readonly Chart[]): Chart => {
 const chartIn = (
   values: Values,
   rootPath: string,
-  { kind, isGuessed, isAssumed, product: named, version = '' }: Told,
+  { kind, isGuessed, isAssumed, product: named, version = '' }: ChartIdentity,
 ): Chart => {
   const entry = values.tree.entries.get(rootPath);
   const root = rootPath === '' ? values.tree : mapOf(entry);
   const isValkey =
     named === undefined
       ? kind.startsWith('valkey') ||
-        (kind === 'cloudPirates' && OF_CLOUDPIRATES_VALKEY.some((path) => hasAt(root, path))) ||
+        (kind === 'cloudPirates' && CLOUDPIRATES_VALKEY_PATHS.some((path) => hasAt(root, path))) ||
         /valkey/i.test(`${rootPath} ${repositoryOf(root)}`) ||
-        OF_BITNAMI_VALKEY.some((path) => hasAt(root, path)) ||
+        BITNAMI_VALKEY_PATHS.some((path) => hasAt(root, path)) ||
         root.entries.has('primary') ||
         root.entries.has('valkey')
       : named === 'valkey';

@@ -14,11 +14,20 @@ import { CLUSTER_PRIMARIES_MIN } from '../../topology/clusterSetup.ts';
 import { DNS_PAUSE_MS, DNS_TRIES } from '../images/bitnamiCluster.ts';
 import type { ClusterSetup, MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import type { Chart } from './helmChart.ts';
-import { LIVES, PING, budgetOf, graceMsOf, preStopOf, podOf as podIn, probesOf, updateOf } from './helmHealth.ts';
+import {
+  LIVENESS_PING,
+  PING,
+  budgetOf,
+  graceMsOf,
+  podOf as podIn,
+  preStopOf,
+  probesOf,
+  updateOf,
+} from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, confLines, podPlaces, readName, readPassword, yesOrNo } from './helmPods.ts';
+import { NAMESPACE, confLines, podPlacement, readName, readPassword, yesOrNo } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
-import { PODS_MAX, PORT_MAX, isOwnStart } from './helmValues.ts';
+import { PODS_MAX, PORT_MAX, isDefaultStartCommand } from './helmValues.ts';
 
 export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes' | 'cluster'> => {
   checkSupported(reader);
@@ -33,7 +42,7 @@ export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'm
     PORT_MAX,
   );
   const domain = `${NAMESPACE}.svc.${reader.text('clusterDomain', 'cluster.local')}`;
-  const places = podPlaces(reader, 'redis');
+  const places = podPlacement(reader, 'redis');
   // The directives that the image sets from environment variables. They replace the user's lines.
   const set = [
     ['port', String(port)],
@@ -56,7 +65,7 @@ export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'm
     updateOf(reader, 'redis', nodes),
   );
   const care = probesOf(reader, 'redis', {
-    liveness: { asks: [LIVES], defaults: { delay: 5, every: 5, timeout: 5, failures: 5 } },
+    liveness: { asks: [LIVENESS_PING], defaults: { delay: 5, every: 5, timeout: 5, failures: 5 } },
     readiness: {
       asks: [PING, { command: ['CLUSTER', 'INFO'], wants: ['cluster_state:ok'], once: true }],
       defaults: { delay: 5, every: 5, timeout: 1, failures: 5 },
@@ -112,7 +121,7 @@ const checkSupported = (reader: HelmReader): void => {
     throw reader.error('cluster.externalAccess.enabled', said`is not supported yet`);
   for (const path of ['redis.command', 'redis.args']) {
     const entry = reader.find(path);
-    if (entry !== null && !isOwnStart(entry.value))
+    if (entry !== null && !isDefaultStartCommand(entry.value))
       throw reader.error(path, said`changes what is started, which is not supported yet`);
   }
   if (reader.boolean('redis.hostNetwork', false)) throw reader.error('redis.hostNetwork', said`is not supported yet`);

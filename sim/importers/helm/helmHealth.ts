@@ -6,7 +6,7 @@
  * `valkey`; read for their behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
-import { type PlaceReader, readPreStop, readProbe } from '../ownProbes.ts';
+import { type ProbeReader, readPreStop, readProbe } from '../ownProbes.ts';
 import { type UpdatedSet, readUpdate, strategyAt } from '../podUpdate.ts';
 import type { HealthProbe, HealthProbes, HealthQuestion, Pod, PreStop } from '../../topology/platform.ts';
 import type { HelmReader } from './helmReader.ts';
@@ -17,7 +17,7 @@ const SECONDS_MAX = 3600;
 
 export const PING: HealthQuestion = { command: ['PING'], wants: ['PONG'] };
 /** The liveness check. A server counts as alive even while it is loading or has lost its primary. */
-export const LIVES: HealthQuestion = { command: ['PING'], wants: ['PONG', 'LOADING', 'MASTERDOWN'] };
+export const LIVENESS_PING: HealthQuestion = { command: ['PING'], wants: ['PONG', 'LOADING', 'MASTERDOWN'] };
 /** A probe check that passes for a primary, or for a replica that is connected and fully synced. */
 export const IN_SYNC: HealthQuestion = {
   command: ['INFO', 'replication'],
@@ -54,7 +54,7 @@ export const probesOf = (
   const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
   const found = KINDS.flatMap((kind): readonly (readonly [Kind, HealthProbe])[] => {
     const row = asked[kind];
-    const own = ownProbe(reader, at, kind);
+    const own = customProbe(reader, at, kind);
     const probe =
       own !== null
         ? own.probe
@@ -67,7 +67,7 @@ export const probesOf = (
 };
 
 /** Reads a custom probe that replaces the chart's probe. Returns null if the values define none. */
-const ownProbe = (
+const customProbe = (
   reader: HelmReader,
   at: (key: string) => string,
   kind: Kind,
@@ -80,7 +80,7 @@ const ownProbe = (
   return null;
 };
 
-const placeReader = (reader: HelmReader): PlaceReader => ({
+const placeReader = (reader: HelmReader): ProbeReader => ({
   warn: (_line, path, message) => reader.warn(path, message),
   integer: ({ key, text }, min, max) => reader.integer(key, Number(text), min, max),
 });
@@ -157,13 +157,21 @@ export const budgetOf = (reader: HelmReader, path: string, count: number, otherw
 };
 
 /**
- * Reads the preStop hook. Custom lifecycle hooks at `path` replace `charts`, the chart's built-in hook (null if it has
+ * Reads the preStop hook. Custom lifecycle hooks at `path` replace `builtInHook`, the chart's built-in hook (null if it has
  * none).
  */
-export const preStopOf = (reader: HelmReader, path: string, charts: PreStop | null): { readonly preStop?: PreStop } => {
+export const preStopOf = (
+  reader: HelmReader,
+  path: string,
+  builtInHook: PreStop | null,
+): { readonly preStop?: PreStop } => {
   const value = reader.find(path)?.value;
   const isOwn = value?.kind === 'map' && value.entries.size > 0;
   const hook = isOwn ? reader.find(`${path}.preStop`) : null;
-  const preStop = !isOwn ? charts : hook === null ? null : readPreStop(placeReader(reader), hook, `${path}.preStop`);
+  const preStop = !isOwn
+    ? builtInHook
+    : hook === null
+      ? null
+      : readPreStop(placeReader(reader), hook, `${path}.preStop`);
   return preStop === null ? {} : { preStop };
 };

@@ -33,9 +33,9 @@ export const presetResources = (
   preset: string | null,
 ): Readonly<Record<string, string>> => {
   const resources = reader.find(keyIn(section, 'resources'))?.value;
-  const isSaid = resources?.kind === 'map' && resources.entries.size > 0;
+  const isSet = resources?.kind === 'map' && resources.entries.size > 0;
   const path = keyIn(section, 'resourcesPreset');
-  const name = isSaid || preset === null ? 'none' : reader.text(path, preset) || 'none';
+  const name = isSet || preset === null ? 'none' : reader.text(path, preset) || 'none';
   if (!Object.hasOwn(PRESETS, name))
     throw reader.error(path, said`'${name}' is not one of ${Object.keys(PRESETS).join(', ')}`);
   const [cpu, memory = '', cpuMax = '', memoryMax = ''] = PRESETS[name] ?? [];

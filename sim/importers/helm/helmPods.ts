@@ -10,7 +10,7 @@ import { checkLines } from '../conf/checkLines.ts';
 import { lineOfWords, readConf } from '../conf/redisConf.ts';
 import { PRIMARY_NAME_DEFAULT } from '../images/bitnamiDefaults.ts';
 import { pinnedHost } from '../pinnedNode.ts';
-import { movedToLine } from '../placed.ts';
+import { padToLine } from '../placed.ts';
 import { routine } from '../warnings.ts';
 import { type YamlMap, type YamlValue, peek } from '../yamlTree.ts';
 import type { HelmReader } from './helmReader.ts';
@@ -23,20 +23,20 @@ const ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
 const NAME_MAX = 40;
 const QUORUM_MAX = 999_999_999;
 /** The placeholder for a password that the chart generates or reads from a Secret. All simulated clients use it. */
-const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofChart;
+const PLACEHOLDER_PASSWORD = ASSUMED_PASSWORDS.ofChart;
 
 /** Returns the zone of the pod at `index`, and its Kubernetes node if the pod is pinned to one. */
-export type PodPlaces = (index: number) => Pick<MachineSpec, 'zone' | 'host'>;
+export type PodPlacement = (index: number) => Pick<MachineSpec, 'zone' | 'host'>;
 
 /**
  * Returns the placement of pods: spread across zones if `section` requests it, otherwise all in one zone. `section` is
  * '' for charts that have these values at the top level.
  */
-export const podPlaces = (
+export const podPlacement = (
   reader: HelmReader,
   section: string,
   asksForZones = (path: string): boolean => hasZone(reader.find(path)?.value),
-): PodPlaces => {
+): PodPlacement => {
   const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
   const pinned = pinnedHost((key) => (key === 'nodeName' ? undefined : reader.find(at(key))?.value));
   const fixed = selectedZone(reader, at('nodeSelector'));
@@ -53,11 +53,11 @@ export const podPlaces = (
 };
 
 /** Returns the placement of pods, and whether they may share nodes, for a chart without default anti-affinity. */
-export const placesWithoutPreset = (
+export const placementWithoutPreset = (
   reader: HelmReader,
   section: string,
-): { readonly places: PodPlaces; readonly mayShare: boolean } => ({
-  places: podPlaces(reader, section),
+): { readonly places: PodPlacement; readonly mayShare: boolean } => ({
+  places: podPlacement(reader, section),
   mayShare: mayShareNodes(reader, section, 'none'),
 });
 
@@ -81,7 +81,7 @@ export const readQuorum = (reader: HelmReader, nameAt: string, count: number): n
 /** Whether the pods of `section` may share a node, because they have no anti-affinity or spread constraint. */
 export const mayShareNodes = (reader: HelmReader, section: string, preset: string = 'soft'): boolean => {
   const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
-  const isSaid = ['topologySpreadConstraints', 'affinity'].some((key) => {
+  const isSet = ['topologySpreadConstraints', 'affinity'].some((key) => {
     const value = reader.find(at(key))?.value;
     return (
       value !== undefined &&
@@ -92,7 +92,7 @@ export const mayShareNodes = (reader: HelmReader, section: string, preset: strin
           : peek(value) !== '')
     );
   });
-  return !isSaid && ['', 'none'].includes(reader.text(at('podAntiAffinityPreset'), preset));
+  return !isSet && ['', 'none'].includes(reader.text(at('podAntiAffinityPreset'), preset));
 };
 
 /** The zone in a `nodeSelector`. */
@@ -159,7 +159,7 @@ export const readPassword = (reader: HelmReader, at: string, secretAt: string): 
         : said`names a Secret that is not read; assuming that it has a password`,
     ),
   );
-  return STAND_IN_PASSWORD;
+  return PLACEHOLDER_PASSWORD;
 };
 
 /** Parses the configuration text at `path` into directives, in the order in which the server reads them. */
@@ -178,8 +178,8 @@ export const linesOfText = (
   kind: 'redis' | 'sentinel' = 'redis',
 ): readonly (readonly string[])[] => {
   if (text.includes('{{')) throw reader.error(path, said`contains a template, which the importer does not render`);
-  const { file, line, key } = reader.placed(path);
-  const lines = readConf(movedToLine(text, line), file, () => 'unknown', key);
+  const { file, line, key } = reader.locate(path);
+  const lines = readConf(padToLine(text, line), file, () => 'unknown', key);
   // Sentinel's own lines refer to others that the chart adds, so they are checked later.
   if (kind === 'sentinel') return lines.map(({ words }) => words);
   return checkLines(lines, kind, file, (warning) => reader.note(warning)).map(({ words }) => words);
@@ -199,7 +199,7 @@ export const sectionOptions = (reader: HelmReader, section: string): readonly (r
 
 /** Converts a list of flags to directives. `--name value` may be one list item or several. */
 export const extraFlags = (reader: HelmReader, path: string): readonly (readonly string[])[] => {
-  const at = reader.placed(path);
+  const at = reader.locate(path);
   const lines: string[][] = [];
   for (const word of reader.texts(path).flatMap((item) => item.trim().split(/\s+/))) {
     const last = lines.at(-1);

@@ -5,13 +5,13 @@
  */
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type Placed, placeOf, placedError } from '../placed.ts';
+import { type LocatedText, formatLocation, locatedError } from '../placed.ts';
 import { Warnings } from '../warnings.ts';
 import { type YamlEntry, type YamlMap, type YamlScalar, type YamlValue, peek } from '../yamlTree.ts';
 import type { Values } from './valuesFiles.ts';
 
 /** The location of a chart's values within the values of a release. */
-export interface ChartPlace {
+export interface ChartLocation {
   /** All values of the release, including `global`, which applies to every chart. */
   readonly values: Values;
   /** The map with the chart's values, its file, and its path: '' or for example `redis`. */
@@ -24,12 +24,12 @@ export interface ChartPlace {
 
 export class HelmReader {
   readonly file: string;
-  private readonly place: ChartPlace;
+  private readonly place: ChartLocation;
   private readonly defaults: ReadonlyMap<string, string>;
   private readonly gathered: Warnings = new Warnings();
 
   /** `defaults` holds chart defaults by path. They override the defaults that callers pass to `text`. */
-  constructor(place: ChartPlace, defaults: Readonly<Record<string, string>> = {}) {
+  constructor(place: ChartLocation, defaults: Readonly<Record<string, string>> = {}) {
     this.defaults = new Map(Object.entries(defaults));
     this.file = place.values.file;
     this.place = place;
@@ -53,7 +53,7 @@ export class HelmReader {
 
   /** A warning about the value at `path`; if no file has it, the line is that of the nearest parent. */
   warn(path: string, message: Sentence): void {
-    this.note(said`${placeOf(this.placed(path), this.file)}: ${message}`);
+    this.note(said`${formatLocation(this.locate(path), this.file)}: ${message}`);
   }
 
   /** Adds a warning whose text already includes its location. */
@@ -62,11 +62,11 @@ export class HelmReader {
   }
 
   error(path: string, message: Sentence): ScenarioError {
-    return placedError(this.placed(path), this.file, message);
+    return locatedError(this.locate(path), this.file, message);
   }
 
   /** Returns the source location of the value at `path`, or of its nearest parent if the value is missing. */
-  placed(path: string): Placed & { readonly file: string } {
+  locate(path: string): LocatedText & { readonly file: string } {
     const { entry, file } = this.walk(path);
     const key = this.key(path);
     return { file, line: entry?.line ?? this.place.root.line, key: key === '' ? 'file' : key, text: '' };
@@ -79,7 +79,7 @@ export class HelmReader {
   }
 
   /** Whether the values set `path`, even to `null`. */
-  says(path: string): boolean {
+  has(path: string): boolean {
     return this.walk(path).isWhole;
   }
 

@@ -13,19 +13,19 @@ import type { MachineSpec, ProcessSpec, Topology } from '../../topology/topology
 import type { Chart } from './helmChart.ts';
 import {
   LIVENESS,
-  LIVES,
+  LIVENESS_PING,
   PING,
   READINESS,
   STARTUP,
   budgetOf,
   graceMsOf,
-  preStopOf,
   podOf as podIn,
+  preStopOf,
   probesOf,
   updateOf,
 } from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, confLines, sectionOptions, podPlaces, readName, readPassword } from './helmPods.ts';
+import { NAMESPACE, confLines, podPlacement, readName, readPassword, sectionOptions } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { COMMON_CONFIGURATION, PODS_MAX, PORT_MAX, checkSupported, warnOfUnused } from './helmValues.ts';
 
@@ -73,7 +73,7 @@ export const replicatedPods = (reader: HelmReader, chart: Chart): Pick<Topology,
   const machines: MachineSpec[] = [];
   const processes: ProcessSpec[] = [];
   for (const set of sets) {
-    const places = podPlaces(reader, set.section);
+    const places = podPlacement(reader, set.section);
     const pod = podIn(
       set.name,
       graceMsOf(reader, `${set.section}.terminationGracePeriodSeconds`),
@@ -154,7 +154,7 @@ const podOf = (
     origin: `${reader.file}: pod ${pod}`,
     ...memoryOf(reader, section, 'nano'),
     ...preStopOf(reader, `${section}.lifecycleHooks`, null),
-    ...careOf(reader, section, isReplica ? `${common.primary}.${domain}:${portOf(reader, 'master')}` : null),
+    ...podProbes(reader, section, isReplica ? `${common.primary}.${domain}:${portOf(reader, 'master')}` : null),
     // Without sentinels, even the headless Service resolves only to ready pods.
     services: aliases,
   };
@@ -164,15 +164,18 @@ const podOf = (
  * Returns a pod's probes. A replica's probes also ping the address `primary`, so the replica is restarted if the
  * primary is down.
  */
-const careOf = (
+const podProbes = (
   reader: HelmReader,
   section: PodSet['section'],
   primary: string | null,
 ): Pick<ProcessSpec, 'probes'> => {
-  const isAlive = { command: LIVES.command, wants: ['PONG', 'LOADING'] };
+  const isAlive = { command: LIVENESS_PING.command, wants: ['PONG', 'LOADING'] };
   return probesOf(reader, section, {
-    startup: { asks: [LIVES], defaults: { ...STARTUP, isOff: primary === null } },
-    liveness: { asks: [LIVES, ...(primary === null ? [] : [{ ...isAlive, server: primary }])], defaults: LIVENESS },
+    startup: { asks: [LIVENESS_PING], defaults: { ...STARTUP, isOff: primary === null } },
+    liveness: {
+      asks: [LIVENESS_PING, ...(primary === null ? [] : [{ ...isAlive, server: primary }])],
+      defaults: LIVENESS,
+    },
     readiness: { asks: [PING, ...(primary === null ? [] : [{ ...PING, server: primary }])], defaults: READINESS },
   });
 };

@@ -20,19 +20,19 @@ import type { Chart } from './helmChart.ts';
 import {
   IN_SYNC,
   LIVENESS,
-  LIVES,
+  LIVENESS_PING,
   PING,
   READINESS,
   STARTUP,
   budgetOf,
   graceMsOf,
-  preStopOf,
   podOf as podIn,
+  preStopOf,
   probesOf,
   updateOf,
 } from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, mayShareNodes, podPlaces } from './helmPods.ts';
+import { NAMESPACE, mayShareNodes, podPlacement } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import type { HelmValues } from './helmValues.ts';
 import { readHelmValues } from './helmValues.ts';
@@ -51,7 +51,7 @@ const QUESTIONS = 2;
 const HOOK_SPARE_MS = 10_000;
 const PAUSE_SPARE_MS = 2000;
 
-const OF_SENTINELS = { failures: 6 };
+const SENTINEL_PROBE_DEFAULTS = { failures: 6 };
 
 interface Pod {
   readonly name: string;
@@ -63,12 +63,12 @@ interface Pod {
 
 export const sentinelPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes'> => {
   const values = readHelmValues(reader, chart);
-  const places = podPlaces(reader, 'replica');
+  const places = podPlacement(reader, 'replica');
   const pods = Array.from({ length: values.pods }, (_, index) => podOf(values, index));
   const [first] = pods;
   if (first !== undefined) {
     // The sentinel reads the chart's lines first, then those of the values.
-    const at = reader.placed('sentinel.configuration');
+    const at = reader.locate('sentinel.configuration');
     checkLines(
       sentinel(values, pods, first, reader.file).directives.map((words) => ({ words, at })),
       'sentinel',
@@ -79,7 +79,7 @@ export const sentinelPods = (reader: HelmReader, chart: Chart): Pick<Topology, '
   const graceMs = graceMsOf(reader, 'sentinel.terminationGracePeriodSeconds');
   const budget = reader.boolean('replica.pdb.create', true) ? budgetOf(reader, 'replica.pdb', pods.length, 1) : null;
   const update = updateOf(reader, 'replica', pods.length);
-  const care = careOf(reader, values, graceMs);
+  const care = lifecycleOf(reader, values, graceMs);
   return {
     machines: pods.map(({ name, address }, index): MachineSpec => ({
       name,
@@ -94,17 +94,17 @@ export const sentinelPods = (reader: HelmReader, chart: Chart): Pick<Topology, '
   };
 };
 
-type Care = Pick<ProcessSpec, 'probes' | 'preStop' | 'memoryBytesMax'>;
+type ContainerLifecycle = Pick<ProcessSpec, 'probes' | 'preStop' | 'memoryBytesMax'>;
 
 /**
  * Returns the memory limits, probes and hooks of both containers. The server's hook requests a failover; the sentinel's
  * only waits.
  */
-const careOf = (
+const lifecycleOf = (
   reader: HelmReader,
   values: HelmValues,
   graceMs: number,
-): { readonly redis: Care; readonly sentinel: Care } => {
+): { readonly redis: ContainerLifecycle; readonly sentinel: ContainerLifecycle } => {
   const waitMs = Math.max(0, graceMs - HOOK_SPARE_MS);
   const common = {
     sentinelPort: values.sentinelPort,
@@ -117,8 +117,8 @@ const careOf = (
     redis: {
       ...memoryOf(reader, 'replica', 'nano'),
       ...probesOf(reader, 'replica', {
-        startup: { asks: [LIVES], defaults: STARTUP },
-        liveness: { asks: [LIVES], defaults: LIVENESS },
+        startup: { asks: [LIVENESS_PING], defaults: STARTUP },
+        liveness: { asks: [LIVENESS_PING], defaults: LIVENESS },
         readiness: { asks: isInSync ? [PING, IN_SYNC] : [PING], defaults: READINESS },
       }),
       ...preStopOf(reader, 'replica.lifecycleHooks', {
@@ -129,8 +129,8 @@ const careOf = (
       ...memoryOf(reader, 'sentinel', 'nano'),
       ...probesOf(reader, 'sentinel', {
         startup: { asks: [PING], defaults: STARTUP },
-        liveness: { asks: [PING], defaults: { ...LIVENESS, ...OF_SENTINELS, every: 10 } },
-        readiness: { asks: [PING], defaults: { ...READINESS, ...OF_SENTINELS } },
+        liveness: { asks: [PING], defaults: { ...LIVENESS, ...SENTINEL_PROBE_DEFAULTS, every: 10 } },
+        readiness: { asks: [PING], defaults: { ...READINESS, ...SENTINEL_PROBE_DEFAULTS } },
       }),
       ...preStopOf(reader, 'sentinel.lifecycleHooks', { handOver: { ...common, orders: false, waitMs } }),
     },
@@ -156,7 +156,7 @@ const hex = (digest: string): string =>
 const dataNode = (values: HelmValues, pods: readonly Pod[], pod: Pod, file: string): ProcessSpec => {
   const [first] = pods;
   const { password, port } = values;
-  const entrypoint = askOthers(values, pods, pod);
+  const entrypoint = discoveryEntrypoint(values, pods, pod);
   return {
     name: pod.name,
     kind: 'redis',
@@ -194,7 +194,7 @@ const dataNode = (values: HelmValues, pods: readonly Pod[], pod: Pod, file: stri
 const sentinel = (values: HelmValues, pods: readonly Pod[], pod: Pod, file: string): ProcessSpec => {
   const [first = pod] = pods;
   const { port } = values;
-  const entrypoint = askOthers(values, pods, pod);
+  const entrypoint = discoveryEntrypoint(values, pods, pod);
   return {
     name: `${pod.name}-sentinel`,
     kind: 'sentinel',
@@ -235,7 +235,7 @@ const sentinel = (values: HelmValues, pods: readonly Pod[], pod: Pod, file: stri
  * Returns an entrypoint that queries the other pods' sentinels. The real scripts use the Service, which excludes the
  * starting pod.
  */
-const askOthers = (values: HelmValues, pods: readonly Pod[], pod: Pod): Entrypoint | null => {
+const discoveryEntrypoint = (values: HelmValues, pods: readonly Pod[], pod: Pod): Entrypoint | null => {
   const others = pods.filter((other) => other !== pod);
   if (others.length === 0) return null;
   return {

@@ -58,7 +58,7 @@ export const BITNAMI_KEYS: readonly string[] = `
   .split(/\s+/);
 
 /** Matches keys that belong in a pod's section, but that users often put at the top level. */
-const OF_SECTION =
+const POD_SECTION_KEY =
   /^(?:\w+Probe|extra\w+|persistence|resources\w*|service|nodeSelector|tolerations|affinity|pod[A-Z]\w+|\w*ecurityContext|configuration|disableCommands|updateStrategy)$/;
 
 export const readHelmValues = (reader: HelmReader, chart: { readonly name: string }): HelmValues => {
@@ -118,7 +118,7 @@ export const checkSupported = (reader: HelmReader): void => {
   const parts = hasSentinels ? ['replica', 'sentinel'] : ['master', 'replica'];
   for (const path of parts.flatMap((part) => [`${part}.command`, `${part}.args`, `${part}.preExecCmds`])) {
     const entry = reader.find(path);
-    if (entry !== null && !isOwnStart(entry.value))
+    if (entry !== null && !isDefaultStartCommand(entry.value))
       throw reader.error(path, said`changes what is started, which is not supported yet`);
   }
 };
@@ -127,7 +127,7 @@ export const checkSupported = (reader: HelmReader): void => {
  * Whether a command override starts the server as usual: it is empty, `redis-server`, or the image's run.sh (as in
  * older charts).
  */
-export const isOwnStart = (value: YamlValue): boolean => {
+export const isDefaultStartCommand = (value: YamlValue): boolean => {
   const words = value.kind === 'list' ? value.items : [value];
   return words.every(
     (word) =>
@@ -155,7 +155,7 @@ export const warnOfUnused = (reader: HelmReader): void => {
     );
   for (const path of [...foreign, ...(unused === null ? [] : [unused]), ...(hasSentinels ? [] : ['sentinel'])])
     markRead(reader.find(path)?.value);
-  const misplaced = foreign.filter((key) => OF_SECTION.test(key));
+  const misplaced = foreign.filter((key) => POD_SECTION_KEY.test(key));
   const others = foreign.filter((key) => !misplaced.includes(key));
   const section = reader.key(hasSentinels ? 'replica' : 'master');
   for (const first of misplaced.slice(0, 1))

@@ -5,14 +5,14 @@
  * Source: Helm's documentation, "The Chart.yaml File" and "Chart Dependencies".
  */
 import { type YamlValue, itemsAt, readYaml, textAt } from '../yamlTree.ts';
-import { CHART_NAME, type ReleasedChart, makerOf } from './helmChart.ts';
-import { type FilesBeside, findValueFile } from './namedValueFiles.ts';
-import { type Part, readValues } from './valuesFiles.ts';
+import { CHART_NAME, type ReleasedChart, publisherOf } from './helmChart.ts';
+import { type NearbyFiles, findValueFile } from './namedValueFiles.ts';
+import { type ValuesLayer, readValues } from './valuesFiles.ts';
 
 export interface LocalChart {
   readonly chart: ReleasedChart;
   /** The chart's own values.yaml, which may have been modified in a local copy. */
-  readonly values: readonly Part[];
+  readonly values: readonly ValuesLayer[];
   /** The files that were read. */
   readonly files: readonly string[];
 }
@@ -21,7 +21,7 @@ export interface LocalChart {
  * Reads the chart in the folder `path`. Returns null if there is no Chart.yaml or it names no supported chart. Throws
  * `ScenarioError`.
  */
-export const findLocalChart = (manifestFile: string, path: string, beside: FilesBeside): LocalChart | null => {
+export const findLocalChart = (manifestFile: string, path: string, beside: NearbyFiles): LocalChart | null => {
   const described = path === '' ? null : findValueFile(manifestFile, path, 'Chart.yaml', beside);
   if (described === null) return null;
   const chart = chartDescribedBy(readYaml(described.text, described.file), path);
@@ -50,6 +50,6 @@ const chartDescribedBy = (tree: YamlValue, path: string): ReleasedChart | null =
     ...itemsAt(tree, 'maintainers').map((one) => `${textAt(one, 'name')} ${textAt(one, 'url')}`),
   ].join(' ');
   // Many other publishers also have a chart called redis, so require a known publisher.
-  const isKnown = name === 'redis-ha' || (CHART_NAME.test(name) && makerOf(repository) !== undefined);
+  const isKnown = name === 'redis-ha' || (CHART_NAME.test(name) && publisherOf(repository) !== undefined);
   return isKnown ? { name, repository, version } : null;
 };

@@ -8,9 +8,9 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { besideFile } from '../placed.ts';
+import { resolveFromFile } from '../placed.ts';
 
-export interface FilesBeside {
+export interface NearbyFiles {
   /** The files that the user has passed and that are not manifests. */
   readonly given: readonly DeploymentFile[];
   /** Reads other files. If null, they are unavailable and are not reported as missing. */
@@ -27,10 +27,10 @@ export const findValueFile = (
   manifestFile: string,
   chartPath: string,
   named: string,
-  { given, read }: FilesBeside,
+  { given, read }: NearbyFiles,
 ): DeploymentFile | null => {
   const fromRoot = /^(?:\$[\w-]+)?\/(.*)$/.exec(named)?.[1];
-  const path = besideFile('', fromRoot ?? `./${chartPath}/${named}`);
+  const path = resolveFromFile('', fromRoot ?? `./${chartPath}/${named}`);
   const [best, second] = given
     .map((file) => ({ file, parts: sharedEnd(file.file, path) }))
     .filter(({ parts }) => parts > 0)
@@ -40,7 +40,7 @@ export const findValueFile = (
   const isLocal = (fromRoot !== undefined || chartPath !== '') && !named.includes('://');
   if (!isLocal || read === null) return null;
   for (let level = 0; level <= LEVELS_MAX; level++) {
-    const file = besideFile(manifestFile, `${'../'.repeat(level)}${path}`);
+    const file = resolveFromFile(manifestFile, `${'../'.repeat(level)}${path}`);
     try {
       return { file, text: read(file) };
     } catch (error) {

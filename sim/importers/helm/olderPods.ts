@@ -14,17 +14,17 @@ import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { Pod } from '../../topology/platform.ts';
 import type { Entrypoint, MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import type { Chart } from './helmChart.ts';
-import { LIVES, PING, type ProbeDefaults, podOf as podIn, probesOf } from './helmHealth.ts';
+import { LIVENESS_PING, PING, type ProbeDefaults, podOf as podIn, probesOf } from './helmHealth.ts';
 import { readUpdate } from '../podUpdate.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, confLines, sectionOptions, podPlaces, readName, readPassword } from './helmPods.ts';
+import { NAMESPACE, confLines, podPlacement, readName, readPassword, sectionOptions } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
-import { COMMON_CONFIGURATION, MS_MAX, PODS_MAX, PORT_MAX, isOwnStart } from './helmValues.ts';
+import { COMMON_CONFIGURATION, MS_MAX, PODS_MAX, PORT_MAX, isDefaultStartCommand } from './helmValues.ts';
 
 const REPLICAS = 2;
 const GRACE_MS = 30_000;
-const PROBED: ProbeDefaults = { delay: 5, every: 5, timeout: 5, failures: 5 };
-const READINESS: ProbeDefaults = { ...PROBED, timeout: 1 };
+const PROBE_DEFAULTS: ProbeDefaults = { delay: 5, every: 5, timeout: 5, failures: 5 };
+const READINESS: ProbeDefaults = { ...PROBE_DEFAULTS, timeout: 1 };
 
 /** One of the chart's sets of pods: its values section, the base name of its pods, and their number. */
 interface PodSet {
@@ -59,7 +59,7 @@ export const olderPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'mac
         ...(isReplicated ? [{ section: 'slave', name: `${name}-slave`, count: replicas } as const] : []),
       ];
   const pods = sets.flatMap((set) => {
-    const places = podPlaces(reader, set.section);
+    const places = podPlacement(reader, set.section);
     return Array.from({ length: set.count }, (_, index) => ({
       set,
       pod: `${set.name}-${index}`,
@@ -83,16 +83,16 @@ export const olderPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'mac
           {
             ...server,
             services: server.aliases,
-            ...careOf(reader, set, primary === null ? null : `${primary}:${shared.port}`),
+            ...podProbes(reader, set, primary === null ? null : `${primary}:${shared.port}`),
           },
         ];
       }
-      const entrypoint = askOthers(reader, shared, hosts, index);
+      const entrypoint = discoveryEntrypoint(reader, shared, hosts, index);
       const begun = entrypoint === null ? {} : { entrypoint };
       const node = {
         ...dataNode(reader, shared, set, pod, index === 0 ? null : addressAt(0)),
         ...begun,
-        ...careOf(reader, set, null),
+        ...podProbes(reader, set, null),
       };
       return [node, { ...sentinel(reader, shared, pod), ...begun }];
     }),
@@ -111,12 +111,12 @@ const updateOf = (reader: HelmReader, { section, count }: PodSet): Pick<Pod, 'up
   });
 
 /** Returns a pod's probes. They also ping the address `primary`, unless it is null. */
-const careOf = (reader: HelmReader, { section }: PodSet, primary: string | null): Pick<ProcessSpec, 'probes'> => {
+const podProbes = (reader: HelmReader, { section }: PodSet, primary: string | null): Pick<ProcessSpec, 'probes'> => {
   const isReplica = section === 'slave';
   return probesOf(reader, section, {
     liveness: {
-      asks: [LIVES, ...(primary === null ? [] : [{ ...LIVES, server: primary }])],
-      defaults: isReplica ? { ...PROBED, delay: 30, every: 10 } : PROBED,
+      asks: [LIVENESS_PING, ...(primary === null ? [] : [{ ...LIVENESS_PING, server: primary }])],
+      defaults: isReplica ? { ...PROBE_DEFAULTS, delay: 30, every: 10 } : PROBE_DEFAULTS,
     },
     readiness: {
       asks: [PING, ...(primary === null ? [] : [{ ...PING, server: primary }])],
@@ -194,7 +194,7 @@ const sentinel = (reader: HelmReader, { port, password }: Shared, pod: string): 
     origin: `${reader.file}: pod ${pod}`,
     ...memoryOf(reader, 'sentinel'),
     ...probesOf(reader, 'sentinel', {
-      liveness: { asks: [PING], defaults: PROBED },
+      liveness: { asks: [PING], defaults: PROBE_DEFAULTS },
       readiness: { asks: [PING], defaults: READINESS },
     }),
     // The hook requests a failover, but does not wait for it.
@@ -213,7 +213,7 @@ const sentinel = (reader: HelmReader, { port, password }: Shared, pod: string): 
 const sentinelPassword = (reader: HelmReader, password: string | null): string | null =>
   reader.boolean('sentinel.usePassword', true) ? password : null;
 
-const askOthers = (
+const discoveryEntrypoint = (
   reader: HelmReader,
   { password }: Shared,
   hosts: readonly string[],
@@ -240,7 +240,7 @@ const askOthers = (
 const checkSupported = (reader: HelmReader): void => {
   for (const path of ['master', 'slave'].flatMap((section) => [`${section}.command`, `${section}.preExecCmds`])) {
     const entry = reader.find(path);
-    if (entry !== null && !isOwnStart(entry.value))
+    if (entry !== null && !isDefaultStartCommand(entry.value))
       throw reader.error(path, said`changes what is started, which is not supported yet`);
   }
 };

@@ -9,7 +9,7 @@ import { Said, type SaidValue, said } from '../../../engine/core/said.ts';
 import { FAULTLINE, quoteArgument } from '../../text/command.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { UNSUPPORTED_FORMAT } from '../formats.ts';
-import { besideFile } from '../placed.ts';
+import { resolveFromFile } from '../placed.ts';
 import { textOrNull } from '../images/mounts.ts';
 import type { ReleasedChart } from './helmChart.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
@@ -21,7 +21,7 @@ const renderWith = (words: readonly string[]): Said =>
  * The `helm template` suggestion with placeholders, for when the chart's location is unknown. `withRenderCommand` fills
  * them in.
  */
-export const RENDER_IT: Said = renderWith(['RELEASE', 'CHART', '-f', 'VALUES']);
+export const HELM_TEMPLATE_HINT: Said = renderWith(['RELEASE', 'CHART', '-f', 'VALUES']);
 
 /** Returns the `helm template` suggestion for a release that a controller such as Flux or Argo CD installs. */
 export const renderRelease = (
@@ -62,11 +62,11 @@ export const withRenderCommand = (
 ): ScenarioError => {
   const { said: message } = error;
   const isDescription = files.every(({ file }) => /(?:^|\/)Chart\.yaml$/.test(file));
-  if (!isDescription && !has(message, RENDER_IT) && !has(message, UNSUPPORTED_FORMAT)) return error;
+  if (!isDescription && !has(message, HELM_TEMPLATE_HINT) && !has(message, UNSUPPORTED_FORMAT)) return error;
   const values = files.filter(({ text }) => !/^apiVersion:/m.test(text)).map(({ file }) => file);
   const flags = (own: string): readonly string[] => values.flatMap((file) => (file === own ? [] : ['-f', file]));
   for (const path of ['', '../', '../../'].flatMap((up) =>
-    files.map(({ file }) => besideFile(file, `${up}Chart.yaml`)),
+    files.map(({ file }) => resolveFromFile(file, `${up}Chart.yaml`)),
   )) {
     const text = textOrNull(path, read);
     if (text === null) continue;
@@ -76,15 +76,15 @@ export const withRenderCommand = (
       /^name:\s*["']?([a-z0-9][a-z0-9-]{0,40})["']?\s*$/m.exec(text)?.[1] ?? 'redis',
       folder,
       ...(/^dependencies:/m.test(text) ? ['--dependency-update'] : []),
-      ...flags(besideFile(path, 'values.yaml')),
+      ...flags(resolveFromFile(path, 'values.yaml')),
     ]);
     return new ScenarioError(
-      message instanceof Said && has(message, RENDER_IT)
-        ? replaced(message, RENDER_IT, command)
+      message instanceof Said && has(message, HELM_TEMPLATE_HINT)
+        ? replaced(message, HELM_TEMPLATE_HINT, command)
         : said`${path}: describes a chart; ${command}`,
     );
   }
-  return message instanceof Said && has(message, RENDER_IT) && values.length > 0
-    ? new ScenarioError(replaced(message, RENDER_IT, renderWith(['RELEASE', 'CHART', ...flags('')])))
+  return message instanceof Said && has(message, HELM_TEMPLATE_HINT) && values.length > 0
+    ? new ScenarioError(replaced(message, HELM_TEMPLATE_HINT, renderWith(['RELEASE', 'CHART', ...flags('')])))
     : error;
 };

@@ -13,11 +13,11 @@ import { said } from '../../../engine/core/said.ts';
 import { addressAt } from '../../topology/addresses.ts';
 import type { MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import type { Chart } from './helmChart.ts';
-import { LIVES, type ProbeDefaults, budgetOf, graceMsOf, podOf as podIn, probesOf } from './helmHealth.ts';
+import { LIVENESS_PING, type ProbeDefaults, budgetOf, graceMsOf, podOf as podIn, probesOf } from './helmHealth.ts';
 import { omitted } from '../omitted.ts';
 import { readUpdate } from '../podUpdate.ts';
 import { memoryOf } from './helmMemory.ts';
-import { NAMESPACE, confLines, podPlaces, readName, readPassword } from './helmPods.ts';
+import { NAMESPACE, confLines, podPlacement, readName, readPassword } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { PODS_MAX, PORT_MAX } from './helmValues.ts';
 import { withSentinels } from './valkeySentinels.ts';
@@ -25,14 +25,14 @@ import { withSentinels } from './valkeySentinels.ts';
 /** The default server port. Before chart version 1.0, the servers always listen on it. */
 const PORT = 6379;
 const REPLICAS = 2;
-const PROBED: ProbeDefaults = { delay: 0, every: 10, timeout: 1, failures: 3 };
+const PROBE_DEFAULTS: ProbeDefaults = { delay: 0, every: 10, timeout: 1, failures: 3 };
 
 export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes'> => {
   checkSupported(reader, chart);
   const name = readName(reader, chart.name);
   const isReplicated = reader.boolean('replica.enabled', false);
   const count = isReplicated ? podCount(reader, chart) : 1;
-  const places = podPlaces(reader, '');
+  const places = podPlacement(reader, '');
   const port = chart.kind === 'valkey' ? PORT : reader.integer('service.port', PORT, 1, PORT_MAX);
   const users = readUsers(reader);
   const own = confLines(reader, 'valkeyConfig', '');
@@ -59,9 +59,9 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
         }),
   );
   const care = probesOf(reader, '', {
-    startup: { asks: [LIVES], defaults: PROBED },
-    liveness: { asks: [LIVES], defaults: PROBED },
-    readiness: { asks: [LIVES], defaults: { ...PROBED, isOff: true } },
+    startup: { asks: [LIVENESS_PING], defaults: PROBE_DEFAULTS },
+    liveness: { asks: [LIVENESS_PING], defaults: PROBE_DEFAULTS },
+    readiness: { asks: [LIVENESS_PING], defaults: { ...PROBE_DEFAULTS, isOff: true } },
   });
   const memory = memoryOf(reader, '');
   const servers = {
@@ -79,7 +79,7 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
       directives: [
         ['port', String(port)],
         ['protected-mode', 'no'],
-        ...(index === 0 ? [] : following(reader, hostOf(pods[0] ?? ''), hostOf(pod), users)),
+        ...(index === 0 ? [] : replicaDirectives(reader, hostOf(pods[0] ?? ''), hostOf(pod), users)),
         ...(isReplicated ? minReplicas(reader) : []),
         ...own,
         ...users.lines,
@@ -113,7 +113,7 @@ const podCount = (reader: HelmReader, { kind }: Chart): number => {
 };
 
 /** Returns the directives that only replicas have. */
-const following = (
+const replicaDirectives = (
   reader: HelmReader,
   primary: string,
   own: string,
@@ -184,11 +184,11 @@ const readUsers = (reader: HelmReader): Users => {
 };
 
 const isStored = (reader: HelmReader): boolean => {
-  const says = (key: string): boolean => reader.text(`dataStorage.${key}`, '') !== '';
+  const isSet = (key: string): boolean => reader.text(`dataStorage.${key}`, '') !== '';
   return (
-    (reader.boolean('dataStorage.enabled', false) && says('requestedSize')) ||
-    says('persistentVolumeClaimName') ||
-    says('hostPath')
+    (reader.boolean('dataStorage.enabled', false) && isSet('requestedSize')) ||
+    isSet('persistentVolumeClaimName') ||
+    isSet('hostPath')
   );
 };
 

@@ -15,9 +15,9 @@ import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { AskSentinels, MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { SECONDS_MAX } from '../ownProbes.ts';
-import { LIVES, budgetOf, podOf, probesOf } from './helmHealth.ts';
+import { LIVENESS_PING, budgetOf, podOf, probesOf } from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
-import { confLines, placesWithoutPreset, podPlaces, readPassword, readQuorum } from './helmPods.ts';
+import { confLines, placementWithoutPreset, podPlacement, readPassword, readQuorum } from './helmPods.ts';
 import type { HelmReader } from './helmReader.ts';
 import { MS_MAX, PODS_MAX, PORT_MAX } from './helmValues.ts';
 
@@ -35,7 +35,7 @@ export interface ValkeyServers extends Pods {
 }
 
 const GRACE_MS = 30_000;
-const PROBED = { asks: [LIVES], defaults: { delay: 0, every: 10, timeout: 1, failures: 3 } } as const;
+const PROBED = { asks: [LIVENESS_PING], defaults: { delay: 0, every: 10, timeout: 1, failures: 3 } } as const;
 
 const msOf = (reader: HelmReader, key: string, seconds: number): number =>
   reader.integer(`sentinel.${key}`, seconds, 0, SECONDS_MAX) * MS_PER_SECOND;
@@ -56,10 +56,10 @@ export const withSentinels = (reader: HelmReader, servers: ValkeyServers): Pods 
   };
   const minReadyMs = msOf(reader, 'minReadySeconds', 15);
   const update = minReadyMs === 0 ? {} : { update: { strategy: 'rolling', minReadyMs } as const };
-  const { places, mayShare } = placesWithoutPreset(reader, 'sentinel');
+  const { places, mayShare } = placementWithoutPreset(reader, 'sentinel');
   // Without a nodeSelector of their own, the sentinels use that of the servers.
   const isInherited = mayShare && reader.find('sentinel.nodeSelector') === null;
-  const placeOf = isInherited ? podPlaces(reader, '', () => false) : places;
+  const placeOf = isInherited ? podPlacement(reader, '', () => false) : places;
   const budget = reader.boolean('sentinel.podDisruptionBudget.enabled', false)
     ? budgetOf(reader, 'sentinel.podDisruptionBudget', count, 1)
     : null;
@@ -82,7 +82,7 @@ export const withSentinels = (reader: HelmReader, servers: ValkeyServers): Pods 
   };
 };
 
-const placesOf = ({ hosts, processes }: ValkeyServers): readonly string[] =>
+const endpointsOf = ({ hosts, processes }: ValkeyServers): readonly string[] =>
   processes.map(({ port }, index) => `${hosts[index]}:${port}`);
 
 const monitored = (
@@ -95,7 +95,7 @@ const monitored = (
 ): ProcessSpec => {
   const { name, hosts, processes } = servers;
   const failoverWaitMs = msOf(reader, 'restartFailoverWaitSeconds', 120);
-  const places = placesOf(servers).filter((_, other) => other !== index);
+  const places = endpointsOf(servers).filter((_, other) => other !== index);
   // Copy the replication credentials to the first pod, since it may become a replica too.
   const login = (processes[1]?.directives ?? []).filter(([word]) => word === 'masterauth' || word === 'masteruser');
   const startup = process.probes?.startup;
@@ -160,7 +160,7 @@ const sentinel = (
     announceIp: host,
     more: confLines(reader, 'sentinel.extraConfig', '', 'sentinel'),
   });
-  const at = reader.placed('sentinel.extraConfig');
+  const at = reader.locate('sentinel.extraConfig');
   const lines = checkLines(
     directives.map((words) => ({ words, at })),
     'sentinel',
@@ -168,7 +168,7 @@ const sentinel = (
     (warning) => reader.note(warning),
   );
   const others = ask.sentinels.filter((place) => !place.startsWith(`${host}:`));
-  const found = { places: placesOf(servers), waitMs: msOf(reader, 'startupTimeoutSeconds', 60) };
+  const found = { places: endpointsOf(servers), waitMs: msOf(reader, 'startupTimeoutSeconds', 60) };
   const isStored = reader.boolean('sentinel.persistence.enabled', false);
   return {
     name: pod,

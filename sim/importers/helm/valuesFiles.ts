@@ -20,7 +20,7 @@ export interface Values {
 }
 
 /** A tree of Helm values, possibly merged, and the file that it comes from. */
-export interface Part {
+export interface ValuesLayer {
   readonly tree: YamlMap;
   readonly file: string;
 }
@@ -39,7 +39,7 @@ export const readValues = (files: readonly DeploymentFile[]): Values =>
 const isAllComments = (text: string): boolean => /^\s*#/m.test(text) && !/^(?!\s*(?:#|---|$))/m.test(text);
 
 /** Merges one or more parsed trees of values. Later trees override earlier ones. */
-export const mergeValues = (parts: readonly Part[]): Values => {
+export const mergeValues = (parts: readonly ValuesLayer[]): Values => {
   const [first, ...others] = parts;
   if (first === undefined) throw new RangeError('no values to merge');
   const origins = new Map<YamlEntry, string>();
@@ -47,7 +47,7 @@ export const mergeValues = (parts: readonly Part[]): Values => {
   return { file: first.file, tree, fileOf: (entry) => origins.get(entry) ?? null };
 };
 
-const merged = (base: Part, own: Part, origins: Map<YamlEntry, string>): YamlMap => {
+const merged = (base: ValuesLayer, own: ValuesLayer, origins: Map<YamlEntry, string>): YamlMap => {
   const entries = new Map(base.tree.entries);
   for (const entry of entries.values()) if (!origins.has(entry)) origins.set(entry, base.file);
   for (const [name, entry] of own.tree.entries) {

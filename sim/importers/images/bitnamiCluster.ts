@@ -10,24 +10,24 @@
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
-import { wantedPassword } from '../conf/confPasswords.ts';
+import { requiredPassword } from '../conf/confPasswords.ts';
 import { portOf } from '../conf/containerOfLines.ts';
 import { lastValue } from '../conf/redisConf.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import { type NodeNames, type ReadText, TOPOLOGY_PROCESSES_MAX } from '../../topology/topology.ts';
 import { readBitnamiConf } from './bitnamiConf.ts';
 import { savePoints } from './bitnamiRedis.ts';
 import {
   PORT_MAX,
+  TLS_VARIABLES,
   commandFlags,
   flagLines,
-  given,
+  imageVariableName,
   integerOf,
   isYes,
   isYesByDefault,
+  nonEmptyVariable,
   readVariables,
-  TLS_VARIABLES,
-  spelled,
   variableKey,
   withoutPassword,
 } from './bitnamiVariables.ts';
@@ -66,28 +66,28 @@ const READ: readonly string[] = [
 
 /** Reads the variables that the image requires, and throws `CannotStartError` if one is missing. */
 const requiredOf = (reader: ComposeReader, service: ComposeService, variables: ReturnType<typeof readVariables>) => {
-  const nodes = given(variables, 'NODES');
+  const nodes = nonEmptyVariable(variables, 'NODES');
   if (nodes === null) {
     throw reader.cannotStart(
       { line: service.line, key: variableKey(service, 'REDIS_NODES') },
       {
         why: said`is missing, and the image does not start without it`,
-        output: `${spelled(service, 'NODES')} is required`,
-        fix: said`set ${spelled(service, 'NODES')}`,
+        output: `${imageVariableName(service, 'NODES')} is required`,
+        fix: said`set ${imageVariableName(service, 'NODES')}`,
       },
     );
   }
-  const password = given(variables, 'PASSWORD');
+  const password = nonEmptyVariable(variables, 'PASSWORD');
   if (password === null && !isYes(service.environment.get('ALLOW_EMPTY_PASSWORD'))) {
     throw reader.cannotStart(
       { line: service.line, key: `${service.path}.environment` },
-      withoutPassword(spelled(service, 'PASSWORD')),
+      withoutPassword(imageVariableName(service, 'PASSWORD')),
     );
   }
-  const announceIp = given(variables, 'CLUSTER_ANNOUNCE_IP');
+  const announceIp = nonEmptyVariable(variables, 'CLUSTER_ANNOUNCE_IP');
   const isDynamic = isYesByDefault(variables.get('CLUSTER_DYNAMIC_IPS'));
   if (!isDynamic && announceIp === null) {
-    const variable = spelled(service, 'CLUSTER_ANNOUNCE_IP');
+    const variable = imageVariableName(service, 'CLUSTER_ANNOUNCE_IP');
     throw reader.cannotStart(
       { line: service.line, key: variableKey(service, 'REDIS_CLUSTER_ANNOUNCE_IP') },
       {
@@ -107,19 +107,22 @@ export const readBitnamiCluster = (
 ): ClusterContainer => {
   const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
-  const flags = [...flagLines(reader, given(variables, 'EXTRA_FLAGS')), ...flagLines(reader, commandFlags(service))];
+  const flags = [
+    ...flagLines(reader, nonEmptyVariable(variables, 'EXTRA_FLAGS')),
+    ...flagLines(reader, commandFlags(service)),
+  ];
   const { nodes, password, announceIp, isDynamic } = requiredOf(reader, service, variables);
-  const port = integerOf(reader, given(variables, 'PORT_NUMBER'), PORT_DEFAULT, 1, PORT_MAX);
-  const announced: readonly (readonly [string, Placed | null])[] = [
+  const port = integerOf(reader, nonEmptyVariable(variables, 'PORT_NUMBER'), PORT_DEFAULT, 1, PORT_MAX);
+  const announced: readonly (readonly [string, LocatedText | null])[] = [
     // With dynamic addresses the image announces the container's own address, which the others see anyway.
     ['cluster-announce-ip', isDynamic ? null : announceIp],
-    ['cluster-announce-hostname', given(variables, 'CLUSTER_ANNOUNCE_HOSTNAME')],
-    ['cluster-preferred-endpoint-type', given(variables, 'CLUSTER_PREFERRED_ENDPOINT_TYPE')],
-    ['cluster-announce-port', given(variables, 'CLUSTER_ANNOUNCE_PORT')],
-    ['cluster-announce-bus-port', given(variables, 'CLUSTER_ANNOUNCE_BUS_PORT')],
+    ['cluster-announce-hostname', nonEmptyVariable(variables, 'CLUSTER_ANNOUNCE_HOSTNAME')],
+    ['cluster-preferred-endpoint-type', nonEmptyVariable(variables, 'CLUSTER_PREFERRED_ENDPOINT_TYPE')],
+    ['cluster-announce-port', nonEmptyVariable(variables, 'CLUSTER_ANNOUNCE_PORT')],
+    ['cluster-announce-bus-port', nonEmptyVariable(variables, 'CLUSTER_ANNOUNCE_BUS_PORT')],
   ];
   const creates = isYes(variables.get('CLUSTER_CREATOR'));
-  const replicas = integerOf(reader, given(variables, 'CLUSTER_REPLICAS'), 1, 0, TOPOLOGY_PROCESSES_MAX);
+  const replicas = integerOf(reader, nonEmptyVariable(variables, 'CLUSTER_REPLICAS'), 1, 0, TOPOLOGY_PROCESSES_MAX);
   if (replaced !== null && lastValue(replaced, 'cluster-enabled')?.text !== 'yes') {
     throw reader.errorAt(
       replaced[0]?.at ?? service.image,
@@ -133,10 +136,10 @@ export const readBitnamiCluster = (
     ...savePoints(reader, variables),
     ...(isOpen && password !== null ? [['requirepass', password.text]] : []),
   ];
-  const inFile = wantedPassword([...(replaced ?? []), ...overrides]) ?? (replaced === null ? password : null);
+  const inFile = requiredPassword([...(replaced ?? []), ...overrides]) ?? (replaced === null ? password : null);
   return {
     port: replaced === null ? port : portOf(reader, replaced, port),
-    password: wantedPassword(flags) ?? (isOpen ? inFile : password),
+    password: requiredPassword(flags) ?? (isOpen ? inFile : password),
     creates: creates ? { nodes, replicas } : null,
     // The image passes the port before the file and the passwords after it. With ALLOW_EMPTY_PASSWORD it passes no
     // password, even if one is set.
@@ -160,7 +163,10 @@ export const readBitnamiCluster = (
       ? {
           ask: null,
           waitForPrimaryMs: 0,
-          nodes: nodeNames(nodes.text, integerOf(reader, given(variables, 'DNS_RETRIES'), DNS_TRIES, 1, DNS_TRIES_MAX)),
+          nodes: nodeNames(
+            nodes.text,
+            integerOf(reader, nonEmptyVariable(variables, 'DNS_RETRIES'), DNS_TRIES, 1, DNS_TRIES_MAX),
+          ),
         }
       : null,
     ...nodesFileOf(service, [...file, ...[...overrides, ...flags].map(({ words }) => words)], bitnamiDataPath(service)),

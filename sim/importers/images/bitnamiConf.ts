@@ -11,7 +11,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { knownImage } from './images.ts';
 import { type ConfLine, readConf } from '../conf/redisConf.ts';
-import { besideFile } from '../placed.ts';
+import { resolveFromFile } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { findMounted } from './mounts.ts';
 import { omitted } from '../omitted.ts';
@@ -60,7 +60,7 @@ const firstMounted = (
     const found = findIn(reader, service, path, read, isOwn);
     if (found === null) continue;
     const lines = readConf(found.text, found.file, (included) => {
-      const other = findMounted(reader, service.mounts, besideFile(path, included), read, place);
+      const other = findMounted(reader, service.mounts, resolveFromFile(path, included), read, place);
       return other === null ? null : { file: other.file, text: other.text };
     });
     return reader.checked(lines, 'redis', knownImage(service.image.text));

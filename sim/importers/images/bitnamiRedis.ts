@@ -11,28 +11,28 @@
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
-import { wantedPassword } from '../conf/confPasswords.ts';
+import { requiredPassword } from '../conf/confPasswords.ts';
 import { containerOfLines } from '../conf/containerOfLines.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { readBitnamiConf } from './bitnamiConf.ts';
 import {
+  type BitnamiVariables,
   PORT_MAX,
-  type Variables,
+  TLS_VARIABLES,
   commandFlags,
   flagLines,
-  given,
+  imageVariableName,
   integerOf,
   isYes,
   isYesByDefault,
+  nonEmptyVariable,
   primaryKeys,
   readVariables,
-  TLS_VARIABLES,
-  spelled,
   variableKey,
   withoutPassword,
 } from './bitnamiVariables.ts';
-import type { AskedSentinel, DataContainer, Directives } from './containers.ts';
+import type { DataContainer, Directives, QueriedSentinel } from './containers.ts';
 import { bitnamiData, storageOf } from './dataDirectory.ts';
 
 type Role = DataContainer['role'];
@@ -80,7 +80,10 @@ const READ: readonly string[] = [
 export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService, read: ReadText): DataContainer => {
   const variables = readVariables(reader, service, [...READ, ...TLS_VARIABLES], read);
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
-  const flags = [...flagLines(reader, given(variables, 'EXTRA_FLAGS')), ...flagLines(reader, commandFlags(service))];
+  const flags = [
+    ...flagLines(reader, nonEmptyVariable(variables, 'EXTRA_FLAGS')),
+    ...flagLines(reader, commandFlags(service)),
+  ];
   const storage = storageOf(service, (target) => DATA_DIRECTORY.test(target));
   const data = bitnamiData(reader, service, storage);
   if (replaced !== null) {
@@ -95,23 +98,23 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
   }
   const mode = readRole(reader, variables);
   const role = mode ?? 'primary';
-  const primaryHost = given(variables, 'MASTER_HOST');
+  const primaryHost = nonEmptyVariable(variables, 'MASTER_HOST');
   if (mode === null && primaryHost !== null)
     throw reader.errorAt(primaryHost, said`is set, but REDIS_REPLICATION_MODE is not`);
   if (mode === 'primary' && primaryHost !== null && primaryHost.text !== service.name) {
     throw reader.errorAt(primaryHost, said`is set on a primary, which does not replicate from another node`);
   }
-  const port = integerOf(reader, given(variables, 'PORT_NUMBER'), PORT_DEFAULT, 1, PORT_MAX);
-  const password = given(variables, 'PASSWORD');
-  const primaryPassword = role === 'replica' ? given(variables, 'MASTER_PASSWORD') : null;
+  const port = integerOf(reader, nonEmptyVariable(variables, 'PORT_NUMBER'), PORT_DEFAULT, 1, PORT_MAX);
+  const password = nonEmptyVariable(variables, 'PASSWORD');
+  const primaryPassword = role === 'replica' ? nonEmptyVariable(variables, 'MASTER_PASSWORD') : null;
   checkPasswords(reader, service, role, password, primaryPassword);
   return {
     role,
     port,
-    password: wantedPassword([...overrides, ...flags]) ?? password,
+    password: requiredPassword([...overrides, ...flags]) ?? password,
     primaryPassword,
     primaryHost: role === 'replica' ? primaryHost : null,
-    primaryPort: role === 'replica' ? given(variables, 'MASTER_PORT_NUMBER') : null,
+    primaryPort: role === 'replica' ? nonEmptyVariable(variables, 'MASTER_PORT_NUMBER') : null,
     primaryUser: null,
     sentinel: readSentinel(reader, service, role, variables),
     directives: [
@@ -119,7 +122,7 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
       // The image enables the AOF by default.
       ...(isYesByDefault(variables.get('AOF_ENABLED')) ? [['appendonly', 'yes']] : []),
       // The image's default file has `save ""`, so snapshots are off unless `RDB_POLICY` is set.
-      ...(given(variables, 'RDB_POLICY') === null ? [['save', '']] : savePoints(reader, variables)),
+      ...(nonEmptyVariable(variables, 'RDB_POLICY') === null ? [['save', '']] : savePoints(reader, variables)),
       ...(password === null ? [] : [['requirepass', password.text]]),
       ...primaryAuth(mode, password, primaryPassword),
       ...(mode === null ? [] : announcement(reader, variables, port)),
@@ -135,8 +138,8 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
   };
 };
 
-const readRole = (reader: ComposeReader, variables: Variables): Role | null => {
-  const mode = given(variables, 'REPLICATION_MODE');
+const readRole = (reader: ComposeReader, variables: BitnamiVariables): Role | null => {
+  const mode = nonEmptyVariable(variables, 'REPLICATION_MODE');
   if (mode === null) return null;
   const role = Object.hasOwn(ROLES, mode.text.toLowerCase()) ? ROLES[mode.text.toLowerCase()] : undefined;
   if (role === undefined) {
@@ -152,21 +155,21 @@ const checkPasswords = (
   reader: ComposeReader,
   service: ComposeService,
   role: Role,
-  password: Placed | null,
-  primaryPassword: Placed | null,
+  password: LocatedText | null,
+  primaryPassword: LocatedText | null,
 ): void => {
   if (isYes(service.environment.get('ALLOW_EMPTY_PASSWORD'))) return;
   if (password === null) {
     throw reader.cannotStart(
       { line: service.line, key: `${service.path}.environment` },
-      withoutPassword(spelled(service, 'PASSWORD')),
+      withoutPassword(imageVariableName(service, 'PASSWORD')),
     );
   }
   if (role === 'replica' && primaryPassword === null) {
     throw reader.cannotStart(
       { line: service.line, key: variableKey(service, PRIMARY_PASSWORD_VARIABLE) },
       {
-        ...withoutPassword(spelled(service, 'MASTER_PASSWORD')),
+        ...withoutPassword(imageVariableName(service, 'MASTER_PASSWORD')),
         why: said`is missing, and the image does not start a replica without it (or ALLOW_EMPTY_PASSWORD=yes)`,
       },
     );
@@ -179,8 +182,8 @@ const checkPasswords = (
  */
 const primaryAuth = (
   mode: Role | null,
-  password: Placed | null,
-  primaryPassword: Placed | null,
+  password: LocatedText | null,
+  primaryPassword: LocatedText | null,
 ): readonly (readonly string[])[] => {
   const placed = mode === 'primary' ? password : primaryPassword;
   return placed === null ? [] : [['masterauth', placed.text]];
@@ -190,15 +193,15 @@ const readSentinel = (
   reader: ComposeReader,
   service: ComposeService,
   role: Role,
-  variables: Variables,
-): AskedSentinel | null => {
-  const host = given(variables, 'SENTINEL_HOST');
+  variables: BitnamiVariables,
+): QueriedSentinel | null => {
+  const host = nonEmptyVariable(variables, 'SENTINEL_HOST');
   if (host === null) return null;
   if (role === 'primary') {
     reader.warnAt(host, said`is not used on a primary: the image queries the sentinel only on replicas`);
     return null;
   }
-  const primaryName = given(variables, 'SENTINEL_MASTER_NAME');
+  const primaryName = nonEmptyVariable(variables, 'SENTINEL_MASTER_NAME');
   if (primaryName === null) {
     throw reader.error(
       service.line,
@@ -206,7 +209,7 @@ const readSentinel = (
       said`is missing, so no sentinel would know the primary`,
     );
   }
-  const port = given(variables, 'SENTINEL_PORT_NUMBER');
+  const port = nonEmptyVariable(variables, 'SENTINEL_PORT_NUMBER');
   return { host, primaryName, port: integerOf(reader, port, SENTINEL_PORT_DEFAULT, 1, PORT_MAX) };
 };
 
@@ -214,8 +217,8 @@ const readSentinel = (
  * Converts `REDIS_RDB_POLICY`, such as `900#1 300#10`, to `save` directives. If it is unset, the server's defaults
  * apply unless `RDB_POLICY_DISABLED` is set, as in the cluster image.
  */
-export const savePoints = (reader: ComposeReader, variables: Variables): readonly (readonly string[])[] => {
-  const policy = given(variables, 'RDB_POLICY');
+export const savePoints = (reader: ComposeReader, variables: BitnamiVariables): readonly (readonly string[])[] => {
+  const policy = nonEmptyVariable(variables, 'RDB_POLICY');
   if (policy === null) return isYes(variables.get('RDB_POLICY_DISABLED')) ? [['save', '']] : [];
   return policy.text
     .trim()
@@ -233,11 +236,15 @@ export const savePoints = (reader: ComposeReader, variables: Variables): readonl
  * Returns the `replica-announce-*` directives. By default the image announces the primary's port, even if the replica
  * listens on another port, and the machine's own address, which has no effect here.
  */
-const announcement = (reader: ComposeReader, variables: Variables, port: number): readonly (readonly string[])[] => {
-  const ip = given(variables, 'REPLICA_IP');
-  const placed = given(variables, 'REPLICA_PORT') ?? given(variables, 'MASTER_PORT_NUMBER');
+const announcement = (
+  reader: ComposeReader,
+  variables: BitnamiVariables,
+  port: number,
+): readonly (readonly string[])[] => {
+  const ip = nonEmptyVariable(variables, 'REPLICA_IP');
+  const placed = nonEmptyVariable(variables, 'REPLICA_PORT') ?? nonEmptyVariable(variables, 'MASTER_PORT_NUMBER');
   const announced = integerOf(reader, placed, PORT_DEFAULT, 1, PORT_MAX);
-  const place = placed ?? given(variables, 'PORT_NUMBER');
+  const place = placed ?? nonEmptyVariable(variables, 'PORT_NUMBER');
   if (announced !== port && place !== null) {
     reader.warnAt(place, said`the image announces port ${announced}, but this node listens on ${port}`);
   }
@@ -248,7 +255,7 @@ const announcement = (reader: ComposeReader, variables: Variables, port: number)
 };
 
 /** Converts the comma-separated `REDIS_DISABLE_COMMANDS` to `rename-command` directives. */
-const disabledCommands = (variables: Variables): Directives =>
-  (given(variables, 'DISABLE_COMMANDS')?.text.split(/[, ]+/) ?? [])
+const disabledCommands = (variables: BitnamiVariables): Directives =>
+  (nonEmptyVariable(variables, 'DISABLE_COMMANDS')?.text.split(/[, ]+/) ?? [])
     .filter((name) => name !== '')
     .map((name) => ['rename-command', name, '']);

@@ -13,19 +13,19 @@ import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import {
   PORT_MAX,
+  TLS_VARIABLES,
   commandFlags,
-  given,
   integerOf,
   isYes,
   isYesByDefault,
+  nonEmptyVariable,
   primaryKeys,
   readVariables,
-  TLS_VARIABLES,
   variableKey,
 } from './bitnamiVariables.ts';
 import type { SentinelContainer } from './containers.ts';
@@ -77,22 +77,22 @@ export const readBitnamiSentinel = (
   if (flags !== null && flags.text !== '')
     reader.warnAt(flags, omitted('setting', said`the arguments after run.sh are not applied to the sentinel`));
   const integer = (name: string, otherwise: number, min: number, max: number): number =>
-    integerOf(reader, given(variables, name), otherwise, min, max);
-  const byDefault = (name: string, text: string): Placed =>
-    given(variables, name) ?? { line: service.line, key: variableKey(service, `REDIS_${name}`), text };
-  const user = given(variables, 'MASTER_USER');
+    integerOf(reader, nonEmptyVariable(variables, name), otherwise, min, max);
+  const byDefault = (name: string, text: string): LocatedText =>
+    nonEmptyVariable(variables, name) ?? { line: service.line, key: variableKey(service, `REDIS_${name}`), text };
+  const user = nonEmptyVariable(variables, 'MASTER_USER');
   if (user !== null && user.text !== 'default')
     throw reader.errorAt(user, said`'${user.text}': users other than 'default' are not supported yet`);
   const quorum = byDefault('SENTINEL_QUORUM', QUORUM);
   reader.integer(quorum, 1, MS_MAX);
-  const announceIp = given(variables, 'SENTINEL_ANNOUNCE_IP');
+  const announceIp = nonEmptyVariable(variables, 'SENTINEL_ANNOUNCE_IP');
   if (announceIp !== null && service.replicas > 1) {
     throw reader.errorAt(
       announceIp,
       said`cannot be shared by ${service.replicas} sentinels: they would be treated as one`,
     );
   }
-  const announcePort = given(variables, 'SENTINEL_ANNOUNCE_PORT');
+  const announcePort = nonEmptyVariable(variables, 'SENTINEL_ANNOUNCE_PORT');
   const primaryName = checkName(reader, byDefault('MASTER_SET', PRIMARY_NAME_DEFAULT));
   const rebootDownAfterMs = integer('SENTINEL_MASTER_REBOOT_DOWN_AFTER_PERIOD', 0, 0, MS_MAX);
   const settings = {
@@ -105,9 +105,9 @@ export const readBitnamiSentinel = (
     announcesNames: isYes(variables.get('SENTINEL_ANNOUNCE_HOSTNAMES')),
     announceIp: announceIp?.text,
     announcePort: announcePort === null ? undefined : reader.integer(announcePort, 1, PORT_MAX),
-    password: given(variables, 'SENTINEL_PASSWORD')?.text,
+    password: nonEmptyVariable(variables, 'SENTINEL_PASSWORD')?.text,
     primaryUser: user?.text,
-    primaryPassword: given(variables, 'MASTER_PASSWORD')?.text,
+    primaryPassword: nonEmptyVariable(variables, 'MASTER_PASSWORD')?.text,
     more:
       rebootDownAfterMs === 0
         ? []
@@ -115,17 +115,17 @@ export const readBitnamiSentinel = (
   };
   return {
     port: settings.port,
-    password: given(variables, 'SENTINEL_PASSWORD'),
+    password: nonEmptyVariable(variables, 'SENTINEL_PASSWORD'),
     resolvesNames: settings.resolvesNames,
     resolvesNamesAt: { line: service.line, key: variableKey(service, 'REDIS_SENTINEL_RESOLVE_HOSTNAMES') },
     keys: primaryKeys(service),
     watches: [
       {
         name: primaryName,
-        host: given(variables, 'MASTER_HOST'),
-        port: given(variables, 'MASTER_PORT_NUMBER'),
+        host: nonEmptyVariable(variables, 'MASTER_HOST'),
+        port: nonEmptyVariable(variables, 'MASTER_PORT_NUMBER'),
         quorum,
-        password: given(variables, 'MASTER_PASSWORD'),
+        password: nonEmptyVariable(variables, 'MASTER_PASSWORD'),
         user: null,
       },
     ],
@@ -140,7 +140,7 @@ export const readBitnamiSentinel = (
 };
 
 /** Returns the primary's name, or throws if it has characters that Sentinel does not allow. */
-const checkName = (reader: ComposeReader, placed: Placed): Placed => {
+const checkName = (reader: ComposeReader, placed: LocatedText): LocatedText => {
   if (/^[A-Za-z0-9.\-_]{1,63}$/.test(placed.text)) return placed;
   throw reader.errorAt(placed, said`'${placed.text}' is not a valid primary name for Sentinel`);
 };

@@ -11,7 +11,7 @@ import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import { withWrapper } from '../shell/wrapperOf.ts';
 import type { KnownImage } from './images.ts';
 import type { Mount } from './mounts.ts';
@@ -68,7 +68,7 @@ export const bitnamiStart = (
   const isEarly = !OWN_ENTRYPOINT.test(service.entrypoint.words[0] ?? '');
   const exported = [...started.variables]
     .filter(([name]) => READ_BY_SETUP.test(name) && (isEarly || name.endsWith('_EXTRA_FLAGS')))
-    .map(([name, text]): readonly [string, Placed] => {
+    .map(([name, text]): readonly [string, LocatedText] => {
       if (text === null)
         throw reader.errorAt(at, said`sets ${name} to a value that is known only at run time; specify it directly`);
       return [name, { ...at, text }];
@@ -91,7 +91,7 @@ const scriptsOf = ({ kind, product }: KnownImage): string =>
  * Returns mocks of the image's scripts, and its configuration file before setup, as mounts. Messages about them cite
  * the given location.
  */
-const imageFiles = (image: KnownImage, { line, key }: Placed): readonly Mount[] => {
+const imageFiles = (image: KnownImage, { line, key }: LocatedText): readonly Mount[] => {
   const { kind, product } = image;
   const scripts = scriptsOf(image);
   const conf = `/opt/bitnami/${product}/etc/${product}.conf`;

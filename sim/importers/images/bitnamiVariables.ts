@@ -9,19 +9,19 @@ import { utf8 } from '../../../engine/core/bytes.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
-import type { Exit } from '../cannotStart.ts';
+import type { StartupExit } from '../cannotStart.ts';
 import { knownImage } from './images.ts';
 import { serverArguments } from '../../startup/serverLines.ts';
 import { checkArguments } from './serverCommand.ts';
 import type { ConfLine } from '../conf/redisConf.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
-import type { KeysOfPrimary } from './containers.ts';
+import type { PrimarySettingLocations } from './containers.ts';
 import { findMounted } from './mounts.ts';
 import { isSecretName } from '../../secrets/secretNames.ts';
 
 /** A container's variables, keyed by name without the `REDIS_` or `VALKEY_` prefix. */
-export type Variables = ReadonlyMap<string, Placed>;
+export type BitnamiVariables = ReadonlyMap<string, LocatedText>;
 
 export const PORT_MAX = 65_535;
 
@@ -34,8 +34,8 @@ export const readVariables = (
   service: ComposeService,
   known: readonly string[],
   read: ReadText,
-): Variables => {
-  const found = new Map<string, Placed>();
+): BitnamiVariables => {
+  const found = new Map<string, LocatedText>();
   const ignored: string[] = [];
   for (const [name, placed] of service.environment) {
     const bare = /^(?:REDIS|VALKEY)_(.+)$/.exec(name)?.[1]?.replace(/(^|^SENTINEL_)PRIMARY_/, '$1MASTER_');
@@ -66,29 +66,35 @@ export const readVariables = (
 };
 
 /** Returns the variable, or null if it is unset or empty. */
-export const given = (variables: Variables, name: string): Placed | null => notEmpty(variables.get(name));
+export const nonEmptyVariable = (variables: BitnamiVariables, name: string): LocatedText | null =>
+  notEmpty(variables.get(name));
 
-const notEmpty = (placed: Placed | undefined): Placed | null =>
+const notEmpty = (placed: LocatedText | undefined): LocatedText | null =>
   placed === undefined || placed.text === '' ? null : placed;
 
-export const isYes = (placed: Placed | null | undefined): boolean => /^(?:yes|true|1)$/i.test(placed?.text ?? '');
+export const isYes = (placed: LocatedText | null | undefined): boolean => /^(?:yes|true|1)$/i.test(placed?.text ?? '');
 
 /** Reads a boolean variable that defaults to true when it is unset. */
-export const isYesByDefault = (placed: Placed | undefined): boolean => placed === undefined || isYes(placed);
+export const isYesByDefault = (placed: LocatedText | undefined): boolean => placed === undefined || isYes(placed);
 
 export const integerOf = (
   reader: ComposeReader,
-  placed: Placed | null,
+  placed: LocatedText | null,
   otherwise: number,
   min: number,
   max: number,
 ): number => (placed === null ? otherwise : reader.integer(placed, min, max));
 
 /** Resolves password variables of the form `NAME_FILE`, which name a mounted file whose content overrides `NAME`. */
-const withFiles = (reader: ComposeReader, service: ComposeService, variables: Variables, read: ReadText): Variables => {
+const withFiles = (
+  reader: ComposeReader,
+  service: ComposeService,
+  variables: BitnamiVariables,
+  read: ReadText,
+): BitnamiVariables => {
   const all = new Map(variables);
   for (const name of variables.keys()) {
-    const placed = name.endsWith('PASSWORD_FILE') ? given(variables, name) : null;
+    const placed = name.endsWith('PASSWORD_FILE') ? nonEmptyVariable(variables, name) : null;
     if (placed === null) continue;
     const found = findMounted(reader, service.mounts, placed.text, read, placed);
     if (found === null) throw reader.errorAt(placed, said`'${placed.text}' is not provided by any mount in this file`);
@@ -120,7 +126,7 @@ export const hasTls = ({ environment }: Pick<ComposeService, 'environment'>): bo
 export const variableKey = (service: ComposeService, name: string): string => `${service.path}.environment.${name}`;
 
 /** Returns a variable's full name in the service's image, such as `REDIS_MASTER_HOST` or `VALKEY_PRIMARY_HOST`. */
-export const spelled = ({ image }: Pick<ComposeService, 'image'>, name: string): string =>
+export const imageVariableName = ({ image }: Pick<ComposeService, 'image'>, name: string): string =>
   knownImage(image.text)?.product === 'valkey' ? `VALKEY_${name.replace('MASTER', 'PRIMARY')}` : `REDIS_${name}`;
 
 /** Returns the password variables that the image requires, given the `names` of the variables that are set. */
@@ -130,31 +136,31 @@ export const neededPasswords = (
 ): readonly string[] => {
   const { kind = 'official' } = knownImage(service.image.text) ?? {};
   if (kind === 'official' || names.includes('ALLOW_EMPTY_PASSWORD')) return [];
-  const [own, ofPrimary] = [spelled(service, 'PASSWORD'), spelled(service, 'MASTER_PASSWORD')];
+  const [own, ofPrimary] = [imageVariableName(service, 'PASSWORD'), imageVariableName(service, 'MASTER_PASSWORD')];
   if (kind === 'bitnamiSentinel') return [ofPrimary];
   return names.some((name) => /_(?:MASTER|PRIMARY|SENTINEL)_HOST$/.test(name)) ? [own, ofPrimary] : [own];
 };
 
 /** Describes the image's exit when the password `variable` is not set. */
-export const withoutPassword = (variable: string): Exit => ({
+export const withoutPassword = (variable: string): StartupExit => ({
   why: said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, so the image refuses to start`,
   output: `The ${variable} environment variable is empty or not set.`,
   fix: said`set ${variable}`,
 });
 
 /** Returns the locations of the variables that give replicas and sentinels their primary's host, port and password. */
-export const primaryKeys = (service: ComposeService): KeysOfPrimary => ({
+export const primaryKeys = (service: ComposeService): PrimarySettingLocations => ({
   host: { line: service.line, key: variableKey(service, 'REDIS_MASTER_HOST') },
   port: { line: service.line, key: variableKey(service, 'REDIS_MASTER_PORT_NUMBER') },
   password: { line: service.line, key: variableKey(service, 'REDIS_MASTER_PASSWORD') },
 });
 
 /** The arguments after `run.sh`, which go to the server. `bitnamiStart` has reduced the command to this form. */
-export const commandFlags = ({ command }: ComposeService): Placed | null =>
+export const commandFlags = ({ command }: ComposeService): LocatedText | null =>
   command === null ? null : { ...command.at, text: command.words.slice(1).join(' ') };
 
 /** Parses and validates flags of the form `--name value …` as configuration lines. */
-export const flagLines = (reader: ComposeReader, placed: Placed | null | undefined): readonly ConfLine[] => {
+export const flagLines = (reader: ComposeReader, placed: LocatedText | null | undefined): readonly ConfLine[] => {
   if (placed === undefined || placed === null) return [];
   const flags = placed.text.split(/\s+/).filter((word) => word !== '');
   const [first = '--'] = flags;

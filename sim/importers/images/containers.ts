@@ -3,13 +3,13 @@
  * `bitnamiRedis.ts`, `bitnamiSentinel.ts`, `bitnamiCluster.ts` and `officialImage.ts`.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
-import type { Placed, SourceLocation } from '../placed.ts';
+import type { LocatedText, SourceLocation } from '../placed.ts';
 import type { ConfigFileKeeping, Entrypoint, ProcessSpec, DataDirectory } from '../../topology/topology.ts';
 
 export type Directives = ProcessSpec['directives'];
 
 /** The locations where the image expects the primary's host, port and password, for messages about missing settings. */
-export interface KeysOfPrimary {
+export interface PrimarySettingLocations {
   readonly host: SourceLocation;
   readonly port: SourceLocation;
   readonly password: SourceLocation;
@@ -17,7 +17,7 @@ export interface KeysOfPrimary {
 
 /** The reason why peers cannot connect to a node, and the location of the setting that causes it. */
 export interface Unreachable {
-  readonly at: Placed;
+  readonly at: LocatedText;
   readonly why: (other: string, host: string) => Sentence;
   /**
    * Whether the cause is protected mode despite a `bind` line. Redis 6.2 does not apply protected mode in that case.
@@ -29,16 +29,16 @@ export interface DataContainer {
   readonly role: 'primary' | 'replica';
   readonly port: number;
   /** The primary's host as written in the file, or null if it must be inferred. */
-  readonly primaryHost: Placed | null;
-  readonly primaryPort: Placed | null;
+  readonly primaryHost: LocatedText | null;
+  readonly primaryPort: LocatedText | null;
   /** The sentinel that a replica queries for its primary at start-up, or null. */
-  readonly sentinel: AskedSentinel | null;
+  readonly sentinel: QueriedSentinel | null;
   /** The password that clients need, and the one that a replica uses for its primary. */
-  readonly password: Placed | null;
-  readonly primaryPassword: Placed | null;
+  readonly password: LocatedText | null;
+  readonly primaryPassword: LocatedText | null;
   /** The user as which a replica authenticates with its primary, or null for the default user. */
-  readonly primaryUser: Placed | null;
-  readonly keys: KeysOfPrimary;
+  readonly primaryUser: LocatedText | null;
+  readonly keys: PrimarySettingLocations;
   /** Directives besides `replicaof`, in order. */
   readonly directives: Directives;
   readonly configFile: ConfigFileKeeping;
@@ -55,33 +55,33 @@ export interface DataContainer {
   readonly dataFiles?: string | null;
 }
 
-export interface AskedSentinel {
-  readonly host: Placed;
+export interface QueriedSentinel {
+  readonly host: LocatedText;
   readonly port: number;
-  readonly primaryName: Placed;
+  readonly primaryName: LocatedText;
 }
 
 /** One primary that a sentinel monitors. */
 export interface MonitorDirective {
-  readonly name: Placed;
+  readonly name: LocatedText;
   /** The monitored primary's host as written in the file, or null if it must be inferred. */
-  readonly host: Placed | null;
-  readonly port: Placed | null;
-  readonly quorum: Placed;
-  readonly password: Placed | null;
+  readonly host: LocatedText | null;
+  readonly port: LocatedText | null;
+  readonly quorum: LocatedText;
+  readonly password: LocatedText | null;
   /** The user as which the sentinel authenticates with the primary, or null for the default user. */
-  readonly user: Placed | null;
+  readonly user: LocatedText | null;
 }
 
 export interface SentinelContainer {
   readonly port: number;
   /** The password that clients of the sentinel need. */
-  readonly password: Placed | null;
+  readonly password: LocatedText | null;
   readonly watches: readonly MonitorDirective[];
   readonly resolvesNames: boolean;
   /** The source location of the `resolve-hostnames` setting. */
   readonly resolvesNamesAt: SourceLocation;
-  readonly keys: KeysOfPrimary;
+  readonly keys: PrimarySettingLocations;
   readonly configFile: ConfigFileKeeping;
   /** Whether the configuration file outlives the container. */
   readonly persistentData: boolean;
@@ -91,7 +91,7 @@ export interface SentinelContainer {
 
 export interface ClusterContainer extends Pick<ProcessSpec, 'nodesFileLostAt'>, Pick<DataContainer, 'dataFiles'> {
   readonly port: number;
-  readonly password: Placed | null;
+  readonly password: LocatedText | null;
   readonly directives: Directives;
   readonly configFile: ConfigFileKeeping;
   /** The steps that the image runs before the server starts, or null if there are none. */
@@ -105,6 +105,6 @@ export interface ClusterContainer extends Pick<ProcessSpec, 'nodesFileLostAt'>, 
 /** A request to create a cluster: its nodes and the number of replicas per primary. */
 export interface ClusterCreateCommand {
   /** The nodes' host names, with or without ports, separated by spaces or commas. */
-  readonly nodes: Placed;
+  readonly nodes: LocatedText;
   readonly replicas: number;
 }

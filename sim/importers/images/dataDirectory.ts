@@ -8,7 +8,7 @@ import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
 import type { DataContainer } from './containers.ts';
 import type { Mount } from './mounts.ts';
-import { besideFile } from '../placed.ts';
+import { resolveFromFile } from '../placed.ts';
 import { isWithin } from '../../shell/shellFiles.ts';
 import { NODES_SETTING } from '../../topology/lostFiles.ts';
 import { knownImage } from './images.ts';
@@ -61,7 +61,7 @@ export const keepsData = (reader: ComposeReader, service: ComposeService, storag
         said`the data directory is read-only, so Redis cannot write its files and may not start; in the simulation, it is writable`,
       ),
     );
-  const doubt = doubtAbout(mount);
+  const doubt = durabilityWarning(mount);
   if (mount !== undefined && doubt !== null) reader.warn(mount.line, mount.key, doubt);
   return outlivesContainer(service, storage);
 };
@@ -73,7 +73,7 @@ export const keepsData = (reader: ComposeReader, service: ComposeService, storag
 const HOST_MEMORY = /^\/(?:dev\/shm|(?:var\/)?run(?!\/(?:media|desktop)\/))(?:\/|$)/;
 
 /** Returns a warning if a mount's real durability may differ from its simulated durability, otherwise null. */
-const doubtAbout = (mount: Mount | undefined): Said | null => {
+const durabilityWarning = (mount: Mount | undefined): Said | null => {
   if (mount?.isInMemory === true) return IN_MEMORY;
   if (HOST_MEMORY.test(mount?.hostPath ?? ''))
     return omitted(
@@ -121,18 +121,21 @@ export const nodesFileOf = (
   declared: readonly string[] = [],
 ): Pick<ProcessSpec, 'nodesFileLostAt'> => {
   const base = directory.replace(/\/$/, '');
-  const path = besideFile(`${base}/`, directives.findLast(([name]) => name === NODES_SETTING)?.[1] ?? 'nodes.conf');
+  const path = resolveFromFile(
+    `${base}/`,
+    directives.findLast(([name]) => name === NODES_SETTING)?.[1] ?? 'nodes.conf',
+  );
   const storageAt = (at: string): Storage => storageOf(service, (target) => isWithin(at, target), declared);
   const storage = storageAt(path);
   const { mount } = storage;
   const isWithData = mount === storageAt(base).mount && (mount !== undefined || isWithin(path, base));
-  if (isWithData || doubtAbout(mount) !== null || mount?.isReadOnly === true) return {};
+  if (isWithData || durabilityWarning(mount) !== null || mount?.isReadOnly === true) return {};
   if (isLostAtRestart(service, storage)) return { nodesFileLostAt: 'restart' };
   return { nodesFileLostAt: outlivesContainer(service, storage) ? 'never' : 'replacement' };
 };
 
 /** Describes data at `path` that does not outlive its container. */
-export const unkeptDirectory = (service: ComposeService, storage: Storage, path: string): DataDirectory => {
+export const ephemeralDirectory = (service: ComposeService, storage: Storage, path: string): DataDirectory => {
   const unused = service.mounts.find(
     ({ target, volume, hostPath, isReadOnly, isTemporary }) =>
       (volume ?? hostPath) !== null &&

@@ -8,10 +8,10 @@ import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
-import { type Placed, type WrittenBy, besideFile } from '../placed.ts';
+import { type LocatedText, type WrittenBy, resolveFromFile } from '../placed.ts';
 import type { Repeatable } from '../shell/firstStart.ts';
 import type { Template } from '../shell/recordedContainer.ts';
-import { followStart } from '../shell/startScript.ts';
+import { interpretStart } from '../shell/startScript.ts';
 import { shellOf } from './images.ts';
 import { type Mount, findMounted } from './mounts.ts';
 
@@ -52,33 +52,35 @@ const isUnlisted = ({ hostPath, volume, subPath, target }: Mount): boolean =>
  * location.
  */
 export const writerOf =
-  (reader: ComposeReader, at: Placed, { writtenAt }: Followed): WrittenBy =>
+  (reader: ComposeReader, at: LocatedText, { writtenAt }: Followed): WrittenBy =>
   (text) => {
     const line = writtenAt.get(text.trim());
-    return line === undefined ? undefined : { at: { file: reader.file, ...reader.placed(at) }, line };
+    return line === undefined ? undefined : { at: { file: reader.file, ...reader.locate(at) }, line };
   };
 
 /** Warns about the constructs in a start script that the interpreter skipped. */
-export const warnOfSkipped = (reader: ComposeReader, at: Placed, { skipped }: Followed): void => {
+export const warnOfSkipped = (reader: ComposeReader, at: LocatedText, { skipped }: Followed): void => {
   for (const { construct, line } of skipped) reader.warnAt(at, omitted('script', skippedProgram(construct, line)));
 };
 
 /**
  * Interprets a container's start command, located at `at`. Throws `ScenarioError` and the errors of
- * `FirstStart.follow`.
+ * `FirstStart.interpret`.
  */
-export const followContainer = (
+export const interpretContainer = (
   reader: ComposeReader,
   service: ComposeService,
   { program, hasDirectory, read }: ImageFiles,
-  at: Placed,
+  at: LocatedText,
   isInit: boolean,
 ): Repeatable => {
   const { mounts, firstStart, inPod } = service;
   const { words, ...own } = templateOf(service, program);
   const isFile = ({ content, hostPath }: Mount): boolean => {
     try {
-      return content !== null || (hostPath !== null && typeof read(besideFile(reader.file, hostPath)) === 'string');
+      return (
+        content !== null || (hostPath !== null && typeof read(resolveFromFile(reader.file, hostPath)) === 'string')
+      );
     } catch (error) {
       if (error instanceof ScenarioError) return false;
       throw error;
@@ -88,7 +90,7 @@ export const followContainer = (
     ...own,
     program,
     sh: shellOf(service.image.text),
-    file: reader.placed(at).file ?? reader.file,
+    file: reader.locate(at).file ?? reader.file,
     key: at.key,
     find: (path) => {
       const found = findMounted(reader, mounts, path, read, { ...at, text: path }, true);
@@ -105,8 +107,8 @@ export const followContainer = (
       hasDirectory(path) ||
       mounts.some((one) => (one.target === path ? !isFile(one) : one.target.startsWith(`${path}/`))),
   };
-  if (firstStart === undefined) return { ...followStart(words, container), again: () => container };
-  return firstStart.follow(words, container, {
+  if (firstStart === undefined) return { ...interpretStart(words, container), again: () => container };
+  return firstStart.interpret(words, container, {
     at,
     isInit,
     mounts,

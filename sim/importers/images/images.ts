@@ -53,7 +53,7 @@ export const knownImage = (image: string): KnownImage | null => {
   const product = last.startsWith('valkey') ? 'valkey' : 'redis';
   const kind = last.startsWith(product) ? KINDS[last.slice(product.length)] : undefined;
   if (typeof kind === 'string' && BITNAMI_TAG.test(tag)) return { kind, product, tag, isAssumed: true };
-  if (!['redis', 'valkey', 'valkey-bundle'].includes(last) || OTHER_MAKERS.includes(owner)) return null;
+  if (!['redis', 'valkey', 'valkey-bundle'].includes(last) || OTHER_PUBLISHERS.includes(owner)) return null;
   const isOwn = isLibrary || owner === product || ARCHITECTURE.test(owner);
   return { kind: 'official', product, tag, ...(isOwn ? {} : { isAssumed: true }) };
 };
@@ -63,7 +63,7 @@ const BITNAMI_TAG = /-debian-\d+-r\d+$/;
 /** Matches the per-architecture namespaces under which Docker Hub also publishes the official images. */
 const ARCHITECTURE = /^(?:amd64|arm(?:32|64)v\d|i386|ppc64le|riscv64|s390x)$/;
 /** Publishers whose images have the official image's name but a different entrypoint. */
-const OTHER_MAKERS: readonly string[] = ['opstree', 'sameersbn', 'ubuntu', 'wodby'];
+const OTHER_PUBLISHERS: readonly string[] = ['opstree', 'sameersbn', 'ubuntu', 'wodby'];
 
 /**
  * Returns the shell that provides `/bin/sh` in an image, or undefined if unknown. Bitnami's newest images are not based
@@ -83,18 +83,18 @@ export const shellOf = (image: string): ImageShell | undefined => {
 const STACK_LAST = '7.4';
 
 /**
- * Matches the names of Redis-compatible servers. `BESIDE_SERVERS` matches the words that image names often add to them.
+ * Matches the names of Redis-compatible servers. `NAME_QUALIFIERS` matches the words that image names often add to them.
  */
 const SERVERS =
   /^(?:redis|valkey|keydb|dragonfly(?:db)?|kvrocks|garnet|redict|rejson|redisearch|redismod|redisgraph|redistimeseries)\d*$/;
-const BESIDE_SERVERS =
+const NAME_QUALIFIERS =
   /^(?:my|own|custom|the|docker|server|sentinel|cluster|stack|ha|master|primary|slave|replica|node|cache|db|store|base|image|alpine|debian|json|search|mod|tls|ssl|prod|dev|test|local|arm64|amd64|v?\d+)?$/;
 
 /** Whether an image's name suggests a Redis-compatible server. Such a container must not be ignored silently. */
 export const isLikeRedis = (image: string): boolean => {
   const words = (splitImage(image).name.split('/').at(-1) ?? '').toLowerCase().split(/[^a-z0-9]+/);
   return (
-    words.some((word) => SERVERS.test(word)) && words.every((word) => SERVERS.test(word) || BESIDE_SERVERS.test(word))
+    words.some((word) => SERVERS.test(word)) && words.every((word) => SERVERS.test(word) || NAME_QUALIFIERS.test(word))
   );
 };
 

@@ -22,7 +22,7 @@ import { type NewServer, Stalled } from '../shell/rehearsal.ts';
 import { CannotStartError } from '../cannotStart.ts';
 
 /** A Compose service, or a container of a pod. */
-export interface Member {
+export interface InstallationMember {
   readonly name: string;
   readonly at: SourceLocation;
   /** The member's machines: one per replica of a Compose service, or the pod. */
@@ -57,7 +57,7 @@ export interface MemberMachine {
  */
 type Round = 'first' | 'again' | 'assumed';
 
-type Result = ReturnType<Member['read']>;
+type Result = ReturnType<InstallationMember['read']>;
 
 /** Returns a temporary address from the benchmarking range (RFC 2544), which no real deployment uses. */
 const provisional = (network: 18 | 19, index: number): string =>
@@ -67,10 +67,10 @@ export class Installation {
   /** The names that scripts have looked up. */
   readonly lookedUp: Set<string> = new Set();
   private readonly reader: ComposeReader;
-  private readonly members: Member[] = [];
-  private readonly results: Map<Member, Result> = new Map();
+  private readonly members: InstallationMember[] = [];
+  private readonly results: Map<InstallationMember, Result> = new Map();
   /** The members whose directives have names in place of addresses. */
-  private readonly byAddress: Set<Member> = new Set();
+  private readonly byAddress: Set<InstallationMember> = new Set();
   private readonly addresses: Map<string, string> = new Map();
 
   constructor(reader: ComposeReader) {
@@ -78,7 +78,7 @@ export class Installation {
   }
 
   /** Adds a member and reads it immediately, unless its script queries other containers. */
-  add(member: Member): void {
+  add(member: InstallationMember): void {
     this.members.push(member);
     try {
       const start = new FirstStart(null);
@@ -90,9 +90,9 @@ export class Installation {
 
   /** Starts the postponed members, and returns the results of all members in order. Throws `ScenarioError`. */
   finish(): readonly Result[] {
-    const pending = (): readonly Member[] => this.members.filter((member) => !this.results.has(member));
-    const isFree = ({ after }: Member): boolean => !pending().some(({ name }) => after.includes(name));
-    for (const tried = new Set<Member>(); ;) {
+    const pending = (): readonly InstallationMember[] => this.members.filter((member) => !this.results.has(member));
+    const isFree = ({ after }: InstallationMember): boolean => !pending().some(({ name }) => after.includes(name));
+    for (const tried = new Set<InstallationMember>(); ;) {
       const left = pending().filter((member) => !tried.has(member));
       const member = left.find(isFree) ?? left[0];
       if (member === undefined) break;
@@ -102,7 +102,7 @@ export class Installation {
     for (let left = pending(); left.length > 0; left = pending()) {
       const failures = left.map((member) => this.attempt(member, 'again'));
       if (failures.includes(null)) continue;
-      const [[member], [failure]] = [left as [Member], failures];
+      const [[member], [failure]] = [left as [InstallationMember], failures];
       const assumed = this.attempt(member, 'assumed');
       const error = failure instanceof ScenarioError && assumed !== null ? failure : assumed;
       if (error === null) continue;
@@ -115,7 +115,7 @@ export class Installation {
   }
 
   /** Tries to start a member. Returns null on success, otherwise the error. */
-  private attempt(member: Member, round: Round): Error | null {
+  private attempt(member: InstallationMember, round: Round): Error | null {
     const neighbours = this.neighboursOf(member, round);
     const start = new FirstStart(round === 'assumed' ? 'assumed' : neighbours);
     try {
@@ -132,20 +132,20 @@ export class Installation {
     }
   }
 
-  private keep(member: Member, node: Result, start: FirstStart): void {
+  private keep(member: InstallationMember, node: Result, start: FirstStart): void {
     this.results.set(member, node === null || node.kind === 'tool' ? node : this.withScript(member, node, start));
     if (start.looksUp) this.byAddress.add(member);
   }
 
   private withScript(
-    member: Member,
+    member: InstallationMember,
     node: ComposeNode,
     { script, isLive, omissions, looksUp }: FirstStart,
   ): ComposeNode {
     for (const [at, message] of omissions) this.reader.warnAt(at, omitted('script', message));
     if (!isLive) return node;
     if (script === null || isSetUpBy(script.server)) {
-      this.reader.warnAt(member.at, FROZEN);
+      this.reader.warnAt(member.at, SCRIPT_NOT_RERUN);
       return node;
     }
     if (member.machines.length > 1 && node.kind === 'redis' && node.redis.role === 'primary')
@@ -170,7 +170,7 @@ export class Installation {
     return known;
   }
 
-  private neighboursOf(member: Member, round: Round): Neighbours {
+  private neighboursOf(member: InstallationMember, round: Round): Neighbours {
     const [own] = member.machines;
     const address = own === undefined ? provisional(19, 0) : this.addressOf(own);
     const hosts = [...member.hosts];
@@ -221,8 +221,8 @@ export class Installation {
   }
 
   /** Whether `other` is running when `asking` starts. Sentinels on their own machines start last. */
-  private isUp(other: Member, asking: Member, round: Round): boolean {
-    const isBeside = (one: Member): boolean =>
+  private isUp(other: InstallationMember, asking: InstallationMember, round: Round): boolean {
+    const isBeside = (one: InstallationMember): boolean =>
       one.machines[0]?.name === other.machines[0]?.name && this.results.get(one)?.kind === 'redis';
     return (
       round !== 'first' ||
@@ -232,7 +232,7 @@ export class Installation {
     );
   }
 
-  private serverOf(member: Member, lookUp: Neighbours['lookUp']): NewServer | null {
+  private serverOf(member: InstallationMember, lookUp: Neighbours['lookUp']): NewServer | null {
     const node = this.results.get(member) ?? null;
     if (node === null || node.kind === 'tool') return null;
     const reported = (host: string, isByAddress: boolean): string =>
@@ -268,7 +268,7 @@ export class Installation {
 const isAlike = (one: string, other: string): boolean => one.replace(/\d+/g, '0') === other.replace(/\d+/g, '0');
 
 /** The warning for a start script that is evaluated only once, and not again on restarts. */
-export const FROZEN: ReturnType<typeof omitted> = omitted(
+export const SCRIPT_NOT_RERUN: ReturnType<typeof omitted> = omitted(
   'script',
   said`queries other servers at startup, but its handling of the replies is not modelled: every start behaves like the first`,
 );

@@ -2,7 +2,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import { type Placed, type SourceLocation, type WrittenBy, besideFile } from '../placed.ts';
+import { type LocatedText, type SourceLocation, type WrittenBy, resolveFromFile } from '../placed.ts';
 import { type ReadText, UnreadableFileError, ASSUMED_PASSWORDS } from '../../topology/topology.ts';
 import { mayNamePassword } from '../../secrets/secretNames.ts';
 
@@ -58,7 +58,7 @@ export const findMounted = (
   mounts: readonly Mount[],
   path: string,
   read: ReadText,
-  place: Placed,
+  place: LocatedText,
   isFirst: boolean = false,
 ): MountedFile | null => {
   // The deepest mount hides the others.
@@ -70,7 +70,7 @@ export const findMounted = (
   const access = mount.isReadOnly ? 'readOnly' : isFile && !mount.isOfImage ? 'file' : 'directory';
   if (mount.content !== null)
     return {
-      file: reader.placed<SourceLocation>(mount).file ?? reader.file,
+      file: reader.locate<SourceLocation>(mount).file ?? reader.file,
       text: mount.content,
       access,
       writtenBy: mount.writer,
@@ -87,7 +87,9 @@ export const findMounted = (
   const inside = path.slice(mount.target.replace(/\/$/, '').length);
   const { hostPath } = mount;
   const file =
-    hostPath === null ? null : besideFile(reader.file, isFile ? hostPath : `${hostPath.replace(/\/$/, '')}${inside}`);
+    hostPath === null
+      ? null
+      : resolveFromFile(reader.file, isFile ? hostPath : `${hostPath.replace(/\/$/, '')}${inside}`);
   const isSecret = mount.key.endsWith('.secrets');
   const isPassword =
     place.key.endsWith('PASSWORD_FILE') ||
@@ -124,7 +126,7 @@ export const textOrNull = (file: string, read: ReadText): string | null => {
 
 /** The text of a file that is mounted alone; null for a directory, and for a file that cannot be read. */
 export const mountedText = (reader: ComposeReader, { content, hostPath }: Mount, read: ReadText): string | null =>
-  content ?? (hostPath === null ? null : textOrNull(besideFile(reader.file, hostPath), read));
+  content ?? (hostPath === null ? null : textOrNull(resolveFromFile(reader.file, hostPath), read));
 
 const isMissing = (file: string, read: ReadText): boolean => {
   try {
@@ -137,7 +139,7 @@ const isMissing = (file: string, read: ReadText): boolean => {
 };
 
 /** Reads a file that the deployment references. Throws `ScenarioError` at `place` if it cannot be read. */
-export const readOrRefuse = (reader: ComposeReader, file: string, read: ReadText, place: Placed): string => {
+export const readOrRefuse = (reader: ComposeReader, file: string, read: ReadText, place: LocatedText): string => {
   try {
     return read(file);
   } catch (error) {

@@ -12,7 +12,7 @@
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
-import { wantedPassword } from '../conf/confPasswords.ts';
+import { requiredPassword } from '../conf/confPasswords.ts';
 import { containerOfLines, portOf } from '../conf/containerOfLines.ts';
 import { SENTINEL_WITHOUT_FILE, missingDirectory, missingFile, readOnlySentinel } from '../conf/serverExits.ts';
 import {
@@ -26,28 +26,28 @@ import {
 } from '../conf/redisConf.ts';
 import { nameOf } from '../imageVersions.ts';
 import { omitted } from '../omitted.ts';
-import { type Placed, besideFile, movedToLine } from '../placed.ts';
+import { type LocatedText, padToLine, resolveFromFile } from '../placed.ts';
 import type { ConfigFileKeeping, ReadText } from '../../topology/topology.ts';
 import type {
   ClusterContainer,
   ClusterCreateCommand,
   DataContainer,
   Directives,
-  KeysOfPrimary,
   MonitorDirective,
+  PrimarySettingLocations,
   SentinelContainer,
 } from './containers.ts';
 import type { KnownImage } from './images.ts';
 import { findMounted } from './mounts.ts';
-import { type ServerCommand, readServerCommand } from './serverCommand.ts';
+import { type ContainerCommand, readServerCommand } from './serverCommand.ts';
 import {
   type Storage,
   dataFilesOf,
+  ephemeralDirectory,
   keepsData,
   nodesFileOf,
   outlivesContainer,
   storageOf,
-  unkeptDirectory,
 } from './dataDirectory.ts';
 import { SERVER_PROGRAM, prefixed } from '../../shell/programs.ts';
 import { isWithin } from '../../shell/shellFiles.ts';
@@ -62,10 +62,10 @@ export type OfficialContainer =
   /** A one-off job that runs and exits. It matters only if it creates a cluster. */
   | { readonly kind: 'tool'; readonly order: ClusterCreateCommand | null };
 
-type Server = Extract<ServerCommand, { readonly kind: 'server' }>;
+type Server = Extract<ContainerCommand, { readonly kind: 'server' }>;
 
 /** The official image's built-in defaults: protected mode is off, unless a configuration file enables it. */
-const FIRST: Directives = Object.freeze([['protected-mode', 'no']]);
+const IMAGE_DEFAULTS: Directives = Object.freeze([['protected-mode', 'no']]);
 /**
  * Whether the image is older than Redis 6.2. Its sentinel then always resolves configured host names, and only once.
  */
@@ -110,14 +110,14 @@ const layoutOf = ({ kind, product, tag, isStack }: KnownImage, service: ComposeS
   if (kind !== 'official') return BITNAMI;
   if (isStack !== true)
     return {
-      first: FIRST,
+      first: IMAGE_DEFAULTS,
       workingDirectory: DATA_DIRECTORY,
       volumes: WITH_VOLUME.test(`${product}:${tag}`) ? [DATA_DIRECTORY] : [],
     };
   // Redis Stack has no working directory: its entrypoint passes the data directory as an option.
   const directory = service.environment.get('REDIS_DATA_DIR')?.text || DATA_DIRECTORY;
   return {
-    first: FIRST,
+    first: IMAGE_DEFAULTS,
     workingDirectory: service.command === null && service.entrypoint === null ? directory : '',
     volumes: [],
   };
@@ -129,7 +129,7 @@ export const startedBy = (
   service: ComposeService,
   product: KnownImage['product'],
   read: ReadText,
-): ServerCommand =>
+): ContainerCommand =>
   readServerCommand(reader, service, {
     program: `${product}-server`,
     hasDirectory: (path) => DIRECTORIES.includes(path),
@@ -144,7 +144,7 @@ export const readOfficialImage = (
 ): OfficialContainer => {
   const service = image.isStack === true ? withStackCommand(given) : given;
   const command = startedBy(reader, service, image.product, read);
-  if (command.kind === 'tool') return { kind: 'tool', order: clusterOrder(reader, command.at, command.words) };
+  if (command.kind === 'tool') return { kind: 'tool', order: parseClusterCreate(reader, command.at, command.words) };
   return { ...containerOf(reader, service, image, command, layoutOf(image, given), read), wrapper: command.wrapper };
 };
 
@@ -193,7 +193,7 @@ const containerOf = (
     );
   const unkept = persistentData
     ? {}
-    : { dataDirectory: unkeptDirectory(service, storage, dataPath(service, checked, layout)) };
+    : { dataDirectory: ephemeralDirectory(service, storage, dataPath(service, checked, layout)) };
   const names = ['dir', 'dbfilename', 'appenddirname', 'appendfilename'].map(
     (name) => lastValue(checked, name)?.text ?? '',
   );
@@ -202,7 +202,7 @@ const containerOf = (
       kind: 'cluster',
       cluster: {
         port: portOf(reader, checked, PORT),
-        password: wantedPassword(checked),
+        password: requiredPassword(checked),
         persistentData,
         ...unkept,
         dataFiles: dataFilesOf(storage, names),
@@ -232,7 +232,7 @@ export const startsDirectly = ({ entrypoint, command }: ComposeService): boolean
 /**
  * Matches directories that distribution packages create and name in their redis.conf. They do not exist in the images.
  */
-const OF_PACKAGES = /^\/(?:var\/(?:lib|log)|etc|opt|srv|usr\/local\/\w+)\/(?:redis|valkey)/;
+const PACKAGE_DIRECTORY = /^\/(?:var\/(?:lib|log)|etc|opt|srv|usr\/local\/\w+)\/(?:redis|valkey)/;
 
 const checkDirectories = (reader: ComposeReader, service: ComposeService, lines: readonly ConfLine[]): void => {
   const { mounts, builtVolumes, workingDirectory } = service;
@@ -243,7 +243,7 @@ const checkDirectories = (reader: ComposeReader, service: ComposeService, lines:
   } of lines) {
     if (name !== 'dir' && name !== 'logfile') continue;
     const path = value.replace(name === 'dir' ? /\/$/ : /\/[^/]*$/, '');
-    if (OF_PACKAGES.test(path) && !mounts.some(({ target }) => isWithin(path, target) || isWithin(target, path)))
+    if (PACKAGE_DIRECTORY.test(path) && !mounts.some(({ target }) => isWithin(path, target) || isWithin(target, path)))
       throw reader.cannotStart(at, missingDirectory(path, name === 'logfile'));
   }
 };
@@ -268,7 +268,7 @@ const withStackCommand = (service: ComposeService): ComposeService => {
 };
 
 /** Returns the command's location for each of the primary's settings, for messages about missing settings. */
-const keysOf = ({ at }: Server): KeysOfPrimary => ({ host: at, port: at, password: at });
+const keysOf = ({ at }: Server): PrimarySettingLocations => ({ host: at, port: at, password: at });
 
 interface Configuration {
   readonly lines: readonly ConfLine[];
@@ -284,17 +284,17 @@ const configurationOf = (
 ): Configuration => {
   const { at, configPath, written, writtenBy, options } = command;
   const findIncluded: FindIncluded = (included) => {
-    const path = besideFile(`${DATA_DIRECTORY}/`, included);
+    const path = resolveFromFile(`${DATA_DIRECTORY}/`, included);
     // A copy of an inline file starts with the empty lines that preserve its line numbers, so strip them.
     const text = written.get(path)?.text.replace(/^\n+/, '');
     return text === undefined ? findMounted(reader, service.mounts, path, read, at) : { file: path, text, writtenBy };
   };
   const further = withIncluded(options, reader.file, findIncluded);
   if (configPath === null) return { lines: further, keeping: 'none' };
-  const place: Placed = { ...at, text: configPath };
+  const place: LocatedText = { ...at, text: configPath };
   const own = written.get(configPath);
   if (own !== undefined) {
-    const text = own.key === null ? own.text : movedToLine(own.text, reader.placed(at).line);
+    const text = own.key === null ? own.text : padToLine(own.text, reader.locate(at).line);
     return {
       lines: [...readConf(text, own.file, findIncluded, own.key, writtenBy), ...further],
       keeping: own.isRewritten ? 'rewritten' : 'kept',
@@ -326,7 +326,7 @@ const sentinelOf = (
 ): SentinelContainer => {
   if (keeping === 'none') throw reader.cannotStart(command.at, SENTINEL_WITHOUT_FILE);
   const isMonitor = ({ words }: ConfLine): boolean => words[0] === 'sentinel' && words[1]?.toLowerCase() === 'monitor';
-  const saidOf = (option: string, name: string): Placed | null => {
+  const saidOf = (option: string, name: string): LocatedText | null => {
     const line = lines.findLast(
       ({ words }) => words[0] === 'sentinel' && words[1]?.toLowerCase() === option && words[2] === name,
     );
@@ -360,7 +360,7 @@ const sentinelOf = (
   const directives = directivesOf(lines);
   return {
     port: portOf(reader, lines, SENTINEL_PORT),
-    password: wantedPassword(lines),
+    password: requiredPassword(lines),
     watches,
     resolvesNames: isOn('resolve-hostnames'),
     resolvesNamesAt: command.at,
@@ -405,7 +405,11 @@ const warnOfVariables = (reader: ComposeReader, service: ComposeService, command
 };
 
 /** Parses `redis-cli --cluster create host:port … --cluster-replicas N`. Returns null for any other command. */
-const clusterOrder = (reader: ComposeReader, at: Placed, words: readonly string[]): ClusterCreateCommand | null => {
+const parseClusterCreate = (
+  reader: ComposeReader,
+  at: LocatedText,
+  words: readonly string[],
+): ClusterCreateCommand | null => {
   const create = words.findIndex((word, index) => word === 'create' && words[index - 1] === '--cluster');
   if (create < 0) return null;
   const rest = words.slice(create + 1);

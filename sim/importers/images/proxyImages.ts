@@ -4,10 +4,10 @@
  * Invariant: a proxy whose configuration is known and covers only HTTP is not treated as a Redis proxy.
  * Source: the documentation of nginx ("ngx_stream_core_module"), Traefik ("TCP routers") and Envoy ("Network filters").
  */
-import { type YamlValue, entryAt, wordsIn } from '../yamlTree.ts';
+import { type YamlValue, entryAt, flattenToText } from '../yamlTree.ts';
 
-const OF_REDIS = /twemproxy|nutcracker|predixy|codis|camellia/;
-const GENERAL = /haproxy|envoy|nginx|traefik/;
+const REDIS_PROXY = /twemproxy|nutcracker|predixy|codis|camellia/;
+const GENERAL_PROXY = /haproxy|envoy|nginx|traefik/;
 const REDIS = /redis|valkey|sentinel|6379|\bstream/i;
 /** Matches configuration that makes nginx, Traefik, Envoy or HAProxy forward plain TCP. */
 const FORWARDS_TCP = /\bstream\s*\{|^\s*\[?tcp[:.\]]|\btraefik\.tcp\.|\b(?:tcp|redis)_proxy\b|\bmode\s+tcp\b|6379\b/m;
@@ -31,12 +31,12 @@ export const mayProxyRedis = (
 ): boolean => {
   const name = image.replace(/.*\//, '').replace(/[:@].*/, '');
   if (name.includes('exporter')) return false;
-  if (!GENERAL.test(name)) return OF_REDIS.test(name);
-  if (LISTENING.some((key) => REDIS.test(wordsIn(entryAt(definition, key)?.value)))) return true;
+  if (!GENERAL_PROXY.test(name)) return REDIS_PROXY.test(name);
+  if (LISTENING.some((key) => REDIS.test(flattenToText(entryAt(definition, key)?.value)))) return true;
   const texts = configurations();
   if (texts.some((text) => FORWARDS_TCP.test(text?.replace(/^\s*#.*/gm, '') ?? ''))) return true;
   if (!/nginx|traefik/.test(name)) return texts.length === 0 || texts.includes(null);
   // nginx and Traefik rarely proxy Redis, but a custom image may have an unknown configuration built in.
   const isKnown = !texts.includes(null) && /^(?:nginx(?:-unprivileged)?|traefik)$/.test(name);
-  return !isKnown && REDIS.test(wordsIn(definition, 'networks'));
+  return !isKnown && REDIS.test(flattenToText(definition, 'networks'));
 };

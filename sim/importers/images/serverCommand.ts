@@ -7,26 +7,26 @@
 import { Config, bytes } from '../../../engine/index.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import type { ComposeService, PlacedWords } from '../compose/composeService.ts';
+import type { ComposeService, LocatedArgv } from '../compose/composeService.ts';
 import type { ConfLine } from '../conf/redisConf.ts';
-import type { Placed, WrittenBy } from '../placed.ts';
+import type { LocatedText, WrittenBy } from '../placed.ts';
 import type { StartFile } from '../../shell/shellFiles.ts';
 import type { Followed } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
 import { TOOL_PROGRAM } from '../../shell/programs.ts';
 import { type ServerArguments, serverArguments } from '../../startup/serverLines.ts';
-import { type ImageFiles, commandOf, followContainer, warnOfSkipped, writerOf } from './followContainer.ts';
+import { type ImageFiles, commandOf, interpretContainer, warnOfSkipped, writerOf } from './followContainer.ts';
 import { knownImage } from './images.ts';
 import { scriptExit, scriptMistakes, syntaxExit } from '../shell/brokenScript.ts';
 import { omitted } from '../omitted.ts';
-import { OnlyAsks } from '../shell/firstStart.ts';
+import { ClientOnlyScript } from '../shell/firstStart.ts';
 import { wrapperOf } from '../shell/wrapperOf.ts';
 import type { Wrapper } from '../../topology/platform.ts';
 
-export type ServerCommand =
+export type ContainerCommand =
   | {
       readonly kind: 'server';
-      readonly at: Placed;
+      readonly at: LocatedText;
       readonly isSentinel: boolean;
       /** The path of the configuration file in the container, or null if there is none. */
       readonly configPath: string | null;
@@ -43,7 +43,7 @@ export type ServerCommand =
       readonly wrapper: Wrapper | null;
     }
   /** A one-off `redis-cli` command. */
-  | { readonly kind: 'tool'; readonly at: Placed; readonly words: readonly string[] };
+  | { readonly kind: 'tool'; readonly at: LocatedText; readonly words: readonly string[] };
 
 /** A script that only calls redis-cli, and starts no server. */
 const CLIENT_ONLY = /^(?!.*(?:redis|valkey)-(?:server|sentinel)).*(?:redis|valkey)-cli/s;
@@ -52,12 +52,16 @@ const CLIENT_ONLY = /^(?!.*(?:redis|valkey)-(?:server|sentinel)).*(?:redis|valke
  * Interprets a container's command, and returns the server or tool that it starts. Throws `ScenarioError` if it is
  * invalid.
  */
-export const readServerCommand = (reader: ComposeReader, service: ComposeService, image: ImageFiles): ServerCommand => {
+export const readServerCommand = (
+  reader: ComposeReader,
+  service: ComposeService,
+  image: ImageFiles,
+): ContainerCommand => {
   const { entrypoint, command } = service;
   const at = (command ?? entrypoint)?.at ?? { line: service.line, key: `${service.path}.command`, text: '' };
   const words = commandOf(service, image.program);
   try {
-    const followed = followContainer(reader, service, image, at, false);
+    const followed = interpretContainer(reader, service, image, at, false);
     const { server, order, files, looksUp, variables, scripts, status, line } = followed;
     const isTool = order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word));
     const exit = server === null && (order !== null || !isTool) ? scriptExit(followed) : null;
@@ -66,7 +70,7 @@ export const readServerCommand = (reader: ComposeReader, service: ComposeService
     for (const mistake of scriptMistakes(followed)) reader.warnAt(at, mistake);
     const wrapper = followed.isWrapped ? wrapperOf(reader, service, { at, words }, followed.again) : null;
     if (server !== null)
-      return ofWords(
+      return parseServerArgv(
         reader,
         {
           at,
@@ -90,11 +94,11 @@ export const readServerCommand = (reader: ComposeReader, service: ComposeService
     if (status !== 0) throw new ShellProblem(said`exits with status ${status}, and starts no server`, line);
     throw reader.errorAt(at, said`'${words.join(' ')}' does not start a server that the importer recognises`);
   } catch (error) {
-    if (!(error instanceof ShellProblem || error instanceof OnlyAsks)) throw error;
+    if (!(error instanceof ShellProblem || error instanceof ClientOnlyScript)) throw error;
     const exit = error instanceof ShellProblem ? syntaxExit(error) : null;
     if (exit !== null) throw reader.cannotStart(at, exit);
     if (words.some((word) => CLIENT_ONLY.test(word))) return { kind: 'tool', at, words: [] };
-    if (error instanceof OnlyAsks) {
+    if (error instanceof ClientOnlyScript) {
       reader.warnAt(at, omitted('script', said`runs a script with redis-cli and no server, which is not simulated`));
       return { kind: 'tool', at, words: [] };
     }
@@ -103,7 +107,7 @@ export const readServerCommand = (reader: ComposeReader, service: ComposeService
   }
 };
 
-interface StartedServer extends PlacedWords {
+interface StartedServer extends LocatedArgv {
   readonly written: ReadonlyMap<string, StartFile>;
   readonly writtenBy: WrittenBy;
   readonly looksUp: boolean;
@@ -112,7 +116,7 @@ interface StartedServer extends PlacedWords {
   readonly wrapper: Wrapper | null;
 }
 
-const ofWords = (reader: ComposeReader, started: StartedServer, service: ComposeService): ServerCommand => {
+const parseServerArgv = (reader: ComposeReader, started: StartedServer, service: ComposeService): ContainerCommand => {
   const { at, words } = started;
   if (words[1] === '-')
     throw reader.errorAt(at, said`reads its configuration from standard input, which is not available`);
@@ -123,7 +127,7 @@ const ofWords = (reader: ComposeReader, started: StartedServer, service: Compose
 /** Up to Redis 7.0.0, every argument with two dashes begins an option. */
 const WITH_OLD_ARGUMENTS = /^redis:(?:[2-6]|7\.0\.0)(?:\.|$|-)/;
 
-const readArguments = (reader: ComposeReader, service: ComposeService, { at, words }: PlacedWords): ServerArguments => {
+const readArguments = (reader: ComposeReader, service: ComposeService, { at, words }: LocatedArgv): ServerArguments => {
   const image = knownImage(service.image.text);
   const isOld = WITH_OLD_ARGUMENTS.test(`${image?.product}:${image?.tag}`);
   const given = serverArguments(words, service.environment.get('VALKEY_EXTRA_FLAGS')?.text, isOld);
@@ -136,7 +140,7 @@ const readArguments = (reader: ComposeReader, service: ComposeService, { at, wor
  * Rejects arguments that the server cannot parse, and warns if the server would take an option as another option's
  * value.
  */
-export const checkArguments = (reader: ComposeReader, at: Placed, given: ServerArguments): void => {
+export const checkArguments = (reader: ComposeReader, at: LocatedText, given: ServerArguments): void => {
   if (given.hasOpenQuote)
     throw reader.cannotStart(at, {
       why: said`the server rejects an argument that has both an option and its value`,

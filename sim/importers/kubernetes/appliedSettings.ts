@@ -9,17 +9,21 @@ import { said } from '../../../engine/core/said.ts';
 import { Config, type VersionName, versionOf } from '../../../engine/index.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
 import { itemsAt, textAt } from '../yamlTree.ts';
-import { type Manifest, placeIn } from './manifests.ts';
-import type { Objects } from './objects.ts';
+import { type Manifest, locationIn } from './manifests.ts';
+import type { KubernetesObjects } from './objects.ts';
 import { confLinesOf } from './operatorPods.ts';
 
 const pathIn = ({ kind }: Manifest): readonly string[] =>
   kind === 'RedisFailover' ? ['spec', 'redis', 'customConfig'] : ['spec', 'redisConfig', 'dynamicConfig'];
 
 /** Parses the list at `path`, whose items are strings of the form `name value`, into directives. */
-const linesIn = (objects: Objects, manifest: Manifest, path: readonly string[]): readonly (readonly string[])[] =>
+const linesIn = (
+  objects: KubernetesObjects,
+  manifest: Manifest,
+  path: readonly string[],
+): readonly (readonly string[])[] =>
   itemsAt(manifest.tree, ...path).flatMap((item) => {
-    const at = { ...placeIn(manifest, ...path), line: item.line };
+    const at = { ...locationIn(manifest, ...path), line: item.line };
     if (item.kind !== 'scalar') throw objects.reader.errorAt(at, said`must be a list of strings`);
     return confLinesOf(objects, String(item.value ?? ''), at);
   });
@@ -28,13 +32,17 @@ const linesIn = (objects: Objects, manifest: Manifest, path: readonly string[]):
  * Converts the operator's CONFIG SET calls to equivalent directives. `save` is reset first, as it accumulates in a
  * file.
  */
-export const appliedLines = (objects: Objects, manifest: Manifest): ProcessSpec['directives'] =>
+export const appliedLines = (objects: KubernetesObjects, manifest: Manifest): ProcessSpec['directives'] =>
   linesIn(objects, manifest, pathIn(manifest)).flatMap((words) =>
     words[0] === 'save' && words[1] !== '' ? [['save', ''], words] : [words],
   );
 
 /** Throws `ScenarioError` for a setting that a running server rejects. */
-export const checkApplied = ({ reader }: Objects, manifest: Manifest, version: VersionName | undefined): void => {
+export const checkApplied = (
+  { reader }: KubernetesObjects,
+  manifest: Manifest,
+  version: VersionName | undefined,
+): void => {
   const path = pathIn(manifest);
   const config = new Config(undefined, versionOf(version));
   for (const item of itemsAt(manifest.tree, ...path)) {
@@ -43,7 +51,7 @@ export const checkApplied = ({ reader }: Objects, manifest: Manifest, version: V
     const reply = config.set([[bytes(name), bytes(value === '""' ? '' : value)]]);
     if (reply === null) continue;
     throw reader.errorAt(
-      { ...placeIn(manifest, ...path), line: item.line },
+      { ...locationIn(manifest, ...path), line: item.line },
       manifest.kind === 'RedisFailover'
         ? said`the operator applies ${name} with CONFIG SET, which Redis rejects, so it never sets up the sentinels; remove or correct this line. The reply is: ERR ${reply}`
         : said`the operator applies ${name} with CONFIG SET, which Redis rejects, so it never finishes the deployment; move this line to additionalRedisConfig. The reply is: ERR ${reply}`,

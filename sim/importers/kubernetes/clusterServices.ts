@@ -6,20 +6,20 @@
 import type { ScriptHost } from '../../topology/startScript.ts';
 import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import type { Manifest } from './manifests.ts';
-import type { Objects } from './objects.ts';
-import { type Pod, type Workload, isSelected, withDomains } from './workloads.ts';
+import type { KubernetesObjects } from './objects.ts';
+import { type Workload, type WorkloadPod, isSelected, withDomains } from './workloads.ts';
 
 const SERVICES_MAX = 250;
 const POD_NAME = 'statefulset.kubernetes.io/pod-name';
 
-const servicesOf = ({ manifests }: Objects): readonly (readonly [Manifest, address: string])[] =>
+const servicesOf = ({ manifests }: KubernetesObjects): readonly (readonly [Manifest, address: string])[] =>
   manifests
     .filter(({ kind, tree }) => kind === 'Service' && textAt(tree, 'spec', 'clusterIP') !== 'None')
     .slice(0, SERVICES_MAX)
     .map((service, index) => [service, `10.96.0.${index + 2}`]);
 
 /** Returns the host entries of the Services that select pods of these workloads. */
-export const serviceHosts = (objects: Objects, workloads: readonly Workload[]): readonly ScriptHost[] =>
+export const serviceHosts = (objects: KubernetesObjects, workloads: readonly Workload[]): readonly ScriptHost[] =>
   servicesOf(objects).flatMap(([{ name, tree }, address]) => {
     const workload = workloads.find(({ labels }) => isSelected(entryAt(tree, 'spec', 'selector')?.value, labels));
     if (workload === undefined) return [];
@@ -50,9 +50,9 @@ export const serviceHosts = (objects: Objects, workloads: readonly Workload[]): 
  * modelled as a fixed pod address.
  */
 export const podServiceHosts = (
-  objects: Objects,
+  objects: KubernetesObjects,
   { labels }: Workload,
-  { name: pod, address }: Pod,
+  { name: pod, address }: WorkloadPod,
 ): readonly ScriptHost[] =>
   servicesOf(objects).flatMap(([{ name, tree }]) => {
     const selector = entryAt(tree, 'spec', 'selector')?.value;
@@ -61,7 +61,7 @@ export const podServiceHosts = (
   });
 
 /** Returns the variables `NAME_SERVICE_HOST` and `NAME_SERVICE_PORT` that Kubernetes sets for each Service. */
-export const serviceVariables = (objects: Objects, { pod }: Workload): ReadonlyMap<string, string> =>
+export const serviceVariables = (objects: KubernetesObjects, { pod }: Workload): ReadonlyMap<string, string> =>
   new Map(
     (textAt(pod, 'enableServiceLinks') === 'false' ? [] : servicesOf(objects)).flatMap(([{ name, tree }, address]) => {
       const prefix = `${name.toUpperCase().replaceAll('-', '_')}_SERVICE`;

@@ -6,13 +6,13 @@ import type { Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { omitted } from '../omitted.ts';
 import { warnOfUnreadObjects } from './unreadObjects.ts';
-import { told } from '../warnings.ts';
+import { warningFields } from '../warnings.ts';
 import { withTls } from '../tlsLines.ts';
 import { entryAt, textAt } from '../yamlTree.ts';
 import { checkApplied } from './appliedSettings.ts';
-import { type Manifest, placeIn } from './manifests.ts';
-import type { Objects } from './objects.ts';
-import type { Operated } from './operatorPods.ts';
+import { type Manifest, locationIn } from './manifests.ts';
+import type { KubernetesObjects } from './objects.ts';
+import type { OperatorDeployment } from './operatorPods.ts';
 import { redisCluster } from './redisCluster.ts';
 import { redisFailover } from './redisFailover.ts';
 import { redisReplication } from './redisReplication.ts';
@@ -20,15 +20,15 @@ import { redisReplication } from './redisReplication.ts';
 const SPOTAHOME = 'databases.spotahome.com';
 const OPSTREE = 'redis.redis.opstreelabs.in';
 /** Matches API groups that are not Redis operators: those of Kubernetes itself, Prometheus, Flux and Argo. */
-const NOT_OPERATED = /^(?:|apps|batch|policy|.*\.k8s\.io|monitoring\.coreos\.com|.*\.fluxcd\.io|argoproj\.io)$/;
+const NON_OPERATOR_GROUP = /^(?:|apps|batch|policy|.*\.k8s\.io|monitoring\.coreos\.com|.*\.fluxcd\.io|argoproj\.io)$/;
 
-const NOT_ITS_IMAGE = omitted(
+const FOREIGN_IMAGE_WARNING = omitted(
   'setting',
   said`is not the operator's own image, and is simulated as if it were; without the feature gate GenerateConfigInInitContainer it ignores the operator's settings, such as the AOF and the password`,
 );
 
 /** Imports an operator's custom resource. Returns null if the manifests contain none. Throws `ScenarioError`. */
-export const importOperated = (objects: Objects, versions: ImageVersions): Topology | null => {
+export const importOperatorResource = (objects: KubernetesObjects, versions: ImageVersions): Topology | null => {
   const { manifests, reader } = objects;
   const resources = manifests.filter(
     ({ group, kind }) => group === SPOTAHOME || (group === OPSTREE && kind !== 'RedisSentinel'),
@@ -36,7 +36,7 @@ export const importOperated = (objects: Objects, versions: ImageVersions): Topol
   const [first, second] = resources;
   if (second !== undefined)
     throw reader.errorAt(
-      placeIn(second, 'kind'),
+      locationIn(second, 'kind'),
       said`is one of several deployments (${first?.name ?? ''} is another); pass one at a time`,
     );
   if (first === undefined) {
@@ -47,7 +47,7 @@ export const importOperated = (objects: Objects, versions: ImageVersions): Topol
   const processes = entryAt(first.tree, 'spec', 'TLS') === null ? pods.processes : pods.processes.map(withTls);
   const image = textAt(first.tree, 'spec', 'redis', 'image') || textAt(first.tree, 'spec', 'kubernetesConfig', 'image');
   if (first.group === OPSTREE && knownImage(image) !== null && knownImage(image)?.isAssumed !== true)
-    reader.warnAt(placeIn(first, 'spec', 'kubernetesConfig', 'image'), NOT_ITS_IMAGE);
+    reader.warnAt(locationIn(first, 'spec', 'kubernetesConfig', 'image'), FOREIGN_IMAGE_WARNING);
   const tag = /:v?([\w.-]+)$/.exec(image)?.[1] ?? (first.group === SPOTAHOME ? '6.2.6-alpine' : '');
   const version = versions.of({ product: knownImage(image)?.product ?? 'redis', tag });
   checkApplied(objects, first, version.version);
@@ -57,11 +57,11 @@ export const importOperated = (objects: Objects, versions: ImageVersions): Topol
     name: reader.file,
     ...pods,
     processes: processes.map((process) => ({ ...process, ...version })),
-    ...told(reader.warnings, versions.notes),
+    ...warningFields(reader.warnings, versions.notes),
   };
 };
 
-const deployed = (objects: Objects, manifest: Manifest): Operated => {
+const deployed = (objects: KubernetesObjects, manifest: Manifest): OperatorDeployment => {
   if (manifest.group === SPOTAHOME) return redisFailover(objects, manifest);
   if (manifest.kind === 'RedisCluster') return redisCluster(objects, manifest);
   const sentinel = objects.manifests.find(
@@ -73,21 +73,21 @@ const deployed = (objects: Objects, manifest: Manifest): Operated => {
   return redisReplication(objects, manifest, sentinel ?? null);
 };
 
-const refuseOthers = ({ manifests, reader }: Objects): void => {
+const refuseOthers = ({ manifests, reader }: KubernetesObjects): void => {
   const sentinel = manifests.find(({ group }) => group === OPSTREE);
   if (sentinel !== undefined) {
     const name = ['spec', 'redisSentinelConfig', 'redisReplicationName'];
     throw reader.errorAt(
-      placeIn(sentinel, ...name),
+      locationIn(sentinel, ...name),
       said`RedisReplication ${textAt(sentinel.tree, ...name)} is not in these files; pass its file too`,
     );
   }
   const other = manifests.find(
-    ({ group, kind }) => /redis|valkey|dragonfly|keydb/i.test(`${kind} ${group}`) && !NOT_OPERATED.test(group),
+    ({ group, kind }) => /redis|valkey|dragonfly|keydb/i.test(`${kind} ${group}`) && !NON_OPERATOR_GROUP.test(group),
   );
   if (other !== undefined)
     throw reader.errorAt(
-      placeIn(other, 'kind'),
+      locationIn(other, 'kind'),
       said`${other.kind} from ${other.group} is not supported yet; the resources of the spotahome and OT-CONTAINER-KIT redis-operators are supported`,
     );
 };

@@ -23,20 +23,20 @@ import {
 import type { ImageVersions } from '../imageVersions.ts';
 import { readOrder, readUpdate, strategyAt } from '../podUpdate.ts';
 import { warnOfUnreadObjects } from './unreadObjects.ts';
-import { told, routine } from '../warnings.ts';
+import { routine, warningFields } from '../warnings.ts';
 import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
 import { warnOfSharedFiles } from '../images/dataDirectory.ts';
 import { Installation } from '../images/installation.ts';
 import { podServiceHosts, serviceHosts } from './clusterServices.ts';
 import { runInitContainers } from './initContainers.ts';
-import { type Manifest, placeIn } from './manifests.ts';
-import type { Objects } from './objects.ts';
+import { type Manifest, locationIn } from './manifests.ts';
+import type { KubernetesObjects } from './objects.ts';
 import { type PodContainer, pathOf, serviceOf } from './podContainer.ts';
 import { preStopOf, probesOf } from './podHealth.ts';
 import { fieldsOf, memberOf, warnOfSharing, zonesOf, hostOfPods } from './podPlacement.ts';
-import { checkNamed } from './podReach.ts';
+import { checkPrimaryHostNames } from './podReach.ts';
 import { isSentinel, runsRedis, serversIn } from './podServers.ts';
-import { type Pod, type Workload, podsOf, workloadOf } from './workloads.ts';
+import { type Workload, type WorkloadPod, podsOf, workloadOf } from './workloads.ts';
 import { omitted } from '../omitted.ts';
 import { mayProxyRedis } from '../images/proxyImages.ts';
 import { isHaproxy } from '../proxy/deployProxies.ts';
@@ -45,7 +45,7 @@ import { isHaproxy } from '../proxy/deployProxies.ts';
 interface PodNode {
   readonly node: ComposeNode;
   readonly workload: Workload;
-  readonly pod: Pod;
+  readonly pod: WorkloadPod;
   readonly isFromInit: boolean;
   /** Whether the pod has a stable address, because start scripts reach it through the cluster IP of its own Service. */
   readonly keepsAddress: boolean;
@@ -54,7 +54,7 @@ interface PodNode {
 
 /** Builds a topology from the manifests' workloads. Throws `ScenarioError` if they are invalid or no pod runs Redis. */
 export const importPods = (
-  objects: Objects,
+  objects: KubernetesObjects,
   read: ReadText,
   applications: readonly string[],
   versions: ImageVersions,
@@ -65,7 +65,7 @@ export const importPods = (
     .filter((workload) => workload !== null)
     .filter(({ name }) => !applications.includes(name));
   const withRedis = workloads.filter((workload) => serversIn(workload.pod).length > 0);
-  tellOthers(reader, workloads, applications);
+  warnOfIgnoredContainers(reader, workloads, applications);
   if (withRedis.length === 0) {
     const [first = manifests[0] as Manifest] = workloads.map(({ manifest }) => manifest);
     const images = [
@@ -74,7 +74,7 @@ export const importPods = (
       ),
     ];
     throw reader.errorAt(
-      placeIn(first, 'kind'),
+      locationIn(first, 'kind'),
       images.length === 0
         ? said`no pod in these files runs Redis or Valkey: nothing to run`
         : said`no pod in these files starts a recognised Redis or Valkey server; they run ${images.join(', ')}`,
@@ -82,10 +82,10 @@ export const importPods = (
   }
   const { found, tools } = readPods(objects, withRedis, read);
   const nodes = found.map(({ node }) => reachableByVersion(node, versions));
-  checkNamed(reader, nodes, [...new Set(found.map(({ pod }) => pod))]);
+  checkPrimaryHostNames(reader, nodes, [...new Set(found.map(({ pod }) => pod))]);
   const { machines, processes } = deployNodes(reader, nodes, versions);
   const cluster = clusterOf(reader, nodes, tools);
-  const specs = processes.map((process, index) => ofPod(reader, process, found[index] as PodNode, found));
+  const specs = processes.map((process, index) => withPodSettings(reader, process, found[index] as PodNode, found));
   const pods = machines.map((machine) => machineOf(objects, machine, found, specs));
   const sets = new Set(found.map(({ workload }) => workload.manifest));
   warnOfUnreadObjects(objects, [...sets], 'manifest', pods.length > 1, (set) =>
@@ -104,14 +104,18 @@ export const importPods = (
     machines: pods,
     processes: specs,
     ...(cluster === null ? {} : { cluster: withParts(cluster, specs) }),
-    ...told(reader.warnings, versions.notes),
+    ...warningFields(reader.warnings, versions.notes),
   };
 };
 
 /** The maximum number of ignored images that get separate warnings. Above it, one warning lists them all. */
-const TOLD_MAX = 3;
+const SEPARATE_WARNINGS_MAX = 3;
 
-const tellOthers = (reader: ComposeReader, workloads: readonly Workload[], applications: readonly string[]): void => {
+const warnOfIgnoredContainers = (
+  reader: ComposeReader,
+  workloads: readonly Workload[],
+  applications: readonly string[],
+): void => {
   const all = workloads
     .flatMap(({ pod }) => itemsAt(pod, 'containers'))
     .filter(
@@ -129,7 +133,7 @@ const tellOthers = (reader: ComposeReader, workloads: readonly Workload[], appli
   const others = all.filter((container) => !proxies.includes(container));
   const [first] = others;
   const images = [...new Set(others.map((container) => textAt(container, 'image')))];
-  if (first !== undefined && images.length > TOLD_MAX)
+  if (first !== undefined && images.length > SEPARATE_WARNINGS_MAX)
     reader.warn(
       first.line,
       'containers',
@@ -149,7 +153,7 @@ interface ReadPods {
   readonly tools: readonly ClusterTool[];
 }
 
-const readPods = (objects: Objects, workloads: readonly Workload[], read: ReadText): ReadPods => {
+const readPods = (objects: KubernetesObjects, workloads: readonly Workload[], read: ReadText): ReadPods => {
   const installation = new Installation(objects.reader);
   // All members share this list. It is complete by the time scripts run, which is after all pods have been added.
   const hosts = [...serviceHosts(objects, workloads)];
@@ -204,13 +208,18 @@ const NO_SERVICE = omitted(
 );
 
 /** Adds the Kubernetes-specific settings to a process: restart delays, probes, preStop hook and Services. */
-const ofPod = (reader: ComposeReader, process: ProcessSpec, own: PodNode, all: readonly PodNode[]): ProcessSpec => {
+const withPodSettings = (
+  reader: ComposeReader,
+  process: ProcessSpec,
+  own: PodNode,
+  all: readonly PodNode[],
+): ProcessSpec => {
   const { isFromInit, pod, container, node } = own;
   const probes = probesOf(reader, container);
   const preStop = preStopOf(reader, container);
   const isFirst = all.find((other) => other.pod === pod) === own;
   if (probes.readiness !== undefined && pod.sharedNames.length === 0 && isFirst)
-    reader.warnAt(placeIn(own.workload.manifest, 'spec'), NO_SERVICE);
+    reader.warnAt(locationIn(own.workload.manifest, 'spec'), NO_SERVICE);
   return {
     ...process,
     restartDelays: KUBERNETES_DELAYS,
@@ -225,7 +234,7 @@ const ofPod = (reader: ComposeReader, process: ProcessSpec, own: PodNode, all: r
 };
 
 const machineOf = (
-  objects: Objects,
+  objects: KubernetesObjects,
   machine: MachineSpec,
   all: readonly PodNode[],
   specs: readonly ProcessSpec[],

@@ -3,20 +3,20 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { importChart } from '../helm/helm.ts';
 import { type Chart, chartOfRelease } from '../helm/helmChart.ts';
 import { renderRelease } from '../helm/renderCommand.ts';
-import type { FilesBeside } from '../helm/namedValueFiles.ts';
+import type { NearbyFiles } from '../helm/namedValueFiles.ts';
 import { type Values, mergeValues } from '../helm/valuesFiles.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { omitted } from '../omitted.ts';
 import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
 import { routine, withWarnings, Warnings } from '../warnings.ts';
 import { itemsAt, entryAt, markRead } from '../yamlTree.ts';
-import { placeOf } from '../placed.ts';
+import { formatLocation } from '../placed.ts';
 import type { Topology } from '../../topology/topology.ts';
-import { type Manifest, placeIn, refuse } from './manifests.ts';
+import { type Manifest, locationIn, refuse } from './manifests.ts';
 import { type Release, releasesIn } from './release.ts';
 
 /** Publishers of unsupported Redis charts, each with a pattern for its repository URL. */
-const OTHERS: readonly (readonly [RegExp, string])[] = [
+const UNSUPPORTED_PUBLISHERS: readonly (readonly [RegExp, string])[] = [
   [/groundhog2k/i, 'groundhog2k'],
   [/ot-container-kit|opstree/i, 'OT-CONTAINER-KIT'],
   [/enapter/i, 'Enapter'],
@@ -32,7 +32,7 @@ export interface FoundRelease {
 /** Returns the first Helm release that installs Redis, or null if there is none. Throws `ScenarioError`. */
 export const findRelease = (
   manifests: readonly Manifest[],
-  beside: FilesBeside,
+  beside: NearbyFiles,
   wanted?: string,
 ): FoundRelease | null =>
   withRedis(
@@ -63,7 +63,7 @@ export const importRelease = (
     const [other] = others as [Release];
     throw refuse(
       other.at,
-      said`installs ${others.map(({ chart }) => chart.name).join(', ')}, but no supported Redis chart; ${renderIt(other)}`,
+      said`installs ${others.map(({ chart }) => chart.name).join(', ')}, but no supported Redis chart; ${helmTemplateHint(other)}`,
     );
   }
   if (second !== undefined)
@@ -72,16 +72,16 @@ export const importRelease = (
       said`is one of several deployments (${first.release.name} is another); pass one at a time`,
     );
   const left = others.map(({ at, chart }) =>
-    routine(said`${placeOf(at, at.file)}: installs ${chart.name} and is ignored`),
+    routine(said`${formatLocation(at, at.file)}: installs ${chart.name} and is ignored`),
   );
   const { manifest } = first.release;
   const patched =
-    itemsAt(manifest.tree, 'spec', 'postRenderers').length === 0 || versions.isEarlier
+    itemsAt(manifest.tree, 'spec', 'postRenderers').length === 0 || versions.isLegacyImport
       ? []
       : [
           omitted(
             'patch',
-            said`${placeOf(placeIn(manifest, 'spec', 'postRenderers'), manifest.file)}: is not applied; to include it, pass the output of 'helm get manifest'`,
+            said`${formatLocation(locationIn(manifest, 'spec', 'postRenderers'), manifest.file)}: is not applied; to include it, pass the output of 'helm get manifest'`,
           ),
         ];
   const topology = importChart(first.chart, [...warnings, ...left, ...patched], versions);
@@ -91,12 +91,12 @@ export const importRelease = (
   const unread = new Warnings();
   if (!others.some((other) => other.manifest === manifest))
     warnOfUnread(unreadIn(manifest.tree, 'release'), false, (at, message) =>
-      unread.add(said`${placeOf(at, manifest.file)}: ${message}`),
+      unread.add(said`${formatLocation(at, manifest.file)}: ${message}`),
     );
   return withWarnings(topology, unread.all);
 };
 
-const renderIt = ({ name, chart, values }: Release): Sentence => renderRelease(name, chart, values.length > 0);
+const helmTemplateHint = ({ name, chart, values }: Release): Sentence => renderRelease(name, chart, values.length > 0);
 
 const chartIn = (release: Release, wanted?: string): Chart | null => {
   const {
@@ -104,10 +104,13 @@ const chartIn = (release: Release, wanted?: string): Chart | null => {
     at,
   } = release;
   const maker = /redis|valkey|keydb/i.test(name)
-    ? OTHERS.find(([pattern]) => pattern.test(repository))?.[1]
+    ? UNSUPPORTED_PUBLISHERS.find(([pattern]) => pattern.test(repository))?.[1]
     : undefined;
   if (maker !== undefined && wanted === undefined)
-    throw refuse(at, said`is the ${name} chart from ${maker}, whose values are not supported; ${renderIt(release)}`);
+    throw refuse(
+      at,
+      said`is the ${name} chart from ${maker}, whose values are not supported; ${helmTemplateHint(release)}`,
+    );
   if (OTHER_SERVERS.test(name)) throw refuse(at, said`${name} is not Redis and would behave differently`);
   return chartOfRelease(valuesOf(release), release.chart, wanted);
 };

@@ -6,15 +6,15 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
-import { followContainer, warnOfSkipped, writerOf } from '../images/followContainer.ts';
+import { interpretContainer, warnOfSkipped, writerOf } from '../images/followContainer.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
-import { askedBy } from '../shell/startScript.ts';
+import { queriedBy } from '../shell/startScript.ts';
 import { commandOf } from './podServers.ts';
 import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
 import { type PodContainer, serviceOf } from './podContainer.ts';
-import type { Written, WrittenFile } from './podMounts.ts';
+import type { InitContainerFiles, WrittenFile } from './podMounts.ts';
 import { omitted } from '../omitted.ts';
 
 /**
@@ -45,7 +45,7 @@ const mayWait = ({ objects, workload, container }: PodContainer): boolean => {
   const scripts = itemsAt(workload.pod, 'volumes')
     .flatMap((volume) => [...(objects.textsOf('ConfigMap', textAt(volume, 'configMap', 'name')) ?? [])])
     .filter(([name]) => command.includes(name));
-  return askedBy([command.replace(/ -\w*c /, '\n'), ...scripts.map(([, { text }]) => text)]) !== null;
+  return queriedBy([command.replace(/ -\w*c /, '\n'), ...scripts.map(([, { text }]) => text)]) !== null;
 };
 
 const runWaiting = (pod: PodContainer, read: ReadText): void => {
@@ -78,7 +78,7 @@ const run = (pod: PodContainer, read: ReadText): void => {
   }
   const program = `${knownImage(service.image.text)?.product ?? 'redis'}-server`;
   try {
-    const followed = followContainer(
+    const followed = interpretContainer(
       reader,
       service,
       { program, hasDirectory: (path) => DIRECTORY.test(path), read },
@@ -111,7 +111,7 @@ const run = (pod: PodContainer, read: ReadText): void => {
 const DIRECTORY = /^\/(?:|data|etc|home|opt|root|run|tmp|usr|var)(?:\/(?:local|lib|log|run|bin|etc))*$/;
 
 /** Records a file that an init container wrote, if it is on a volume. Other files are lost with the container. */
-const keep = (container: YamlMap, path: string, file: WrittenFile, written: Written): void => {
+const keep = (container: YamlMap, path: string, file: WrittenFile, written: InitContainerFiles): void => {
   const mount = itemsAt(container, 'volumeMounts')
     .map((item) => ({
       name: textAt(item, 'name'),

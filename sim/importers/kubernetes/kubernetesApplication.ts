@@ -4,7 +4,7 @@
  * Source: Kubernetes, "Deployments". A container that exits is restarted.
  */
 import { said } from '../../../engine/core/said.ts';
-import { type DeployedApplication, noService } from '../application.ts';
+import { type DeployedApplication, unknownServiceError } from '../application.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { knownImage } from '../images/images.ts';
 import type { ReadText } from '../../topology/topology.ts';
@@ -38,7 +38,7 @@ export const kubernetesApplication = (
     candidates.find(({ container }) => textAt(container, 'name') === service) ??
     candidates.find(({ workload }) => workload.name === service);
   if (found === undefined)
-    throw noService(service, reader.file, [...new Set(candidates.map(({ workload }) => workload.name))]);
+    throw unknownServiceError(service, reader.file, [...new Set(candidates.map(({ workload }) => workload.name))]);
   const { workload, container } = found;
   const image = textAt(container, 'image');
   if (knownImage(image) !== null)

@@ -7,7 +7,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { type Placed, besideFile, placeOf, placedError } from '../placed.ts';
+import { type LocatedText, formatLocation, locatedError, resolveFromFile } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { type YamlMap, type YamlValue, itemsAt, readStrictYaml, textAt } from '../yamlTree.ts';
 import { checkPatches, withChanges } from './kustomizeChanges.ts';
@@ -57,7 +57,7 @@ export const kustomized = (
           textAt(item, 'behavior') === 'replace' && other.kind === kind && other.name === name;
         manifests = [
           ...manifests.filter((other) => !isReplaced(other)),
-          ...texts.map(({ file, key, text, line }) => holder(kind, name, file, key, text, line)),
+          ...texts.map(({ file, key, text, line }) => generatedManifest(kind, name, file, key, text, line)),
         ];
       }
     }
@@ -74,9 +74,11 @@ export const kustomized = (
         key: key === 'bases' ? 'resources' : key,
         text: item.kind === 'scalar' ? String(item.value) : '',
       };
-      if (++reads > FILES_MAX) throw placedError(at, file, said`more than ${FILES_MAX} deployment files`);
+      if (++reads > FILES_MAX) throw locatedError(at, file, said`more than ${FILES_MAX} deployment files`);
       if (!/^(?:https?:|git@|github\.com)/.test(at.text)) return [resource(at, read)];
-      warn(omitted('file', said`${placeOf(at, file)}: '${at.text}' is not fetched, so its contents are missing`));
+      warn(
+        omitted('file', said`${formatLocation(at, file)}: '${at.text}' is not fetched, so its contents are missing`),
+      );
       return [];
     });
   let reads = 0;
@@ -87,8 +89,8 @@ export const kustomized = (
 };
 
 /** Reads a resource of a kustomization: a file, or the kustomization in a directory. */
-const resource = (at: Placed & { readonly file: string }, read: ReadText): DeploymentFile => {
-  const path = besideFile(at.file, at.text).replace(/\/+$/, '');
+const resource = (at: LocatedText & { readonly file: string }, read: ReadText): DeploymentFile => {
+  const path = resolveFromFile(at.file, at.text).replace(/\/+$/, '');
   const paths = /\.(?:ya?ml|json)$/i.test(path)
     ? [path]
     : NAMES.map((name) => (path === '' ? name : `${path}/${name}`));
@@ -99,7 +101,7 @@ const resource = (at: Placed & { readonly file: string }, read: ReadText): Deplo
       if (!(error instanceof ScenarioError)) throw error;
     }
   }
-  throw placedError(at, at.file, said`'${at.text}' not found`);
+  throw locatedError(at, at.file, said`'${at.text}' not found`);
 };
 
 interface Generated {
@@ -139,15 +141,15 @@ const generated = (file: string, item: YamlValue, read: ReadText): readonly Gene
 };
 
 const resourceText = (
-  at: Placed & { readonly file: string },
+  at: LocatedText & { readonly file: string },
   read: ReadText,
 ): { readonly file: string; readonly text: string } => {
-  const file = besideFile(at.file, at.text);
+  const file = resolveFromFile(at.file, at.text);
   try {
     return { file, text: read(file) };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    throw placedError(at, at.file, said`refers to a file that cannot be read: ${error.said}`);
+    throw locatedError(at, at.file, said`refers to a file that cannot be read: ${error.said}`);
   }
 };
 
@@ -155,7 +157,14 @@ const resourceText = (
  * Creates a ConfigMap or Secret manifest with a single key. Manifests with the same name are later treated as one
  * object.
  */
-const holder = (kind: string, name: string, file: string, key: string, text: string, line: number): Manifest => {
+const generatedManifest = (
+  kind: string,
+  name: string,
+  file: string,
+  key: string,
+  text: string,
+  line: number,
+): Manifest => {
   const mapOf = (name: string, value: YamlValue): YamlMap => ({
     kind: 'map',
     line,

@@ -12,7 +12,7 @@ import type { ReadText } from '../../topology/topology.ts';
 import { isLikeRedis, knownImage } from '../images/images.ts';
 import { mayProxyRedis } from '../images/proxyImages.ts';
 import { omitted } from '../omitted.ts';
-import { besideFile, placeOf, placedError } from '../placed.ts';
+import { formatLocation, locatedError, resolveFromFile } from '../placed.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, readYamlDocuments, textAt } from '../yamlTree.ts';
 import type { Manifest } from './manifests.ts';
 import { isSelected, labelsIn } from './workloads.ts';
@@ -112,7 +112,7 @@ export const checkPatches = (
   const charts = itemsAt(tree, 'helmCharts');
   const command = `kubectl kustomize ${charts.length === 0 ? '' : '--enable-helm '}${quoteArgument(folder)} | ${FAULTLINE} check -`;
   const refusal = (line: number, key: string, what: string): ScenarioError =>
-    placedError({ line, key }, file, said`is not applied, but affects ${what}; check the result instead: ${command}`);
+    locatedError({ line, key }, file, said`is not applied, but affects ${what}; check the result instead: ${command}`);
   for (const chart of charts) {
     if (mentions(chart, (text) => REDIS.test(text))) throw refusal(chart.line, 'helmCharts', textAt(chart, 'name'));
     warn(omitted('patch', unapplied(file, chart.line, 'helmCharts')));
@@ -133,13 +133,13 @@ export const checkPatches = (
     warn(
       reached.length === 0
         ? omitted('patch', unapplied(file, line, key))
-        : said`${placeOf({ line, key }, file)}: is not applied; it affects only ${[...new Set(reached.map(idOf))].join(', ')}`,
+        : said`${formatLocation({ line, key }, file)}: is not applied; it affects only ${[...new Set(reached.map(idOf))].join(', ')}`,
     );
   }
 };
 
 const unapplied = (file: string, line: number, key: string): Said =>
-  said`${placeOf({ line, key }, file)}: is not applied; to include it, pass the output of 'kubectl kustomize'`;
+  said`${formatLocation({ line, key }, file)}: is not applied; to include it, pass the output of 'kubectl kustomize'`;
 
 const idOf = ({ kind, name }: Manifest): string => `${kind} ${name}`;
 
@@ -165,7 +165,7 @@ const targetsOf = (file: string, key: string, item: YamlValue, read: ReadText): 
   const word = item.kind === 'scalar' ? String(item.value) : '';
   try {
     const text =
-      textAt(item, 'patch') || (/[\n{]/.test(word) ? word : read(besideFile(file, word || textAt(item, 'path'))));
+      textAt(item, 'patch') || (/[\n{]/.test(word) ? word : read(resolveFromFile(file, word || textAt(item, 'path'))));
     return readYamlDocuments(text, file).flatMap((document) => {
       if (!key.startsWith('patches')) return stated(document).length === 0 ? [EVERYTHING] : stated(document);
       return [{ kind: textAt(document, 'kind'), name: textAt(document, 'metadata', 'name'), labels: '' }];

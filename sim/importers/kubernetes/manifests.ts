@@ -7,9 +7,9 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { type Placed, type SourceLocation, placedError } from '../placed.ts';
+import { type LocatedText, type SourceLocation, locatedError } from '../placed.ts';
 import { type YamlMap, type YamlValue, entryAt, readYamlDocuments, textAt, yamlError } from '../yamlTree.ts';
-import { RENDER_IT } from '../helm/renderCommand.ts';
+import { HELM_TEMPLATE_HINT } from '../helm/renderCommand.ts';
 
 export interface Manifest {
   readonly file: string;
@@ -45,7 +45,7 @@ const documentsOf = (text: string, file: string): readonly YamlValue[] => {
     const template = /^[^#\n]*\{\{-?\s*[\w.$"(/]/m.exec(text);
     if (!(error instanceof ScenarioError) || template === null) throw error;
     const line = text.slice(0, template.index).split('\n').length;
-    throw yamlError(file, line, 'file', said`is a chart template; pass the chart's values, or ${RENDER_IT}`);
+    throw yamlError(file, line, 'file', said`is a chart template; pass the chart's values, or ${HELM_TEMPLATE_HINT}`);
   }
 };
 
@@ -71,7 +71,10 @@ const objectsIn = (document: YamlValue, file: string): readonly Manifest[] => {
 /**
  * Returns the source location of the value at `path` in a manifest, or of its nearest parent if the value is missing.
  */
-export const placeIn = ({ file, tree }: Manifest, ...path: readonly string[]): Placed & { readonly file: string } => {
+export const locationIn = (
+  { file, tree }: Manifest,
+  ...path: readonly string[]
+): LocatedText & { readonly file: string } => {
   const known = path
     .map((_, length) => entryAt(tree, ...path.slice(0, length + 1)))
     .findLast((entry) => entry !== null);
@@ -79,4 +82,4 @@ export const placeIn = ({ file, tree }: Manifest, ...path: readonly string[]): P
 };
 
 export const refuse = (place: SourceLocation & { readonly file: string }, message: Sentence): ScenarioError =>
-  placedError(place, place.file, message);
+  locatedError(place, place.file, message);

@@ -6,10 +6,10 @@
  * Source: Kubernetes, "ConfigMaps", "Secrets" and "DNS for Services and Pods".
  */
 import { said } from '../../../engine/core/said.ts';
-import { movedBy } from '../compose/composeProject.ts';
+import { withLineOffset } from '../compose/composeProject.ts';
 import { ComposeReader, FILE_LINES } from '../compose/composeReader.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import { ASSUMED_PASSWORDS, type ReadText } from '../../topology/topology.ts';
 import { routine } from '../warnings.ts';
 import { type YamlEntry, entryAt } from '../yamlTree.ts';
@@ -25,15 +25,15 @@ export class MissingSecret {
   }
 }
 
-export type HolderKind = 'ConfigMap' | 'Secret';
+export type ConfigObjectKind = 'ConfigMap' | 'Secret';
 
-export interface HeldText {
+export interface ConfigObjectValue {
   readonly text: string;
   /** The source line of the value's key. */
   readonly line: number;
 }
 
-export class Objects {
+export class KubernetesObjects {
   readonly reader: ComposeReader;
   readonly manifests: readonly Manifest[];
   readonly namespace: string;
@@ -50,7 +50,7 @@ export class Objects {
   }
 
   /** Returns all values of a ConfigMap or Secret by key, or null if the object is not in the files. */
-  textsOf(kind: HolderKind, name: string): ReadonlyMap<string, HeldText> | null {
+  textsOf(kind: ConfigObjectKind, name: string): ReadonlyMap<string, ConfigObjectValue> | null {
     const holders = this.manifests.filter((one) => one.kind === kind && one.name === name);
     if (holders.length === 0) return null;
     const sections: readonly (readonly [string, boolean])[] = [
@@ -74,7 +74,13 @@ export class Objects {
   }
 
   /** Returns the value of one key of a ConfigMap or Secret, or null if it is missing and optional. */
-  text(kind: HolderKind, name: string, key: string, at: Placed, isOptional: boolean): string | MissingSecret | null {
+  text(
+    kind: ConfigObjectKind,
+    name: string,
+    key: string,
+    at: LocatedText,
+    isOptional: boolean,
+  ): string | MissingSecret | null {
     const texts = this.textsOf(kind, name);
     const found = texts?.get(key);
     if (found !== undefined) return this.valueOf(kind, name, key, found);
@@ -87,7 +93,7 @@ export class Objects {
   /**
    * Warns, and returns a placeholder for the password in a missing Secret. The actual password does not affect the run.
    */
-  assumedPassword({ name }: MissingSecret, at: Placed): string {
+  assumedPassword({ name }: MissingSecret, at: LocatedText): string {
     this.reader.warnAt(at, routine(said`Secret ${name} is not in these files; assuming that it has a password`));
     return ASSUMED_PASSWORDS.ofSecret;
   }
@@ -96,7 +102,7 @@ export class Objects {
    * Returns a stored value for use in a variable or setting. Strips, with a warning, the newline that `echo word |
    * base64` adds to a Secret, since no configuration file can hold it.
    */
-  valueOf(kind: HolderKind, name: string, key: string, { text, line }: HeldText): string {
+  valueOf(kind: ConfigObjectKind, name: string, key: string, { text, line }: ConfigObjectValue): string {
     const value = /^[^\r\n]*(?=[\r\n]+$)/.exec(text)?.[0];
     if (kind !== 'Secret' || value === undefined) return text;
     this.reader.warn(
@@ -107,7 +113,7 @@ export class Objects {
     return value;
   }
 
-  missing(name: string, at: Placed): Error {
+  missing(name: string, at: LocatedText): Error {
     return this.reader.errorAt(at, said`ConfigMap ${name} is not in these files; pass its file too`);
   }
 
@@ -119,17 +125,17 @@ export class Objects {
   }
 }
 
-/** Creates the `Objects` lookup for the manifests in `files`. Throws `ScenarioError`. */
+/** Creates the `KubernetesObjects` lookup for the manifests in `files`. Throws `ScenarioError`. */
 export const objectsOf = (
   files: readonly DeploymentFile[],
   read: ReadText,
   manifests: readonly Manifest[] = readManifests(files),
-): Objects => {
+): KubernetesObjects => {
   const placed = manifests.map((one) => ({
     ...one,
-    tree: movedBy(one.tree, files.findIndex(({ file }) => file === one.file) * FILE_LINES),
+    tree: withLineOffset(one.tree, files.findIndex(({ file }) => file === one.file) * FILE_LINES),
   }));
-  return new Objects(
+  return new KubernetesObjects(
     new ComposeReader(
       files.map(({ file }) => file),
       read,

@@ -6,7 +6,7 @@ import { said } from '../../../engine/core/said.ts';
 import { FILE_LINES } from '../compose/composeReader.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { readConf } from '../conf/redisConf.ts';
-import { type Placed, movedToLine } from '../placed.ts';
+import { type LocatedText, padToLine } from '../placed.ts';
 import { readOrder, readUpdate, strategyAt } from '../podUpdate.ts';
 import { SECONDS_MAX, readProbe } from '../ownProbes.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -14,18 +14,18 @@ import { KUBE_OPERATOR_NAME, type KubeOperator, PONG_PROBE } from '../../topolog
 import { type HealthProbe, KUBERNETES_DELAYS } from '../../topology/platform.ts';
 import type { MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import { entryAt, textAt } from '../yamlTree.ts';
-import { type Manifest, placeIn } from './manifests.ts';
-import { MissingSecret, type Objects } from './objects.ts';
+import { type Manifest, locationIn } from './manifests.ts';
+import { type KubernetesObjects, MissingSecret } from './objects.ts';
 import { fieldsOf, memberOf, warnOfSharing, zonesOf, hostOfPods } from './podPlacement.ts';
 import { valuesWith } from './setValues.ts';
-import { type Pod, type Workload, checkName, labelsIn, podsOf } from './workloads.ts';
+import { type Workload, type WorkloadPod, checkName, labelsIn, podsOf } from './workloads.ts';
 
 /** What a custom resource deploys. */
-export type Operated = Pick<Topology, 'machines' | 'processes' | 'cluster' | 'operator'>;
+export type OperatorDeployment = Pick<Topology, 'machines' | 'processes' | 'cluster' | 'operator'>;
 
-const IN_A_ROW_MAX = 10_000;
+const THRESHOLD_MAX = 10_000;
 /** Password directives. They come from Secrets, so a restarted server has them without the operator's help. */
-const OF_SECRETS: readonly string[] = ['requirepass', 'masterauth'];
+const PASSWORD_DIRECTIVES: readonly string[] = ['requirepass', 'masterauth'];
 
 /** Builds an operator's specification. `lines` are the settings that it applies to running servers. */
 export const operatorOf = (
@@ -33,7 +33,7 @@ export const operatorOf = (
   lines: ProcessSpec['directives'],
   primaryService?: string,
 ): KubeOperator => {
-  const directives = lines.filter(([name = '']) => !OF_SECRETS.includes(name));
+  const directives = lines.filter(([name = '']) => !PASSWORD_DIRECTIVES.includes(name));
   return {
     resource,
     name: KUBE_OPERATOR_NAME,
@@ -44,7 +44,7 @@ export const operatorOf = (
 
 /** Gives the first pod, which is the primary, the names of the Service that selects the primary. */
 export const withService = (
-  { namespace }: Objects,
+  { namespace }: KubernetesObjects,
   nodes: readonly ProcessSpec[],
   service: string,
 ): readonly ProcessSpec[] => {
@@ -61,7 +61,7 @@ export const withService = (
  * timing.
  */
 export const pongProbes = (
-  objects: Objects,
+  objects: KubernetesObjects,
   manifest: Manifest,
   path: readonly string[],
 ): Pick<ProcessSpec, 'probes'> => {
@@ -76,7 +76,7 @@ export const pongProbes = (
   return { probes: Object.fromEntries(probes) };
 };
 
-const timedProbe = (objects: Objects, manifest: Manifest, path: readonly string[]): HealthProbe => {
+const timedProbe = (objects: KubernetesObjects, manifest: Manifest, path: readonly string[]): HealthProbe => {
   // As in Kubernetes, 0 means the default.
   const given = (key: string, max: number): number => integerIn(objects, manifest, [...path, key], 0, 0, max);
   return {
@@ -84,19 +84,19 @@ const timedProbe = (objects: Objects, manifest: Manifest, path: readonly string[
     delayMs: given('initialDelaySeconds', SECONDS_MAX) * MS_PER_SECOND,
     everyMs: given('periodSeconds', SECONDS_MAX) * MS_PER_SECOND || PONG_PROBE.everyMs,
     timeoutMs: given('timeoutSeconds', SECONDS_MAX) * MS_PER_SECOND || PONG_PROBE.timeoutMs,
-    failures: given('failureThreshold', IN_A_ROW_MAX) || PONG_PROBE.failures,
-    successes: given('successThreshold', IN_A_ROW_MAX) || PONG_PROBE.successes,
+    failures: given('failureThreshold', THRESHOLD_MAX) || PONG_PROBE.failures,
+    successes: given('successThreshold', THRESHOLD_MAX) || PONG_PROBE.successes,
   };
 };
 
 /** A set of pods that an operator makes. */
-export interface OperatedSet {
+export interface OperatorPodSet {
   readonly workload: Workload;
-  readonly pods: readonly Pod[];
+  readonly pods: readonly WorkloadPod[];
   readonly machines: readonly MachineSpec[];
 }
 
-export interface SetOrder {
+export interface PodSetOptions {
   readonly manifest: Manifest;
   readonly name: string;
   /** The headless Service that gives the pods their DNS names. */
@@ -115,12 +115,12 @@ export interface SetOrder {
 
 /** Builds a set of operator-managed pods and their machines. `first` is the number of pods in earlier sets. */
 export const setOf = (
-  objects: Objects,
-  { manifest, name, service, replicas, path, labels, isPreferredApart, awayMax, controller }: SetOrder,
+  objects: KubernetesObjects,
+  { manifest, name, service, replicas, path, labels, isPreferredApart, awayMax, controller }: PodSetOptions,
   first: number,
-): OperatedSet => {
+): OperatorPodSet => {
   const { reader } = objects;
-  checkName(reader, name, placeIn(manifest, 'metadata', 'name'));
+  checkName(reader, name, locationIn(manifest, 'metadata', 'name'));
   const described = entryAt(manifest.tree, ...path)?.value;
   const pod =
     described?.kind === 'map' ? described : ({ kind: 'map', line: manifest.tree.line, entries: new Map() } as const);
@@ -159,7 +159,7 @@ export const setOf = (
 
 /** Returns the settings common to every process in an operator-managed pod. */
 export const processIn = (
-  pod: Pod,
+  pod: WorkloadPod,
   manifest: Manifest,
 ): Pick<ProcessSpec, 'name' | 'machine' | 'aliases' | 'restart' | 'restartDelays' | 'isContainer' | 'origin'> => ({
   name: pod.name,
@@ -172,7 +172,7 @@ export const processIn = (
 });
 
 export const integerIn = (
-  { reader }: Objects,
+  { reader }: KubernetesObjects,
   manifest: Manifest,
   path: readonly string[],
   otherwise: number,
@@ -180,7 +180,7 @@ export const integerIn = (
   max: number,
 ): number =>
   reader.integer(
-    { ...placeIn(manifest, ...path), text: textAt(manifest.tree, ...path) || String(otherwise) },
+    { ...locationIn(manifest, ...path), text: textAt(manifest.tree, ...path) || String(otherwise) },
     min,
     max,
   );
@@ -190,13 +190,13 @@ export const integerIn = (
  * reference.
  */
 export const passwordIn = (
-  objects: Objects,
+  objects: KubernetesObjects,
   manifest: Manifest,
   path: readonly string[],
   key: string = textAt(manifest.tree, ...path, 'key'),
 ): string | null => {
   const name = textAt(manifest.tree, ...path) || textAt(manifest.tree, ...path, 'name');
-  const at = placeIn(manifest, ...path);
+  const at = locationIn(manifest, ...path);
   const held = name === '' ? null : objects.text('Secret', name, key, at, false);
   const password = held instanceof MissingSecret ? objects.assumedPassword(held, at) : held;
   if (/[\u0000-\u001f\u007f]/.test(password ?? ''))
@@ -208,15 +208,23 @@ export const passwordIn = (
 };
 
 /** Parses and validates the directives in `text`, numbering its lines from the line of its key. */
-export const confLinesOf = ({ reader }: Objects, text: string, given: Placed): readonly (readonly string[])[] => {
-  const at = reader.placed(given);
-  const lines = readConf(movedToLine(text, at.line % FILE_LINES), at.file ?? reader.file, () => 'unknown', at.key);
+export const confLinesOf = (
+  { reader }: KubernetesObjects,
+  text: string,
+  given: LocatedText,
+): readonly (readonly string[])[] => {
+  const at = reader.locate(given);
+  const lines = readConf(padToLine(text, at.line % FILE_LINES), at.file ?? reader.file, () => 'unknown', at.key);
   return checkLines(lines, 'redis', reader.file, (warning) => reader.note(warning)).map(({ words }) => words);
 };
 
 /** Throws if the resource sets any of `paths`, which would change the deployment in ways that are not modelled. */
-export const refuseGiven = ({ reader }: Objects, manifest: Manifest, paths: readonly (readonly string[])[]): void => {
+export const rejectUnsupportedFields = (
+  { reader }: KubernetesObjects,
+  manifest: Manifest,
+  paths: readonly (readonly string[])[],
+): void => {
   const found = paths.find((path) => entryAt(manifest.tree, ...path) !== null);
   if (found !== undefined)
-    throw reader.errorAt(placeIn(manifest, ...found), said`changes what is started, which is not supported yet`);
+    throw reader.errorAt(locationIn(manifest, ...found), said`changes what is started, which is not supported yet`);
 };

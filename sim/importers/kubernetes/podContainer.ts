@@ -6,27 +6,27 @@
  * network.
  */
 import { said } from '../../../engine/core/said.ts';
-import type { ComposeService, PlacedWords } from '../compose/composeService.ts';
-import type { Placed } from '../placed.ts';
+import type { ComposeService, LocatedArgv } from '../compose/composeService.ts';
+import type { LocatedText } from '../placed.ts';
 import type { FirstStart } from '../shell/firstStart.ts';
 import { OWN_ADDRESS, OWN_INDEX } from '../../topology/startScript.ts';
 import { serviceVariables } from './clusterServices.ts';
 import { type YamlMap, entryAt, textAt } from '../yamlTree.ts';
-import type { Objects } from './objects.ts';
+import type { KubernetesObjects } from './objects.ts';
 import { memoryMaxOf } from './podMemory.ts';
 import { type Environment, environmentOf, expanded } from './podEnvironment.ts';
-import { type Written, mountsOf } from './podMounts.ts';
-import { type Pod, type Workload, checkName } from './workloads.ts';
+import { type InitContainerFiles, mountsOf } from './podMounts.ts';
+import { type Workload, type WorkloadPod, checkName } from './workloads.ts';
 
 export interface PodContainer {
-  readonly objects: Objects;
+  readonly objects: KubernetesObjects;
   readonly workload: Workload;
-  readonly pod: Pod;
+  readonly pod: WorkloadPod;
   readonly container: YamlMap;
   /** The name of the container whose network this container shares, or null for the pod's first server. */
   readonly beside: string | null;
   readonly zone: string;
-  readonly written: Written;
+  readonly written: InitContainerFiles;
   readonly firstStart?: FirstStart;
   readonly isInit?: true;
 }
@@ -43,7 +43,7 @@ export const serviceOf = (given: PodContainer): ComposeService => {
   const name = beside === null ? pod.name : `${pod.name}-${textAt(container, 'name')}`;
   if (beside !== null) checkName(reader, name, { line, key: path });
   const environment = environmentOf(objects, container, path, pod);
-  const own = reader.placed<Placed>({ line, key: path, text: pod.name });
+  const own = reader.locate<LocatedText>({ line, key: path, text: pod.name });
   const directory = textAt(container, 'workingDir');
   return {
     name,
@@ -84,18 +84,18 @@ export const serviceOf = (given: PodContainer): ComposeService => {
 };
 
 /** Returns a template for any pod of the same set, with placeholders for the ordinal and address. */
-const anyPod = (pod: Pod, { name: set }: Workload): Pod => {
+const anyPod = (pod: WorkloadPod, { name: set }: Workload): WorkloadPod => {
   const name = pod.name === set ? set : `${set}-${OWN_INDEX}`;
   return { ...pod, name, fullName: name + pod.fullName.slice(pod.name.length), address: OWN_ADDRESS };
 };
 
-const secretsOf = (objects: Objects): readonly string[] =>
+const secretsOf = (objects: KubernetesObjects): readonly string[] =>
   objects.manifests
     .filter(({ kind }) => kind === 'Secret')
     .flatMap(({ name }) => [...(objects.textsOf('Secret', name)?.values() ?? [])].map(({ text }) => text.trim()));
 
-const imageOf = ({ reader }: Objects, container: YamlMap, path: string): Placed =>
-  reader.placed<Placed>({
+const imageOf = ({ reader }: KubernetesObjects, container: YamlMap, path: string): LocatedText =>
+  reader.locate<LocatedText>({
     line: entryAt(container, 'image')?.line ?? container.line,
     key: `${path}.image`,
     text: textAt(container, 'image'),
@@ -103,12 +103,12 @@ const imageOf = ({ reader }: Objects, container: YamlMap, path: string): Placed 
 
 /** Reads a container's `command` or `args` with `$(NAME)` expanded. Returns null if the image's default applies. */
 const wordsAt = (
-  { reader }: Objects,
+  { reader }: KubernetesObjects,
   container: YamlMap,
   name: 'command' | 'args',
   path: string,
   environment: Environment,
-): PlacedWords | null => {
+): LocatedArgv | null => {
   const entry = entryAt(container, name);
   if (entry === null || (entry.value.kind === 'scalar' && entry.value.value === null)) return null;
   const key = `${path}.${name}`;
@@ -118,5 +118,5 @@ const wordsAt = (
   });
   return words.length === 0
     ? null
-    : { at: reader.placed<Placed>({ line: entry.line, key, text: words.join(' ') }), words };
+    : { at: reader.locate<LocatedText>({ line: entry.line, key, text: words.join(' ') }), words };
 };

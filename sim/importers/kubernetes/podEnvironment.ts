@@ -7,21 +7,26 @@
 import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
 import { omitted } from '../omitted.ts';
-import type { Placed } from '../placed.ts';
+import type { LocatedText } from '../placed.ts';
 import { mayNamePassword } from '../../secrets/secretNames.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import { type HolderKind, MissingSecret, type Objects } from './objects.ts';
+import { type ConfigObjectKind, type KubernetesObjects, MissingSecret } from './objects.ts';
 import { commandOf } from './podServers.ts';
-import type { Pod } from './workloads.ts';
+import type { WorkloadPod } from './workloads.ts';
 import { OWN_INDEX } from '../../topology/startScript.ts';
 
-export type Environment = ReadonlyMap<string, Placed>;
+export type Environment = ReadonlyMap<string, LocatedText>;
 
 /** Reads a container's variables from `envFrom` and `env`. `path` identifies the container in messages. */
-export const environmentOf = (objects: Objects, container: YamlMap, path: string, pod: Pod): Environment => {
-  const found = new Map<string, Placed>();
+export const environmentOf = (
+  objects: KubernetesObjects,
+  container: YamlMap,
+  path: string,
+  pod: WorkloadPod,
+): Environment => {
+  const found = new Map<string, LocatedText>();
   const put = (name: string, line: number, text: string): void => {
-    found.set(name, objects.reader.placed<Placed>({ line, key: `${path}.env.${name}`, text }));
+    found.set(name, objects.reader.locate<LocatedText>({ line, key: `${path}.env.${name}`, text }));
   };
   for (const source of itemsAt(container, 'envFrom')) {
     for (const [field, kind] of [
@@ -51,7 +56,7 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
     const text =
       entryAt(item, 'valueFrom') === null
         ? expanded(textAt(item, 'value'), found)
-        : referred(objects, item, `${path}.env.${name}`, pod);
+        : resolveValueFrom(objects, item, `${path}.env.${name}`, pod);
     if (text !== null) put(name, item.line, text);
     else objects.reader.unknown.add(`${path}.env.${name}`);
   }
@@ -59,7 +64,7 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
 };
 
 /** Returns the password variables that the container's command, a ConfigMap script or the image may read. */
-const passwordVariables = (objects: Objects, container: YamlMap): readonly string[] => {
+const passwordVariables = (objects: KubernetesObjects, container: YamlMap): readonly string[] => {
   const scripts = objects.manifests
     .filter(({ kind }) => kind === 'ConfigMap')
     .flatMap(({ name }) => [...(objects.textsOf('ConfigMap', name)?.values() ?? [])].map(({ text }) => text));
@@ -79,12 +84,17 @@ export const expanded = (text: string, variables: Environment): string =>
   );
 
 /** Resolves a variable's `valueFrom`. Returns null if the value is unknown. */
-const referred = (objects: Objects, item: YamlValue, key: string, pod: Pod): string | null => {
+const resolveValueFrom = (
+  objects: KubernetesObjects,
+  item: YamlValue,
+  key: string,
+  pod: WorkloadPod,
+): string | null => {
   const at = { line: item.line, key, text: '' };
   for (const [field, kind] of [
     ['configMapKeyRef', 'ConfigMap'],
     ['secretKeyRef', 'Secret'],
-  ] as const satisfies readonly (readonly [string, HolderKind])[]) {
+  ] as const satisfies readonly (readonly [string, ConfigObjectKind])[]) {
     const reference = entryAt(item, 'valueFrom', field)?.value;
     if (reference === undefined) continue;
     const [name, part] = [textAt(reference, 'name'), textAt(reference, 'key')];
@@ -101,7 +111,12 @@ const referred = (objects: Objects, item: YamlValue, key: string, pod: Pod): str
 };
 
 /** Resolves a field of the downward API. Warns and returns null if its value is unknown. */
-export const podField = (objects: Objects, field: string, at: Placed, pod: Pod): string | null => {
+export const podField = (
+  objects: KubernetesObjects,
+  field: string,
+  at: LocatedText,
+  pod: WorkloadPod,
+): string | null => {
   const fields: Readonly<Record<string, string>> = {
     "metadata.labels['apps.kubernetes.io/pod-index']": new RegExp(`-(\\d+|${OWN_INDEX})$`).exec(pod.name)?.[1] ?? '0',
     "metadata.labels['statefulset.kubernetes.io/pod-name']": pod.name,

@@ -7,16 +7,16 @@
 import { said } from '../../../engine/core/said.ts';
 import { FILE_LINES } from '../compose/composeReader.ts';
 import type { Mount } from '../images/mounts.ts';
-import { type Placed, type WrittenBy, movedToLine } from '../placed.ts';
+import { type LocatedText, type WrittenBy, padToLine } from '../placed.ts';
 import { mayNamePassword } from '../../secrets/secretNames.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import { type HolderKind, MissingSecret, type Objects } from './objects.ts';
+import { type ConfigObjectKind, type KubernetesObjects, MissingSecret } from './objects.ts';
 import { podField } from './podEnvironment.ts';
-import type { Pod, Workload } from './workloads.ts';
+import type { Workload, WorkloadPod } from './workloads.ts';
 import type { UpdatedSet } from '../podUpdate.ts';
 
 /** The files that init containers have written, by volume name and path within the volume. */
-export type Written = Map<string, Map<string, WrittenFile>>;
+export type InitContainerFiles = Map<string, Map<string, WrittenFile>>;
 
 export interface WrittenFile {
   readonly text: string;
@@ -34,12 +34,12 @@ const NONE = {
 
 /** Reads a container's `volumeMounts`. `path` identifies the container in messages. Throws `ScenarioError`. */
 export const mountsOf = (
-  objects: Objects,
+  objects: KubernetesObjects,
   workload: Workload,
-  pod: Pod,
+  pod: WorkloadPod,
   container: YamlMap,
   path: string,
-  written: Written,
+  written: InitContainerFiles,
 ): readonly Mount[] => {
   const mounts = itemsAt(container, 'volumeMounts').flatMap((item) => {
     const [name, target, subPath] = [
@@ -47,14 +47,14 @@ export const mountsOf = (
       textAt(item, 'mountPath').replace(/(.)\/+$/, '$1'),
       textAt(item, 'subPath'),
     ];
-    const at: Placed = { line: item.line, key: `${path}.volumeMounts`, text: name };
+    const at: LocatedText = { line: item.line, key: `${path}.volumeMounts`, text: name };
     if (target === '') throw objects.reader.errorAt(at, said`volume has no target`);
     const volume = volumeOf(workload, name);
     const sources = volume?.kind === 'map' ? [...volume.entries.values()].map(({ value }) => value) : [];
     const isReadOnly = [item, ...sources].map((one) => textAt(one, 'readOnly')).includes('true');
     if (volume === undefined && !workload.claims.includes(name))
       throw objects.reader.errorAt(at, said`the pod has no volume named '${name}'`);
-    const held = volume === undefined ? null : heldTexts(objects, volume, at, pod);
+    const held = volume === undefined ? null : projectedFiles(objects, volume, at, pod);
     // The files of a Secret that is managed elsewhere are there, but cannot be read.
     const missingSecret = volume === undefined ? undefined : missingSecretOf(objects, volume);
     const unreadable: Mount = { ...NONE, target, volume: name, isReadOnly: true, line: item.line, key: at.key };
@@ -66,7 +66,7 @@ export const mountsOf = (
           target,
           ...(text instanceof MissingSecret
             ? { missingSecret: text.name }
-            : { content: movedToLine(text, line % FILE_LINES) }),
+            : { content: padToLine(text, line % FILE_LINES) }),
           isReadOnly: true,
           line,
           key: at.key,
@@ -81,7 +81,7 @@ export const mountsOf = (
       sharedSource: sharedSourceOf(workload, item),
       isInline: entryAt(volume, 'csi') !== null,
       isReadOnly,
-      isTemporary: volume !== undefined && isOfPod(volume),
+      isTemporary: volume !== undefined && isEphemeralVolume(volume),
       line: item.line,
       key: at.key,
       isInMemory: volume !== undefined && textAt(volume, 'emptyDir', 'medium') === 'Memory',
@@ -129,7 +129,7 @@ export const sharedSourceOf = (workload: Workload, mount: YamlValue): string | n
   return `${parts.join('/')}/`.replaceAll(/\/+/g, '/');
 };
 
-const missingSecretOf = (objects: Objects, volume: YamlValue): string | undefined =>
+const missingSecretOf = (objects: KubernetesObjects, volume: YamlValue): string | undefined =>
   [
     textAt(volume, 'secret', 'secretName'),
     ...itemsAt(volume, 'projected', 'sources').map((one) => textAt(one, 'secret', 'name')),
@@ -138,7 +138,7 @@ const missingSecretOf = (objects: Objects, volume: YamlValue): string | undefine
 /** The kinds of volumes that are deleted with their pod. */
 export const POD_VOLUMES: readonly string[] = ['emptyDir', 'ephemeral', 'csi'];
 
-const isOfPod = (volume: YamlValue): boolean => POD_VOLUMES.some((kind) => entryAt(volume, kind) !== null);
+const isEphemeralVolume = (volume: YamlValue): boolean => POD_VOLUMES.some((kind) => entryAt(volume, kind) !== null);
 
 /**
  * Maps a volume's file to its path in the container. With `subPath`, only that file or directory is mounted at
@@ -150,13 +150,18 @@ const fileAt = (target: string, subPath: string, file: string, mount: Mount): re
   return file.startsWith(`${subPath}/`) ? [{ ...mount, target: `${target}/${file.slice(subPath.length + 1)}` }] : [];
 };
 
-interface HeldFile {
+interface ProjectedFile {
   readonly text: string | MissingSecret;
   readonly line: number;
 }
 
 /** Returns the files of a ConfigMap, Secret or downward API volume by path, or null for other kinds of volume. */
-const heldTexts = (objects: Objects, volume: YamlValue, at: Placed, pod: Pod): ReadonlyMap<string, HeldFile> | null => {
+const projectedFiles = (
+  objects: KubernetesObjects,
+  volume: YamlValue,
+  at: LocatedText,
+  pod: WorkloadPod,
+): ReadonlyMap<string, ProjectedFile> | null => {
   const parts = [volume, ...itemsAt(volume, 'projected', 'sources')];
   const fields = parts
     .flatMap((part) => itemsAt(part, 'downwardAPI', 'items'))
@@ -175,7 +180,7 @@ const heldTexts = (objects: Objects, volume: YamlValue, at: Placed, pod: Pod): R
   if (sources.length === 0 && ['projected', 'downwardAPI'].every((kind) => entryAt(volume, kind) === null)) return null;
   return new Map([
     ...fields,
-    ...sources.flatMap(({ reference, kind, name }): readonly (readonly [string, HeldFile])[] => {
+    ...sources.flatMap(({ reference, kind, name }): readonly (readonly [string, ProjectedFile])[] => {
       const texts = objects.textsOf(kind, name);
       if (texts === null && kind === 'ConfigMap' && textAt(reference, 'optional') !== 'true')
         throw objects.missing(name, at);
@@ -203,7 +208,7 @@ const heldTexts = (objects: Objects, volume: YamlValue, at: Placed, pod: Pod): R
   ]);
 };
 
-const HOLDERS: readonly { readonly field: string; readonly named: string; readonly kind: HolderKind }[] = [
+const HOLDERS: readonly { readonly field: string; readonly named: string; readonly kind: ConfigObjectKind }[] = [
   { field: 'configMap', named: 'name', kind: 'ConfigMap' },
   { field: 'secret', named: 'secretName', kind: 'Secret' },
 ];
@@ -213,7 +218,7 @@ const HOLDERS: readonly { readonly field: string; readonly named: string; readon
  * `ReadWriteOnce`.
  */
 export const claimsOf = (
-  { manifests }: Objects,
+  { manifests }: KubernetesObjects,
   { pod }: Workload,
 ): Pick<UpdatedSet, 'storageClass' | 'isShareable'> => {
   const names = itemsAt(pod, 'volumes').flatMap((volume) => textAt(volume, 'persistentVolumeClaim', 'claimName') || []);

@@ -8,13 +8,13 @@
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import { pinnedHost } from '../pinnedNode.ts';
-import { type Placed, placeOf } from '../placed.ts';
+import { type LocatedText, formatLocation } from '../placed.ts';
 import type { UpdateReader } from '../podUpdate.ts';
 import type { Pod as Member } from '../../topology/platform.ts';
 import type { MachineSpec } from '../../topology/topology.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import { type Manifest, placeIn } from './manifests.ts';
-import type { Objects } from './objects.ts';
+import { type Manifest, locationIn } from './manifests.ts';
+import type { KubernetesObjects } from './objects.ts';
 import { graceOf } from './podHealth.ts';
 import { toleranceOf } from './podTolerations.ts';
 import { type Workload, isSelected } from './workloads.ts';
@@ -50,11 +50,11 @@ export const warnOfSharing = (
   isPreferred: boolean = false,
 ): void => {
   if (replicas < 2 || hostOfPods({ pod }).host !== undefined) return;
-  const own = apartBy({ pod, labels });
+  const own = antiAffinityTerms({ pod, labels });
   if (own.some(({ isRequired }) => isRequired)) return;
   const [preferred] = own;
   const place = { file: manifest.file, line: preferred?.term.line ?? pod.line, key: preferred?.key ?? 'affinity' };
-  const at = placeOf(reader.placed(place), reader.file);
+  const at = formatLocation(reader.locate(place), reader.file);
   reader.note(
     preferred === undefined && !isPreferred
       ? said`${at}: nothing keeps the pods of ${name} apart; assuming one node per pod (check --place tests a shared node)`
@@ -63,7 +63,7 @@ export const warnOfSharing = (
 };
 
 /** Returns the anti-affinity terms and spread constraints that keep the set's pods on separate nodes. */
-const apartBy = ({ pod, labels }: Pick<Workload, 'pod' | 'labels'>): readonly Term[] =>
+const antiAffinityTerms = ({ pod, labels }: Pick<Workload, 'pod' | 'labels'>): readonly Term[] =>
   termsOf(pod).filter(
     ({ term }) =>
       NODE_LABEL.test(textAt(term, 'topologyKey')) && isSelected(entryAt(term, 'labelSelector')?.value, labels),
@@ -74,12 +74,12 @@ const apartBy = ({ pod, labels }: Pick<Workload, 'pod' | 'labels'>): readonly Te
  * manifests omit.
  */
 export const memberOf = (
-  { reader, manifests }: Objects,
+  { reader, manifests }: KubernetesObjects,
   workload: Workload,
   otherwise: { readonly isApart: boolean; readonly awayMax: number | null } = { isApart: false, awayMax: null },
 ): Member => {
-  const away = awayMaxOf(manifests, workload) ?? otherwise.awayMax;
-  const mayShare = workload.replicas > 1 && !otherwise.isApart && apartBy(workload).length === 0;
+  const away = maxUnavailableOf(manifests, workload) ?? otherwise.awayMax;
+  const mayShare = workload.replicas > 1 && !otherwise.isApart && antiAffinityTerms(workload).length === 0;
   return {
     set: workload.name,
     graceMs: graceOf(reader, workload.pod),
@@ -114,7 +114,7 @@ const termsOf = (pod: YamlMap): readonly Term[] => {
 };
 
 /** Returns how many pods of the set may be unavailable while nodes are drained, or null without a disruption budget. */
-const awayMaxOf = (manifests: readonly Manifest[], { labels, replicas }: Workload): number | null => {
+const maxUnavailableOf = (manifests: readonly Manifest[], { labels, replicas }: Workload): number | null => {
   const budget = manifests.find(
     ({ kind, tree }) => kind === 'PodDisruptionBudget' && isSelected(entryAt(tree, 'spec', 'selector')?.value, labels),
   );
@@ -129,7 +129,7 @@ const awayMaxOf = (manifests: readonly Manifest[], { labels, replicas }: Workloa
 
 /** Reads a manifest's fields by their dotted paths. */
 export const fieldsOf = (reader: ComposeReader, manifest: Manifest): UpdateReader => {
-  const at = (path: string): Placed => placeIn(manifest, ...path.split('.'));
+  const at = (path: string): LocatedText => locationIn(manifest, ...path.split('.'));
   const text = (path: string, otherwise: string): string => textAt(manifest.tree, ...path.split('.')) || otherwise;
   return {
     text,

@@ -12,20 +12,20 @@ import type { ProcessSpec, ReadText, Topology } from '../../topology/topology.ts
 import { configOf } from '../compose/composeProxies.ts';
 import { omitted } from '../omitted.ts';
 import { probeTiming } from '../ownProbes.ts';
-import { placeOf } from '../placed.ts';
+import { formatLocation } from '../placed.ts';
 import { readUpdate, strategyAt } from '../podUpdate.ts';
 import {
   type Deployed,
   type ProxyGroup,
   bypassed,
   deployProxies,
-  httpQuestion,
+  httpHealthCheck,
   isHaproxy,
 } from '../proxy/deployProxies.ts';
-import type { Located, ProxyLine } from '../proxy/proxyFile.ts';
+import type { ProxyLine, ResolvedServer } from '../proxy/proxyFile.ts';
 import { withWarnings } from '../warnings.ts';
 import { type YamlMap, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import type { Objects } from './objects.ts';
+import type { KubernetesObjects } from './objects.ts';
 import { pathOf, serviceOf } from './podContainer.ts';
 import { preStopOf, probesOf } from './podHealth.ts';
 import { fieldsOf, memberOf, zonesOf } from './podPlacement.ts';
@@ -38,7 +38,7 @@ import { serversAt } from '../../topology/proxies.ts';
  * name often.
  */
 const CLUSTER_IP = 'cluster-ip';
-const FOLLOWING: readonly (readonly string[])[] = [
+const CLUSTER_IP_RESOLVER: readonly (readonly string[])[] = [
   ['resolvers', CLUSTER_IP],
   ['timeout', 'resolve', '250ms'],
   ['hold', 'nx', '0'],
@@ -47,7 +47,7 @@ const FOLLOWING: readonly (readonly string[])[] = [
 /** Adds the manifests' HAProxy pods to a topology. The reader in `objects` must have no warnings yet. */
 export const withPodProxies = (
   servers: Topology,
-  objects: Objects,
+  objects: KubernetesObjects,
   read: ReadText,
   applications: readonly string[],
 ): Topology => {
@@ -75,7 +75,7 @@ export const withPodProxies = (
 
 /** Describes a workload's HAProxy container as a group of proxies. Returns null if the workload has no pods. */
 const groupOf = (
-  objects: Objects,
+  objects: KubernetesObjects,
   workload: Workload,
   container: YamlMap,
   servers: Deployed,
@@ -104,7 +104,7 @@ const groupOf = (
   return {
     at,
     tag,
-    lines: [...lines, ...FOLLOWING.map((words) => ({ ...at, words }))],
+    lines: [...lines, ...CLUSTER_IP_RESOLVER.map((words) => ({ ...at, words }))],
     probedPorts: http.map(({ port }) => port),
     locate: (server, found, line) => {
       if (found.length > 0 || isAddress(server.host)) return behindClusterIp(objects, server, found, line);
@@ -135,7 +135,7 @@ const groupOf = (
   };
 };
 
-const httpProbes = ({ reader }: Objects, container: YamlMap) =>
+const httpProbes = ({ reader }: KubernetesObjects, container: YamlMap) =>
   (['startup', 'liveness', 'readiness'] as const).flatMap((kind) => {
     const entry = entryAt(container, `${kind}Probe`);
     const given = textAt(entry?.value, 'httpGet', 'port');
@@ -143,21 +143,21 @@ const httpProbes = ({ reader }: Objects, container: YamlMap) =>
     const port = Number(textAt(named, 'containerPort') || given);
     if (entry === null || given === '' || !Number.isInteger(port)) return [];
     const timing = probeTiming(reader, entry, `${pathOf(container)}.${kind}Probe`);
-    return [{ kind, port, probe: { asks: [httpQuestion(port)], ...timing } }];
+    return [{ kind, port, probe: { asks: [httpHealthCheck(port)], ...timing } }];
   });
 
 const behindClusterIp = (
-  { manifests, reader }: Objects,
+  { manifests, reader }: KubernetesObjects,
   { host, port }: ServerConfig,
   servers: readonly ProcessSpec[],
   at: ProxyLine,
-): Located | null => {
+): ResolvedServer | null => {
   const service = manifests.find(({ kind, name }) => kind === 'Service' && name === host.split('.')[0]);
   if (service === undefined || servers.length === 0 || textAt(service.tree, 'spec', 'clusterIP') === 'None')
     return null;
   if (servers.length > 1) {
     const warning = said`the Service ${service.name} spreads connections over ${servers.length} pods; the simulated proxy uses one of them at a time`;
-    reader.note(said`${placeOf(at, at.file)}: ${omitted('setting', warning)}`);
+    reader.note(said`${formatLocation(at, at.file)}: ${omitted('setting', warning)}`);
   }
   return { servers, words: [`${host}:${port}`, 'resolvers', CLUSTER_IP, 'init-addr', 'none'] };
 };

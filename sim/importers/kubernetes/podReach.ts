@@ -7,14 +7,18 @@
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeNode } from '../compose/composeNode.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import type { Placed } from '../placed.ts';
-import type { Pod } from './workloads.ts';
+import type { LocatedText } from '../placed.ts';
+import type { WorkloadPod } from './workloads.ts';
 
 /**
  * Throws `ScenarioError` if a primary's host name resolves to several pods, or is a bare pod name that DNS cannot
  * resolve.
  */
-export const checkNamed = (reader: ComposeReader, nodes: readonly ComposeNode[], pods: readonly Pod[]): void => {
+export const checkPrimaryHostNames = (
+  reader: ComposeReader,
+  nodes: readonly ComposeNode[],
+  pods: readonly WorkloadPod[],
+): void => {
   for (const host of nodes.flatMap(hostsOf)) {
     const named = pods.filter(
       ({ ownNames, sharedNames }) => ownNames.includes(host.text) || sharedNames.includes(host.text),
@@ -37,7 +41,7 @@ export const checkNamed = (reader: ComposeReader, nodes: readonly ComposeNode[],
 };
 
 /** Returns the host of a replica's primary, or the hosts that a sentinel monitors. */
-const hostsOf = (node: ComposeNode): readonly Placed[] => {
+const hostsOf = (node: ComposeNode): readonly LocatedText[] => {
   if (node.kind === 'cluster') return [];
   const hosts = node.kind === 'redis' ? [node.redis.primaryHost] : node.sentinel.watches.map(({ host }) => host);
   return hosts.filter((host) => host !== null);

@@ -10,11 +10,11 @@ import { CLUSTER_PRIMARIES_MIN, clusterParts } from '../../topology/clusterSetup
 import type { ClusterPart, ProcessSpec } from '../../topology/topology.ts';
 import { textAt } from '../yamlTree.ts';
 import { appliedLines } from './appliedSettings.ts';
-import { type Manifest, placeIn } from './manifests.ts';
-import type { Objects } from './objects.ts';
+import { type Manifest, locationIn } from './manifests.ts';
+import type { KubernetesObjects } from './objects.ts';
 import {
-  type Operated,
-  type OperatedSet,
+  type OperatorDeployment,
+  type OperatorPodSet,
   integerIn,
   operatorOf,
   pongProbes,
@@ -27,7 +27,7 @@ import { budgetOf, dataOf, serverLines } from './redisReplication.ts';
 const PODS_MAX = 50;
 const PORT_MAX = 65_535;
 
-export const redisCluster = (objects: Objects, manifest: Manifest): Operated => {
+export const redisCluster = (objects: KubernetesObjects, manifest: Manifest): OperatorDeployment => {
   const { reader } = objects;
   const { name, tree } = manifest;
   const size = integerIn(objects, manifest, ['spec', 'clusterSize'], 3, 0, PODS_MAX);
@@ -35,12 +35,12 @@ export const redisCluster = (objects: Objects, manifest: Manifest): Operated => 
   const [leaders, followers] = [sizeOf('redisLeader'), sizeOf('redisFollower')];
   if (leaders < CLUSTER_PRIMARIES_MIN) {
     throw reader.errorAt(
-      placeIn(manifest, 'spec', 'clusterSize'),
+      locationIn(manifest, 'spec', 'clusterSize'),
       said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, but this one has ${leaders}`,
     );
   }
   const port = integerIn(objects, manifest, ['spec', 'port'], 6379, 1, PORT_MAX);
-  const made = (part: 'leader' | 'follower', replicas: number, first: number): OperatedSet => {
+  const made = (part: 'leader' | 'follower', replicas: number, first: number): OperatorPodSet => {
     const path = ['spec', part === 'leader' ? 'redisLeader' : 'redisFollower'];
     const set = `${name}-${part}`;
     return setOf(
@@ -62,7 +62,7 @@ export const redisCluster = (objects: Objects, manifest: Manifest): Operated => 
   const keepsNodes = textAt(tree, 'spec', 'storage', 'nodeConfVolume') === 'true';
   if (!keepsNodes)
     reader.warnAt(
-      placeIn(manifest, 'spec', 'storage', 'nodeConfVolume'),
+      locationIn(manifest, 'spec', 'storage', 'nodeConfVolume'),
       said`is not true, so a node loses nodes.conf at each restart and the cluster does not recognise it`,
     );
   const processes = sets.flatMap(({ pods }, index) => {

@@ -21,15 +21,15 @@ import type { ProcessKind, ProcessSpec } from '../../topology/topology.ts';
 import { readProbe } from '../ownProbes.ts';
 import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { appliedLines } from './appliedSettings.ts';
-import { type Manifest, placeIn } from './manifests.ts';
-import type { Objects } from './objects.ts';
+import { type Manifest, locationIn } from './manifests.ts';
+import type { KubernetesObjects } from './objects.ts';
 import {
-  type Operated,
+  type OperatorDeployment,
   integerIn,
   operatorOf,
   passwordIn,
   processIn,
-  refuseGiven,
+  rejectUnsupportedFields,
   setOf,
   withService,
 } from './operatorPods.ts';
@@ -49,8 +49,8 @@ const CUSTOM_PROBES = {
   readiness: 'customReadinessProbe',
 };
 
-export const redisFailover = (objects: Objects, manifest: Manifest): Operated => {
-  refuseGiven(objects, manifest, [
+export const redisFailover = (objects: KubernetesObjects, manifest: Manifest): OperatorDeployment => {
+  rejectUnsupportedFields(objects, manifest, [
     ['spec', 'bootstrapNode'],
     ['spec', 'redis', 'command'],
     ['spec', 'sentinel', 'command'],
@@ -126,11 +126,19 @@ export const redisFailover = (objects: Objects, manifest: Manifest): Operated =>
 };
 
 /** The sentinels' Deployment has Kubernetes' default strategy. */
-const deploymentOf = ({ reader }: Objects, manifest: Manifest, replicas: number): ReturnType<typeof readUpdate> =>
+const deploymentOf = (
+  { reader }: KubernetesObjects,
+  manifest: Manifest,
+  replicas: number,
+): ReturnType<typeof readUpdate> =>
   readUpdate(fieldsOf(reader, manifest), { kind: 'Deployment', replicas, type: 'none', options: null, minReady: null });
 
 /** Returns the operator's default probes, replaced by the resource's custom probes where it has them. */
-const customProbes = ({ reader }: Objects, manifest: Manifest, part: ProcessKind): Pick<ProcessSpec, 'probes'> => {
+const customProbes = (
+  { reader }: KubernetesObjects,
+  manifest: Manifest,
+  part: ProcessKind,
+): Pick<ProcessSpec, 'probes'> => {
   const usual: HealthProbes = failoverProbes(part, PRIMARY_NAME);
   const probes = Object.entries(CUSTOM_PROBES).flatMap(([kind, key]) => {
     const entry = entryAt(manifest.tree, 'spec', part, key);
@@ -141,18 +149,18 @@ const customProbes = ({ reader }: Objects, manifest: Manifest, part: ProcessKind
 };
 
 /** Returns an empty preStop hook, with a warning, if a custom shutdown script replaces the operator's hook. */
-const customHook = ({ reader }: Objects, manifest: Manifest): Pick<ProcessSpec, 'preStop'> => {
+const customHook = ({ reader }: KubernetesObjects, manifest: Manifest): Pick<ProcessSpec, 'preStop'> => {
   const path = ['spec', 'redis', 'shutdownConfigMap'];
   if (textAt(manifest.tree, ...path) === '') return {};
   reader.warnAt(
-    placeIn(manifest, ...path),
+    locationIn(manifest, ...path),
     omitted('script', said`is not supported and has no effect in the simulation`),
   );
   return { preStop: {} };
 };
 
 const sentinelsOf = (
-  objects: Objects,
+  objects: KubernetesObjects,
   manifest: Manifest,
   watch: ReturnType<typeof setOf>,
   { primary, port, password }: { readonly primary: string; readonly port: number; readonly password: string | null },
@@ -184,7 +192,7 @@ const sentinelsOf = (
   }));
 };
 
-const sentinelConfig = ({ reader }: Objects, manifest: Manifest): ReadonlyMap<string, string> => {
+const sentinelConfig = ({ reader }: KubernetesObjects, manifest: Manifest): ReadonlyMap<string, string> => {
   const path = ['spec', 'sentinel', 'customConfig'];
   const given = itemsAt(manifest.tree, ...path);
   if (given.length === 0) return new Map(SENTINEL_CONFIG.map((text) => text.split(' ') as [string, string]));
@@ -196,7 +204,7 @@ const sentinelConfig = ({ reader }: Objects, manifest: Manifest): ReadonlyMap<st
         ) ?? [];
       if (option === '')
         throw reader.errorAt(
-          { ...placeIn(manifest, ...path), line: item.line },
+          { ...locationIn(manifest, ...path), line: item.line },
           said`must be down-after-milliseconds, failover-timeout or parallel-syncs, followed by a number: other settings are not supported yet`,
         );
       return [option, value];

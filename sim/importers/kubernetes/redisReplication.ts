@@ -13,11 +13,11 @@ import { SENTINEL_PORT, sentinelDirectives } from '../../topology/sentinelDirect
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import { entryAt, textAt } from '../yamlTree.ts';
 import { appliedLines } from './appliedSettings.ts';
-import { type Manifest, placeIn } from './manifests.ts';
-import type { Objects } from './objects.ts';
+import { type Manifest, locationIn } from './manifests.ts';
+import type { KubernetesObjects } from './objects.ts';
 import {
-  type Operated,
-  type OperatedSet,
+  type OperatorDeployment,
+  type OperatorPodSet,
   confLinesOf,
   integerIn,
   operatorOf,
@@ -35,7 +35,11 @@ const PORT = 6379;
 const MS_MAX = 999_999_999;
 
 /** Builds the pods of a `RedisReplication` or `Redis`. `sentinel` is the `RedisSentinel` that monitors it, or null. */
-export const redisReplication = (objects: Objects, manifest: Manifest, sentinel: Manifest | null): Operated => {
+export const redisReplication = (
+  objects: KubernetesObjects,
+  manifest: Manifest,
+  sentinel: Manifest | null,
+): OperatorDeployment => {
   const { name, kind, tree } = manifest;
   const replicas = kind === 'Redis' ? 1 : integerIn(objects, manifest, ['spec', 'clusterSize'], 3, 1, PODS_MAX);
   const data = setOf(
@@ -75,7 +79,7 @@ export const redisReplication = (objects: Objects, manifest: Manifest, sentinel:
     appliedLines(objects, manifest),
     service,
   );
-  if (entryAt(tree, 'spec', 'TLS') !== null) objects.reader.warnAt(placeIn(manifest, 'spec', 'TLS'), BY_ADDRESS);
+  if (entryAt(tree, 'spec', 'TLS') !== null) objects.reader.warnAt(locationIn(manifest, 'spec', 'TLS'), BY_ADDRESS);
   if (watching === null) return { machines: data.machines, processes: nodes, operator };
   const watch = sentinelsOf(
     objects,
@@ -103,7 +107,7 @@ export const dataOf = ({ tree }: Manifest): Pick<ProcessSpec, 'persistentData' |
  * resource.
  */
 export const serverLines = (
-  objects: Objects,
+  objects: KubernetesObjects,
   manifest: Manifest,
   path: readonly string[],
 ): readonly (readonly string[])[] => {
@@ -120,7 +124,7 @@ export const serverLines = (
           'ConfigMap',
           textAt(manifest.tree, ...additional),
           'redis-additional.conf',
-          placeIn(manifest, ...additional),
+          locationIn(manifest, ...additional),
           false,
         );
   return [
@@ -141,54 +145,56 @@ export const serverLines = (
       : []),
     ...(typeof more !== 'string' || additional === undefined
       ? []
-      : confLinesOf(objects, more, placeIn(manifest, ...additional))),
+      : confLinesOf(objects, more, locationIn(manifest, ...additional))),
     ...appliedLines(objects, manifest),
   ];
 };
 
 /**
- * Builds the sentinel pods. `isOwn` means that they are defined inside the `RedisReplication`, which uses different
+ * Builds the sentinel pods. `isEmbedded` means that they are defined inside the `RedisReplication`, which uses different
  * field names.
  */
 const sentinelsOf = (
-  objects: Objects,
+  objects: KubernetesObjects,
   manifest: Manifest,
-  isOwn: boolean,
-  data: OperatedSet,
+  isEmbedded: boolean,
+  data: OperatorPodSet,
   wanted: string | null,
 ): Pick<Topology, 'machines' | 'processes'> => {
   const { tree, name } = manifest;
-  const path = isOwn ? ['spec', 'sentinel'] : ['spec'];
-  const config = isOwn ? path : ['spec', 'redisSentinelConfig'];
-  const size = integerIn(objects, manifest, isOwn ? [...path, 'size'] : [...path, 'clusterSize'], 3, 1, PODS_MAX);
+  const path = isEmbedded ? ['spec', 'sentinel'] : ['spec'];
+  const config = isEmbedded ? path : ['spec', 'redisSentinelConfig'];
+  const size = integerIn(objects, manifest, isEmbedded ? [...path, 'size'] : [...path, 'clusterSize'], 3, 1, PODS_MAX);
   const setting = (option: string, otherwise: number): number =>
     integerIn(objects, manifest, [...config, option], otherwise, 1, MS_MAX);
-  const primaryName = isOwn ? 'mymaster' : textAt(tree, ...config, 'masterGroupName') || 'myMaster';
+  const primaryName = isEmbedded ? 'mymaster' : textAt(tree, ...config, 'masterGroupName') || 'myMaster';
   const password = passwordIn(
     objects,
     manifest,
-    isOwn ? [...path, 'redisSecret'] : ['spec', 'kubernetesConfig', 'redisSecret'],
+    isEmbedded ? [...path, 'redisSecret'] : ['spec', 'kubernetesConfig', 'redisSecret'],
   );
-  const given = isOwn ? wanted : passwordIn(objects, manifest, [...config, 'redisReplicationPassword', 'secretKeyRef']);
+  const given = isEmbedded
+    ? wanted
+    : passwordIn(objects, manifest, [...config, 'redisReplicationPassword', 'secretKeyRef']);
   if (wanted !== null && given === null)
     throw objects.reader.errorAt(
-      placeIn(manifest, ...config, 'redisReplicationPassword'),
+      locationIn(manifest, ...config, 'redisReplicationPassword'),
       said`${'sentinel auth-pass'} is missing, but ${data.workload.name} requires a password`,
     );
   const resolves = textAt(tree, ...config, 'resolveHostnames') === 'yes';
-  if (resolves) objects.reader.warnAt(placeIn(manifest, ...config, 'resolveHostnames'), BY_ADDRESS);
-  const probes = isOwn ? {} : pongProbes(objects, manifest, path);
+  if (resolves) objects.reader.warnAt(locationIn(manifest, ...config, 'resolveHostnames'), BY_ADDRESS);
+  const probes = isEmbedded ? {} : pongProbes(objects, manifest, path);
   const set = setOf(
     objects,
     {
       manifest,
-      name: isOwn ? `${name}-s` : `${name}-sentinel`,
-      service: isOwn ? `${name}-s-hl` : `${name}-sentinel-headless`,
+      name: isEmbedded ? `${name}-s` : `${name}-sentinel`,
+      service: isEmbedded ? `${name}-s-hl` : `${name}-sentinel-headless`,
       replicas: size,
       path,
-      labels: { app: isOwn ? `${name}-s` : `${name}-sentinel` },
+      labels: { app: isEmbedded ? `${name}-s` : `${name}-sentinel` },
       isPreferredApart: false,
-      awayMax: isOwn ? null : budgetOf(objects, manifest, ['spec', 'pdb'], size),
+      awayMax: isEmbedded ? null : budgetOf(objects, manifest, ['spec', 'pdb'], size),
     },
     data.pods.length,
   );
@@ -202,7 +208,7 @@ const sentinelsOf = (
         primaryName,
         primaryHost: data.pods[0]?.address ?? '',
         primaryPort: PORT,
-        quorum: isOwn ? Math.floor(size / 2) + 1 : setting('quorum', 2),
+        quorum: isEmbedded ? Math.floor(size / 2) + 1 : setting('quorum', 2),
         port: SENTINEL_PORT,
         downAfterMs: setting('downAfterMilliseconds', 5000),
         failoverTimeoutMs: setting('failoverTimeout', 10_000),
@@ -220,7 +226,7 @@ const sentinelsOf = (
 
 /** Returns how many pods the operator's disruption budget allows to be unavailable, or null if it creates no budget. */
 export const budgetOf = (
-  objects: Objects,
+  objects: KubernetesObjects,
   manifest: Manifest,
   path: readonly string[],
   replicas: number,

@@ -5,26 +5,26 @@
  * "Helm" (HelmChart).
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type FilesBeside, findValueFile } from '../helm/namedValueFiles.ts';
+import { type NearbyFiles, findValueFile } from '../helm/namedValueFiles.ts';
 import { findLocalChart } from '../helm/localChart.ts';
-import { type Part, readValues } from '../helm/valuesFiles.ts';
+import { type ValuesLayer, readValues } from '../helm/valuesFiles.ts';
 import type { ReleasedChart } from '../helm/helmChart.ts';
-import { type SourceLocation, movedToLine, placeOf } from '../placed.ts';
+import { type SourceLocation, formatLocation, padToLine } from '../placed.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, entryAt, itemsAt, readYaml, textAt } from '../yamlTree.ts';
-import { type Manifest, placeIn, refuse } from './manifests.ts';
-import { typed, valuesWith } from './setValues.ts';
+import { type Manifest, locationIn, refuse } from './manifests.ts';
+import { parseSetValue, valuesWith } from './setValues.ts';
 import { omitted } from '../omitted.ts';
 
 /** The location of Helm values in a manifest, and their form: a map, embedded YAML text, or a single value. */
-export interface ValuesPlace {
+export interface ValuesLocation {
   readonly manifest: Manifest;
   readonly path: readonly (string | number)[];
   readonly form: 'map' | 'text' | 'single';
 }
 
-export interface ReleasePart extends Part {
+export interface ReleasePart extends ValuesLayer {
   /** The location of the values in a manifest. Absent if they are in a separate values file. */
-  readonly place?: ValuesPlace;
+  readonly place?: ValuesLocation;
 }
 
 export interface Release {
@@ -38,26 +38,26 @@ export interface Release {
   /** The separate files from which the release's values were read. */
   readonly valueFiles?: readonly string[];
   /** The location of the manifest's inline values, whether or not it has any. */
-  readonly own: ValuesPlace;
+  readonly own: ValuesLocation;
 }
 
 /** Receives the warnings that arise while a release is read. */
 export type Warn = (warning: Sentence) => void;
 
 /** Returns the Helm releases among the manifests. Throws `ScenarioError` if the input is invalid. */
-export const releasesIn = (manifests: readonly Manifest[], beside: FilesBeside, warn: Warn): readonly Release[] =>
+export const releasesIn = (manifests: readonly Manifest[], beside: NearbyFiles, warn: Warn): readonly Release[] =>
   manifests.map((manifest) => releaseOf(manifest, manifests, beside, warn)).filter((release) => release !== null);
 
 /**
  * Reads a manifest as a Helm release, or returns null if it is not one. `all` holds the manifests that it may
  * reference.
  */
-const releaseOf = (manifest: Manifest, all: readonly Manifest[], beside: FilesBeside, warn: Warn): Release | null => {
+const releaseOf = (manifest: Manifest, all: readonly Manifest[], beside: NearbyFiles, warn: Warn): Release | null => {
   const { group, kind } = manifest;
-  if (kind === 'HelmRelease') return ofFlux(manifest, all, beside, warn);
+  if (kind === 'HelmRelease') return readFluxRelease(manifest, all, beside, warn);
   if (group === 'argoproj.io' && (kind === 'Application' || kind === 'ApplicationSet'))
-    return ofArgo(manifest, beside, warn);
-  return kind === 'HelmChart' && group === 'helm.cattle.io' ? ofK3s(manifest, warn) : null;
+    return readArgoRelease(manifest, beside, warn);
+  return kind === 'HelmChart' && group === 'helm.cattle.io' ? readK3sRelease(manifest, warn) : null;
 };
 
 const chartNamed = (name: string, repository: string, version: string): ReleasedChart => {
@@ -65,7 +65,7 @@ const chartNamed = (name: string, repository: string, version: string): Released
   return { name: parts.at(-1) ?? '', repository: [repository, ...parts.slice(0, -1)].join('/'), version };
 };
 
-const ofFlux = (manifest: Manifest, all: readonly Manifest[], beside: FilesBeside, warn: Warn): Release => {
+const readFluxRelease = (manifest: Manifest, all: readonly Manifest[], beside: NearbyFiles, warn: Warn): Release => {
   const { tree, name, file } = manifest;
   const referred = (...path: readonly string[]): Manifest | undefined =>
     all.find((one) => one.kind === textAt(tree, ...path, 'kind') && one.name === textAt(tree, ...path, 'name'));
@@ -92,7 +92,7 @@ const ofFlux = (manifest: Manifest, all: readonly Manifest[], beside: FilesBesid
         );
   const target = textAt(tree, 'spec', 'targetNamespace');
   const isAtTop = entryAt(tree, 'spec', 'values') === null && entryAt(tree, 'values') !== null;
-  const own: ValuesPlace = { manifest, path: isAtTop ? ['values'] : ['spec', 'values'], form: 'map' };
+  const own: ValuesLocation = { manifest, path: isAtTop ? ['values'] : ['spec', 'values'], form: 'map' };
   const isInRepository = ['GitRepository', 'Bucket'].includes(
     textAt(tree, 'spec', 'chart', 'spec', 'sourceRef', 'kind'),
   );
@@ -101,7 +101,7 @@ const ofFlux = (manifest: Manifest, all: readonly Manifest[], beside: FilesBesid
     manifest,
     chart: local?.chart ?? chart,
     valueFiles: local?.files ?? [],
-    at: placeIn(manifest, ...path),
+    at: locationIn(manifest, ...path),
     name: textAt(tree, 'spec', 'releaseName') || (target === '' ? name : `${target}-${name}`),
     values: [
       ...(local?.values ?? []),
@@ -127,7 +127,7 @@ const referredValues = (
     textAt(reference, 'name'),
     textAt(reference, 'valuesKey') || 'values.yaml',
   ];
-  const at = { ...placeIn(manifest, 'spec', 'valuesFrom'), line: reference.line };
+  const at = { ...locationIn(manifest, 'spec', 'valuesFrom'), line: reference.line };
   const owner = all.findLast(
     (one) =>
       one.kind === kind &&
@@ -139,7 +139,7 @@ const referredValues = (
     warn(
       omitted(
         'file',
-        said`${placeOf(at, at.file)}: ${kind} ${name} is not in these files, so its values are missing; pass its file too`,
+        said`${formatLocation(at, at.file)}: ${kind} ${name} is not in these files, so its values are missing; pass its file too`,
       ),
     );
     return [];
@@ -157,7 +157,7 @@ const referredValues = (
   );
 };
 
-const ofArgo = (manifest: Manifest, beside: FilesBeside, warn: Warn): Release | null => {
+const readArgoRelease = (manifest: Manifest, beside: NearbyFiles, warn: Warn): Release | null => {
   const { tree, kind, name } = manifest;
   const base = kind === 'ApplicationSet' ? ['spec', 'template', 'spec'] : ['spec'];
   const sources = [
@@ -190,8 +190,8 @@ const ofArgo = (manifest: Manifest, beside: FilesBeside, warn: Warn): Release | 
       omitted(
         'file',
         valueFiles.length === 0
-          ? said`${placeOf(at, at.file)}: the values in ${missing} are missing: only the values in this file are read`
-          : said`${placeOf(at, at.file)}: the values in ${missing} are missing; pass that file too`,
+          ? said`${formatLocation(at, at.file)}: the values in ${missing} are missing: only the values in this file are read`
+          : said`${formatLocation(at, at.file)}: the values in ${missing} are missing; pass that file too`,
       ),
     );
   }
@@ -226,10 +226,10 @@ const ofArgo = (manifest: Manifest, beside: FilesBeside, warn: Warn): Release | 
 const ownOfArgo = (
   manifest: Manifest,
   helm: YamlValue | undefined,
-  helmPath: ValuesPlace['path'],
+  helmPath: ValuesLocation['path'],
   warn: Warn,
 ): readonly ReleasePart[] => {
-  const inHelm = (...path: readonly (string | number)[]): Omit<ValuesPlace, 'form'> => ({
+  const inHelm = (...path: readonly (string | number)[]): Omit<ValuesLocation, 'form'> => ({
     manifest,
     path: [...helmPath, ...path],
   });
@@ -256,14 +256,14 @@ const ownOfArgo = (
   ];
 };
 
-const ofK3s = (manifest: Manifest, warn: Warn): Release => {
+const readK3sRelease = (manifest: Manifest, warn: Warn): Release => {
   const { tree, file, name } = manifest;
   const set = entryAt(tree, 'spec', 'set')?.value;
-  const own: ValuesPlace = { manifest, path: ['spec', 'valuesContent'], form: 'text' };
+  const own: ValuesLocation = { manifest, path: ['spec', 'valuesContent'], form: 'text' };
   return {
     manifest,
     name,
-    at: placeIn(manifest, 'spec', 'chart'),
+    at: locationIn(manifest, 'spec', 'chart'),
     chart: chartNamed(textAt(tree, 'spec', 'chart'), textAt(tree, 'spec', 'repo'), textAt(tree, 'spec', 'version')),
     values: [
       ...inText(own, entryAt(tree, 'spec', 'valuesContent'), 'spec.valuesContent'),
@@ -282,7 +282,7 @@ const ofK3s = (manifest: Manifest, warn: Warn): Release => {
   };
 };
 
-const inMap = (place: Omit<ValuesPlace, 'form'>, entry: YamlEntry | null): readonly ReleasePart[] => {
+const inMap = (place: Omit<ValuesLocation, 'form'>, entry: YamlEntry | null): readonly ReleasePart[] => {
   const { file } = place.manifest;
   if (entry === null || (entry.value.kind === 'scalar' && entry.value.value === null)) return [];
   return [
@@ -291,7 +291,7 @@ const inMap = (place: Omit<ValuesPlace, 'form'>, entry: YamlEntry | null): reado
 };
 
 /** Parses values that are embedded in a manifest as YAML text, keeping the manifest's line numbers. */
-const inText = (place: Omit<ValuesPlace, 'form'>, entry: YamlEntry | null, key: string): readonly ReleasePart[] => {
+const inText = (place: Omit<ValuesLocation, 'form'>, entry: YamlEntry | null, key: string): readonly ReleasePart[] => {
   const { file } = place.manifest;
   const text = entry?.value.kind === 'scalar' && entry.value.value !== null ? String(entry.value.value) : '';
   if (entry === null || !/^(?!\s*(?:#|$))/m.test(text)) return [];
@@ -299,7 +299,7 @@ const inText = (place: Omit<ValuesPlace, 'form'>, entry: YamlEntry | null, key: 
     {
       file,
       place: { ...place, form: 'text' },
-      tree: mapOf(readYaml(movedToLine(text, entry.line), file), { file, line: entry.line, key }),
+      tree: mapOf(readYaml(padToLine(text, entry.line), file), { file, line: entry.line, key }),
     },
   ];
 };
@@ -310,19 +310,19 @@ const mapOf = (value: YamlValue, at: SourceLocation & { readonly file: string })
 };
 
 const single = (
-  place: Omit<ValuesPlace, 'form'>,
+  place: Omit<ValuesLocation, 'form'>,
   path: string,
   text: string,
   isText: boolean,
   at: SourceLocation & { readonly file: string },
   warn: Warn,
 ): readonly ReleasePart[] => {
-  const tree = valuesWith(path, { kind: 'scalar', line: at.line, value: isText ? text : typed(text) });
+  const tree = valuesWith(path, { kind: 'scalar', line: at.line, value: isText ? text : parseSetValue(text) });
   if (tree !== null) return [{ file: at.file, place: { ...place, form: 'single' }, tree }];
   warn(
     omitted(
       'setting',
-      said`${placeOf(at, at.file)}: '${path}' sets a single list item, which is not supported; put the whole list in the values`,
+      said`${formatLocation(at, at.file)}: '${path}' sets a single list item, which is not supported; put the whole list in the values`,
     ),
   );
   return [];

@@ -26,7 +26,7 @@ export const valuesWith = (path: string, value: YamlValue): YamlMap | null => {
 /**
  * Parses a `--set` value as Helm does: integers, `true`, `false` and `null` get their types, and the rest are strings.
  */
-export const typed = (text: string): YamlScalar => {
+export const parseSetValue = (text: string): YamlScalar => {
   if (text === 'true' || text === 'false') return text === 'true';
   if (text === 'null') return null;
   return /^(?:0|-?[1-9]\d{0,14})$/.test(text) ? Number(text) : text;

@@ -1,9 +1,9 @@
 /** Warns about unread fields in the servers' manifests, and about accompanying objects of unknown kinds. */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { type Manifest, placeIn } from './manifests.ts';
-import type { Objects } from './objects.ts';
+import { type Manifest, locationIn } from './manifests.ts';
+import type { KubernetesObjects } from './objects.ts';
 import { serversIn } from './podServers.ts';
-import { SETS, isSelected, labelsIn } from './workloads.ts';
+import { WORKLOAD_KINDS, isSelected, labelsIn } from './workloads.ts';
 import { omitted } from '../omitted.ts';
 import type { SourceLocation } from '../placed.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
@@ -22,7 +22,7 @@ const USUAL =
  * is true if there are several servers.
  */
 export const warnOfUnreadObjects = (
-  { reader, manifests, namespace }: Objects,
+  { reader, manifests, namespace }: KubernetesObjects,
   own: readonly Manifest[],
   format: KeyFormat,
   hasPeers: boolean,
@@ -36,8 +36,9 @@ export const warnOfUnreadObjects = (
   for (const one of own) {
     warnOfProbePorts(one.tree, serversOf(one), warn);
     // A pod's own label overrides that of its namespace.
-    const around = manifests.find(({ kind, name }) => kind === 'Namespace' && name === namespace);
-    if (!warnOfMesh(templateOf(one.tree), warn) && around !== undefined) warnOfMesh(around.tree, warn);
+    const namespaceObject = manifests.find(({ kind, name }) => kind === 'Namespace' && name === namespace);
+    if (!warnOfMesh(templateOf(one.tree), warn) && namespaceObject !== undefined)
+      warnOfMesh(namespaceObject.tree, warn);
   }
   const used = manifests.filter(
     (one) => /^(?:Service|PodDisruptionBudget)$/.test(one.kind) && selects(one, 'selector'),
@@ -48,7 +49,7 @@ export const warnOfUnreadObjects = (
       hasPeers,
       warn,
     );
-  for (const other of manifests.filter(({ kind }) => !USUAL.test(kind) && !SETS.includes(kind))) {
+  for (const other of manifests.filter(({ kind }) => !USUAL.test(kind) && !WORKLOAD_KINDS.includes(kind))) {
     const { kind, name, tree } = other;
     const isAboutServers =
       kind === 'NetworkPolicy'
@@ -57,7 +58,7 @@ export const warnOfUnreadObjects = (
             own.some((set) => set.name === textAt(tree, 'spec', key, 'name')),
           );
     reader.warnAt(
-      placeIn(other, 'kind'),
+      locationIn(other, 'kind'),
       isAboutServers
         ? omitted('setting', said`${kind} ${name} is not modelled, and may change the results`)
         : routine(said`${kind} ${name} is ignored`),

@@ -8,8 +8,8 @@ import { addressAt } from '../../topology/addresses.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { SourceLocation } from '../placed.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import { type Manifest, placeIn } from './manifests.ts';
-import type { Objects } from './objects.ts';
+import { type Manifest, locationIn } from './manifests.ts';
+import type { KubernetesObjects } from './objects.ts';
 
 export interface Workload {
   readonly manifest: Manifest;
@@ -22,7 +22,7 @@ export interface Workload {
   readonly claims: readonly string[];
 }
 
-export interface Pod {
+export interface WorkloadPod {
   readonly name: string;
   /** The pod's fully qualified host name, as seen from inside the pod. */
   readonly fullName: string;
@@ -36,7 +36,7 @@ export interface Pod {
 
 const REPLICAS_MAX = 100;
 /** The kinds of objects that make pods. */
-export const SETS: readonly string[] = [
+export const WORKLOAD_KINDS: readonly string[] = [
   'StatefulSet',
   'Deployment',
   'ReplicaSet',
@@ -47,14 +47,14 @@ export const SETS: readonly string[] = [
 ];
 
 /** Reads a manifest as a workload, or returns null if it creates no pods. Throws `ScenarioError`. */
-export const workloadOf = ({ reader }: Objects, manifest: Manifest): Workload | null => {
+export const workloadOf = ({ reader }: KubernetesObjects, manifest: Manifest): Workload | null => {
   const { kind, name, tree } = manifest;
-  if (!SETS.includes(kind)) return null;
+  if (!WORKLOAD_KINDS.includes(kind)) return null;
   const base = kind === 'Pod' ? [] : ['spec', 'template'];
   const pod = entryAt(tree, ...base, 'spec')?.value;
   if (pod?.kind !== 'map') return null;
-  checkName(reader, name, placeIn(manifest, 'metadata', 'name'));
-  const replicas = { ...placeIn(manifest, 'spec', 'replicas'), text: textAt(tree, 'spec', 'replicas') || '1' };
+  checkName(reader, name, locationIn(manifest, 'metadata', 'name'));
+  const replicas = { ...locationIn(manifest, 'spec', 'replicas'), text: textAt(tree, 'spec', 'replicas') || '1' };
   return {
     manifest,
     name,
@@ -121,10 +121,10 @@ export const withDomains = (host: string, namespace: string): readonly string[] 
 
 /** Returns a workload's pods with their names and addresses. `first` is the number of pods in earlier workloads. */
 export const podsOf = (
-  { manifests, namespace }: Objects,
+  { manifests, namespace }: KubernetesObjects,
   { manifest: { kind, tree }, name, replicas, labels }: Workload,
   first: number,
-): readonly Pod[] => {
+): readonly WorkloadPod[] => {
   const domain = `${namespace}.svc.cluster.local`;
   const governing = kind === 'StatefulSet' ? textAt(tree, 'spec', 'serviceName') : '';
   const start = Number(textAt(tree, 'spec', 'ordinals', 'start') || 0);
@@ -132,7 +132,7 @@ export const podsOf = (
     (one) => one.kind === 'Service' && isSelected(entryAt(one.tree, 'spec', 'selector')?.value, labels),
   );
   const selective = services.filter((service) => textAt(service.tree, 'spec', 'publishNotReadyAddresses') !== 'true');
-  return Array.from({ length: replicas }, (_, index): Pod => {
+  return Array.from({ length: replicas }, (_, index): WorkloadPod => {
     const pod = kind === 'StatefulSet' || replicas > 1 ? `${name}-${start + index}` : name;
     const ownNames = governing === '' ? [] : withDomains(`${pod}.${governing}`, namespace);
     return {

@@ -12,8 +12,8 @@ import {
   isClusterNode,
 } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
-import { type SourceLocation, placeOf, placedError } from '../placed.ts';
-import { type Located, type ProxyLine, type ProxyReading, readProxy } from './proxyFile.ts';
+import { type SourceLocation, formatLocation, locatedError } from '../placed.ts';
+import { type ProxyLine, type ProxyReading, type ResolvedServer, readProxy } from './proxyFile.ts';
 import type { HealthQuestion } from '../../topology/platform.ts';
 import { routine } from '../warnings.ts';
 
@@ -35,7 +35,7 @@ export interface ProxyGroup extends Pick<ProxyReading, 'tag' | 'probedPorts'> {
   /**
    * Overrides how a `server` line's address is resolved. `found` holds the servers that have that address themselves.
    */
-  readonly locate?: (server: ServerConfig, found: readonly ProcessSpec[], at: ProxyLine) => Located | null;
+  readonly locate?: (server: ServerConfig, found: readonly ProcessSpec[], at: ProxyLine) => ResolvedServer | null;
 }
 
 const REDIS_PORTS: readonly number[] = [6379, 26_379];
@@ -52,7 +52,7 @@ export const isHaproxy = (image: string): boolean =>
   /(?:^|\/)haproxy(?:-(?:alpine|debian|ubuntu)(?:-quic)?)?(?::[^/]*)?(?:@.*)?$/.test(image);
 
 /** A Kubernetes probe with `httpGet`, in the form that the simulated proxy answers. */
-export const httpQuestion = (port: number): HealthQuestion => ({
+export const httpHealthCheck = (port: number): HealthQuestion => ({
   command: ['GET'],
   wants: ['200'],
   server: `127.0.0.1:${port}`,
@@ -62,7 +62,7 @@ export const httpQuestion = (port: number): HealthQuestion => ({
 export const tagOf = (image: string): string => /:([\w.-]+)(?:@.*)?$/.exec(image.replace(/@sha256:.*/, ''))?.[1] ?? '';
 
 /** Returns the address that makes an HAProxy `server` line point to `server`, or null if there is no server. */
-export const locatedAt = ({ machines }: Deployed, server: ProcessSpec | undefined): Located | null => {
+export const locatedAt = ({ machines }: Deployed, server: ProcessSpec | undefined): ResolvedServer | null => {
   const address = machines.find(({ name }) => name === server?.machine)?.address;
   return server === undefined ? null : { servers: [server], words: [`${address}:${server.port}`] };
 };
@@ -81,7 +81,7 @@ export const deployProxies = (
   const proxies = [...(deployed.proxies ?? [])];
   for (const group of groups) {
     const { at, instances } = group;
-    const warnAt = (message: Sentence): void => warn(said`${placeOf(at, at.file)}: ${message}`);
+    const warnAt = (message: Sentence): void => warn(said`${formatLocation(at, at.file)}: ${message}`);
     const read = instances.length === 0 ? null : readGroup(deployed, group, warn, warnAt);
     if (read === null) continue;
     const [first] = proxies;
@@ -99,12 +99,12 @@ export const deployProxies = (
         persistentData: false,
       };
       const conflict = conflictOf(proxy, [...processes, ...proxies]);
-      if (conflict !== null) throw placedError(at, at.file, conflict);
+      if (conflict !== null) throw locatedError(at, at.file, conflict);
       proxies.push(proxy);
       if (machines.every(({ name }) => name !== machine.name))
         machines.push({ ...machine, address: freeAddress(machines, machine.address) });
       if (machines.length > TOPOLOGY_MACHINES_MAX)
-        throw placedError(at, at.file, said`more than ${TOPOLOGY_MACHINES_MAX} containers`);
+        throw locatedError(at, at.file, said`more than ${TOPOLOGY_MACHINES_MAX} containers`);
     }
     if (proxies.length > 1 && (sharedName(proxies) === undefined || (first ?? read).port !== read.port))
       warnAt(
@@ -127,7 +127,7 @@ const readGroup = (
   const ports = [...REDIS_PORTS, ...processes.map(({ port }) => port)];
   const { backends } = readProxyConfig(group.lines.map(({ words }) => words));
   let isOfRedis = backends.some(({ servers }) => servers.some(({ port }) => ports.includes(port)));
-  const locate = (server: ServerConfig, at: ProxyLine): Located => {
+  const locate = (server: ServerConfig, at: ProxyLine): ResolvedServer => {
     const servers = serversAt(deployed, server);
     const beside = processes.find(
       ({ machine, port }) => machine === group.instances[0]?.machine.name && port === server.port,

@@ -13,7 +13,7 @@ import { PROXY_LINES_MAX, type ReadConfig, readProxyConfig, serverWords } from '
 import { TEXT_MAX, WORDS_MAX } from '../../schema/parameters.ts';
 import { type ProcessSpec, directiveOf } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
-import { type SourceLocation, placeOf, placedError } from '../placed.ts';
+import { type SourceLocation, formatLocation, locatedError } from '../placed.ts';
 
 type Words = readonly string[];
 
@@ -24,7 +24,7 @@ export interface ProxyLine extends SourceLocation {
 }
 
 /** The result of resolving the address in an HAProxy `server` line. */
-export interface Located {
+export interface ResolvedServer {
   /** The servers at the address. There are several if they share the name. */
   readonly servers: readonly ProcessSpec[];
   /** A replacement address, followed by options to add. If absent, the line is unchanged. */
@@ -32,7 +32,7 @@ export interface Located {
 }
 
 export interface ProxyReading {
-  readonly locate: (server: ServerConfig, at: ProxyLine) => Located;
+  readonly locate: (server: ServerConfig, at: ProxyLine) => ResolvedServer;
   readonly warn: (warning: Sentence) => void;
   /** The ports of Kubernetes probes. */
   readonly probedPorts: readonly number[];
@@ -47,8 +47,8 @@ export interface ProxyReading {
 export const proxyLines = (file: string, text: string, variables: Variables): readonly ProxyLine[] =>
   configLines(text, variables).map(({ line, words }, index) => {
     const at = { file, line, key: /^[a-z][\w.-]{0,40}$/.exec(words?.[0] ?? '')?.[0] ?? 'line' };
-    if (words === null) throw placedError(at, file, said`unterminated quote`);
-    if (index >= PROXY_LINES_MAX) throw placedError(at, file, said`more than ${PROXY_LINES_MAX} directives`);
+    if (words === null) throw locatedError(at, file, said`unterminated quote`);
+    if (index >= PROXY_LINES_MAX) throw locatedError(at, file, said`more than ${PROXY_LINES_MAX} directives`);
     return { ...at, words };
   });
 
@@ -69,9 +69,9 @@ export const readProxy = (
   );
   const warnAt = (index: number, message: Sentence): void => {
     const at = lines[index];
-    if (at !== undefined) warn(said`${placeOf(at, at.file)}: ${message}`);
+    if (at !== undefined) warn(said`${formatLocation(at, at.file)}: ${message}`);
   };
-  const located = new Map<number, Located>();
+  const located = new Map<number, ResolvedServer>();
   for (const server of config.backends.flatMap(({ isHttp, servers }) => (isHttp ? [] : servers))) {
     const at = lines[server.line];
     if (at !== undefined && !located.has(server.line)) located.set(server.line, locate(server, at));
@@ -129,7 +129,7 @@ const notModelled = (keywords: Words): Sentence =>
 
 const isActive = ({ isBackup, isDisabled, weight }: ServerConfig): boolean => !isBackup && !isDisabled && weight > 0;
 
-const serverLine = (words: Words, found: Located, warn: (message: Sentence) => void): Words => {
+const serverLine = (words: Words, found: ResolvedServer, warn: (message: Sentence) => void): Words => {
   const at = serverWords(words[0]) - 1;
   if (found.servers.length === 0) {
     warn(omitted('file', said`${words[at] ?? ''} is not a server in these files, and is simulated as down`));

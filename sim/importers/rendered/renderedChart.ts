@@ -15,9 +15,9 @@ import { warnOfUnreadObjects } from '../kubernetes/unreadObjects.ts';
 import { withWarnings } from '../warnings.ts';
 import { type YamlValue, entryAt, itemsAt, textAt, peek } from '../yamlTree.ts';
 import type { Manifest } from '../kubernetes/manifests.ts';
-import type { HeldText, Objects } from '../kubernetes/objects.ts';
+import type { ConfigObjectValue, KubernetesObjects } from '../kubernetes/objects.ts';
 import { RenderedValues } from './renderedValues.ts';
-import { isSelected, labelsIn, SETS, type Workload, workloadOf } from '../kubernetes/workloads.ts';
+import { WORKLOAD_KINDS, type Workload, isSelected, labelsIn, workloadOf } from '../kubernetes/workloads.ts';
 import { groupBy } from '../../groupBy.ts';
 import { sharedFiles } from '../images/dataDirectory.ts';
 import { sharedSourceOf } from '../kubernetes/podMounts.ts';
@@ -31,14 +31,14 @@ const IMAGES = /(?:^|\/)bitnami\w*\//;
  * Imports a rendered Bitnami or redis-ha chart. Returns null if no workload is from such a chart. Throws
  * `ScenarioError`.
  */
-export const importRendered = (objects: Objects, versions: ImageVersions): Topology | null => {
+export const importRendered = (objects: KubernetesObjects, versions: ImageVersions): Topology | null => {
   for (const set of objects.manifests) {
     const chart = ['StatefulSet', 'Deployment'].includes(set.kind) ? chartNamedBy(set) : null;
     const read = chart === null ? null : readerOf(chart.name, set);
     if (chart === null || read === null) continue;
     const values = new RenderedValues(objects, set);
     // Earlier Faultline releases read the image tag only for Bitnami's `redis` and `valkey` charts.
-    if (!versions.isEarlier || read === ofBitnami) putTag(values, set);
+    if (!versions.isLegacyImport || read === readBitnamiValues) putTag(values, set);
     read(objects, set, values);
     const found = chartOfRelease(values.merged(), chart);
     if (found !== null) return importRenderedChart(objects, set, found, versions);
@@ -48,7 +48,7 @@ export const importRendered = (objects: Objects, versions: ImageVersions): Topol
 
 /** Imports a chart from its reconstructed values, and checks its manifests. `set` is one of the chart's workloads. */
 export const importRenderedChart = (
-  objects: Objects,
+  objects: KubernetesObjects,
   set: Manifest,
   chart: Chart,
   versions: ImageVersions,
@@ -56,7 +56,7 @@ export const importRenderedChart = (
   const topology = importChart(chart, objects.reader.warnings, versions);
   const sets = objects.manifests.filter(
     (one) =>
-      SETS.includes(one.kind) &&
+      WORKLOAD_KINDS.includes(one.kind) &&
       chartNamedBy(one)?.name === chartNamedBy(set)?.name &&
       serversIn(entryAt(one.tree, 'spec', 'template', 'spec')?.value).length > 0,
   );
@@ -66,12 +66,12 @@ export const importRenderedChart = (
   const isOrdered = workloads.some(
     ({ manifest, replicas }) => readOrder(fieldsOf(objects.reader, manifest), manifest.kind, replicas).isOrdered,
   );
-  const machines = withOrder(topology.machines, isOrdered && !versions.isEarlier);
+  const machines = withOrder(topology.machines, isOrdered && !versions.isLegacyImport);
   return withWarnings({ ...topology, machines }, objects.reader.warnings);
 };
 
 /** Warns if several pods share a data volume. Every known chart mounts its data at a path that ends in `/data`. */
-const warnOfSharedClaims = ({ reader }: Objects, workloads: readonly Workload[]): void => {
+const warnOfSharedClaims = ({ reader }: KubernetesObjects, workloads: readonly Workload[]): void => {
   const claims = workloads.flatMap((workload) => {
     const mount = serversIn(workload.pod)
       .flatMap((server) => itemsAt(server, 'volumeMounts'))
@@ -92,14 +92,18 @@ export const chartNamedBy = ({ tree }: Manifest): ReleasedChart | null => {
   return name === undefined ? null : { name, version, repository: 'bitnami' };
 };
 
-type Reader = (objects: Objects, set: Manifest, values: RenderedValues) => void;
+type Reader = (objects: KubernetesObjects, set: Manifest, values: RenderedValues) => void;
 
 const readerOf = (name: string, set: Manifest): Reader | null => {
   const isBitnami = containersOf(set).some((container) => IMAGES.test(textAt(container, 'image')));
-  // The chart's other pods are those of HAProxy, which `ofHa` reads too.
-  if (name === 'redis-ha') return set.kind === 'StatefulSet' ? ofHa : null;
+  // The chart's other pods are those of HAProxy, which `readRedisHaValues` reads too.
+  if (name === 'redis-ha') return set.kind === 'StatefulSet' ? readRedisHaValues : null;
   if (!isBitnami) return null;
-  return /^(?:redis|valkey)$/.test(name) ? ofBitnami : /^(?:redis|valkey)-cluster$/.test(name) ? ofCluster : null;
+  return /^(?:redis|valkey)$/.test(name)
+    ? readBitnamiValues
+    : /^(?:redis|valkey)-cluster$/.test(name)
+      ? readClusterValues
+      : null;
 };
 
 export const containersOf = ({ tree }: Manifest): readonly YamlValue[] =>
@@ -122,7 +126,7 @@ export const isStored = ({ tree }: Manifest): boolean =>
   );
 
 /** Copies a workload's affinity, spread constraints and node selector into the values under `section`. */
-const putPlace = (values: RenderedValues, { tree }: Manifest, section: string): void => {
+const putPlacement = (values: RenderedValues, { tree }: Manifest, section: string): void => {
   const rules = ['affinity', 'topologySpreadConstraints']
     .map((name) => ({ name, value: entryAt(tree, 'spec', 'template', 'spec', name)?.value }))
     .filter(({ value }) => hasContent(value));
@@ -138,7 +142,12 @@ export const hasContent = (value: YamlValue | undefined): boolean => {
 };
 
 /** Copies a workload's disruption budget into the values at `path`. */
-export const putBudget = ({ manifests }: Objects, values: RenderedValues, { tree }: Manifest, path: string): void => {
+export const putBudget = (
+  { manifests }: KubernetesObjects,
+  values: RenderedValues,
+  { tree }: Manifest,
+  path: string,
+): void => {
   const labels = labelsIn(entryAt(tree, 'spec', 'template', 'metadata', 'labels')?.value);
   const budget = manifests.find(
     (one) => one.kind === 'PodDisruptionBudget' && isSelected(entryAt(one.tree, 'spec', 'selector')?.value, labels),
@@ -157,7 +166,11 @@ const PROBE_KEYS = Object.entries({
 });
 
 /** Copies a container's probes and resources into the values under `section`. */
-export const putCare = (values: RenderedValues, container: YamlValue | undefined, section: string): void => {
+export const putProbesAndResources = (
+  values: RenderedValues,
+  container: YamlValue | undefined,
+  section: string,
+): void => {
   if (section !== '') values.put(`${section}.resourcesPreset`, 'none');
   values.putValue(`${section}.resources`, entryAt(container, 'resources')?.value);
   for (const kind of ['startupProbe', 'livenessProbe', 'readinessProbe']) {
@@ -199,7 +212,7 @@ export const textsOf = (items: readonly YamlValue[]): string =>
 
 /** Stores the password from the Secret `name` in the values, or the Secret's name if the password is not available. */
 const putPassword = (
-  objects: Objects,
+  objects: KubernetesObjects,
   values: RenderedValues,
   name: string,
   password: string,
@@ -212,22 +225,22 @@ const putPassword = (
 };
 
 /** Blanks the lines that match `own`, which the chart generates itself. The other lines keep their line numbers. */
-export const without = ({ text, line }: HeldText, own: RegExp): HeldText => ({
+export const blankMatchingLines = ({ text, line }: ConfigObjectValue, own: RegExp): ConfigObjectValue => ({
   line,
   text: text
     .split('\n')
     .map((one) => (own.test(one) ? '' : one))
     .join('\n'),
 });
-const OWN_LINES =
+const GENERATED_LINES =
   /^\s*(?:dir\s|port\s|rename-command\s+FLUSH(?:DB|ALL)\s+""|requirepass\s|masterauth\s|sentinel\s+(?:monitor|down-after-milliseconds|failover-timeout|parallel-syncs|client-reconfig-script|auth-pass)\s)/;
 
-const putLines = (values: RenderedValues, path: string, held: HeldText | undefined): void => {
-  const own = held === undefined ? null : without(held, OWN_LINES);
+const putLines = (values: RenderedValues, path: string, held: ConfigObjectValue | undefined): void => {
+  const own = held === undefined ? null : blankMatchingLines(held, GENERATED_LINES);
   if (own !== null) values.put(path, /^\s*[^#\s]/m.test(own.text) ? own.text : '', own.line);
 };
 
-const ofBitnami: Reader = (objects, set, values) => {
+const readBitnamiValues: Reader = (objects, set, values) => {
   const [, name = set.name, role] = /^(.*)-(node|master|primary|replicas)$/.exec(set.name) ?? [];
   const beside = (ends: readonly string[]): Manifest | undefined =>
     objects.manifests.find((one) => ends.some((end) => one.name === `${name}-${end}`) && containersOf(one).length > 0);
@@ -250,9 +263,9 @@ const ofBitnami: Reader = (objects, set, values) => {
       `${section}.containerPorts.redis`,
       Number(textAt(itemsAt(containersOf(pods)[0], 'ports')[0], 'containerPort') || 6379),
     );
-    putPlace(values, pods, section);
+    putPlacement(values, pods, section);
     putBudget(objects, values, pods, `${section}.pdb`);
-    putCare(values, containersOf(pods)[0], section);
+    putProbesAndResources(values, containersOf(pods)[0], section);
     putGrace(values, pods, hasSentinels ? 'sentinel' : section);
     putUpdate(values, pods, section);
   }
@@ -269,7 +282,7 @@ const ofBitnami: Reader = (objects, set, values) => {
   if (!isOpen) putPassword(objects, values, name, 'auth.password', 'auth.existingSecret');
   if (!hasSentinels) return;
   values.put('sentinel.enabled', true);
-  putCare(values, sentinel, 'sentinel');
+  putProbesAndResources(values, sentinel, 'sentinel');
   if (!isOpen) values.put('auth.sentinel', variableOf(sentinel, /^ALLOW_EMPTY_PASSWORD$/) !== 'yes');
   putSentinels(values, files?.get('sentinel.conf'), {
     name: 'sentinel.masterSet',
@@ -291,7 +304,7 @@ interface SentinelPaths {
   readonly options: Readonly<Record<string, string>>;
 }
 
-const putSentinels = (values: RenderedValues, held: HeldText | undefined, paths: SentinelPaths): void => {
+const putSentinels = (values: RenderedValues, held: ConfigObjectValue | undefined, paths: SentinelPaths): void => {
   for (const [index, text] of (held?.text ?? '').split('\n').entries()) {
     const [first, option = '', name = '', value = '', , quorum = ''] = text.trim().split(/\s+/);
     const line = (held?.line ?? 0) + index + 1;
@@ -306,9 +319,9 @@ const putSentinels = (values: RenderedValues, held: HeldText | undefined, paths:
 };
 
 /** The last line of the chart's default redis.conf. The user's configuration follows it. */
-const LAST_OWN = 'jemalloc-bg-thread yes';
+const LAST_DEFAULT_LINE = 'jemalloc-bg-thread yes';
 
-const ofCluster: Reader = (objects, set, values) => {
+const readClusterValues: Reader = (objects, set, values) => {
   const { name, tree } = set;
   const [server] = containersOf(set);
   const script = textsOf(itemsAt(server, 'args'));
@@ -319,9 +332,9 @@ const ofCluster: Reader = (objects, set, values) => {
   values.put('redis.useAOFPersistence', variableOf(server, /_AOF_ENABLED$/) || 'yes');
   values.put('redis.containerPorts.redis', Number(variableOf(server, /_PORT_NUMBER$/) || 6379));
   values.put('tls.enabled', variableOf(server, /_TLS_ENABLED$/) === 'yes');
-  putPlace(values, set, 'redis');
+  putPlacement(values, set, 'redis');
   putBudget(objects, values, set, 'pdb');
-  putCare(values, server, 'redis');
+  putProbesAndResources(values, server, 'redis');
   putGrace(values, set, 'redis');
   putUpdate(values, set, 'redis');
   const isOpen = variableOf(server, /^ALLOW_EMPTY_PASSWORD$/) === 'yes';
@@ -329,16 +342,16 @@ const ofCluster: Reader = (objects, set, values) => {
   if (!isOpen) putPassword(objects, values, name, 'password', 'existingSecret');
   const files = objects.textsOf('ConfigMap', `${name}-default`);
   const held = files?.get('redis-default.conf') ?? files?.get('valkey-default.conf');
-  const end = held?.text.indexOf(LAST_OWN) ?? -1;
+  const end = held?.text.indexOf(LAST_DEFAULT_LINE) ?? -1;
   if (held === undefined) return;
-  const from = end < 0 ? 0 : end + LAST_OWN.length;
+  const from = end < 0 ? 0 : end + LAST_DEFAULT_LINE.length;
   putLines(values, 'redis.configmap', {
     line: held.line,
     text: held.text.slice(0, from).replace(/[^\n]+/g, '') + held.text.slice(from),
   });
 };
 
-const ofHa: Reader = (objects, set, values) => {
+const readRedisHaValues: Reader = (objects, set, values) => {
   const name = set.name.replace(/-server$/, '');
   const files = objects.textsOf('ConfigMap', `${name}-configmap`);
   const variable = (key: string): string =>
@@ -352,7 +365,7 @@ const ofHa: Reader = (objects, set, values) => {
   const lines =
     conf === undefined
       ? []
-      : without(conf, OWN_LINES)
+      : blankMatchingLines(conf, GENERATED_LINES)
           .text.split('\n')
           .flatMap((text, index) => {
             const [, option, value = ''] = /^\s*([\w-]+)\s+(.*?)\s*$/.exec(text) ?? [];
@@ -381,8 +394,8 @@ const ofHa: Reader = (objects, set, values) => {
   values.put('sentinel.resolveHostnames', variable('RESOLVE_HOSTNAMES') === 'true');
   values.put('sentinel.announceHostnames', variable('ANNOUNCE_HOSTNAMES') === 'true');
   const [server, sentinel] = containersOf(set);
-  putCare(values, server, 'redis');
-  putCare(values, sentinel, 'sentinel');
+  putProbesAndResources(values, server, 'redis');
+  putProbesAndResources(values, sentinel, 'sentinel');
   putGrace(values, set, 'redis');
   putUpdate(values, set, 'redis');
   putBudget(objects, values, set, 'podDisruptionBudget');

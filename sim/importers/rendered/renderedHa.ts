@@ -5,7 +5,7 @@
  */
 import { type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { tagOf } from '../proxy/deployProxies.ts';
-import type { HeldText, Objects } from '../kubernetes/objects.ts';
+import type { ConfigObjectValue, KubernetesObjects } from '../kubernetes/objects.ts';
 import type { RenderedValues } from './renderedValues.ts';
 
 const CHART_HOOK = 'trigger-failover-if-';
@@ -14,7 +14,7 @@ const CHART_HOOK = 'trigger-failover-if-';
 export const putHaHooks = (
   values: RenderedValues,
   [server, sentinel]: readonly YamlValue[],
-  script: HeldText | undefined,
+  script: ConfigObjectValue | undefined,
 ): void => {
   const isOfChart = itemsAt(server, 'lifecycle', 'preStop', 'exec', 'command').some(
     (word) => word.kind === 'scalar' && String(word.value).includes(CHART_HOOK),
@@ -29,10 +29,10 @@ export const putHaHooks = (
 
 /** Reconstructs the HAProxy values. The rendered haproxy.cfg is used unchanged, as `haproxy.customConfig`. */
 export const putHaProxy = (
-  { manifests }: Objects,
+  { manifests }: KubernetesObjects,
   values: RenderedValues,
   name: string,
-  config: HeldText | undefined,
+  config: ConfigObjectValue | undefined,
 ): void => {
   const named = (kind: string, ending: string): YamlValue | undefined =>
     manifests.find((one) => one.kind === kind && one.name === `${name}-${ending}`)?.tree;

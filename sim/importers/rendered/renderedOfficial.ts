@@ -11,25 +11,25 @@ import { chartOfRelease } from '../helm/helmChart.ts';
 import { chartsNamed } from '../helm/knownCharts.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import { type Manifest, placeIn } from '../kubernetes/manifests.ts';
-import type { HeldText, Objects } from '../kubernetes/objects.ts';
+import { type Manifest, locationIn } from '../kubernetes/manifests.ts';
+import type { ConfigObjectValue, KubernetesObjects } from '../kubernetes/objects.ts';
 import {
+  blankMatchingLines,
   chartNamedBy,
   containersOf,
   hasContent,
+  importRenderedChart,
   isStored,
   putBudget,
-  putCare,
   putGrace,
+  putProbesAndResources,
   putTag,
   textsOf,
-  without,
-  importRenderedChart,
 } from './renderedChart.ts';
 import { RenderedValues } from './renderedValues.ts';
 
 interface Rendered {
-  readonly objects: Objects;
+  readonly objects: KubernetesObjects;
   readonly set: Manifest;
   readonly values: RenderedValues;
   readonly product: string;
@@ -40,15 +40,16 @@ interface Rendered {
  * Imports a rendered CloudPirates or Valkey chart. Returns null if no workload is from such a chart. Throws
  * `ScenarioError`.
  */
-export const importRenderedOfficial = (objects: Objects, versions: ImageVersions): Topology | null => {
+export const importRenderedOfficial = (objects: KubernetesObjects, versions: ImageVersions): Topology | null => {
   for (const set of objects.manifests) {
     const chart = ['StatefulSet', 'Deployment'].includes(set.kind) ? chartNamedBy(set) : null;
-    const maker = chart !== null && /^(?:redis|valkey)$/.test(chart.name) ? makerOf(objects, set, chart.name) : null;
+    const maker =
+      chart !== null && /^(?:redis|valkey)$/.test(chart.name) ? publisherOf(objects, set, chart.name) : null;
     if (chart === null || maker === null) continue;
     const values = new RenderedValues(objects, set);
     const rendered = { objects, set, values, product: chart.name, version: chart.version };
     putCommon(rendered);
-    (maker === 'valkey' ? ofProject : ofCloudPirates)(rendered);
+    (maker === 'valkey' ? readValkeyValues : readCloudPiratesValues)(rendered);
     const found = chartOfRelease(values.merged(), { ...chart, repository: '' }, `${maker}/${chart.name}`);
     if (found !== null) return importRenderedChart(objects, set, found, versions);
   }
@@ -56,7 +57,7 @@ export const importRenderedOfficial = (objects: Objects, versions: ImageVersions
 };
 
 /** Identifies a chart's publisher by its start scripts, since many charts are called `redis` or `valkey`. */
-const makerOf = (objects: Objects, set: Manifest, name: string): 'cloudpirates' | 'valkey' | null => {
+const publisherOf = (objects: KubernetesObjects, set: Manifest, name: string): 'cloudpirates' | 'valkey' | null => {
   if (/CONFIG_FILE="[^]*-server "\$CONFIG_FILE"/.test(commandOf(containersOf(set)[0]))) return 'cloudpirates';
   return name === 'valkey' && objects.textsOf('ConfigMap', `${set.name}-init-scripts`) !== null ? 'valkey' : null;
 };
@@ -74,7 +75,7 @@ const putCommon = ({ set, values }: Rendered): void => {
 
 /** Copies a workload's placement, probes and resources into the values under `section` ('' for the top level). */
 const putPod = (values: RenderedValues, set: Manifest, section: string): void => {
-  putCare(values, containersOf(set)[0], section);
+  putProbesAndResources(values, containersOf(set)[0], section);
   for (const key of ['affinity', 'topologySpreadConstraints', 'nodeSelector']) {
     const value = entryAt(podOf(set), key)?.value;
     if (hasContent(value)) values.putValue(`${section}.${key}`, value);
@@ -138,7 +139,7 @@ const putSentinels = (
     const word = wordAfter(script, words);
     if (word === undefined)
       throw objects.reader.errorAt(
-        placeIn(set, 'metadata', 'name'),
+        locationIn(set, 'metadata', 'name'),
         said`these manifests do not show sentinel.${key}; pass the chart's values instead`,
       );
     values.put(`sentinel.${key}`, word, container?.line);
@@ -146,15 +147,15 @@ const putSentinels = (
 };
 
 /** For each boolean chart value, a pattern that appears in CloudPirates' rendered scripts only if the value is true. */
-const SIGNS: Readonly<Record<string, RegExp>> = {
+const FEATURE_PATTERNS: Readonly<Record<string, RegExp>> = {
   'auth.acl.enabled': /\baclfile /,
   'externalMaster.enabled': /"replicaof [^$\s]/,
   'cluster.externalAccess.enabled': /\bEXTERNAL_ADDR=/,
   'tls.enabled': /^\s*tls-port |--tls /m,
 };
-const OWN_LINES = /^\s*(?:port|tls-[\w-]+|daemonize|supervised|loglevel|logfile|dir|protected-mode)\s/;
+const GENERATED_LINES = /^\s*(?:port|tls-[\w-]+|daemonize|supervised|loglevel|logfile|dir|protected-mode)\s/;
 
-const ofCloudPirates = (rendered: Rendered): void => {
+const readCloudPiratesValues = (rendered: Rendered): void => {
   const { objects, set, values, product } = rendered;
   const [server] = containersOf(set);
   const sentinel = containersOf(set).find((container) => textAt(container, 'name') === 'sentinel');
@@ -171,7 +172,8 @@ const ofCloudPirates = (rendered: Rendered): void => {
   values.put('useDeployment', set.kind === 'Deployment');
   values.putValue('updateStrategy', entryAt(set.tree, 'spec', 'updateStrategy')?.value);
   putOwnBudget(rendered, set, 'pdb');
-  for (const [path, sign] of Object.entries(SIGNS)) if (sign.test(`${script}\n${conf.text}`)) values.put(path, true);
+  for (const [path, sign] of Object.entries(FEATURE_PATTERNS))
+    if (sign.test(`${script}\n${conf.text}`)) values.put(path, true);
   if (/^\s*replicaof\s/m.test(conf.text)) values.put('externalReplica.enabled', true);
   const port = wordAfter(conf.text, 'port');
   if (port !== undefined && port !== '0') values.put(product === 'redis' ? 'service.port' : 'service.targetPort', port);
@@ -183,9 +185,9 @@ const ofCloudPirates = (rendered: Rendered): void => {
   values.put('auth.enabled', secret !== undefined);
   if (secret !== undefined)
     putSecret(rendered, textAt(secret, 'name'), textAt(secret, 'key'), 'auth.password', 'auth.existingSecret');
-  if (product === 'valkey') putValkeyLines(values, without(conf, OWN_LINES));
+  if (product === 'valkey') putValkeyLines(values, blankMatchingLines(conf, GENERATED_LINES));
   else {
-    const lines = without(conf, OWN_LINES);
+    const lines = blankMatchingLines(conf, GENERATED_LINES);
     values.put('config.content', isStored(set) ? lines.text : lines.text.replace(/^save ""$/m, ''), lines.line);
     // Skip this for a standalone server, whose ConfigMap already contains the `extraConfig` lines.
     const extra = architecture === 'standalone' ? undefined : /<< 'EOF'\n([^]*?)^EOF$/m.exec(script)?.[1];
@@ -200,7 +202,7 @@ const ofCloudPirates = (rendered: Rendered): void => {
   if (sentinel === undefined) return;
   const start = commandOf(sentinel);
   putSentinels(rendered, sentinel, start, 'masterName');
-  putCare(values, sentinel, 'sentinel');
+  putProbesAndResources(values, sentinel, 'sentinel');
   if (!/sentinel monitor \S+ +\$/.test(start)) values.put('sentinel.monitorTarget', 'set', sentinel.line);
   values.put('auth.sentinel', /^\s*requirepass /m.test(start));
   values.put('sentinel.config.announceHostnames', /announce-ip \$\{HOSTNAME\}/.test(start));
@@ -212,7 +214,7 @@ const ofCloudPirates = (rendered: Rendered): void => {
 };
 
 /** The text of the ConfigMap in the volume `config`. */
-const configurationOf = ({ objects, set }: Rendered): HeldText => {
+const configurationOf = ({ objects, set }: Rendered): ConfigObjectValue => {
   const volume = itemsAt(podOf(set), 'volumes').find((one) => textAt(one, 'name') === 'config');
   if (volume === undefined) return { text: '', line: set.tree.line };
   const name = textAt(volume, 'configMap', 'name');
@@ -225,7 +227,7 @@ const configurationOf = ({ objects, set }: Rendered): HeldText => {
 /** The server's default save points, used if the file has no `save` line. */
 const SAVE_POINTS = '3600 1 300 100 60 10000';
 
-const putValkeyLines = (values: RenderedValues, { text, line }: HeldText): void => {
+const putValkeyLines = (values: RenderedValues, { text, line }: ConfigObjectValue): void => {
   const lines = text
     .split('\n')
     .map((one) => one.trim())
@@ -248,10 +250,10 @@ const putCluster = ({ objects, values }: Rendered, script: string): void => {
   values.put('cluster.announceHostnames', script.includes('cluster-announce-hostname'));
 };
 
-const scriptsIn = (objects: Objects, name: string): string =>
+const scriptsIn = (objects: KubernetesObjects, name: string): string =>
   [...(objects.textsOf('ConfigMap', name)?.values() ?? [])].map(({ text }) => text).join('\n');
 
-const ofProject = (rendered: Rendered): void => {
+const readValkeyValues = (rendered: Rendered): void => {
   const { objects, set, values, version } = rendered;
   const script = scriptsIn(objects, `${set.name}-init-scripts`);
   const isReplicated = set.kind === 'StatefulSet';
@@ -292,7 +294,7 @@ const ofProject = (rendered: Rendered): void => {
   values.put('sentinel.monitorUser', wordAfter(start, String.raw`sentinel auth-user \S+`) ?? '');
   values.put('sentinel.preStopFailover', entryAt(containersOf(set)[0], 'lifecycle', 'preStop') !== null);
   objects.reader.warnAt(
-    placeIn(sentinels, 'metadata', 'name'),
+    locationIn(sentinels, 'metadata', 'name'),
     said`sentinel.extraConfig and the waiting times of the scripts are not read from manifests; using the chart's defaults. Pass the values to include them`,
   );
 };

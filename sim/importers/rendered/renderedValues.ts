@@ -1,20 +1,20 @@
 /** Helm values reconstructed from rendered manifests, each with its source file and line. */
-import { movedBy } from '../compose/composeProject.ts';
+import { withLineOffset } from '../compose/composeProject.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import { type Part, type Values, mergeValues } from '../helm/valuesFiles.ts';
+import { type Values, type ValuesLayer, mergeValues } from '../helm/valuesFiles.ts';
 import type { SourceLocation } from '../placed.ts';
 import type { YamlMap, YamlScalar, YamlValue } from '../yamlTree.ts';
 import type { Manifest } from '../kubernetes/manifests.ts';
-import type { Objects } from '../kubernetes/objects.ts';
+import type { KubernetesObjects } from '../kubernetes/objects.ts';
 import { valuesWith } from '../kubernetes/setValues.ts';
 
 /** Collects reconstructed values, using the Redis charts' value paths. */
 export class RenderedValues {
-  private readonly parts: Part[] = [];
+  private readonly parts: ValuesLayer[] = [];
   private readonly reader: ComposeReader;
   private readonly set: Manifest;
 
-  constructor({ reader }: Objects, set: Manifest) {
+  constructor({ reader }: KubernetesObjects, set: Manifest) {
     this.reader = reader;
     this.set = set;
     this.parts.push(this.partOf({ kind: 'map', line: set.tree.line, entries: new Map() }));
@@ -39,8 +39,8 @@ export class RenderedValues {
   }
 
   /** Pairs a tree with its source file, converting project-wide line numbers to lines of that file. */
-  private partOf(tree: YamlMap): Part {
-    const { file = this.set.file, line } = this.reader.placed<SourceLocation>({ line: tree.line, key: '' });
-    return { file, tree: movedBy(tree, line - tree.line) };
+  private partOf(tree: YamlMap): ValuesLayer {
+    const { file = this.set.file, line } = this.reader.locate<SourceLocation>({ line: tree.line, key: '' });
+    return { file, tree: withLineOffset(tree, line - tree.line) };
   }
 }

@@ -6,8 +6,8 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Followed } from '../../shell/shellRun.ts';
 import type { ShellProblem } from '../../shell/shellSyntax.ts';
-import type { Exit } from '../cannotStart.ts';
-import { askedBy } from './startScript.ts';
+import type { StartupExit } from '../cannotStart.ts';
+import { queriedBy } from './startScript.ts';
 
 const SERVER = String.raw`(?:redis|valkey)-(?:server|sentinel)(?![\w.-])(?! -v| --version)`;
 const STARTS = new RegExp(`${SERVER}|--cluster create`);
@@ -22,7 +22,7 @@ const PLAIN = /^(?:cat|cp|mv|rm|sed|mkdir|touch|chmod|chown|cd|set|export|echo|p
 const KEEP_LINES = said`put each command on its own line; in YAML, write | instead of >, which joins lines`;
 const JOIN_LINES = said`put the whole command on one line; YAML's > keeps the line break before a line that is indented further`;
 
-const atLine = (line: number, message: Exit['why']): Said => said`line ${line} of the script: ${message}`;
+const atLine = (line: number, message: StartupExit['why']): Said => said`line ${line} of the script: ${message}`;
 
 const fragmentAt = (line: number): Said => atLine(line, said`the rest of a command runs as a command of its own`);
 
@@ -30,7 +30,7 @@ const fragmentAt = (line: number): Said => atLine(line, said`the rest of a comma
  * Describes the exit caused by a syntax error. Returns null if the importer may be at fault, or the server starts
  * before that line.
  */
-export const syntaxExit = ({ syntax, line, said: message }: ShellProblem): Exit | null => {
+export const syntaxExit = ({ syntax, line, said: message }: ShellProblem): StartupExit | null => {
   if (syntax === null || STARTS.test(syntax.before) || !STARTS.test(syntax.rest)) return null;
   const fix = JOINED.test(syntax.rest)
     ? KEEP_LINES
@@ -44,7 +44,7 @@ export const syntaxExit = ({ syntax, line, said: message }: ShellProblem): Exit 
  * Explains why a script ended without starting a server or creating its cluster. Returns null if the failure is not
  * certain.
  */
-export const scriptExit = ({ order, failures, skipped, scripts, status, line }: Followed): Exit | null => {
+export const scriptExit = ({ order, failures, skipped, scripts, status, line }: Followed): StartupExit | null => {
   const fragment = failures.find(({ isFragment }) => isFragment);
   const split = fragment && { why: fragmentAt(fragment.line), output: fragment.output, fix: JOIN_LINES };
   if (order !== null) {
@@ -52,7 +52,7 @@ export const scriptExit = ({ order, failures, skipped, scripts, status, line }: 
     const isConfirmed = order.includes('--cluster-yes') || scripts.some((text) => /(?<!-)\byes\b/.test(text));
     return isConfirmed && order.filter((word) => /:\d+$/.test(word)).length >= 3 ? null : (split ?? null);
   }
-  if (askedBy(scripts) !== null || !skipped.every(({ construct }) => PLAIN.test(construct))) return null;
+  if (queriedBy(scripts) !== null || !skipped.every(({ construct }) => PLAIN.test(construct))) return null;
   const output = failures.findLast((one) => one.line === line)?.output;
   if (scripts.some((text) => JOINED.test(text.replace(/^\s*#.*\n(?=\s*\S)/gm, '').replace(/"[^"\n]*"/g, '""'))))
     return { why: atLine(line, said`ends without starting its server`), output, fix: KEEP_LINES };

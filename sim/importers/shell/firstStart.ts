@@ -16,7 +16,7 @@ import type { SourceLocation } from '../placed.ts';
 import { syntaxExit } from './brokenScript.ts';
 import { type NewServer, Rehearsal, Stalled } from './rehearsal.ts';
 import { RecordedContainer, type ScriptSource } from './recordedContainer.ts';
-import { DiffersLater, askedBy, followStart } from './startScript.ts';
+import { DiffersLater, interpretStart, queriedBy } from './startScript.ts';
 import { storeScript } from './storeScript.ts';
 
 /** The rest of the deployment, as seen by the containers of one server. */
@@ -39,7 +39,7 @@ export interface Repeatable extends Followed {
 export class Postponed extends Error {}
 
 /** Thrown when a script only calls redis-cli and cannot start a server. */
-export class OnlyAsks extends Error {}
+export class ClientOnlyScript extends Error {}
 
 const MAY_START = /(?:redis(?:-stack)?|valkey)-(?:server|sentinel)|entrypoint|\bexec +(?!(?:redis|valkey)-cli)|\$[@*]/;
 const ADDRESS = /(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?!\w|\.\d)/g;
@@ -70,21 +70,22 @@ export class FirstStart {
     this.omissions.push([at, message]);
   }
 
-  /** Interprets a container's command. Throws `ShellProblem`, `Postponed`, `OnlyAsks` or `Stalled`. */
-  follow(words: readonly string[], given: Container, source: ScriptSource): Repeatable {
+  /** Interprets a container's command. Throws `ShellProblem`, `Postponed`, `ClientOnlyScript` or `Stalled`. */
+  interpret(words: readonly string[], given: Container, source: ScriptSource): Repeatable {
     const recorded = new RecordedContainer(given, source);
     const scripts = new Set<string>();
     const hasVariableLater = (name: string): boolean =>
       name.includes('_SERVICE_') && source.platformVariables().has(name);
-    const assumed = attempted(() => followStart(words, { ...recorded.container, hasVariableLater }, scripts));
+    const assumed = attempted(() => interpretStart(words, { ...recorded.container, hasVariableLater }, scripts));
     if (assumed instanceof ShellProblem && syntaxExit(assumed) !== null) throw assumed;
-    const asked = askedBy([
+    const asked = queriedBy([
       ...scripts,
       ...(scripts.size > 0 || SERVER_PROGRAM.test(words[0] ?? '') ? [] : [words.join(' ')]),
     ]);
     const isTool = !source.isInit && !(assumed instanceof ShellProblem) && assumed.order !== null;
     const hasServer = !(assumed instanceof ShellProblem) && assumed.server !== null;
-    if (!source.isInit && !isTool && !hasServer && asked === 'server' && !mayStart(recorded)) throw new OnlyAsks();
+    if (!source.isInit && !isTool && !hasServer && asked === 'server' && !mayStart(recorded))
+      throw new ClientOnlyScript();
     const isAsking = !isTool && (asked !== null || assumed instanceof DiffersLater);
     const { neighbours } = this;
     if (isAsking && neighbours === null) throw new Postponed();
@@ -114,7 +115,7 @@ export class FirstStart {
     words: readonly string[],
     recorded: RecordedContainer,
     neighbours: Neighbours,
-    asked: ReturnType<typeof askedBy>,
+    asked: ReturnType<typeof queriedBy>,
   ): Followed | null {
     const { at, isInit } = recorded.source;
     const platformVariables = recorded.source.platformVariables();

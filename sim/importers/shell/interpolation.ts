@@ -6,7 +6,7 @@
  */
 
 /** Values of variables, by their names. */
-export type Variables = ReadonlyMap<string, string>;
+export type ComposeVariables = ReadonlyMap<string, string>;
 
 /** Returns a variable's value, or undefined if it is unset, which differs from being empty. */
 export type ValueOf = (name: string) => string | undefined;

@@ -12,13 +12,13 @@ import { finished } from '../../shell/surroundings.ts';
 /** Thrown when a script's result depends on the files left by an earlier start. */
 export class DiffersLater extends ShellProblem {}
 
-const OF_SERVER = '# written by the server\n';
+const SERVER_WRITE_MARKER = '# written by the server\n';
 
 /**
  * Interprets a start command, assuming that peers are running. Adds each script read to `scripts`, even if it throws
  * `ShellProblem`.
  */
-export const followStart = (
+export const interpretStart = (
   words: readonly string[],
   container: Container,
   scripts: Set<string> = new Set(),
@@ -35,7 +35,7 @@ export const followStart = (
   if (first.server === null || first.files.size === 0) return first;
   // Run a second start with files that the server has modified, to see whether the script regenerates or keeps them.
   const later = follow(
-    new Map([...first.files].map(([path, file]) => [path, { ...file, text: `${file.text}${OF_SERVER}` }])),
+    new Map([...first.files].map(([path, file]) => [path, { ...file, text: `${file.text}${SERVER_WRITE_MARKER}` }])),
   );
   if (later.server?.join('\0') !== first.server.join('\0'))
     throw new DiffersLater(
@@ -48,7 +48,7 @@ export const followStart = (
     files: new Map(
       [...first.files].map(([path, file]) => [
         path,
-        { ...file, isRewritten: later.files.get(path)?.text.includes(OF_SERVER) !== true },
+        { ...file, isRewritten: later.files.get(path)?.text.includes(SERVER_WRITE_MARKER) !== true },
       ]),
     ),
   };
@@ -81,7 +81,7 @@ const usesData = (code: string): boolean => ON_DATA.test(code) || (NAMED_DATA.te
  * Returns what the scripts may query on any branch: a `server` (with redis-cli), only the `network` (DNS and ports),
  * only the `disk` (testing for or removing data files), or null for nothing.
  */
-export const askedBy = (scripts: Iterable<string>): 'server' | 'network' | 'disk' | null => {
+export const queriedBy = (scripts: Iterable<string>): 'server' | 'network' | 'disk' | null => {
   const code = [...scripts].join('\n').replace(/(?:^|[ \t])#.*/gm, '');
   if (CLIENT.test(code)) return 'server';
   return OTHER.test(code) ? 'network' : usesData(code) ? 'disk' : null;

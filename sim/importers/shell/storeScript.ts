@@ -79,7 +79,7 @@ export const storeScript = (original: Original): StartScript | null => {
   const words = lines.flatMap((line) => mapDirective(line, () => ''));
   const tried = (secrets: readonly Secret[], hidesValues: boolean): StartScript | null => {
     const passwords = [...new Set(secrets.map(([password]) => password))];
-    const hide = hider(secrets, passwords, words, hidesValues);
+    const hide = passwordRedactor(secrets, passwords, words, hidesValues);
     return verified(original, containers.map(hide), passwords);
   };
   // Try first without replacing whole values, because a variable may equal a password such as `redis` by coincidence.
@@ -104,7 +104,7 @@ export const storeScript = (original: Original): StartScript | null => {
  * Returns a function that replaces a container's passwords with tokens. With `hidesValues`, any variable or file whose
  * whole value equals a password is replaced, whatever its name.
  */
-const hider = (
+const passwordRedactor = (
   secrets: readonly Secret[],
   passwords: readonly string[],
   words: readonly string[],

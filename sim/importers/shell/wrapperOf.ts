@@ -11,7 +11,7 @@ import { ShellProblem } from '../../shell/shellSyntax.ts';
 import { finished } from '../../shell/surroundings.ts';
 import { ON_SERVER_EXIT, ON_STOP, type Wrapper } from '../../topology/platform.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import type { ComposeService, PlacedWords } from '../compose/composeService.ts';
+import type { ComposeService, LocatedArgv } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
 import { Stalled } from './rehearsal.ts';
 
@@ -31,7 +31,7 @@ const UNKNOWN_CRASH = omitted(
 export const wrapperOf = (
   reader: ComposeReader,
   { hasInit = false, hasOtherStopSignal = false, restart }: ComposeService,
-  { at, words }: PlacedWords,
+  { at, words }: LocatedArgv,
   containerOf: () => Container,
 ): Wrapper | null => {
   const resultOf = (trial: Trial): TrialResult => {

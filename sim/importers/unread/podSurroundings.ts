@@ -9,7 +9,8 @@ const BUS_PORT_OFFSET = 10_000;
 const INJECTION =
   /(?:abels|nnotations)\.(?:sidecar\.istio\.io\/inject|istio-injection|linkerd\.io\/inject|consul\.hashicorp\.com\/connect-inject|kuma\.io\/sidecar-injection)$/;
 /** Matches the sections of a chart or an operator's resource that describe non-Redis containers. */
-const OF_OTHERS = /^(?:metrics|\w*xporter|haproxy|sidecars|extraContainers|extraDeploy|extraObjects|updateJob)$/;
+const OTHER_CONTAINER_SECTION =
+  /^(?:metrics|\w*xporter|haproxy|sidecars|extraContainers|extraDeploy|extraObjects|updateJob)$/;
 
 interface Found extends SourceLocation {
   readonly value: YamlValue;
@@ -19,7 +20,7 @@ const valuesIn = (value: YamlValue, key = '', line = value.line): readonly Found
   { value, key, line },
   ...(value.kind === 'list' ? value.items.flatMap((item) => valuesIn(item, key)) : []),
   ...(value.kind === 'map' ? [...value.entries] : [])
-    .filter(([name]) => !OF_OTHERS.test(name))
+    .filter(([name]) => !OTHER_CONTAINER_SECTION.test(name))
     .flatMap(([name, entry]) => valuesIn(entry.value, key === '' ? name : `${key}.${name}`, entry.line)),
 ];
 

@@ -8,7 +8,7 @@ import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { deploymentKind } from '../../../../../sim/importers/deployment/deploymentFile.ts';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { splitShellWords } from '../../../../../sim/shell/shellWords.ts';
-import { besideFile } from '../../../../../sim/importers/placed.ts';
+import { resolveFromFile } from '../../../../../sim/importers/placed.ts';
 import { versionNotes } from '../../../../../sim/importers/versionNotes.ts';
 
 const SEEDS = [
@@ -122,7 +122,7 @@ describe('helpers shared by the importers', () => {
     ['c.yaml', '/etc/x', '/etc/x'],
     ['../a/c.yaml', '../d', '../d'],
   ])('relative to the file %s, the path %s resolves to %s', (file, path, found) => {
-    expect(besideFile(file, path)).toBe(found);
+    expect(resolveFromFile(file, path)).toBe(found);
   });
 
   test('splitShellWords handles quotes and escapes, and returns null for an unclosed quote', () => {

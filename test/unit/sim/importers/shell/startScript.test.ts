@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Followed } from '../../../../../sim/shell/shellRun.ts';
 import { ShellProblem } from '../../../../../sim/shell/shellSyntax.ts';
 import type { StartFile } from '../../../../../sim/shell/shellFiles.ts';
-import { followStart } from '../../../../../sim/importers/shell/startScript.ts';
+import { interpretStart } from '../../../../../sim/importers/shell/startScript.ts';
 
 const FILES: Readonly<Record<string, string>> = {
   '/run/secrets/password': 'geheim\n',
@@ -18,7 +18,7 @@ const VARIABLES = new Map([
 ]);
 
 const follow = (script: string, args: readonly string[] = []): Followed =>
-  followStart(['sh', '-c', script, 'sh', ...args], {
+  interpretStart(['sh', '-c', script, 'sh', ...args], {
     variables: VARIABLES,
     ownName: 'me',
     program: 'redis-server',
