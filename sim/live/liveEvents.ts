@@ -58,19 +58,19 @@ export class LiveEvents {
   private readonly runs: Map<string, { readonly starts: number; readonly isUp: boolean }> = new Map();
   /** Promoted replicas that not all sentinels or cluster nodes know about yet, each with its former primary. */
   private readonly promoted: Map<NodeView, NodeView | null> = new Map();
-  private readonly told: Set<number> = new Set();
+  private readonly reportedSteps: Set<number> = new Set();
   private isUntracked = false;
 
   constructor(world: World) {
     this.world = world;
-    this.close = world.observers.events.subscribe((event) => this.hear(event));
+    this.close = world.observers.events.subscribe((event) => this.onDomainEvent(event));
   }
 
   /** Polls for events that no server emits, such as injected faults, exits and completed failovers. */
   look(): void {
     const { world } = this;
-    this.lookAtPlan();
-    for (const server of serverStates(world)) this.lookAt(server);
+    this.pollPlan();
+    for (const server of serverStates(world)) this.pollServer(server);
     for (const [view, former] of this.promoted) {
       const isOver = view.role === 'primary' && this.isKnown(view, former);
       if (isOver) this.add('failover', view.name, said`failover complete: ${view.name} is the primary`);
@@ -81,13 +81,13 @@ export class LiveEvents {
     this.add('untracked', null, said`the recording has reached its limit; further commands are served but not tracked`);
   }
 
-  private lookAtPlan(): void {
+  private pollPlan(): void {
     const { plan } = this.world;
-    if (this.told.size === plan.length) return;
+    if (this.reportedSteps.size === plan.length) return;
     for (const [index, step] of plan.reports().entries()) {
       const { entry, atMs, resolved, phrase, outcome } = step;
-      if (atMs === null || this.told.has(index)) continue;
-      this.told.add(index);
+      if (atMs === null || this.reportedSteps.has(index)) continue;
+      this.reportedSteps.add(index);
       // A command step has no reply yet at this point, so report it as sent.
       const result = statusOf(step) === 'unanswered' ? said`sent` : (phrase ?? outcome);
       const text = said`${entry.do} ${resolved ?? entry.target ?? ''}: ${result}`;
@@ -95,7 +95,7 @@ export class LiveEvents {
     }
   }
 
-  private lookAt({ name, state }: ServerState): void {
+  private pollServer({ name, state }: ServerState): void {
     const starts = this.world.process(name)?.starts ?? 0;
     const isUp = state === 'running' || state === 'paused';
     const before = this.runs.get(name) ?? { starts, isUp };
@@ -121,9 +121,9 @@ export class LiveEvents {
     });
   }
 
-  private hear(event: DomainEvent): void {
+  private onDomainEvent(event: DomainEvent): void {
     const { node } = event;
-    if (event.kind === 'role') this.hearRole(event);
+    if (event.kind === 'role') this.onRoleChange(event);
     else if (event.kind === 'linked') this.add('synced', node, said`${node} is in sync`);
     else if (event.kind === 'elected') this.add('elected', node, said`${node} was elected in epoch ${event.epoch}`);
     else if (event.kind === 'failed') this.add('fail', event.other, said`${node} marked ${event.other} FAIL`);
@@ -133,7 +133,7 @@ export class LiveEvents {
     else if (isAbort(event)) this.add('aborted', event.other, said`${node} gave up the failover: ${eventName(event)}`);
   }
 
-  private hearRole({ node, change, primary, former }: EventOf<'role'>): void {
+  private onRoleChange({ node, change, primary, former }: EventOf<'role'>): void {
     const view = this.world.views.find(({ name }) => name === node);
     if (change === 'demoted') this.add('demoted', node, said`${node} became a replica of ${primary ?? ''}`);
     if (change !== 'promoted' || view === undefined) return;
@@ -143,7 +143,7 @@ export class LiveEvents {
 
   private add(type: LiveEventType, node: string | null, { code, values }: Phrase, atMs?: number): void {
     // A step of the plan is reported before its effects.
-    if (type !== 'fault') this.lookAtPlan();
+    if (type !== 'fault') this.pollPlan();
     const phrase = { code, values };
     const event: LiveEvent = {
       id: ++this.lastId,
