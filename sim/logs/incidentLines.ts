@@ -6,13 +6,13 @@ import { statement } from '../results/outcome.ts';
 import {
   type Assumption,
   type CitedStatement,
-  type Findings,
-  type Incident,
+  type IncidentFindings,
+  type LogIncident,
   type LogStatement,
   type LogTopic,
   assumptionPhrase,
 } from './incidents/finding.ts';
-import { lengthOf } from './incidents/outageBounds.ts';
+import { durationRange } from './incidents/outageBounds.ts';
 import type { LogLocation } from './read/givenSettings.ts';
 import type { LogReport } from './logReport.ts';
 import { clockText, dayText } from './logTime.ts';
@@ -26,10 +26,17 @@ const DETAILS: readonly LogStatement['kind'][] = [
   ...(['voted', 'loaded', 'resumeRefused'] as const),
 ];
 /** Kinds of statements about turning points, which a short report drops last. */
-const TURNS: readonly LogStatement['kind'][] = ['promoted', 'demoted', 'started', 'suspected', 'failed', 'truncated'];
+const TURNING_POINTS: readonly LogStatement['kind'][] = [
+  'promoted',
+  'demoted',
+  'started',
+  'suspected',
+  'failed',
+  'truncated',
+];
 const EVENTS_MIN = 5;
 /** Assumptions that are rarely false, or would not change what the reader does. A short report omits them. */
-const USUAL: readonly Assumption[] = [
+const ROUTINE_ASSUMPTIONS: readonly Assumption[] = [
   ...(['served', 'anyWrites', 'stayed', 'twoServers', 'emptyBuffer', 'readOnly', 'noProxy', 'noReboot'] as const),
 ];
 
@@ -50,7 +57,7 @@ export interface IncidentLine {
 }
 
 /** Groups an incident's statements that are not timeline events by topic. */
-export const incidentLines = ({ statements }: Incident): readonly IncidentLine[] =>
+export const incidentLines = ({ statements }: LogIncident): readonly IncidentLine[] =>
   groupBy(
     statements.filter(({ event }) => event === undefined),
     ({ topic }) => titleOf(topic).code,
@@ -60,7 +67,7 @@ export const incidentLines = ({ statements }: Incident): readonly IncidentLine[]
  * Returns an incident's events in time order. If there are more than `max`, prefers turning points, causes and the
  * first of each kind.
  */
-export const eventsOf = ({ statements }: Incident, max: number = Infinity): readonly LogStatement[] => {
+export const eventsOf = ({ statements }: LogIncident, max: number = Infinity): readonly LogStatement[] => {
   const all = statements
     .filter(({ event }) => event !== undefined)
     .sort(
@@ -78,7 +85,7 @@ export const eventsOf = ({ statements }: Incident, max: number = Infinity): read
   const firsts = new Set(groupBy(some, ({ kind }) => kind).map(([first]) => first));
   const rankOf = (one: LogStatement): number =>
     2 * Number(firsts.has(one)) +
-    Number(one.topic !== 'what' || TURNS.includes(one.kind) || isCutOff(one)) -
+    Number(one.topic !== 'what' || TURNING_POINTS.includes(one.kind) || isCutOff(one)) -
     Number(one.kind === 'announced' && all.some(({ kind }) => kind === 'promoted'));
   const kept = new Set(some.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, max));
   return some.filter((one) => kept.has(one));
@@ -89,20 +96,20 @@ export const eventsOf = ({ statements }: Incident, max: number = Infinity): read
  * of the report.
  */
 export const assumingPhrase = ({ phrase, assumes = [] }: LogStatement, isShort: boolean): Phrase => {
-  const own = assumes.filter((name) => name !== 'complete' && !(isShort && USUAL.includes(name)));
+  const own = assumes.filter((name) => name !== 'complete' && !(isShort && ROUTINE_ASSUMPTIONS.includes(name)));
   return own.length === 0 ? phrase : said`${phrase} This assumes that ${assumptionPhrase(own)}.`;
 };
 
 /** Sorts incidents by severity, worst first: by data loss, then by the length of the outage. */
-export const byHarm = (incidents: readonly Incident[]): readonly Incident[] => {
-  const ranksOf = ({ loss, outage, kind, statements, fromMs }: Incident): readonly number[] => [
+export const bySeverity = (incidents: readonly LogIncident[]): readonly LogIncident[] => {
+  const ranksOf = ({ loss, outage, kind, statements, fromMs }: LogIncident): readonly number[] => [
     Number(loss?.extent === 'everything'),
     Number(LOSSES.includes(loss?.extent)),
     outage === undefined
       ? -1
       : outage.ended === null
         ? Number.MAX_SAFE_INTEGER
-        : lengthOf(outage.began, outage.ended)[0],
+        : durationRange(outage.began, outage.ended)[0],
     Number(loss !== undefined) + Number(kind === 'primary'),
     Number(statements.some(({ topic }) => topic === 'cause')),
     fromMs,
@@ -121,7 +128,7 @@ export const byHarm = (incidents: readonly Incident[]): readonly Incident[] => {
  * Returns a statement if all data or no data was lost. Other losses cannot be proven, since they depend on what clients
  * wrote.
  */
-const provenLoss = ({ loss, statements }: Incident, isAlone: boolean): readonly CitedStatement[] => {
+const provenLoss = ({ loss, statements }: LogIncident, isAlone: boolean): readonly CitedStatement[] => {
   const proof = statements.find(({ topic }) => topic === 'loss');
   const none =
     proof?.kind === 'inSync'
@@ -142,7 +149,7 @@ export const unknownLines = ({ unexplained, messages = [] }: LogReport): LogRepo
  */
 export const headlineOf = (report: LogReport): readonly CitedStatement[] => {
   const { incidents, unexplained, nodes } = report;
-  const [gravest] = byHarm(incidents);
+  const [gravest] = bySeverity(incidents);
   const isAlone =
     unexplained.length === 0 && incidents.every(({ kind, loss }) => kind !== 'primary' || loss?.extent === 'none');
   if (gravest !== undefined) return [gravest.summary, ...provenLoss(gravest, isAlone)];
@@ -155,7 +162,7 @@ export const headlineOf = (report: LogReport): readonly CitedStatement[] => {
   return [{ ...statement(sentence), lines: [] }];
 };
 
-export const incidentTitle = ({ kind, node, successor, fromMs, outage }: Findings): Phrase => {
+export const incidentTitle = ({ kind, node, successor, fromMs, outage }: IncidentFindings): Phrase => {
   const when = `${dayText(fromMs)} ${clockText(fromMs)}`;
   if (successor !== undefined) return said`${when}: failover from ${node} to ${successor}`;
   if (kind === 'primary')

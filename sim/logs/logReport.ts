@@ -6,18 +6,18 @@ import { groupBy } from '../groupBy.ts';
 import { type Statement, statement } from '../results/outcome.ts';
 import { duration, listPhrase } from '../text/wording.ts';
 import { LATE_MS, episodesOf } from './incidents/episodes.ts';
-import { summaryOf } from './incidents/summary.ts';
-import type { Findings, Incident, LogTopic } from './incidents/finding.ts';
+import { incidentSummary } from './incidents/summary.ts';
+import type { IncidentFindings, LogIncident, LogTopic } from './incidents/finding.ts';
 import { RECORD_LENGTH_MAX } from './read/exportedRecords.ts';
 import { type LineCounts, type LogCollector } from './read/logCollector.ts';
 import { LogHistory } from './history/logHistory.ts';
 import { type LoggedRole, loggedRoles } from './history/loggedRoles.ts';
 import { type LoggedMessage, loggedMessages } from './messages/loggedMessages.ts';
-import { clockText, dayText, givenMs } from './logTime.ts';
+import { clockText, dayText, windowBoundMs } from './logTime.ts';
 import { type TimelineRow, timelineOf } from './logTimeline.ts';
 import { allIncidents } from './incidents/allIncidents.ts';
 import type { PrimaryIncident } from './incidents/primaryIncident.ts';
-import { type Unexplained, qualified, unexplainedOf, untoldIn } from './unexplained.ts';
+import { type Unexplained, unexplainedEvents, unexplainedOf, withoutDoubtfulClaims } from './unexplained.ts';
 
 /** A server whose log is part of the input. */
 export interface NodeInLogs {
@@ -39,7 +39,7 @@ export interface NodeInLogs {
 /** The result of analysing Redis logs. */
 export interface LogReport {
   /** The incidents, sorted by time. Empty for healthy logs. */
-  readonly incidents: readonly Incident[];
+  readonly incidents: readonly LogIncident[];
   /** Warnings, role changes, flushes, restarts and failures that no statement covers. Empty for healthy logs. */
   readonly unexplained: readonly Unexplained[];
   /** The meanings of the known messages in the logs. Absent in the reports of 0.10 and earlier. */
@@ -124,8 +124,8 @@ export const analyseLogs = (collector: LogCollector): LogAnalysis => {
   if (history.nodes.length === 0 && collector.strays.every(({ row }) => row === undefined))
     throw new ConfigError(nothingFound(collector));
   const { since, until } = collector.window;
-  const fromMs = since === undefined ? -Infinity : givenMs(since, history.endMs, false);
-  const toMs = until === undefined ? Infinity : givenMs(until, history.endMs, true);
+  const fromMs = since === undefined ? -Infinity : windowBoundMs(since, history.endMs, false);
+  const toMs = until === undefined ? Infinity : windowBoundMs(until, history.endMs, true);
   const episodes = episodesOf(history).filter(({ events, untilMs }) => events[0].atMs <= toMs && untilMs >= fromMs);
   const latest = episodes.slice(-EPISODES_MAX);
   const firstMs = episodes.length > EPISODES_MAX ? (latest[0]?.events[0].atMs ?? fromMs) : fromMs;
@@ -134,17 +134,17 @@ export const analyseLogs = (collector: LogCollector): LogAnalysis => {
     latest,
     Math.min(firstMs, latest[0]?.events[0].atMs ?? firstMs) - LATE_MS,
   );
-  const isShown = (one: Findings): boolean => one.toMs >= firstMs && one.fromMs <= toMs;
+  const isShown = (one: IncidentFindings): boolean => one.toMs >= firstMs && one.fromMs <= toMs;
   const inWindow = history.events.filter(({ atMs, untilMs }) => untilMs >= fromMs && atMs <= toMs);
   const all = [...primaries, ...others.map((incident) => ({ incident, fault: undefined }))];
   const shown = all.filter(({ incident }) => isShown(incident));
-  const untold = untoldIn(history, inWindow, shown.length === 0 ? null : told);
+  const untold = unexplainedEvents(history, inWindow, shown.length === 0 ? null : told);
   const incidents = shown
     .sort((left, right) => left.incident.fromMs - right.incident.fromMs)
-    .map(({ incident, fault }): Incident => {
-      const { statements, ...rest } = qualified(incident, untold);
+    .map(({ incident, fault }): LogIncident => {
+      const { statements, ...rest } = withoutDoubtfulClaims(incident, untold);
       const sorted = TOPICS.flatMap((topic) => statements.filter((one) => one.topic === topic));
-      return { ...rest, statements: sorted, summary: summaryOf(incident, fault) };
+      return { ...rest, statements: sorted, summary: incidentSummary(incident, fault) };
     });
   const nodes = history.nodes.map((node): NodeInLogs => ({
     name: node.name,

@@ -49,7 +49,7 @@ export const dayText = (ms: number): string => {
 };
 
 /** A bound of a time window, as the user gave it: a date, a time of day, or both. */
-export interface GivenTime {
+export interface WindowBound {
   readonly year: number | null;
   readonly monthAndDay: readonly [number, number] | null;
   readonly ofDayMs: number | null;
@@ -59,7 +59,7 @@ const GIVEN =
   /^(?:(?:(\d{4})-)?(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01]))?[T ]?((?:[01]\d|2[0-3]):[0-5]\d(?::[0-5]\d(?:\.\d+)?)?)?$/;
 
 /** Parses text like `2026-12-23 10:08:30`, or returns null. The year, date, seconds or time may be omitted. */
-export const parseGivenTime = (text: string): GivenTime | null => {
+export const parseWindowBound = (text: string): WindowBound | null => {
   const [, year, month, day, time] = GIVEN.exec(text.trim()) ?? [];
   if (month === undefined && time === undefined) return null;
   return {
@@ -73,7 +73,7 @@ export const parseGivenTime = (text: string): GivenTime | null => {
  * Converts a bound of a time window to a timestamp. Missing parts come from `lastMs`, the time of the last log line. A
  * date without a time includes the whole day.
  */
-export const givenMs = ({ year, monthAndDay, ofDayMs }: GivenTime, lastMs: number, isEnd: boolean): number =>
+export const windowBoundMs = ({ year, monthAndDay, ofDayMs }: WindowBound, lastMs: number, isEnd: boolean): number =>
   (monthAndDay === null
     ? lastMs - (lastMs % MS_PER_DAY)
     : dayMs(year === null || !hasYear(lastMs) ? yearOf(lastMs) : year, ...monthAndDay)) +

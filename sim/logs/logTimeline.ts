@@ -27,7 +27,7 @@ const roleLabel = ({ change, isPrimary, isEmpty, primary }: Logged<'role'>): Phr
   return !isPrimary ? said`ready as a replica` : isEmpty ? said`ready as a primary, empty` : said`ready as a primary`;
 };
 
-const ofFailover = (event: LogEvent): Phrase | null => {
+const failoverLabel = (event: LogEvent): Phrase | null => {
   const other = 'other' in event ? (event.other ?? '') : '';
   switch (event.kind) {
     case 'suspected':
@@ -137,7 +137,7 @@ const labelOf = (event: LogEvent, nodes: ReadonlySet<string>): Phrase | null => 
     case 'ahead':
       return said`${event.other} is ${amountText(event.bytes)} ahead`;
     default:
-      return ofFailover(event);
+      return failoverLabel(event);
   }
 };
 

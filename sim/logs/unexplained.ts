@@ -9,13 +9,13 @@ import { groupBy } from '../groupBy.ts';
 import { type Statement, statement } from '../results/outcome.ts';
 import { type LogEvent, isNotable } from './history/logEvent.ts';
 import type { LogHistory } from './history/logHistory.ts';
-import { OF_START } from './history/loggedNodes.ts';
+import { START_MESSAGES } from './history/loggedNodes.ts';
 import { sentenceOf } from './incidents/eventStatements.ts';
-import type { Findings, LogStatement } from './incidents/finding.ts';
+import type { IncidentFindings, LogStatement } from './incidents/finding.ts';
 import { clockText } from './logTime.ts';
 import { RECORD_LENGTH_MAX } from './read/exportedRecords.ts';
 import type { LogLocation } from './read/givenSettings.ts';
-import type { Stray } from './read/logCollector.ts';
+import type { UnorderedLine } from './read/logCollector.ts';
 import { lastBefore, lastUpTo, within } from './within.ts';
 
 /**
@@ -32,7 +32,7 @@ const NEAR_MS = 60 * MS_PER_SECOND;
 /** The number of lines before an incident that are checked for repeats that last into the incident. */
 const EARLIER_MAX = 200;
 const HEALTHY: readonly string[] = [
-  ...OF_START,
+  ...START_MESSAGES,
   ...['routine', 'ready', 'sentinelId', 'ownAddress', 'addressUpdated', 'slotAssigned', 'backlogFreed'],
   ...['replicaAsks', 'backlogCreated', 'snapshotStarted', 'channelOffered', 'replicaOnline'],
 ];
@@ -48,7 +48,7 @@ const eventPhrase = (history: LogHistory, event: LogEvent): Phrase => {
   return sentenceOf(history, event)?.[1] ?? said`${node} logged: ${entry.message}`;
 };
 
-const strayPhrase = ({ kind, signal }: Stray): Phrase => {
+const strayPhrase = ({ kind, signal }: UnorderedLine): Phrase => {
   if (signal !== undefined)
     return said`A server received ${signal.name} at ${clockText(signal.ms)} UTC. Its local time is unknown, and no shutdown is logged at that moment.`;
   return kind === 'message'
@@ -78,16 +78,17 @@ const isHealthy = (event: LogEvent): boolean =>
   HEALTHY.includes(event.entry.name) || /^\+(?:monitor|set|slave|sentinel) /.test(event.entry.message);
 
 /**
- * Returns the notable events that are not in `told`, the events of all incidents. If there are no incidents, `told` is
+ * Returns the notable events that are not in `explained`, the events of all incidents. If there are no incidents, `explained` is
  * null, and every event counts that is not known to be healthy.
  */
-export const untoldIn = (
+export const unexplainedEvents = (
   history: LogHistory,
   events: readonly LogEvent[],
-  told: ReadonlySet<LogEvent> | null,
+  explained: ReadonlySet<LogEvent> | null,
 ): readonly LogEvent[] =>
   events.filter((event) => {
-    const isOpen = told === null ? isNotable(event) || !isHealthy(event) : isNotable(event) && !told.has(event);
+    const isOpen =
+      explained === null ? isNotable(event) || !isHealthy(event) : isNotable(event) && !explained.has(event);
     return (isOpen || mayHaveEmptied(history, event)) && !history.isSetup(event) && !isOfCrashReport(history, event);
   });
 
@@ -95,7 +96,7 @@ export const untoldIn = (
 export const unexplainedOf = (
   history: LogHistory,
   untold: readonly LogEvent[],
-  strays: readonly Stray[],
+  strays: readonly UnorderedLine[],
 ): readonly Unexplained[] => [
   ...groupBy(
     untold,
@@ -115,7 +116,7 @@ export const unexplainedOf = (
 ];
 
 /** Removes an incident's claims that no data was lost, if an unexplained log line may contradict them. */
-export const qualified = (incident: Findings, untold: readonly LogEvent[]): Findings => {
+export const withoutDoubtfulClaims = (incident: IncidentFindings, untold: readonly LogEvent[]): IncidentFindings => {
   const { node, successor, fromMs, toMs, statements, loss } = incident;
   const isDoubted = [...lastBefore(untold, fromMs, EARLIER_MAX), ...within(untold, fromMs, toMs + NEAR_MS)].some(
     (one) => one.untilMs >= fromMs - NEAR_MS && (one.node === node || one.node === successor),

@@ -3,9 +3,9 @@
  * its log lines, and the timeline has a column per server.
  */
 import { said } from '../../engine/core/said.ts';
-import type { Incident, LogStatement } from '../../sim/logs/incidents/finding.ts';
+import type { LogIncident, LogStatement } from '../../sim/logs/incidents/finding.ts';
 import {
-  byHarm,
+  bySeverity,
   eventsOf,
   headlineOf,
   incidentLines,
@@ -61,7 +61,7 @@ const eventsView = (events: readonly LogStatement[], localize: Localize): HTMLEl
     ]),
   );
 
-const incidentView = (incident: Incident, { nodes }: LogReport, localize: Localize): HTMLElement => {
+const incidentView = (incident: LogIncident, { nodes }: LogReport, localize: Localize): HTMLElement => {
   const [main, all] = [eventsOf(incident, EVENTS_MAX), eventsOf(incident)];
   const folded = element('summary', {}, text('logs.allEvents', { count: all.length }));
   return element(
@@ -148,7 +148,7 @@ export const logsView = (report: LogReport, localize: Localize): readonly HTMLEl
     ),
     ...(isFirst ? messages : []),
     // The headline is about the most severe incident, so list that incident first.
-    ...[...new Set([...byHarm(incidents).slice(0, 1), ...incidents.slice(-INCIDENTS_MAX)])].map((one) =>
+    ...[...new Set([...bySeverity(incidents).slice(0, 1), ...incidents.slice(-INCIDENTS_MAX)])].map((one) =>
       incidentView(one, report, localize),
     ),
     ...(isFirst ? [] : messages),

@@ -4,7 +4,7 @@
  */
 import { MS_PER_DAY, MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { LoggedRole } from '../../sim/logs/history/loggedRoles.ts';
-import type { Incident } from '../../sim/logs/incidents/finding.ts';
+import type { LogIncident } from '../../sim/logs/incidents/finding.ts';
 import type { NodeInLogs } from '../../sim/logs/logReport.ts';
 
 export interface LogBar {
@@ -53,7 +53,7 @@ const roleBars = (roles: readonly LoggedRole[]): readonly LogBar[] =>
  * Returns the periods with two primaries. Only a logged demotion proves that the former primary kept its role that
  * long.
  */
-const rivalsOf = ({ node, successor }: Incident, servers: LogBars['servers']): readonly LogBar[] => {
+const rivalsOf = ({ node, successor }: LogIncident, servers: LogBars['servers']): readonly LogBar[] => {
   const barsOf = (server: string | undefined): readonly LogBar[] =>
     servers.find(({ name }) => name === server)?.bars ?? [];
   const promoted = barsOf(successor).filter(({ what }) => what === 'primary');
@@ -64,7 +64,7 @@ const rivalsOf = ({ node, successor }: Incident, servers: LogBars['servers']): r
     .map((bar) => ({ ...bar, what: 'rivals' }));
 };
 
-export const logBars = (incident: Incident, nodes: readonly NodeInLogs[]): LogBars => {
+export const logBars = (incident: LogIncident, nodes: readonly NodeInLogs[]): LogBars => {
   const { began, ended } = incident.outage ?? {};
   const firstMs = Math.min(incident.fromMs, began?.latestMs ?? Infinity);
   const marginMs = Math.max(MARGIN_MS_MIN, (incident.toMs - firstMs) / 8);

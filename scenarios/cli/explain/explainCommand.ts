@@ -5,7 +5,7 @@ import { said } from '../../../engine/core/said.ts';
 import { LogCollector, type TimeWindow } from '../../../sim/logs/read/logCollector.ts';
 import { isWorthTrying } from '../../../sim/logs/scenario/unsimulated.ts';
 import { type LogAnalysis, analyseLogs } from '../../../sim/logs/logReport.ts';
-import { parseGivenTime } from '../../../sim/logs/logTime.ts';
+import { parseWindowBound } from '../../../sim/logs/logTime.ts';
 
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { translate } from '../../node/io/language.ts';
@@ -37,7 +37,7 @@ const windowOf = (flags: ExplainFlags): TimeWindow =>
   Object.fromEntries(
     (['since', 'until'] as const).flatMap((name) => {
       const text = flags[name];
-      const time = text === undefined ? undefined : parseGivenTime(text);
+      const time = text === undefined ? undefined : parseWindowBound(text);
       if (time === null)
         throw new ConfigError(
           said`--${name}: '${text ?? ''}' is not a time; write it as the logs do, without a zone: 10:08, 10:08:30 or 2026-12-23T10:08`,

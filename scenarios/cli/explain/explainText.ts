@@ -5,10 +5,10 @@
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import { groupBy } from '../../../sim/groupBy.ts';
-import type { CitedStatement, Incident } from '../../../sim/logs/incidents/finding.ts';
+import type { CitedStatement, LogIncident } from '../../../sim/logs/incidents/finding.ts';
 import {
   assumingPhrase,
-  byHarm,
+  bySeverity,
   citationsText,
   commonFolder,
   eventsOf,
@@ -123,7 +123,7 @@ const byDay = (
   );
 
 /** Formats an incident's events and conclusions. The short report has one paragraph per topic, without citations. */
-const incidentText = (layout: Layout, incident: Incident): readonly string[] => {
+const incidentText = (layout: Layout, incident: LogIncident): readonly string[] => {
   const { style, size, headline, messages } = layout;
   const elsewhere = [...headline, ...messages.slice(0, size.messages).map(({ next }) => next)];
   const rows = incidentLines(incident).flatMap(({ title, statements }): readonly Row[] => {
@@ -190,7 +190,7 @@ const headingText = ({ style, folder }: Layout, { phrase, lines }: CitedStatemen
   return linesOf(style, style.colours.bold(localize(phrase)) + evidence, style.width).join('\n');
 };
 
-const textIn = (layout: Layout, report: LogReport, [gravest, ...others]: readonly Incident[]): string => {
+const textIn = (layout: Layout, report: LogReport, [gravest, ...others]: readonly LogIncident[]): string => {
   const { size } = layout;
   const [{ incidents }, unexplained] = [report, unknownLines(report)];
   const [messages, isFirst] = [messagesText(layout), opensWithMessages(report)];
@@ -225,7 +225,7 @@ const textIn = (layout: Layout, report: LogReport, [gravest, ...others]: readonl
 
 export const reportText = (given: Style, report: LogReport, isVerbose: boolean): string => {
   const [style, folder] = [narrowed(given), commonFolder(report)];
-  const ranked = byHarm(report.incidents);
+  const ranked = bySeverity(report.incidents);
   const parts = { style, folder, headline: headlineOf(report), messages: shownMessages(report, isVerbose) };
   const linesMax = LINES_MAX + (parts.messages.length === 0 ? 0 : MESSAGE_LINES);
   const texts = (isVerbose ? [WHOLE] : SIZES).map((size) => textIn({ ...parts, size }, report, ranked));

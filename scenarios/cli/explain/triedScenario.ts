@@ -3,12 +3,12 @@ import { basename } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { incidentTitle } from '../../../sim/logs/incidentLines.ts';
-import type { Findings } from '../../../sim/logs/incidents/finding.ts';
+import type { IncidentFindings } from '../../../sim/logs/incidents/finding.ts';
 import { type InferredScenario, failureScenario } from '../../../sim/logs/scenario/inferredScenario.ts';
 import { overflowScenario } from '../../../sim/logs/scenario/overflowScenario.ts';
 import type { LogAnalysis } from '../../../sim/logs/logReport.ts';
 
-import { hasScenario, unsimulated } from '../../../sim/logs/scenario/unsimulated.ts';
+import { hasScenario, unsupportedFault } from '../../../sim/logs/scenario/unsimulated.ts';
 import { listPhrase } from '../../../sim/text/wording.ts';
 import { reproduce } from '../../../sim/logs/scenario/reproduction.ts';
 import { statement } from '../../../sim/results/outcome.ts';
@@ -32,7 +32,7 @@ export interface TriedScenario {
 }
 
 /** Returns the duration of an incident's outage in milliseconds, or 0 if it had none. */
-const lengthOf = ({ fromMs, toMs, outage }: Findings): number =>
+const lengthOf = ({ fromMs, toMs, outage }: IncidentFindings): number =>
   outage === undefined
     ? 0
     : (outage.ended?.latestMs ?? outage.ended?.earliestMs ?? toMs) - (outage.began.latestMs ?? fromMs);
@@ -41,7 +41,7 @@ const lengthOf = ({ fromMs, toMs, outage }: Findings): number =>
 const scenarioOf = (analysis: LogAnalysis, name: string): InferredScenario | null => {
   const { history, primaries, report } = analysis;
   const [found] = primaries
-    .filter((one) => hasScenario(one) && unsimulated(one) === null)
+    .filter((one) => hasScenario(one) && unsupportedFault(one) === null)
     .sort((a, b) => lengthOf(b.incident) - lengthOf(a.incident));
   if (found !== undefined) return failureScenario(analysis, found, name);
   return report.incidents.flatMap((incident) => overflowScenario(history, incident, name) ?? []).at(-1) ?? null;
@@ -56,7 +56,7 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
     quiet: flags.quiet === true,
   });
   const inferred = scenarioOf(analysis, basename(path).replace(/\.json$/i, '') || 'outage');
-  const faults = analysis.primaries.filter(hasScenario).flatMap((one) => unsimulated(one) ?? []);
+  const faults = analysis.primaries.filter(hasScenario).flatMap((one) => unsupportedFault(one) ?? []);
   if (inferred === null && faults.length > 0)
     throw new ConfigError(
       said`--scenario: a scenario cannot simulate ${joinMessages(faults, 'list')}; run explain without --scenario for the report`,

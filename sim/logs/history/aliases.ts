@@ -9,18 +9,18 @@ import { groupBy } from '../../groupBy.ts';
 import type { GivenSettings } from '../read/givenSettings.ts';
 import type { Entry } from '../read/logCollector.ts';
 import { type LoggedNode, portOf } from './loggedNodes.ts';
-import { isOfOtherClient, sentinelEventOf } from './sentinelEvent.ts';
+import { isNonSentinelClient, sentinelEventOf } from './sentinelEvent.ts';
 import { ZONE_STEP_MS, nearestMultiple } from '../logTime.ts';
 import { within } from '../within.ts';
 
 const DEFAULT_PORTS: readonly string[] = ['6379', '26379'];
-export const OF_CLUSTERS: readonly string[] = [
+export const CLUSTER_MESSAGES: readonly string[] = [
   ...['clusterId', 'clusterState', 'failed', 'toldFailed', 'electionDelayed', 'electionStarted'],
   ...['electionWon', 'epochWon', 'voteGranted', 'voteDenied', 'failCleared', 'reconfigured'],
   ...['manualRequested', 'manualTimedOut', 'cannotFailOver'],
 ];
-const OF_ADDRESSES: readonly string[] = ['event', 'connecting', 'replicaAsks'];
-const OF_BROKEN_LINKS: readonly string[] = ['connectFailed', 'connectTimedOut', 'linkTimedOut'];
+const ADDRESS_MESSAGES: readonly string[] = ['event', 'connecting', 'replicaAsks'];
+const BROKEN_LINK_MESSAGES: readonly string[] = ['connectFailed', 'connectTimedOut', 'linkTimedOut'];
 /** Matches generic host names, which could be the name of any server's log. */
 const COMMON_HOST = /^(?:redis|valkey|server|sentinel)(?:\.|$)/;
 const SHORT_ID_LENGTH = 8;
@@ -83,7 +83,7 @@ export class Aliases {
   }
 }
 
-export interface Placed {
+export interface NodeLogEntry {
   readonly node: LoggedNode;
   readonly entry: Entry;
   /** The sentinel event, such as `+sdown`, or else the name of the log entry's message type. */
@@ -95,7 +95,7 @@ export interface Placed {
   readonly atMs: number;
 }
 
-export const placedEntries = (nodes: readonly LoggedNode[]): readonly Placed[] =>
+export const nodeLogEntries = (nodes: readonly LoggedNode[]): readonly NodeLogEntry[] =>
   nodes
     .flatMap((node) => {
       let primary = '';
@@ -131,8 +131,8 @@ const claimOwn = (aliases: Aliases, { name: node, entries }: LoggedNode): void =
 };
 
 /** Assigns addresses whose host matches a server's name, or whose port only one server uses. */
-const claimByName = (aliases: Aliases, nodes: readonly LoggedNode[], all: readonly Placed[]): void => {
-  const mentions = all.filter(({ entry, address }) => address.includes(':') && OF_ADDRESSES.includes(entry.name));
+const claimByName = (aliases: Aliases, nodes: readonly LoggedNode[], all: readonly NodeLogEntry[]): void => {
+  const mentions = all.filter(({ entry, address }) => address.includes(':') && ADDRESS_MESSAGES.includes(entry.name));
   const addresses = groupBy(mentions, ({ address }) => address).slice(0, ADDRESSES_MAX);
   const ports = groupBy(addresses, ([{ address }]) => split(address)[1]);
   const facts = nodes.map((node) => {
@@ -162,7 +162,7 @@ const ADDRESSES_MAX = 2000;
 const SNAPSHOTS_MAX = 100;
 
 /** Whether a snapshot started at about `atMs`, allowing for a time zone difference. */
-const hasSnapshotAt = (starts: readonly Placed[], atMs: number): boolean =>
+const hasSnapshotAt = (starts: readonly NodeLogEntry[], atMs: number): boolean =>
   starts
     .slice(0, SNAPSHOTS_MAX)
     .some((one) => Math.abs(one.atMs - atMs - nearestMultiple(one.atMs - atMs, ZONE_STEP_MS)) <= EXCHANGE_MS);
@@ -171,10 +171,10 @@ const hasSnapshotAt = (starts: readonly Placed[], atMs: number): boolean =>
  * Assigns addresses by replication ID. A replica that receives an ID has connected to the primary that created it, or
  * to its replica.
  */
-const claimByHistory = (aliases: Aliases, all: readonly Placed[]): void => {
+const claimByHistory = (aliases: Aliases, all: readonly NodeLogEntry[]): void => {
   const starts = all.filter(({ entry }) => entry.name === 'snapshotStarted' || entry.name === 'replicaAsks');
   const snapshots = new Map(groupBy(starts, ({ node }) => node).map((same) => [same[0].node, same]));
-  const makers = new Map<string | undefined, Placed>();
+  const makers = new Map<string | undefined, NodeLogEntry>();
   for (const one of all) {
     const { name, groups, role } = one.entry;
     if (name === 'branched') makers.set(groups[2], one);
@@ -184,7 +184,7 @@ const claimByHistory = (aliases: Aliases, all: readonly Placed[]): void => {
   // repointed.
   const sent = new Set<LoggedNode>();
   // Redis 8 logs no replication ID for a full sync over the RDB channel, so take it from the next line that has an ID.
-  const unnamed = new Map<LoggedNode, Placed>();
+  const unnamed = new Map<LoggedNode, NodeLogEntry>();
   for (const one of all) {
     const { node, entry } = one;
     const [id = ''] = entry.groups;
@@ -205,7 +205,7 @@ const claimByHistory = (aliases: Aliases, all: readonly Placed[]): void => {
 /** Resolves the aliases that can be determined before the servers' clocks are aligned. */
 export const aliasesOf = (nodes: readonly LoggedNode[], given: GivenSettings): Aliases => {
   const aliases = new Aliases();
-  const all = placedEntries(nodes);
+  const all = nodeLogEntries(nodes);
   for (const node of nodes) claimOwn(aliases, node);
   // Valkey 9 logs a node's address after its ID.
   for (const { entry } of all)
@@ -255,20 +255,21 @@ const equateInCluster = (aliases: Aliases, { name: node, entries }: LoggedNode):
 };
 
 /** Finds a line of the same server within `spanMs` after the given line, or before it if `spanMs` is negative. */
-const near = ({ node, atMs }: Placed, lines: readonly Placed[], spanMs: number): Placed | undefined =>
+const near = ({ node, atMs }: NodeLogEntry, lines: readonly NodeLogEntry[], spanMs: number): NodeLogEntry | undefined =>
   within(lines, atMs + Math.min(spanMs, 0), atMs + Math.max(spanMs, 0)).find((one) => one.node === node);
 
 /** Adds the aliases that follow from two logs recording one exchange. The clocks must be aligned. */
-export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
-  const named = (...kinds: readonly string[]): readonly Placed[] => all.filter(({ kind }) => kinds.includes(kind));
-  const bySentinel = (name: string): readonly Placed[] =>
-    named(name).filter(({ entry }) => !isOfOtherClient(entry.groups[1] ?? ''));
+export const claimByTime = (aliases: Aliases, all: readonly NodeLogEntry[]): void => {
+  const named = (...kinds: readonly string[]): readonly NodeLogEntry[] =>
+    all.filter(({ kind }) => kinds.includes(kind));
+  const bySentinel = (name: string): readonly NodeLogEntry[] =>
+    named(name).filter(({ entry }) => !isNonSentinelClient(entry.groups[1] ?? ''));
   const asks = named('replicaAsks');
   /** Assigns the address in each `told` line to the only server that logged an `acted` line at about the same time. */
   const match = (
-    told: readonly Placed[],
-    acted: readonly Placed[],
-    isFor: (one: Placed, mention: Placed) => boolean = () => true,
+    told: readonly NodeLogEntry[],
+    acted: readonly NodeLogEntry[],
+    isFor: (one: NodeLogEntry, mention: NodeLogEntry) => boolean = () => true,
     spanMs: number = EXCHANGE_MS,
   ): void => {
     for (const mention of told) {
@@ -291,7 +292,8 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
   const restarts = named('ready').filter(({ node, atMs }) => atMs > (node.entries[0]?.ms ?? 0) + RETRY_MS);
   const requests = named('resumeAsked', 'syncAsked').map((one) => ({ ...one, address: one.primary }));
   const single = requests.filter((one) => replicas.size === 1 || near(one, restarts, -RETRY_MS));
-  const namesWriter = ({ address }: Placed, { node }: Placed): boolean => aliases.owner(address) === node.name;
+  const namesWriter = ({ address }: NodeLogEntry, { node }: NodeLogEntry): boolean =>
+    aliases.owner(address) === node.name;
   match(asks, single, namesWriter);
   match(requests, asks, namesWriter);
   // An exiting primary closes its replicas' links, then refuses connections. Cluster nodes are skipped, as their IDs
@@ -304,7 +306,7 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
   const members = new Set(named('clusterId').map(({ node }) => node));
   const exits = named('exiting').filter(({ entry, node }) => entry.role === 'M' && !members.has(node));
   match(closed, exits, (exit, lost) => exit.node !== lost.node && lost.address.endsWith(portOf(exit.node) ?? ''));
-  const isOfSame = (one: Placed, { entry }: Placed): boolean => one.address === entry.groups[1];
+  const isOfSame = (one: NodeLogEntry, { entry }: NodeLogEntry): boolean => one.address === entry.groups[1];
   // Cluster nodes log the ID of the candidate that they vote for, which identifies the epoch's winner.
   const wins = named('electionWon');
   const won = named('electionStarted').filter((one) => near(one, wins, ANNOUNCED_MS));
@@ -318,10 +320,10 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
  * Assigns addresses by elimination: if the logs show only one primary, it must be the one that replicas and sentinels
  * refer to.
  */
-export const claimByElimination = (aliases: Aliases, all: readonly Placed[]): void => {
+export const claimByElimination = (aliases: Aliases, all: readonly NodeLogEntry[]): void => {
   const monitored = new Set(all.flatMap(({ entry }) => sentinelEventOf(entry)?.monitored || []));
-  if (monitored.size > 1 || all.some(({ kind }) => OF_CLUSTERS.includes(kind))) return;
-  const latest = new Map<LoggedNode, Placed>();
+  if (monitored.size > 1 || all.some(({ kind }) => CLUSTER_MESSAGES.includes(kind))) return;
+  const latest = new Map<LoggedNode, NodeLogEntry>();
   // Only a server that has been a primary since its first log line is a candidate for the original primary.
   const promoted = new Set(
     all.filter(({ kind }) => kind === 'branched' || kind === 'promoted').map(({ node }) => node),
@@ -330,9 +332,9 @@ export const claimByElimination = (aliases: Aliases, all: readonly Placed[]): vo
   for (const one of all) {
     const { node, entry } = one;
     const isSuspicion = one.kind === SENTINEL_EVENT.sdown && sentinelEventOf(entry)?.instance === 'primary';
-    const address = isSuspicion ? one.address : OF_BROKEN_LINKS.includes(entry.name) ? one.primary : '';
+    const address = isSuspicion ? one.address : BROKEN_LINK_MESSAGES.includes(entry.name) ? one.primary : '';
     if (address !== '' && !seen.has(address) && seen.add(address)) {
-      const having = (role: string): readonly Placed[] =>
+      const having = (role: string): readonly NodeLogEntry[] =>
         [...latest.values()].filter((last) => last.entry.role === role);
       const [followed = '', ...others] = new Set(having('S').map(({ primary }) => primary));
       // Replicas may refer to the primary by host name while sentinels use its IP address.

@@ -5,13 +5,13 @@
  */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import { groupBy } from '../../groupBy.ts';
-import { type Aliases, type Placed, placedEntries } from './aliases.ts';
+import { type Aliases, type NodeLogEntry, nodeLogEntries } from './aliases.ts';
 import type { LoggedNode } from './loggedNodes.ts';
 import { ZONE_STEP_MS, nearestMultiple } from '../logTime.ts';
 import { senderOf } from './sentinelEvent.ts';
 
 /** One server's log record of an exchange with another server. */
-interface Mark {
+interface ExchangeSide {
   readonly key: string;
   readonly side: 'sent' | 'received' | 'either';
   /**
@@ -32,21 +32,24 @@ export interface Clock {
 const CLOCK_ERROR_MS = 250;
 const COARSE_ERROR_MS = 1250;
 const LOOSE_ERROR_MS = 5000;
-const OF_BUS: readonly string[] = ['voteGranted', 'toldFailed'];
+const BUS_MESSAGES: readonly string[] = ['voteGranted', 'toldFailed'];
 const PAIRS_MAX = 400;
 const SAMPLES_MAX = 200;
 const WEIGHT = { exact: 3, likely: 2, vague: 1, loose: 2, rough: 0.5, agreeing: 1.5, needed: 2, certain: 5 } as const;
 
-const marksOf = (
-  { node: { name: self }, entry, kind, address, primary }: Placed,
+const exchangeSidesOf = (
+  { node: { name: self }, entry, kind, address, primary }: NodeLogEntry,
   aliases: Aliases,
-): readonly Mark[] => {
+): readonly ExchangeSide[] => {
   const [first = '', second = ''] = entry.groups;
-  const mark = (side: Mark['side'], what: string, ...names: readonly (string | null)[]): readonly Mark[] =>
-    names.includes(null) ? [] : [{ key: [what, ...names].join(' '), side, fit: 'exact' }];
-  const likely = (...parts: Parameters<typeof mark>): readonly Mark[] =>
+  const mark = (
+    side: ExchangeSide['side'],
+    what: string,
+    ...names: readonly (string | null)[]
+  ): readonly ExchangeSide[] => (names.includes(null) ? [] : [{ key: [what, ...names].join(' '), side, fit: 'exact' }]);
+  const likely = (...parts: Parameters<typeof mark>): readonly ExchangeSide[] =>
     mark(...parts).map((one) => ({ ...one, fit: 'likely' }));
-  const vague = (side: Mark['side'], key: string): Mark => ({ key, side, fit: 'vague' });
+  const vague = (side: ExchangeSide['side'], key: string): ExchangeSide => ({ key, side, fit: 'vague' });
   const owner = (alias: string): string | null => aliases.owner(alias);
   switch (kind) {
     case SENTINEL_EVENT.voteForLeader:
@@ -109,13 +112,13 @@ interface Sample {
 const covers = ({ entries }: LoggedNode, ms: number): boolean =>
   (entries[0]?.ms ?? 0) <= ms && ms <= (entries.at(-1)?.lastMs ?? 0);
 
-const samplesOf = (marks: readonly (Mark & Placed)[]): readonly Sample[] => {
+const samplesOf = (marks: readonly (ExchangeSide & NodeLogEntry)[]): readonly Sample[] => {
   const [sent, received] = [
     marks.filter(({ side }) => side !== 'received'),
     marks.filter(({ side }) => side !== 'sent'),
   ];
   if (sent.length * received.length > PAIRS_MAX) return [];
-  const isSingle = ({ node, side, entry }: Mark & Placed): boolean =>
+  const isSingle = ({ node, side, entry }: ExchangeSide & NodeLogEntry): boolean =>
     entry.count === 1 && marks.filter((one) => one.node === node && one.side === side).length === 1;
   return sent.flatMap((one) =>
     received.flatMap((other): readonly Sample[] => {
@@ -132,7 +135,7 @@ const samplesOf = (marks: readonly (Mark & Placed)[]): readonly Sample[] => {
       // A paused cluster node logs received messages only when it resumes, so a delay need not be a clock offset.
       const lateMs = other.atMs - one.atMs;
       const mayHaveWaited =
-        OF_BUS.includes(other.entry.name) &&
+        BUS_MESSAGES.includes(other.entry.name) &&
         lateMs > 0 &&
         Math.abs(lateMs - nearestMultiple(lateMs, ZONE_STEP_MS)) > CLOCK_ERROR_MS;
       return [
@@ -175,7 +178,9 @@ const bestOf = (all: readonly Sample[]): Sample | null => {
 };
 
 export const clocksOf = (nodes: readonly LoggedNode[], aliases: Aliases): ReadonlyMap<LoggedNode, Clock> => {
-  const marks = placedEntries(nodes).flatMap((one) => marksOf(one, aliases).map((mark) => ({ ...one, ...mark })));
+  const marks = nodeLogEntries(nodes).flatMap((one) =>
+    exchangeSidesOf(one, aliases).map((mark) => ({ ...one, ...mark })),
+  );
   const samples = groupBy(marks, ({ key }) => key).flatMap(samplesOf);
   const links = groupBy(samples, ({ left, right }) => `${left.name}\n${right.name}`).flatMap(
     (same) => bestOf(same) ?? [],

@@ -3,9 +3,15 @@ import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { EventPeer, RoleChange } from '../../events/domainEvent.ts';
 import type { Aliases } from './aliases.ts';
 import type { Entry } from '../read/logCollector.ts';
-import { type Loaded, type LogHappening, UNSERVED } from './logEvent.ts';
-import { type LoggedNode, OF_DEMOTION, OF_ELECTION, OF_ROLE_CHANGE, OF_START } from './loggedNodes.ts';
-import { isOfOtherClient, senderOf } from './sentinelEvent.ts';
+import { type LoadedData, type LogHappening, UNSERVED } from './logEvent.ts';
+import {
+  DEMOTION_MESSAGES,
+  ELECTION_MESSAGES,
+  type LoggedNode,
+  ROLE_CHANGE_MESSAGES,
+  START_MESSAGES,
+} from './loggedNodes.ts';
+import { isNonSentinelClient, senderOf } from './sentinelEvent.ts';
 
 /** The maximum time between the log lines of one role change. */
 const CHANGE_MS = MS_PER_SECOND;
@@ -15,8 +21,8 @@ const REACTION_MS = 300;
 const ELECTION_DELAY_MS = 5 * MS_PER_SECOND;
 const LOOKAHEAD = 12;
 const WARNINGS: readonly string[] = ['warning', 'saveError'];
-const OF_SYNC: readonly string[] = ['resumeAsked', 'syncAsked', 'fullSync', 'channelSync', 'resumed'];
-const NOTHING: Loaded = { source: 'nothing', keys: null, ageSeconds: null };
+const SYNC_MESSAGES: readonly string[] = ['resumeAsked', 'syncAsked', 'fullSync', 'channelSync', 'resumed'];
+const NOTHING: LoadedData = { source: 'nothing', keys: null, ageSeconds: null };
 
 export class DataNodeLog {
   /** Whether the node is currently a primary, or null until a log line shows its role. */
@@ -44,10 +50,13 @@ export class DataNodeLog {
   private primaryId = '';
   /** The node's last vote. `failed` is the ID and failure time of the only node that had failed at that time. */
   private vote: { readonly candidate: string; readonly ms: number; readonly failed: [string, number] } | null = null;
-  private loaded: Loaded = { ...NOTHING, source: 'unknown' };
+  private loaded: LoadedData = { ...NOTHING, source: 'unknown' };
   /** The replica that last asked for a sync. */
-  private asker = '';
-  private given: { readonly replicationId: string; readonly offset: number } = { replicationId: '', offset: 0 };
+  private syncRequester = '';
+  private replicationPosition: { readonly replicationId: string; readonly offset: number } = {
+    replicationId: '',
+    offset: 0,
+  };
 
   constructor(node: LoggedNode, aliases: Aliases) {
     this.node = node;
@@ -67,7 +76,9 @@ export class DataNodeLog {
    */
   isStartingAt(index: number): boolean {
     const { name, role } = this.node.entries[index] as Entry;
-    return this.isStarting || (name === 'syncFailed' && (role === 'M' || this.ahead(index, ['fatal']) !== undefined));
+    return (
+      this.isStarting || (name === 'syncFailed' && (role === 'M' || this.findAhead(index, ['fatal']) !== undefined))
+    );
   }
 
   /**
@@ -83,12 +94,12 @@ export class DataNodeLog {
       .some((one) => one.name === 'linkLost' && ms - one.ms < CHANGE_MS);
     // A promotion is still logged with the role letter S, so trust an S before it even if the log lacks the earlier
     // demotion.
-    const changes = role === 'S' ? OF_DEMOTION : OF_ROLE_CHANGE;
+    const changes = role === 'S' ? DEMOTION_MESSAGES : ROLE_CHANGE_MESSAGES;
     const isTold =
       this.isStarting ||
       isBetween ||
       (role === 'S' && this.isPrimary === true && ms - this.changedMs <= CHANGE_MS) ||
-      this.ahead(index, [...OF_START, ...changes]) !== undefined;
+      this.findAhead(index, [...START_MESSAGES, ...changes]) !== undefined;
     const { isPrimary: wasPrimary } = this;
     if ((role === 'M' || role === 'S') && !isTold) this.isPrimary = role === 'M';
     return wasPrimary === null || wasPrimary === this.isPrimary ? [] : [{ kind: 'roleDiffers' }];
@@ -97,11 +108,11 @@ export class DataNodeLog {
   decode(index: number): readonly LogHappening[] {
     const entry = this.node.entries[index] as Entry;
     return (
-      this.ofProcess(entry, index) ??
-      this.ofRole(entry, index) ??
-      this.ofReplica(entry, index) ??
-      this.ofPrimary(entry, index) ??
-      this.ofCluster(entry, index) ?? [{ kind: WARNINGS.includes(entry.name) ? 'warning' : 'alive' }]
+      this.decodeProcess(entry, index) ??
+      this.decodeRoleChange(entry, index) ??
+      this.decodeReplica(entry, index) ??
+      this.decodePrimary(entry, index) ??
+      this.decodeCluster(entry, index) ?? [{ kind: WARNINGS.includes(entry.name) ? 'warning' : 'alive' }]
     );
   }
 
@@ -110,18 +121,18 @@ export class DataNodeLog {
   }
 
   /** Returns the first entry from `index` onwards that has one of `names` and is logged within `spanMs`. */
-  private ahead(index: number, names: readonly string[], spanMs: number = CHANGE_MS): Entry | undefined {
+  private findAhead(index: number, names: readonly string[], spanMs: number = CHANGE_MS): Entry | undefined {
     const { entries } = this.node;
     const ms = entries[index]?.ms ?? 0;
     return entries.slice(index, index + LOOKAHEAD).find((one) => one.ms - ms <= spanMs && names.includes(one.name));
   }
 
-  private ofProcess(
+  private decodeProcess(
     { name, groups: [first = '', second = ''], role }: Entry,
     index: number,
   ): readonly LogHappening[] | null {
     if (name === 'clusterId') this.isMember = first.startsWith('Node');
-    if (OF_START.includes(name)) {
+    if (START_MESSAGES.includes(name)) {
       // Only a new `starting` line begins another start, as happens after a failed start.
       if (this.isStarting && name !== 'starting') return null;
       [this.isStarting, this.isStopping, this.loaded, this.address] = [true, false, NOTHING, ''];
@@ -135,7 +146,7 @@ export class DataNodeLog {
         // Report the load now if the log lacks its end, but only at start-up: a replica also loads a snapshot in a full
         // sync.
         this.isStarting ||= first === '';
-        const next = this.ahead(index + 1, ['loading', 'loaded', 'starting'], Infinity);
+        const next = this.findAhead(index + 1, ['loading', 'loaded', 'starting'], Infinity);
         return this.isStarting && (next?.name ?? 'starting') === 'starting' ? [{ kind: 'dataLoaded', forMs: 0 }] : null;
       }
       case 'keysLoaded':
@@ -190,9 +201,9 @@ export class DataNodeLog {
   private started(role: string, index: number): LogHappening {
     // A cluster's replica starts as a primary, and reads its role a moment later.
     const next = this.isMember
-      ? this.ahead(index, ['connecting', 'following', 'reconfigured'], 2 * CHANGE_MS)
+      ? this.findAhead(index, ['connecting', 'following', 'reconfigured'], 2 * CHANGE_MS)
       : undefined;
-    const isReplica = role === '' ? this.ahead(index, ['connecting']) !== undefined : role === 'S';
+    const isReplica = role === '' ? this.findAhead(index, ['connecting']) !== undefined : role === 'S';
     this.isStarting = false;
     const { loaded } = this;
     const change = this.changed(
@@ -213,8 +224,8 @@ export class DataNodeLog {
 
   private isLoading(index: number): boolean {
     return (
-      this.ahead(index, ['ready', 'starting', 'connecting'])?.name === 'ready' ||
-      (this.isStarting && this.ahead(index, ['following']) === undefined)
+      this.findAhead(index, ['ready', 'starting', 'connecting'])?.name === 'ready' ||
+      (this.isStarting && this.findAhead(index, ['following']) === undefined)
     );
   }
 
@@ -224,24 +235,25 @@ export class DataNodeLog {
     const sender = senderOf(client);
     if (sender !== '') return { by: this.aliases.owner(sender) ?? 'sentinel' };
     if (entry?.groups[0] === 'failover' || !client.includes(' multi=')) return {};
-    return { by: isOfOtherClient(client) ? 'client' : 'sentinel' };
+    return { by: isNonSentinelClient(client) ? 'client' : 'sentinel' };
   }
 
-  private ofRole(
+  private decodeRoleChange(
     { name, groups: [first = '', second = ''], ms, role }: Entry,
     index: number,
   ): readonly LogHappening[] | null {
     // A replica that loads its snapshot logs the same as a primary that is demoted.
-    if (!OF_ROLE_CHANGE.includes(name) || (name === 'demoting' && this.isLoading(index))) return null;
+    if (!ROLE_CHANGE_MESSAGES.includes(name) || (name === 'demoting' && this.isLoading(index))) return null;
     this.isStarting = false;
     const { subject } = this;
-    if (OF_DEMOTION.includes(name)) {
+    if (DEMOTION_MESSAGES.includes(name)) {
       const address =
-        this.ahead(index, ['connecting', 'following'])?.groups[0] ?? (name === 'reconfigured' ? first : '');
-      const by = name === 'reconfigured' ? { by: 'cluster' } : this.orderedBy(this.ahead(index, ['following']));
+        this.findAhead(index, ['connecting', 'following'])?.groups[0] ?? (name === 'reconfigured' ? first : '');
+      const by = name === 'reconfigured' ? { by: 'cluster' } : this.orderedBy(this.findAhead(index, ['following']));
       const wasPrimary =
-        this.isPrimary ?? ((role === 'M' && name === 'reconfigured') || this.ahead(index, ['demoting']) !== undefined);
-      const isUnordered = this.ahead(index, ['following', 'reconfigured']) === undefined;
+        this.isPrimary ??
+        ((role === 'M' && name === 'reconfigured') || this.findAhead(index, ['demoting']) !== undefined);
+      const isUnordered = this.findAhead(index, ['following', 'reconfigured']) === undefined;
       if (wasPrimary)
         return [{ ...this.changed('demoted', false, address), ...by, isUnordered, subject: this.node.name }];
       const isNew =
@@ -250,17 +262,17 @@ export class DataNodeLog {
     }
     const branched: readonly LogHappening[] =
       name === 'branched' ? [{ kind: 'branched', replicationId: first, offset: Number(second) }] : [];
-    const isElected = OF_ELECTION.includes(name);
+    const isElected = ELECTION_MESSAGES.includes(name);
     // Without an election, a cluster replica becomes a primary only by leaving the cluster, which is not a promotion.
     if (this.isPrimary === true || (this.isInCluster && !isElected)) return branched;
-    const by = isElected ? { by: 'cluster' } : this.orderedBy(this.ahead(index, ['promoted']));
+    const by = isElected ? { by: 'cluster' } : this.orderedBy(this.findAhead(index, ['promoted']));
     const requested: readonly LogHappening[] =
       name === 'takeover' ? [{ kind: 'requested', text: 'CLUSTER FAILOVER TAKEOVER' }] : [];
     this.isManual = false;
     return [...requested, ...branched, { ...this.changed('promoted', true, ''), ...by, subject }];
   }
 
-  private ofReplica(
+  private decodeReplica(
     { name, groups: [first = '', second = ''], message }: Entry,
     index: number,
   ): readonly LogHappening[] | null {
@@ -269,11 +281,11 @@ export class DataNodeLog {
       .slice(Math.max(0, index - LOOKAHEAD), index)
       .findLast((one) => one.name !== 'routine');
     const refusal = this.isResuming ? [{ kind: 'resumeRefused' } as const] : [];
-    if (OF_SYNC.includes(name)) this.isResuming = name === 'resumeAsked';
+    if (SYNC_MESSAGES.includes(name)) this.isResuming = name === 'resumeAsked';
     if (name === 'resumed' || name === 'fullSync') this.movedFrom = '';
     switch (name) {
       case 'connecting': {
-        const order = this.ahead(index, ['following']);
+        const order = this.findAhead(index, ['following']);
         const isNew =
           (this.address !== '' || (this.isPrimary !== true && order?.groups[0] === first)) &&
           first !== this.address &&
@@ -298,32 +310,33 @@ export class DataNodeLog {
           ? null
           : [{ kind: 'promotionSeen', ...this.peer(this.address), subject: this.aliases.name(this.movedFrom) }];
       case 'resumeAsked':
-        this.given = history;
+        this.replicationPosition = history;
         return [{ kind: 'resumeAsked', ...history }];
       case 'fullSync':
-        [this.given, this.loaded] = [history, { ...NOTHING, source: 'snapshot' }];
+        [this.replicationPosition, this.loaded] = [history, { ...NOTHING, source: 'snapshot' }];
         return [...refusal, { kind: 'syncBegan' }, { kind: 'historyGiven', ...history }];
       case 'channelSync':
         this.loaded = { ...NOTHING, source: 'snapshot' };
         return [...refusal, { kind: 'syncBegan' }];
       case 'channelJoined':
-        this.given = { ...history, offset: history.offset - 1 };
-        return [{ kind: 'historyGiven', ...this.given }];
+        this.replicationPosition = { ...history, offset: history.offset - 1 };
+        return [{ kind: 'historyGiven', ...this.replicationPosition }];
       case 'flushing':
         return [{ kind: 'discarded', isEarly: false }];
       case 'fullSyncDone':
-        return [{ kind: 'synced', isFull: true, ...this.given, loaded: this.loaded }];
+        return [{ kind: 'synced', isFull: true, ...this.replicationPosition, loaded: this.loaded }];
       case 'resumed':
         // A dual-channel sync ends by resuming the stream.
         if (this.node.entries[index + 1]?.name === 'channelStreamed') return [];
-        return [{ kind: 'synced', isFull: false, ...this.given }];
+        return [{ kind: 'synced', isFull: false, ...this.replicationPosition }];
       case 'linkTimedOut':
         return [{ kind: 'linkLost', text: 'timeout' }];
       case 'linkLost': {
         // A replica drops the link itself after a timeout, and when its role changes.
         const before = this.node.entries[index - 1]?.name ?? '';
         const isOwn =
-          ['linkTimedOut', ...OF_ROLE_CHANGE].includes(before) || this.ahead(index, OF_ROLE_CHANGE, 50) !== undefined;
+          ['linkTimedOut', ...ROLE_CHANGE_MESSAGES].includes(before) ||
+          this.findAhead(index, ROLE_CHANGE_MESSAGES, 50) !== undefined;
         return isOwn ? null : [{ kind: 'linkLost', text: message }];
       }
       default:
@@ -331,15 +344,17 @@ export class DataNodeLog {
     }
   }
 
-  private ofPrimary({ name, groups: [first = ''], message }: Entry, index: number): readonly LogHappening[] | null {
+  private decodePrimary({ name, groups: [first = ''], message }: Entry, index: number): readonly LogHappening[] | null {
     switch (name) {
       case 'replicaAsks':
-        this.asker = first;
+        this.syncRequester = first;
         return null;
       case 'resumeRefused': {
         const [, asked, known] = /second ID was (\d+), but I can reply up to (\d+)/.exec(first) ?? [];
         const bytes = Number(asked) - Number(known);
-        return [{ ...this.peer(this.asker), ...(bytes > 0 ? { kind: 'ahead', bytes } : { kind: 'otherHistory' }) }];
+        return [
+          { ...this.peer(this.syncRequester), ...(bytes > 0 ? { kind: 'ahead', bytes } : { kind: 'otherHistory' }) },
+        ];
       }
       case 'snapshotStarted':
         return [{ kind: name }];
@@ -348,11 +363,13 @@ export class DataNodeLog {
       case 'replicaOnline':
       case 'resumeAccepted':
       case 'backlogLacking':
-        return [{ kind: name, ...this.peer(first || this.asker) }];
+        return [{ kind: name, ...this.peer(first || this.syncRequester) }];
       case 'overflowed': {
         // Only the next line names the replica. The limit is not logged.
         const replica =
-          this.ahead(index, ['replicaLost'])?.groups[0] || this.asker || (/ addr=(\S+):/.exec(message)?.[1] ?? '');
+          this.findAhead(index, ['replicaLost'])?.groups[0] ||
+          this.syncRequester ||
+          (/ addr=(\S+):/.exec(message)?.[1] ?? '');
         return [{ kind: 'overflowed', ...this.peer(replica), bytes: Number(first), limitBytes: 0 }];
       }
       case 'handoverRequested':
@@ -366,14 +383,14 @@ export class DataNodeLog {
    * Infers that the candidate this node voted for was promoted. `hasWon` is true if the cluster came up right after the
    * vote, or the failed node returned without slots.
    */
-  private takenOver(hasWon: boolean): readonly LogHappening[] {
+  private inferPromotion(hasWon: boolean): readonly LogHappening[] {
     const { vote } = this;
     if (!hasWon || vote === null || !this.failed.delete(vote.failed[0])) return [];
     this.vote = null;
     return [{ kind: 'promotionSeen', ...this.peer(vote.candidate), subject: this.aliases.name(vote.failed[0]) }];
   }
 
-  private ofCluster(
+  private decodeCluster(
     { name, groups: [first = '', second = ''], ms }: Entry,
     index: number,
   ): readonly LogHappening[] | null {
@@ -392,13 +409,13 @@ export class DataNodeLog {
       case 'failCleared': {
         const [isPrimary, { vote }] = [second.includes('nobody is serving'), this];
         const isReplaced = !isPrimary && vote?.failed[0] === first && vote.ms - vote.failed[1] < ELECTION_DELAY_MS;
-        const promotion = this.takenOver(isReplaced && !this.aliases.owner(vote.candidate));
+        const promotion = this.inferPromotion(isReplaced && !this.aliases.owner(vote.candidate));
         this.failed.delete(first);
         return [...promotion, { kind: 'cleared', ...about(first), isPrimary, text: second }];
       }
       case 'clusterState':
         return first === 'ok'
-          ? [...this.takenOver(ms - (this.vote?.ms ?? 0) <= CHANGE_MS), { kind: 'clusterUp', address: '' }]
+          ? [...this.inferPromotion(ms - (this.vote?.ms ?? 0) <= CHANGE_MS), { kind: 'clusterUp', address: '' }]
           : [
               {
                 kind: 'clusterDown',

@@ -10,7 +10,7 @@ import type { Instance } from './sentinelEvent.ts';
 export const UNSERVED = 'unserved';
 
 /** The data that a server had loaded when it became ready. */
-export interface Loaded {
+export interface LoadedData {
   /** The source of the loaded data. It is `unknown` if the log lacks the beginning of the start-up. */
   readonly source: 'nothing' | 'snapshot' | 'aof' | 'unknown';
   /** The number of keys loaded from a snapshot, or null if the log does not show it. */
@@ -22,7 +22,7 @@ export interface Loaded {
  * Events about a server process. `warning` is a warning with no more specific kind, and `roleDiffers` means that a
  * line's role letter changed without a logged role change.
  */
-type OfProcess =
+type ProcessLogEvent =
   | { readonly kind: 'starting' | 'alive' | 'stopping' | 'savedAtExit' | 'syncedAtExit' | 'shutdownFailed' }
   | { readonly kind: 'allInSync' | 'slowDisk' | 'writable' | 'fileUnsaved' | 'unresolved' | 'truncated' }
   | { readonly kind: 'warning' | 'roleDiffers' | 'mixed' }
@@ -32,7 +32,7 @@ type OfProcess =
  * Replication events. `branched` gives the old replication ID of a promoted node, and the offset up to which it is
  * valid. `ahead` gives the bytes that a replica had beyond that offset.
  */
-type OfReplication =
+type ReplicationLogEvent =
   | {
       readonly kind: 'branched' | 'resumeAsked' | 'historyGiven';
       readonly replicationId: string;
@@ -50,7 +50,7 @@ type OfReplication =
  * Failover events: another node observed a promotion (`promotionSeen`), a sentinel turned a primary into a replica
  * (`converted`), or a client requested a failover (`requested`).
  */
-type OfFailover =
+type FailoverLogEvent =
   | (EventPeer & { readonly kind: 'rebooted' | 'promotionSeen' | 'converted' })
   /** A manual failover request. `receiver` is the node that received the command, if another node logged it. */
   | { readonly kind: 'requested'; readonly receiver?: string }
@@ -61,7 +61,7 @@ type OfFailover =
 
 export type LogHappening = (
   | DomainEventBody
-  | ((OfProcess | OfReplication | OfFailover) & Pick<DomainEventBody, 'monitored' | 'text'>)
+  | ((ProcessLogEvent | ReplicationLogEvent | FailoverLogEvent) & Pick<DomainEventBody, 'monitored' | 'text'>)
 ) & {
   /**
    * The primary that the event concerns: the logging node itself, or the primary of that sentinel or replica. Empty if
@@ -78,7 +78,7 @@ export type LogHappening = (
   /** Whether a demotion has no logged reason, as when a cluster node without slots becomes a replica. */
   readonly isUnordered?: boolean;
   /** The data loaded by a start or a full sync. */
-  readonly loaded?: Loaded;
+  readonly loaded?: LoadedData;
   /** For a failed sync, the log entry at which the transfer began. */
   readonly transfer?: Entry;
 };
@@ -108,7 +108,7 @@ export const isRoleChange =
     event.kind === 'role' && event.change === change;
 
 /** Whether an event marks a server as SDOWN or FAIL. */
-export const isVerdict: (event: LogEvent) => event is Logged<'suspected' | 'failed' | 'toldFailed'> = isKind(
+export const isMarkedDown: (event: LogEvent) => event is Logged<'suspected' | 'failed' | 'toldFailed'> = isKind(
   'suspected',
   'failed',
   'toldFailed',
@@ -121,7 +121,7 @@ export const isVerdict: (event: LogEvent) => event is Logged<'suspected' | 'fail
 export const isRefusal = ({ kind, text = '' }: LogEvent): boolean => kind === 'connectFailed' && /refused/i.test(text);
 
 /** Whether an event is a transient replication error, which is normal while a primary changes or loads its data. */
-export const isPassing = ({ kind, text = '' }: LogEvent): boolean =>
+export const isTransientLinkError = ({ kind, text = '' }: LogEvent): boolean =>
   kind === 'connectFailed' ||
   kind === 'linkLost' ||
   (kind === 'syncFailed' &&
@@ -140,7 +140,7 @@ export const isResumeRefusal = (event: LogEvent): boolean =>
   isKind('resumeRefused', 'otherHistory', 'ahead', 'backlogLacking')(event);
 
 /** Whether an event shows that a replication link broke or could not be established. */
-export const isOfLink = (event: LogEvent): boolean =>
+export const isLinkFailure = (event: LogEvent): boolean =>
   isResumeRefusal(event) ||
   isKind('linkLost', 'connectFailed', 'syncFailed', 'discarded', 'replicaLost', 'replicaTimedOut', 'overflowed')(event);
 
@@ -161,7 +161,7 @@ const QUIET: ReadonlySet<LogEvent['kind']> = new Set<LogEvent['kind']>([
 export const isNotable = ({ kind }: LogEvent): boolean => !QUIET.has(kind);
 
 /** The server that an event is about. */
-export const concerned = (event: LogEvent): string =>
+export const affectedServer = (event: LogEvent): string =>
   'other' in event &&
   !isKind('promotionSeen', 'switched', 'candidate', 'timedOut', 'delayed', 'notElected', 'noGoodReplica')(event)
     ? (event.other ?? '')

@@ -1,13 +1,28 @@
 /** The events of all logs on a common clock, indexed for the queries that incident analysis needs. */
 import { MS_PER_DAY } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
-import { type Aliases, OF_CLUSTERS, aliasesOf, claimByElimination, claimByTime, placedEntries } from './aliases.ts';
+import {
+  type Aliases,
+  CLUSTER_MESSAGES,
+  aliasesOf,
+  claimByElimination,
+  claimByTime,
+  nodeLogEntries,
+} from './aliases.ts';
 import { type Clock, clocksOf } from './clocks.ts';
 import { DataNodeLog } from './dataNodeLog.ts';
 import type { GivenSettings } from '../read/givenSettings.ts';
 import type { Entry } from '../read/logCollector.ts';
-import { type LogEvent, type Logged, isKind, isRoleChange, concerned, isRefusal, isVerdict } from './logEvent.ts';
-import { type LoggedNode, OF_START, loggedNodes } from './loggedNodes.ts';
+import {
+  type LogEvent,
+  type Logged,
+  affectedServer,
+  isKind,
+  isMarkedDown,
+  isRefusal,
+  isRoleChange,
+} from './logEvent.ts';
+import { type LoggedNode, START_MESSAGES, loggedNodes } from './loggedNodes.ts';
 import { timeOfDayMs } from '../logTime.ts';
 import { ServerStates } from './serverStates.ts';
 import { maySucceed, setupIn } from './setup.ts';
@@ -76,7 +91,7 @@ export class LogHistory {
         entry.ms -= aheadMs;
         entry.lastMs -= aheadMs;
       }
-    const all = placedEntries(usable);
+    const all = nodeLogEntries(usable);
     claimByTime(this.aliases, all);
     claimByElimination(this.aliases, all);
     const decoded = this.nodes.flatMap((node) => this.decode(node)).sort((a, b) => a.atMs - b.atMs);
@@ -84,9 +99,9 @@ export class LogHistory {
     this.byNode = indexed(this.events, ({ node }) => node);
     this.byKind = indexed(this.events, ({ kind }) => kind);
     this.byNodeAndKind = indexed(this.events, ({ node, kind }) => `${kind} ${node}`);
-    const signs = this.events.filter((one) => isRefusal(one) || isVerdict(one) || one.kind === 'cleared');
-    this.signsOfFailure = indexed(signs, (one) => (isRefusal(one) ? one.subject : concerned(one)));
-    this.isCluster = all.some(({ entry }) => OF_CLUSTERS.includes(entry.name) || entry.groups[0] === 'cluster');
+    const signs = this.events.filter((one) => isRefusal(one) || isMarkedDown(one) || one.kind === 'cleared');
+    this.signsOfFailure = indexed(signs, (one) => (isRefusal(one) ? one.subject : affectedServer(one)));
+    this.isCluster = all.some(({ entry }) => CLUSTER_MESSAGES.includes(entry.name) || entry.groups[0] === 'cluster');
     this.hasWatchers = this.isCluster || this.nodes.some(({ isSentinel }) => isSentinel);
     this.endMs = this.events.reduce((latest, { untilMs }) => Math.max(latest, untilMs), 0);
     const fresh = groupBy(this.nodes, ({ entries: [first] }) => `${first?.file} ${first?.label}`).flatMap((same) =>
@@ -179,8 +194,8 @@ export class LogHistory {
       // was alive.
       const next = node.entries[index + 1];
       const preludeMs =
-        entry.name === 'routine' && OF_START.includes(next?.name ?? '') ? (next?.ms ?? 0) - PRELUDE_MS : Infinity;
-      if (entry.ms > preludeMs || (node.isMixed && [...OF_START, 'sentinelId'].includes(entry.name))) return [];
+        entry.name === 'routine' && START_MESSAGES.includes(next?.name ?? '') ? (next?.ms ?? 0) - PRELUDE_MS : Infinity;
+      if (entry.ms > preludeMs || (node.isMixed && [...START_MESSAGES, 'sentinelId'].includes(entry.name))) return [];
       const unannounced = log.follow(index);
       const origin = {
         node: node.name,

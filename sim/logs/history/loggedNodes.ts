@@ -22,26 +22,37 @@ export interface LoggedNode {
 }
 
 /** A run of consecutive lines from one server's log. */
-interface Stretch {
+interface LogSegment {
   readonly stem: string;
   readonly label: string;
   readonly isSentinel: boolean;
   readonly entries: Entry[];
 }
 
-const OF_SENTINELS: readonly string[] = ['event', 'sentinelId', 'voteSeen', 'failoverDelayed', 'failoverRequested'];
-const OF_PEERS: readonly string[] = ['connecting', 'following', 'replicaAsks', 'replicaOnline', 'replicaLost'];
-export const OF_START: readonly string[] = ['starting', 'version', 'clusterId', 'mode', 'initialized'];
-const OF_READINESS: readonly string[] = ['ready', 'sentinelId'];
-export const OF_ELECTION: readonly string[] = ['electionWon', 'epochWon', 'takeover'];
-export const OF_DEMOTION: readonly string[] = ['demoting', 'following', 'reconfigured'];
-export const OF_ROLE_CHANGE: readonly string[] = ['branched', 'promoted', ...OF_ELECTION, ...OF_DEMOTION];
+const SENTINEL_MESSAGES: readonly string[] = [
+  'event',
+  'sentinelId',
+  'voteSeen',
+  'failoverDelayed',
+  'failoverRequested',
+];
+const PEER_MESSAGES: readonly string[] = ['connecting', 'following', 'replicaAsks', 'replicaOnline', 'replicaLost'];
+export const START_MESSAGES: readonly string[] = ['starting', 'version', 'clusterId', 'mode', 'initialized'];
+const READY_MESSAGES: readonly string[] = ['ready', 'sentinelId'];
+export const ELECTION_MESSAGES: readonly string[] = ['electionWon', 'epochWon', 'takeover'];
+export const DEMOTION_MESSAGES: readonly string[] = ['demoting', 'following', 'reconfigured'];
+export const ROLE_CHANGE_MESSAGES: readonly string[] = [
+  'branched',
+  'promoted',
+  ...ELECTION_MESSAGES,
+  ...DEMOTION_MESSAGES,
+];
 
 /** Role change messages that a server still logs with the role letter of its former role. */
-const ANNOUNCING: readonly string[] = [...OF_ELECTION, 'reconfigured'];
+const ANNOUNCING: readonly string[] = [...ELECTION_MESSAGES, 'reconfigured'];
 
-const firstOf = ({ entries }: Stretch): Entry => entries[0] as Entry;
-const lastOf = ({ entries }: Stretch): Entry => entries.at(-1) as Entry;
+const firstOf = ({ entries }: LogSegment): Entry => entries[0] as Entry;
+const lastOf = ({ entries }: LogSegment): Entry => entries.at(-1) as Entry;
 
 /** Returns the port that a server logs at start-up. Redis 3.2 logs it only in its ready message. */
 export const portOf = ({ entries }: Pick<LoggedNode, 'entries'>): string | undefined =>
@@ -56,7 +67,7 @@ const oldestFirst = (entries: readonly Entry[]): readonly Entry[] => {
   );
   const [ready, start] = [
     entries.findIndex(({ name }) => name === 'ready'),
-    entries.findIndex(({ name }) => OF_START.includes(name)),
+    entries.findIndex(({ name }) => START_MESSAGES.includes(name)),
   ];
   return trend < 0 || (trend === 0 && ready >= 0 && ready < start) ? entries.toReversed() : entries;
 };
@@ -81,10 +92,10 @@ const withoutJumps = (entries: readonly Entry[], onJump: (entry: Entry) => void)
   });
   const isJump = (entry: Entry): boolean =>
     entry.ms > (entries[0]?.ms ?? 0) ||
-    (!OF_START.includes(entry.name) &&
+    (!START_MESSAGES.includes(entry.name) &&
       entries
         .slice(0, entries.indexOf(entry))
-        .some(({ name, pid }) => OF_READINESS.includes(name) && pid === entry.pid));
+        .some(({ name, pid }) => READY_MESSAGES.includes(name) && pid === entry.pid));
   for (const jump of jumps.length > JUMPS_MAX ? [] : jumps.filter(isJump)) {
     const index = entries.indexOf(jump);
     const shiftMs = (entries[index - 1]?.ms ?? 0) - jump.ms;
@@ -95,8 +106,8 @@ const withoutJumps = (entries: readonly Entry[], onJump: (entry: Entry) => void)
 };
 
 /** Whether a ready message appears without the start-up lines that must precede it. */
-const isReadyAtOnce = (last: Entry, next: Entry): boolean =>
-  next.name === 'ready' && next.ms > last.ms + MS_PER_SECOND && !OF_START.includes(last.name);
+const isReadyWithoutStart = (last: Entry, next: Entry): boolean =>
+  next.name === 'ready' && next.ms > last.ms + MS_PER_SECOND && !START_MESSAGES.includes(last.name);
 
 /** The maximum number of entries between a role change message and the first line with the new role letter. */
 const CHANGE_ENTRIES_MAX = 3;
@@ -105,18 +116,18 @@ const CHANGE_ENTRIES_MAX = 3;
  * Whether `next` is from a different server than `open`. An unlabelled file may concatenate logs, and in containers
  * every PID is 1.
  */
-const isOfOther = (open: Stretch, next: Entry): boolean => {
+const isFromOtherServer = (open: LogSegment, next: Entry): boolean => {
   const last = lastOf(open);
   if (next.label !== '') return false;
   if (!next.followsText) return next.pid <= 1 && next.ms < last.ms - MS_PER_SECOND;
   const isChanging =
-    [...OF_START, ...OF_ROLE_CHANGE].includes(next.name) ||
+    [...START_MESSAGES, ...ROLE_CHANGE_MESSAGES].includes(next.name) ||
     open.entries.slice(-CHANGE_ENTRIES_MAX).some(({ name, role }) => role === last.role && ANNOUNCING.includes(name));
-  return next.ms < last.ms || isReadyAtOnce(last, next) || (next.role !== last.role && !isChanging);
+  return next.ms < last.ms || isReadyWithoutStart(last, next) || (next.role !== last.role && !isChanging);
 };
 
-const stretchesOf = (ofSource: readonly Entry[]): readonly Stretch[] => {
-  const sentinels = new Set(ofSource.filter(({ name }) => OF_SENTINELS.includes(name)).map(({ pid }) => pid));
+const segmentsOf = (ofSource: readonly Entry[]): readonly LogSegment[] => {
+  const sentinels = new Set(ofSource.filter(({ name }) => SENTINEL_MESSAGES.includes(name)).map(({ pid }) => pid));
   const isOfSentinel = ({ role, pid }: Entry): boolean => role === 'X' || (role === '' && sentinels.has(pid));
   const served = ofSource
     .filter(({ role }) => role !== 'C')
@@ -124,12 +135,13 @@ const stretchesOf = (ofSource: readonly Entry[]): readonly Stretch[] => {
     .sort((a, b) => a.atMs - b.atMs);
   // A server that becomes a daemon logs its first lines under another pid.
   const isFailedStart = ({ name, ms }: Entry): boolean =>
-    OF_START.includes(name) && (firstFrom(served, ms)?.atMs ?? Infinity) > ms + 2 * MS_PER_SECOND;
+    START_MESSAGES.includes(name) && (firstFrom(served, ms)?.atMs ?? Infinity) > ms + 2 * MS_PER_SECOND;
   return groupBy(ofSource, (entry) => `${entry.pid} ${isOfSentinel(entry)}`).flatMap((same) => {
-    const stretches: Stretch[] = [];
+    const stretches: LogSegment[] = [];
     for (const entry of same) {
       const open = stretches.at(-1);
-      if (open !== undefined && (lastOf(open).role === 'C' || !isOfOther(open, entry))) open.entries.push(entry);
+      if (open !== undefined && (lastOf(open).role === 'C' || !isFromOtherServer(open, entry)))
+        open.entries.push(entry);
       else
         stretches.push({
           stem: stemOf(entry.file),
@@ -144,30 +156,30 @@ const stretchesOf = (ofSource: readonly Entry[]): readonly Stretch[] => {
   });
 };
 
-const idOf = ({ entries }: Stretch): string | undefined =>
+const idOf = ({ entries }: LogSegment): string | undefined =>
   entries.findLast(({ name }) => name === 'sentinelId')?.groups[0];
 
 /**
  * Whether pasted text continues with a different sentinel ID. That more likely means another sentinel than a lost
  * configuration file.
  */
-const isStranger = (chain: Stretch, next: Stretch): boolean =>
+const isOtherSentinel = (chain: LogSegment, next: LogSegment): boolean =>
   next.label === '' && firstOf(next).followsText && (idOf(chain) ?? idOf(next)) !== (idOf(next) ?? idOf(chain));
 
 /**
  * Whether older lines follow newer lines in a container's log. They may come from another server, or follow a clock
  * jump.
  */
-const isOutOfOrder = (older: Entry, newer: Stretch, { pid, label, file, line }: Entry = lastOf(newer)): boolean =>
+const isOutOfOrder = (older: Entry, newer: LogSegment, { pid, label, file, line }: Entry = lastOf(newer)): boolean =>
   pid === 1 && label === '' && file === older.file && firstOf(newer).line < line && line < older.line;
 
 /** Joins log segments with the same name that belong to one server, across log rotations and restarts. */
-const joined = (stretches: readonly Stretch[]): readonly Stretch[] => {
+const joined = (stretches: readonly LogSegment[]): readonly LogSegment[] => {
   for (const { entries } of stretches) entries.sort((left, right) => left.ms - right.ms);
-  const chains: (Stretch & { port: string | undefined })[] = [];
+  const chains: (LogSegment & { port: string | undefined })[] = [];
   for (const next of stretches.toSorted((left, right) => firstOf(left).ms - firstOf(right).ms)) {
     const [first, port] = [firstOf(next), portOf(next)];
-    const isRotated = (chain: Stretch): boolean =>
+    const isRotated = (chain: LogSegment): boolean =>
       lastOf(chain).pid === first.pid && lastOf(chain).file !== first.file && chain.stem === next.stem;
     const isRestart =
       first.label !== '' ||
@@ -177,16 +189,16 @@ const joined = (stretches: readonly Stretch[]): readonly Stretch[] => {
       next.entries
         .filter(({ name }) => name !== 'unresolved')
         .slice(0, 3)
-        .some(({ name }) => OF_START.includes(name) || name === 'sentinelId');
+        .some(({ name }) => START_MESSAGES.includes(name) || name === 'sentinelId');
     const recent = chains.slice(-CHAINS_MAX);
     const ended = recent
       .filter((chain) => isRestart && lastOf(chain).ms <= first.ms && (chain.port ?? port) === (port ?? chain.port))
-      .filter((chain) => !isStranger(chain, next) && !isOutOfOrder(firstOf(chain), next));
+      .filter((chain) => !isOtherSentinel(chain, next) && !isOutOfOrder(firstOf(chain), next));
     // Accept several earlier segments if they do not overlap, since a gap in the log may have hidden a restart.
     const isSeries =
       !first.followsText &&
       ended.length === chains.length &&
-      ended.slice(1).every((one, index) => firstOf(one).ms >= lastOf(ended[index] as Stretch).ms);
+      ended.slice(1).every((one, index) => firstOf(one).ms >= lastOf(ended[index] as LogSegment).ms);
     const [chain] = ended.length === 1 || (ended.length > 1 && isSeries) ? ended.slice(-1) : recent.filter(isRotated);
     if (chain === undefined) chains.push({ ...next, port });
     else {
@@ -203,7 +215,7 @@ const CHAINS_MAX = 200;
 const NO_NAME = /^(?:<.*|\.*|pasted?|clipboard|logs?|out(?:put)?|std(?:in|out|err)|nohup|excerpt|untitled|te?mp)$/i;
 
 /** Gives each server the first of its candidate names that is unique. */
-const namesOf = (stretches: readonly Stretch[]): readonly string[] => {
+const namesOf = (stretches: readonly LogSegment[]): readonly string[] => {
   const choices = stretches.map((one): readonly string[] => {
     const { stem, label, isSentinel } = one;
     const parts = stem.split('/').filter((part) => !NO_NAME.test(part));
@@ -235,7 +247,7 @@ const namesOf = (stretches: readonly Stretch[]): readonly string[] => {
 const FLIPS_MAX = 4;
 
 const isMixed = (entries: readonly Entry[]): boolean => {
-  const identities = entries.filter(({ name }) => OF_READINESS.includes(name) || name === 'clusterId');
+  const identities = entries.filter(({ name }) => READY_MESSAGES.includes(name) || name === 'clusterId');
   const isTwin = ({ name, ms, role, message }: Entry, index: number): boolean => {
     const last = identities[index - 1];
     return (
@@ -246,7 +258,7 @@ const isMixed = (entries: readonly Entry[]): boolean => {
   };
   const letters = entries.filter(({ role }) => role === 'M' || role === 'S');
   const flips = letters.filter(({ role }, index) => role !== (letters[index - 1]?.role ?? role)).length;
-  const changes = entries.filter(({ name }) => [...OF_ROLE_CHANGE, 'starting', 'linkLost'].includes(name)).length;
+  const changes = entries.filter(({ name }) => [...ROLE_CHANGE_MESSAGES, 'starting', 'linkLost'].includes(name)).length;
   return identities.some(isTwin) || flips > FLIPS_MAX + 2 * changes;
 };
 
@@ -265,7 +277,7 @@ export const loggedNodes = (entries: readonly Entry[], onJump: (entry: Entry) =>
     const ordered = oldestFirst(ofFile);
     // Do not look for clock jumps in newest-first input, which a log store has sorted by its own clock.
     return groupBy(ordered, ({ label }) => label).flatMap((own) =>
-      stretchesOf(ordered === ofFile ? withoutJumps(own, onJump) : own),
+      segmentsOf(ordered === ofFile ? withoutJumps(own, onJump) : own),
     );
   });
   const servers = groupBy(stretches, ({ stem, label, isSentinel }) => `${label || stem}\n${isSentinel}`).flatMap(
@@ -277,7 +289,7 @@ export const loggedNodes = (entries: readonly Entry[], onJump: (entry: Entry) =>
       name: names[index] ?? '',
       isSentinel,
       isMixed: isMixed(own),
-      peers: new Set(own.filter(({ name }) => OF_PEERS.includes(name)).map(({ groups }) => groups[0])),
+      peers: new Set(own.filter(({ name }) => PEER_MESSAGES.includes(name)).map(({ groups }) => groups[0])),
       entries: own,
     }))
     .sort((a, b) => Number(a.isSentinel) - Number(b.isSentinel) || (a.name < b.name ? -1 : 1));

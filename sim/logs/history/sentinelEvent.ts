@@ -51,4 +51,4 @@ export const senderOf = (client: string): string => / name=sentinel-(\w{8})-cmd/
  * Whether a logged client is not a sentinel, which always sends its commands in MULTI. The client name is unreliable:
  * Valkey hides it, and setting it can be forbidden.
  */
-export const isOfOtherClient = (client: string): boolean => client.includes(' multi=-1');
+export const isNonSentinelClient = (client: string): boolean => client.includes(' multi=-1');

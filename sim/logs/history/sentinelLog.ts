@@ -5,7 +5,7 @@ import { PLAIN_EVENTS } from '../../events/sentinelDecoder.ts';
 import type { Aliases } from './aliases.ts';
 import type { Entry } from '../read/logCollector.ts';
 import type { LogHappening } from './logEvent.ts';
-import { type LoggedNode, OF_START } from './loggedNodes.ts';
+import { type LoggedNode, START_MESSAGES } from './loggedNodes.ts';
 import { type SentinelEvent, sentinelEventOf } from './sentinelEvent.ts';
 
 /** The state of one monitored primary, as far as the sentinel's log has shown it. */
@@ -46,7 +46,7 @@ export class SentinelLog {
    * The name of the monitored primary that last had a failure event. It is used for votes and delays, whose lines name
    * no primary.
    */
-  private troubled = '';
+  private failingPrimary = '';
   private epoch = 0;
   private isStarting = false;
   private isStopping = false;
@@ -64,13 +64,16 @@ export class SentinelLog {
     const entry = this.node.entries[index] as Entry;
     const event = sentinelEventOf(entry);
     if (event !== null) this.remember(event);
-    const happening = event === null ? this.ofMessage(entry) : (this.ofProgress(event, index) ?? this.ofEvent(event));
+    const happening =
+      event === null
+        ? this.decodeMessage(entry)
+        : (this.decodeFailoverProgress(event, index) ?? this.decodeEvent(event));
     if (happening === null)
       return [{ kind: entry.name === 'warning' || WARNINGS.test(entry.message) ? 'warning' : 'alive' }];
     const instance = event?.instance ?? null;
     const isOfGroup = instance !== null || ['voted', 'voteSeen', 'delayed', 'requested'].includes(happening.kind);
     if (!isOfGroup) return [happening];
-    const monitored = event?.monitored || this.troubled;
+    const monitored = event?.monitored || this.failingPrimary;
     const primary = event?.primary || this.watchOf(monitored).primary;
 
     return [
@@ -97,8 +100,8 @@ export class SentinelLog {
     return watch;
   }
 
-  private ofMessage({ name, groups: [first = '', second = '', third] }: Entry): LogHappening | null {
-    if (OF_START.includes(name) || name === 'sentinelId') {
+  private decodeMessage({ name, groups: [first = '', second = '', third] }: Entry): LogHappening | null {
+    if (START_MESSAGES.includes(name) || name === 'sentinelId') {
       const isNew = !this.isStarting || name === 'starting';
       [this.isStarting, this.isStopping] = [name !== 'sentinelId', false];
       // Forget the known peers on a restart, since the sentinel's configuration file may have been replaced.
@@ -112,7 +115,7 @@ export class SentinelLog {
       case 'failoverDelayed':
         return { kind: 'delayed', other: '', address: '', text: first };
       case 'failoverRequested':
-        this.troubled = first;
+        this.failingPrimary = first;
         this.watchOf(first).isRequested = true;
         return { kind: 'requested', text: 'SENTINEL FAILOVER' };
       case 'unresolved':
@@ -161,15 +164,15 @@ export class SentinelLog {
       SENTINEL_EVENT.tryFailover,
       SENTINEL_EVENT.abortNotElected,
     ];
-    if (instance === 'primary' && (this.troubled === '' || isTrouble.some((one) => one === event)))
-      this.troubled = monitored;
+    if (instance === 'primary' && (this.failingPrimary === '' || isTrouble.some((one) => one === event)))
+      this.failingPrimary = monitored;
   }
 
   /**
    * Decodes the last stage of a failover that this sentinel leads. If the log lacks the promotion, the stage's first
    * line implies it.
    */
-  private ofProgress({ event, monitored, primary }: SentinelEvent, index: number): LogHappening | null {
+  private decodeFailoverProgress({ event, monitored, primary }: SentinelEvent, index: number): LogHappening | null {
     const watch = this.watchOf(monitored);
     if (event === SENTINEL_EVENT.promotedReplica) watch.hasPromoted = true;
     if (event === SENTINEL_EVENT.switchPrimary || event === SENTINEL_EVENT.tryFailover) watch.hasPromoted = false;
@@ -185,7 +188,7 @@ export class SentinelLog {
       : null;
   }
 
-  private ofEvent(parts: SentinelEvent): LogHappening | null {
+  private decodeEvent(parts: SentinelEvent): LogHappening | null {
     const { event, words, instance, address, monitored } = parts;
     const watch = this.watchOf(monitored);
     const peer = { other: this.aliases.name(address), address };
@@ -203,7 +206,7 @@ export class SentinelLog {
         const [candidate = '', epoch] = words;
         this.votes.set('', { candidate, epoch: Number(epoch) });
         // Take the attempt's epoch from the vote, in case the log begins after the `+new-epoch` line.
-        const troubled = this.watchOf(this.troubled);
+        const troubled = this.watchOf(this.failingPrimary);
         troubled.attempt ||= Number(epoch);
         return { kind: 'voted', epoch: Number(epoch), voter: this.node.name, candidate: this.aliases.name(candidate) };
       }

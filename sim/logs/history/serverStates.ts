@@ -18,7 +18,7 @@ import type { LogHistory } from './logHistory.ts';
 type Reason = 'process' | 'role' | 'snapshot' | 'aof' | 'cluster';
 
 /** A period in which a server could not accept writes for one reason. */
-export interface Hindrance {
+export interface WriteBlocker {
   readonly reason: Reason;
   readonly first: LogEvent;
   /** The last event that shows the condition. */
@@ -29,7 +29,7 @@ export interface Hindrance {
 
 interface State {
   readonly atMs: number;
-  readonly hindrances: readonly Hindrance[];
+  readonly hindrances: readonly WriteBlocker[];
 }
 
 /**
@@ -54,7 +54,7 @@ const diskReason = ({ entry }: LogEvent): Reason => (entry.name.startsWith('aof'
 const statesOf = (history: LogHistory, node: string): readonly State[] => {
   const events = history.of(node);
   const stopsWrites = history.given.only('stop-writes-on-bgsave-error')?.value !== 'no';
-  const [open, states] = [new Map<Reason, Hindrance>(), new Array<State>()];
+  const [open, states] = [new Map<Reason, WriteBlocker>(), new Array<State>()];
   const set = (reason: Reason, holds: boolean, event: LogEvent): void => {
     const standing = open.get(reason);
     if (standing !== undefined) standing[holds ? 'last' : 'end'] = event;
@@ -96,7 +96,7 @@ export class ServerStates {
    * Returns the reasons why a node could not accept writes at `fromMs`, or at any time until `toMs`. Empty if its log
    * was not given.
    */
-  hindrances(node: string, fromMs: number, toMs: number = -Infinity): readonly Hindrance[] {
+  writeBlockers(node: string, fromMs: number, toMs: number = -Infinity): readonly WriteBlocker[] {
     const states = this.states.get(node) ?? [];
     const later = within(states, fromMs, toMs);
     return [...new Set([lastUpTo(states, fromMs) ?? [], later].flat().flatMap(({ hindrances }) => hindrances))];

@@ -1,7 +1,7 @@
 /** The events with which a new server begins: its start without files, its first connections, and its first syncs. */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
-import { type LogEvent, isKind, isNotable, isPassing, isRoleChange } from './logEvent.ts';
+import { type LogEvent, isKind, isNotable, isRoleChange, isTransientLinkError } from './logEvent.ts';
 import { type LoggedNode, portOf } from './loggedNodes.ts';
 
 /** The time allowed for a new replica's first sync. Replicas may start before their primary. */
@@ -59,7 +59,7 @@ export const setupIn = (events: readonly LogEvent[]): readonly LogEvent[] => {
         !isNotable(one) ||
         one.kind === 'discarded' ||
         (one.kind === 'resumeRefused' && isNewMember) ||
-        (isPrompt && isPassing(one)),
+        (isPrompt && isTransientLinkError(one)),
     ),
     ...life.filter(({ kind, atMs }) => kind === 'clusterDown' && up !== undefined && atMs < up.atMs),
   ];

@@ -6,22 +6,22 @@ import { MS_PER_DAY } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
 import { ELECTION_MS, type Episode, LATE_MS, isFirstDemotion, promotionIn } from './episodes.ts';
 import { sentenceOf } from './eventStatements.ts';
-import type { Findings } from './finding.ts';
+import type { IncidentFindings } from './finding.ts';
 import {
   type LogEvent,
-  concerned,
+  affectedServer,
   isKind,
-  isOfLink,
-  isPassing,
+  isLinkFailure,
   isResumeRefusal,
   isRoleChange,
   isSync,
+  isTransientLinkError,
   isVote,
 } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { lesserIncidents } from './lesserIncidents.ts';
 import { minReplicasIncidents } from './minReplicas.ts';
-import { type Stretch, earliestOf, stretchesOf } from './outageBounds.ts';
+import { type OutagePeriod, earliestOutageStart, outagePeriodsOf } from './outageBounds.ts';
 import { type PrimaryIncident, primaryIncident } from './primaryIncident.ts';
 import { firstFrom, lastBefore, lastUpTo, within } from '../within.ts';
 
@@ -29,7 +29,7 @@ import { firstFrom, lastBefore, lastUpTo, within } from '../within.ts';
 const CONCURRENT_MAX = 50;
 
 /** The period during which a server's events belong to a primary's failure or failover (`episode`). */
-interface Claim {
+interface EpisodeWindow {
   readonly episode: Episode;
   readonly atMs: number;
   /** The time at which the shard was available again. `untilMs` also covers the rejoining of a former primary. */
@@ -37,7 +37,7 @@ interface Claim {
   readonly untilMs: number;
 }
 
-const claimOf = (history: LogHistory, episode: Episode, node: string): Claim => {
+const claimOf = (history: LogHistory, episode: Episode, node: string): EpisodeWindow => {
   const { events, served, replaced, tenures } = episode;
   const servedMs = served?.atMs ?? Math.min(episode.untilMs, history.endMs);
   // If the promoted replica had lost its replication link earlier, include that in the incident.
@@ -61,7 +61,7 @@ const claimOf = (history: LogHistory, episode: Episode, node: string): Claim => 
 
 const ownersIn = (
   history: LogHistory,
-  episodes: ReadonlyMap<Episode, readonly Stretch[]>,
+  episodes: ReadonlyMap<Episode, readonly OutagePeriod[]>,
 ): ((event: LogEvent) => Episode | undefined) => {
   const joined = new Map(
     [...episodes].flatMap(([episode, stretches]) =>
@@ -74,7 +74,7 @@ const ownersIn = (
     .flatMap((episode) => episode.tenures.map(({ node }) => ({ node, ...claimOf(history, episode, node) })))
     .sort((left, right) => left.atMs - right.atMs);
   const byNode = new Map(groupBy(claims, ({ node }) => node).map((same) => [same[0].node, same]));
-  const claimOn = (node: string, atMs: number): Claim | undefined => {
+  const claimOn = (node: string, atMs: number): EpisodeWindow | undefined => {
     const begun = within(byNode.get(node) ?? [], atMs - 2 * LATE_MS, atMs);
     const near = [lastUpTo(byNode.get(node) ?? [], atMs - 2 * LATE_MS), ...begun];
     return near.find((one) => atMs <= (one?.servedMs ?? -Infinity)) ?? near.at(-1);
@@ -89,7 +89,7 @@ const ownersIn = (
   const broken = new Map<string, Episode | undefined>();
   const ownerOf = (event: LogEvent): Episode | undefined => {
     const { kind, node, atMs } = event;
-    if (kind === 'discarded' || isResumeRefusal(event) || isSync(event)) return broken.get(concerned(event));
+    if (kind === 'discarded' || isResumeRefusal(event) || isSync(event)) return broken.get(affectedServer(event));
     if (joined.has(event)) return joined.get(event);
     if (isVote(event) && event.monitored === undefined)
       return [claimOn(event.candidate, atMs), ...lastBefore(claims, atMs, CONCURRENT_MAX).toReversed()].find(
@@ -100,15 +100,15 @@ const ownersIn = (
     const down = kind === 'clusterUp' ? lastUpTo(history.all('clusterDown', node), atMs) : undefined;
     if (down !== undefined) return ownerOf(down);
     if (kind === 'tilt' || kind === 'unresolved') return during(atMs, atMs, kind === 'tilt' ? 0 : ELECTION_MS);
-    if (kind === 'overflowed' || (kind === 'syncFailed' && !isPassing(event)) || history.isSetup(event))
+    if (kind === 'overflowed' || (kind === 'syncFailed' && !isTransientLinkError(event)) || history.isSetup(event))
       return undefined;
-    const own = claimOn(concerned(event), atMs);
+    const own = claimOn(affectedServer(event), atMs);
     if (own !== undefined && atMs <= own.untilMs) return own.episode;
     const isOfPeer =
       event.instance === 'sentinel' ||
       (event.instance === 'replica' && isKind('suspected', 'cleared', 'rebooted')(event));
     const isOfShard =
-      isOfLink(event) ||
+      isLinkFailure(event) ||
       isRoleChange('unchanged')(event) ||
       event.monitored !== undefined ||
       isKind('promotionSeen', 'candidate', 'cannotFailOver')(event);
@@ -121,21 +121,21 @@ const ownersIn = (
   };
   return (event) => {
     const owner = ownerOf(event);
-    if (isOfLink(event) || isKind('role', 'starting')(event)) broken.set(concerned(event), owner);
+    if (isLinkFailure(event) || isKind('role', 'starting')(event)) broken.set(affectedServer(event), owner);
     return owner;
   };
 };
 
 export interface AllIncidents {
   readonly primaries: readonly PrimaryIncident[];
-  readonly others: readonly Findings[];
+  readonly others: readonly IncidentFindings[];
   /** The events that the incidents' statements describe. */
   readonly told: ReadonlySet<LogEvent>;
 }
 
 /** Groups the events from `fromMs` onwards into incidents. */
 export const allIncidents = (history: LogHistory, episodes: readonly Episode[], fromMs: number): AllIncidents => {
-  const stretches = new Map(episodes.map((episode) => [episode, stretchesOf(history, episode)]));
+  const stretches = new Map(episodes.map((episode) => [episode, outagePeriodsOf(history, episode)]));
   const ownerOf = ownersIn(history, stretches);
   const events = within(history.events, fromMs, Infinity).filter(
     (event) =>
@@ -145,7 +145,10 @@ export const allIncidents = (history: LogHistory, episodes: readonly Episode[], 
   const owned = new Map(groupBy(events, (event) => owners.get(event)).map((same) => [owners.get(same[0]), same]));
   const nextMs = new Map<Episode | null, number>();
   for (const [episode, own] of [...stretches].toReversed())
-    nextMs.set(episode.previous, own.length === 0 ? (nextMs.get(episode) ?? Infinity) : earliestOf(episode, own));
+    nextMs.set(
+      episode.previous,
+      own.length === 0 ? (nextMs.get(episode) ?? Infinity) : earliestOutageStart(episode, own),
+    );
   return {
     primaries: [...stretches].map(([episode, own]) =>
       primaryIncident(history, episode, owned.get(episode) ?? episode.events, own, nextMs.get(episode) ?? Infinity),

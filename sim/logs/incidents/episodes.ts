@@ -9,7 +9,7 @@
  * | closed  | opens another; if late, reopens it | opens another; reopens after SDOWN or FAIL |                  |
  */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { type LogEvent, isKind, isRoleChange, isVerdict } from '../history/logEvent.ts';
+import { type LogEvent, isKind, isMarkedDown, isRoleChange } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { lastUpTo, within } from '../within.ts';
 
@@ -54,9 +54,9 @@ const SETUP_MS = 60 * MS_PER_SECOND;
  */
 const EVENTS_MAX = 2000;
 
-const isOwnTrouble = isKind('stopping', 'ended', 'crashed', 'starting', 'MISCONF', 'slowScript');
+const isSelfReportedFailure = isKind('stopping', 'ended', 'crashed', 'starting', 'MISCONF', 'slowScript');
 const isOwnRecovery = isKind('role', 'writable', 'shutdownFailed', 'clusterUp', 'replicaOnline', 'resumeAccepted');
-const isOfFailover = isKind('agreed', 'candidate', 'elected', 'notElected', 'noGoodReplica', 'timedOut', 'tooOld');
+const isFailoverEvent = isKind('agreed', 'candidate', 'elected', 'notElected', 'noGoodReplica', 'timedOut', 'tooOld');
 
 const isOpen = (episode: Episode | null | undefined): boolean => episode?.served === null;
 
@@ -114,13 +114,13 @@ class Shards {
     // it their primary.
     if (event.kind === 'replicaOnline' && event.other !== '' && !this.shards.get(event.other)?.last)
       this.shards.set(event.other, this.of(node));
-    if (kind === 'clusterUp') this.coveredAgain(event);
+    if (kind === 'clusterUp') this.onClusterUp(event);
     if (isRoleChange('promoted')(event)) return this.promoted(event);
     if (event.kind === 'promotionSeen' || event.kind === 'switched') return this.announced(event, event.other);
-    if (isPrimary && (isOwnTrouble(event) || isOwnRecovery(event))) return this.ofPrimary(event);
+    if (isPrimary && (isSelfReportedFailure(event) || isOwnRecovery(event))) return this.addPrimaryEvent(event);
     // Skip the connection errors of a demoted primary: the server that it cannot reach is not its shard's primary.
-    if (subject !== '' && !(isPrimary && event.asPrimary === false)) this.ofOthers(event);
-    else if (isOfFailover(event) || kind === 'requested') this.ofOthers(event);
+    if (subject !== '' && !(isPrimary && event.asPrimary === false)) this.addPeerEvent(event);
+    else if (isFailoverEvent(event) || kind === 'requested') this.addPeerEvent(event);
   }
 
   private of(name: string): Shard {
@@ -129,20 +129,21 @@ class Shards {
     return shard;
   }
 
-  private ofPrimary(event: LogEvent): void {
+  private addPrimaryEvent(event: LogEvent): void {
     const { history } = this;
     const shard = this.of(event.node);
     const isReplica = event.kind === 'role' && !event.isPrimary;
-    const isTrouble = (isOwnTrouble(event) || isReplica) && event.asPrimary === true && this.hasServed(event);
-    if (isTrouble) this.join(shard, event, event.kind === 'role' ? this.lateFor(shard, event) : false);
-    else if (isOpen(shard.last) && (isOwnTrouble(event) || event.kind === 'role')) this.join(shard, event, false);
+    const isTrouble = (isSelfReportedFailure(event) || isReplica) && event.asPrimary === true && this.hasServed(event);
+    if (isTrouble) this.join(shard, event, event.kind === 'role' ? this.continuesLastEpisode(shard, event) : false);
+    else if (isOpen(shard.last) && (isSelfReportedFailure(event) || event.kind === 'role'))
+      this.join(shard, event, false);
     const next = isReplica && event.primary !== event.node ? (event.primary ?? '') : '';
     const isOrdered = event.by !== undefined && event.by !== 'client';
     if (next !== '' && isOpen(shard.last) && (history.isPrimaryAt(next, event.atMs) ?? isOrdered))
       return this.replace(shard, next, event, history.of(next).length === 0);
     // A restart resolves the down state, except in a cluster, where the other nodes must first clear FAIL.
     if (isRoleChange('started')(event) && !history.isCluster) shard.isMissed = false;
-    if (isOwnRecovery(event) && !shard.isMissed) this.serve(shard, event);
+    if (isOwnRecovery(event) && !shard.isMissed) this.markAvailable(shard, event);
   }
 
   /**
@@ -151,12 +152,12 @@ class Shards {
    */
   private hasServed(event: LogEvent): boolean {
     const { history } = this;
-    const waiting = history.states.hindrances(event.node, event.atMs - 1).find(({ reason }) => reason === 'cluster');
+    const waiting = history.states.writeBlockers(event.node, event.atMs - 1).find(({ reason }) => reason === 'cluster');
     const isNew = waiting?.first.kind === 'starting' && history.isSetup(waiting.first);
     return !history.isSetup(event) && !isNew && event.isUnordered !== true && !isFirstDemotion(history, event);
   }
 
-  private ofOthers(event: LogEvent): void {
+  private addPeerEvent(event: LogEvent): void {
     const { history } = this;
     const { kind, subject, atMs, instance } = event;
     if (instance !== undefined && instance !== 'primary') return;
@@ -166,16 +167,17 @@ class Shards {
     if (kind === 'cleared' && shard.isMissed) shard.isMissed = false;
     else if (kind === 'cleared' && !isOpen(last)) return;
     if (kind === 'cleared' || kind === 'synced' || kind === 'syncBegan') {
-      const isPending = kind === 'cleared' && last?.events[0].kind === 'requested' && !last.events.some(isVerdict);
-      return shard.isMissed || isPending ? undefined : this.serve(shard, event);
+      const isPending = kind === 'cleared' && last?.events[0].kind === 'requested' && !last.events.some(isMarkedDown);
+      return shard.isMissed || isPending ? undefined : this.markAvailable(shard, event);
     }
     const isMissed =
-      kind === 'converted' || (isVerdict(event) && (kind !== 'toldFailed' || history.of(event.by ?? '').length === 0));
+      kind === 'converted' ||
+      (isMarkedDown(event) && (kind !== 'toldFailed' || history.of(event.by ?? '').length === 0));
     const isComplaint = kind === 'connectFailed' || (kind === 'linkLost' && event.text === 'timeout');
-    const isNews = isOfFailover(event) || kind === 'rebooted' || kind === 'requested';
+    const isNews = isFailoverEvent(event) || kind === 'rebooted' || kind === 'requested';
     if (!(isMissed || isComplaint || isNews) || history.isSetup(event)) return;
     const isReplica =
-      isVerdict(event) && kind !== 'suspected'
+      isMarkedDown(event) && kind !== 'suspected'
         ? isKnownReplica(history, event)
         : history.isPrimaryAt(subject, atMs) === false;
     if ((isReplica || (isComplaint && !this.hasLinked(event))) && !isOpen(last)) return;
@@ -184,7 +186,7 @@ class Shards {
       return void last.events.push(event);
     this.join(shard, event, isMissed && sinceMs < LATE_MS && last?.replaced === null);
     shard.isMissed ||= isMissed || kind === 'agreed';
-    if (kind === 'rebooted' && !shard.isMissed) this.serve(shard, event);
+    if (kind === 'rebooted' && !shard.isMissed) this.markAvailable(shard, event);
   }
 
   /**
@@ -199,14 +201,14 @@ class Shards {
   }
 
   /** Closes the episode of a FAIL that took the cluster down, when the same node sees the cluster up again. */
-  private coveredAgain(up: LogEvent): void {
+  private onClusterUp(up: LogEvent): void {
     const { history } = this;
     const downMs = lastUpTo(history.all('clusterDown', up.node), up.atMs)?.atMs ?? -Infinity;
-    for (const { subject } of within(history.of(up.node), downMs - MS_PER_SECOND, downMs).filter(isVerdict)) {
+    for (const { subject } of within(history.of(up.node), downMs - MS_PER_SECOND, downMs).filter(isMarkedDown)) {
       const shard = this.of(subject);
       if (shard.primary !== subject || history.of(subject).length > 0) continue;
       shard.isMissed = false;
-      this.serve(shard, up);
+      this.markAvailable(shard, up);
     }
   }
 
@@ -232,8 +234,10 @@ class Shards {
    * Whether an event belongs to the last episode, because a failover started by SDOWN or FAIL can continue after the
    * primary recovers.
    */
-  private lateFor({ last }: Shard, { atMs }: LogEvent): boolean {
-    return last?.replaced === null && atMs - (last.served?.atMs ?? atMs) < ELECTION_MS && last.events.some(isVerdict);
+  private continuesLastEpisode({ last }: Shard, { atMs }: LogEvent): boolean {
+    return (
+      last?.replaced === null && atMs - (last.served?.atMs ?? atMs) < ELECTION_MS && last.events.some(isMarkedDown)
+    );
   }
 
   private promoted(event: LogEvent): void {
@@ -247,10 +251,10 @@ class Shards {
       known.find((one) => isOpen(one?.last)) ?? (other === undefined ? only : undefined) ?? this.of(subject);
     if (shard.primary === node && !isOpen(shard.last) && shard.last?.successor === node)
       return void shard.last.events.push(event);
-    this.join(shard, event, this.lateFor(shard, event));
+    this.join(shard, event, this.continuesLastEpisode(shard, event));
     if (shard.primary !== node) return this.replace(shard, node, event, true);
     shard.isMissed = false;
-    this.serve(shard, event);
+    this.markAvailable(shard, event);
   }
 
   /**
@@ -267,7 +271,7 @@ class Shards {
     )
       return;
     const served = shard.last?.replaced === null && shard.last.served?.kind === 'clusterUp' ? shard.last.served : null;
-    this.join(shard, event, served !== null || this.lateFor(shard, event));
+    this.join(shard, event, served !== null || this.continuesLastEpisode(shard, event));
     this.replace(shard, successor, event, true);
     if (served !== null) (shard.last as Episode).served = served;
   }
@@ -277,7 +281,7 @@ class Shards {
     // A manual failover that had no effect logs no end, so treat its episode as over after a while.
     const isStale =
       last !== null &&
-      last.events.every((one, index) => one.kind === 'requested' || (index > 0 && isOfFailover(one))) &&
+      last.events.every((one, index) => one.kind === 'requested' || (index > 0 && isFailoverEvent(one))) &&
       event.kind !== 'timedOut' &&
       event.atMs - (last.events.at(-1)?.atMs ?? 0) > ELECTION_MS;
     if (last !== null && (isLate || (isOpen(last) && !isStale))) {
@@ -323,11 +327,12 @@ class Shards {
     episode.tenures.push({ node: successor, since: event });
     [shard.primary, shard.isMissed] = [successor, false];
     this.shards.set(successor, shard);
-    if (isProof) this.serve(shard, event);
+    if (isProof) this.markAvailable(shard, event);
   }
 
-  private serve({ last, primary }: Shard, event: LogEvent): void {
-    if (last?.served === null && this.history.states.hindrances(primary, event.atMs).length === 0) last.served = event;
+  private markAvailable({ last, primary }: Shard, event: LogEvent): void {
+    if (last?.served === null && this.history.states.writeBlockers(primary, event.atMs).length === 0)
+      last.served = event;
   }
 }
 
@@ -338,7 +343,7 @@ export const episodesOf = (history: LogHistory): readonly Episode[] => {
 };
 
 /** The events of an episode up to the replacement of its primary. */
-export const signsOf = ({ events, replaced }: Episode): readonly LogEvent[] =>
+export const eventsBeforeReplacement = ({ events, replaced }: Episode): readonly LogEvent[] =>
   replaced === null ? events : events.slice(0, Math.max(0, events.indexOf(replaced)));
 
 /** Returns the promotion event from the new primary's own log, if the episode has one. */

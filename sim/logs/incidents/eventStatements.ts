@@ -9,10 +9,17 @@ import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
 import { renderMessage } from '../../text/phrase.ts';
 import { amountText, duration } from '../../text/wording.ts';
-import { type LogEvent, type Logged, isFailedStart, isPassing, isVote } from '../history/logEvent.ts';
+import { type LogEvent, type Logged, isFailedStart, isTransientLinkError, isVote } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { explanationFor } from '../messages/loggedMessages.ts';
-import { type LogStatement, type LogTopic, type ShownKind, about, advised, namesPhrase } from './finding.ts';
+import {
+  type LogStatement,
+  type LogTopic,
+  type ShownKind,
+  namesPhrase,
+  statementsAbout,
+  withAdvice,
+} from './finding.ts';
 
 type Sentence = readonly [kind: ShownKind, sentence: Phrase];
 
@@ -20,11 +27,11 @@ type Sentence = readonly [kind: ShownKind, sentence: Phrase];
 const TOGETHER_MS = 5 * MS_PER_SECOND;
 export const UNNAMED = '(unnamed)';
 
-const OF_CAUSE: readonly ShownKind[] = [
+const CAUSE_KINDS: readonly ShownKind[] = [
   ...(['shutdown', 'crashed', 'diskError', 'slowScript', 'requested', 'overflowed', 'syncFailed'] as const),
   ...(['replicaTimedOut', 'backlog', 'ownReplica'] as const),
 ];
-const OF_FAILOVER: readonly ShownKind[] = [
+const FAILOVER_KINDS: readonly ShownKind[] = [
   ...(['notElected', 'noGoodReplica', 'notPromoted', 'manualTimedOut', 'endedByTimeout', 'delayed'] as const),
   ...(['resets', 'tilt', 'tooOld', 'voteDenied'] as const),
 ];
@@ -33,10 +40,10 @@ const OF_FAILOVER: readonly ShownKind[] = [
 const ADVISED: readonly ShownKind[] = ['crashed', 'diskError', 'slowScript', 'fileUnsaved', 'syncFailed', 'tooOld'];
 
 /** Returns the text that the server logged, without its final full stop. */
-const wordsOf = ({ text = '' }: LogEvent): string => text.replace(/\.+$/, '');
+const loggedText = ({ text = '' }: LogEvent): string => text.replace(/\.+$/, '');
 
-const ofProcess = (event: LogEvent, who: Wording): Sentence | null => {
-  const text = wordsOf(event);
+const describeProcessEvent = (event: LogEvent, who: Wording): Sentence | null => {
+  const text = loggedText(event);
   switch (event.kind) {
     case 'stopping':
       return ['shutdown', text === '' ? said`${who} was told to shut down.` : said`${who} received ${text}.`];
@@ -79,7 +86,11 @@ const ofProcess = (event: LogEvent, who: Wording): Sentence | null => {
  * Describes a role change. A cluster node's start names no role, because a replica starts as a primary and reads its
  * role later.
  */
-const ofRole = ({ change, primary, isPrimary, by }: Logged<'role'>, who: Wording, isCluster: boolean): Sentence => {
+const describeRoleChange = (
+  { change, primary, isPrimary, by }: Logged<'role'>,
+  who: Wording,
+  isCluster: boolean,
+): Sentence => {
   const next = primary ?? said`another server`;
   if (change === 'promoted')
     return [
@@ -104,8 +115,8 @@ const ofRole = ({ change, primary, isPrimary, by }: Logged<'role'>, who: Wording
   ];
 };
 
-const ofReplication = (event: LogEvent, who: Wording, other: Wording): Sentence | null => {
-  const text = wordsOf(event);
+const describeReplicationEvent = (event: LogEvent, who: Wording, other: Wording): Sentence | null => {
+  const text = loggedText(event);
   switch (event.kind) {
     case 'linkLost':
       return [
@@ -147,7 +158,7 @@ const ofReplication = (event: LogEvent, who: Wording, other: Wording): Sentence 
   }
 };
 
-const ofDetection = (event: LogEvent, who: Wording, other: Wording): Sentence | null => {
+const describeDetectionEvent = (event: LogEvent, who: Wording, other: Wording): Sentence | null => {
   const { instance } = event;
   switch (event.kind) {
     case 'suspected':
@@ -178,8 +189,8 @@ const ofDetection = (event: LogEvent, who: Wording, other: Wording): Sentence | 
   }
 };
 
-const ofFailover = (event: LogEvent, who: Wording, other: Wording): Sentence | null => {
-  const text = wordsOf(event);
+const describeFailoverEvent = (event: LogEvent, who: Wording, other: Wording): Sentence | null => {
+  const text = loggedText(event);
   switch (event.kind) {
     case 'requested':
       return ['requested', said`${event.receiver ?? event.node} received ${text} from a client.`];
@@ -225,16 +236,16 @@ export const sentenceOf = (
   event: LogEvent,
   who: Wording = event.node,
 ): Sentence | null => {
-  if (event.kind === 'role') return ofRole(event, who, isCluster);
+  if (event.kind === 'role') return describeRoleChange(event, who, isCluster);
   const other =
     'other' in event && [aliases.likely, aliases.assumed].some((doubtful) => doubtful.has(event.address ?? ''))
       ? said`${event.address ?? ''} (likely ${event.other ?? ''})`
       : ('other' in event && event.other) || said`a replica`;
   return (
-    ofProcess(event, who) ??
-    ofReplication(event, who, other) ??
-    ofDetection(event, who, other) ??
-    ofFailover(event, who, other)
+    describeProcessEvent(event, who) ??
+    describeReplicationEvent(event, who, other) ??
+    describeDetectionEvent(event, who, other) ??
+    describeFailoverEvent(event, who, other)
   );
 };
 
@@ -252,14 +263,18 @@ const statementOf = (history: LogHistory, same: readonly [LogEvent, ...LogEvent[
   const actors = namesPhrase(same.map((one) => (isVote(one) ? one.voter : one.node)));
   const [kind, sentence] = sentenceOf(history, first, actors) as Sentence;
   const topic: LogTopic =
-    OF_CAUSE.includes(kind) && !isPassing(first) ? 'cause' : OF_FAILOVER.includes(kind) ? 'failover' : 'what';
+    CAUSE_KINDS.includes(kind) && !isTransientLinkError(first)
+      ? 'cause'
+      : FAILOVER_KINDS.includes(kind)
+        ? 'failover'
+        : 'what';
   const counts = groupBy(same, ({ node }) => node).map((own) =>
     // Do not count repeats of these kinds: a leader logs a promotion twice, and also logs the other sentinels' votes.
     kind === 'announced' || kind === 'voted' ? 1 : own.reduce((sum, { entry }) => sum + entry.count, 0),
   );
   const untilMs = same.reduce((latest, one) => Math.max(latest, one.untilMs), 0);
   const event = { atMs: first.atMs, count: Math.max(...counts), untilMs };
-  const { inferred, shown } = about(topic);
+  const { inferred, shown } = statementsAbout(topic);
   const began =
     first.kind === 'role' && first.change === 'started' && first.isEmpty && first.isPrimary && !history.isCluster;
   const found = began
@@ -267,9 +282,9 @@ const statementOf = (history: LogHistory, same: readonly [LogEvent, ...LogEvent[
     : isImplied(first)
       ? inferred('announced', sentence, [history.isCluster ? 'voteWon' : 'complete'], ...same)
       : shown(kind, sentence, same);
-  return advised(
+  return withAdvice(
     { ...found, event },
-    ADVISED.includes(kind) && !isPassing(first) ? explanationFor(first)?.next : undefined,
+    ADVISED.includes(kind) && !isTransientLinkError(first) ? explanationFor(first)?.next : undefined,
   );
 };
 

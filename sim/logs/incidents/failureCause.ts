@@ -9,11 +9,11 @@ import type { Wording } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { type Episode, endOfTenure } from './episodes.ts';
-import { type LogStatement, about, advised } from './finding.ts';
-import { type LogEvent, isKind, isRefusal, isVerdict } from '../history/logEvent.ts';
+import { type LogStatement, statementsAbout, withAdvice } from './finding.ts';
+import { type LogEvent, isKind, isMarkedDown, isRefusal } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { explanationFor } from '../messages/loggedMessages.ts';
-import { BOOT_MS, type Stretch, wasRunning } from './outageBounds.ts';
+import { BOOT_MS, type OutagePeriod, wasRunning } from './outageBounds.ts';
 import { firstFrom, lastUpTo, within } from '../within.ts';
 
 /**
@@ -29,7 +29,7 @@ export interface FailureCause {
   readonly statements: readonly LogStatement[];
 }
 
-const { inferred, unknown } = about('cause');
+const { inferred, unknown } = statementsAbout('cause');
 /** How long before the first evidence of a failure a slow disk can be logged and still count as its cause. */
 const BEFORE_MS = 60 * MS_PER_SECOND;
 /** The maximum time until peers notice that a server is reachable again. */
@@ -62,7 +62,7 @@ const endedCause = (
   const noShutdown = start && last && history.absent(['stopping', 'ended', 'crashed'], primary, last.atMs, start.atMs);
   const isRefused =
     isRefusal(sign) &&
-    sign.atMs < Math.min((start?.atMs ?? Infinity) - BOOT_MS, episode.events.find(isVerdict)?.atMs ?? Infinity);
+    sign.atMs < Math.min((start?.atMs ?? Infinity) - BOOT_MS, episode.events.find(isMarkedDown)?.atMs ?? Infinity);
   if (noShutdown && isRefused) {
     const sentence = said`Likely SIGKILL or the OOM killer: the port of ${name} refused connections, and it logged no shutdown. Its kernel log would show an OOM kill.`;
     return cause('killed', inferred('killed', sentence, ['noProxy', 'noReboot'], sign, noShutdown));
@@ -95,12 +95,12 @@ const endedCause = (
 /**
  * Returns a line that the primary logged while a peer could not reach it, including as a replica after the failover.
  */
-const lineWhileMissed = (
+const lineWhileUnreachable = (
   history: LogHistory,
   { primary, untilMs }: Episode,
-  { sign, fromMs }: Stretch,
+  { sign, fromMs }: OutagePeriod,
 ): LogEvent | undefined => {
-  if (!isVerdict(sign) || !history.areAligned(primary, sign.node)) return undefined;
+  if (!isMarkedDown(sign) || !history.areAligned(primary, sign.node)) return undefined;
   const [cleared, again] = (['cleared', 'suspected'] as const).map((kind) =>
     history.between(kind, sign.atMs + 1, untilMs, sign.node).find(({ other }) => other === primary),
   );
@@ -133,7 +133,7 @@ const mutualSuspicions = (history: LogHistory, { atMs }: LogEvent): readonly Log
 const silentCause = (
   history: LogHistory,
   episode: Episode,
-  stretches: readonly Stretch[],
+  stretches: readonly OutagePeriod[],
   sign: LogEvent,
   name: Wording,
 ): FailureCause => {
@@ -143,11 +143,11 @@ const silentCause = (
   if (slow !== undefined && slow.untilMs > sign.atMs - BEFORE_MS) {
     const sentence = said`The disk of ${name} was too slow for its AOF, which blocked it.`;
     const found = inferred('slowDisk', sentence, ['onlyFault'], slow, sign);
-    return cause('slowDisk', ...advised(found, explanationFor(slow)?.next));
+    return cause('slowDisk', ...withAdvice(found, explanationFor(slow)?.next));
   }
   const [line] = stretches
     .slice(0, 10)
-    .flatMap((one) => (one.sign.subject === primary ? (lineWhileMissed(history, episode, one) ?? []) : []));
+    .flatMap((one) => (one.sign.subject === primary ? (lineWhileUnreachable(history, episode, one) ?? []) : []));
   if (line !== undefined) {
     const sentence = said`${name} kept running while others could not reach it: likely the network or DNS failed, or else CLIENT PAUSE or a wrong password kept them out.`;
     return cause('network', inferred('network', sentence, ['complete'], line, sign));
@@ -174,7 +174,7 @@ const silentCause = (
  * Explains an outage in which the primary ran as a replica. It still replies to PING, so sentinels take longer to fail
  * over.
  */
-const wrongRole = (history: LogHistory, stretches: readonly Stretch[], name: Wording): readonly LogStatement[] => {
+const wrongRole = (history: LogHistory, stretches: readonly OutagePeriod[], name: Wording): readonly LogStatement[] => {
   const [change] = stretches
     .filter(({ fromMs, toMs }) => toMs - fromMs > NOTICED_MS)
     .map(({ sign }) => sign)
@@ -189,14 +189,14 @@ const wrongRole = (history: LogHistory, stretches: readonly Stretch[], name: Wor
     ? said`${role} Sentinels wait 20 s longer to replace such a server, since it answers PING.`
     : role;
   const cure = said`Look for a stale replicaof in the configuration and the start script of ${name}.`;
-  return advised(inferred('wrongRole', sentence, ['readOnly'], change, dial), isStart ? cure : undefined);
+  return withAdvice(inferred('wrongRole', sentence, ['readOnly'], change, dial), isStart ? cure : undefined);
 };
 
 /** Determines why an episode's primary failed. `name` is the primary's display name. */
 export const causeOf = (
   history: LogHistory,
   episode: Episode,
-  stretches: readonly Stretch[],
+  stretches: readonly OutagePeriod[],
   name: Wording,
 ): FailureCause => {
   const [first] = episode.events;
@@ -210,7 +210,7 @@ export const causeOf = (
   // Prefer a refused connection that was logged before the SDOWN, even if the SDOWN's timeout dates the failure
   // earlier.
   const sign =
-    (signs[0] && isVerdict(signs[0])
+    (signs[0] && isMarkedDown(signs[0])
       ? signs.find((one) => isRefusal(one) && one.atMs < (signs[0]?.atMs ?? 0))
       : undefined) ??
     signs[0] ??

@@ -8,7 +8,7 @@ import type { Phrase, Wording } from '../../../engine/core/message.ts';
 import { allOf, said } from '../../../engine/core/said.ts';
 import { type Statement, statement } from '../../results/outcome.ts';
 import { listPhrase } from '../../text/wording.ts';
-import type { LogLocation, Setting } from '../read/givenSettings.ts';
+import type { GivenSetting, LogLocation } from '../read/givenSettings.ts';
 import type { LogEvent } from '../history/logEvent.ts';
 import type { Absence } from '../history/logHistory.ts';
 
@@ -80,7 +80,7 @@ export interface LogStatement extends CitedStatement {
   readonly event?: { readonly atMs: number; readonly count: number; readonly untilMs: number };
 }
 
-export type Evidence = readonly (LogEvent | Setting | Absence | undefined)[];
+export type LogEvidence = readonly (LogEvent | GivenSetting | Absence | undefined)[];
 
 /** The maximum number of lines that a statement cites per server. */
 const CITATIONS_MAX = 6;
@@ -119,10 +119,12 @@ export const namesPhrase = (all: readonly string[]): Wording => {
     : said`${listPhrase(names.slice(0, -1))} and ${names.at(-1) ?? ''}`;
 };
 
-const citationsOf = (evidence: Evidence): readonly Citation[] => {
+const citationsOf = (evidence: LogEvidence): readonly Citation[] => {
   const [seen, counts] = [new Set<object>(), new Map<string, number>()];
   return evidence
-    .flatMap((one): readonly (LogEvent | Setting)[] => (one === undefined ? [] : 'around' in one ? one.around : [one]))
+    .flatMap((one): readonly (LogEvent | GivenSetting)[] =>
+      one === undefined ? [] : 'around' in one ? one.around : [one],
+    )
     .flatMap((one) => {
       const [place, source] = 'entry' in one ? [one.entry, one.node] : [one, ''];
       const count = counts.get(source) ?? 0;
@@ -138,8 +140,8 @@ const citationsOf = (evidence: Evidence): readonly Citation[] => {
 };
 
 /** Functions that create statements about one topic. */
-export interface Voice {
-  readonly shown: (kind: ShownKind, sentence: Phrase, evidence: readonly (LogEvent | Setting)[]) => LogStatement;
+export interface StatementFactory {
+  readonly shown: (kind: ShownKind, sentence: Phrase, evidence: readonly (LogEvent | GivenSetting)[]) => LogStatement;
   /**
    * Creates an inferred statement. If the evidence includes an `Absence`, it also assumes that the logs are complete.
    */
@@ -147,17 +149,17 @@ export interface Voice {
     kind: InferredKind,
     sentence: Phrase,
     assumes: readonly Assumption[],
-    ...evidence: Evidence
+    ...evidence: LogEvidence
   ) => LogStatement;
-  readonly unknown: (kind: UnknownKind, sentence: Phrase, ...evidence: Evidence) => LogStatement;
+  readonly unknown: (kind: UnknownKind, sentence: Phrase, ...evidence: LogEvidence) => LogStatement;
 }
 
-export const about = (topic: LogTopic): Voice => {
+export const statementsAbout = (topic: LogTopic): StatementFactory => {
   const state = (
     basis: LogStatement['basis'],
     kind: LogStatement['kind'],
     sentence: Phrase,
-    evidence: Evidence,
+    evidence: LogEvidence,
   ): LogStatement => ({ topic, kind, basis, ...statement(sentence), lines: citationsOf(evidence) });
   return {
     shown: (kind, sentence, evidence) => state('shown', kind, sentence, evidence),
@@ -175,7 +177,7 @@ export const about = (topic: LogTopic): Voice => {
 };
 
 /** Returns the statement `reason`, followed by `sentence` as advice if there is one. */
-export const advised = (reason: LogStatement, sentence: Phrase | undefined): readonly LogStatement[] =>
+export const withAdvice = (reason: LogStatement, sentence: Phrase | undefined): readonly LogStatement[] =>
   sentence === undefined
     ? [reason]
     : [reason, { topic: 'change', kind: reason.kind, basis: 'advice', ...statement(sentence), lines: reason.lines }];
@@ -203,7 +205,7 @@ export interface LoggedLoss {
 }
 
 /** A failure or a failover found in the logs. */
-export interface Incident {
+export interface LogIncident {
   /**
    * The kind of incident, such as a failed or replaced `primary`, a replica out of sync (`replication`), or another
    * `server` that stopped or failed.
@@ -228,4 +230,4 @@ export interface Incident {
 }
 
 /** An incident before it is summarised. */
-export type Findings = Omit<Incident, 'summary'>;
+export type IncidentFindings = Omit<LogIncident, 'summary'>;

@@ -7,18 +7,26 @@ import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
 import { amountText, duration, rateText } from '../../text/wording.ts';
 import { UNNAMED, eventStatements } from './eventStatements.ts';
-import { type Findings, type LogStatement, about, advised } from './finding.ts';
-import { type LogEvent, type Logged, concerned, isKind, isNotable, isOfLink, isSync } from '../history/logEvent.ts';
+import { type IncidentFindings, type LogStatement, statementsAbout, withAdvice } from './finding.ts';
+import {
+  type LogEvent,
+  type Logged,
+  affectedServer,
+  isKind,
+  isLinkFailure,
+  isNotable,
+  isSync,
+} from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { clockText } from '../logTime.ts';
 import { explanationFor } from '../messages/loggedMessages.ts';
 import { minority } from './obstacles.ts';
-import { outageStatement, outward } from './outageBounds.ts';
+import { outageStatement, roundOutward } from './outageBounds.ts';
 import { firstFrom, lastUpTo, within } from '../within.ts';
 
 type Series = readonly [LogEvent, ...LogEvent[]];
 
-const [what, cause] = [about('what'), about('cause')];
+const [what, cause] = [statementsAbout('what'), statementsAbout('cause')];
 /** Events that are farther apart than this belong to different incidents. */
 const GAP_MS = 15 * 60 * MS_PER_SECOND;
 /** The time within which all cluster nodes log that the cluster is down. */
@@ -36,11 +44,11 @@ const seriesOf = (events: readonly LogEvent[], gapMs: number): readonly Series[]
 };
 
 const incidentOf = (
-  kind: Findings['kind'],
+  kind: IncidentFindings['kind'],
   node: string,
   events: readonly LogEvent[],
   statements: readonly LogStatement[],
-): Findings => ({
+): IncidentFindings => ({
   kind,
   node,
   fromMs: events[0]?.atMs ?? 0,
@@ -66,13 +74,13 @@ export const fillRateOf = (
  * Returns at most one piece of advice. A buffer overflow or a timeout takes priority, as it explains why the backlog
  * was too small.
  */
-const cureOf = (history: LogHistory, events: Series, told: readonly LogStatement[]): readonly LogStatement[] => {
+const adviceFor = (history: LogHistory, events: Series, told: readonly LogStatement[]): readonly LogStatement[] => {
   const overflows = events.filter(isKind('overflowed'));
   const fill = fillRateOf(history, overflows);
   if (fill !== null) {
     const sentence = said`Writes filled the buffer at ${rateText(fill.rate)} while the snapshot was made and sent.`;
     const cure = said`Raise both limits of client-output-buffer-limit replica to ${amountText(fill.rate)} for each second that a full sync takes, if the primary has that memory.`;
-    return advised(cause.inferred('writeRate', sentence, ['emptyBuffer'], fill.start, overflows[0]), cure);
+    return withAdvice(cause.inferred('writeRate', sentence, ['emptyBuffer'], fill.start, overflows[0]), cure);
   }
   const [event] = (['overflowed', 'replicaTimedOut', 'backlogLacking'] as const).flatMap((kind) =>
     events.filter(isKind(kind)),
@@ -80,7 +88,7 @@ const cureOf = (history: LogHistory, events: Series, told: readonly LogStatement
   const reason = told.find(
     ({ lines: [first] }) => first?.file === event?.entry.file && first?.line === event?.entry.line,
   );
-  return event && reason ? advised(reason, explanationFor(event)?.next).slice(1) : [];
+  return event && reason ? withAdvice(reason, explanationFor(event)?.next).slice(1) : [];
 };
 
 const loopsOf = (history: LogHistory, replica: string, fromMs: number, toMs: number): readonly LogStatement[] => {
@@ -100,16 +108,16 @@ const loopsOf = (history: LogHistory, replica: string, fromMs: number, toMs: num
   if (same === undefined || same.length < LOOP_MIN) return full;
   const resumed = said`${replica} resumed ${same.length} times from the same offset, ${same[0].offset}, so it received nothing in between.`;
   const cure = said`Look in the log of its primary for output buffer limits: one large value can exceed them at each attempt.`;
-  return [...full, ...advised(cause.shown('resumeLoop', resumed, same), cure)];
+  return [...full, ...withAdvice(cause.shown('resumeLoop', resumed, same), cure)];
 };
 
-const kindOf = (history: LogHistory, node: string, events: Series): Findings['kind'] => {
+const kindOf = (history: LogHistory, node: string, events: Series): IncidentFindings['kind'] => {
   const isSentinel = history.nodes.some((one) => one.name === node && one.isSentinel);
   if (isSentinel || events.some(({ instance }) => instance === 'sentinel')) return 'sentinel';
   if (
     events.some(
       (one) =>
-        isOfLink(one) ||
+        isLinkFailure(one) ||
         one.instance === 'replica' ||
         (one.node === node && one.asPrimary === false && one.kind === 'starting'),
     )
@@ -139,11 +147,11 @@ const serverIncident = (
   node: string,
   series: Series,
   syncs: readonly LogEvent[],
-): readonly Findings[] => {
+): readonly IncidentFindings[] => {
   const notable = series.filter((one) => isNotable(one) && !history.isSetup(one));
   const [first, last] = [
     notable[0],
-    notable.findLast((one) => isOfLink(one) || (one.node === node && one.kind !== 'role')),
+    notable.findLast((one) => isLinkFailure(one) || (one.node === node && one.kind !== 'role')),
   ];
   if (first === undefined) return [];
   const later = within(syncs, last?.untilMs ?? Infinity, Infinity).filter(
@@ -169,13 +177,13 @@ const serverIncident = (
       ...loops,
       ...doubt,
       ...brokenTransfer(events),
-      ...cureOf(history, events, told),
+      ...adviceFor(history, events, told),
     ]),
   ];
 };
 
 /** Builds the incident for a cluster that was down. The outage is measured on the primary that recovered last. */
-const clusterIncident = (history: LogHistory, downs: Series): Findings => {
+const clusterIncident = (history: LogHistory, downs: Series): IncidentFindings => {
   const upOf = ({ node, atMs }: LogEvent): LogEvent | undefined => firstFrom(history.all('clusterUp', node), atMs);
   const events = [...new Set([...downs, ...downs.flatMap((one) => upOf(one) ?? [])])].sort((a, b) => a.atMs - b.atMs);
   // Ignore a node that was just reset: it is alone in a cluster without slots.
@@ -191,7 +199,8 @@ const clusterIncident = (history: LogHistory, downs: Series): Findings => {
   const statements = [...eventStatements(history, events), ...minority(history, down ?? members[0], 'minority')];
   if (down === undefined) return incidentOf('cluster', downs[0].node, events, statements);
   const up = upOf(down);
-  const boundsOf = ({ atMs }: LogEvent): ReturnType<typeof outward> => outward({ earliestMs: atMs, latestMs: atMs });
+  const boundsOf = ({ atMs }: LogEvent): ReturnType<typeof roundOutward> =>
+    roundOutward({ earliestMs: atMs, latestMs: atMs });
   const outage = { began: boundsOf(down), ended: up === undefined ? null : boundsOf(up) };
   return {
     ...incidentOf('cluster', down.node, events, [
@@ -203,15 +212,22 @@ const clusterIncident = (history: LogHistory, downs: Series): Findings => {
 };
 
 /** Groups `events`, which belong to no primary's failure or failover, into incidents. */
-export const lesserIncidents = (history: LogHistory, events: readonly LogEvent[]): readonly Findings[] => {
+export const lesserIncidents = (history: LogHistory, events: readonly LogEvent[]): readonly IncidentFindings[] => {
   const downs = events.filter((one) => one.kind === 'clusterDown' && !history.isSetup(one));
-  const syncs = new Map(groupBy(history.events.filter(isSync), concerned).map((same) => [concerned(same[0]), same]));
+  const syncs = new Map(
+    groupBy(history.events.filter(isSync), affectedServer).map((same) => [affectedServer(same[0]), same]),
+  );
   const others = events.filter((one) => !isKind('clusterDown', 'clusterUp')(one));
   return [
     ...seriesOf(downs, TOGETHER_MS).map((series) => clusterIncident(history, series)),
-    ...groupBy(others, concerned).flatMap((same) =>
+    ...groupBy(others, affectedServer).flatMap((same) =>
       seriesOf(same, GAP_MS).flatMap((series) =>
-        serverIncident(history, concerned(series[0]) || UNNAMED, series, syncs.get(concerned(series[0])) ?? []),
+        serverIncident(
+          history,
+          affectedServer(series[0]) || UNNAMED,
+          series,
+          syncs.get(affectedServer(series[0])) ?? [],
+        ),
       ),
     ),
   ];

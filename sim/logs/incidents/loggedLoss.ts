@@ -10,20 +10,20 @@ import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { duration } from '../../text/wording.ts';
 import { type Episode, endOfTenure, promotionIn } from './episodes.ts';
-import { type LogStatement, type LoggedLoss, about, advised, namesPhrase } from './finding.ts';
+import { type LogStatement, type LoggedLoss, namesPhrase, statementsAbout, withAdvice } from './finding.ts';
 import { type LogEvent, type Logged, isKind, isRefusal, isRoleChange } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { minReplicasIn } from './minReplicas.ts';
 import { clockText } from '../logTime.ts';
 import { firstFrom, lastUpTo, within } from '../within.ts';
 
-export interface LossAccount {
+export interface LoggedLossAnalysis {
   readonly loss: LoggedLoss;
   readonly statements: readonly LogStatement[];
 }
 
 /** The input for analysing data loss: an episode and all its events, including the former primary's return. */
-interface Case {
+interface LossContext {
   readonly history: LogHistory;
   readonly episode: Episode;
   readonly events: readonly LogEvent[];
@@ -34,11 +34,11 @@ interface Case {
   readonly failedMs: number;
 }
 
-const { inferred, unknown } = about('loss');
+const { inferred, unknown } = statementsAbout('loss');
 /** The time within which both ends of a replication link log its loss. */
 const NOTICED_MS = 2 * MS_PER_SECOND;
 
-const account = (extent: LoggedLoss['extent'], ...statements: readonly LogStatement[]): LossAccount => ({
+const account = (extent: LoggedLoss['extent'], ...statements: readonly LogStatement[]): LoggedLossAnalysis => ({
   loss: { extent },
   statements,
 });
@@ -48,7 +48,7 @@ const grouped = (count: number): string => String(count).replace(/\B(?=(?:\d{3})
 const startsIn = (events: readonly LogEvent[]): readonly Logged<'role'>[] => events.filter(isRoleChange('started'));
 
 /** Detects total loss in which a server that had the data replaced it with an empty snapshot in a full sync. */
-const afterEmptyCopy = ({ episode, events, own }: Case): LossAccount | null => {
+const afterEmptyCopy = ({ episode, events, own }: LossContext): LoggedLossAnalysis | null => {
   const copy = events.filter(isKind('synced')).find(({ loaded }) => loaded?.keys === 0);
   const isOfData = copy?.node === episode.primary ? !startsIn(own).some(({ isEmpty }) => isEmpty) : own.length === 0;
   if (copy === undefined || !isOfData) return null;
@@ -57,7 +57,7 @@ const afterEmptyCopy = ({ episode, events, own }: Case): LossAccount | null => {
 };
 
 /** Detects total loss in which an empty replica was promoted before it completed a sync. */
-const afterEmptySuccessor = ({ history, episode, name }: Case): LossAccount | null => {
+const afterEmptySuccessor = ({ history, episode, name }: LossContext): LoggedLossAnalysis | null => {
   const promotion = promotionIn(episode);
   if (promotion === undefined) return null;
   const { node, atMs } = promotion;
@@ -74,17 +74,17 @@ const afterEmptySuccessor = ({ history, episode, name }: Case): LossAccount | nu
 };
 
 const bytesLost = (
-  { history, episode, events, name }: Case,
+  { history, episode, events, name }: LossContext,
   bytes: number,
   ...evidence: readonly (LogEvent | undefined)[]
-): LossAccount => {
+): LoggedLossAnalysis => {
   const sentence = said`At most ${grouped(bytes)} bytes of writes are lost, and possibly none: ${name} was that far ahead of ${episode.successor}, but offsets also count other traffic.`;
   const cure = said`Set min-replicas-to-write 1, so that a primary without replicas rejects writes, and have clients ask for the primary again after a timeout. Run two replicas or more for that, or a promoted one rejects writes too.`;
   // `min-replicas-to-write` does not help after a manual failover: the old primary can keep its replicas and still
   // accept writes.
   const isCure =
     minReplicasIn(history) === null && events.some(isKind('suspected')) && !events.some(isKind('MISCONF', 'requested'));
-  const statements = advised(
+  const statements = withAdvice(
     inferred('diverged', sentence, ['twoServers', 'complete'], ...evidence),
     isCure ? cure : undefined,
   );
@@ -92,7 +92,7 @@ const bytesLost = (
 };
 
 /** Determines the loss from the offset at which the former primary requests a partial resync from the new primary. */
-const afterRejoining = (given: Case): LossAccount | null => {
+const afterRejoining = (given: LossContext): LoggedLossAnalysis | null => {
   const { history, episode, events, own, name } = given;
   const { primary, successor, tenures } = episode;
   const promotedMs = (promotionIn(episode) ?? episode.replaced)?.atMs ?? 0;
@@ -121,7 +121,7 @@ const afterRejoining = (given: Case): LossAccount | null => {
 };
 
 /** Estimates the loss from writes that the promoted replica had not received. */
-const unreplicated = ({ history, episode, events, own, name, failedMs }: Case): LossAccount => {
+const unreplicated = ({ history, episode, events, own, name, failedMs }: LossContext): LoggedLossAnalysis => {
   const { primary, successor } = episode;
   const promotion = promotionIn(episode) ?? (episode.replaced as LogEvent);
   const lost = history.states.linkLoss(successor, primary, promotion.atMs);
@@ -160,7 +160,12 @@ const unreplicated = ({ history, episode, events, own, name, failedMs }: Case): 
 };
 
 /** Reports a split brain: the period in which the former primary could accept writes alongside the new primary. */
-const secondPrimary = ({ history, episode: { replaced, primary }, own, name }: Case): readonly LogStatement[] => {
+const secondPrimary = ({
+  history,
+  episode: { replaced, primary },
+  own,
+  name,
+}: LossContext): readonly LogStatement[] => {
   const demotion = own.find((one) => isRoleChange('demoted')(one) && one.atMs > (replaced?.atMs ?? Infinity));
   const flush = demotion && own.find(({ kind, atMs }) => kind === 'discarded' && atMs >= demotion.atMs);
   if (replaced === null || demotion === undefined || flush === undefined || history.isCluster) return [];
@@ -172,7 +177,10 @@ const secondPrimary = ({ history, episode: { replaced, primary }, own, name }: C
   return [inferred('secondPrimary', sentence, ['stayed'], from, demotion, flush, noChange)];
 };
 
-const afterEmptyStart = ({ history, episode, events, name }: Case, start: Logged<'role'>): LossAccount | null => {
+const afterEmptyStart = (
+  { history, episode, events, name }: LossContext,
+  start: Logged<'role'>,
+): LoggedLossAnalysis | null => {
   const began = lastUpTo(history.all('starting', start.node), start.atMs);
   const copies = events.filter(
     ({ kind, subject, atMs }) => kind === 'discarded' && subject === episode.primary && atMs >= start.atMs,
@@ -188,12 +196,12 @@ const afterEmptyStart = ({ history, episode, events, name }: Case, start: Logged
   const found = inferred('everything', sentence, ['hadData', 'complete'], began, start, ...copies);
   return account(
     'everything',
-    ...advised(found, said`Keep an AOF on a volume, or do not restart a primary before a replica has replaced it.`),
+    ...withAdvice(found, said`Keep an AOF on a volume, or do not restart a primary before a replica has replaced it.`),
   );
 };
 
 /** Determines the loss after a primary's restart. A clean shutdown logs which data files it brought up to date. */
-const afterRestart = ({ history, own, name }: Case, start: Logged<'role'>): LossAccount => {
+const afterRestart = ({ history, own, name }: LossContext, start: Logged<'role'>): LoggedLossAnalysis => {
   const { loaded, node, atMs } = start;
   const stop = own.findLast((one) => one.kind === 'stopping' && one.atMs <= atMs);
   const last = within(history.of(node), stop?.atMs ?? Infinity, atMs);
@@ -214,7 +222,7 @@ const afterRestart = ({ history, own, name }: Case, start: Logged<'role'>): Loss
     const cure = said`The snapshot of that shutdown still has them: copy dump.rdb before ${name} saves again.`;
     return account(
       'some',
-      ...advised(inferred('staleAof', sentence, ['anyWrites'], noFsync, save, start), save && cure),
+      ...withAdvice(inferred('staleAof', sentence, ['anyWrites'], noFsync, save, start), save && cure),
     );
   }
   if (loaded?.source !== 'snapshot' || (proof !== undefined && isNewest)) return account('unknown');
@@ -224,7 +232,7 @@ const afterRestart = ({ history, own, name }: Case, start: Logged<'role'>): Loss
       : said`All writes since the snapshot that ${name} loaded are lost. It was ${duration(loaded.ageSeconds * MS_PER_SECOND)} old.`;
   return account(
     'some',
-    ...advised(
+    ...withAdvice(
       inferred('snapshot', sentence, ['anyWrites', 'hadData'], start, proof),
       proof === undefined
         ? said`Set appendonly yes, first with CONFIG SET and then in the file.`
@@ -233,7 +241,13 @@ const afterRestart = ({ history, own, name }: Case, start: Logged<'role'>): Loss
   );
 };
 
-const withoutRestart = ({ history, episode: { primary, served }, events, own, name }: Case): LossAccount => {
+const withoutRestart = ({
+  history,
+  episode: { primary, served },
+  events,
+  own,
+  name,
+}: LossContext): LoggedLossAnalysis => {
   const [first] = events as [LogEvent];
   const flush = own.find(isKind('discarded'));
   if (flush !== undefined) {
@@ -256,7 +270,7 @@ export const lossOf = (
   events: readonly LogEvent[],
   name: Wording,
   failedMs: number,
-): LossAccount => {
+): LoggedLossAnalysis => {
   const own = within(history.of(episode.primary), events[0]?.atMs ?? 0, events.at(-1)?.untilMs ?? 0);
   const given = { history, episode, events, own, name, failedMs };
   const starts = startsIn(own).filter(({ atMs }) => atMs <= endOfTenure(episode));

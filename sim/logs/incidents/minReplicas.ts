@@ -7,15 +7,15 @@ import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { type LogEvent, isKind } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { clockText } from '../logTime.ts';
-import type { Setting } from '../read/givenSettings.ts';
-import { type Findings, type LogStatement, about } from './finding.ts';
+import type { GivenSetting } from '../read/givenSettings.ts';
+import { type IncidentFindings, type LogStatement, statementsAbout } from './finding.ts';
 
 /** The minimum time without enough replicas that counts as an incident. */
 const REJECTING_MS = 1.5 * MS_PER_SECOND;
 const JOINS_MAX = 200;
 
 /** Returns the `min-replicas-to-write` setting if all given files agree on a value above 0, otherwise null. */
-export const minReplicasIn = (history: LogHistory): Setting | null => {
+export const minReplicasIn = (history: LogHistory): GivenSetting | null => {
   const setting = history.given.only('min-replicas-to-write');
   return Number(setting?.value) > 0 ? setting : null;
 };
@@ -25,7 +25,7 @@ export const enoughReplicas = (
   history: LogHistory,
   node: string,
   sinceMs: number,
-  setting: Setting,
+  setting: GivenSetting,
 ): LogEvent | undefined => {
   const online = new Set<string>();
   return (['replicaOnline', 'resumeAccepted'] as const)
@@ -34,9 +34,9 @@ export const enoughReplicas = (
     .find(({ address }) => online.add(address).size >= Number(setting.value));
 };
 
-const rejection = (setting: Setting, first: LogEvent, last?: LogEvent): LogStatement => {
+const rejection = (setting: GivenSetting, first: LogEvent, last?: LogEvent): LogStatement => {
   const [{ node }, from] = [first, clockText(first.atMs)];
-  return about('writes').inferred(
+  return statementsAbout('writes').inferred(
     'tooFewReplicas',
     last === undefined
       ? said`${node} rejected writes with NOREPLICAS from ${from}. The logs show no end of that.`
@@ -56,7 +56,7 @@ export const rejectionAfter = (history: LogHistory, promotion: LogEvent | undefi
   return (last?.atMs ?? history.endMs) - promotion.atMs < REJECTING_MS ? [] : [rejection(setting, promotion, last)];
 };
 
-const tooFewReplicas = (setting: Setting, first: LogEvent, last?: LogEvent): Findings => ({
+const tooFewReplicas = (setting: GivenSetting, first: LogEvent, last?: LogEvent): IncidentFindings => ({
   kind: 'replication',
   node: first.node,
   fromMs: first.atMs,
@@ -64,7 +64,7 @@ const tooFewReplicas = (setting: Setting, first: LogEvent, last?: LogEvent): Fin
   statements: [rejection(setting, first, last)],
 });
 
-export const minReplicasIncidents = (history: LogHistory): readonly Findings[] => {
+export const minReplicasIncidents = (history: LogHistory): readonly IncidentFindings[] => {
   const setting = minReplicasIn(history);
   if (setting === null) return [];
   const needed = Number(setting.value);
@@ -72,7 +72,7 @@ export const minReplicasIncidents = (history: LogHistory): readonly Findings[] =
   return history.nodes.flatMap(({ name }) => {
     const events = history.of(name);
     const online = new Set<string>();
-    const found: Findings[] = [];
+    const found: IncidentFindings[] = [];
     // The full set of replicas is known only if the log includes the server's start.
     let isKnown = false;
     let first: LogEvent | null = null;

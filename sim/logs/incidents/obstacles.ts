@@ -7,21 +7,21 @@ import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
 import { type Episode, endOfTenure, promotionIn } from './episodes.ts';
-import { type LogStatement, about, advised, namesPhrase } from './finding.ts';
-import { type LogEvent, type Logged, UNSERVED, isKind, isVerdict } from '../history/logEvent.ts';
+import { type LogStatement, namesPhrase, statementsAbout, withAdvice } from './finding.ts';
+import { type LogEvent, type Logged, UNSERVED, isKind, isMarkedDown } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { explanationFor } from '../messages/loggedMessages.ts';
 import { downAfterOf, givenTimeout } from './timeouts.ts';
 import { lastUpTo } from '../within.ts';
 
-const { shown, inferred, unknown } = about('failover');
+const { shown, inferred, unknown } = statementsAbout('failover');
 /** The time that a failover stage may take before it counts as blocked. */
 const STAGE_MS = 3 * MS_PER_SECOND;
 /** The failure detection time from which the report points it out as slow. */
 const SLOW_DETECTION_MS = 10 * MS_PER_SECOND;
 
 /** The period in which a failover should have happened, and its events. */
-interface Wait {
+interface PendingFailover {
   readonly history: LogHistory;
   readonly episode: Episode;
   readonly signs: readonly LogEvent[];
@@ -32,7 +32,7 @@ interface Wait {
  * Returns the SDOWN events of the replicas or sentinels that a sentinel still saw as down at the time of the given
  * event.
  */
-const missedBy = (
+const markedDownBy = (
   history: LogHistory,
   { node, atMs, monitored }: LogEvent,
   kind: 'replica' | 'sentinel',
@@ -55,14 +55,14 @@ const markedDown = (missed: readonly Logged<'suspected'>[], advice?: Phrase): re
   const [first] = missed;
   if (first === undefined) return [];
   const sentence = said`${first.node} had marked ${namesPhrase(missed.map(({ other }) => other))} down.`;
-  return advised(shown(first.instance === 'replica' ? 'replicasDown' : 'sentinelsDown', sentence, missed), advice);
+  return withAdvice(shown(first.instance === 'replica' ? 'replicasDown' : 'sentinelsDown', sentence, missed), advice);
 };
 
 /**
  * Reports that a sentinel had not rediscovered its replicas or peers since SENTINEL RESET, for which it needs a working
  * primary.
  */
-const forgotten = (
+const notRediscovered = (
   history: LogHistory,
   { node, atMs }: LogEvent,
   kind: 'replicaFound' | 'sentinelFound',
@@ -74,29 +74,29 @@ const forgotten = (
     kind === 'replicaFound'
       ? said`${node} had not found the replicas again since its reset.`
       : said`${node} had not found the other sentinels again since its reset.`;
-  return advised(
+  return withAdvice(
     inferred('forgotten', sentence, [], none),
     said`Do not send SENTINEL RESET routinely: a sentinel finds the others and the replicas again only through a working primary.`,
   );
 };
 
-const lostElections = ({ history, signs }: Wait): readonly LogStatement[] => {
+const lostElections = ({ history, signs }: PendingFailover): readonly LogStatement[] => {
   const [best] = signs.filter(isKind('notElected')).toSorted((left, right) => right.votes - left.votes);
   if (best === undefined) return [];
   const { node, votes, known, quorum } = best;
   const needed = Math.max(quorum, Math.floor(known / 2) + 1);
-  const missed = missedBy(history, best, 'sentinel');
+  const missed = markedDownBy(history, best, 'sentinel');
   const sentence = said`${node} got ${votes} of the ${needed} or more votes that it needed, since it knew at least ${known} sentinels.`;
   const cure = explanationFor(best)?.next;
   const found = inferred('notElected', sentence, ['complete'], best);
   const [isMinority, isShort] = [quorum > 0 && votes >= quorum, missed.length > 0 && known - missed.length < needed];
   return [
-    ...(votes > 0 && votes < needed ? advised(found, isMinority && !isShort ? cure : undefined) : []),
+    ...(votes > 0 && votes < needed ? withAdvice(found, isMinority && !isShort ? cure : undefined) : []),
     ...(isShort ? markedDown(missed, cure) : []),
   ];
 };
 
-const lostVotes = ({ history, signs, toMs }: Wait): readonly LogStatement[] => {
+const lostVotes = ({ history, signs, toMs }: PendingFailover): readonly LogStatement[] => {
   const [first, ...later] = signs.filter(isKind('candidate'));
   const endMs = later.find(({ node }) => node === first?.node)?.atMs ?? toMs + 1;
   const count = first && history.between('votesCounted', first.atMs, endMs - 1, first.node).at(-1);
@@ -105,7 +105,7 @@ const lostVotes = ({ history, signs, toMs }: Wait): readonly LogStatement[] => {
   return [shown('notElected', sentence, [count])];
 };
 
-const noReplica = ({ history, signs }: Wait): readonly LogStatement[] => {
+const noReplica = ({ history, signs }: PendingFailover): readonly LogStatement[] => {
   const abort = signs.find(isKind('noGoodReplica'));
   if (abort === undefined) return [];
   const never = history.given.all('replica-priority').filter(({ value }) => value === '0');
@@ -113,15 +113,20 @@ const noReplica = ({ history, signs }: Wait): readonly LogStatement[] => {
   const cure = said`Raise replica-priority above 0 on each replica that may be promoted.`;
   const doubt = said`A sentinel does not log why it rules a replica out: that it is down, priority 0, no reply to INFO, or a link that was down for too long. SENTINEL REPLICAS shows these.`;
   const reasons =
-    never.length > 0 ? advised(shown('priority', sentence, never), cure) : [unknown('unfit', doubt, abort)];
-  return forgotten(history, abort, 'replicaFound') ?? [...markedDown(missedBy(history, abort, 'replica')), ...reasons];
+    never.length > 0 ? withAdvice(shown('priority', sentence, never), cure) : [unknown('unfit', doubt, abort)];
+  return (
+    notRediscovered(history, abort, 'replicaFound') ?? [
+      ...markedDown(markedDownBy(history, abort, 'replica')),
+      ...reasons,
+    ]
+  );
 };
 
 /**
  * Detects a promotion that a sentinel reverted. Sentinels demote only servers that report being a primary, which proves
  * the promotion.
  */
-const undone = ({ history, episode }: Wait): readonly LogStatement[] => {
+const revertedPromotion = ({ history, episode }: PendingFailover): readonly LogStatement[] => {
   const [abort] = history
     .between('timedOut', episode.events[0].atMs, episode.untilMs)
     .filter(({ instance, subject }) => instance !== undefined && subject === episode.primary);
@@ -134,7 +139,7 @@ const undone = ({ history, episode }: Wait): readonly LogStatement[] => {
 };
 
 /** Detects a failover that was blocked because a sentinel was still waiting after an earlier attempt. */
-const earlierDelay = ({ history, signs }: Wait): readonly LogStatement[] => {
+const earlierDelay = ({ history, signs }: PendingFailover): readonly LogStatement[] => {
   const verdict = signs.find(isKind('agreed'));
   const delay = verdict && lastUpTo(history.all('delayed', verdict.node), verdict.atMs);
   if (!delay || signs.includes(delay) || !(history.delayEndOf(delay) > verdict.atMs + STAGE_MS)) return [];
@@ -145,7 +150,7 @@ const earlierDelay = ({ history, signs }: Wait): readonly LogStatement[] => {
   return hasTried ? [] : [shown('delayed', sentence, [delay])];
 };
 
-const noQuorum = ({ history, episode, signs, toMs }: Wait): readonly LogStatement[] => {
+const noQuorum = ({ history, episode, signs, toMs }: PendingFailover): readonly LogStatement[] => {
   const first = signs.find(isKind('suspected'));
   if (first === undefined || episode.replaced !== null || signs.some(isKind('agreed', 'candidate', 'tilt'))) return [];
   const { node, atMs } = first;
@@ -155,9 +160,9 @@ const noQuorum = ({ history, episode, signs, toMs }: Wait): readonly LogStatemen
   const last = { ...first, atMs: atMs + STAGE_MS };
   return [
     inferred('noQuorum', said`${node} saw it down, but fewer sentinels than the quorum agreed.`, [], none),
-    ...(forgotten(history, last, 'sentinelFound') ??
+    ...(notRediscovered(history, last, 'sentinelFound') ??
       markedDown(
-        missedBy(history, last, 'sentinel'),
+        markedDownBy(history, last, 'sentinel'),
         said`Keep as many sentinels reachable as the quorum needs, on separate machines.`,
       )),
   ];
@@ -182,14 +187,21 @@ export const minority = (
   );
   const sentence = said`${node} could not reach a majority of the primaries, which a failover needs too.`;
   return isUnjudged
-    ? [about(kind === 'minority' ? 'cause' : 'failover').inferred(kind, sentence, ['allSlots', 'complete'], down)]
+    ? [
+        statementsAbout(kind === 'minority' ? 'cause' : 'failover').inferred(
+          kind,
+          sentence,
+          ['allSlots', 'complete'],
+          down,
+        ),
+      ]
     : [];
 };
 
 /**
  * Detects a replica that has not synced since its start. It logs that its data is too old, however briefly it was down.
  */
-const neverSynced = ({ history, signs }: Wait): readonly LogStatement[] => {
+const neverSynced = ({ history, signs }: PendingFailover): readonly LogStatement[] => {
   const stale = signs.find(isKind('tooOld'));
   const start = stale && lastUpTo(history.all('starting', stale.node), stale.atMs);
   const none = start && history.absent(['synced'], stale.node, start.atMs, stale.atMs);
@@ -198,22 +210,22 @@ const neverSynced = ({ history, signs }: Wait): readonly LogStatement[] => {
     : [];
 };
 
-const slowDetection = ({ history, episode, signs }: Wait): readonly LogStatement[] => {
-  const suspicion = signs.find(isVerdict);
+const slowDetection = ({ history, episode, signs }: PendingFailover): readonly LogStatement[] => {
+  const suspicion = signs.find(isMarkedDown);
   if (suspicion === undefined || promotionIn(episode)?.by === 'client' || episode.replaced === null) return [];
   const setting = history.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
   const timeout = history.isCluster ? givenTimeout(history, setting, 1) : downAfterOf(history, suspicion);
   if (timeout === null || timeout.ms < SLOW_DETECTION_MS) return [];
   const sentence = said`Detection waited for ${setting}, which is about ${timeout.ms}.`;
   const found = inferred('slowDetection', sentence, ['complete'], suspicion, ...timeout.evidence);
-  return advised(found, said`Lower ${setting} for a faster failover, at the risk of needless ones.`);
+  return withAdvice(found, said`Lower ${setting} for a faster failover, at the risk of needless ones.`);
 };
 
-const noFailover = ({ history, episode, signs }: Wait): readonly LogStatement[] => {
+const noFailover = ({ history, episode, signs }: PendingFailover): readonly LogStatement[] => {
   const [first] = episode.events;
   const barred = history.given.all('cluster-replica-no-failover').filter(({ value }) => value === 'yes');
   const ban = said`cluster-replica-no-failover is on in ${namesPhrase(barred.map(({ file }) => file))}.`;
-  if (barred.length > 0 && signs.some(isVerdict)) return [shown('barred', ban, barred)];
+  if (barred.length > 0 && signs.some(isMarkedDown)) return [shown('barred', ban, barred)];
   const isTold = signs.some(
     isKind('notElected', 'noGoodReplica', 'timedOut', 'tooOld', 'tilt', 'delayed', 'cannotFailOver'),
   );
@@ -234,7 +246,7 @@ export const obstaclesOf = (
   const wait = { history, episode, signs: events.filter(({ atMs }) => atMs <= toMs), toMs };
   const rules = history.isCluster
     ? [lostVotes, neverSynced]
-    : [lostElections, noReplica, undone, noQuorum, earlierDelay];
+    : [lostElections, noReplica, revertedPromotion, noQuorum, earlierDelay];
   const found = [...rules, slowDetection].flatMap((rule) => rule(wait));
   return found.length > 0 || episode.replaced !== null || !hasOutage ? found : noFailover(wait);
 };

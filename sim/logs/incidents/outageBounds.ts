@@ -9,39 +9,39 @@ import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND, msAsSeconds } from '../../../engine/core/units.ts';
 import { duration } from '../../text/wording.ts';
-import { ELECTION_MS, type Episode, LATE_MS, type Tenure, promotionIn, signsOf } from './episodes.ts';
+import { ELECTION_MS, type Episode, LATE_MS, type Tenure, eventsBeforeReplacement, promotionIn } from './episodes.ts';
 import {
   type Assumption,
-  type Evidence,
+  type LogEvidence,
   type LogStatement,
   type LoggedOutage,
   type TimeBounds,
-  about,
+  statementsAbout,
 } from './finding.ts';
 import {
   type LogEvent,
   isFailedStart,
   isKind,
+  isMarkedDown,
   isRefusal,
   isRoleChange,
   isSync,
-  isVerdict,
 } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
-import type { Hindrance } from '../history/serverStates.ts';
+import type { WriteBlocker } from '../history/serverStates.ts';
 import { clockText } from '../logTime.ts';
 import { enoughReplicas, minReplicasIn } from './minReplicas.ts';
 import { downAfterOf, givenTimeout, neverReached } from './timeouts.ts';
 import { firstFrom, lastUpTo, within } from '../within.ts';
 
 /** Evidence that a primary did not serve from `fromMs` to `toMs`. The outage began no sooner than `earliestMs`. */
-export interface Stretch {
+export interface OutagePeriod {
   readonly sign: LogEvent;
   readonly earliestMs: number | null;
   readonly fromMs: number;
   readonly toMs: number;
   readonly assumes: readonly Assumption[];
-  readonly evidence: Evidence;
+  readonly evidence: LogEvidence;
 }
 
 /** The maximum delay between an event and its log line, allowing for a busy machine and clock alignment errors. */
@@ -57,22 +57,24 @@ const TILT_MS = 31 * MS_PER_SECOND;
 const TENTH_MS = 100;
 const SIGNS_MAX = 200;
 
-const { inferred, unknown } = about('writes');
+const { inferred, unknown } = statementsAbout('writes');
 
 /**
  * Returns the event in which a replica lost its link because the primary's process exited, if there is one. An exiting
  * process closes its connections immediately. A machine that lost power resets them only after it boots.
  */
-const closing = (history: LogHistory, { subject: primary, node, atMs }: LogEvent): LogEvent | undefined => {
+const linkClosedByExit = (history: LogHistory, { subject: primary, node, atMs }: LogEvent): LogEvent | undefined => {
   const lost = history
     .between('linkLost', atMs - 2 * PING_MS, atMs, node)
     .findLast(({ subject, text }) => subject === primary && text !== 'timeout');
   if (lost === undefined || history.between('starting', lost.atMs - PING_MS, lost.atMs + BOOT_MS, primary).length > 0)
     return undefined;
-  return history.states.hindrances(lost.node, lost.atMs).some(({ reason }) => reason === 'cluster') ? undefined : lost;
+  return history.states.writeBlockers(lost.node, lost.atMs).some(({ reason }) => reason === 'cluster')
+    ? undefined
+    : lost;
 };
 
-const byHindrance = (history: LogHistory, { reason, first, last, end }: Hindrance): Stretch => {
+const byHindrance = (history: LogHistory, { reason, first, last, end }: WriteBlocker): OutagePeriod => {
   const { kind, node, atMs } = first;
   const before = lastUpTo(history.of(node), atMs - 1);
   const isLogged =
@@ -104,7 +106,7 @@ const missedUntil = (history: LogHistory, { node, subject, atMs, kind }: LogEven
   return before.reduce((latest, one) => (isOfLink && one.kind !== kind ? latest : Math.max(latest, one.untilMs)), atMs);
 };
 
-const bySuspicion = (history: LogHistory, sign: LogEvent): Stretch => {
+const bySuspicion = (history: LogHistory, sign: LogEvent): OutagePeriod => {
   const { node, atMs } = sign;
   const timeout = downAfterOf(history, sign);
   const dueMs = atMs - (timeout?.ms ?? 0);
@@ -136,13 +138,13 @@ const bySuspicion = (history: LogHistory, sign: LogEvent): Stretch => {
  * Derives an outage period from a cluster's FAIL verdict. A node is pinged within half of `cluster-node-timeout`, and
  * failure reports spread within another half. The FAIL flag stays for some time after the node is back.
  */
-const byFailure = (history: LogHistory, sign: LogEvent, endMs: number): Stretch => {
+const byFailure = (history: LogHistory, sign: LogEvent, endMs: number): OutagePeriod => {
   const { node, atMs } = sign;
   const timeout = givenTimeout(history, 'cluster-node-timeout', 1);
   const earliestMs = atMs - 2 * (timeout?.ms ?? 0) - PING_MS;
   // FAIL can be late: it needs a majority, and a node that starts counts the timeout from its start.
   const isDelayed =
-    history.states.hindrances(node, earliestMs, atMs - PING_MS).some(({ reason }) => reason !== 'role') ||
+    history.states.writeBlockers(node, earliestMs, atMs - PING_MS).some(({ reason }) => reason !== 'role') ||
     within(history.events, earliestMs - (timeout?.ms ?? 0), atMs - PING_MS).some(
       (one) =>
         isKind('clusterDown', 'clusterUp', 'starting')(one) && one.node !== sign.subject && !history.isSetup(one),
@@ -157,10 +159,10 @@ const byFailure = (history: LogHistory, sign: LogEvent, endMs: number): Stretch 
   };
 };
 
-const byReplica = (history: LogHistory, sign: LogEvent): Stretch => {
+const byReplica = (history: LogHistory, sign: LogEvent): OutagePeriod => {
   const { kind, node, atMs, untilMs } = sign;
   const timeout = kind === 'linkLost' ? givenTimeout(history, 'repl-timeout', MS_PER_SECOND) : null;
-  const lost = kind === 'connectFailed' && sign.text !== 'timeout' ? closing(history, sign) : undefined;
+  const lost = kind === 'connectFailed' && sign.text !== 'timeout' ? linkClosedByExit(history, sign) : undefined;
   const closed = lost && history.between('resumeAsked', lost.atMs, atMs, node).length === 0 ? lost : undefined;
   // The replica last received data at most one of the primary's PING intervals before the fault.
   const silentMs = timeout === null ? null : atMs - timeout.ms - 2 * PING_MS;
@@ -179,7 +181,7 @@ const byReplica = (history: LogHistory, sign: LogEvent): Stretch => {
 /** Returns whether a server's own log shows that it was running at `atMs`, or null if the log is inconclusive. */
 export const wasRunning = (history: LogHistory, node: string, atMs: number): boolean | null => {
   const [before, after] = [lastUpTo(history.of(node), atMs), firstFrom(history.of(node), atMs)];
-  if (history.states.hindrances(node, atMs).some(({ reason }) => reason === 'process')) return false;
+  if (history.states.writeBlockers(node, atMs).some(({ reason }) => reason === 'process')) return false;
   return before === undefined || after === undefined || after.kind === 'starting' ? null : true;
 };
 
@@ -187,31 +189,31 @@ export const wasRunning = (history: LogHistory, node: string, atMs: number): boo
  * Derives a primary's outage periods from the logs of other servers. Most need confirmation, because a single observer
  * may have had a problem itself.
  */
-const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs: number): readonly Stretch[] => {
+const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs: number): readonly OutagePeriod[] => {
   const signs = episode.events
     .filter(({ subject, node }) => subject === primary && node !== primary)
     .slice(0, SIGNS_MAX);
-  const all = signs.flatMap((sign): readonly Stretch[] => {
+  const all = signs.flatMap((sign): readonly OutagePeriod[] => {
     const { kind, node, atMs } = sign;
     if (kind === 'suspected') return neverReached(history, sign) === undefined ? [bySuspicion(history, sign)] : [];
     const since = { sign, earliestMs: null, fromMs: atMs, toMs: missedUntil(history, sign), evidence: [sign] };
     if (kind === 'converted') return [{ ...since, earliestMs: atMs - SLACK_MS, assumes: ['readOnly'] }];
     // A log may begin after its SDOWN or FAIL line. A cluster replica's election implies that its primary is in FAIL.
-    const isStanding =
+    const isCandidate =
       kind === 'candidate' &&
       history.isCluster &&
       !sign.isManual &&
       episode.replaced !== null &&
       history.absent(['cleared', 'synced', 'starting'], node, atMs, endMs) !== null;
     if (
-      (isStanding || (kind === 'agreed' && sign.agreeing > 1)) &&
-      !signs.some((one) => isVerdict(one) && one.node === node)
+      (isCandidate || (kind === 'agreed' && sign.agreeing > 1)) &&
+      !signs.some((one) => isMarkedDown(one) && one.node === node)
     )
-      return [{ ...since, ...(isStanding && { toMs: endMs }), assumes: ['unreachable'] }];
-    if (isVerdict(sign)) return [byFailure(history, sign, endMs)];
+      return [{ ...since, ...(isCandidate && { toMs: endMs }), assumes: ['unreachable'] }];
+    if (isMarkedDown(sign)) return [byFailure(history, sign, endMs)];
     return sign.kind === 'connectFailed' || sign.kind === 'linkLost' ? [byReplica(history, sign)] : [];
   });
-  return all.flatMap((one): readonly Stretch[] => {
+  return all.flatMap((one): readonly OutagePeriod[] => {
     const { sign, fromMs, toMs } = one;
     const isRunning = wasRunning(history, primary, sign.atMs);
     const next = firstFrom(history.of(primary), sign.atMs);
@@ -227,7 +229,7 @@ const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs:
     const isShared =
       next?.kind === 'starting' ||
       isKind('candidate', 'converted')(sign) ||
-      (isVerdict(sign) && (sign.kind !== 'suspected' || toMs >= endMs)) ||
+      (isMarkedDown(sign) && (sign.kind !== 'suspected' || toMs >= endMs)) ||
       signs.some(
         (other) => other.kind === 'agreed' && other.agreeing > 1 && within([other], fromMs, toMs).length > 0,
       ) ||
@@ -239,25 +241,26 @@ const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs:
 };
 
 /** Returns every period of the episode for which the logs show that the primary did not serve, sorted by time. */
-const allStretches = (history: LogHistory, episode: Episode): readonly Stretch[] =>
+const allOutagePeriods = (history: LogHistory, episode: Episode): readonly OutagePeriod[] =>
   episode.tenures
     .flatMap(({ node, since }, index) => {
       const endMs = (episode.tenures[index + 1]?.since ?? episode.served)?.atMs ?? episode.untilMs;
       const own = history.states
-        .hindrances(node, since.atMs, endMs)
+        .writeBlockers(node, since.atMs, endMs)
         .filter(
           ({ first, end }) =>
             (first.atMs < endMs || end?.atMs === endMs) && (index === 0 || (end?.atMs ?? Infinity) > since.atMs),
         );
-      const scripts = episode.events.filter(isKind('slowScript')).map((sign): Stretch => {
+      const scripts = episode.events.filter(isKind('slowScript')).map((sign): OutagePeriod => {
         const fromMs = sign.atMs - sign.forMs;
         return { sign, earliestMs: fromMs - SLACK_MS, fromMs, toMs: sign.atMs, assumes: [], evidence: [sign] };
       });
       // Other servers log a promotion only after it has happened, so their lines do not date it.
       const news = episode.tenures[index + 1]?.since;
-      const isHeard = news !== undefined && !isRoleChange('promoted')(news);
-      const lastMs = isHeard
-        ? (signsOf(episode).findLast(isKind('elected', 'agreed', 'suspected', 'failed', 'toldFailed'))?.atMs ?? endMs)
+      const isIndirect = news !== undefined && !isRoleChange('promoted')(news);
+      const lastMs = isIndirect
+        ? (eventsBeforeReplacement(episode).findLast(isKind('elected', 'agreed', 'suspected', 'failed', 'toldFailed'))
+            ?.atMs ?? endMs)
         : endMs;
       const startMs = index === 0 ? (episode.previous?.served?.atMs ?? -Infinity) : since.atMs;
       return [
@@ -276,8 +279,8 @@ const allStretches = (history: LogHistory, episode: Episode): readonly Stretch[]
     .sort((left, right) => left.fromMs - right.fromMs);
 
 /** Returns the episode's outage periods, if any. Two servers that swap roles within a second cause no outage. */
-export const stretchesOf = (history: LogHistory, episode: Episode): readonly Stretch[] => {
-  const all = allStretches(history, episode);
+export const outagePeriodsOf = (history: LogHistory, episode: Episode): readonly OutagePeriod[] => {
+  const all = allOutagePeriods(history, episode);
   return all.every(({ sign, fromMs, toMs }) => sign.kind === 'role' && toMs - fromMs < MS_PER_SECOND) ? [] : all;
 };
 
@@ -285,8 +288,8 @@ export const stretchesOf = (history: LogHistory, episode: Episode): readonly Str
  * Returns the bounds of an outage's start. The first period gives the latest time. The periods that may describe the
  * same moment give the earliest time.
  */
-const beginOf = (episode: Episode, stretches: readonly Stretch[]): Stretch => {
-  const [first] = stretches as [Stretch];
+const beginOf = (episode: Episode, stretches: readonly OutagePeriod[]): OutagePeriod => {
+  const [first] = stretches as [OutagePeriod];
   const { sign } = first;
   const best = stretches
     .filter(
@@ -302,7 +305,7 @@ const beginOf = (episode: Episode, stretches: readonly Stretch[]): Stretch => {
     sign.node !== episode.primary && Math.min(episode.events[0].atMs, ...silences) < (best.earliestMs ?? 0) - LATE_MS;
   const limits = [isDoubted ? null : best.earliestMs, episode.previous?.served?.atMs].flatMap((ms) => ms ?? []);
   const earliestMs = limits.length === 0 ? null : Math.max(...limits);
-  const assumes = best === first || isVerdict(best.sign) ? first.assumes : [...first.assumes, 'served' as const];
+  const assumes = best === first || isMarkedDown(best.sign) ? first.assumes : [...first.assumes, 'served' as const];
   return { ...first, earliestMs, assumes, evidence: [...first.evidence, ...best.evidence] };
 };
 
@@ -322,8 +325,8 @@ const latestEnd = (
     !history.isCluster &&
     proof.by !== 'client'
   ) {
-    const told = history.between('switched', atMs, atMs + ELECTION_MS).filter(({ other }) => other === primary);
-    const last = told.findLast((one) => one.atMs <= (told[0]?.atMs ?? 0) + SPREAD_MS);
+    const switches = history.between('switched', atMs, atMs + ELECTION_MS).filter(({ other }) => other === primary);
+    const last = switches.findLast((one) => one.atMs <= (switches[0]?.atMs ?? 0) + SPREAD_MS);
     return last === undefined ? [atMs + ANNOUNCED_MS] : [last.atMs, last];
   }
   // A log that ends at a promotion may have begun while the cluster was down. A demotion may rest on stale gossip.
@@ -354,7 +357,7 @@ const withReplicas = (
   node: string,
   sinceMs: number,
   end: TimeBounds,
-): readonly [TimeBounds, Evidence] => {
+): readonly [TimeBounds, LogEvidence] => {
   const setting = minReplicasIn(history);
   const role = history.between('role', sinceMs, end.latestMs ?? end.earliestMs ?? 0, node).at(-1);
   if (setting === null || role === undefined) return [end, []];
@@ -365,13 +368,13 @@ const withReplicas = (
   return [{ earliestMs, latestMs: end.latestMs && Math.max(end.latestMs, enough.atMs + SLACK_MS) }, [enough, setting]];
 };
 
-export const outward = ({ earliestMs, latestMs }: TimeBounds): TimeBounds => ({
+export const roundOutward = ({ earliestMs, latestMs }: TimeBounds): TimeBounds => ({
   earliestMs: earliestMs === null ? null : Math.floor(earliestMs / TENTH_MS) * TENTH_MS,
   latestMs: latestMs === null ? null : Math.ceil(latestMs / TENTH_MS) * TENTH_MS,
 });
 
 /** Returns the shortest and the longest possible duration between two uncertain times. */
-export const lengthOf = (from: TimeBounds, to: TimeBounds | null): readonly [number, number | null] => [
+export const durationRange = (from: TimeBounds, to: TimeBounds | null): readonly [number, number | null] => [
   Math.max(0, (to?.earliestMs ?? 0) - (from.latestMs ?? Infinity)),
   to === null || to.latestMs === null || from.earliestMs === null ? null : to.latestMs - from.earliestMs,
 ];
@@ -381,7 +384,7 @@ export const lengthOf = (from: TimeBounds, to: TimeBounds | null): readonly [num
  * seconds, minutes or hours.
  */
 export const lengthPhrase = (
-  [shortest, longest]: ReturnType<typeof lengthOf>,
+  [shortest, longest]: ReturnType<typeof durationRange>,
   isRough: boolean = false,
 ): Phrase | null => {
   const size = shortest || (longest ?? 0);
@@ -404,14 +407,14 @@ export const lengthPhrase = (
 export const outageStatement = (
   { began, ended }: LoggedOutage,
   assumes: readonly Assumption[],
-  evidence: Evidence,
+  evidence: LogEvidence,
 ): LogStatement => {
   const [first = '', last = ''] = [began.earliestMs ?? began.latestMs, ended?.latestMs ?? ended?.earliestMs].map((ms) =>
     clockText(ms ?? 0),
   );
   const from = began.earliestMs === null ? said`${first} or earlier` : said`${first} at the earliest`;
   const to = ended?.latestMs === null ? said`${last} or later` : said`${last} at the latest`;
-  const length = lengthPhrase(lengthOf(began, ended));
+  const length = lengthPhrase(durationRange(began, ended));
   const sentence =
     ended === null
       ? began.earliestMs === null
@@ -424,12 +427,17 @@ export const outageStatement = (
 };
 
 const phasesOf = (episode: Episode, began: TimeBounds): readonly LogStatement[] => {
-  const [verdict, promotion] = [signsOf(episode).find(isKind('agreed', 'failed')), promotionIn(episode)];
+  const [verdict, promotion] = [
+    eventsBeforeReplacement(episode).find(isKind('agreed', 'failed')),
+    promotionIn(episode),
+  ];
   if (verdict === undefined || promotion === undefined) return [];
-  const detection = lengthPhrase(lengthOf(began, outward({ earliestMs: verdict.atMs, latestMs: verdict.atMs })));
+  const detection = lengthPhrase(
+    durationRange(began, roundOutward({ earliestMs: verdict.atMs, latestMs: verdict.atMs })),
+  );
   if (detection === null) return [];
   const sentence = said`Detection took ${detection}, and the promotion followed ${duration(promotion.atMs - verdict.atMs)} later.`;
-  return [about('time').inferred('phases', sentence, ['complete'], verdict, promotion)];
+  return [statementsAbout('time').inferred('phases', sentence, ['complete'], verdict, promotion)];
 };
 
 export interface OutageAccount {
@@ -443,7 +451,7 @@ export interface OutageAccount {
 export const outageOf = (
   history: LogHistory,
   episode: Episode,
-  stretches: readonly Stretch[],
+  stretches: readonly OutagePeriod[],
   nextMs: number,
 ): OutageAccount => {
   const begin = beginOf(episode, stretches);
@@ -465,7 +473,7 @@ export const outageOf = (
   const [latestMs, news] = served === null ? [null] : latestEnd(history, episode, served);
   const end = { earliestMs: knownMs, latestMs: latestMs && Math.max(knownMs, latestMs) };
   const [limits, settings] = withReplicas(history, last, begin.fromMs, end);
-  const [began, wide] = [outward({ earliestMs: begin.earliestMs, latestMs: begin.fromMs }), outward(limits)];
+  const [began, wide] = [roundOutward({ earliestMs: begin.earliestMs, latestMs: begin.fromMs }), roundOutward(limits)];
   const clipped = (ms: number | null): number | null => (nextMs < (ms ?? Infinity) ? nextMs : ms);
   const outage = {
     began: { ...began, latestMs: clipped(began.latestMs) },
@@ -482,7 +490,7 @@ export const outageOf = (
   const isAlone = isRoleChange('promoted')(since) && latestMs !== null && joins.length === 0;
   const assumes: readonly Assumption[] = [
     ...chain.flatMap((one) => one.assumes),
-    ...(began.earliestMs === null || isVerdict(begin.sign) ? [] : (['served'] as const)),
+    ...(began.earliestMs === null || isMarkedDown(begin.sign) ? [] : (['served'] as const)),
     ...(history.isCluster && !ownsSlots ? (['slots'] as const) : []),
     ...(settings.length === 0 ? [] : (['configured'] as const)),
     ...(isAlone && history.given.settings.every(({ monitored }) => monitored !== '')
@@ -490,7 +498,7 @@ export const outageOf = (
       : []),
   ];
   const setting = history.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
-  const isUntimed = began.earliestMs === null && history.given.all(setting).length === 0 && isVerdict(begin.sign);
+  const isUntimed = began.earliestMs === null && history.given.all(setting).length === 0 && isMarkedDown(begin.sign);
   return {
     outage,
     statements: [
@@ -504,5 +512,5 @@ export const outageOf = (
 };
 
 /** Returns the earliest possible start of an outage, rounded as in the report, or Infinity if it is unknown. */
-export const earliestOf = (episode: Episode, stretches: readonly Stretch[]): number =>
-  outward({ earliestMs: beginOf(episode, stretches).earliestMs, latestMs: null }).earliestMs ?? Infinity;
+export const earliestOutageStart = (episode: Episode, stretches: readonly OutagePeriod[]): number =>
+  roundOutward({ earliestMs: beginOf(episode, stretches).earliestMs, latestMs: null }).earliestMs ?? Infinity;

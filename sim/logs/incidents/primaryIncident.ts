@@ -8,22 +8,22 @@ import { duration } from '../../text/wording.ts';
 import { type Episode, promotionIn } from './episodes.ts';
 import { UNNAMED, eventStatements } from './eventStatements.ts';
 import { type FaultKind, causeOf } from './failureCause.ts';
-import { type Findings, type LogStatement, about, namesPhrase } from './finding.ts';
-import { type LogEvent, isKind, isVerdict } from '../history/logEvent.ts';
+import { type IncidentFindings, type LogStatement, namesPhrase, statementsAbout } from './finding.ts';
+import { type LogEvent, isKind, isMarkedDown } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { lossOf } from './loggedLoss.ts';
 import { clockText } from '../logTime.ts';
 import { minority, obstaclesOf } from './obstacles.ts';
 import { rejectionAfter } from './minReplicas.ts';
 import { neverReached } from './timeouts.ts';
-import { type Stretch, outageOf } from './outageBounds.ts';
+import { type OutagePeriod, outageOf } from './outageBounds.ts';
 
-const { unknown, inferred } = about('writes');
+const { unknown, inferred } = statementsAbout('writes');
 /** A node is assumed to keep its role for this long, unless a log line shows otherwise. */
 const RECENT_MS = 3600 * MS_PER_SECOND;
 
 export interface PrimaryIncident {
-  readonly incident: Findings;
+  readonly incident: IncidentFindings;
   readonly episode: Episode;
   readonly fault: FaultKind;
 }
@@ -42,7 +42,7 @@ const isPrimaryIn = (history: LogHistory, { primary, events, replaced, served, p
     (first.atMs - (previous?.served?.atMs ?? -Infinity) < RECENT_MS && (previous?.replaced ?? null) !== null) ||
     history.between('cleared', first.atMs - RECENT_MS, first.atMs).findLast(({ other }) => other === primary)
       ?.isPrimary === true ||
-    !events.every(isVerdict) ||
+    !events.every(isMarkedDown) ||
     (history.between('clusterDown', first.atMs - 50, first.atMs + 200, first.node).length > 0 && isOnlyVerdict)
   );
 };
@@ -91,7 +91,7 @@ export const primaryIncident = (
   history: LogHistory,
   episode: Episode,
   events: readonly LogEvent[],
-  stretches: readonly Stretch[],
+  stretches: readonly OutagePeriod[],
   nextMs: number,
 ): PrimaryIncident => {
   const [first] = episode.events;
@@ -124,8 +124,8 @@ export const primaryIncident = (
   const isUnjudged =
     account !== null &&
     down !== undefined &&
-    !events.some((one) => isVerdict(one) && one.atMs < down.atMs + MS_PER_SECOND);
-  const incident: Findings = {
+    !events.some((one) => isMarkedDown(one) && one.atMs < down.atMs + MS_PER_SECOND);
+  const incident: IncidentFindings = {
     kind: 'primary',
     ...span,
     ...(episode.successor === '' ? {} : { successor: episode.successor }),

@@ -6,8 +6,8 @@ import { statement } from '../../results/outcome.ts';
 import { clockText } from '../logTime.ts';
 import { UNNAMED } from './eventStatements.ts';
 import type { FaultKind } from './failureCause.ts';
-import type { Assumption, CitedStatement, Findings, LogStatement, LoggedOutage } from './finding.ts';
-import { lengthOf, lengthPhrase } from './outageBounds.ts';
+import type { Assumption, CitedStatement, IncidentFindings, LogStatement, LoggedOutage } from './finding.ts';
+import { durationRange, lengthPhrase } from './outageBounds.ts';
 
 /** If an outage's start is more uncertain than this, the summary says "by" its latest time instead of "at". */
 const EXACT_MS = MS_PER_SECOND;
@@ -28,7 +28,7 @@ export const eventPhrase = ({ phrase, event }: LogStatement): Phrase =>
 const secondText = (ms: number): string => clockText(ms).slice(0, -2);
 
 /** Describes the primary's fault, if an event at the start of the outage shows it or other servers noticed it later. */
-const faultPhrase = ({ node, statements, outage }: Findings, fault: FaultKind): Phrase | undefined => {
+const faultPhrase = ({ node, statements, outage }: IncidentFindings, fault: FaultKind): Phrase | undefined => {
   const who = node === UNNAMED ? said`The primary` : said`The primary ${node}`;
   const has = (
     kinds: readonly LogStatement['kind'][],
@@ -50,7 +50,10 @@ const faultPhrase = ({ node, statements, outage }: Findings, fault: FaultKind): 
 };
 
 /** Returns a sentence about what happened, and the statement that supports it unless that is the outage statement. */
-const happening = (incident: Findings, fault: FaultKind | undefined): readonly [Phrase, LogStatement | undefined] => {
+const describeIncident = (
+  incident: IncidentFindings,
+  fault: FaultKind | undefined,
+): readonly [Phrase, LogStatement | undefined] => {
   const { node, successor, outage, statements, fromMs } = incident;
   const events = statements
     .filter(({ event }) => event !== undefined)
@@ -92,7 +95,7 @@ const withDowntime = (
   if (outage === undefined) return said`${what} ${phrase}`;
   const { began, ended } = outage;
   const isDoubtful = assumes.some((one) => DOUBTFUL.includes(one));
-  const length = lengthPhrase(lengthOf(began, ended), true);
+  const length = lengthPhrase(durationRange(began, ended), true);
   if (ended === null)
     return isDoubtful
       ? said`${what} Writes likely failed from then on.`
@@ -102,8 +105,8 @@ const withDowntime = (
 };
 
 /** Returns an incident's summary with the log lines that it cites. `fault` is given if a primary failed. */
-export const summaryOf = (incident: Findings, fault?: FaultKind): CitedStatement => {
-  const [what, ground] = happening(incident, fault);
+export const incidentSummary = (incident: IncidentFindings, fault?: FaultKind): CitedStatement => {
+  const [what, ground] = describeIncident(incident, fault);
   const downtime = incident.statements.find(({ kind }) => kind === 'outage' || kind === 'disputed');
   return {
     ...statement(downtime ? withDowntime(what, incident.outage, downtime) : what),

@@ -1,13 +1,13 @@
 /** Derives a deployment's timeouts from its configuration files or its logs. */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import type { Evidence } from './finding.ts';
+import type { LogEvidence } from './finding.ts';
 import type { LogEvent } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { lastUpTo } from '../within.ts';
 
 export interface Timeout {
   readonly ms: number;
-  readonly evidence: Evidence;
+  readonly evidence: LogEvidence;
 }
 
 /** A sentinel checks its timeouts this often. */

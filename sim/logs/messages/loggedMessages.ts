@@ -4,9 +4,9 @@ import { type Statement, statement } from '../../results/outcome.ts';
 import { type LogEvent, isKind, isSync } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import type { Citation } from '../incidents/finding.ts';
-import type { Explanation, MessageRow } from './messageRow.ts';
+import type { MessageExplanation, MessageRow } from './messageRow.ts';
 import { explanationOf, rowOf } from './messageTable.ts';
-import { REPEAT_GAP_MS_MAX, type Stray } from '../read/logCollector.ts';
+import { REPEAT_GAP_MS_MAX, type UnorderedLine } from '../read/logCollector.ts';
 import { within } from '../within.ts';
 
 /** The general meaning of a log message. It claims nothing about a particular incident. */
@@ -36,7 +36,7 @@ const rowFor = ({ entry: { message, role }, isStarting }: LogEvent): MessageRow 
 
 const primaryOf = ({ asPrimary, subject }: LogEvent): string => (asPrimary === true ? '' : subject);
 
-export const explanationFor = (event: LogEvent): Explanation | undefined => {
+export const explanationFor = (event: LogEvent): MessageExplanation | undefined => {
   const row = rowFor(event);
   return row && explanationOf(row, event.entry.message, primaryOf(event));
 };
@@ -49,7 +49,7 @@ const isOngoing = (history: LogHistory, { node, untilMs }: LogEvent): boolean =>
       !isKind('role', 'writable', 'cleared', 'switched', 'clusterUp', 'tiltEnded')(one),
   );
 
-const filled = (
+const toLoggedMessage = (
   row: MessageRow,
   line: Citation & Pick<LoggedMessage, 'count' | 'isOngoing'>,
   primary: string,
@@ -63,7 +63,7 @@ const filled = (
 export const loggedMessages = (
   history: LogHistory,
   events: readonly LogEvent[],
-  strays: readonly Stray[],
+  strays: readonly UnorderedLine[],
 ): readonly LoggedMessage[] => {
   const found = groupBy(events, ({ entry }) => entry).flatMap(([event]) => {
     const row = rowFor(event);
@@ -74,12 +74,12 @@ export const loggedMessages = (
     const { file, line, message: text } = event.entry;
     const count = same.reduce((sum, one) => sum + one.event.entry.count, 0);
     const last = same.at(-1)?.event ?? event;
-    return filled(row, { file, line, text, count, isOngoing: isOngoing(history, last) }, primaryOf(event));
+    return toLoggedMessage(row, { file, line, text, count, isOngoing: isOngoing(history, last) }, primaryOf(event));
   });
   const undated = strays.flatMap(({ row, file, line, count, message = '' }) =>
     row === undefined
       ? []
-      : filled(row, { file, line, text: history.given.redactor()(message), count, isOngoing: false }, ''),
+      : toLoggedMessage(row, { file, line, text: history.given.redactor()(message), count, isOngoing: false }, ''),
   );
   return [...dated, ...undated];
 };

@@ -11,12 +11,12 @@ import type { MessageName } from '../../events/logMessages.ts';
 export type WriterState = 'starting' | 'primary' | 'replica' | 'sentinel';
 
 /** Context about the server that logged a message, taken from the other lines of its log. */
-export interface Writer {
+export interface WriterContext {
   /** The text for a replica's primary: "its primary 10.0.0.1:6379", or "its primary" if no line has the address. */
   readonly itsPrimary: Wording;
 }
 
-export interface Explanation {
+export interface MessageExplanation {
   readonly meaning: Phrase;
   /** The usual causes, the most common first. */
   readonly causes: Phrase;
@@ -41,5 +41,5 @@ export interface MessageRow {
   /** A message as a server writes it, without the line's prefix. */
   readonly example: string;
   /** Builds the explanation. `groups` are the capture groups of `words`, with '' for a group that did not match. */
-  readonly explain: (writer: Writer, ...groups: string[]) => Explanation;
+  readonly explain: (writer: WriterContext, ...groups: string[]) => MessageExplanation;
 }

@@ -6,7 +6,7 @@ import { PERSISTENCE_MESSAGES } from './persistenceMessages.ts';
 import { PROCESS_MESSAGES } from './processMessages.ts';
 import { REPLICATION_MESSAGES } from './replicationMessages.ts';
 import { SENTINEL_MESSAGES } from './sentinelMessages.ts';
-import type { Explanation, MessageRow, WriterState } from './messageRow.ts';
+import type { MessageExplanation, MessageRow, WriterState } from './messageRow.ts';
 
 /** The message rows, grouped by their heading in the manual. */
 export const MESSAGE_SECTIONS: Readonly<Record<string, readonly MessageRow[]>> = {
@@ -42,7 +42,7 @@ export const rowOf = (message: string, state: WriterState | null): MessageRow | 
 };
 
 /** Fills in a row's explanation for a message. `primary` is the primary of the logging server, or '' if unknown. */
-export const explanationOf = ({ words, explain }: MessageRow, message: string, primary: string): Explanation => {
+export const explanationOf = ({ words, explain }: MessageRow, message: string, primary: string): MessageExplanation => {
   const groups: readonly (string | undefined)[] = words?.exec(message)?.slice(1) ?? [];
   const itsPrimary = primary === '' ? said`its primary` : said`its primary ${primary}`;
   return explain({ itsPrimary }, ...groups.map((one) => one ?? ''));

@@ -2,7 +2,7 @@
  * Explanations of log messages about snapshots and the AOF. Each comment names the C function that logs the message.
  */
 import { said } from '../../../engine/core/said.ts';
-import type { Explanation, MessageRow } from './messageRow.ts';
+import type { MessageExplanation, MessageRow } from './messageRow.ts';
 
 /**
  * The effect of a failed background save (writeCommandsDeniedByDiskError), but not of a failed SAVE or diskless sync.
@@ -21,7 +21,7 @@ const CHECK_OOM = said`Look for the kill in dmesg on the host. Give the host or 
 const READ_CHILD = said`Look for the reason in the preceding lines of the child process, which have a C after the process ID. Check the free disk space, permissions and memory.`;
 const CHECK_SNAPSHOT = said`If the server does not start, run redis-check-rdb on its snapshot, and restore a backup or a replica's copy. A primary that starts empty also empties its replicas.`;
 
-const ofFork = (error: string): Omit<Explanation, 'meaning'> =>
+const forkFailureAdvice = (error: string): Omit<MessageExplanation, 'meaning'> =>
   /memory/.test(error)
     ? {
         causes: said`Linux refuses to reserve memory for a copy of the process, because vm.overcommit_memory is not 1.`,
@@ -50,7 +50,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
     example: "Can't save in background: fork: Cannot allocate memory",
     explain: (_, error) => ({
       meaning: said`This server could not start the child process for a snapshot or a full sync. ${MISCONF}`,
-      ...ofFork(error),
+      ...forkFailureAdvice(error),
     }),
   },
   // Redis logs this message in rdbSaveInternal and rdbSave.
@@ -167,7 +167,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
     example: "Can't rewrite append only file in background: fork: Cannot allocate memory",
     explain: (_, error) => ({
       meaning: said`This server could not start the child process for an AOF rewrite. ${AOF_GROWS}`,
-      ...ofFork(error),
+      ...forkFailureAdvice(error),
     }),
   },
   // Redis logs this message in backgroundRewriteDoneHandler.

@@ -4,7 +4,7 @@
  *
  * Invariant: the text may arrive in arbitrary chunks, and at most one record of `RECORD_LENGTH_MAX` is buffered.
  */
-import { type Fields, fieldsIn, isMessageField } from './recordFields.ts';
+import { type RecordFields, fieldsIn, isMessageField } from './recordFields.ts';
 
 export const RECORD_LENGTH_MAX = 65_536;
 
@@ -12,7 +12,7 @@ export const RECORD_LENGTH_MAX = 65_536;
 export interface RecordSink {
   readonly text: (text: string, line: number) => void;
   /** Receives a JSON object or a CSV row. Returns whether the record was a log entry. */
-  readonly fields: (fields: Fields, line: number) => boolean;
+  readonly fields: (fields: RecordFields, line: number) => boolean;
   readonly overlong: (line: number) => void;
 }
 
@@ -36,7 +36,7 @@ const cellsOf = (row: string, separator: string): string[] =>
     ),
   ].map(([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain);
 
-class Table {
+class CsvTable {
   private readonly separator: string;
   private readonly columns: readonly string[];
   private readonly messageAt: number;
@@ -49,11 +49,11 @@ class Table {
     this.messageAt = columns.findIndex(isMessageField);
   }
 
-  static withHeader(line: string): Table | null {
+  static withHeader(line: string): CsvTable | null {
     for (const separator of SEPARATORS) {
       const columns = cellsOf(line, separator).map((cell) => cell.replaceAll(' ', ''));
       if (columns.length > 1 && columns.some(isMessageField) && columns.every((name) => COLUMN.test(name)))
-        return new Table(separator, columns);
+        return new CsvTable(separator, columns);
     }
     return null;
   }
@@ -80,7 +80,7 @@ class Table {
  * A JSON object that is not closed yet. `from` is its offset in the buffered text, and is negative if the object is too
  * long or contains log entries.
  */
-interface Opened {
+interface OpenObject {
   from: number;
   readonly line: number;
   readonly isItem: boolean;
@@ -90,30 +90,30 @@ const JSON_MARKS = /["\\{}[\]\n]/g;
 
 /** Finds the objects of a JSON document that are array items or at the top level. */
 class JsonDocument {
-  private held = '';
+  private buffered = '';
   private line = 1;
   private isInString = false;
   /** The offset in the buffered text of the last character that a backslash escapes. */
   private escaped = -1;
   /** The stack of open JSON objects and arrays. An array is represented by null. */
-  private readonly opened: (Opened | null)[] = [];
+  private readonly opened: (OpenObject | null)[] = [];
   /** The last object that was dropped for its length, unless an entry was found inside it. */
-  private lost: Opened | null = null;
+  private lost: OpenObject | null = null;
   /** The line number given to the last entry. Entries that share a line get consecutive numbers. */
   private number = 0;
   hasSharedLines = false;
 
   write(piece: string, sink: RecordSink): void {
     const marks = new RegExp(JSON_MARKS);
-    marks.lastIndex = this.held.length;
-    const text = this.held + piece;
+    marks.lastIndex = this.buffered.length;
+    const text = this.buffered + piece;
     for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text))
       this.step(mark[0], mark.index, text, sink);
-    const items = this.opened.filter((one): one is Opened => one !== null && one.isItem && one.from >= 0);
+    const items = this.opened.filter((one): one is OpenObject => one !== null && one.isItem && one.from >= 0);
     const kept = items.find(({ from }) => text.length - from <= RECORD_LENGTH_MAX)?.from ?? text.length;
     for (const item of items) item.from -= kept;
     this.escaped -= kept;
-    this.held = text.slice(kept);
+    this.buffered = text.slice(kept);
     this.lost = items.findLast(({ from }) => from < 0) ?? this.lost;
   }
 
@@ -128,7 +128,7 @@ class JsonDocument {
     else if (mark === '}' || mark === ']') this.close(opened.pop() ?? null, index, text, sink);
   }
 
-  private close(object: Opened | null, index: number, text: string, sink: RecordSink): void {
+  private close(object: OpenObject | null, index: number, text: string, sink: RecordSink): void {
     if (object === null || !object.isItem) return;
     const isLong = object.from >= 0 && index - object.from > RECORD_LENGTH_MAX;
     if (isLong || object === this.lost) sink.overlong(object.line);
@@ -142,11 +142,11 @@ class JsonDocument {
   }
 }
 
-export class Records {
+export class RecordSplitter {
   private readonly sink: RecordSink;
   /** The start of the text, buffered until it is long enough to detect the format. Null afterwards. */
   private head: string | null = '';
-  private format: JsonDocument | Table | null = null;
+  private format: JsonDocument | CsvTable | null = null;
   private line = 0;
   private unfinished = '';
   private isOverlong = false;
@@ -192,8 +192,8 @@ export class Records {
     this.isOverlong = false;
     const line = ++this.line;
     if (isOverlong || text.length > RECORD_LENGTH_MAX) return sink.overlong(line);
-    if (format instanceof Table) return format.read(text, line, sink);
-    if (line <= HEADER_LINE_MAX && text.length < HEAD_LENGTH) this.format = Table.withHeader(text);
+    if (format instanceof CsvTable) return format.read(text, line, sink);
+    if (line <= HEADER_LINE_MAX && text.length < HEAD_LENGTH) this.format = CsvTable.withHeader(text);
     if (this.format === null) sink.text(text, line);
   }
 }

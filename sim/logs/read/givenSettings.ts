@@ -2,7 +2,7 @@
 import { INSTANCE_WORD } from '../../../engine/index.ts';
 import { Redactor } from '../../secrets/redactor.ts';
 import { REDACTED } from '../../secrets/secretNames.ts';
-import { detached } from './detached.ts';
+import { copyString } from './detached.ts';
 
 /** The location of a line in the input. */
 export interface LogLocation {
@@ -11,7 +11,7 @@ export interface LogLocation {
   readonly line: number;
 }
 
-export interface Setting extends LogLocation {
+export interface GivenSetting extends LogLocation {
   readonly name: string;
   readonly value: string;
   /** The name of the monitored primary, for a Sentinel setting. Empty otherwise. */
@@ -19,7 +19,7 @@ export interface Setting extends LogLocation {
 }
 
 /** A row of CLUSTER NODES. */
-export interface Member {
+export interface ClusterNodesRow {
   readonly id: string;
   readonly address: string;
   /** Whether the node owns slots. A replaced primary keeps its `master` flag, but has no slots. */
@@ -41,8 +41,8 @@ const ITEMS_MAX = 2000;
 const LINE_LENGTH_MAX = 2000;
 
 export class GivenSettings {
-  readonly settings: Setting[] = [];
-  readonly members: Map<string, Member> = new Map();
+  readonly settings: GivenSetting[] = [];
+  readonly members: Map<string, ClusterNodesRow> = new Map();
   readonly secrets: Set<string> = new Set();
 
   /** Reads a setting, a password or a CLUSTER NODES row from a line. Returns whether the line was used. */
@@ -53,18 +53,18 @@ export class GivenSettings {
       if (this.settings.length < ITEMS_MAX)
         this.settings.push({
           ...place,
-          name: detached(standard),
-          value: detached(value),
-          monitored: detached(monitored),
+          name: copyString(standard),
+          value: copyString(value),
+          monitored: copyString(monitored),
         });
     };
     const [setting, secret, known, member, info] = [SETTING, SECRET, KNOWN, MEMBER, INFO].map((one) => one.exec(text));
     if (setting) keep(setting[1] ?? setting[3] ?? '', setting[4] ?? '', setting[2]);
     else if (info) keep(info[1] ?? '', info[2] ?? '');
     else if (known) keep('known-sentinel', known[4] ?? '', known[1]);
-    else if (secret && this.secrets.size < ITEMS_MAX) this.secrets.add(detached(secret[2] ?? ''));
+    else if (secret && this.secrets.size < ITEMS_MAX) this.secrets.add(copyString(secret[2] ?? ''));
     else if (member && this.members.size < ITEMS_MAX) {
-      const [id = '', address = ''] = member.slice(1).map(detached);
+      const [id = '', address = ''] = member.slice(1).map(copyString);
       this.members.set(id, { id, address, hasSlots: /connected \d/.test(text) });
     } else return false;
     return true;
@@ -77,12 +77,12 @@ export class GivenSettings {
   }
 
   /** Returns every occurrence of the named setting in the input. */
-  all(name: string, monitored: string = ''): readonly Setting[] {
+  all(name: string, monitored: string = ''): readonly GivenSetting[] {
     return this.settings.filter((one) => one.name === name && (monitored === '' || one.monitored === monitored));
   }
 
   /** Returns the named setting if all files that set it agree on its value, and null otherwise. */
-  only(name: string, monitored: string = ''): Setting | null {
+  only(name: string, monitored: string = ''): GivenSetting | null {
     const last = [...new Map(this.all(name, monitored).map((one) => [one.file, one])).values()];
     return last.every(({ value }) => value === last[0]?.value) ? (last[0] ?? null) : null;
   }

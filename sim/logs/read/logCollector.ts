@@ -10,12 +10,12 @@ import { MS_PER_DAY, MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { type MessageName, decodeMessage, isMessage } from '../../events/logMessages.ts';
 import type { MessageRow } from '../messages/messageRow.ts';
 import { EXCERPT_LINES_MAX, knownPart, rowOf } from '../messages/messageTable.ts';
-import { detached } from './detached.ts';
+import { copyString } from './detached.ts';
 import { GivenSettings, type LogLocation } from './givenSettings.ts';
-import { type GivenTime, ZONE_STEP_MS, givenMs, hasYear, nearestMultiple, yearsLater } from '../logTime.ts';
-import { Records } from './exportedRecords.ts';
-import { type Labels, type ServerLine, linesIn, readFields, readLine } from './readLine.ts';
-import { isAlarm, kindOfUnknown } from './routine.ts';
+import { type WindowBound, ZONE_STEP_MS, hasYear, nearestMultiple, windowBoundMs, yearsLater } from '../logTime.ts';
+import { RecordSplitter } from './exportedRecords.ts';
+import { type LabelCache, type ServerLine, linesIn, readFields, readLine } from './readLine.ts';
+import { classifyUnknownMessage, isFatalText } from './routine.ts';
 
 /** A server's log line, merged with its repeats. */
 export interface Entry extends LogLocation, Pick<ServerLine, 'label' | 'pid' | 'role' | 'message'> {
@@ -36,8 +36,8 @@ export interface Entry extends LogLocation, Pick<ServerLine, 'label' | 'pid' | '
 }
 
 export interface TimeWindow {
-  readonly since?: GivenTime;
-  readonly until?: GivenTime;
+  readonly since?: WindowBound;
+  readonly until?: WindowBound;
 }
 
 /** How many lines of each kind were read. */
@@ -55,7 +55,7 @@ export interface LineCounts {
 }
 
 /** A line that may matter, but is not part of the time-ordered list of events. */
-export interface Stray extends LogLocation {
+export interface UnorderedLine extends LogLocation {
   /**
    * The kind of line. `message` is a notice, or an error or known message without a timestamp. `signal` is a signal
    * handler's line, which has only a UTC time.
@@ -108,7 +108,7 @@ interface Source {
  * Returns the part of a message that is safe to keep. Unrecognised text is dropped, since it could contain anything.
  */
 const keptPart = (text: string, isDecoded: boolean = isMessage(text)): string =>
-  detached(isDecoded ? text.slice(0, MESSAGE_LENGTH_MAX) : knownPart(text.slice(0, MESSAGE_LENGTH_MAX)));
+  copyString(isDecoded ? text.slice(0, MESSAGE_LENGTH_MAX) : knownPart(text.slice(0, MESSAGE_LENGTH_MAX)));
 
 export class LogCollector {
   readonly given: GivenSettings = new GivenSettings();
@@ -117,13 +117,13 @@ export class LogCollector {
   /** Notes for the report on what was skipped while reading the files. */
   readonly notes: Said[] = [];
   /** The lines outside the order of events: the first for each known message, and for each other kind in each file. */
-  readonly strays: Stray[] = [];
+  readonly strays: UnorderedLine[] = [];
 
   /** Entries outside these times were dropped. */
   kept: { readonly fromMs: number; readonly toMs: number } = { fromMs: -Infinity, toMs: Infinity };
   private entries: Entry[] = [];
   private readonly sources: Map<string, Source> = new Map();
-  private readonly labels: Labels = new Map();
+  private readonly labels: LabelCache = new Map();
   /** Routine entries between two others of their source, which are the first to be dropped. */
   private readonly idle: Set<Entry> = new Set();
   /** The file that `tail` last announced in a header, by line prefix. */
@@ -131,7 +131,7 @@ export class LogCollector {
   private file = '';
   private line = 0;
   private followsText = false;
-  private records: Records = this.newRecords();
+  private records: RecordSplitter = this.newRecords();
 
   constructor(window: TimeWindow = {}) {
     this.window = window;
@@ -151,7 +151,7 @@ export class LogCollector {
   /** Ends the input, and returns the entries in input order, without duplicates. */
   finish(): readonly Entry[] {
     this.endFile();
-    this.entries = withoutCopies(this.entries);
+    this.entries = withoutDuplicates(this.entries);
     return this.entries;
   }
 
@@ -167,8 +167,8 @@ export class LogCollector {
     this.tailed.clear();
   }
 
-  private newRecords(): Records {
-    return new Records({
+  private newRecords(): RecordSplitter {
+    return new RecordSplitter({
       text: (text, line) => this.readText(text, line),
       fields: (fields, line) => {
         this.line = line;
@@ -183,7 +183,7 @@ export class LogCollector {
     });
   }
 
-  private addStray(stray: Omit<Stray, 'count' | 'file'>, text: string = ''): void {
+  private addStray(stray: Omit<UnorderedLine, 'count' | 'file'>, text: string = ''): void {
     const [message, row] = [keptPart(text), rowOf(text, null)];
     const same = this.strays.find(
       (one) => one.kind === stray.kind && one.row === row && (row !== undefined || one.file === this.file),
@@ -201,12 +201,12 @@ export class LogCollector {
     else {
       const [, prefix = '', file] = (text.endsWith(' <==') && TAIL_HEADER.exec(text)) || [];
       if (file !== undefined && this.tailed.size < TAILED_MAX)
-        this.tailed.set(detached(prefix), detached(stemOf(file)));
-      const isFatal = isAlarm(text);
+        this.tailed.set(copyString(prefix), copyString(stemOf(file)));
+      const isFatal = isFatalText(text);
       const bare =
         isFatal || line <= EXCERPT_LINES_MAX ? text.slice(0, MESSAGE_LENGTH_MAX).replace(UNDATED_PREFIX, '') : '';
       if (isFatal || (bare !== '' && rowOf(bare, null) !== undefined)) this.addStray({ kind: 'message', line }, bare);
-      this.counts[this.given.read(text.trimStart(), this.place) ? 'settings' : 'other']++;
+      this.counts[this.given.read(text.trimStart(), this.location) ? 'settings' : 'other']++;
       this.followsText = true;
     }
   }
@@ -219,7 +219,7 @@ export class LogCollector {
     return line;
   }
 
-  private get place(): LogLocation {
+  private get location(): LogLocation {
     return { file: this.file, line: this.line };
   }
 
@@ -230,7 +230,7 @@ export class LogCollector {
     if (source === undefined) {
       if (this.sources.size >= SOURCES_MAX) this.sources.clear();
       source = { repeats: new Map(), last: null, routines: 0, hasFailedSave: false, saveError: null, signal: null };
-      this.sources.set(detached(key), source);
+      this.sources.set(copyString(key), source);
     }
     return source;
   }
@@ -243,7 +243,8 @@ export class LogCollector {
     const decoded = isKnown ? decodeMessage(message) : null;
     const name = decoded?.name;
     const isNotice = !isKnown && message !== '' && rowOf(message, null)?.weight === 'notice';
-    const kind = isKnown || isNotice ? 'known' : message === '' ? kindOfUnknown(text, line.isWarning) : 'warning';
+    const kind =
+      isKnown || isNotice ? 'known' : message === '' ? classifyUnknownMessage(text, line.isWarning) : 'warning';
     if (isNotice) this.addStray({ kind: 'message', line: this.line }, message);
     this.counts[message !== '' || kind === 'routine' ? 'understood' : 'notUnderstood']++;
     if (line.role === 'C' && name === 'saveError')
@@ -252,21 +253,21 @@ export class LogCollector {
     if (line.role === 'C' && name !== 'starting' && name !== 'version') return;
     const source = this.sourceOf(line);
     if (line.precision === 'unix') {
-      if (name === 'signalled') source.signal ??= { ...line, message, ...this.place };
+      if (name === 'signalled') source.signal ??= { ...line, message, ...this.location };
       else if (kind === 'warning') this.addStray({ kind: 'message', line: this.line }, text);
       return;
     }
     this.addSignal(source, line);
     // A successful save matters only after a failed save, or at a shutdown, whose lines may come newest first.
     const isAtExit = source.last?.name === 'finalSave' || source.last?.name === 'exiting';
-    const isNews = decoded !== null && (name !== 'saveSucceeded' || source.hasFailedSave || isAtExit);
+    const isSignificant = decoded !== null && (name !== 'saveSucceeded' || source.hasFailedSave || isAtExit);
     if (name === 'saveFailed' || name === 'saveSucceeded') source.hasFailedSave = name === 'saveFailed';
     const child = name === 'saveFailed' ? this.sources.get(line.label) : undefined;
     const error = child?.saveError;
     if (child !== undefined) child.saveError = null;
     if (error && Math.abs(line.ms - error.ms) <= MS_PER_SECOND)
       this.keep(source, line, error.text, { name: 'saveFailed', groups: [error.text] }, error.line);
-    else this.keep(source, line, isNews ? message : '', isNews ? decoded : null, this.line);
+    else this.keep(source, line, isSignificant ? message : '', isSignificant ? decoded : null, this.line);
     this.followsText = false;
   }
 
@@ -334,7 +335,7 @@ export class LogCollector {
     const entry: Entry = {
       file: this.file,
       line: number,
-      label: last?.label ?? detached(line.label),
+      label: last?.label ?? copyString(line.label),
       pid: line.pid,
       role: line.role,
       message,
@@ -352,18 +353,18 @@ export class LogCollector {
     source.routines = name === 'routine' ? source.routines + 1 : 0;
     if (source.routines > 2 && last !== null) this.idle.add(last);
     source.last = entry;
-    if (this.entries.push(entry) >= ENTRIES_MAX) this.makeRoom();
+    if (this.entries.push(entry) >= ENTRIES_MAX) this.evictEntries();
   }
 
   /** Drops entries until at most 3/4 of `ENTRIES_MAX` remain, which keeps the total cost linear in the input. */
-  private makeRoom(): void {
-    this.entries = withoutCopies(this.entries.filter((entry) => !this.idle.has(entry)));
+  private evictEntries(): void {
+    this.entries = withoutDuplicates(this.entries.filter((entry) => !this.idle.has(entry)));
     this.idle.clear();
     if (this.entries.length <= ENTRIES_MAX * 0.75) return;
     const { since, until } = this.window;
     const lastMs = this.entries.reduce((latest, { ms }) => Math.max(latest, ms), 0);
     const wanted = since ?? until;
-    const centreMs = wanted === undefined ? lastMs : givenMs(wanted, lastMs, since === undefined);
+    const centreMs = wanted === undefined ? lastMs : windowBoundMs(wanted, lastMs, since === undefined);
     const distances = Float64Array.from(this.entries, ({ ms }) => Math.abs(ms - centreMs)).sort();
     const farMs = distances[ENTRIES_MAX / 2] as number;
     let { fromMs, toMs } = this.kept;
@@ -381,7 +382,7 @@ export class LogCollector {
  * Removes duplicate entries, since a log may be given twice or overlap with its rotated copy. Entries from unrelated
  * files are kept, since servers in containers can log identical lines simultaneously.
  */
-const withoutCopies = (entries: readonly Entry[]): Entry[] => {
+const withoutDuplicates = (entries: readonly Entry[]): Entry[] => {
   const byTime = new Map<number, Entry[]>();
   return entries.filter((entry) => {
     const { file, label, pid, role, ms, message, groups } = entry;

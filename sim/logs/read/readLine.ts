@@ -6,8 +6,8 @@
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { isMessage } from '../../events/logMessages.ts';
 import { withoutAnsi } from '../../text/withoutAnsi.ts';
-import { detached } from './detached.ts';
-import { type Fields, fieldsIn, knownFields } from './recordFields.ts';
+import { copyString } from './detached.ts';
+import { type RecordFields, fieldsIn, knownFields } from './recordFields.ts';
 import { MONTHS, NO_YEAR, dayMs, monthOf, timeOfDayMs } from '../logTime.ts';
 
 export interface ServerLine {
@@ -86,19 +86,19 @@ const labelIn = (before: string): string => {
 };
 
 /** A cache of labels by line prefix. It saves most of the time needed to parse a line. */
-export type Labels = Map<string, string>;
+export type LabelCache = Map<string, string>;
 
 const LABELS_MAX = 1000;
 const ANY_TIME = new RegExp(`${ISO}|${TIME}(?:\\.\\d+)?`);
 
-const cachedLabel = (labels: Labels, prefix: string): string => {
+const cachedLabel = (labels: LabelCache, prefix: string): string => {
   if (prefix === '') return '';
   const key = prefix.replace(ANY_TIME, '');
   let label = labels.get(key);
   if (label === undefined) {
     if (labels.size >= LABELS_MAX) labels.clear();
-    label = detached(labelIn(prefix));
-    labels.set(detached(key), label);
+    label = copyString(labelIn(prefix));
+    labels.set(copyString(key), label);
   }
   return label;
 };
@@ -119,7 +119,7 @@ const timeIn = (text: string): Pick<ServerLine, 'ms' | 'precision'> | null => {
 
 const NESTING_MAX = 3;
 
-const ofFields = (fields: Fields, outer: string, labels: Labels, depth: number): ServerLine | null => {
+const lineFromFields = (fields: RecordFields, outer: string, labels: LabelCache, depth: number): ServerLine | null => {
   const { message: whole, source, part, time: stamp = '', role, pid, level = '' } = knownFields(fields);
   if (whole === undefined) return null;
   const message = whole.trimEnd();
@@ -134,12 +134,12 @@ const ofFields = (fields: Fields, outer: string, labels: Labels, depth: number):
 const roleOf = (word: string | undefined): string =>
   word === undefined ? '' : Object.hasOwn(ROLES, word) ? (ROLES[word] as string) : 'C';
 
-const read = (given: string, labels: Labels, depth: number): ServerLine | null => {
+const read = (given: string, labels: LabelCache, depth: number): ServerLine | null => {
   const plain = given.includes('\x1b') ? withoutAnsi(given) : given;
   const text = plain.includes('\xa0') ? plain.replaceAll('\xa0', ' ') : plain;
   const brace = /\},?$/.test(text.slice(-2)) ? text.indexOf('{"') : -1;
   const fields = brace < 0 || brace > PREFIX_LENGTH_MAX ? null : fieldsIn(text.slice(brace).replace(/,$/, ''));
-  if (fields !== null) return ofFields(fields, cachedLabel(labels, text.slice(0, brace)), labels, depth);
+  if (fields !== null) return lineFromFields(fields, cachedLabel(labels, text.slice(0, brace)), labels, depth);
   const lineAt = (
     { index, 0: whole }: RegExpExecArray,
     pid: string | undefined,
@@ -184,11 +184,11 @@ const withoutFrame = (message: string): string => {
 };
 
 /** Reads a server's log line from a structured record. Returns null if no server wrote the record. */
-export const readFields = (fields: Fields, labels: Labels): ServerLine | null =>
-  ofFields(fields, '', labels, NESTING_MAX);
+export const readFields = (fields: RecordFields, labels: LabelCache): ServerLine | null =>
+  lineFromFields(fields, '', labels, NESTING_MAX);
 
 /** Parses a log line. Returns null if no server wrote it. */
-export const readLine = (text: string, labels: Labels = new Map()): ServerLine | null =>
+export const readLine = (text: string, labels: LabelCache = new Map()): ServerLine | null =>
   read(text, labels, NESTING_MAX);
 
 const NEXT_LINE = new RegExp(raw`\s(?=\d{1,10}:[MSCX] \d\d? (?:${MONTHS}) )`);

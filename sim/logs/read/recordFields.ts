@@ -4,7 +4,7 @@
  * Sources: the documentation of Docker, journald, Loki, CloudWatch, ElastiCache, Cloud Logging and Elastic's common schema.
  */
 
-export type Fields = Readonly<Record<string, unknown>>;
+export type RecordFields = Readonly<Record<string, unknown>>;
 
 type FieldName = 'message' | 'time' | 'source' | 'part' | 'role' | 'pid' | 'level';
 
@@ -31,12 +31,12 @@ const RANKS: ReadonlyMap<string, readonly [FieldName, number]> = new Map(
 );
 const NESTING_MAX = 4;
 
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+const isFields = (value: unknown): value is RecordFields => typeof value === 'object' && value !== null;
 
 export const isMessageField = (name: string): boolean => RANKS.get(name.toLowerCase())?.[0] === 'message';
 
 /** Parses the text as a JSON object, or returns null. */
-export const fieldsIn = (text: string): Fields | null => {
+export const fieldsIn = (text: string): RecordFields | null => {
   try {
     const parsed: unknown = JSON.parse(text);
     return isFields(parsed) ? parsed : null;
@@ -46,9 +46,9 @@ export const fieldsIn = (text: string): Fields | null => {
 };
 
 /** Returns the known fields of a record. Nested labels and metadata are searched only for the name of the source. */
-export const knownFields = (record: Fields): Partial<Record<FieldName, string>> => {
+export const knownFields = (record: RecordFields): Partial<Record<FieldName, string>> => {
   const [found, ranks]: [Partial<Record<FieldName, string>>, Partial<Record<FieldName, number>>] = [{}, {}];
-  const visit = (fields: Fields, outer: string, depth: number): void => {
+  const visit = (fields: RecordFields, outer: string, depth: number): void => {
     for (const key in fields) {
       const [value, path] = [fields[key], key.toLowerCase()];
       if (isFields(value) && depth < NESTING_MAX) visit(value, path, depth + 1);

@@ -38,7 +38,7 @@ const FAILURE =
   /\b(?:error|fail(?!over)|unable|can't|cannot|could not|abort|refus|denied|corrupt|deleting keys|received (?:sig|shutdown)|exiting now)/i;
 
 /** Classifies a message that the decoder does not know. It is a `warning` if its level or text shows a failure. */
-export const kindOfUnknown = (message: string, isWarning: boolean): 'routine' | 'warning' | 'other' => {
+export const classifyUnknownMessage = (message: string, isWarning: boolean): 'routine' | 'warning' | 'other' => {
   const isRoutine = ROUTINE.test(message);
   if (isRoutine && !isWarning) return 'routine';
   if (BENIGN.test(message)) return 'routine';
@@ -47,5 +47,5 @@ export const kindOfUnknown = (message: string, isWarning: boolean): 'routine' | 
 };
 
 /** Returns whether text without a server's log prefix shows that a server failed to start, or crashed. */
-export const isAlarm = (text: string): boolean =>
+export const isFatalText = (text: string): boolean =>
   /FATAL CONFIG FILE ERROR|Fatal error, can't open config|Killed process \d+ \((?:redis|valkey)|OOMKilled/.test(text);

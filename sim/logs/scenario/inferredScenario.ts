@@ -5,23 +5,23 @@ import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { VERSION_NAMES, type VersionName, versionOf } from '../../../engine/index.ts';
 import { duration } from '../../text/wording.ts';
 import { VERSION_DEFAULT } from '../../topology/topology.ts';
-import { signsOf } from '../incidents/episodes.ts';
-import type { Findings } from '../incidents/finding.ts';
-import { type Comparison, failureComparison } from './reproduction.ts';
-import { type LogEvent, isKind, isRoleChange, isVerdict } from '../history/logEvent.ts';
+import { eventsBeforeReplacement } from '../incidents/episodes.ts';
+import type { IncidentFindings } from '../incidents/finding.ts';
+import { type ReproductionCriteria, failureComparison } from './reproduction.ts';
+import { type LogEvent, isKind, isMarkedDown, isRoleChange } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import type { LogAnalysis } from '../logReport.ts';
 import { nearestMultiple } from '../logTime.ts';
 import type { PrimaryIncident } from '../incidents/primaryIncident.ts';
 import { downAfterOf, givenTimeout } from '../incidents/timeouts.ts';
-import type { Setting } from '../read/givenSettings.ts';
+import type { GivenSetting } from '../read/givenSettings.ts';
 import { lastUpTo, within } from '../within.ts';
 
 export interface InferredScenario {
   /** The contents of a scenario file. */
   readonly file: object;
-  readonly incident: Findings;
-  readonly comparison: Comparison;
+  readonly incident: IncidentFindings;
+  readonly comparison: ReproductionCriteria;
   /** The values that were assumed because the logs do not show them. */
   readonly assumptions: readonly Phrase[];
   /** The changes that `--why` must not try, because they would only undo an artificial setting of this scenario. */
@@ -45,7 +45,7 @@ const COPIED: readonly string[] = [
 
 const seconds = (ms: number): number => Math.max(MS_PER_SECOND / 2, nearestMultiple(ms, MS_PER_SECOND / 2));
 
-class Draft {
+class ScenarioDraft {
   readonly assumptions: Phrase[] = [];
   readonly untried: string[] = [];
   readonly history: LogHistory;
@@ -57,11 +57,11 @@ class Draft {
   constructor(history: LogHistory, found: PrimaryIncident) {
     this.history = history;
     this.found = found;
-    this.signs = signsOf(found.episode);
+    this.signs = eventsBeforeReplacement(found.episode);
     const { earliestMs, latestMs } = found.incident.outage?.began ?? {};
     const lastMs = latestMs ?? found.incident.fromMs;
     // If no server marked the primary down, the fault was short, however long the gap in the primary's log.
-    const firstMs = Math.max(earliestMs ?? lastMs, this.signs.some(isVerdict) ? 0 : lastMs - MS_PER_SECOND);
+    const firstMs = Math.max(earliestMs ?? lastMs, this.signs.some(isMarkedDown) ? 0 : lastMs - MS_PER_SECOND);
     this.beganMs = (firstMs + lastMs) / 2;
   }
 
@@ -96,7 +96,7 @@ export const versionIn = (history: LogHistory, assumptions: Phrase[]): VersionNa
   return version;
 };
 
-const replicasIn = ({ history, found: { episode }, beganMs }: Draft): readonly string[] => {
+const replicasIn = ({ history, found: { episode }, beganMs }: ScenarioDraft): readonly string[] => {
   const { primary, successor } = episode;
   const own = (['synced', 'connectFailed'] as const)
     .flatMap((kind) => history.all(kind))
@@ -122,7 +122,7 @@ const replicasIn = ({ history, found: { episode }, beganMs }: Draft): readonly s
   return all.filter((name) => name !== primary).slice(0, SERVERS_MAX);
 };
 
-const persistenceIn = (draft: Draft): readonly string[][] => {
+const persistenceIn = (draft: ScenarioDraft): readonly string[][] => {
   const { history, found } = draft;
   if (history.given.only('appendonly')?.value === 'yes') return [['appendonly', 'yes']];
   const saves = history.given.all('save');
@@ -149,10 +149,10 @@ const persistenceIn = (draft: Draft): readonly string[][] => {
  * Returns a server's directives from the user's files. A file named after a server applies to that server. Other files,
  * and all files of a cluster, apply to every server where they agree.
  */
-const settingsOf = ({ history, found }: Draft, server: string): readonly string[][] =>
+const settingsOf = ({ history, found }: ScenarioDraft, server: string): readonly string[][] =>
   COPIED.flatMap((setting) => {
     const lines = history.given.all(setting);
-    const ownerOf = ({ file }: Setting): string | undefined =>
+    const ownerOf = ({ file }: GivenSetting): string | undefined =>
       history.nodes.find(({ name }) =>
         file
           .replace(/\.\w+$/, '')
@@ -169,7 +169,7 @@ const settingsOf = ({ history, found }: Draft, server: string): readonly string[
   });
 
 /** Returns failover-timeout: as configured, or else inferred from the delay that a sentinel logged after its vote. */
-const failoverTimeoutIn = (draft: Draft): number => {
+const failoverTimeoutIn = (draft: ScenarioDraft): number => {
   const { history, found } = draft;
   const delay = history.between('delayed', found.incident.fromMs, found.episode.untilMs)[0];
   const vote = delay && lastUpTo(history.all('voted', delay.node), delay.atMs);
@@ -183,7 +183,7 @@ const failoverTimeoutIn = (draft: Draft): number => {
   );
 };
 
-interface Watchers {
+interface InferredSentinels {
   readonly processes: readonly { readonly name: string; readonly kind: 'sentinel' }[];
   readonly watch?: { readonly quorum: number; readonly downAfterMs: number; readonly failoverTimeoutMs: number };
   /** The sentinels that were down before the primary failed. `lost` lists the sentinels that failed with it. */
@@ -195,7 +195,11 @@ interface Watchers {
  * Infers the sentinels' names. One sentinel may have several names, and several may share an address, so each kind of
  * evidence gives a count and the largest is used.
  */
-const sentinelsIn = (draft: Draft, observer: string | undefined, ofOthers: readonly LogEvent[]): Set<string> => {
+const sentinelsIn = (
+  draft: ScenarioDraft,
+  observer: string | undefined,
+  ofOthers: readonly LogEvent[],
+): Set<string> => {
   const { history, signs, beganMs, found } = draft;
   const { aliases, nodes } = history;
   const logged = nodes.filter(({ isSentinel }) => isSentinel).map(({ name }) => name);
@@ -228,7 +232,7 @@ const sentinelsIn = (draft: Draft, observer: string | undefined, ofOthers: reado
   return known;
 };
 
-const watchersIn = (draft: Draft): Watchers => {
+const inferSentinels = (draft: ScenarioDraft): InferredSentinels => {
   const { history, signs, beganMs, found } = draft;
   const suspicion = signs.find(isKind('suspected'));
   const logged = history.nodes.filter(({ isSentinel }) => isSentinel).map(({ name }) => name);
@@ -272,7 +276,10 @@ const watchersIn = (draft: Draft): Watchers => {
 };
 
 /** Returns how long the fault lasted, or null if the logs do not show its end. */
-const lengthOf = ({ history, found: { episode, incident }, beganMs }: Draft, timeoutMs: number): number | null => {
+const faultDurationMs = (
+  { history, found: { episode, incident }, beganMs }: ScenarioDraft,
+  timeoutMs: number,
+): number | null => {
   const { primary, untilMs } = episode;
   const [end] = [
     ...history.between('starting', incident.fromMs, untilMs, primary),
@@ -286,10 +293,14 @@ const lengthOf = ({ history, found: { episode, incident }, beganMs }: Draft, tim
 };
 
 /** Returns whether to simulate a client that stays with the old primary, which kept running after it was replaced. */
-const hasWaitingClient = ({ found, history }: Draft): boolean =>
+const hasWaitingClient = ({ found, history }: ScenarioDraft): boolean =>
   found.incident.loss?.extent === 'bytes' && !history.isCluster;
 
-const faultSteps = (draft: Draft, { processes, lost }: Watchers, forMs: number | null): readonly object[] => {
+const faultSteps = (
+  draft: ScenarioDraft,
+  { processes, lost }: InferredSentinels,
+  forMs: number | null,
+): readonly object[] => {
   const { fault, episode } = draft.found;
   const target = draft.name(episode.primary);
   const when = { atMs: FAULT_AT_MS };
@@ -354,7 +365,7 @@ const faultSteps = (draft: Draft, { processes, lost }: Watchers, forMs: number |
  * Returns the plan steps for replicas that were down when the failover was due. Each is killed before the primary's
  * fault, and restarted when the logs show it back.
  */
-const replicaSteps = (draft: Draft, replicas: readonly string[]): readonly object[] => {
+const replicaSteps = (draft: ScenarioDraft, replicas: readonly string[]): readonly object[] => {
   const { history, beganMs, signs } = draft;
   const verdict = signs.find(isKind('suspected', 'failed', 'toldFailed'));
   if (verdict === undefined) return [];
@@ -379,7 +390,7 @@ const replicaSteps = (draft: Draft, replicas: readonly string[]): readonly objec
 };
 
 /** Returns the plan steps for the role changes that a client requested after the fault. */
-const manualSteps = (draft: Draft): readonly { readonly when: { readonly atMs: number } }[] => {
+const manualSteps = (draft: ScenarioDraft): readonly { readonly when: { readonly atMs: number } }[] => {
   const { episode } = draft.found;
   const whenOf = (atMs: number): { readonly atMs: number } => ({
     atMs: FAULT_AT_MS + Math.min(FAULT_MS_MAX, Math.max(0, Math.floor(atMs - draft.beganMs))),
@@ -406,7 +417,7 @@ const manualSteps = (draft: Draft): readonly { readonly when: { readonly atMs: n
 };
 
 /** Returns cluster-node-timeout: as configured, or else estimated, given that FAIL comes after one to two timeouts. */
-const nodeTimeoutIn = (draft: Draft): number => {
+const nodeTimeoutIn = (draft: ScenarioDraft): number => {
   const { history, signs, found, beganMs } = draft;
   const verdict = signs.find(isKind('failed', 'toldFailed'));
   const isDated = verdict !== undefined && (found.incident.outage?.began.earliestMs ?? null) !== null;
@@ -424,19 +435,19 @@ export const failureScenario = (
   name: string,
 ): InferredScenario | null => {
   const { history } = analysis;
-  const draft = new Draft(history, found);
+  const draft = new ScenarioDraft(history, found);
   const primary = draft.name(found.episode.primary);
   const version = versionIn(history, draft.assumptions);
   const replicas = replicasIn(draft);
   for (const replica of replicas) draft.name(replica);
-  const watchers: Watchers = history.isCluster ? { processes: [], gone: [], lost: [] } : watchersIn(draft);
+  const watchers: InferredSentinels = history.isCluster ? { processes: [], gone: [], lost: [] } : inferSentinels(draft);
   const nodeTimeoutMs = history.isCluster ? nodeTimeoutIn(draft) : 0;
   const directives = [
     ...persistenceIn(draft),
     ...(history.isCluster ? [['cluster-node-timeout', String(nodeTimeoutMs)]] : []),
   ];
   const timeoutMs = watchers.watch?.downAfterMs ?? nodeTimeoutMs;
-  const forMs = lengthOf(draft, timeoutMs);
+  const forMs = faultDurationMs(draft, timeoutMs);
   if (replicas.length === 0 && !history.isCluster) draft.assumptions.push(said`no replica`);
   const manual = manualSteps(draft);
   const steps = [...faultSteps(draft, watchers, forMs), ...manual];

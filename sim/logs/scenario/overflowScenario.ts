@@ -2,7 +2,7 @@
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
-import type { Findings } from '../incidents/finding.ts';
+import type { IncidentFindings } from '../incidents/finding.ts';
 import { type InferredScenario, versionIn } from './inferredScenario.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { fillRateOf } from '../incidents/lesserIncidents.ts';
@@ -12,7 +12,11 @@ const START_AT_MS = 20_000;
 const DATA_ASSUMED = '1GB';
 
 /** Infers a scenario from a logged output buffer overflow. Returns null unless the buffer filled during a full sync. */
-export const overflowScenario = (history: LogHistory, incident: Findings, name: string): InferredScenario | null => {
+export const overflowScenario = (
+  history: LogHistory,
+  incident: IncidentFindings,
+  name: string,
+): InferredScenario | null => {
   const overflows = history
     .between('overflowed', incident.fromMs, incident.toMs)
     .filter(({ other }) => other === incident.node);

@@ -81,9 +81,9 @@ const stageOf = (event: LogEvent): Stage | null => {
   }
 };
 
-const OF_PRIMARY: readonly Stage[] = ['MISCONF', 'restarted', 'emptied', 'demoted'];
+const PRIMARY_STAGES: readonly Stage[] = ['MISCONF', 'restarted', 'emptied', 'demoted'];
 /** The stages of detection and election. After a promotion, they are only late reactions of other sentinels. */
-const OF_DETECTION: readonly Stage[] = ['suspected', 'agreed', 'notElected', 'noGoodReplica', 'timedOut', 'tooOld'];
+const DETECTION_STAGES: readonly Stage[] = ['suspected', 'agreed', 'notElected', 'noGoodReplica', 'timedOut', 'tooOld'];
 
 /** The longest time between an expired election and its retry. A log excerpt may begin with the expired election. */
 const RETRY_MS_MAX = 60 * MS_PER_SECOND;
@@ -96,7 +96,9 @@ const stagesOf = ({ history, primaries }: LogAnalysis, found: PrimaryIncident): 
   );
   const stages = all.flatMap((event): readonly Stage[] => {
     const stage = stageOf(event);
-    return stage === null || (OF_DETECTION.includes(stage) && event.atMs > (replaced?.atMs ?? Infinity)) ? [] : [stage];
+    return stage === null || (DETECTION_STAGES.includes(stage) && event.atMs > (replaced?.atMs ?? Infinity))
+      ? []
+      : [stage];
   });
   // In a cluster, an overlapping failure of another primary matters, because primaries vote in elections.
   const isJoint =
@@ -142,7 +144,7 @@ export interface Reproduction {
 const SEEDS: readonly number[] = [1, 2, 3, 4, 5];
 
 /** The criteria for comparing the logs of a simulated run with the user's logs. */
-export interface Comparison {
+export interface ReproductionCriteria {
   readonly logged: readonly Stage[];
   /** Returns the stages of a run, limited to stages that the user's logs could have shown. */
   readonly stagesIn: (analysis: LogAnalysis) => readonly Stage[];
@@ -153,7 +155,11 @@ export interface Comparison {
 }
 
 /** Returns the criteria for reproducing a primary's failure. `primary` is the failed primary's name in the scenario. */
-export const failureComparison = (analysis: LogAnalysis, found: PrimaryIncident, primary: string): Comparison => {
+export const failureComparison = (
+  analysis: LogAnalysis,
+  found: PrimaryIncident,
+  primary: string,
+): ReproductionCriteria => {
   const { history } = analysis;
   const logged = stagesOf(analysis, found);
   const [first] = found.episode.events;
@@ -161,7 +167,7 @@ export const failureComparison = (analysis: LogAnalysis, found: PrimaryIncident,
   const isCut = first !== undefined && !history.covers(first.node, first.atMs - RETRY_MS_MAX, -Infinity);
   const isVisible = (stage: Stage): boolean =>
     logged.includes(stage) ||
-    (OF_PRIMARY.includes(stage)
+    (PRIMARY_STAGES.includes(stage)
       ? history.of(found.episode.primary).length > 0
       : stage === 'promoted' || (history.hasWatchers && stage !== 'agreed' && !(isCut && stage === 'suspected')));
   return {
@@ -181,7 +187,7 @@ const overflowStages = (count: number): readonly Stage[] =>
   (['overflowed', 'overflowedAgain'] as const).slice(0, count);
 
 /** Returns the criteria for reproducing buffer overflows. `fromMs` is when the scenario restarts the replica. */
-export const overflowComparison = (count: number, fromMs: number): Comparison => ({
+export const overflowComparison = (count: number, fromMs: number): ReproductionCriteria => ({
   logged: overflowStages(count),
   stagesIn: ({ history }) =>
     overflowStages(history.between('overflowed', (history.events[0]?.atMs ?? 0) + fromMs, Infinity).length),
@@ -215,7 +221,7 @@ const hasLostAll = ({ outcome }: RunReport): boolean =>
 
 export const reproduce = (
   scenario: ResolvedScenario,
-  { logged, stagesIn, excludesPromotion, losesAll }: Comparison,
+  { logged, stagesIn, excludesPromotion, losesAll }: ReproductionCriteria,
 ): { readonly reproduction: Reproduction; readonly report: RunReport } => {
   const results: (ReturnType<typeof reproduce> & { readonly common: number })[] = [];
   for (const seed of SEEDS) {

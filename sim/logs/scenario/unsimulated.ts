@@ -8,7 +8,7 @@ import type { PrimaryIncident } from '../incidents/primaryIncident.ts';
 export const hasScenario = ({ incident }: PrimaryIncident): boolean => incident.loss !== undefined;
 
 /** Describes the incident's fault if no plan step can simulate it. Returns null otherwise. */
-export const unsimulated = ({ incident, episode: { events }, fault }: PrimaryIncident): Phrase | null => {
+export const unsupportedFault = ({ incident, episode: { events }, fault }: PrimaryIncident): Phrase | null => {
   const { text = '' } = (fault === 'diskError' && events.find(isKind('MISCONF'))) || {};
   if (/: |by signal/.test(text) && !text.includes('No space left')) return said`the error "${text}"`;
   if (incident.statements.some(({ kind, basis }) => kind === 'wrongRole' && basis === 'advice'))
@@ -22,6 +22,9 @@ export const isWorthTrying = (found: PrimaryIncident, servers: number): boolean 
   const { fault, incident } = found;
   const isKnown = fault !== 'unreachable' || (incident.outage?.began.earliestMs ?? null) !== null;
   return (
-    hasScenario(found) && unsimulated(found) === null && isKnown && (incident.outage?.ended !== null || servers > 1)
+    hasScenario(found) &&
+    unsupportedFault(found) === null &&
+    isKnown &&
+    (incident.outage?.ended !== null || servers > 1)
   );
 };

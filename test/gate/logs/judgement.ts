@@ -3,8 +3,8 @@
  * statement needs its own check.
  */
 import type {
-  Incident,
   InferredKind,
+  LogIncident,
   LogStatement,
   ShownKind,
   UnknownKind,
@@ -202,7 +202,7 @@ export class Judge {
     const outages = this.report.incidents
       .filter(({ outage }) => outage !== undefined)
       .sort((a, b) => (a.outage?.began.latestMs ?? 0) - (b.outage?.began.latestMs ?? 0));
-    const serversOf = ({ node, successor = '' }: Incident) =>
+    const serversOf = ({ node, successor = '' }: LogIncident) =>
       [node, successor].flatMap((name) => this.truth.ownersOf(name));
     return outages.flatMap((one, index) =>
       outages

@@ -1,6 +1,6 @@
 /** Queries on a recorded run, for checking a report of its logs. Times are simulated unless named as report times. */
 import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
-import type { Citation, Incident, LogStatement } from '../../../sim/logs/incidents/finding.ts';
+import type { Citation, LogIncident, LogStatement } from '../../../sim/logs/incidents/finding.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
 import { type Damage, type Files, type Line, START_MS } from './collectors.ts';
 import type { Recording } from './recording.ts';
@@ -17,7 +17,7 @@ export interface TrueLine extends Line {
 /** A statement of the report, with the context needed to check it. */
 export interface Claim {
   readonly truth: Truth;
-  readonly incident: Incident;
+  readonly incident: LogIncident;
   readonly statement: LogStatement;
   readonly text: string;
   /** The server log lines that the statement cites. */
@@ -74,7 +74,7 @@ export class Truth {
     return ms - aheadMs - (isDated ? 0 : YEAR_SHIFT_MS);
   }
 
-  claim(report: LogReport, incident: Incident, statement: LogStatement): Claim {
+  claim(report: LogReport, incident: LogIncident, statement: LogStatement): Claim {
     const linesOf = ({ lines }: LogStatement) => lines.flatMap((one) => this.lineAt(one) ?? []);
     const lines = linesOf(statement);
     const errors = incident.statements.flatMap(linesOf).map((line) => this.reportMs(line, report) - line.atMs);

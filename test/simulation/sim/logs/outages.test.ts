@@ -1,13 +1,14 @@
 /** Analyses the logs of real outages, and compares the report with the known faults and the writers' own counts. */
 import { describe, expect, test } from 'vitest';
-import type { Incident, TimeBounds } from '../../../../sim/logs/incidents/finding.ts';
-import { byHarm } from '../../../../sim/logs/incidentLines.ts';
+import type { LogIncident, TimeBounds } from '../../../../sim/logs/incidents/finding.ts';
+import { bySeverity } from '../../../../sim/logs/incidentLines.ts';
 import { COLLECTORS, type Files, analysed } from '../../../gate/logs/collectors.ts';
 import { outageFiles, outageLines, timeOf } from '../../../support/outageLogs.ts';
 
-const first = (files: Files): Incident => byHarm(analysed(files).report.incidents)[0] ?? expect.fail('no incident');
-const textsOf = ({ statements }: Incident) => statements.map(({ text }) => text);
-const kindsOf = ({ statements }: Incident, topic: string) =>
+const first = (files: Files): LogIncident =>
+  bySeverity(analysed(files).report.incidents)[0] ?? expect.fail('no incident');
+const textsOf = ({ statements }: LogIncident) => statements.map(({ text }) => text);
+const kindsOf = ({ statements }: LogIncident, topic: string) =>
   statements.filter((one) => one.topic === topic).map(({ kind, basis }) => `${basis} ${kind}`);
 const only = (files: Files, names: RegExp): Files =>
   Object.fromEntries(Object.entries(files).filter(([name]) => names.test(name)));

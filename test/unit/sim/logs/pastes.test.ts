@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { MESSAGE_SECTIONS } from '../../../../sim/logs/messages/messageTable.ts';
-import { isWorthTrying, unsimulated } from '../../../../sim/logs/scenario/unsimulated.ts';
+import { isWorthTrying, unsupportedFault } from '../../../../sim/logs/scenario/unsimulated.ts';
 import { type Files, analysed, printed } from '../../../gate/logs/collectors.ts';
 import { filesIn, outageFiles } from '../../../support/outageLogs.ts';
 
@@ -44,7 +44,7 @@ test('a scenario is suggested only if the logs show enough, and not for a crashe
   const pastes = ['child-signal', 'long-election', 'harmless-line-withdraws', 'votes-without-majority', 'voter-only'];
   expect(pastes.filter((name) => isSuggested(pasteOf(name)))).toEqual([]);
   expect(['killed', 'paused', 'forgotten'].filter((name) => !isSuggested(outageFiles(name)))).toEqual([]);
-  expect(analysed(pasteOf('child-signal')).primaries.map(unsimulated)).toEqual([expect.anything()]);
+  expect(analysed(pasteOf('child-signal')).primaries.map(unsupportedFault)).toEqual([expect.anything()]);
 });
 
 test('a primary that becomes its own replica soon after its first start has an outage', () => {

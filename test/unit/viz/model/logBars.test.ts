@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { byHarm } from '../../../../sim/logs/incidentLines.ts';
+import { bySeverity } from '../../../../sim/logs/incidentLines.ts';
 import { logBars } from '../../../../viz/model/logBars.ts';
 import { type Files, analysed } from '../../../gate/logs/collectors.ts';
 import { outageFiles } from '../../../support/outageLogs.ts';
 
 const drawn = (files: Files) => {
   const { incidents, nodes } = analysed(files).report;
-  const { servers, rivals } = logBars(byHarm(incidents)[0] ?? expect.fail('no incident'), nodes);
+  const { servers, rivals } = logBars(bySeverity(incidents)[0] ?? expect.fail('no incident'), nodes);
   return {
     roles: servers.map(({ bars }) => bars.map(({ what }) => what).join(' ')),
     rivalSeconds: rivals.map(({ fromMs, toMs }) => Math.round((toMs - fromMs) / 1000)),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ENTRIES_MAX, LogCollector } from '../../../../../sim/logs/read/logCollector.ts';
 import { RECORD_LENGTH_MAX } from '../../../../../sim/logs/read/exportedRecords.ts';
 import { analyseLogs } from '../../../../../sim/logs/logReport.ts';
-import { dayMs, parseGivenTime } from '../../../../../sim/logs/logTime.ts';
+import { dayMs, parseWindowBound } from '../../../../../sim/logs/logTime.ts';
 import { logLineText } from '../../../../../engine/core/logLine.ts';
 import { analysed } from '../../../../gate/logs/collectors.ts';
 import { outageFiles, timeOf } from '../../../../support/outageLogs.ts';
@@ -62,7 +62,7 @@ test('a day of repeated connection errors collapses into two entries with exact 
 
 test.each([
   [{}, 2 * ENTRIES_MAX - 1],
-  [{ until: parseGivenTime('2026-12-23T00:10') ?? expect.fail('a time') }, 599],
+  [{ until: parseWindowBound('2026-12-23T00:10') ?? expect.fail('a time') }, 599],
 ])(
   'with too many log events, those near the window %j are kept and the report warns',
   { tags: 'nightly' },
