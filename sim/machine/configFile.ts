@@ -10,12 +10,12 @@ import type { SimDirectory } from '../disk/dataDirectory.ts';
 import { type ConfigFileKeeping, type ProcessSpec, configFileOf } from '../topology/topology.ts';
 
 /** Returns how the configuration file is treated at this start. `isNewPod` is false if only the container restarts. */
-export const keepingAt = (spec: ProcessSpec, isNewPod: boolean): Exclude<ConfigFileKeeping, 'ofPod'> => {
+export const configPolicyAt = (spec: ProcessSpec, isNewPod: boolean): Exclude<ConfigFileKeeping, 'ofPod'> => {
   const keeping = configFileOf(spec);
   return keeping !== 'ofPod' ? keeping : isNewPod ? 'rewritten' : 'kept';
 };
 
-type Keeping = Exclude<ConfigFileKeeping, 'none' | 'ofPod'>;
+type ConfigPolicy = Exclude<ConfigFileKeeping, 'none' | 'ofPod'>;
 
 /** The path of the configuration file, relative to the data directory. */
 export const CONFIG_FILE: Bytes = bytes('redis.conf');
@@ -27,7 +27,7 @@ export const configText = (directives: readonly (readonly string[])[]): Bytes =>
 /** Prepares the configuration file as the entrypoint would, and returns the text that the server will read. */
 export const prepareConfigFile = (
   directory: SimDirectory,
-  keeping: Keeping,
+  keeping: ConfigPolicy,
   directives: readonly (readonly string[])[],
   path: Bytes = CONFIG_FILE,
 ): Bytes => {
@@ -42,7 +42,7 @@ export const prepareConfigFile = (
  */
 export const preparedText = (
   present: Bytes | null,
-  keeping: Keeping,
+  keeping: ConfigPolicy,
   directives: readonly (readonly string[])[],
 ): Bytes => {
   if (present === null || keeping === 'rewritten') return configText(directives);

@@ -51,7 +51,7 @@ export const runEntrypoint = (
     return;
   }
   const proceed = (directives: Directives): void => {
-    const primary = followed(directives);
+    const primary = configuredPrimary(directives);
     if (primary === null || entrypoint.waitForPrimaryMs === 0) start(directives);
     else {
       waitForPort(host, primary, entrypoint.waitForPrimaryMs, (isOpen) =>
@@ -65,9 +65,9 @@ export const runEntrypoint = (
   else
     findPrimary(host, spec, ask, container, (answer) => {
       if (answer === 'dead') fail(host, 'the primary that the sentinels name does not answer');
-      else if (answer !== null) proceed(toldOf(spec, address, answer));
+      else if (answer !== null) proceed(directivesForPrimary(spec, address, answer));
       else if (ask.otherwise === 'primary')
-        proceed(toldOf(spec, address, earlierPrimary(container) ?? ownServer(spec, address)));
+        proceed(directivesForPrimary(spec, address, earlierPrimary(container) ?? ownServer(spec, address)));
       else if (ask.otherwise === 'directives') proceed(spec.directives);
       else fail(host, 'no sentinel knows the primary');
     });
@@ -93,7 +93,7 @@ const initPod = (
     );
   else if (container.serverConf === undefined)
     script.findPrimary((primary) =>
-      start(primary === null ? spec.directives : toldOf(spec, container.address, primary)),
+      start(primary === null ? spec.directives : directivesForPrimary(spec, container.address, primary)),
     );
   else {
     const conf = container.serverConf();
@@ -121,14 +121,14 @@ const fail = (host: Host, reason: string): void => {
 /**
  * The primary that the sentinels report, `dead` if it is unreachable, or null if no sentinel has reported a primary.
  */
-type Answer = ServerName | 'dead' | null;
+type PrimaryLookup = ServerName | 'dead' | null;
 
 const findPrimary = (
   host: Host,
   spec: ProcessSpec,
   ask: AskSentinels,
   container: Container,
-  done: (answer: Answer) => void,
+  done: (answer: PrimaryLookup) => void,
 ): void => {
   const starting = {
     host,
@@ -148,7 +148,7 @@ const askPrimary = (
   ask: AskSentinels,
   container: Container,
   questions: number,
-  done: (answer: Answer) => void,
+  done: (answer: PrimaryLookup) => void,
 ): void => {
   askOnce(host, ask, container, ask.tries, (answer) => {
     if (questions <= 1 || answer === null) done(answer);
@@ -161,20 +161,20 @@ const askOnce = (
   ask: AskSentinels,
   container: Container,
   triesLeft: number,
-  done: (answer: Answer) => void,
+  done: (answer: PrimaryLookup) => void,
 ): void => {
   const { primaryName: name, password, service } = ask;
-  const again = (answer: Answer): void => {
+  const again = (answer: PrimaryLookup): void => {
     if (triesLeft <= 1) done(answer);
     else host.setTimer(ms(ask.pauseMs), () => askOnce(host, ask, container, triesLeft - 1, done));
   };
   const sentinels = service === undefined ? ask.sentinels : oneOf(host, container.served(ask.sentinels));
-  const circle = new Sentinels(
+  const sentinelClient = new Sentinels(
     host,
     { name, sentinels, ...(password === null ? {} : { password }) },
     service?.timeoutMs,
   );
-  circle.askPrimary((server) => {
+  sentinelClient.askPrimary((server) => {
     if (server === null) again(null);
     else if (ask.mustAnswer !== true) done(server);
     else waitForPort(host, server, ANSWERS_WITHIN_MS, (isOpen) => (isOpen ? done(server) : again('dead')));
@@ -182,13 +182,13 @@ const askOnce = (
 };
 
 /** Picks one address at random, as a Service does. Returns none if no pod is ready: the connection is refused. */
-const oneOf = (host: Host, places: readonly string[]): readonly string[] => {
-  const chosen = places.length === 0 ? undefined : places[host.entropy(1).charCodeAt(0) % places.length];
+const oneOf = (host: Host, addresses: readonly string[]): readonly string[] => {
+  const chosen = addresses.length === 0 ? undefined : addresses[host.entropy(1).charCodeAt(0) % addresses.length];
   return chosen === undefined ? [] : [chosen];
 };
 
 /** Returns the process's directives for the case that the primary is at `server`. */
-const toldOf = (spec: ProcessSpec, address: Bytes, server: ServerName): Directives => {
+const directivesForPrimary = (spec: ProcessSpec, address: Bytes, server: ServerName): Directives => {
   if (spec.kind === 'sentinel') return withMonitored(spec.directives, server.host, server.port);
   const others = spec.directives.filter(([name]) => name !== REPLICAOF);
   return isOwn(spec, address, server) ? others : [...others, [REPLICAOF, server.host, String(server.port)]];
@@ -213,7 +213,7 @@ const ownServer = (spec: ProcessSpec, address: Bytes): ServerName => {
   return { host: bytes(announced ?? address), port: monitoredServer(spec.directives)?.port ?? 0 };
 };
 
-const followed = (directives: Directives): ServerName | null => {
+const configuredPrimary = (directives: Directives): ServerName | null => {
   const words = directives.findLast(([name]) => name === REPLICAOF);
   return words === undefined ? null : parseServerName(`${words[1]}:${words[2]}`);
 };
@@ -235,21 +235,26 @@ const waitForPort = (host: Host, server: ServerName, limitMs: number, done: (isO
   });
   const connected = (result: Connection | NetError): void => {
     if (isOver) return;
-    if (typeof result === 'string') retry = host.setTimer(ms(WAIT_FOR_PORT_EVERY_MS), knock);
+    if (typeof result === 'string') retry = host.setTimer(ms(WAIT_FOR_PORT_EVERY_MS), tryConnect);
     else {
       result.close();
       over();
       done(true);
     }
   };
-  const knock = (): void =>
+  const tryConnect = (): void =>
     host.resolve(server.host, ([address]) => {
       if (isOver) return;
-      if (address === undefined) retry = host.setTimer(ms(WAIT_FOR_PORT_EVERY_MS), knock);
-      else attempt = host.connect(address, server.port, { keepAliveMs: ms(0), bind: null }, DEAF, connected);
+      if (address === undefined) retry = host.setTimer(ms(WAIT_FOR_PORT_EVERY_MS), tryConnect);
+      else
+        attempt = host.connect(address, server.port, { keepAliveMs: ms(0), bind: null }, IGNORING_HANDLERS, connected);
     });
-  knock();
+  tryConnect();
 };
 
 /** Connection handlers that ignore everything, for a connection that only tests whether a port is open. */
-const DEAF = Object.freeze({ onData: (): void => {}, onWritable: (): void => {}, onClose: (): void => {} });
+const IGNORING_HANDLERS = Object.freeze({
+  onData: (): void => {},
+  onWritable: (): void => {},
+  onClose: (): void => {},
+});

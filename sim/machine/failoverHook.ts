@@ -17,7 +17,7 @@ import { LOOPBACK } from '../net/netStack.ts';
 import type { FailoverHook } from '../topology/platform.ts';
 import { type ProcessSpec, passwordOf } from '../topology/topology.ts';
 
-const LOOK_EVERY_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 
 /** The pod in which a hook runs. */
 export interface HookPod {
@@ -33,7 +33,7 @@ export const runFailoverHook = (pod: HookPod, spec: ProcessSpec, hook: FailoverH
   adminProgram({
     name: 'preStop',
     password: passwordOf(spec) ?? undefined,
-    passwords: new Map((hook.sentinels ?? []).map((place) => [place, hook.password])),
+    passwords: new Map((hook.sentinels ?? []).map((address) => [address, hook.password])),
     *script() {
       if (hook.script === 'sleep') yield* sleepAndSave(pod, own, hook);
       else if (hook.script === 'demotion') yield* awaitDemotion(pod, own, hook);
@@ -51,8 +51,8 @@ function* askSentinel({ host, served }: HookPod, hook: FailoverHook, command: st
   return chosen === undefined ? null : yield* ask(bytes(chosen), 'SENTINEL', command, hook.primaryName ?? '');
 }
 
-function* infoOf(place: Bytes): AdminScript<ReplicationInfo | null> {
-  const reply = yield* ask(place, 'INFO', 'replication');
+function* infoOf(address: Bytes): AdminScript<ReplicationInfo | null> {
+  const reply = yield* ask(address, 'INFO', 'replication');
   return reply instanceof AdminFailure ? null : replicationInfo(reply);
 }
 
@@ -68,9 +68,9 @@ function* sleepAndSave(pod: HookPod, own: Bytes, hook: FailoverHook): AdminScrip
 function* awaitDemotion(pod: HookPod, own: Bytes, hook: FailoverHook): AdminScript<void> {
   if ((yield* infoOf(own))?.isPrimary !== true) return;
   yield* askSentinel(pod, hook, 'FAILOVER');
-  for (let waitedMs = 0; waitedMs < (hook.waitMs ?? 0); waitedMs += LOOK_EVERY_MS) {
+  for (let waitedMs = 0; waitedMs < (hook.waitMs ?? 0); waitedMs += POLL_INTERVAL_MS) {
     if ((yield* infoOf(own))?.isPrimary === false) return;
-    yield* sleepFor(LOOK_EVERY_MS);
+    yield* sleepFor(POLL_INTERVAL_MS);
   }
 }
 

@@ -31,7 +31,7 @@ export const INIT_DONE_EVERY_MS = 100;
 /**
  * The init script's result: the primary, `defaults` for the first start's directives, or `failed` for exit status 1.
  */
-export type Decision = ServerName | 'defaults' | 'failed';
+export type InitDecision = ServerName | 'defaults' | 'failed';
 
 export class HaScript {
   private readonly host: Host;
@@ -49,7 +49,7 @@ export class HaScript {
     this.client.program(host);
   }
 
-  init(done: (decision: Decision) => void): void {
+  init(done: (decision: InitDecision) => void): void {
     this.findPrimary((primary) => {
       if (primary === null) done('defaults');
       else this.ping(primary, PAUSES_MS, (isAlive) => (isAlive ? done(primary) : this.forceFailover(done)));
@@ -67,13 +67,13 @@ export class HaScript {
   }
 
   /** Sends `SENTINEL subcommand NAME` to the first ready sentinel that can be reached. */
-  order(subcommand: string, done: (reply: string) => void, places: readonly string[] = this.ready()): void {
-    const [place, ...others] = places;
+  sendToSentinel(subcommand: string, done: (reply: string) => void, addresses: readonly string[] = this.ready()): void {
+    const [address, ...others] = addresses;
     const { primaryName, password } = this.ask;
-    if (place === undefined) done('');
+    if (address === undefined) done('');
     else
-      this.send(parseServerName(place), password, ['SENTINEL', subcommand, primaryName], (reply) =>
-        /^(?:OK|\d+$|[A-Z]+ )/.test(reply) ? done(reply) : this.order(subcommand, done, others),
+      this.send(parseServerName(address), password, ['SENTINEL', subcommand, primaryName], (reply) =>
+        /^(?:OK|\d+$|[A-Z]+ )/.test(reply) ? done(reply) : this.sendToSentinel(subcommand, done, others),
       );
   }
 
@@ -81,13 +81,13 @@ export class HaScript {
   send(
     server: ServerName,
     password: string | null,
-    words: readonly string[],
+    argv: readonly string[],
     done: (reply: string) => void,
     connectMs: number = UNREACHABLE_MS,
   ): void {
     this.client.run(
       { address: server.host, port: server.port, password },
-      words.map((word) => bytes(word)),
+      argv.map((word) => bytes(word)),
       (reply) => done(renderMessage(reply)),
       connectMs,
     );
@@ -101,9 +101,9 @@ export class HaScript {
    * Returns the addresses of the ready sentinels from a random starting point, since a headless Service has no order.
    */
   private ready(): readonly string[] {
-    const places = this.served(this.ask.sentinels);
-    const first = places.length === 0 ? 0 : this.host.entropy(1).charCodeAt(0) % places.length;
-    return [...places.slice(first), ...places.slice(0, first)];
+    const addresses = this.served(this.ask.sentinels);
+    const first = addresses.length === 0 ? 0 : this.host.entropy(1).charCodeAt(0) % addresses.length;
+    return [...addresses.slice(first), ...addresses.slice(0, first)];
   }
 
   private askOnce(done: (primary: ServerName | null) => void): void {
@@ -126,9 +126,9 @@ export class HaScript {
     else this.send(primary, passwordOf(this.spec), ['PING'], (reply) => (reply === 'PONG' ? done(true) : again()));
   }
 
-  private forceFailover(done: (decision: Decision) => void): void {
+  private forceFailover(done: (decision: InitDecision) => void): void {
     this.host.log('warning', 'The primary does not reply: the init script forces a failover');
-    this.order('FAILOVER', (reply) => {
+    this.sendToSentinel('FAILOVER', (reply) => {
       this.host.log('notice', `SENTINEL FAILOVER: ${reply}`);
       if (reply === SENTINEL_TEXT.noGoodReplica) done('defaults');
       else this.after(FAILOVER_MS, () => this.askOnce((primary) => done(primary ?? 'failed')));
@@ -137,7 +137,7 @@ export class HaScript {
 }
 
 /** Returns the data node's directives after the init script. A failed script leaves them without `replicaof`. */
-export const decidedDirectives = ({ directives }: ProcessSpec, decision: Decision): ProcessSpec['directives'] =>
+export const decidedDirectives = ({ directives }: ProcessSpec, decision: InitDecision): ProcessSpec['directives'] =>
   decision === 'defaults'
     ? directives
     : [

@@ -28,7 +28,7 @@ import { INIT_DONE_EVERY_MS } from './haInit.ts';
 export const SHUTDOWN_MS_MIN = 2000;
 
 /** The kubelet's state for one start of a container. */
-interface Watched {
+interface ContainerState {
   readonly process: SimProcess;
   readonly spec: ProcessSpec;
   readonly start: number;
@@ -49,7 +49,7 @@ export class Kubelet {
   private readonly served: HookPod['served'];
   private readonly client: Operator = new Operator();
   private readonly agent: SimProcess;
-  private readonly containers: Map<SimProcess, Watched> = new Map();
+  private readonly containers: Map<SimProcess, ContainerState> = new Map();
   private host: Host | null = null;
 
   /** `graceMs` is the termination grace period for containers that do not set their own. */
@@ -123,7 +123,7 @@ export class Kubelet {
     const { startup, liveness, readiness } = spec.probes ?? {};
     // A container that exists when the run begins counts as started and ready.
     const isOld = process.starts === 1 && process.kernel.now === 0;
-    const watched: Watched = {
+    const watched: ContainerState = {
       process,
       spec,
       start: process.starts,
@@ -139,18 +139,18 @@ export class Kubelet {
         return;
       }
       if (this.host !== null && process.isNewPod) startSidecar(this.host, process, spec, this.served);
-      if (startup !== undefined && !isOld) this.repeat(watched, 'startup', startup);
-      if (liveness !== undefined) this.repeat(watched, 'liveness', liveness);
-      if (readiness !== undefined) this.repeat(watched, 'readiness', readiness);
+      if (startup !== undefined && !isOld) this.scheduleProbe(watched, 'startup', startup);
+      if (liveness !== undefined) this.scheduleProbe(watched, 'liveness', liveness);
+      if (readiness !== undefined) this.scheduleProbe(watched, 'readiness', readiness);
     };
     this.agent.submit(begin);
   }
 
-  private isCurrent({ process, start }: Watched): boolean {
+  private isCurrent({ process, start }: ContainerState): boolean {
     return (process.state !== 'dead' || process.lingers) && process.starts === start;
   }
 
-  private repeat(watched: Watched, kind: ProbeKind, probe: HealthProbe): void {
+  private scheduleProbe(watched: ContainerState, kind: ProbeKind, probe: HealthProbe): void {
     let failures = 0;
     let successes = 0;
     let isAsking = false;
@@ -160,7 +160,7 @@ export class Kubelet {
     const ask = (): void => {
       isDue = false;
       isAsking = true;
-      this.askAll(watched, probe, (failure) => {
+      this.runProbe(watched, probe, (failure) => {
         isAsking = false;
         if (isOver()) return;
         failures = failure === null ? 0 : failures + 1;
@@ -186,7 +186,7 @@ export class Kubelet {
     );
   }
 
-  private succeeded(watched: Watched, kind: ProbeKind): void {
+  private succeeded(watched: ContainerState, kind: ProbeKind): void {
     if (kind === 'startup') watched.isStarted = true;
     else if (kind === 'readiness' && !watched.isReady) {
       watched.isReady = true;
@@ -194,7 +194,7 @@ export class Kubelet {
     }
   }
 
-  private failed(watched: Watched, kind: ProbeKind, failure: string, { timeoutMs }: HealthProbe): void {
+  private failed(watched: ContainerState, kind: ProbeKind, failure: string, { timeoutMs }: HealthProbe): void {
     const { process } = watched;
     if (kind === 'readiness') {
       if (watched.isReady) this.host?.log('warning', `${process.name} is not ready: ${failure}`);
@@ -217,7 +217,11 @@ export class Kubelet {
   }
 
   /** Runs a probe's commands in order. Passes the first failure to `done`, or null if every reply was as expected. */
-  private askAll(watched: Watched, { asks, timeoutMs }: HealthProbe, done: (failure: string | null) => void): void {
+  private runProbe(
+    watched: ContainerState,
+    { asks, timeoutMs }: HealthProbe,
+    done: (failure: string | null) => void,
+  ): void {
     let cancel = (): void => {};
     let isOver = false;
     const over = (failure: string | null): void => {

@@ -32,10 +32,10 @@ export const limitMemory = (
   server: Pick<DataServerHandle, 'heldBytes'>,
 ): void => {
   const { kernel, starts } = process;
-  const look = (): void => {
+  const checkMemory = (): void => {
     if (process.state === 'dead' || process.starts !== starts) return;
     const held = server.heldBytes();
-    if (held <= bytesMax) lookAfter(held * 2 > bytesMax ? MICROS_WHEN_CLOSE : MICROS_PER_SECOND);
+    if (held <= bytesMax) scheduleCheck(held * 2 > bytesMax ? MICROS_WHEN_CLOSE : MICROS_PER_SECOND);
     else {
       host.log(
         'warning',
@@ -44,8 +44,11 @@ export const limitMemory = (
       process.killWithChildren({ reason: 'memory', why: phrase(reasonOf(process), { limit: bytesMax }) });
     }
   };
-  const lookAfter = (delayMicros: number): void => {
-    kernel.schedule(new ClosureEvent(KIND.world, process.node, starts, 0, look), micros(kernel.now + delayMicros));
+  const scheduleCheck = (delayMicros: number): void => {
+    kernel.schedule(
+      new ClosureEvent(KIND.world, process.node, starts, 0, checkMemory),
+      micros(kernel.now + delayMicros),
+    );
   };
-  lookAfter(MICROS_WHEN_CLOSE);
+  scheduleCheck(MICROS_WHEN_CLOSE);
 };

@@ -26,13 +26,13 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 const GRACE_MS_DEFAULT = 30_000;
 /** The interval at which a controller checks whether a pod is ready. */
-const LOOK_EVERY_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 /** The time to set up a pod's sandbox, volumes and containers, with the images already pulled. */
 export const POD_START_MS = 2000;
 /** The retry interval for an eviction that the disruption budget forbids. */
 const EVICT_EVERY_MS = 5000;
 
-interface Member {
+interface PodRecord {
   readonly machine: Machine;
   readonly spec: MachineSpec;
   /** The machine's kubelet, or null if the machine has no probes, hooks, sidecars or init containers. */
@@ -48,7 +48,7 @@ interface Member {
 }
 
 interface Service {
-  members: readonly Member[];
+  members: readonly PodRecord[];
   /** The addresses that the Service routes to, joined by commas. */
   listed: string;
   readonly isByLabel?: true;
@@ -72,7 +72,7 @@ export class Pods {
   private readonly kernel: Kernel;
   private readonly network: Network;
   /** The pods, in topology order. */
-  private readonly members: readonly Member[];
+  private readonly members: readonly PodRecord[];
   private readonly services: Map<string, Service> = new Map();
   /** The pods that an update has yet to replace, with the update's start time and the time a new pod takes to start. */
   private readonly outdated: Map<Machine, { readonly since: number; readonly startMs: number }> = new Map();
@@ -115,10 +115,10 @@ export class Pods {
       ];
     });
     for (const { machine, spec } of this.members)
-      if (spec.pod !== undefined) kernel.offer({ kind: 'pod', name: spec.name, read: () => this.wordFor(machine) });
+      if (spec.pod !== undefined) kernel.offer({ kind: 'pod', name: spec.name, read: () => this.stateName(machine) });
   }
 
-  private wordFor(machine: Machine): string {
+  private stateName(machine: Machine): string {
     const status = this.statusOf(machine);
     if (status === null) return 'absent';
     return status.phase === 'running' ? (status.isReady ? 'ready' : 'notReady') : status.phase;
@@ -126,12 +126,12 @@ export class Pods {
 
   /** Called when the deployment starts. From then on, services track their pods. */
   begin(): void {
-    if (this.services.size > 0) this.follow();
+    if (this.services.size > 0) this.trackServices();
   }
 
-  private follow(): void {
+  private trackServices(): void {
     this.route();
-    this.after(LOOK_EVERY_MS, () => this.follow());
+    this.after(POLL_INTERVAL_MS, () => this.trackServices());
   }
 
   private route(): void {
@@ -146,7 +146,7 @@ export class Pods {
   }
 
   /** Returns a pod's readiness as the control plane sees it, which notices a lost node only after a delay. */
-  private seemsReady({ machine }: Member): boolean {
+  private seemsReady({ machine }: PodRecord): boolean {
     return this.heartbeats.assumedReady(machine) ?? this.isReady(machine);
   }
 
@@ -172,7 +172,7 @@ export class Pods {
   }
 
   /** Starts a Deployment's new pod on another node. The evicted pod keeps running if it has power. */
-  private replaceElsewhere(old: Member): void {
+  private replaceElsewhere(old: PodRecord): void {
     const { heartbeats } = this;
     if (old.isSpare || !heartbeats.isEvicted(old.machine, old.spec.pod)) return;
     const set = this.inSet(old.spec.pod?.set ?? '');
@@ -208,7 +208,7 @@ export class Pods {
     };
   }
 
-  private isOutdated({ machine, createdAt }: Member): boolean {
+  private isOutdated({ machine, createdAt }: PodRecord): boolean {
     return createdAt <= (this.outdated.get(machine)?.since ?? -1);
   }
 
@@ -345,8 +345,8 @@ export class Pods {
     return this.remove(machine, (member) =>
       gone((started) =>
         this.when(
-          () => this.hasTurn(member),
-          LOOK_EVERY_MS,
+          () => this.mayCreate(member),
+          POLL_INTERVAL_MS,
           () =>
             this.after(startMs, () => {
               this.create(member, starting);
@@ -358,7 +358,7 @@ export class Pods {
   }
 
   /** Returns whether a missing pod may be created. With `OrderedReady`, all pods before it must be ready. */
-  private hasTurn(member: Member): boolean {
+  private mayCreate(member: PodRecord): boolean {
     const set = member.spec.pod?.isOrdered === true ? this.inSet(member.spec.pod.set) : [];
     return set.slice(0, set.indexOf(member)).every((one) => one.isSpare || this.seemsReady(one));
   }
@@ -382,13 +382,13 @@ export class Pods {
       .slice(count)
       .filter(({ isAway }) => !isAway)
       .reverse();
-    const add = ([member, ...others]: readonly Member[]): void => {
+    const add = ([member, ...others]: readonly PodRecord[]): void => {
       if (member === undefined) return;
       this.after(startMs, () => {
         this.create(member, member.machine.processes);
         this.when(
           () => this.isReady(member.machine),
-          LOOK_EVERY_MS,
+          POLL_INTERVAL_MS,
           () => {
             changed(member.machine);
             add(others);
@@ -396,7 +396,7 @@ export class Pods {
         );
       });
     };
-    const take = ([member, ...others]: readonly Member[]): void => {
+    const take = ([member, ...others]: readonly PodRecord[]): void => {
       if (member === undefined) return;
       this.remove(member.machine, () => {
         member.isSpare = true;
@@ -413,7 +413,7 @@ export class Pods {
    * Terminates the pod's containers and calls `gone` once the pod is removed. Returns `false` if it has no power or is
    * already removed.
    */
-  private remove(machine: Machine, gone: (member: Member) => void): boolean {
+  private remove(machine: Machine, gone: (member: PodRecord) => void): boolean {
     const member = this.memberOf(machine);
     if (member === null || member.isAway || !machine.isUp) return false;
     member.isAway = true;
@@ -465,8 +465,8 @@ export class Pods {
     return outdated;
   }
 
-  private controller(set: readonly Member[], startMs: number): Controller {
-    const memberOf = (pod: Machine): Member => set.find(({ machine }) => machine === pod) as Member;
+  private controller(set: readonly PodRecord[], startMs: number): Controller {
+    const memberOf = (pod: Machine): PodRecord => set.find(({ machine }) => machine === pod) as PodRecord;
     return {
       isReady: (pod) => this.isReady(pod) && this.seemsReady(memberOf(pod)),
       isOutdated: (pod) => this.isOutdated(memberOf(pod)),
@@ -477,7 +477,7 @@ export class Pods {
           // An earlier update may still be terminating this pod.
           this.when(
             () => fresh.processes.every(({ state }) => state === 'dead'),
-            LOOK_EVERY_MS,
+            POLL_INTERVAL_MS,
             () => {
               fresh.leave();
               for (const [index, process] of old.processes.entries()) fresh.processes[index]?.succeed(process);
@@ -499,12 +499,12 @@ export class Pods {
         this.publish(set, member);
         return true;
       },
-      when: (holds, then) => this.when(holds, LOOK_EVERY_MS, then),
+      when: (holds, then) => this.when(holds, POLL_INTERVAL_MS, then),
     };
   }
 
   /** Points a pod's DNS names to it unless it is spare. Removes spare pods from them if another address remains. */
-  private publish(set: readonly Member[], member: Member): void {
+  private publish(set: readonly PodRecord[], member: PodRecord): void {
     const { names } = this.network;
     const gone = set.filter(({ isSpare }) => isSpare).map(({ machine }) => machine.address);
     for (const name of member.names) {
@@ -534,7 +534,7 @@ export class Pods {
     this.when(isAllowed, EVICT_EVERY_MS, () => this.replace(machine, startMs, replaced));
   }
 
-  private create(member: Member, starting: readonly SimProcess[]): void {
+  private create(member: PodRecord, starting: readonly SimProcess[]): void {
     const { machine, spec } = member;
     const address = spec.pod?.keepsAddress === true ? machine.address : this.freeAddress(machine);
     this.network.names.move(machine.address, address);
@@ -561,7 +561,7 @@ export class Pods {
     }
   }
 
-  private memberOf(machine: Machine): Member | null {
+  private memberOf(machine: Machine): PodRecord | null {
     return this.members.find((member) => member.machine === machine) ?? null;
   }
 
@@ -569,7 +569,7 @@ export class Pods {
     return this.memberOf(machine)?.spec.host ?? machine.name;
   }
 
-  private inSet(set: string): readonly Member[] {
+  private inSet(set: string): readonly PodRecord[] {
     return this.members.filter(({ spec }) => spec.pod?.set === set);
   }
 

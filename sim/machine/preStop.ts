@@ -17,12 +17,12 @@ import type { HandOver, PreStop } from '../topology/platform.ts';
 import { type ProcessSpec, passwordOf } from '../topology/topology.ts';
 
 /** The interval at which the hook checks whether the failover has finished. */
-const LOOK_EVERY_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 /** Disables the connect timeout: a hook's redis-cli waits for as long as the kernel keeps trying. */
-const PATIENTLY = 0;
+const NO_CONNECT_TIMEOUT = 0;
 
 /** The pod in which a preStop hook runs. */
-export interface HookPlace {
+export interface PreStopContext {
   readonly host: Host;
   readonly client: Operator;
   readonly address: Bytes;
@@ -30,33 +30,39 @@ export interface HookPlace {
 
 /** Runs a preStop hook. If a server does not reply, `done` is never called, and the caller's grace period expires. */
 export const runPreStop = (
-  place: HookPlace,
+  context: PreStopContext,
   spec: ProcessSpec,
   { sleepMs, handOver }: PreStop,
   done: () => void,
 ): void => {
-  const goOn = (): void => {
+  const proceed = (): void => {
     if (handOver === undefined) done();
-    else if (handOver.sentinelHost === undefined) new Handing(place, spec, handOver, done).begin();
+    else if (handOver.sentinelHost === undefined) new HandOverScript(context, spec, handOver, done).begin();
     else
-      place.host.resolve(bytes(handOver.sentinelHost), ([address]) =>
-        address === undefined ? done() : new Handing(place, spec, handOver, done, address).begin(),
+      context.host.resolve(bytes(handOver.sentinelHost), ([address]) =>
+        address === undefined ? done() : new HandOverScript(context, spec, handOver, done, address).begin(),
       );
   };
-  if (sleepMs === undefined) goOn();
-  else place.host.setTimer(ms(sleepMs), goOn);
+  if (sleepMs === undefined) proceed();
+  else context.host.setTimer(ms(sleepMs), proceed);
 };
 
-class Handing {
-  private readonly place: HookPlace;
+class HandOverScript {
+  private readonly context: PreStopContext;
   private readonly hook: HandOver;
   private done: () => void;
   private readonly isSentinel: boolean;
   private readonly server: OperatedServer;
   private readonly sentinel: OperatedServer;
 
-  constructor(place: HookPlace, spec: ProcessSpec, hook: HandOver, done: () => void, sentinel: Bytes = LOOPBACK) {
-    this.place = place;
+  constructor(
+    context: PreStopContext,
+    spec: ProcessSpec,
+    hook: HandOver,
+    done: () => void,
+    sentinel: Bytes = LOOPBACK,
+  ) {
+    this.context = context;
     this.hook = hook;
     this.done = done;
     this.isSentinel = spec.kind === 'sentinel';
@@ -68,30 +74,30 @@ class Handing {
     const { orders, waitMs } = this.hook;
     if (!orders) this.waitFor(waitMs);
     else if (this.hook.awaitsDemotion === true) this.ifPrimary(() => this.pause());
-    else if (this.isSentinel) this.ifOurs(() => this.order());
-    else this.ifPrimary(() => this.ifOurs(() => this.pause()));
+    else if (this.isSentinel) this.ifReportedPrimary(() => this.requestFailover());
+    else this.ifPrimary(() => this.ifReportedPrimary(() => this.pause()));
   }
 
-  private ifPrimary(goOn: () => void): void {
+  private ifPrimary(proceed: () => void): void {
     this.ask(this.server, ['ROLE'], (answer) =>
-      roleOfWord(answer.split(' ')[0] ?? '') === 'primary' ? goOn() : this.done(),
+      roleOfWord(answer.split(' ')[0] ?? '') === 'primary' ? proceed() : this.done(),
     );
   }
 
   private pause(): void {
     const { pauseWritesMs } = this.hook;
-    if (pauseWritesMs === undefined) this.order();
-    else this.ask(this.server, ['CLIENT', 'PAUSE', String(pauseWritesMs), 'WRITE'], () => this.order());
+    if (pauseWritesMs === undefined) this.requestFailover();
+    else this.ask(this.server, ['CLIENT', 'PAUSE', String(pauseWritesMs), 'WRITE'], () => this.requestFailover());
   }
 
-  private order(): void {
+  private requestFailover(): void {
     const {
       done,
       hook: { primaryName, isCoordinated, lingerMs },
     } = this;
-    if (lingerMs !== undefined) this.done = () => this.place.host.setTimer(ms(lingerMs), done);
-    const words = ['SENTINEL', 'FAILOVER', primaryName, ...(isCoordinated === true ? ['COORDINATED'] : [])];
-    this.ask(this.sentinel, words, (_answer, isRefused) => {
+    if (lingerMs !== undefined) this.done = () => this.context.host.setTimer(ms(lingerMs), done);
+    const argv = ['SENTINEL', 'FAILOVER', primaryName, ...(isCoordinated === true ? ['COORDINATED'] : [])];
+    this.ask(this.sentinel, argv, (_answer, isRefused) => {
       if (isRefused && this.hook.endsIfRefused === true) this.done();
       else this.waitFor(this.hook.waitMs);
     });
@@ -100,25 +106,25 @@ class Handing {
   private waitFor(leftMs: number): void {
     const wait = (): void => {
       if (leftMs <= 0) this.done();
-      else this.place.host.setTimer(ms(LOOK_EVERY_MS), () => this.waitFor(leftMs - LOOK_EVERY_MS));
+      else this.context.host.setTimer(ms(POLL_INTERVAL_MS), () => this.waitFor(leftMs - POLL_INTERVAL_MS));
     };
     if (this.hook.awaitsDemotion === true) this.ifPrimary(wait);
-    else this.ifOurs(wait);
+    else this.ifReportedPrimary(wait);
   }
 
   /**
-   * Calls `goOn` if the sentinel reports this pod's server as the primary, or reports none. Otherwise ends the hook.
+   * Calls `proceed` if the sentinel reports this pod's server as the primary, or reports none. Otherwise ends the hook.
    */
-  private ifOurs(goOn: () => void): void {
+  private ifReportedPrimary(proceed: () => void): void {
     this.ask(
       this.sentinel,
       ['SENTINEL', SENTINEL_COMMAND.primaryAddress, this.hook.primaryName],
       (answer, isRefused) => {
         const [named = ''] = answer.split(' ');
-        if (isRefused || named === '') goOn();
+        if (isRefused || named === '') proceed();
         else
-          this.place.host.resolve(bytes(named), (addresses) =>
-            addresses.includes(this.place.address) ? goOn() : this.done(),
+          this.context.host.resolve(bytes(named), (addresses) =>
+            addresses.includes(this.context.address) ? proceed() : this.done(),
           );
       },
     );
@@ -126,14 +132,14 @@ class Handing {
 
   private ask(
     server: OperatedServer,
-    words: readonly string[],
+    argv: readonly string[],
     answered: (answer: string, isRefused: boolean) => void,
   ): void {
-    this.place.client.run(
+    this.context.client.run(
       server,
-      words.map((word) => bytes(word)),
+      argv.map((word) => bytes(word)),
       (answer, isRefused) => answered(renderMessage(answer), isRefused),
-      PATIENTLY,
+      NO_CONNECT_TIMEOUT,
     );
   }
 }

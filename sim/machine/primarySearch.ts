@@ -14,10 +14,10 @@ import type { Container } from '../topology/nodeAddresses.ts';
 import { type AskSentinels, type AskedServers, type ProcessSpec, directiveOf } from '../topology/topology.ts';
 import { CONFIG_FILE } from './configFile.ts';
 
-const AGAIN_MS = 1000;
+const RETRY_MS = 1000;
 const ROLE_TIMEOUT_MS = 3000;
 
-export interface Starting {
+export interface StartContext {
   readonly host: Host;
   readonly spec: ProcessSpec;
   readonly container: Container;
@@ -28,7 +28,7 @@ export interface Starting {
 type Done = (primary: ServerName | null) => void;
 
 /** Chooses the primary for a starting server. `answer` is the primary that the sentinels report, or null. */
-export const searchPrimary = (starting: Starting, answer: ServerName | null, done: Done): void => {
+export const searchPrimary = (starting: StartContext, answer: ServerName | null, done: Done): void => {
   const { servers, keepsRole, failoverWaitMs = 0 } = starting.ask;
   const orLast: Done = (found) => done(found ?? (keepsRole === true ? lastPrimary(starting) : null));
   if (answer !== null) awaitFailover(starting, answer, failoverWaitMs, done);
@@ -36,7 +36,7 @@ export const searchPrimary = (starting: Starting, answer: ServerName | null, don
   else askServers(starting, servers, 0, orLast);
 };
 
-const awaitFailover = (starting: Starting, primary: ServerName, leftMs: number, done: Done): void => {
+const awaitFailover = (starting: StartContext, primary: ServerName, leftMs: number, done: Done): void => {
   if (leftMs <= 0 || !starting.isOwn(primary)) {
     done(primary);
     return;
@@ -45,22 +45,22 @@ const awaitFailover = (starting: Starting, primary: ServerName, leftMs: number, 
     host,
     ask: { primaryName: name, sentinels, password },
   } = starting;
-  const circle = new Sentinels(host, { name, sentinels, ...(password === null ? {} : { password }) });
-  circle.askReplicas((replicas) => {
+  const sentinelClient = new Sentinels(host, { name, sentinels, ...(password === null ? {} : { password }) });
+  sentinelClient.askReplicas((replicas) => {
     // After a promotion, the only replica that the sentinels list may be this server.
-    const left = replicas === null || replicas.length === 0 ? 0 : leftMs - AGAIN_MS;
-    host.setTimer(ms(left === 0 ? 0 : AGAIN_MS), () =>
-      circle.askPrimary((now) => awaitFailover(starting, now ?? primary, left, done)),
+    const left = replicas === null || replicas.length === 0 ? 0 : leftMs - RETRY_MS;
+    host.setTimer(ms(left === 0 ? 0 : RETRY_MS), () =>
+      sentinelClient.askPrimary((now) => awaitFailover(starting, now ?? primary, left, done)),
     );
   });
 };
 
-const askServers = (starting: Starting, { places, waitMs }: AskedServers, index: number, done: Done): void => {
+const askServers = (starting: StartContext, { places, waitMs }: AskedServers, index: number, done: Done): void => {
   const { host, spec } = starting;
   const place = places[index];
   if (place === undefined) {
     if (waitMs <= 0) done(null);
-    else host.setTimer(ms(AGAIN_MS), () => askServers(starting, { places, waitMs: waitMs - AGAIN_MS }, 0, done));
+    else host.setTimer(ms(RETRY_MS), () => askServers(starting, { places, waitMs: waitMs - RETRY_MS }, 0, done));
     return;
   }
   const server = parseServerName(place);
@@ -95,7 +95,7 @@ const loginOf = (spec: ProcessSpec): ReturnType<typeof authGreetings> => {
 };
 
 /** Returns the primary according to the server's existing configuration file, or null if there is no file. */
-const lastPrimary = ({ container, spec }: Starting): ServerName | null => {
+const lastPrimary = ({ container, spec }: StartContext): ServerName | null => {
   const text = container.read(CONFIG_FILE);
   if (text === null) return null;
   const [, host = container.address, port = spec.port] = /^replicaof "?([^\s"]+)"? (\d+)/m.exec(text) ?? [];

@@ -143,7 +143,7 @@ export class Rollout {
     const { controller } = this;
     const availableMin = outdated.length - (this.update.unavailableMax ?? 0);
     const pairs = outdated.map((old, index): Succession => ({ old, fresh: spares[index] as Machine })).reverse();
-    const unborn = [...pairs];
+    const uncreated = [...pairs];
     const remaining = new Set(pairs.map(({ old }) => old));
     const unreported = new Set(pairs);
     const advance = (): boolean => {
@@ -152,12 +152,12 @@ export class Rollout {
         [...remaining, ...pairs.map(({ fresh }) => fresh)].filter((pod) => this.isAvailable(pod)),
       );
       for (const old of [...remaining]) {
-        const isSpared = available.size - (available.has(old) ? 1 : 0) >= availableMin;
-        if (!isSpared || !controller.retire(old)) continue;
+        const isDispensable = available.size - (available.has(old) ? 1 : 0) >= availableMin;
+        if (!isDispensable || !controller.retire(old)) continue;
         remaining.delete(old);
         available.delete(old);
       }
-      for (const { old, fresh } of unborn.splice(0, surgeMax + unborn.length - remaining.size))
+      for (const { old, fresh } of uncreated.splice(0, surgeMax + uncreated.length - remaining.size))
         controller.add(fresh, old, advance);
       for (const pair of [...unreported]) {
         if (remaining.has(pair.old) || !available.has(pair.fresh)) continue;

@@ -24,11 +24,11 @@ import type { SimProcess } from './simProcess.ts';
 import type { SimTimer } from './simTimer.ts';
 
 /** The work queue is compacted when it has more than this many consumed slots at its head. */
-const EMPTY_PLACES_MAX = 256;
+const CONSUMED_SLOTS_MAX = 256;
 /** A turn of at least this length blocks the process noticeably. */
 const LONG_TURN_MICROS = 100_000;
 
-export class Running implements Owner {
+export class Incarnation implements Owner {
   readonly process: SimProcess;
   readonly machine: Machine;
   readonly kernel: Kernel;
@@ -110,8 +110,8 @@ export class Running implements Owner {
     return false;
   }
 
-  nextConnection(place: string): number {
-    return this.process.nextConnection(place);
+  nextConnection(endpoint: string): number {
+    return this.process.nextConnection(endpoint);
   }
 
   /** Adds CPU time, multiplied by the process's slowdown factor. */
@@ -226,7 +226,7 @@ export class Running implements Owner {
     }
     const work = this.waiting[this.waitingHead] as TurnWork;
     this.waitingHead++;
-    if (this.waitingHead === this.waiting.length || this.waitingHead > EMPTY_PLACES_MAX) {
+    if (this.waitingHead === this.waiting.length || this.waitingHead > CONSUMED_SLOTS_MAX) {
       this.waiting.splice(0, this.waitingHead);
       this.waitingHead = 0;
     }
@@ -244,11 +244,11 @@ export class Running implements Owner {
 export class Callback extends SimEvent implements TurnWork {
   declare readonly isTimer: boolean;
   declare cause: CauseId;
-  declare private readonly running: Running;
+  declare private readonly running: Incarnation;
   declare private readonly call: () => void;
   declare private isCancelled: boolean;
 
-  constructor(kind: number, running: Running, a: number, call: () => void, b = 0) {
+  constructor(kind: number, running: Incarnation, a: number, call: () => void, b = 0) {
     super(kind, running.node, a, b);
     this.isTimer = false;
     this.cause = NO_CAUSE;

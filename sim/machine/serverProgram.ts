@@ -28,7 +28,7 @@ import { runEntrypoint } from './entrypoint.ts';
 import { withNodesFileInData } from '../topology/lostFiles.ts';
 import type { Container } from '../topology/nodeAddresses.ts';
 import { type ProcessSpec, VERSION_DEFAULT, configFileOf } from '../topology/topology.ts';
-import { CONFIG_FILE, configText, keepingAt, prepareConfigFile, writeAtStart } from './configFile.ts';
+import { CONFIG_FILE, configPolicyAt, configText, prepareConfigFile, writeAtStart } from './configFile.ts';
 import { firstTickMsOf } from './timers.ts';
 import type { Timers } from '../scenario.ts';
 import { limitMemory } from './memoryLimit.ts';
@@ -187,7 +187,7 @@ const withPort = (spec: ProcessSpec, directives: Directives): Directives =>
   directives.some(([name]) => name === 'port') ? directives : [['port', String(spec.port)], ...directives];
 
 /** The options shared by all servers of a run. */
-interface RunWide {
+interface SharedServerOptions {
   readonly bugs: Bugs;
   readonly hasExactExpiry: boolean;
   readonly binaries: BinaryRun | null;
@@ -195,7 +195,7 @@ interface RunWide {
 }
 
 /** Where the directives for one start of a server come from. */
-interface Origin {
+interface DirectivesOrigin {
   /** Whether the directives include everything that the server has saved in its configuration file. */
   readonly isSaved: boolean;
   /** Whether the directives come from the topology, so that an error in them aborts the run. */
@@ -207,10 +207,10 @@ const run = (
   spec: ProcessSpec,
   process: SimProcess,
   given: Directives,
-  common: RunWide,
-  { isSaved, isChecked }: Origin,
+  common: SharedServerOptions,
+  { isSaved, isChecked }: DirectivesOrigin,
 ): void => {
-  const keeping = keepingAt(spec, process.isNewPod);
+  const keeping = configPolicyAt(spec, process.isNewPod);
   const path = configFileIn(spec);
   const givenText = configText(given);
   process.hasNewConfig = !isSaved && (keeping === 'rewritten' || process.directory.find(path) === null);
@@ -238,14 +238,14 @@ const run = (
     // Invalid directives in the topology abort the run at the first start. A file that was damaged later only makes the
     // process exit.
     if (!(failure instanceof ConfigError)) throw failure;
-    if (isGiven && isChecked) throw refusal(spec, failure);
+    if (isGiven && isChecked) throw directiveError(spec, failure);
     host.log('warning', failure.message);
     host.exit(1);
   }
 };
 
 /** Rewords a configuration error without its line number, which refers to a file that the user has never seen. */
-const refusal = ({ origin, version = VERSION_DEFAULT }: ProcessSpec, error: ConfigError): ConfigError =>
+const directiveError = ({ origin, version = VERSION_DEFAULT }: ProcessSpec, error: ConfigError): ConfigError =>
   error.line === null
     ? error
     : new ConfigError(
@@ -261,7 +261,7 @@ const start = (
     path: configFile,
     firstTickMs,
   }: ServerStart,
-  { bugs, hasExactExpiry }: RunWide,
+  { bugs, hasExactExpiry }: SharedServerOptions,
 ): ServerHandle | DataServerHandle =>
   kind === 'sentinel'
     ? startSentinel(host, directives, {

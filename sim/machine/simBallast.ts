@@ -6,18 +6,18 @@ import { type Ballast, type BallastWork, type Bytes, type Ms, ballastBytes, ms }
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../engine/core/units.ts';
 import type { RunSize } from '../net/network.ts';
 import { Bandwidth } from '../time/bandwidth.ts';
-import type { Running } from './running.ts';
+import type { Incarnation } from './running.ts';
 
 /** The kernel buffers writes until the disk is this far behind, and then blocks the writer. */
 const WRITE_BEHIND_MICROS = 2 * MICROS_PER_SECOND;
 
 export class SimBallast implements Ballast {
-  private readonly running: Running;
+  private readonly running: Incarnation;
   private readonly size: RunSize;
   /** The disk's bandwidth, which the process shares with its children. */
   private readonly disk: Bandwidth;
 
-  constructor(running: Running, size: RunSize) {
+  constructor(running: Incarnation, size: RunSize) {
     this.running = running;
     this.size = size;
     this.disk = new Bandwidth(size.speeds.disk, size.warmMicros);

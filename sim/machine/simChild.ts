@@ -26,7 +26,7 @@ import {
   CHILD_SLICE_NANOS_MIN,
   CHILD_START_NANOS,
 } from './costs.ts';
-import { Callback, type Running } from './running.ts';
+import { Callback, type Incarnation } from './running.ts';
 import type { SimBallast } from './simBallast.ts';
 import type { SimProcess } from './simProcess.ts';
 
@@ -37,7 +37,7 @@ const REPORT_MICROS = 1_000_000;
 export class SimChild implements Child {
   readonly pid: number;
   readonly target: ChildTarget;
-  private readonly running: Running;
+  private readonly running: Incarnation;
   private readonly chunks: Iterator<Bytes, void>;
   private readonly done: (result: ChildResult) => void;
   private readonly ballast: SimBallast | undefined;
@@ -63,7 +63,7 @@ export class SimChild implements Child {
   private isBusy = false;
 
   constructor(
-    running: Running,
+    running: Incarnation,
     chunks: Iterator<Bytes, void>,
     target: ChildTarget,
     done: (result: ChildResult) => void,
@@ -114,7 +114,7 @@ export class SimChild implements Child {
   /** Makes the child exit after it has lost its parent. */
   end(): void {
     this.vanish();
-    this.letGo();
+    this.releaseConnections();
   }
 
   /** Called when the child's container or machine goes down. No notification is sent. */
@@ -237,7 +237,7 @@ export class SimChild implements Child {
     this.finish({ ok: false, reason: error.code });
   }
 
-  private letGo(): void {
+  private releaseConnections(): void {
     for (const connection of this.connections) connection.letGo(this.running.kernel.now);
   }
 
@@ -245,7 +245,7 @@ export class SimChild implements Child {
     const { running } = this;
     if (!running.isAlive) return this.end();
     this.vanish();
-    this.letGo();
+    this.releaseConnections();
     const callback = new Callback(KIND.childDone, running, this.pid, () => this.done(result));
     running.kernel.schedule(callback, running.currentMicros());
   }

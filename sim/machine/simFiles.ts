@@ -10,16 +10,16 @@ import type { Disk } from '../disk/disk.ts';
 import type { Inode } from '../disk/inode.ts';
 import { KIND } from '../time/kinds.ts';
 import { FILE_BYTE_NANOS } from './costs.ts';
-import { Callback, type Running } from './running.ts';
+import { Callback, type Incarnation } from './running.ts';
 import type { SimBallast } from './simBallast.ts';
 
 export class SimFiles implements Files {
-  readonly running: Running;
+  readonly running: Incarnation;
   readonly disk: Disk;
   readonly directory: SimDirectory;
   readonly ballast: SimBallast | undefined;
 
-  constructor(running: Running, ballast?: SimBallast) {
+  constructor(running: Incarnation, ballast?: SimBallast) {
     this.ballast = ballast;
     this.running = running;
     this.disk = running.machine.disk;

@@ -1,5 +1,5 @@
 /**
- * The Host for simulated programs: a thin layer over `Running`, the machine and the disk. Each start of a process gets
+ * The Host for simulated programs: a thin layer over `Incarnation`, the machine and the disk. Each start of a process gets
  * a new Host, which does nothing once the process has exited.
  */
 import type { Obstacle } from '../../engine/core/obstacles.ts';
@@ -30,7 +30,7 @@ import { KIND } from '../time/kinds.ts';
 import { isAddress } from '../topology/addresses.ts';
 import { COST_NANOS } from './costs.ts';
 import { observeNote } from './observeNote.ts';
-import { Callback, type Running } from './running.ts';
+import { Callback, type Incarnation } from './running.ts';
 import { SimBallast } from './simBallast.ts';
 import { SimChild } from './simChild.ts';
 import { SimFiles } from './simFiles.ts';
@@ -50,10 +50,10 @@ export class SimHost implements Host {
   readonly ballast: SimBallast | undefined;
   readonly files: Files;
   readonly scripts: Scripts;
-  private readonly running: Running;
+  private readonly running: Incarnation;
   private readonly party: TlsParty;
 
-  constructor(running: Running) {
+  constructor(running: Incarnation) {
     this.running = running;
     this.pid = running.pid;
     const { size } = running.machine.network;

@@ -1,6 +1,6 @@
 /**
  * A simulated process: its name, its program, and the signals and faults that it can receive. Each start creates a new
- * `Running` and a new Host.
+ * `Incarnation` and a new Host.
  *
  *     dead --start--> running --pause--> paused --unpause--> running
  *     running, paused --kill, power, exit--> dead
@@ -20,7 +20,7 @@ import { KIND } from '../time/kinds.ts';
 import { ClosureEvent } from '../time/simEvent.ts';
 import { AofLayout } from './aofLayout.ts';
 import type { Machine } from './machine.ts';
-import { Callback, Running } from './running.ts';
+import { Callback, Incarnation } from './running.ts';
 import { SimHost } from './simHost.ts';
 import type { DataServerHandle, VersionName } from '../../engine/index.ts';
 import type { Wrapper } from '../topology/platform.ts';
@@ -187,7 +187,7 @@ export class SimProcess {
    * data node.
    */
   server: Omit<DataServerHandle, 'shutdown' | 'heldBytes' | 'roleLetter' | 'logLevel'> | null = null;
-  private running: Running | null = null;
+  private running: Incarnation | null = null;
   /** The platform's reason for the SIGTERM sent to the running process, or `undefined` if there is none. */
   private terminatedFor: Termination | undefined;
   private isStopped = false;
@@ -259,7 +259,7 @@ export class SimProcess {
   start(): void {
     assert(this.running === null, `${this.name} is already running`);
     assert(this.machine.isUp, `${this.name} was started on a machine without power`);
-    const running = new Running(this);
+    const running = new Incarnation(this);
     const host = new SimHost(running);
     const program = this.program;
     this.running = running;
@@ -375,7 +375,7 @@ export class SimProcess {
    * down.
    */
   replace(): void {
-    this.loseFiles('replacement', this.renew());
+    this.loseFiles('replacement', this.replaceContainer());
   }
 
   /**
@@ -383,7 +383,7 @@ export class SimProcess {
    * files that `old` has written so far. The process must be down.
    */
   succeed(old: SimProcess): void {
-    const keepsData = this.renew();
+    const keepsData = this.replaceContainer();
     this.machine.disk.erase(this.directoryName);
     if (this.starts > 0) this.erasures.push(this.kernel.now);
     if (old.state !== 'dead') old.successions.push(this.kernel.now);
@@ -444,16 +444,16 @@ export class SimProcess {
     if (this.running !== null) this.end({ kind: 'power' });
   }
 
-  /** Called by `Running` after the program's last turn. */
+  /** Called by `Incarnation` after the program's last turn. */
   exited(status: number): void {
     this.kernel.observe(KIND.exit, this.node, status, this.starts, this.kernel.tracing ? { status } : null);
     this.end({ kind: 'exit', status, ...this.terminatedFor });
   }
 
   /** Returns the next connection number for a destination, counted across restarts. */
-  nextConnection(place: string): number {
-    const ordinal = this.connections.get(place) ?? 0;
-    this.connections.set(place, ordinal + 1);
+  nextConnection(endpoint: string): number {
+    const ordinal = this.connections.get(endpoint) ?? 0;
+    this.connections.set(endpoint, ordinal + 1);
     return ordinal;
   }
 
@@ -465,7 +465,7 @@ export class SimProcess {
   }
 
   /** Switches to a new container. Returns whether it keeps the old container's data. */
-  private renew(): boolean {
+  private replaceContainer(): boolean {
     const { next, keepsData } = this;
     this.isReplaced = true;
     this.replacements++;

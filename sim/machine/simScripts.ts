@@ -7,16 +7,16 @@ import { hashText } from '../../engine/core/hash.ts';
 import { micros, MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { RunningScript, ScriptResult, Scripts } from '../../engine/host.ts';
 import { KIND } from '../time/kinds.ts';
-import { Callback, type Running } from './running.ts';
+import { Callback, type Incarnation } from './running.ts';
 
 /** How long a script takes. */
 export const SCRIPT_MS = 20;
 const SIGKILL = 9;
 
 export class SimScripts implements Scripts {
-  private readonly running: Running;
+  private readonly running: Incarnation;
 
-  constructor(running: Running) {
+  constructor(running: Incarnation) {
     this.running = running;
   }
 

@@ -4,17 +4,17 @@ import type { Timer } from '../../engine/host.ts';
 import type { TurnWork } from '../net/owner.ts';
 import { KIND } from '../time/kinds.ts';
 import { PENDING, SimEvent } from '../time/simEvent.ts';
-import type { Running } from './running.ts';
+import type { Incarnation } from './running.ts';
 
 export class SimTimer extends SimEvent implements Timer, TurnWork {
   declare cause: CauseId;
   declare next: SimTimer | null;
   declare private previous: SimTimer | null;
-  declare private readonly running: Running;
+  declare private readonly running: Incarnation;
   declare private readonly callback: () => void;
   declare private isCleared: boolean;
 
-  constructor(running: Running, delayMs: number, callback: () => void) {
+  constructor(running: Incarnation, delayMs: number, callback: () => void) {
     super(KIND.timer, running.node, delayMs, 0);
     this.cause = NO_CAUSE;
     this.previous = null;

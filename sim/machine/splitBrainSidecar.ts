@@ -65,7 +65,7 @@ class SplitBrainSidecar {
         else if (this.unanswered < this.settings.resetAfter) this.roundAfter();
         else {
           this.unanswered = 0;
-          this.script.order('RESET', () => this.roundAfter());
+          this.script.sendToSentinel('RESET', () => this.roundAfter());
         }
       }),
     );

@@ -11,8 +11,8 @@ import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import type { Connection, ConnectionHandlers, NetError } from '../../engine/host.ts';
 
 /** Handshake messages of typical size: the client's hello, and the server's reply with a chain of two certificates. */
-const GREETING: Bytes = bytes('TLS hello'.padEnd(512, '\0'));
-const ANSWER: Bytes = bytes('TLS certificate'.padEnd(3000, '\0'));
+const CLIENT_HELLO: Bytes = bytes('TLS hello'.padEnd(512, '\0'));
+const SERVER_HELLO: Bytes = bytes('TLS certificate'.padEnd(3000, '\0'));
 /** The CPU time for the handshake's key exchange and signatures, on each side. */
 export const HANDSHAKE_NANOS = 400_000;
 
@@ -23,26 +23,26 @@ export interface TlsParty {
 }
 
 /** Returns whether the bytes received so far match the start of the expected handshake message. */
-const fits = (heard: string, expected: Bytes): boolean =>
-  heard.length < expected.length ? expected.startsWith(heard) : heard.startsWith(expected);
+const matchesSoFar = (received: string, expected: Bytes): boolean =>
+  received.length < expected.length ? expected.startsWith(received) : received.startsWith(expected);
 
 /** Wraps an accept callback in the server side of the TLS handshake. A client that sends anything else is reset. */
 export const acceptTls =
   (accept: (connection: Connection) => ConnectionHandlers, party: TlsParty) =>
   (connection: Connection): ConnectionHandlers => {
     let handlers: ConnectionHandlers | null = null;
-    let heard = '';
+    let received = '';
     return {
       onData: (chunk) => {
         if (handlers !== null) return handlers.onData(chunk);
-        heard += chunk;
-        if (!fits(heard, GREETING)) return connection.reset();
-        if (heard.length < GREETING.length) return;
+        received += chunk;
+        if (!matchesSoFar(received, CLIENT_HELLO)) return connection.reset();
+        if (received.length < CLIENT_HELLO.length) return;
         if (!party.isInTime()) return connection.reset();
         party.work();
-        connection.write(ANSWER);
+        connection.write(SERVER_HELLO);
         handlers = accept(connection);
-        if (heard.length > GREETING.length) handlers.onData(bytes(heard.slice(GREETING.length)));
+        if (received.length > CLIENT_HELLO.length) handlers.onData(bytes(received.slice(CLIENT_HELLO.length)));
       },
       onWritable: () => handlers?.onWritable(),
       onClose: (error) => handlers?.onClose(error),
@@ -64,7 +64,7 @@ export const connectTls = (
 ): TlsAttempt => {
   let connection: Connection | null = null;
   let state: 'greeting' | 'open' | 'over' = 'greeting';
-  let heard = '';
+  let received = '';
   const fail = (error: NetError): void => {
     if (state !== 'greeting') return;
     state = 'over';
@@ -75,19 +75,19 @@ export const connectTls = (
     opened: (result) => {
       if (typeof result === 'string') return fail(result);
       connection = result;
-      result.write(GREETING);
+      result.write(CLIENT_HELLO);
     },
     handlers: {
       onData: (chunk) => {
         if (state === 'open') return handlers.onData(chunk);
-        heard += chunk;
-        if (!fits(heard, ANSWER)) return fail('reset');
-        if (heard.length < ANSWER.length || connection === null) return;
+        received += chunk;
+        if (!matchesSoFar(received, SERVER_HELLO)) return fail('reset');
+        if (received.length < SERVER_HELLO.length || connection === null) return;
         if (!party.isInTime()) return fail('reset');
         party.work();
         state = 'open';
         opened(connection);
-        if (heard.length > ANSWER.length) handlers.onData(bytes(heard.slice(ANSWER.length)));
+        if (received.length > SERVER_HELLO.length) handlers.onData(bytes(received.slice(SERVER_HELLO.length)));
       },
       onWritable: () => {
         if (state === 'open') handlers.onWritable();

@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Bytes, bytes } from '../../../engine/core/bytes.ts';
-import { keepingAt, preparedText } from '../../../sim/machine/configFile.ts';
+import { configPolicyAt, preparedText } from '../../../sim/machine/configFile.ts';
 import { runEntrypoint } from '../../../sim/machine/entrypoint.ts';
 import { lostFiles, withNodesFileInData } from '../../../sim/topology/lostFiles.ts';
 import type { Container } from '../../../sim/topology/nodeAddresses.ts';
@@ -72,7 +72,7 @@ export class RealProcess extends LivingProcess {
       exited: failed,
       isAlive: isCurrent,
     });
-    const launch = (directives: ProcessSpec['directives'], keeping: ReturnType<typeof keepingAt>): void => {
+    const launch = (directives: ProcessSpec['directives'], keeping: ReturnType<typeof configPolicyAt>): void => {
       if (isCurrent())
         this.launchWith(this.parts.network.directivesOn(this.machine, this.spec, this.withOwn(directives)), keeping);
     };
@@ -101,7 +101,7 @@ export class RealProcess extends LivingProcess {
         },
       },
       isPrepared,
-      (directives) => launch(directives, keepingAt(this.spec, this.isNewPod)),
+      (directives) => launch(directives, configPolicyAt(this.spec, this.isNewPod)),
     );
   }
 
@@ -183,7 +183,7 @@ export class RealProcess extends LivingProcess {
     ];
   }
 
-  private launchWith(directives: ProcessSpec['directives'], keeping: ReturnType<typeof keepingAt>): void {
+  private launchWith(directives: ProcessSpec['directives'], keeping: ReturnType<typeof configPolicyAt>): void {
     const { programs, directory } = this.parts;
     const data = join(directory, this.name);
     mkdirSync(data, { recursive: true });
