@@ -11,7 +11,16 @@ import { said } from '../../engine/core/said.ts';
 import { type AdminScript, sleepFor, textOf } from '../client/cluster/clusterAdmin.ts';
 import { type ClusterNodeInfo, readMembers } from '../client/cluster/clusterMembers.ts';
 import { parseServerName } from '../client/redisClient.ts';
-import { type ListedPod, type Loop, type Managed, type PassEnd, PassError, attempt, infoOf, send } from './pass.ts';
+import {
+  type ListedPod,
+  type Loop,
+  type ManagedResource,
+  type PassEnd,
+  PassError,
+  attempt,
+  infoOf,
+  send,
+} from './pass.ts';
 
 const EVERY_MS = 10_000;
 const AFTER_WRONG_COUNT_MS = 60_000;
@@ -21,7 +30,7 @@ const AFTER_REPLICATE_MS = 15_000;
 const RECHECKS_MS: readonly number[] = [0, 5000, 10_000];
 
 /** Creates the reconcile loop of a RedisCluster resource. */
-export const clusterLoop = (managed: Managed): Loop => ({
+export const clusterLoop = (managed: ManagedResource): Loop => ({
   watches: () => managed.statusOf('redis'),
   *pass() {
     const pods = managed.list('redis');
@@ -50,24 +59,24 @@ function* membersOf(first: ListedPod): AdminScript<readonly ClusterNodeInfo[]> {
 }
 
 /** Finds a cluster node's pod. The operator uses the announced host name, which servers before Redis 7 do not have. */
-const podOf = (managed: Managed, { place }: ClusterNodeInfo): ListedPod | undefined =>
+const podOf = (managed: ManagedResource, { place }: ClusterNodeInfo): ListedPod | undefined =>
   managed
     .list('redis')
     .find(({ addresses, spec }) => spec.version !== 'redis-6.2' && addresses.includes(parseServerName(place).host));
 
-function* meet(managed: Managed, first: ListedPod, member: ClusterNodeInfo): AdminScript<void> {
+function* meet(managed: ManagedResource, first: ListedPod, member: ClusterNodeInfo): AdminScript<void> {
   const pod = podOf(managed, member);
   if (pod === undefined) return;
   yield* send(first, 'CLUSTER', 'MEET', pod.address, pod.spec.port);
-  yield* managed.did('meet', pod, said`introduced ${pod.name} to ${first.name} at its current address`);
+  yield* managed.recordAction('meet', pod, said`introduced ${pod.name} to ${first.name} at its current address`);
   yield* replicate(managed, pod, member);
 }
 
-function* replicate(managed: Managed, pod: ListedPod, { primaryId }: ClusterNodeInfo): AdminScript<boolean> {
+function* replicate(managed: ManagedResource, pod: ListedPod, { primaryId }: ClusterNodeInfo): AdminScript<boolean> {
   if (primaryId === null) return false;
   const at = pod.process.kernel.now;
   yield* send(pod, 'CLUSTER', 'REPLICATE', primaryId);
-  yield* managed.did('attach', pod, said`sent CLUSTER REPLICATE to ${pod.name}`, at);
+  yield* managed.recordAction('attach', pod, said`sent CLUSTER REPLICATE to ${pod.name}`, at);
   return true;
 }
 
@@ -81,7 +90,7 @@ function* stillFailed(first: ListedPod): AdminScript<number> {
   return failed;
 }
 
-function* relink(managed: Managed, first: ListedPod): AdminScript<PassEnd> {
+function* relink(managed: ManagedResource, first: ListedPod): AdminScript<PassEnd> {
   let isRepaired = false;
   for (const member of yield* membersOf(first)) {
     const pod = member.isFailing || member.isPrimary ? undefined : podOf(managed, member);

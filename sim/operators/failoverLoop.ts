@@ -14,11 +14,11 @@ import { type Said, said } from '../../engine/core/said.ts';
 import type { AdminScript } from '../client/cluster/clusterAdmin.ts';
 import { LOOPBACK } from '../net/netStack.ts';
 import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
-import { type ListedPod, type Loop, type Managed, PassError, attempt, infoOf, send } from './pass.ts';
+import { type ListedPod, type Loop, type ManagedResource, PassError, attempt, infoOf, send } from './pass.ts';
 import { applySettings, countsOf, monitor, primaryNameOf, reset, wrongCount } from './sentinelCare.ts';
 
 /** Creates the reconcile loop of spotahome's RedisFailover operator. */
-export const failoverLoop = (managed: Managed): Loop => ({
+export const failoverLoop = (managed: ManagedResource): Loop => ({
   hasFixedRate: true,
   *pass() {
     return { afterMs: RECONCILE_EVERY_MS, waits: yield* heal(managed) };
@@ -26,21 +26,21 @@ export const failoverLoop = (managed: Managed): Loop => ({
 });
 
 /** Runs one reconcile pass. Returns the reason if it stopped early. */
-function* heal(managed: Managed): AdminScript<Said | undefined> {
+function* heal(managed: ManagedResource): AdminScript<Said | undefined> {
   const nodes = managed.list('redis');
   const sentinels = managed.list('sentinel');
   const away = [...nodes, ...sentinels].find(({ phase }) => phase !== 'running');
   if (away !== undefined)
     return away.phase === 'pending' ? said`${away.name} is pending` : said`${away.name} is terminating`;
   if ((yield* primariesAmong(nodes)).length === 0) {
-    const why = yield* whyStepIn(nodes, sentinels);
+    const why = yield* reasonToPromote(nodes, sentinels);
     if (why === undefined) return said`there is no primary, and it leaves the election to the sentinels`;
     yield* promoteOldest(managed, nodes, why);
   }
   const [primary, other] = yield* primariesAmong(nodes);
   if (primary === undefined) return said`no server reports that it is a primary`;
   if (other !== undefined) return said`both ${primary.name} and ${other.name} are primaries`;
-  const wereAttached = (yield* attempt(allFollow(managed, nodes, primary))) === true;
+  const wereAttached = (yield* attempt(allReplicateFrom(managed, nodes, primary))) === true;
   if (!wereAttached) yield* attachAll(managed, nodes, primary);
   // The operator always sets replica-priority, so a server that does not reply ends the pass here.
   for (const pod of nodes) yield* send(pod, 'PING');
@@ -58,7 +58,7 @@ function* primariesAmong(nodes: readonly ListedPod[]): AdminScript<readonly List
 }
 
 /** Returns why the operator must choose a primary itself, or undefined if it leaves that to the sentinels. */
-function* whyStepIn(nodes: readonly ListedPod[], sentinels: readonly ListedPod[]): AdminScript<Said | undefined> {
+function* reasonToPromote(nodes: readonly ListedPod[], sentinels: readonly ListedPod[]): AdminScript<Said | undefined> {
   if (nodes.length === 1) return said`the only pod`;
   let failing = 0;
   for (const sentinel of sentinels)
@@ -69,7 +69,7 @@ function* whyStepIn(nodes: readonly ListedPod[], sentinels: readonly ListedPod[]
   return restarted === nodes.length ? said`the oldest reachable pod, because all servers had restarted` : undefined;
 }
 
-function* promoteOldest(managed: Managed, nodes: readonly ListedPod[], why: Said): AdminScript<void> {
+function* promoteOldest(managed: ManagedResource, nodes: readonly ListedPod[], why: Said): AdminScript<void> {
   const byAge = [...nodes].sort(
     (left, right) => left.createdAt - right.createdAt || nodes.indexOf(left) - nodes.indexOf(right),
   );
@@ -78,19 +78,23 @@ function* promoteOldest(managed: Managed, nodes: readonly ListedPod[], why: Said
     if (primary !== undefined) {
       yield* attempt(managed.attach(pod, primary));
       yield* managed.label(pod, false);
-    } else if ((yield* attempt(promoted(managed, pod, why))) === true) primary = pod;
+    } else if ((yield* attempt(promoteAndLabel(managed, pod, why))) === true) primary = pod;
   }
   if (primary === undefined) throw new PassError(said`no server could be promoted`);
 }
 
-function* promoted(managed: Managed, pod: ListedPod, why: Said): AdminScript<true> {
+function* promoteAndLabel(managed: ManagedResource, pod: ListedPod, why: Said): AdminScript<true> {
   yield* managed.promote(pod, why);
   yield* managed.label(pod, true);
   return true;
 }
 
 /** Returns whether no pod replicates from a wrong address. Sets the role labels up to the first pod that does. */
-function* allFollow(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): AdminScript<boolean> {
+function* allReplicateFrom(
+  managed: ManagedResource,
+  nodes: readonly ListedPod[],
+  primary: ListedPod,
+): AdminScript<boolean> {
   for (const pod of nodes) {
     yield* managed.label(pod, pod === primary);
     if (((yield* infoOf(pod)).primaryHost ?? primary.address) !== primary.address) return false;
@@ -98,7 +102,7 @@ function* allFollow(managed: Managed, nodes: readonly ListedPod[], primary: List
   return true;
 }
 
-function* attachAll(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): AdminScript<void> {
+function* attachAll(managed: ManagedResource, nodes: readonly ListedPod[], primary: ListedPod): AdminScript<void> {
   for (const pod of nodes) {
     if (!(yield* infoOf(primary)).isPrimary) return;
     if (pod === primary) continue;
@@ -107,17 +111,21 @@ function* attachAll(managed: Managed, nodes: readonly ListedPod[], primary: List
   }
 }
 
-function* deleteOutdated(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): AdminScript<void> {
+function* deleteOutdated(managed: ManagedResource, nodes: readonly ListedPod[], primary: ListedPod): AdminScript<void> {
   const replicas = nodes.filter((pod) => pod !== primary);
   for (const pod of replicas) if (!(yield* infoOf(pod)).isLinkUp) return;
   const pod = [...replicas, primary].find(({ isOutdated }) => isOutdated);
   if (pod === undefined || !managed.pods.replaceOutdated(pod.process.machine)) return;
   const what =
     pod === primary ? said`deleted ${pod.name}, the primary, to update it` : said`deleted ${pod.name} to update it`;
-  yield* managed.did('delete', pod, what);
+  yield* managed.recordAction('delete', pod, what);
 }
 
-function* healSentinels(managed: Managed, sentinels: readonly ListedPod[], primary: ListedPod): AdminScript<void> {
+function* healSentinels(
+  managed: ManagedResource,
+  sentinels: readonly ListedPod[],
+  primary: ListedPod,
+): AdminScript<void> {
   for (const sentinel of sentinels) yield* monitor(managed, sentinel, primary);
   for (const counted of ['sentinels', 'replicas'] as const) {
     for (const sentinel of sentinels) {

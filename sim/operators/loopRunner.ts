@@ -14,7 +14,7 @@ import { type AdminScript, adminProgram } from '../client/cluster/clusterAdmin.t
 import type { SimProcess } from '../machine/simProcess.ts';
 import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
 import { passwordOf } from '../topology/topology.ts';
-import { type Loop, type Managed, type PassEnd, PassError } from './pass.ts';
+import { type Loop, type ManagedResource, type PassEnd, PassError } from './pass.ts';
 
 /** The `task` of the `step` events that an operator emits. */
 const TASK = 'reconcile';
@@ -24,10 +24,10 @@ const RETRY_MS_MIN = 5;
 const RETRY_MS_MAX = 1_000_000;
 
 /** The environment in which a reconcile loop runs. */
-export interface LoopPlace {
+export interface LoopContext {
   readonly host: Host;
   readonly process: SimProcess;
-  readonly managed: Managed;
+  readonly managed: ManagedResource;
   /** Returns the number of actions that the operator has taken so far. */
   actions(): number;
   /** Called when a reconcile pass cannot finish, unless the previous pass had the same reason. */
@@ -38,43 +38,43 @@ export class LoopRunner {
   /** Why the last pass left something unrepaired. */
   waitsFor: Said | undefined;
   private readonly loop: Loop;
-  private readonly place: LoopPlace;
+  private readonly context: LoopContext;
   private watched: string | undefined;
   private retryMs = RETRY_MS_MIN;
   /** When the last pass began, in simulated microseconds, if it found nothing to do. Infinity if no pass is due. */
-  private calmSince = -Infinity;
+  private idleSince = -Infinity;
 
   /** Starts the loop, with its first pass after `firstMs`. */
-  constructor(loop: Loop, place: LoopPlace, firstMs: number) {
+  constructor(loop: Loop, place: LoopContext, firstMs: number) {
     this.loop = loop;
-    this.place = place;
+    this.context = place;
     this.watched = loop.watches?.();
     this.wait(firstMs);
   }
 
   /** Returns whether the loop will stay idle, provided that nothing has changed since `at`. */
-  isCalmSince(at: number): boolean {
-    return this.calmSince > at && this.watched === this.loop.watches?.();
+  isIdleSince(at: number): boolean {
+    return this.idleSince > at && this.watched === this.loop.watches?.();
   }
 
   private wait(leftMs: number): void {
-    if (leftMs === Infinity) this.calmSince = Infinity;
+    if (leftMs === Infinity) this.idleSince = Infinity;
     const stepMs = this.watched === undefined ? leftMs : Math.min(leftMs, WATCH_EVERY_MS);
-    this.place.host.setTimer(ms(stepMs), () => {
+    this.context.host.setTimer(ms(stepMs), () => {
       if (leftMs <= stepMs || this.watched !== this.loop.watches?.()) this.pass();
       else this.wait(leftMs - stepMs);
     });
   }
 
   private pass(): void {
-    const { host, process, managed, actions } = this.place;
+    const { host, process, managed, actions } = this.context;
     const began = process.kernel.now;
     const before = actions();
     const pods = [...managed.list('redis'), ...managed.list('sentinel')];
     const script = this.guarded();
     let end: PassEnd = { afterMs: RECONCILE_EVERY_MS };
     this.watched = this.loop.watches?.();
-    this.calmSince = -Infinity;
+    this.idleSince = -Infinity;
     adminProgram({
       name: TASK,
       password: pods.map(({ spec }) => passwordOf(spec))[0] ?? undefined,
@@ -86,9 +86,9 @@ export class LoopRunner {
       },
       ended: () => {
         const { afterMs, waits } = end;
-        if (waits !== undefined && String(waits) !== String(this.waitsFor)) this.place.waits(waits);
+        if (waits !== undefined && String(waits) !== String(this.waitsFor)) this.context.waits(waits);
         this.waitsFor = waits;
-        if (waits === undefined && afterMs > 0 && actions() === before) this.calmSince = began;
+        if (waits === undefined && afterMs > 0 && actions() === before) this.idleSince = began;
         const tookMs = this.loop.hasFixedRate === true ? Math.floor((process.kernel.now - began) / MICROS_PER_MS) : 0;
         this.wait(Math.max(0, afterMs - tookMs));
       },
@@ -96,7 +96,7 @@ export class LoopRunner {
   }
 
   private *guarded(): AdminScript<PassEnd> {
-    const { process, managed } = this.place;
+    const { process, managed } = this.context;
     if (managed.pods.heartbeats.isCutOff(process.machine))
       return { afterMs: RECONCILE_EVERY_MS, waits: said`it cannot reach the API server` };
     try {

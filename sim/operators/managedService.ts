@@ -23,7 +23,7 @@ import { MANAGED_NAME, type Managed } from '../topology/managed.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../topology/topology.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 
-const LOOK_EVERY_MS = 100;
+const POLL_INTERVAL_MS = 100;
 /** The controller notices a plan step's effect within this time, even if a command must first reach its server. */
 const NOTICED_MS = 110;
 
@@ -57,11 +57,11 @@ export class ManagedService {
     assert(served !== undefined, 'a managed service has a primary');
     this.world = world;
     this.served = served;
-    this.point(served);
+    this.pointEndpointAt(served);
     this.process = world.addProcess((host) => {
       this.operator.program(host);
       this.ordered.clear();
-      this.wait(host, LOOK_EVERY_MS);
+      this.wait(host, POLL_INTERVAL_MS);
     });
   }
 
@@ -92,13 +92,13 @@ export class ManagedService {
 
   private wait(host: Host, forMs: number): void {
     host.setTimer(ms(forMs), () => {
-      this.look();
+      this.poll();
       const leftMs = (this.interruption?.fromMs ?? Infinity) + this.world.topology.managed.delayMs - this.nowMs;
-      this.wait(host, leftMs > 0 ? Math.min(Math.ceil(leftMs), LOOK_EVERY_MS) : LOOK_EVERY_MS);
+      this.wait(host, leftMs > 0 ? Math.min(Math.ceil(leftMs), POLL_INTERVAL_MS) : POLL_INTERVAL_MS);
     });
   }
 
-  private look(): void {
+  private poll(): void {
     const { served, nowMs, world } = this;
     // Wait for a pending promotion to finish, since the promoted node may be the endpoint's current node.
     if (this.interruption !== undefined && this.ordered.size > 0) return;
@@ -133,18 +133,18 @@ export class ManagedService {
       .filter((view) => this.isReachable(view))
       .sort((left, right) => rank(right) - rank(left) || (left.name < right.name ? -1 : 1));
     if (best === undefined) restart(this.served);
-    else this.order(best, ['NO', 'ONE'], () => this.serve(best, this.nowMs));
+    else this.sendReplicaOf(best, ['NO', 'ONE'], () => this.serve(best, this.nowMs));
   }
 
   private serve(view: NodeView, atMs: number): void {
     const { interruption } = this;
-    if (view !== this.served) this.point(view);
+    if (view !== this.served) this.pointEndpointAt(view);
     this.served = view;
     if (interruption !== undefined)
       this.interruptions.splice(-1, 1, { ...interruption, toMs: atMs, primary: view.name });
   }
 
-  private point({ process }: NodeView): void {
+  private pointEndpointAt({ process }: NodeView): void {
     const { names, topology } = this.world;
     names.set(bytes(topology.managed.endpoint), [process.machine.address], names.ttlMicros ?? 0);
   }
@@ -159,26 +159,26 @@ export class ManagedService {
     }
     this.downSinceMs.delete(view);
     if (this.isReachable(view) && !this.ordered.has(view) && world.primaryOf(view) !== served)
-      this.order(view, [served.process.machine.address, String(served.port)]);
+      this.sendReplicaOf(view, [served.process.machine.address, String(served.port)]);
   }
 
   /** Sends REPLICAOF. */
-  private order(view: NodeView, words: readonly string[], obeyed?: () => void): void {
+  private sendReplicaOf(view: NodeView, args: readonly string[], onSuccess?: () => void): void {
     const { name, process, port } = view;
     const spec = this.world.topology.processes.find((one) => one.name === name);
     const server = { address: process.machine.address, port, password: spec === undefined ? null : passwordOf(spec) };
     const what =
-      obeyed === undefined
+      onSuccess === undefined
         ? said`${MANAGED_NAME} made ${name} a replica of ${this.served.name}`
         : said`${MANAGED_NAME} promoted ${name}`;
     process.orders.push({ at: this.process.kernel.now, what });
     this.ordered.add(view);
     this.operator.run(
       server,
-      ['REPLICAOF', ...words].map((word) => bytes(word)),
+      ['REPLICAOF', ...args].map((word) => bytes(word)),
       (_reply, isRefused) => {
         this.ordered.delete(view);
-        if (!isRefused) obeyed?.();
+        if (!isRefused) onSuccess?.();
       },
     );
   }

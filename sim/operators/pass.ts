@@ -63,20 +63,20 @@ export interface Loop {
 }
 
 /** Records an operator's action. `at` is when its command was sent, in simulated microseconds. */
-export type Recorder = (kind: OperatorAction['kind'], pod: ListedPod, what: Said, at: number) => void;
+export type ActionRecorder = (kind: OperatorAction['kind'], pod: ListedPod, what: Said, at: number) => void;
 
 /** A resource that an operator manages: the actions on its pods, and the state that survives operator restarts. */
-export class Managed {
+export class ManagedResource {
   readonly operator: KubeOperator;
   readonly pods: Pods;
   /** The name of the last seen primary, as stored in a RedisReplication's status. Empty if there is none. */
   recordedPrimary: string;
   private readonly servers: readonly Server[];
-  private readonly record: Recorder;
+  private readonly record: ActionRecorder;
   /** The names of the primary's Service. */
   private readonly labelled: readonly string[];
 
-  constructor(operator: KubeOperator, pods: Pods, servers: readonly Server[], record: Recorder) {
+  constructor(operator: KubeOperator, pods: Pods, servers: readonly Server[], record: ActionRecorder) {
     this.operator = operator;
     this.pods = pods;
     this.servers = servers;
@@ -125,7 +125,7 @@ export class Managed {
   }
 
   /** Records an action, after which a plan can inject a fault. */
-  *did(
+  *recordAction(
     kind: OperatorAction['kind'],
     pod: ListedPod,
     what: Said,
@@ -138,14 +138,14 @@ export class Managed {
   *promote(pod: ListedPod, why: Said): AdminScript<void> {
     const at = pod.process.kernel.now;
     yield* send(pod, 'REPLICAOF', 'NO', 'ONE');
-    yield* this.did('promote', pod, said`promoted ${pod.name}, ${why}`, at);
+    yield* this.recordAction('promote', pod, said`promoted ${pod.name}, ${why}`, at);
   }
 
   /** Makes a pod a replica of `primary`. Records no action if it already was. */
   *attach(pod: ListedPod, primary: ListedPod): AdminScript<void> {
     const at = pod.process.kernel.now;
     if (textOf(yield* send(pod, 'REPLICAOF', primary.address, primary.spec.port)) === 'OK')
-      yield* this.did('attach', pod, said`made ${pod.name} a replica of ${primary.name}`, at);
+      yield* this.recordAction('attach', pod, said`made ${pod.name} a replica of ${primary.name}`, at);
   }
 
   /** Sets the role label, which the primary's Service selects. */
@@ -159,7 +159,7 @@ export class Managed {
     const what = isPrimary
       ? said`added ${pod.name} to the Service ${service}`
       : said`removed ${pod.name} from the Service ${service}`;
-    yield* this.did('label', pod, what);
+    yield* this.recordAction('label', pod, what);
   }
 
   /** Applies the resource's settings to the running servers. */
@@ -173,12 +173,12 @@ export class Managed {
 /**
  * Sends a command, and retries if there is no reply. Throws `PassError` for an error reply, or if all attempts fail.
  */
-export function* send(pod: ListedPod, ...words: readonly (string | number)[]): AdminScript<Reply> {
-  const command = words.slice(0, words[0] === 'REPLICAOF' || words[0] === 'INFO' ? 1 : 2).join(' ');
+export function* send(pod: ListedPod, ...argv: readonly (string | number)[]): AdminScript<Reply> {
+  const command = argv.slice(0, argv[0] === 'REPLICAOF' || argv[0] === 'INFO' ? 1 : 2).join(' ');
   // A pending pod has no address yet.
   if (pod.phase === 'pending') throw new PassError(said`${pod.name} is pending`);
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    const reply = yield* ask(pod.place, ...words);
+    const reply = yield* ask(pod.place, ...argv);
     if (!(reply instanceof AdminFailure)) return reply;
     if (typeof reply.why === 'string') throw new PassError(said`${pod.name} rejected ${command}: ${reply.why}`);
   }

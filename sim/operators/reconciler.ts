@@ -16,10 +16,10 @@ import type { Topology } from '../topology/topology.ts';
 import { clusterLoop } from './clusterLoop.ts';
 import { failoverLoop } from './failoverLoop.ts';
 import { LoopRunner } from './loopRunner.ts';
-import { type Loop, Managed } from './pass.ts';
+import { type Loop, ManagedResource } from './pass.ts';
 import { replicationLoop, sentinelLoop } from './replicationLoops.ts';
 
-const LOOPS: Readonly<Record<KubeOperator['resource'], readonly ((managed: Managed) => Loop)[]>> = {
+const LOOPS: Readonly<Record<KubeOperator['resource'], readonly ((managed: ManagedResource) => Loop)[]>> = {
   RedisFailover: [failoverLoop],
   RedisReplication: [replicationLoop],
   RedisSentinel: [replicationLoop, sentinelLoop],
@@ -35,7 +35,7 @@ const ACTIONS_MAX = 1000;
 export class Reconciler {
   readonly process: SimProcess;
   private readonly operator: KubeOperator;
-  private readonly managed: Managed;
+  private readonly managed: ManagedResource;
   private readonly actions: OperatorAction[] = [];
   /** The total number of actions, including unrecorded actions beyond `ACTIONS_MAX`. */
   private count = 0;
@@ -53,7 +53,7 @@ export class Reconciler {
       const process = processOf.get(spec.name);
       return process === undefined ? [] : [{ spec, process }];
     });
-    this.managed = new Managed(operator, pods, servers, (kind, pod, what, at) => {
+    this.managed = new ManagedResource(operator, pods, servers, (kind, pod, what, at) => {
       if (kind === 'promote' || kind === 'attach')
         pod.process.orders.push({ at, what: said`${operator.name} ${what}` });
       this.add(kind, pod.name, what);
@@ -63,7 +63,7 @@ export class Reconciler {
 
   /** Returns whether the operator will stay idle, provided nothing has changed since `at` (simulated microseconds). */
   isCalmSince(at: number): boolean {
-    return this.process.state === 'running' && this.runners.every((runner) => runner.isCalmSince(at));
+    return this.process.state === 'running' && this.runners.every((runner) => runner.isIdleSince(at));
   }
 
   /** Returns why the operator is not repairing the deployment, or null if nothing blocked its last passes. */
@@ -93,7 +93,7 @@ export class Reconciler {
 
   private start(host: Host): void {
     const { process, managed } = this;
-    const place = {
+    const context = {
       host,
       process,
       managed,
@@ -102,11 +102,11 @@ export class Reconciler {
     };
     this.runners = LOOPS[this.operator.resource].map((make) => {
       const loop = make(managed);
-      if (process.starts > 1) return new LoopRunner(loop, place, LEASE_MS);
-      if (loop.isIdleAtFirst === true) return new LoopRunner(loop, place, Infinity);
+      if (process.starts > 1) return new LoopRunner(loop, context, LEASE_MS);
+      if (loop.isIdleAtFirst === true) return new LoopRunner(loop, context, Infinity);
       return new LoopRunner(
         loop,
-        place,
+        context,
         WARM_UP_MS + process.kernel.streams.named('reconcile').below(RECONCILE_EVERY_MS),
       );
     });

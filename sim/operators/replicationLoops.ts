@@ -20,31 +20,31 @@ import { type Said, said } from '../../engine/core/said.ts';
 import type { AdminScript } from '../client/cluster/clusterAdmin.ts';
 import type { ReplicationInfo } from '../client/replicationInfo.ts';
 import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
-import { type ListedPod, type Loop, type Managed, type PassEnd, attempt, infoOf } from './pass.ts';
+import { type ListedPod, type Loop, type ManagedResource, type PassEnd, attempt, infoOf } from './pass.ts';
 import { applySettings, countsOf, monitor, reset, wrongCount } from './sentinelCare.ts';
 
 const SENTINEL_POLL_MS = 10_000;
 const AFTER_FAILED_LINK_MS = 60_000;
 
-interface Seen extends ReplicationInfo {
+interface ObservedServer extends ReplicationInfo {
   readonly pod: ListedPod;
 }
 
 /** Reads INFO replication from every data node whose pod is ready. */
-function* rolesOf(managed: Managed): AdminScript<readonly Seen[]> {
-  const seen: Seen[] = [];
+function* rolesOf(managed: ManagedResource): AdminScript<readonly ObservedServer[]> {
+  const seen: ObservedServer[] = [];
   for (const pod of managed.list('redis')) if (pod.isReady) seen.push({ pod, ...(yield* infoOf(pod)) });
   return seen;
 }
 
 /** Returns the only primary, or else the first primary with a connected replica. */
-const evidentPrimary = (seen: readonly Seen[]): ListedPod | undefined => {
+const evidentPrimary = (seen: readonly ObservedServer[]): ListedPod | undefined => {
   const primaries = seen.filter(({ isPrimary }) => isPrimary);
   return (primaries.length === 1 ? primaries[0] : primaries.find(({ replicas }) => replicas.length > 0))?.pod;
 };
 
 /** Creates the reconcile loop of a RedisReplication resource. */
-export const replicationLoop = (managed: Managed): Loop => ({
+export const replicationLoop = (managed: ManagedResource): Loop => ({
   *pass() {
     const isEmbedded = managed.operator.resource === 'RedisReplication' && managed.sizeOf('sentinel') > 0;
     const unready = isEmbedded ? managed.whyNotReady('sentinel', 'redis') : undefined;
@@ -69,7 +69,7 @@ export const replicationLoop = (managed: Managed): Loop => ({
 /**
  * Chooses a primary when all servers are primaries: the recorded primary, or else the server with the highest offset.
  */
-const chosenPrimary = (managed: Managed, seen: readonly Seen[]): ListedPod | undefined =>
+const chosenPrimary = (managed: ManagedResource, seen: readonly ObservedServer[]): ListedPod | undefined =>
   seen.length < managed.sizeOf('redis') || seen.some(({ isPrimary }) => !isPrimary)
     ? undefined
     : (
@@ -77,7 +77,11 @@ const chosenPrimary = (managed: Managed, seen: readonly Seen[]): ListedPod | und
         seen.find(({ offset }) => seen.every((other) => other.offset <= offset))
       )?.pod;
 
-const whyNoLinks = (managed: Managed, seen: readonly Seen[], primary: ListedPod | undefined): Said | undefined => {
+const whyNoLinks = (
+  managed: ManagedResource,
+  seen: readonly ObservedServer[],
+  primary: ListedPod | undefined,
+): Said | undefined => {
   const missing = managed.list('redis').find(({ name }) => seen.every(({ pod }) => pod.name !== name));
   if (missing !== undefined) return said`${missing.name} is not ready`;
   if (primary !== undefined) return undefined;
@@ -86,7 +90,12 @@ const whyNoLinks = (managed: Managed, seen: readonly Seen[], primary: ListedPod 
     : said`there is no primary, and it never promotes a replica`;
 };
 
-function* link(managed: Managed, seen: readonly Seen[], primary: ListedPod, isEmbedded: boolean): AdminScript<true> {
+function* link(
+  managed: ManagedResource,
+  seen: readonly ObservedServer[],
+  primary: ListedPod,
+  isEmbedded: boolean,
+): AdminScript<true> {
   const others = seen.filter(({ pod }) => pod !== primary);
   const rivals = others.filter(({ isPrimary }) => isPrimary);
   const isAlone = !isEmbedded && seen.some(({ pod, replicas }) => pod === primary && replicas.length === 0);
@@ -94,7 +103,7 @@ function* link(managed: Managed, seen: readonly Seen[], primary: ListedPod, isEm
   return true;
 }
 
-function* healSentinel(managed: Managed, sentinel: ListedPod, primary: ListedPod): AdminScript<void> {
+function* healSentinel(managed: ManagedResource, sentinel: ListedPod, primary: ListedPod): AdminScript<void> {
   yield* monitor(managed, sentinel, primary);
   yield* applySettings(sentinel);
   const counts = yield* countsOf(sentinel);
@@ -103,7 +112,7 @@ function* healSentinel(managed: Managed, sentinel: ListedPod, primary: ListedPod
 }
 
 /** Updates the resource's status and the role labels. A changed status triggers the next pass immediately. */
-function* updateStatus(managed: Managed): AdminScript<PassEnd> {
+function* updateStatus(managed: ManagedResource): AdminScript<PassEnd> {
   const seen = yield* rolesOf(managed);
   const before = managed.recordedPrimary;
   managed.recordedPrimary = evidentPrimary(seen)?.name ?? '';
@@ -117,7 +126,7 @@ function* updateStatus(managed: Managed): AdminScript<PassEnd> {
 }
 
 /** Creates the reconcile loop of a RedisSentinel resource. */
-export const sentinelLoop = (managed: Managed): Loop => ({
+export const sentinelLoop = (managed: ManagedResource): Loop => ({
   isIdleAtFirst: true,
   // A rolling update of the servers begins with a change of their resource.
   watches: () =>

@@ -5,7 +5,7 @@
 import { SENTINEL_COMMAND } from '../../engine/index.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import { type AdminScript, textOf } from '../client/cluster/clusterAdmin.ts';
-import { type ListedPod, type Managed, attempt, send } from './pass.ts';
+import { type ListedPod, type ManagedResource, attempt, send } from './pass.ts';
 
 const SETTINGS: readonly string[] = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs'];
 
@@ -20,7 +20,11 @@ export const primaryNameOf = (sentinel: ListedPod): string => optionOf(sentinel,
  * Makes the sentinel monitor the primary, unless it already does. The sentinel forgets its epoch, settings, replicas
  * and peers. Without a primary, it rejects the empty address and is left monitoring nothing.
  */
-export function* monitor(managed: Managed, sentinel: ListedPod, primary: ListedPod | undefined): AdminScript<void> {
+export function* monitor(
+  managed: ManagedResource,
+  sentinel: ListedPod,
+  primary: ListedPod | undefined,
+): AdminScript<void> {
   const [name = '', , port = '', quorum = ''] = optionOf(sentinel, 'monitor');
   const address = primary?.address ?? '';
   const named = yield* attempt(send(sentinel, 'SENTINEL', SENTINEL_COMMAND.primaryAddress, name));
@@ -28,11 +32,15 @@ export function* monitor(managed: Managed, sentinel: ListedPod, primary: ListedP
   const isRemoved = Array.isArray(named) || managed.operator.resource === 'RedisFailover';
   const removed = isRemoved ? yield* attempt(send(sentinel, 'SENTINEL', 'REMOVE', name)) : undefined;
   if (primary === undefined && removed !== undefined)
-    yield* managed.did('monitor', sentinel, said`removed the primary from ${sentinel.name}, and found none to monitor`);
+    yield* managed.recordAction(
+      'monitor',
+      sentinel,
+      said`removed the primary from ${sentinel.name}, and found none to monitor`,
+    );
   yield* send(sentinel, 'SENTINEL', 'MONITOR', name, address, port, quorum);
   const [, password] = optionOf(sentinel, 'auth-pass');
   if (password !== undefined) yield* send(sentinel, 'SENTINEL', 'SET', name, 'auth-pass', password);
-  yield* managed.did('monitor', sentinel, said`pointed ${sentinel.name} at ${primary?.name ?? ''}`);
+  yield* managed.recordAction('monitor', sentinel, said`pointed ${sentinel.name} at ${primary?.name ?? ''}`);
 }
 
 /** Applies the resource's Sentinel settings with SENTINEL SET. */
@@ -44,14 +52,14 @@ export function* applySettings(sentinel: ListedPod): AdminScript<void> {
 }
 
 /** A sentinel's view of its primary. The count in `sentinels` includes the sentinel itself. */
-export interface Counts {
+export interface SentinelCounts {
   readonly isPrimaryUp: boolean;
   readonly replicas: number;
   readonly sentinels: number;
 }
 
 /** Reads INFO sentinel. */
-export function* countsOf(sentinel: ListedPod): AdminScript<Counts> {
+export function* countsOf(sentinel: ListedPod): AdminScript<SentinelCounts> {
   const text = textOf(yield* send(sentinel, 'INFO', 'sentinel'));
   const [, status, replicas = 0, sentinels = 0] =
     /status=(\w+),address=[^,]*,\w+=(\d+),sentinels=(\d+)/.exec(text) ?? [];
@@ -59,7 +67,11 @@ export function* countsOf(sentinel: ListedPod): AdminScript<Counts> {
 }
 
 /** Describes how a sentinel's count of replicas or sentinels is wrong. Returns undefined if the count is right. */
-export const wrongCount = (managed: Managed, counts: Counts, of: 'replicas' | 'sentinels'): Said | undefined => {
+export const wrongCount = (
+  managed: ManagedResource,
+  counts: SentinelCounts,
+  of: 'replicas' | 'sentinels',
+): Said | undefined => {
   const wanted = of === 'replicas' ? managed.sizeOf('redis') - 1 : managed.sizeOf('sentinel');
   if (counts[of] === wanted) return undefined;
   return of === 'replicas'
@@ -68,7 +80,7 @@ export const wrongCount = (managed: Managed, counts: Counts, of: 'replicas' | 's
 };
 
 /** Sends SENTINEL RESET, so that the sentinel forgets its replicas and peers, and abandons any running failover. */
-export function* reset(managed: Managed, sentinel: ListedPod, why: Said): AdminScript<void> {
+export function* reset(managed: ManagedResource, sentinel: ListedPod, why: Said): AdminScript<void> {
   yield* send(sentinel, 'SENTINEL', 'RESET', primaryNameOf(sentinel));
-  yield* managed.did('reset', sentinel, said`reset ${sentinel.name}: ${why}`);
+  yield* managed.recordAction('reset', sentinel, said`reset ${sentinel.name}: ${why}`);
 }

@@ -16,7 +16,10 @@ const SENTINEL_SETTINGS: Readonly<Partial<Record<OperatedResource, Readonly<Reco
 };
 
 /** Returns a server's specification without the settings that its operator applied at run time. */
-export const unmanaged = ({ resource, directives: applied = [] }: KubeOperator, spec: ProcessSpec): ProcessSpec => {
+export const withoutOperatorSettings = (
+  { resource, directives: applied = [] }: KubeOperator,
+  spec: ProcessSpec,
+): ProcessSpec => {
   if (spec.kind === 'redis') {
     const lines = applied.map((words) => words.join(' '));
     const texts = spec.directives.map((words) => words.join(' '));

@@ -30,7 +30,7 @@ import { type NoteSink, type ProcessEnd, SimProcess } from '../machine/simProces
 import { ManagedService } from '../operators/managedService.ts';
 import { MANAGED_NAME } from '../topology/managed.ts';
 import { Reconciler } from '../operators/reconciler.ts';
-import { unmanaged } from '../operators/unmanaged.ts';
+import { withoutOperatorSettings } from '../operators/unmanaged.ts';
 import { KUBERNETES_DELAYS } from '../topology/platform.ts';
 import { Observers } from './observers.ts';
 import { NodeLog } from '../outcome/nodeLog.ts';
@@ -361,7 +361,9 @@ export class World {
                 const { operator } = this.scenario.topology;
                 const given = this.pods.configured({ ...spec, ...process.revision });
                 if (process.starts === 1 && !isSpare) return given;
-                return operator === undefined ? (this.managed?.configured(given) ?? given) : unmanaged(operator, given);
+                return operator === undefined
+                  ? (this.managed?.configured(given) ?? given)
+                  : withoutOperatorSettings(operator, given);
               },
               served: (places) => this.pods.served(places),
               addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),

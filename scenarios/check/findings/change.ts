@@ -2,7 +2,7 @@
  * Models a change to a deployment's files as one topology, which starts as the old deployment and includes the new
  * definitions that replaced containers get.
  */
-import { unmanaged } from '../../../sim/operators/unmanaged.ts';
+import { withoutOperatorSettings } from '../../../sim/operators/unmanaged.ts';
 import { addressAt } from '../../../sim/topology/addresses.ts';
 import {
   type MachineSpec,
@@ -95,7 +95,7 @@ const definitionOf = (topology: Topology, process: ProcessSpec): string => {
     origin: _origin,
     aliases: _aliases,
     ...own
-  } = operator === undefined ? process : unmanaged(operator, process);
+  } = operator === undefined ? process : withoutOperatorSettings(operator, process);
   const pod = topology.machines.find(({ name }) => name === process.machine)?.pod;
   return JSON.stringify([own, placeOf(topology, process), pod?.mayShare]);
 };
