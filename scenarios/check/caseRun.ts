@@ -18,7 +18,7 @@ import {
   notMeasured,
   statement,
 } from '../../sim/results/outcome.ts';
-import { type DowntimeCategory, rowFiguresOf } from '../../sim/outcome/releasedFigures.ts';
+import { type DowntimeCategory, rowMetricsOf } from '../../sim/outcome/releasedFigures.ts';
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import { statusOf } from '../../sim/text/planPhrases.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
@@ -30,7 +30,7 @@ import { lengthWithin } from '../../sim/outcome/spans.ts';
 import { usualError } from '../../sim/story/downtimeAccount.ts';
 import { FAULT_MS, WAITING_CLIENT } from './caseScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';
+import { type AppHarms, harmsOf } from '../../sim/outcome/appFigures.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
 import { runOmissionsOf } from '../../sim/outcome/scope.ts';
 import { type ShortRun, runShort } from '../../sim/run/shortRun.ts';
@@ -88,7 +88,7 @@ export interface CaseOutcome {
   /** Results for each application, by name. Absent if no application ran. */
   readonly apps?: readonly CaseApp[];
   /** The problems of all applications together, such as lost jobs. Absent if no application ran. */
-  readonly harms?: Harms;
+  readonly harms?: AppHarms;
   /** Why no client was served, or why no server is available at the end. `null` if neither is the case. */
   readonly unserved: Unserved | null;
   /**
@@ -264,7 +264,7 @@ const outcomeOf = (
     lost: ledger.lost,
     before,
     unknown: ledger.unknown,
-    ...rowFiguresOf(outcome.availability, probes, {
+    ...rowMetricsOf(outcome.availability, probes, {
       fromMs: FAULT_MS,
       toMs: durationMs,
       waitingClient: WAITING_CLIENT,

@@ -26,7 +26,7 @@ import { COMPONENT_KINDS, type ComponentKind } from './components.ts';
 import type { FaultCase } from './failures.ts';
 import { type CheckReport, type CheckRow, isSurvived, lostOf, runsIn } from './table.ts';
 import { MS_PER_SECOND, PER_CENT } from '../../engine/core/units.ts';
-import { HARM_NAMES, type HarmName, type Harms } from '../../sim/outcome/appFigures.ts';
+import { type AppHarmName, type AppHarms, HARM_NAMES } from '../../sim/outcome/appFigures.ts';
 
 export interface Requirements {
   readonly text: string;
@@ -36,7 +36,7 @@ export interface Requirements {
   readonly rpoMsMax: number | null;
   readonly outageMsMax: number | null;
   /** The limits on application problems, such as lost jobs, by name. */
-  readonly harmsMax: Readonly<Partial<Record<HarmName, number>>>;
+  readonly harmsMax: Readonly<Partial<Record<AppHarmName, number>>>;
 }
 
 /** The result of evaluating the requirements. */
@@ -61,7 +61,7 @@ export const parseRequirements = (text: string): Requirements => {
   let lostMax: number | null = null;
   let rpoMsMax: number | null = null;
   let outageMsMax: number | null = null;
-  const harmsMax: Partial<Record<HarmName, number>> = {};
+  const harmsMax: Partial<Record<AppHarmName, number>> = {};
   for (const part of text.split(',').map((word) => word.trim())) {
     const surviving = /^survives=([12])\s*(set|process|machine|zone|links|failure)e?s?$/.exec(part);
     const lost = /^lost\s*<=\s*(\d+(?:\.\d+)?)\s*%$/.exec(part);
@@ -194,7 +194,7 @@ export const breachesOf = (requirements: Requirements, row: CheckRow): readonly 
 /**
  * Returns why the count of an application problem, such as lost jobs, breaks the requirements, or null if it does not.
  */
-export const harmBreach = ({ harmsMax }: Requirements, name: HarmName, harms: Harms = {}): Phrase | null => {
+export const harmBreach = ({ harmsMax }: Requirements, name: AppHarmName, harms: AppHarms = {}): Phrase | null => {
   const [limit, count = null] = [harmsMax[name], harms[name]];
   if (limit === undefined || (count !== null && count <= limit)) return null;
   if (count !== null) return phrase(`harm.${name}`, { count });

@@ -5,7 +5,7 @@
  */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { HARM_NAMES, type Harms, harmsOf, worstHarms } from '../../sim/outcome/appFigures.ts';
+import { type AppHarms, HARM_NAMES, harmsOf, worstHarms } from '../../sim/outcome/appFigures.ts';
 import { type Downtime, type Measurement, type RunOutcome, notMeasured, statement } from '../../sim/results/outcome.ts';
 import { downtimeSeverity, worstOf } from '../../sim/outcome/severity.ts';
 import type { AppReport, RunReport } from '../../sim/report.ts';
@@ -28,7 +28,7 @@ export interface RunEvidence {
   readonly number: number;
   readonly outcome: RunOutcome;
   readonly downtime: Measurement<Downtime>;
-  readonly harms: Harms;
+  readonly harms: AppHarms;
   readonly hasCommands: boolean;
   readonly acknowledged: number;
   readonly lost: number;

@@ -28,7 +28,7 @@ import { type Variant, variedName } from './variants.ts';
 import { type RaceSample, type VariedOutcome, countsForDowntime, isEmptying, lossRunsOf } from './races.ts';
 import { PER_CENT } from '../../engine/core/units.ts';
 import type { Twin } from './interchangeable.ts';
-import { type Harms, worstHarms } from '../../sim/outcome/appFigures.ts';
+import { type AppHarms, worstHarms } from '../../sim/outcome/appFigures.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
 import { runOmissionsOf } from '../../sim/outcome/scope.ts';
 import type { CannotStart } from '../../sim/importers/cannotStart.ts';
@@ -126,7 +126,7 @@ export interface AppSpread {
    * The worst count of each application problem, such as lost jobs, in any run. Absent in reports from earlier
    * versions.
    */
-  readonly harms?: Harms;
+  readonly harms?: AppHarms;
 }
 
 const AVAILABILITIES: readonly Availability[] = ['serves on', 'recovers', 'when repaired', 'not even repaired'];

@@ -5,7 +5,7 @@
  * Invariant: rewording a message affects neither the comparison of failures nor file names derived from `check`.
  */
 import { type ClassifiedFailure, failuresOf, plainFailure } from '../run/failures.ts';
-import { FIGURES } from '../outcome/figures.ts';
+import { METRICS } from '../outcome/figures.ts';
 import { type MetricName, RELEASED_METRIC_NAMES } from '../results/figureName.ts';
 import { PROPERTY_CHECK } from '../run/property.ts';
 import { type Wording, renderMessage } from '../text/phrase.ts';
@@ -55,7 +55,7 @@ export const pickFailureClass = ({ check, cause, code = '', label = cause }: Fai
 
 /** Returns a failure class's check and cause in the current wording, for display. */
 export const labelsOf = ({ check, cause, label = cause }: FailureClass): Pick<FailureClass, 'check' | 'cause'> => ({
-  check: FIGURES.find(({ name }) => checkOf(name) === check)?.what ?? check,
+  check: METRICS.find(({ name }) => checkOf(name) === check)?.what ?? check,
   cause: label,
 });
 

@@ -26,14 +26,14 @@ export const HARM_NAMES = [
 ] as const;
 
 /** The name that requirements use for a harm: a count that should be zero, such as lost jobs. */
-export type HarmName = (typeof HARM_NAMES)[number];
+export type AppHarmName = (typeof HARM_NAMES)[number];
 
 /**
  * Counts of harm to applications, such as lost jobs. A count is absent if it does not apply, and `null` if unmeasured.
  */
-export type Harms = Readonly<Partial<Record<HarmName, number | null>>>;
+export type AppHarms = Readonly<Partial<Record<AppHarmName, number | null>>>;
 
-export interface AppFigure {
+export interface AppMetric {
   /** The metric's key in JSON and CSV. */
   readonly key: string;
   /** The metric's title in tables. */
@@ -44,15 +44,15 @@ export interface AppFigure {
   of(app: AppReport): AppValue;
 }
 
-type FigureKey<Code = PhraseCode> = Code extends `app.${infer Key}` ? Key : never;
+type MetricKey<Code = PhraseCode> = Code extends `app.${infer Key}` ? Key : never;
 
 const ALWAYS_SHOWN = -1;
 
 const figure = (
-  key: FigureKey,
+  key: MetricKey,
   of: (app: AppReport) => AppValue | undefined,
   usual: number = ALWAYS_SHOWN,
-): AppFigure => ({
+): AppMetric => ({
   key,
   title: { code: `app.${key}`, values: {} },
   isMs: key.endsWith('Ms'),
@@ -74,24 +74,24 @@ const failedCalls = ({ calls, errors, writes, isOutside }: AppReport): AppValue 
 
 const executedTwice = (app: AppReport): AppValue => app.executedTwice ?? (app.writes === undefined ? null : UNKNOWN);
 
-const ofLocks = ({ locks }: AppReport, key: 'conflicts' | 'conflictMs'): AppValue | undefined =>
+const lockMetric = ({ locks }: AppReport, key: 'conflicts' | 'conflictMs'): AppValue | undefined =>
   locks?.atLeast === undefined || locks.atLeast[key] === locks[key] ? locks?.[key] : UNKNOWN;
 
 const missedMessages = ({ messages }: AppReport): AppValue | undefined =>
   messages?.isMissedUnmeasured === true ? UNKNOWN : messages?.missed;
 
 /** Returns a count of jobs, or `UNKNOWN` if any of the application's queues could not be measured. */
-const ofJobs = ({ jobs, unmeasuredQueues }: AppReport, key: keyof AppJobsReport): AppValue | undefined =>
+const jobMetric = ({ jobs, unmeasuredQueues }: AppReport, key: keyof AppJobsReport): AppValue | undefined =>
   unmeasuredQueues === undefined ? jobs?.[key] : UNKNOWN;
 
 /** Returns a job count for tables, or undefined if all jobs are stream entries, which have their own rows. */
 const jobRow = (app: AppReport, key: keyof AppJobsReport): AppValue | undefined => {
   const { jobs, streams } = app;
   const isOfStreams = streams !== undefined && jobs?.added === streams.added && jobs.run === streams.processed;
-  return isOfStreams && app.unmeasuredQueues === undefined ? undefined : ofJobs(app, key);
+  return isOfStreams && app.unmeasuredQueues === undefined ? undefined : jobMetric(app, key);
 };
 
-export const APP_FIGURES: readonly AppFigure[] = [
+export const APP_METRICS: readonly AppMetric[] = [
   figure('outageMs', ({ outageMs, isOutageUnmeasured, answered, messages }) =>
     answered + (messages?.received ?? 0) === 0 ? null : isOutageUnmeasured === true ? UNKNOWN : outageMs,
   ),
@@ -126,37 +126,37 @@ export const APP_FIGURES: readonly AppFigure[] = [
   figure('messagesMissed', missedMessages),
   figure('subscribersDisconnected', ({ messages }) => messages?.disconnected),
   figure('locksAcquired', ({ locks }) => locks?.acquired),
-  figure('lockConflicts', (app) => ofLocks(app, 'conflicts')),
+  figure('lockConflicts', (app) => lockMetric(app, 'conflicts')),
   figure('lockConflictsMin', ({ locks }) => locks?.atLeast?.conflicts),
   figure('lockConflictsMax', ({ locks }) => locks?.atLeast && locks.conflicts),
-  figure('lockConflictMs', (app) => ofLocks(app, 'conflictMs')),
+  figure('lockConflictMs', (app) => lockMetric(app, 'conflictMs')),
   figure('restarts', ({ starts }) => Math.max(0, starts - 1), 0),
 ];
 
 /** The value of each metric in one column of a table. */
-export type Column = (figure: AppFigure) => AppValue;
+export type Column = (figure: AppMetric) => AppValue;
 
 /** Returns the metrics that are worth a row in these columns, with their values. */
-export const shownFigures = (
+export const visibleAppMetrics = (
   columns: readonly Column[],
-): readonly { readonly figure: AppFigure; readonly values: readonly AppValue[] }[] =>
-  APP_FIGURES.map((one) => ({ figure: one, values: columns.map((column) => column(one)) })).filter(
+): readonly { readonly figure: AppMetric; readonly values: readonly AppValue[] }[] =>
+  APP_METRICS.map((one) => ({ figure: one, values: columns.map((column) => column(one)) })).filter(
     ({ figure: { usual }, values }) => values.some((value) => value === UNKNOWN || (value !== null && value > usual)),
   );
 
 /** Combines several values of a metric: the sum for counts, or the maximum for durations. */
-export const together = (values: readonly AppValue[], isMs: boolean): AppValue => {
+export const combineValues = (values: readonly AppValue[], isMs: boolean): AppValue => {
   const numbers = values.filter((value) => typeof value === 'number');
   if (values.includes(UNKNOWN)) return UNKNOWN;
   return numbers.length === 0 ? null : isMs ? Math.max(...numbers) : sum(numbers);
 };
 
-const HARMS: Readonly<Record<HarmName, (app: AppReport) => AppValue | undefined>> = {
-  'lost-jobs': (app) => ofJobs(app, 'lost'),
-  'unprocessed-jobs': (app) => ofJobs(app, 'neverRun'),
-  'duplicate-jobs': (app) => ofJobs(app, 'runTwice'),
+const HARMS: Readonly<Record<AppHarmName, (app: AppReport) => AppValue | undefined>> = {
+  'lost-jobs': (app) => jobMetric(app, 'lost'),
+  'unprocessed-jobs': (app) => jobMetric(app, 'neverRun'),
+  'duplicate-jobs': (app) => jobMetric(app, 'runTwice'),
   'pending-entries': ({ streams }) => streams?.pending,
-  'lock-conflicts': (app) => ofLocks(app, 'conflicts'),
+  'lock-conflicts': (app) => lockMetric(app, 'conflicts'),
   'missed-messages': missedMessages,
   'disconnected-subscribers': ({ messages }) => messages?.disconnected,
   duplicates: executedTwice,
@@ -165,7 +165,7 @@ const HARMS: Readonly<Record<HarmName, (app: AppReport) => AppValue | undefined>
     isOutside === true || writes === undefined ? null : sum(crashes.map(({ count }) => count)),
 };
 
-const harmsBy = (valueOf: (name: HarmName) => AppValue): Harms =>
+const harmsBy = (valueOf: (name: AppHarmName) => AppValue): AppHarms =>
   Object.fromEntries(
     HARM_NAMES.flatMap((name) => {
       const value = valueOf(name);
@@ -174,32 +174,32 @@ const harmsBy = (valueOf: (name: HarmName) => AppValue): Harms =>
   );
 
 /** Returns each harm count, such as lost jobs, summed over all application instances of one run. */
-export const harmsOf = (apps: readonly AppReport[]): Harms =>
+export const harmsOf = (apps: readonly AppReport[]): AppHarms =>
   harmsBy((name) =>
-    together(
+    combineValues(
       apps.map((app) => HARMS[name](app) ?? null),
       false,
     ),
   );
 
 /** Returns the maximum of each harm count over several runs. */
-export const worstHarms = (runs: readonly Harms[]): Harms =>
+export const worstHarms = (runs: readonly AppHarms[]): AppHarms =>
   harmsBy((name) =>
-    together(
+    combineValues(
       runs.map((run) => (run[name] === null ? UNKNOWN : (run[name] ?? null))),
       true,
     ),
   );
 
 /** Returns a message for each harm count above zero. */
-export const harmPhrases = (harms: Harms): readonly Phrase[] =>
+export const harmPhrases = (harms: AppHarms): readonly Phrase[] =>
   HARM_NAMES.flatMap((name) => {
     const count = harms[name] ?? 0;
     return count === 0 ? [] : [phrase(`harm.${name}`, { count })];
   });
 
 /** Returns a message that lists the harms that occurred, and the harms that were not measured. */
-export const describeHarms = (harms: Harms): Wording => {
+export const describeHarms = (harms: AppHarms): Wording => {
   const unknown = HARM_NAMES.filter((name) => harms[name] === null);
   const parts = [
     ...harmPhrases(harms),

@@ -9,9 +9,9 @@ import type { OutageSource } from '../report.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { instant } from '../text/wording.ts';
 import { allProcesses } from '../topology/proxies.ts';
-import { type AppService, type Service, downtimeOf } from './availability.ts';
-import { declaredOf, whyUnmatched } from './declaredWork.ts';
-import { type Ended, witnessOf } from './evidence.ts';
+import { type AppService, type ServiceRecord, downtimeOf } from './availability.ts';
+import { declaredWorkDowntime, whyUnmatched } from './declaredWork.ts';
+import { type FinishedRun, writeEvidenceOf } from './evidence.ts';
 import { ObservedWork } from './observedWork.ts';
 import { type Span, measured, notMeasured } from '../results/outcome.ts';
 import { attemptsOf, firstSyncsOf, serviceOf, spansOf } from './services.ts';
@@ -27,13 +27,16 @@ import {
   unionOf,
   without,
 } from './spans.ts';
-import { type Surroundings, stallsOf } from './stalls.ts';
+import { type ReachabilityHistory, stallsOf } from './stalls.ts';
 import type { Circumstances } from './workOutages.ts';
 
 /** The number of outages whose source is reported. The longest outages are chosen. */
 const SOURCES_MAX = 20;
 
-export const surroundingsOf = ({ world, partitions, clientsEndMs, endMs }: Ended, app: AppRun): Surroundings => ({
+export const surroundingsOf = (
+  { world, partitions, clientsEndMs, endMs }: FinishedRun,
+  app: AppRun,
+): ReachabilityHistory => ({
   app: app.name,
   endMs: app.isOutside ? clientsEndMs : endMs,
   nodes: [...world.nodeLog.histories(), ...world.proxies.histories()],
@@ -41,7 +44,7 @@ export const surroundingsOf = ({ world, partitions, clientsEndMs, endMs }: Ended
   machineOf: (node) => allProcesses(world.scenario.topology).find(({ name }) => name === node)?.machine ?? node,
 });
 
-const circumstancesOf = ({ world, partitions, firstStepMs, clientsEndMs }: Ended, app: AppRun): Circumstances => {
+const circumstancesOf = ({ world, partitions, firstStepMs, clientsEndMs }: FinishedRun, app: AppRun): Circumstances => {
   const steps = world.plan
     .reports()
     .flatMap(({ atMs, endedMs, resolved }) => (resolved === null ? [] : [atMs, endedMs]));
@@ -64,11 +67,11 @@ const circumstancesOf = ({ world, partitions, firstStepMs, clientsEndMs }: Ended
  * discarded, and excludes startup and skipped time.
  */
 const servedBy = (
-  ended: Ended,
+  ended: FinishedRun,
   app: AppRun,
   spans: readonly Span[],
   operations: readonly Operation[],
-): Service & { readonly unserved: readonly Span[] } => {
+): ServiceRecord & { readonly unserved: readonly Span[] } => {
   const skipped = app.skipped.map(inMs);
   const activity = app.activity();
   const firstServedMs = activity.firstServedMs ?? undefined;
@@ -77,7 +80,7 @@ const servedBy = (
     ...firstSyncsOf(ended, activity.firstWaits),
   ]);
   const shards = attemptsOf(
-    witnessOf(ended),
+    writeEvidenceOf(ended),
     operations.filter(({ outcome }) => outcome === 'ok'),
   );
   const failures = unserved.map(({ fromMs }): Attempt => ({ sentMs: fromMs, servedMs: null }));
@@ -95,10 +98,10 @@ const servedBy = (
  * No failure is reported for an outage that began with discarded writes.
  */
 const sourcesOf = (
-  { outages, discarded }: Service,
+  { outages, discarded }: ServiceRecord,
   failures: readonly AppRequestFailure[],
   waits: readonly AppWait[],
-  surroundings: Surroundings,
+  surroundings: ReachabilityHistory,
 ): readonly OutageSource[] => {
   const lengthOf = (spans: readonly Span[], { fromMs, toMs }: Span): number =>
     lengthWithin(unionOf(spans), fromMs, toMs ?? surroundings.endMs);
@@ -136,7 +139,7 @@ const sourcesOf = (
 };
 
 /** Returns why an application's downtime cannot be measured, whatever its work is. Returns null if it can. */
-const whyUnseen = ({ world }: Ended, app: AppRun): Phrase | null => {
+const whyUnmeasurable = ({ world }: FinishedRun, app: AppRun): Phrase | null => {
   const { untrackedFromMs } = world.applications;
   const { lastServedMs, isListening } = app.activity();
   if (app.isOutside && untrackedFromMs !== null)
@@ -145,12 +148,12 @@ const whyUnseen = ({ world }: Ended, app: AppRun): Phrase | null => {
   return phrase(isListening ? 'unmeasured.appListens' : 'unmeasured.appIdle', { app: app.name });
 };
 
-const isEndless = ({ outages }: Service): boolean => outages.at(-1)?.toMs === null;
+const isEndless = ({ outages }: ServiceRecord): boolean => outages.at(-1)?.toMs === null;
 
 /** Computes an application's outages. Throws `ApplicationError` for a `--progress` pattern that matches nothing. */
-export const appService = (ended: Ended, app: AppRun): AppService => {
-  const [around, surroundings] = [circumstancesOf(ended, app), surroundingsOf(ended, app)];
-  const unseen = whyUnmatched(ended, app) ?? whyUnseen(ended, app);
+export const appService = (ended: FinishedRun, app: AppRun): AppService => {
+  const [circumstances, surroundings] = [circumstancesOf(ended, app), surroundingsOf(ended, app)];
+  const unseen = whyUnmatched(ended, app) ?? whyUnmeasurable(ended, app);
   const finished = (service: ReturnType<typeof servedBy>, doubt: Phrase | null): Omit<AppService, 'sources'> => ({
     ...service,
     unmeasured: unseen ?? (isEndless(service) ? null : doubt),
@@ -158,7 +161,7 @@ export const appService = (ended: Ended, app: AppRun): AppService => {
   });
   // Ignore declared work that this instance never did. Another instance, such as a lock's holder, may be doing it.
   const works = app.isRecordingOver ? [] : app.declared.filter(({ isMatched }) => isMatched);
-  const observed = new ObservedWork(ended, app, around, surroundings);
+  const observed = new ObservedWork(ended, app, circumstances, surroundings);
   const all = ended.world.history.operations.filter(({ client }) => client === app.name);
   const seen = servedBy(ended, app, observed.spans, all);
   if (works.length === 0) {
@@ -168,7 +171,7 @@ export const appService = (ended: Ended, app: AppRun): AppService => {
   }
   // If the application reports work itself, the writes of that work are unknown, so all its writes count.
   const operationsOf = (work: DeclaredWork): readonly Operation[] => (work.isReported ? all : work.operations);
-  const declared = works.map((work) => declaredOf(ended, app, work, around, surroundings));
+  const declared = works.map((work) => declaredWorkDowntime(ended, app, work, circumstances, surroundings));
   const service = servedBy(
     ended,
     app,

@@ -18,20 +18,20 @@ import {
   measured,
   notMeasured,
 } from '../results/outcome.ts';
-import { type Partition, sideOf } from './partitions.ts';
+import { type PartitionSpan, sideOf } from './partitions.ts';
 import type { AppReport, OutageSource } from '../report.ts';
 import { compareSeverity, downtimeSeverity, worstOf } from './severity.ts';
 import { LATE_MS, covers, endOf, lengthWithin, unionOf, without } from './spans.ts';
 
 /** The outages that one availability probe, client or application experienced. */
-export interface Service {
+export interface ServiceRecord {
   readonly name: string;
   /** All outages, including the periods in which acknowledged writes were later discarded. */
   readonly outages: readonly Span[];
   readonly discarded: readonly Span[];
 }
 
-export interface ZonedService extends Service {
+export interface ZonedService extends ServiceRecord {
   readonly zone: string;
 }
 
@@ -49,7 +49,7 @@ export interface ClientService extends ZonedService {
   readonly hasOwnAddress?: boolean;
 }
 
-export interface AppService extends Service {
+export interface AppService extends ServiceRecord {
   /** Why the application's downtime cannot be measured, or null if it can. */
   readonly unmeasured: Phrase | null;
   /** The total length of the outages, excluding periods of discarded writes. An open outage counts to the run's end. */
@@ -64,7 +64,7 @@ export interface AvailabilityEvidence {
   readonly probes: readonly ZonedService[];
   readonly clients: readonly ClientService[];
   readonly apps: readonly AppService[];
-  readonly partitions: readonly Partition[];
+  readonly partitions: readonly PartitionSpan[];
   /** Machines and processes that a fault hit. */
   readonly targets: ReadonlySet<string>;
   /** The times at which a serving server was killed in a restart loop that continues beyond the run. */
@@ -77,7 +77,7 @@ export interface AvailabilityEvidence {
 }
 
 /** A client group, together with its side in each network partition. */
-type Placed = Omit<ClientGroup, 'isCutOff'> & { readonly side: string };
+type SidedGroup = Omit<ClientGroup, 'isCutOff'> & { readonly side: string };
 
 export const availabilityOf = ({
   probes,
@@ -91,8 +91,8 @@ export const availabilityOf = ({
   endMs,
 }: AvailabilityEvidence): Availability => {
   const sideFor = (name: string): string => partitions.map((partition) => sideOf(partition, name)).join();
-  const group = (kind: ClientGroup['kind'], name: string, services: readonly Service[]): Placed => {
-    const outages = recurring(unionOf(services.flatMap((service) => service.outages)), loopKillsMs);
+  const group = (kind: ClientGroup['kind'], name: string, services: readonly ServiceRecord[]): SidedGroup => {
+    const outages = withEndlessLoop(unionOf(services.flatMap((service) => service.outages)), loopKillsMs);
     return {
       kind,
       name,
@@ -104,9 +104,9 @@ export const availabilityOf = ({
     };
   };
   const zones = groupBy(probes, ({ zone }) => zone).map((here) => group('zone', here[0].zone, here));
-  const zoneOf = (client: ClientService): Placed | undefined =>
+  const zoneOf = (client: ClientService): SidedGroup | undefined =>
     zones.find(({ name, side }) => name === client.zone && side === sideFor(client.name));
-  const alike = clients.filter((client) => isLike(client, zoneOf(client)));
+  const alike = clients.filter((client) => matchesZone(client, zoneOf(client)));
   const builtIn = [
     ...zones.map((zone) => ({
       ...zone,
@@ -116,7 +116,7 @@ export const availabilityOf = ({
       .filter((client) => !alike.includes(client))
       .map((client) =>
         unlessStopped(
-          group('client', client.name, [continued(client, zoneOf(client), partitions)]),
+          group('client', client.name, [withEstimatedEnd(client, zoneOf(client), partitions)]),
           client,
           repairMs,
           probes.length > 0 || endMs <= repairMs,
@@ -124,18 +124,18 @@ export const availabilityOf = ({
       ),
   ];
   const main = mainSide(builtIn, zones.length > 0 ? zones : builtIn);
-  const instances = apps.map((app): Placed => {
+  const instances = apps.map((app): SidedGroup => {
     const own = group('application', app.name, [app]);
     const of = (outages: readonly Span[]): Measurement<Downtime> =>
       app.unmeasured === null ? measured(downtimeOf(outages, repairMs)) : notMeasured(app.unmeasured);
     const beyond = interruptions && { beyondDelay: of(without(own.outages, interruptions)) };
     return { ...own, downtime: of(own.outages), ...beyond };
   });
-  const isHit = ({ name, side }: Placed): boolean => targets.has(name) || (main !== undefined && side !== main);
+  const isHit = ({ name, side }: SidedGroup): boolean => targets.has(name) || (main !== undefined && side !== main);
   const groups = [
-    ...builtIn.map((one) => finished(one, one.side !== main)),
+    ...builtIn.map((one) => toClientGroup(one, one.side !== main)),
     // If a fault hits every instance, the application is down.
-    ...instances.map((one) => finished(one, isHit(one) && !instances.every(isHit))),
+    ...instances.map((one) => toClientGroup(one, isHit(one) && !instances.every(isHit))),
   ];
   return { downtime: worstDowntime(groups), groups, endMs };
 };
@@ -144,7 +144,7 @@ export const availabilityOf = ({
  * Marks the downtime as not measured if the client stopped during an outage, since its recovery is unknown. With
  * `isWatched`, availability probes show the recovery for a client that ran until the recovery phase.
  */
-const unlessStopped = (group: Placed, client: ClientService, repairMs: number, isWatched: boolean): Placed => {
+const unlessStopped = (group: SidedGroup, client: ClientService, repairMs: number, isWatched: boolean): SidedGroup => {
   const { name, untilMs = Infinity } = client;
   const last = group.outages.at(-1);
   if (last?.toMs !== null || (untilMs >= repairMs && isWatched)) return group;
@@ -155,7 +155,7 @@ const unlessStopped = (group: Placed, client: ClientService, repairMs: number, i
 /**
  * Makes the last outage of a restart loop endless if the loop caused several. The service after it is not a recovery.
  */
-const recurring = (outages: readonly Span[], killsMs: readonly number[]): readonly Span[] => {
+const withEndlessLoop = (outages: readonly Span[], killsMs: readonly number[]): readonly Span[] => {
   const caused = outages.filter((span) =>
     killsMs.some((atMs) => covers({ ...span, fromMs: span.fromMs - LATE_MS }, atMs)),
   );
@@ -165,7 +165,10 @@ const recurring = (outages: readonly Span[], killsMs: readonly number[]): readon
     : [...outages.slice(0, outages.indexOf(last)), { ...last, toMs: null }];
 };
 
-const finished = ({ side: _side, ...group }: Placed, isCutOff: boolean): ClientGroup => ({ ...group, isCutOff });
+const toClientGroup = ({ side: _side, ...group }: SidedGroup, isCutOff: boolean): ClientGroup => ({
+  ...group,
+  isCutOff,
+});
 
 /** Returns the client group with the worst downtime, among the groups that no fault isolated. */
 export const worstGroup = (groups: readonly ClientGroup[]): ClientGroup | undefined =>
@@ -215,7 +218,7 @@ export const downtimeOf = (outages: readonly Span[], repairMs: number): Downtime
 };
 
 /** Returns the partition side with the most `voters`. A tie goes to the least affected side. */
-const mainSide = (groups: readonly Placed[], voters: readonly Placed[]): string | undefined => {
+const mainSide = (groups: readonly SidedGroup[], voters: readonly SidedGroup[]): string | undefined => {
   const sides = groupBy(voters, ({ side }) => side).map((members) => {
     const [{ side }] = members;
     const worst =
@@ -233,7 +236,7 @@ const isStranded = ({ hasMetReplica, hasOwnAddress = false, outages }: ClientSer
   hasMetReplica && hasOwnAddress && outages.at(-1)?.toMs === null;
 
 /** Whether the client saw what the probes of its zone saw, as far as it can measure. */
-const isLike = (client: ClientService, zone: Placed | undefined): boolean => {
+const matchesZone = (client: ClientService, zone: SidedGroup | undefined): boolean => {
   if (zone === undefined || isStranded(client)) return false;
   const { outages, fromMs, toMs, resolutionMs } = client;
   const ownMs = lengthWithin(outages, fromMs, toMs);
@@ -250,7 +253,11 @@ const isLike = (client: ClientService, zone: Placed | undefined): boolean => {
  * outage shared with the zone ends when the zone's does. If a partition separates the client from its zone, the outage
  * lasts until the partition ends.
  */
-const continued = (client: ClientService, zone: Placed | undefined, partitions: readonly Partition[]): Service => {
+const withEstimatedEnd = (
+  client: ClientService,
+  zone: SidedGroup | undefined,
+  partitions: readonly PartitionSpan[],
+): ServiceRecord => {
   const { name, outages, discarded, toMs } = client;
   if (zone !== undefined && isStranded(client)) return { name, outages, discarded };
   const isolating =

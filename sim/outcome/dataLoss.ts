@@ -9,7 +9,7 @@ import type { LedgerReport, LostWrite } from '../report.ts';
 import { sizeModelIn, sizeTimesOf } from '../topology/size.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
 import { type DataLoss, type Measurement, measured, notMeasured } from '../results/outcome.ts';
-import { type Partition, separates, sideOf } from './partitions.ts';
+import { type PartitionSpan, separates, sideOf } from './partitions.ts';
 import { lossSeverity, worstOf } from './severity.ts';
 import { LATE_MS } from './spans.ts';
 import { listPhrase } from '../text/wording.ts';
@@ -50,7 +50,7 @@ export interface LossEvidence {
   readonly crashed: ReadonlyMap<string, number>;
   /** The clients whose writes the ledger does not track: queue, counter and lock clients. */
   readonly unfollowed: readonly string[];
-  readonly partitions: readonly Partition[];
+  readonly partitions: readonly PartitionSpan[];
   readonly topology: Topology;
   /** The servers that are loading their data at the end. */
   readonly loading?: readonly string[];
@@ -176,19 +176,20 @@ const lossOf = (
   const { name: machine } = server.process.machine;
   const during = partitions.filter((one) => one.fromMs < last.acknowledgedMs && first.sentMs < one.toMs);
   // A primary partitioned only from its sentinels is replaced, and does not learn that until the partition ends.
-  const isUntold = (one: Partition): boolean =>
+  const isUnawareOfFailover = (one: PartitionSpan): boolean =>
     sideOf(one, machine) >= 0 &&
     last.acknowledgedMs > one.toMs - LATE_MS &&
     causeOf(last.lost)?.startsWith('cause.acceptedAfter') === true;
   const partition =
-    during.find((one) => separates(one, machine, last.shard?.process.machine.name ?? '')) ?? during.find(isUntold);
+    during.find((one) => separates(one, machine, last.shard?.process.machine.name ?? '')) ??
+    during.find(isUnawareOfFailover);
   const rpoMs = evidence.isIrregular === true ? spanMs : windowMs(episode, last, shard, evidence);
   // Occasional writes after the partition do not show what would have happened to writes during it.
   const isLater = evidence.isIrregular === true && last.sentMs > (partition?.toMs ?? Infinity);
   if (partition === undefined || isLater) return { ...known, extent: 'recent', rpoMs };
   // If the primary accepted writes until the partition ended, a longer partition loses more.
   if (last.acknowledgedMs > partition.toMs - LATE_MS) return { ...known, extent: 'isolated', rpoMs: null };
-  return { ...known, extent: 'isolated', rpoMs, ...allowedBy(spec, rpoMs) };
+  return { ...known, extent: 'isolated', rpoMs, ...lagAllowance(spec, rpoMs) };
 };
 
 /**
@@ -201,7 +202,7 @@ const MAX_LAG_DEFAULT = 10;
  * Returns the worst-case loss window that `min-replicas-max-lag` allows, if that setting ended the loss. Other seeds
  * would not show it, because outside a cluster all servers' timers start together.
  */
-const allowedBy = (spec: ProcessSpec | undefined, rpoMs: number): Pick<DataLoss, 'allowedMs'> => {
+const lagAllowance = (spec: ProcessSpec | undefined, rpoMs: number): Pick<DataLoss, 'allowedMs'> => {
   if (spec === undefined || Number(directiveOf(spec, 'min-replicas-to-write')?.[0] ?? 0) === 0) return {};
   const lag = Number(directiveOf(spec, 'min-replicas-max-lag')?.[0] ?? MAX_LAG_DEFAULT);
   const allowedMs = (lag + LAG_EXCESS_SECONDS) * MS_PER_SECOND;
@@ -236,7 +237,7 @@ const windowMs = (
       ? 0
       : episode.reduce(
           (longest, { sentMs }, index) =>
-            Math.max(longest, sentMs - dueFromMs(episode[index - 1] ?? (episode[0] as AcknowledgedWrite))),
+            Math.max(longest, sentMs - pauseStartMs(episode[index - 1] ?? (episode[0] as AcknowledgedWrite))),
           0,
         );
   // The loss window ends no later than the moment at which the primary lost the writes.
@@ -319,5 +320,5 @@ const snapshotIntervalMs = (spec: ProcessSpec, writesPerMs: number): number | nu
 };
 
 /** Returns when a client's pause after this write began. A long wait for the reply does not count as a pause. */
-const dueFromMs = ({ sentMs, acknowledgedMs }: AcknowledgedWrite): number =>
+const pauseStartMs = ({ sentMs, acknowledgedMs }: AcknowledgedWrite): number =>
   acknowledgedMs - sentMs > LATE_MS ? acknowledgedMs : sentMs;

@@ -12,13 +12,13 @@ import type { DeclaredWork } from '../app/works.ts';
 import { groupBy } from '../groupBy.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { instant, listPhrase } from '../text/wording.ts';
-import type { Ended } from './evidence.ts';
+import type { FinishedRun } from './evidence.ts';
 import type { Span } from '../results/outcome.ts';
 import { LATE_MS, endOf } from './spans.ts';
-import { type Surroundings, faultsOn } from './stalls.ts';
-import { type Circumstances, type Series, failingOf, gapsOf } from './workOutages.ts';
+import { type ReachabilityHistory, faultsOn } from './stalls.ts';
+import { type Circumstances, type SuccessSeries, failurePeriodsOf, gapsOf } from './workOutages.ts';
 
-export interface Declared {
+export interface DeclaredWorkDowntime {
   readonly work: DeclaredWork;
   readonly spans: readonly Span[];
   /** Why the work's downtime is unknown, or null if it is known. */
@@ -30,16 +30,16 @@ export interface Declared {
 const SUGGESTED_MAX = 5;
 
 /** Returns the declared work with the same title from all applications. */
-const alike = ({ world }: Ended, { title }: DeclaredWork): readonly DeclaredWork[] =>
+const sameWorkInAllApps = ({ world }: FinishedRun, { title }: DeclaredWork): readonly DeclaredWork[] =>
   world.applications.apps.flatMap(({ declared }) => declared.filter((other) => other.title === title));
 
 /**
  * Returns a message if a `--progress` pattern matched no command, or else null. Throws `ApplicationError` instead if an
  * application had time to work before the first fault. An interactive run may be one of several, so it never throws.
  */
-export const whyUnmatched = (ended: Ended, app: AppRun): Phrase | null => {
+export const whyUnmatched = (ended: FinishedRun, app: AppRun): Phrase | null => {
   const { apps } = ended.world.applications;
-  const work = app.declared.find((one) => alike(ended, one).every(({ isMatched }) => !isMatched));
+  const work = app.declared.find((one) => sameWorkInAllApps(ended, one).every(({ isMatched }) => !isMatched));
   if (work === undefined) return null;
   const sent = [...new Set(apps.flatMap(({ works }) => works.shapes.map(({ title }) => title)))];
   const why = phrase(sent.length === 0 ? 'unmeasured.unmatched' : 'unmeasured.unmatchedAmong', {
@@ -52,23 +52,23 @@ export const whyUnmatched = (ended: Ended, app: AppRun): Phrase | null => {
 };
 
 /** Groups the indexes of `slots` by shard. Returns an empty list if all slots are on one shard. */
-export const indexesByShard = ({ world }: Ended, slots: readonly number[]): readonly (readonly number[])[] => {
+export const indexesByShard = ({ world }: FinishedRun, slots: readonly number[]): readonly (readonly number[])[] => {
   const { ownerOf } = world.observers.clusterWatch.shards;
   const owners = new Map([...new Set(slots)].map((slot) => [slot, ownerOf(slot)]));
   const shards = groupBy([...slots.keys()], (index) => owners.get(slots[index] ?? 0));
   return shards.length > 1 ? shards : [];
 };
 
-export const declaredOf = (
-  ended: Ended,
+export const declaredWorkDowntime = (
+  ended: FinishedRun,
   app: AppRun,
   work: DeclaredWork,
   circumstances: Circumstances,
-  surroundings: Surroundings,
-): Declared => {
+  surroundings: ReachabilityHistory,
+): DeclaredWorkDowntime => {
   const { successes, setbacks, carriers } = work;
   const around = { ...circumstances, endMs: work.finishedMs ?? circumstances.endMs };
-  const others = alike(ended, work)
+  const others = sameWorkInAllApps(ended, work)
     .flatMap((other) => (other === work ? [] : other.successes))
     .sort((left, right) => left - right);
   const failures = [...(work.isReported ? app.activity().failures : work.failures.all)];
@@ -83,7 +83,7 @@ export const declaredOf = (
     if (server !== null) failures.push({ atMicros: Math.max(atMs, fromMs) * MICROS_PER_MS, command: null, server });
     return Math.max(atMs, fromMs);
   };
-  const whole: Series = {
+  const whole: SuccessSeries = {
     times: successes,
     isShard: false,
     troubleAt: (index, toMs) => {
@@ -100,14 +100,14 @@ export const declaredOf = (
     ended,
     carriers.map(({ slot }) => slot),
   );
-  const ofShards = shards.map((indexes): Series => ({
+  const ofShards = shards.map((indexes): SuccessSeries => ({
     ...whole,
     times: indexes.map((index) => successes[index] ?? 0),
     isShard: true,
     troubleAt: (index, toMs) => brokenAt(indexes[index] ?? 0, toMs),
   }));
   const all = [whole, ...ofShards].map((series) => gapsOf(series, around));
-  const failing = failingOf(work, around);
+  const failing = failurePeriodsOf(work, around);
   const [firstMs] = successes;
   const waitingMs = app.waitingSinceMs(work);
   const early = setbacks[0] !== undefined && setbacks[0].fromMs < (firstMs ?? Infinity) ? setbacks[0] : undefined;

@@ -7,16 +7,16 @@ import type { FinishedWorld } from './finishedWorld.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { Serving } from '../verify/views/serving.ts';
 import type { AcknowledgedWrite, ProbedWrite } from './dataLoss.ts';
-import { type Partition, firstStepMsOf, partitionsOf, separates } from './partitions.ts';
+import { type PartitionSpan, firstStepMsOf, partitionsOf, separates } from './partitions.ts';
 import type { ExecutedWrite } from './probeWrites.ts';
-import { type Witness, acknowledgedOf } from './services.ts';
+import { type WriteEvidence, acknowledgedOf } from './services.ts';
 import { covers } from './spans.ts';
 
 /** The state of a simulation at the end of its run. */
-export interface Ended {
+export interface FinishedRun {
   readonly world: FinishedWorld;
   readonly serving: Serving;
-  readonly partitions: readonly Partition[];
+  readonly partitions: readonly PartitionSpan[];
   /** When the first step of the plan took effect; Infinity if none did. */
   readonly firstStepMs: number;
   /** When the built-in and outside clients stopped, and the recovery phase began. */
@@ -25,12 +25,12 @@ export interface Ended {
   readonly endMs: number;
 }
 
-export const endedOf = (
+export const finishedRunOf = (
   world: FinishedWorld,
   serving: Serving,
   strikes: readonly StrikeReport[],
   endMs: number,
-): Ended => ({
+): FinishedRun => ({
   world,
   serving,
   partitions: partitionsOf(strikes),
@@ -41,7 +41,7 @@ export const endedOf = (
 
 /** Returns all acknowledged writes with their outcome, or an empty list if no write was lost. */
 export const acknowledgedWrites = (
-  { world: { history, observers }, serving }: Ended,
+  { world: { history, observers }, serving }: FinishedRun,
   { lostWrites }: LedgerReport,
 ): readonly AcknowledgedWrite[] => {
   if (lostWrites.length === 0) return [];
@@ -65,7 +65,7 @@ const livingOwner = (world: FinishedWorld, key: Bytes): NodeView | null => {
 };
 
 /** Returns the final primary for the write's key if its replication history lacks the write, or else null. */
-const primaryWithout = ({ world, serving }: Ended, write: ExecutedWrite): NodeView | null => {
+const primaryWithout = ({ world, serving }: FinishedRun, write: ExecutedWrite): NodeView | null => {
   const { key } = write.operation;
   // The final read covers only the clients' slots, and an availability probe may use another slot.
   const primary = serving.of(key) ?? livingOwner(world, key);
@@ -76,7 +76,7 @@ const primaryWithout = ({ world, serving }: Ended, write: ExecutedWrite): NodeVi
     : primary;
 };
 
-export const probedWrites = (ended: Ended): readonly ProbedWrite[] => {
+export const probedWrites = (ended: FinishedRun): readonly ProbedWrite[] => {
   const writes: ProbedWrite[] = [];
   for (const probe of ended.world.probes)
     for (const { value, invokedAt, completedAt } of acknowledgedOf(probe)) {
@@ -91,7 +91,7 @@ export const probedWrites = (ended: Ended): readonly ProbedWrite[] => {
 /**
  * Returns the last replication ID of a write's history. A primary changes its ID when it creates or frees its backlog.
  */
-const lastIdOf = ({ world }: Ended, { id, executedBy }: ExecutedWrite): Bytes =>
+const lastIdOf = ({ world }: FinishedRun, { id, executedBy }: ExecutedWrite): Bytes =>
   world.observers.ledger.positions.changes(executedBy).reduce((last, { what, fromId, toId }) => {
     const isRenamed = what.kind === 'history' && (what.reason === 'newBacklog' || what.reason === 'backlogExpired');
     return isRenamed && fromId === last ? (toId ?? last) : last;
@@ -101,7 +101,7 @@ const lastIdOf = ({ world }: Ended, { id, executedBy }: ExecutedWrite): Bytes =>
  * Returns whether an acknowledged write counts as downtime, because its primary's history was abandoned. Writes lost in
  * their primary's crash count only as data loss, since it served until then, unless a partition had isolated it.
  */
-const isGivenUp = (ended: Ended, write: ExecutedWrite | undefined, atMs: number): boolean => {
+const isAbandoned = (ended: FinishedRun, write: ExecutedWrite | undefined, atMs: number): boolean => {
   if (write === undefined) return ended.world.observers.ledger.hasWritableReplicas;
   const primary = primaryWithout(ended, write);
   if (primary === null) return false;
@@ -112,7 +112,7 @@ const isGivenUp = (ended: Ended, write: ExecutedWrite | undefined, atMs: number)
   );
 };
 
-export const witnessOf = (ended: Ended): Witness => {
+export const writeEvidenceOf = (ended: FinishedRun): WriteEvidence => {
   const { world, serving, firstStepMs, endMs } = ended;
   return {
     history: world.history,
@@ -125,9 +125,9 @@ export const witnessOf = (ended: Ended): Witness => {
     isDiscarded: (operation, atMs) => {
       const write = world.observers.ledger.write(operation);
       // An application's command may have had nothing to write.
-      return (write !== undefined || operation.kind !== 'command') && isGivenUp(ended, write, atMs);
+      return (write !== undefined || operation.kind !== 'command') && isAbandoned(ended, write, atMs);
     },
     isProbeDiscarded: (probe, value, atMs) =>
-      probe.spec.leavesNoKey !== true && isGivenUp(ended, world.probeWrites.find(probe, value), atMs),
+      probe.spec.leavesNoKey !== true && isAbandoned(ended, world.probeWrites.find(probe, value), atMs),
   };
 };

@@ -8,12 +8,12 @@ import { type RunReport, clusterFailovers, sentinelFailovers } from '../report.t
 import type { MetricName } from '../results/figureName.ts';
 
 /** The parts of a run's report from which metrics are computed. They do not depend on the scenario's expectations. */
-export type Measured = Pick<
+export type MetricSource = Pick<
   RunReport,
   'ledger' | 'unavailableMs' | 'syncs' | 'staleness' | 'strikes' | 'verdicts' | 'failovers'
 > & { readonly outcome?: Pick<RunOutcome, 'availability'> };
 
-export interface Figure {
+export interface Metric {
   readonly name: MetricName;
   /** The metric's English label, which is printed before its value. */
   readonly what: string;
@@ -23,11 +23,11 @@ export interface Figure {
   /** Whether a smaller value is better, or null if neither direction is better. */
   readonly isBad: boolean | null;
   /** Returns the metric's value for a run, or null if there was nothing to measure. */
-  of(run: Measured): number | null;
+  of(run: MetricSource): number | null;
 }
 
 /** Returns the simulated milliseconds from the start of each successful failover to its switch of primary. */
-const switchTimes = (run: Measured): readonly number[] =>
+const switchTimes = (run: MetricSource): readonly number[] =>
   [...sentinelFailovers(run), ...clusterFailovers(run)].flatMap(({ atMs, switchedMs }) =>
     switchedMs === null ? [] : [switchedMs - atMs],
   );
@@ -35,10 +35,10 @@ const switchTimes = (run: Measured): readonly number[] =>
 const greatest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
 
 /** Returns the deployment's downtime in milliseconds, or null if it was not measured. */
-export const downtimeMsOf = ({ outcome }: Pick<Measured, 'outcome'>): number | null =>
+export const downtimeMsOf = ({ outcome }: Pick<MetricSource, 'outcome'>): number | null =>
   outcome === undefined ? null : downtimeLengths(outcome.availability).downtimeMs;
 
-export const FIGURES: readonly Figure[] = [
+export const METRICS: readonly Metric[] = [
   {
     name: 'acknowledged',
     what: 'writes acknowledged',

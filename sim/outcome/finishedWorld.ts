@@ -19,7 +19,7 @@ import type { RunReport } from '../report.ts';
 import type { AppRun } from '../app/appRun.ts';
 import type { AppReport } from '../results/appReport.ts';
 import type { NodeHistory, SizeOutcome } from '../results/outcome.ts';
-import type { Witness } from './services.ts';
+import type { WriteEvidence } from './services.ts';
 
 export interface FinishedWorld {
   readonly scenario: ExpandedScenario;
@@ -50,5 +50,5 @@ export interface FinishedWorld {
   };
   readonly proxies: { histories(): readonly NodeHistory[] };
   readonly sized: { outcome(): SizeOutcome } | null;
-  readonly thinning: { readonly paces: Witness['paces'] } | null;
+  readonly thinning: { readonly paces: WriteEvidence['paces'] } | null;
 }

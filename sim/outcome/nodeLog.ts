@@ -21,7 +21,7 @@ export const SAMPLE_MS = 100;
 /** A replica is in sync if it has reached the offset that its primary had this many samples ago. */
 const LAG_SAMPLES_MAX = 10;
 
-interface Logged {
+interface NodeSamples {
   readonly view: NodeView;
   readonly states: { readonly fromMs: number; readonly state: NodeState }[];
   /** The node's replication offsets at the latest samples, oldest first. Empty unless it is a primary. */
@@ -29,13 +29,13 @@ interface Logged {
 }
 
 /** Returns whether a node is a primary that has never been an in-sync replica, like a cluster primary without slots. */
-const isLastingPrimary = (states: Logged['states']): boolean =>
+const isLastingPrimary = (states: NodeSamples['states']): boolean =>
   states.at(-1)?.state === 'primary' && states.every(({ state }) => state !== 'replica');
 
 export class NodeLog {
   /** The times at which servers exited while they were primaries, by replication ID. */
   readonly crashed: Map<string, number> = new Map();
-  private readonly nodes: readonly Logged[];
+  private readonly nodes: readonly NodeSamples[];
   private readonly isCut: (left: NodeView, right: NodeView) => boolean;
   /** The expected number of replicas: the most that were configured, or in sync at the same time. */
   private replicas: number;
@@ -44,7 +44,7 @@ export class NodeLog {
   private readonly isCluster: boolean;
   private inSync = 0;
   /** Since when all replicas have been in sync, or null if they are not. */
-  private wholeSinceMs: number | null = null;
+  private allInSyncSinceMs: number | null = null;
   /** When a replica first fell out of sync, or null if none has. */
   private degradedAtMs: number | null = null;
 
@@ -65,7 +65,7 @@ export class NodeLog {
   }
 
   sample(nowMs: number): void {
-    const primaries = new Map<Bytes | null, Logged>();
+    const primaries = new Map<Bytes | null, NodeSamples>();
     for (const node of this.nodes) {
       const { view, offsets } = node;
       if (view.role !== 'primary') offsets.length = 0;
@@ -79,10 +79,10 @@ export class NodeLog {
       if (states.at(-1)?.state !== state) states.push({ fromMs: nowMs, state });
     }
     if (!this.hasSurge) this.replicas = Math.max(this.replicas, this.inSync);
-    if (this.inSync >= this.replicas) this.wholeSinceMs ??= nowMs;
-    else if (this.wholeSinceMs !== null) {
+    if (this.inSync >= this.replicas) this.allInSyncSinceMs ??= nowMs;
+    else if (this.allInSyncSinceMs !== null) {
       this.degradedAtMs ??= nowMs;
-      this.wholeSinceMs = null;
+      this.allInSyncSinceMs = null;
     }
   }
 
@@ -100,10 +100,10 @@ export class NodeLog {
    * `repairMs` is the start of the recovery phase, and `serving` lists the primaries that clients use at the end.
    */
   redundancy(firstFaultMs: number, repairMs: number, serving: readonly NodeView[]): Measurement<Redundancy> {
-    const { replicas, inSync, wholeSinceMs, degradedAtMs } = this;
+    const { replicas, inSync, allInSyncSinceMs, degradedAtMs } = this;
     if (replicas === 0) return measured({ state: 'none' });
     if (this.nodes.every(({ states }) => states.length === 0)) return notMeasured(phrase('unmeasured.tooShort'));
-    if (wholeSinceMs === null) {
+    if (allInSyncSinceMs === null) {
       // A replica of a second primary, which no client uses, does not protect the clients' data.
       const strays = this.nodes.filter(
         ({ view, states }) =>
@@ -123,13 +123,13 @@ export class NodeLog {
     }
     // Replicas of a server that clients cannot use do not count as redundancy.
     if (this.isCluster && serving.length === 0) return notMeasured(phrase('unmeasured.noPrimary'));
-    if (degradedAtMs === null && wholeSinceMs <= firstFaultMs) return measured({ state: 'kept' });
-    const afterMs = Math.ceil(wholeSinceMs - Math.min(firstFaultMs, degradedAtMs ?? Infinity));
-    return measured({ state: 'restored', atMs: wholeSinceMs, afterMs, isAfterRepair: wholeSinceMs > repairMs });
+    if (degradedAtMs === null && allInSyncSinceMs <= firstFaultMs) return measured({ state: 'kept' });
+    const afterMs = Math.ceil(allInSyncSinceMs - Math.min(firstFaultMs, degradedAtMs ?? Infinity));
+    return measured({ state: 'restored', atMs: allInSyncSinceMs, afterMs, isAfterRepair: allInSyncSinceMs > repairMs });
   }
 
   /** Returns a node's current state. `primary` is the running primary with the same replication ID, if any. */
-  private stateOf(view: NodeView, primary: Logged | undefined): NodeState {
+  private stateOf(view: NodeView, primary: NodeSamples | undefined): NodeState {
     const {
       process: { state },
       role,

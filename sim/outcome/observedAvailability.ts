@@ -13,11 +13,11 @@ import type { ResolvedScenario } from '../scenario.ts';
 import { availabilityOf } from './availability.ts';
 import type { Availability } from '../results/outcome.ts';
 import { firstStepMsOf, partitionsOf } from './partitions.ts';
-import { type Witness, servicesOf } from './services.ts';
+import { type WriteEvidence, servicesOf } from './services.ts';
 import { covers } from './spans.ts';
 
 /** The plan steps that terminate a server. Writes that only this server had count as data loss, not downtime. */
-const ENDING: readonly string[] = [
+const TERMINATING_STEPS: readonly string[] = [
   'power',
   'kill',
   'terminate',
@@ -27,21 +27,21 @@ const ENDING: readonly string[] = [
   'deletePod',
 ] satisfies readonly StepKindName[];
 
-export interface Observed extends Pick<Witness, 'history' | 'probes'> {
+export interface ObservedRun extends Pick<WriteEvidence, 'history' | 'probes'> {
   readonly ledger: LedgerReport;
   readonly strikes: readonly StrikeReport[];
 }
 
 export const observedAvailability = (
   { workload, topology, durationMs, settlingMs }: ResolvedScenario,
-  { history, probes, ledger, strikes }: Observed,
+  { history, probes, ledger, strikes }: ObservedRun,
 ): Availability => {
   const endMs = durationMs + settlingMs;
   const partitions = partitionsOf(strikes);
   const lost = new Set(ledger.lostWrites.map(({ client, operation }) => `${client} ${operation}`));
   const lastEndingMs = Math.max(
     ...strikes.flatMap(({ entry, atMs, resolved }) =>
-      atMs !== null && resolved !== null && ENDING.includes(entry.do) ? [atMs] : [],
+      atMs !== null && resolved !== null && TERMINATING_STEPS.includes(entry.do) ? [atMs] : [],
     ),
   );
   const services = servicesOf({

@@ -16,13 +16,13 @@ import { quoteArgument } from '../text/command.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { instant } from '../text/wording.ts';
 import { indexesByShard, whyUnsettled } from './declaredWork.ts';
-import type { Ended } from './evidence.ts';
+import type { FinishedRun } from './evidence.ts';
 import type { Span } from '../results/outcome.ts';
 import { type Overdue, overdueOf } from './overdueWork.ts';
 import { spansOf } from './services.ts';
 import { LATE_MS, endOf, inMs, lengthWithin, unionOf, without } from './spans.ts';
-import { type Surroundings, isBroken, isLeftFreely, stallsOf } from './stalls.ts';
-import { type Circumstances, failingOf } from './workOutages.ts';
+import { type ReachabilityHistory, isBroken, isEndedVoluntarily, stallsOf } from './stalls.ts';
+import { type Circumstances, failurePeriodsOf } from './workOutages.ts';
 
 /** An application whose last write is more recent than this is still writing. */
 const WRITING_MS = 5000;
@@ -32,7 +32,7 @@ const IDLE_MS = 5000;
 /**
  * Adds suggested `--progress` patterns to a reason: `pattern` for the doubtful work, `other` for work that continues.
  */
-const settledBy = (reason: Phrase, pattern: string, other?: string): Phrase =>
+const withSuggestedPatterns = (reason: Phrase, pattern: string, other?: string): Phrase =>
   phrase(other === undefined ? 'unmeasured.undeclared' : 'unmeasured.undeclaredOrOther', {
     reason,
     pattern: quoteArgument(pattern),
@@ -41,19 +41,19 @@ const settledBy = (reason: Phrase, pattern: string, other?: string): Phrase =>
 
 export class ObservedWork {
   readonly spans: readonly Span[];
-  private readonly ended: Ended;
+  private readonly ended: FinishedRun;
   private readonly app: AppRun;
-  private readonly around: Circumstances;
+  private readonly circumstances: Circumstances;
   private readonly activity: AppActivity;
   /** When the application stopped trying during an outage that no success has ended, or null if it did not. */
   private readonly stoppedMs: number | null;
   /** Blocking reads and subscriptions that broke and were not resumed, but that the application may no longer need. */
   private readonly dropped: readonly AppWait[];
 
-  constructor(ended: Ended, app: AppRun, around: Circumstances, surroundings: Surroundings) {
+  constructor(ended: FinishedRun, app: AppRun, circumstances: Circumstances, surroundings: ReachabilityHistory) {
     const activity = app.activity();
     const { outage, idleSinceMs, works, late, waits, waitingSinceMs, isWanted } = activity;
-    [this.ended, this.app, this.around, this.activity] = [ended, app, around, activity];
+    [this.ended, this.app, this.circumstances, this.activity] = [ended, app, circumstances, activity];
     const isIdle = idleSinceMs !== null && (app.exitedMs !== null || ended.endMs - idleSinceMs > IDLE_MS);
     this.stoppedMs = outage.isOpen && isIdle ? Math.max(idleSinceMs, (outage.openSince ?? 0) / MICROS_PER_MS) : null;
     const unresumed = waits.filter(
@@ -65,19 +65,26 @@ export class ObservedWork {
       // A failure in the last second does not show whether the next attempt would fail too.
       ...spansOf(outage).map(({ fromMs, toMs }) => ({
         fromMs,
-        toMs: toMs ?? this.stoppedMs ?? (around.endMs - fromMs < LATE_MS ? Math.max(fromMs, around.endMs) : null),
+        toMs:
+          toMs ??
+          this.stoppedMs ??
+          (circumstances.endMs - fromMs < LATE_MS ? Math.max(fromMs, circumstances.endMs) : null),
       })),
       ...late.map(inMs),
-      ...works.flatMap((work) => failingOf(work, around).spans),
+      ...works.flatMap((work) => failurePeriodsOf(work, circumstances).spans),
       // Ignore connection failures without an end: a library keeps reconnecting even if the application is idle.
-      ...failingOf(activity.connects.work, around).spans.filter(({ toMs }) => toMs !== null),
-      ...waits.filter((wait) => !isLeftFreely(wait, surroundings)).flatMap((wait) => stallsOf(wait, surroundings)),
+      ...failurePeriodsOf(activity.connects.work, circumstances).spans.filter(({ toMs }) => toMs !== null),
+      ...waits
+        .filter((wait) => !isEndedVoluntarily(wait, surroundings))
+        .flatMap((wait) => stallsOf(wait, surroundings)),
       ...unresumed.filter(isWanted).map(({ toMs }) => ({ fromMs: toMs ?? 0, toMs: null })),
-      ...((waitingSinceMs ?? Infinity) < around.endMs - LATE_MS ? [{ fromMs: waitingSinceMs ?? 0, toMs: null }] : []),
+      ...((waitingSinceMs ?? Infinity) < circumstances.endMs - LATE_MS
+        ? [{ fromMs: waitingSinceMs ?? 0, toMs: null }]
+        : []),
     ]);
     // A library may close all its connections after a failure on one of them.
     const left = waits
-      .filter((wait) => isLeftFreely(wait, surroundings))
+      .filter((wait) => isEndedVoluntarily(wait, surroundings))
       .flatMap((wait) => stallsOf(wait, surroundings))
       .filter(({ fromMs }) =>
         proven.some((span) => span.fromMs <= fromMs + LATE_MS && fromMs <= endOf(span) + LATE_MS),
@@ -122,10 +129,10 @@ export class ObservedWork {
 
   /** Returns a reason for doubt if an outside client may simply have been idle after the deployment had recovered. */
   private whyQuiet(): Phrase | null {
-    const { app, around } = this;
+    const { app, circumstances } = this;
     const { world, partitions } = this.ended;
     if (!app.isOutside) return null;
-    const known = [...around.skipped, ...partitions, ...world.probes.flatMap(({ write }) => spansOf(write))];
+    const known = [...circumstances.skipped, ...partitions, ...world.probes.flatMap(({ write }) => spansOf(write))];
     const isLong = (span: Span): boolean => lengthWithin(without([span], known), 0, Infinity) > GAP_MS;
     const times = (span: Span): Record<'since' | 'at', Phrase> => ({
       since: instant(span.fromMs),
@@ -143,10 +150,10 @@ export class ObservedWork {
   }
 
   private whyFailing(): Phrase | null {
-    const { app, around } = this;
+    const { app, circumstances } = this;
 
     for (const work of this.activity.works) {
-      const { unsettled } = failingOf(work, around);
+      const { unsettled } = failurePeriodsOf(work, circumstances);
       if (unsettled !== undefined) return whyUnsettled(app, work.title, unsettled);
     }
     return null;
@@ -160,7 +167,7 @@ export class ObservedWork {
     if (wait !== undefined) {
       const key = wait.command?.keys[0] ?? wait.subject.slice(wait.subject.indexOf(' ') + 1);
       const reason = phrase('unmeasured.takingEnded', { app, key, at: instant(wait.toMs ?? 0) });
-      return settledBy(reason, patternLike(wait.command?.name ?? 'subscribe', key));
+      return withSuggestedPatterns(reason, patternLike(wait.command?.name ?? 'subscribe', key));
     }
     const operations = sources.length === 0 ? [] : this.ended.world.history.operations;
     const filledMs = new Map<string, number>(operations.map(({ key, invokedAt }) => [key, invokedAt / MICROS_PER_MS]));
@@ -168,26 +175,29 @@ export class ObservedWork {
       const outage = outages.findLast((span) => span.fromMs - lastMs < WRITING_MS);
       if (outage === undefined) continue;
       if (lastMs < endOf(outage) && (lastServedMs ?? 0) - endOf(outage) > GAP_MS)
-        return settledBy(
+        return withSuggestedPatterns(
           phrase('unmeasured.takingEnded', { app, key, at: instant(outage.fromMs) }),
           patternLike(name, key),
         );
       if ((filledMs.get(key) ?? 0) - Math.max(lastMs, endOf(outage)) > IDLE_MS)
-        return settledBy(phrase('unmeasured.queueUnread', { app, key, at: instant(lastMs) }), patternLike(name, key));
+        return withSuggestedPatterns(
+          phrase('unmeasured.queueUnread', { app, key, at: instant(lastMs) }),
+          patternLike(name, key),
+        );
     }
     return null;
   }
 
   private whyOverdue(outages: readonly Span[]): Phrase | null {
-    const { app, around } = this;
+    const { app, circumstances } = this;
     const { commands, unheardMs, lastServedMs, isLastLate } = this.activity;
     const troubles = unionOf([...outages, ...unheardMs.map((atMs) => ({ fromMs: atMs, toMs: atMs }))]);
     // A test may stay idle after a success. A late reply is not a success, since the client may have given up on it.
-    const untilMs = app.isOutside && !isLastLate ? (lastServedMs ?? 0) : around.endMs;
+    const untilMs = app.isOutside && !isLastLate ? (lastServedMs ?? 0) : circumstances.endMs;
     const { works } = app;
     // A library also sends abandoned calls from its queue, so the last work stays due until the client disconnects.
-    const stayedMs = Math.max(untilMs, Math.min(app.leftMs, around.endMs));
-    const idle = [...outages, ...around.skipped];
+    const stayedMs = Math.max(untilMs, Math.min(app.leftMs, circumstances.endMs));
+    const idle = [...outages, ...circumstances.skipped];
     const overdueIn = (successes: readonly number[]): Overdue | undefined =>
       overdueOf(successes, troubles, idle, successes.at(-1) === lastServedMs ? stayedMs : untilMs);
     // Keys reach a shard irregularly, so only a shard that is never used again counts as abandoned.
@@ -213,7 +223,7 @@ export class ObservedWork {
     const other = works.shapes.find(
       (one) => overdue.every(({ work }) => work !== one) && (one.successes.at(-1) ?? 0) > untilMs - IDLE_MS,
     );
-    return pattern === undefined ? reason : settledBy(reason, pattern, other && works.patternFor(other));
+    return pattern === undefined ? reason : withSuggestedPatterns(reason, pattern, other && works.patternFor(other));
   }
 
   private whyUnserved(outages: readonly Span[]): Phrase | null {

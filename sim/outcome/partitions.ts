@@ -2,22 +2,22 @@
 import type { StrikeReport } from '../report.ts';
 import type { Span } from '../results/outcome.ts';
 
-export interface Partition extends Span {
+export interface PartitionSpan extends Span {
   readonly toMs: number;
   /** The machine names on each side. Each client runs on a machine that is named after it. */
   readonly sides: readonly (readonly string[])[];
 }
 
-export const partitionsOf = (strikes: readonly StrikeReport[]): readonly Partition[] =>
+export const partitionsOf = (strikes: readonly StrikeReport[]): readonly PartitionSpan[] =>
   strikes.flatMap(({ entry, atMs: fromMs, sides, endedMs: toMs = Number.MAX_SAFE_INTEGER }) =>
     entry.do !== 'partition' || fromMs === null || sides === undefined ? [] : [{ fromMs, toMs, sides }],
   );
 
 /** Returns the index of the machine's side, or -1 if it is on no side and so reaches all machines. */
-export const sideOf = ({ sides }: Partition, machine: string): number =>
+export const sideOf = ({ sides }: PartitionSpan, machine: string): number =>
   sides.findIndex((side) => side.includes(machine));
 
-export const separates = (partition: Partition, left: string, right: string): boolean => {
+export const separates = (partition: PartitionSpan, left: string, right: string): boolean => {
   const [one, other] = [sideOf(partition, left), sideOf(partition, right)];
   return one >= 0 && other >= 0 && one !== other;
 };

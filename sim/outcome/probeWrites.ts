@@ -16,7 +16,7 @@ export interface ExecutedWrite {
 
 type History = Omit<ExecutedWrite, 'offset'>;
 
-interface Followed {
+interface TrackedProbe {
   readonly operation: ExecutedWrite['operation'];
   /**
    * Each write's replication history, indexed by the value written. Consecutive writes share an object to save memory.
@@ -27,11 +27,11 @@ interface Followed {
 
 export class ProbeWrites {
   /** The tracked availability probes, by the address of each probe's machine. */
-  private readonly byAddress: Map<Bytes, Followed> = new Map();
-  private readonly byProbe: Map<ProbeRecord, Followed> = new Map();
+  private readonly byAddress: Map<Bytes, TrackedProbe> = new Map();
+  private readonly byProbe: Map<ProbeRecord, TrackedProbe> = new Map();
 
   follow(probe: ProbeRecord, address: Bytes): void {
-    const followed: Followed = { operation: { key: probeKey(probe.spec) }, histories: [], offsets: [] };
+    const followed: TrackedProbe = { operation: { key: probeKey(probe.spec) }, histories: [], offsets: [] };
     this.byAddress.set(address, followed);
     this.byProbe.set(probe, followed);
   }

@@ -6,14 +6,14 @@
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { PositionChange } from '../verify/ledger/positionLog.ts';
 import { isClusterNode } from '../topology/topology.ts';
-import type { Ended } from './evidence.ts';
+import type { FinishedRun } from './evidence.ts';
 import type { Race } from '../results/outcome.ts';
 
 /** The order of two events can change if they are this close: a full sync waits 5 s, and sentinels poll every 10 s. */
 const CLOSE_MS = 10_000;
 
 /** Returns a race between a server's return and a failover, preferring a race about data. Null if the run had none. */
-export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstStepMs }: Ended): Race | null => {
+export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstStepMs }: FinishedRun): Race | null => {
   if (views.length < 2) return null;
   const logs = views.map((view) => ({ node: view.name, changes: observers.ledger.positions.changes(view) }));
   const isEndOfPrimary = (change: PositionChange | undefined): boolean =>

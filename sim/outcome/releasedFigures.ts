@@ -65,7 +65,7 @@ const CATEGORIES: Readonly<Record<Downtime['recovery'], DowntimeCategory>> = {
   never: 'not even repaired',
 };
 
-export interface RowFigures {
+export interface RowMetrics {
   readonly availability: DowntimeCategory;
   readonly writeOutageMs: number;
   readonly waitingOutageMs?: number;
@@ -76,11 +76,11 @@ export interface RowFigures {
  * Computes the outage fields of a row of `check` for the time from `fromMs` to `toMs`. `waitingClient` has no timeout,
  * and is reported separately.
  */
-export const rowFiguresOf = (
+export const rowMetricsOf = (
   { downtime, groups }: Availability,
   probes: readonly ProbeRecord[],
   { fromMs, toMs, waitingClient }: { readonly fromMs: number; readonly toMs: number; readonly waitingClient: string },
-): RowFigures => {
+): RowMetrics => {
   const builtIn = groups.filter(({ kind }) => kind !== 'application');
   const known = downtime.measured ? downtime : worstDowntime(builtIn);
   const counted = builtIn.filter(({ isCutOff }) => !isCutOff).flatMap(({ members }) => members);

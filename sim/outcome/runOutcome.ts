@@ -2,11 +2,11 @@
 import type { NodeView } from '../verify/views/nodeView.ts';
 import { type AppService, availabilityOf } from './availability.ts';
 import { dataLossOf } from './dataLoss.ts';
-import { type Ended, acknowledgedWrites, probedWrites, witnessOf } from './evidence.ts';
+import { type FinishedRun, acknowledgedWrites, probedWrites, writeEvidenceOf } from './evidence.ts';
 import { servicesOf } from './services.ts';
 import { type RunOutcome, notMeasured } from '../results/outcome.ts';
 import { raceIn } from './race.ts';
-import { type Events, summarise } from './runSummary.ts';
+import { type SummarySource, summarise } from './runSummary.ts';
 import { scopeOf, withRunOmissions } from './scope.ts';
 import { unmodelledIn } from './unmodelled.ts';
 import { phrase } from '../text/phrase.ts';
@@ -21,26 +21,26 @@ export interface RunEnd {
 
 const untracked = (
   untrackedFromMs: number | null,
-  { acknowledged, lost }: Events['ledger'],
+  { acknowledged, lost }: SummarySource['ledger'],
 ): RunOutcome['data'] | null =>
   untrackedFromMs === null
     ? null
     : notMeasured(phrase('unmeasured.untrackedWrites', { at: instant(untrackedFromMs), acknowledged, lost }));
 
-const hiddenWrites = ({ world: { applications, binaries } }: Ended): RunOutcome['data'] | null => {
+const hiddenWrites = ({ world: { applications, binaries } }: FinishedRun): RunOutcome['data'] | null => {
   const names = applications.apps.flatMap(({ commandNames }) => [...commandNames]);
   const command = names.find((name) => binaries?.hidesWrites?.(name) === true)?.toUpperCase();
   return command === undefined ? null : notMeasured(phrase('unmeasured.hiddenWrites', { command }));
 };
 
 /** Returns a cluster's running primaries that own slots, including primaries on which no client has a key. */
-const slotOwners = ({ world }: Ended): readonly NodeView[] =>
+const slotOwners = ({ world }: FinishedRun): readonly NodeView[] =>
   world.observers.clusterWatch
     .owners()
     .filter(({ node, ownsSlots }) => ownsSlots && node.isAlive && node.role === 'primary')
     .map(({ node }) => node);
 
-export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Events): RunOutcome => {
+export const outcomeOf = (ended: FinishedRun, { apps, restarted }: RunEnd, events: SummarySource): RunOutcome => {
   const { world, serving, partitions, clientsEndMs, endMs } = ended;
   const { scenario, history } = world;
   const { strikes, ledger } = events;
@@ -74,7 +74,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
         isIrregular: scenario.workload.probes.some(({ leavesNoKey }) => leavesNoKey === true),
       }),
     availability: availabilityOf({
-      ...servicesOf(witnessOf(ended)),
+      ...servicesOf(writeEvidenceOf(ended)),
       apps,
       partitions,
       targets: new Set(done.filter(({ entry }) => entry.do === 'power').flatMap(({ targets = [] }) => targets)),

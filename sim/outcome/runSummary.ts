@@ -34,7 +34,7 @@ import { runOmissionsOf } from './scope.ts';
 
 type Facts = Omit<RunOutcome, 'summary'>;
 /** The parts of a run's report from which its summary is built. */
-export type Events = Pick<
+export type SummarySource = Pick<
   RunReport,
   'clients' | 'strikes' | 'ledger' | 'failovers' | 'verdicts' | 'addresses' | 'apps'
 >;
@@ -46,7 +46,7 @@ const GROUPS_MAX = 3;
 const line = (topic: RunTopic, tone: Line['tone'], message: Phrase): Line => ({ topic, tone, ...statement(message) });
 
 /** The facts about the servers that a run's summary needs. */
-export interface Servers {
+export interface ServerFacts {
   /** The servers that are down at the end only because they have no restart policy. */
   readonly unrestarted: readonly string[];
   /** The servers that have exited with an error, and have no restart policy. */
@@ -55,7 +55,7 @@ export interface Servers {
   readonly isInteractive: boolean;
 }
 
-export const summarise = (facts: Facts, events: Events, servers: Servers): readonly Line[] => {
+export const summarise = (facts: Facts, events: SummarySource, servers: ServerFacts): readonly Line[] => {
   const { unrestarted, failed, isInteractive } = servers;
   const { redundancy, scope } = facts;
   const omitted = [...new Set(scope.omissions.map(({ name }) => name))];
@@ -134,7 +134,7 @@ export const sizeFacts = (size: SizeOutcome): Wording => {
 };
 
 /** Describes the injected faults. Steps of the same kind at the same time are named once. */
-const faultsOf = ({ strikes }: Events): Phrase => {
+const faultsOf = ({ strikes }: SummarySource): Phrase => {
   const done = strikes
     .filter(({ targets }) => targets !== undefined)
     .sort((left, right) => (left.atMs ?? 0) - (right.atMs ?? 0));
@@ -151,7 +151,7 @@ const faultsOf = ({ strikes }: Events): Phrase => {
   return steps.length === 0 ? phrase('summary.noFaults') : phrase('summary.faults', { steps: listPhrase(steps, 2) });
 };
 
-const dataLine = ({ data, restarted, availability }: Facts, { ledger: { acknowledged } }: Events): Line => {
+const dataLine = ({ data, restarted, availability }: Facts, { ledger: { acknowledged } }: SummarySource): Line => {
   const probedMs = probesLostMs(availability);
   const loss = describeMeasurement(data, (value) =>
     value.extent === 'none'
@@ -166,18 +166,18 @@ const dataLine = ({ data, restarted, availability }: Facts, { ledger: { acknowle
             value.isUnsaved === true ? phrase('extent.unsaved', { later: extentPhrase(value) }) : extentPhrase(value),
         }),
   );
-  const told =
+  const description =
     restarted.length === 0 || !data.measured
       ? loss
       : phrase('loss.afterRestart', { loss, nodes: listPhrase(restarted) });
   return line(
     'data',
     data.measured && data.value.extent !== 'none' ? 'bad' : data.measured && probedMs === 0 ? 'good' : 'warning',
-    phrase('summary.data', { loss: told }),
+    phrase('summary.data', { loss: description }),
   );
 };
 
-const appLines = ({ apps = [] }: Events): readonly Line[] => {
+const appLines = ({ apps = [] }: SummarySource): readonly Line[] => {
   if (apps.every(({ commands, messages }) => commands === 0 && messages === undefined)) return [];
   const harms = harmsOf(apps);
   // The calls of clients outside the simulation are not observed, so omit the line if no harm was counted.
@@ -197,7 +197,7 @@ const appLines = ({ apps = [] }: Events): readonly Line[] => {
   ];
 };
 
-const crashLines = ({ apps = [] }: Events): readonly Line[] =>
+const crashLines = ({ apps = [] }: SummarySource): readonly Line[] =>
   apps.flatMap(({ name: app, crashes = [] }) =>
     crashes.map(({ atMs, status, error, count }) => {
       const values = { app, count, at: instant(atMs), error: error ?? phrase('summary.status', { status }) };
@@ -206,12 +206,12 @@ const crashLines = ({ apps = [] }: Events): readonly Line[] =>
   );
 
 /** Returns a warning that an application's crash does not fail the run. Failed assertions do, and get no warning. */
-const crashAdvice = ({ apps = [] }: Events): readonly Line[] =>
+const crashAdvice = ({ apps = [] }: SummarySource): readonly Line[] =>
   apps.some(({ crashes = [] }) => crashes.some(({ error }) => error?.includes('AssertionError') !== true))
     ? [line('applications', 'warning', phrase('summary.crashPasses'))]
     : [];
 
-const otherWorkLines = ({ apps = [] }: Events): readonly Line[] =>
+const otherWorkLines = ({ apps = [] }: SummarySource): readonly Line[] =>
   apps.flatMap(({ name: app, otherWork }) =>
     otherWork === undefined
       ? []
@@ -219,7 +219,7 @@ const otherWorkLines = ({ apps = [] }: Events): readonly Line[] =>
   );
 
 /** Returns the lines that qualify a downtime measured without declared work, and suggest a `--progress` pattern. */
-const progressLines = ({ groups }: Availability, { apps = [], strikes }: Events): readonly Line[] => {
+const progressLines = ({ groups }: Availability, { apps = [], strikes }: SummarySource): readonly Line[] => {
   const open = apps.flatMap(({ name, suggestedProgress: [pattern] = [], isOutageEndless }) => {
     const { downtime } = groups.find((group) => group.kind === 'application' && group.name === name) ?? {};
     const isSuggested = downtime?.measured === false && downtime.reason.phrase.code.startsWith('unmeasured.undeclared');
@@ -254,10 +254,10 @@ export const downtimeLine = (
   const parts = alike.map((same): Phrase => {
     const [first] = same as [ClientGroup];
     const time = describeMeasurement(first.downtime, downtimePhrase);
-    const told =
+    const description =
       first.discarded.length === 0 || !first.downtime.measured ? time : phrase('downtime.discarded', { time });
-    if (alike.length === 1 || !first.downtime.measured) return told;
-    return phrase('downtime.ofGroups', { time: told, groups: listPhrase(same.map(groupName)) });
+    if (alike.length === 1 || !first.downtime.measured) return description;
+    return phrase('downtime.ofGroups', { time: description, groups: listPhrase(same.map(groupName)) });
   });
   const [worst] = sorted;
   const [rank, amount] = downtimeSeverity(worst?.downtime ?? downtime);

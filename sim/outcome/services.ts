@@ -1,5 +1,5 @@
 /**
- * Derives the outages of availability probes and clients from the replies that they got. A `Witness` reports whether an
+ * Derives the outages of availability probes and clients from the replies that they got. A `WriteEvidence` reports whether an
  * acknowledged write survived: the simulation knows that exactly, and a run on real servers from its final read.
  */
 import type { Bytes } from '../../engine/index.ts';
@@ -8,12 +8,12 @@ import { type History, type Operation, isWaited } from '../client/history.ts';
 import { type OutageTracker, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.ts';
 import { groupBy } from '../groupBy.ts';
 import type { ResolvedScenario } from '../scenario.ts';
-import type { AvailabilityEvidence, ClientService, Service, ZonedService } from './availability.ts';
+import type { AvailabilityEvidence, ClientService, ServiceRecord, ZonedService } from './availability.ts';
 import type { Span } from '../results/outcome.ts';
 import { type Attempt, LATE_MS, after, discardedSpans, outagesOf, unionOf, without } from './spans.ts';
 import type { RequestThinning } from '../client/pace.ts';
 
-export interface Witness {
+export interface WriteEvidence {
   readonly history: History;
   readonly probes: readonly ProbeRecord[];
   readonly workload: ResolvedScenario['workload'];
@@ -30,16 +30,16 @@ export interface Witness {
   isProbeDiscarded(probe: ProbeRecord, value: number, atMs: number): boolean;
 }
 
-export const servicesOf = (witness: Witness): Pick<AvailabilityEvidence, 'probes' | 'clients'> => ({
+export const servicesOf = (evidence: WriteEvidence): Pick<AvailabilityEvidence, 'probes' | 'clients'> => ({
   // Skip probes that never ran, as in a cluster that was never created.
-  probes: witness.probes
+  probes: evidence.probes
     .filter(({ write }) => write.successes + write.failures > 0)
-    .map((probe) => probeService(witness, probe)),
-  clients: clientServices(witness),
+    .map((probe) => probeService(evidence, probe)),
+  clients: clientServices(evidence),
 });
 
 const acknowledgedAttempt = (
-  { firstStepMs }: Witness,
+  { firstStepMs }: WriteEvidence,
   sentAt: number,
   acknowledgedAt: number,
   isDiscarded: (atMs: number) => boolean,
@@ -62,23 +62,23 @@ export const spansOf = ({ spans, openSince }: OutageTracker): readonly Span[] =>
 
 /** Builds a client's outage record. The deployment's startup is not downtime, unless a plan step interferes with it. */
 export const serviceOf = (
-  { firstStepMs }: Pick<Witness, 'firstStepMs'>,
+  { firstStepMs }: Pick<WriteEvidence, 'firstStepMs'>,
   name: string,
   outages: readonly Span[],
   streams: readonly (readonly Attempt[])[],
   firstServedMs: number | undefined,
-): Service => ({
+): ServiceRecord => ({
   name,
   outages: after(unionOf(outages), Math.min(firstStepMs, firstServedMs ?? 0)),
   discarded: unionOf(streams.flatMap(discardedSpans)),
 });
 
-const probeService = (witness: Witness, probe: ProbeRecord): ZonedService => {
+const probeService = (evidence: WriteEvidence, probe: ProbeRecord): ZonedService => {
   const acknowledged = acknowledgedOf(probe);
   const attempts = acknowledged.map(({ value, invokedAt, completedAt }) =>
-    acknowledgedAttempt(witness, invokedAt, completedAt, (atMs) => witness.isProbeDiscarded(probe, value, atMs)),
+    acknowledgedAttempt(evidence, invokedAt, completedAt, (atMs) => evidence.isProbeDiscarded(probe, value, atMs)),
   );
-  const pauses = witness.paces?.get(probe.spec.name)?.pauses;
+  const pauses = evidence.paces?.get(probe.spec.name)?.pauses;
   // The probe's own record ignores an interruption that ends within its timeout.
   const skipped = acknowledged.flatMap(({ invokedAt, completedAt }, index): readonly Span[] => {
     const sentAt = acknowledged[index - 1]?.invokedAt ?? invokedAt;
@@ -92,7 +92,7 @@ const probeService = (witness: Witness, probe: ProbeRecord): ZonedService => {
   const outages = [...spansOf(probe.write), ...skipped, ...outagesOf(attempts, Infinity)];
   const first = acknowledged[0]?.completedAt;
   const service = serviceOf(
-    witness,
+    evidence,
     probe.spec.name,
     outages,
     [attempts],
@@ -105,12 +105,15 @@ const probeService = (witness: Witness, probe: ProbeRecord): ZonedService => {
 };
 
 /** Returns a client's write attempts grouped by shard, since each shard of a cluster can fail independently. */
-export const attemptsOf = (witness: Witness, operations: readonly Operation[]): readonly (readonly Attempt[])[] =>
-  groupBy(operations, ({ key }) => witness.shardOf(key)).map((shard) =>
+export const attemptsOf = (
+  evidence: WriteEvidence,
+  operations: readonly Operation[],
+): readonly (readonly Attempt[])[] =>
+  groupBy(operations, ({ key }) => evidence.shardOf(key)).map((shard) =>
     shard.map((operation) =>
       operation.outcome === 'ok'
-        ? acknowledgedAttempt(witness, operation.invokedAt, operation.completedAt ?? 0, (atMs) =>
-            witness.isDiscarded(operation, atMs),
+        ? acknowledgedAttempt(evidence, operation.invokedAt, operation.completedAt ?? 0, (atMs) =>
+            evidence.isDiscarded(operation, atMs),
           )
         : { sentMs: operation.invokedAt / MICROS_PER_MS, servedMs: null },
     ),
@@ -120,7 +123,7 @@ export const attemptsOf = (witness: Witness, operations: readonly Operation[]): 
 const START_MS_MAX = 5000;
 
 /** Returns when a client's startup ended: at its first success, unless it kept failing while the probes were served. */
-const startedMs = ({ probes }: Witness, firstSentMs: number, firstServedMs: number): number => {
+const startedMs = ({ probes }: WriteEvidence, firstSentMs: number, firstServedMs: number): number => {
   const probedMs = Math.max(
     ...probes.map(({ acknowledged }) => (acknowledged.completedAt[0] ?? Infinity) / MICROS_PER_MS),
   );
@@ -137,7 +140,7 @@ const FIRST_SYNC_MS_MAX = 10_000;
  * through a plan step, remains an outage.
  */
 export const firstSyncsOf = (
-  { firstStepMs }: Pick<Witness, 'firstStepMs'>,
+  { firstStepMs }: Pick<WriteEvidence, 'firstStepMs'>,
   firstWaits: readonly Span[],
 ): readonly Span[] =>
   firstWaits.flatMap(({ fromMs, toMs }) => {
@@ -148,49 +151,49 @@ export const firstSyncsOf = (
     return [{ fromMs, toMs: Math.min(firstStepMs, endMs + LATE_MS) }];
   });
 
-const firstWaitsOf = (witness: Witness, operations: readonly Operation[]): readonly Span[] =>
+const firstWaitsOf = (evidence: WriteEvidence, operations: readonly Operation[]): readonly Span[] =>
   groupBy(
     operations.filter(({ waitReplicas }) => waitReplicas > 0),
-    ({ key }) => witness.shardOf(key),
+    ({ key }) => evidence.shardOf(key),
   ).map((shard) => {
     const at = shard.find(isWaited)?.waitedAt;
     return { fromMs: shard[0].invokedAt / MICROS_PER_MS, toMs: at === undefined ? null : at / MICROS_PER_MS };
   });
 
 /** Returns the outages of the built-in and custom clients whose writes the ledger tracks. */
-const clientServices = (witness: Witness): readonly ClientService[] => {
-  const { history, workload } = witness;
+const clientServices = (evidence: WriteEvidence): readonly ClientService[] => {
+  const { history, workload } = evidence;
   const decided = history.operations.filter(
     ({ kind, outcome, invokedAt }) =>
-      kind !== 'command' && (outcome !== 'pending' || invokedAt / MICROS_PER_MS < witness.endMs - LATE_MS),
+      kind !== 'command' && (outcome !== 'pending' || invokedAt / MICROS_PER_MS < evidence.endMs - LATE_MS),
   );
   return groupBy(decided, ({ client }) => client)
     .map((operations) => {
       const [{ client, invokedAt }] = operations;
-      const shards = attemptsOf(witness, operations);
+      const shards = attemptsOf(evidence, operations);
       const [fromMs, toMs] = [invokedAt / MICROS_PER_MS, (operations.at(-1)?.invokedAt ?? 0) / MICROS_PER_MS];
       // A client that is stuck behind a WAIT sends nothing more, but is still unserved.
       const isStuck = operations.some(({ outcome, waitReplicas }) => outcome === 'pending' && waitReplicas > 0);
       const first = operations.find(({ outcome }) => outcome === 'ok')?.completedAt ?? null;
       const spec = workload.clients.find(({ name }) => name === client);
-      const sentShare = operations.length / (operations.length + (witness.paces?.get(client)?.leftOut.length ?? 0));
+      const sentShare = operations.length / (operations.length + (evidence.paces?.get(client)?.leftOut.length ?? 0));
       return {
         zone: spec?.zone ?? '',
         untilMs: spec?.untilMs,
         fromMs,
-        toMs: isStuck ? witness.endMs : toMs,
+        toMs: isStuck ? evidence.endMs : toMs,
         hasMetReplica: 'READONLY' in (history.clients.get(client)?.errors.report() ?? {}),
         hasOwnAddress: spec?.server !== undefined && workload.probes.every(({ server }) => server !== spec.server),
         resolutionMs: (sentShare * (toMs - fromMs)) / Math.min(...shards.map(({ length }) => length)),
         ...serviceOf(
-          witness,
+          evidence,
           client,
           without(
             shards.flatMap((attempts) => outagesOf(attempts)),
-            firstSyncsOf(witness, firstWaitsOf(witness, operations)),
+            firstSyncsOf(evidence, firstWaitsOf(evidence, operations)),
           ),
           shards,
-          first === null ? undefined : startedMs(witness, fromMs, first / MICROS_PER_MS),
+          first === null ? undefined : startedMs(evidence, fromMs, first / MICROS_PER_MS),
         ),
       };
     })

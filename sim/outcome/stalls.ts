@@ -1,14 +1,14 @@
 /** Finds the periods in which an application's blocking command or subscription could not receive anything. */
 import type { AppWait, Route } from '../app/waits.ts';
 import type { NodeHistory, Span } from '../results/outcome.ts';
-import { type Partition, separates } from './partitions.ts';
+import { type PartitionSpan, separates } from './partitions.ts';
 import { LATE_MS, endOf } from './spans.ts';
 
 /** The history of the servers, and of the network paths from one application to them. */
-export interface Surroundings {
+export interface ReachabilityHistory {
   readonly app: string;
   readonly nodes: readonly NodeHistory[];
-  readonly partitions: readonly Partition[];
+  readonly partitions: readonly PartitionSpan[];
   readonly machineOf: (node: string) => string;
   /** The time until which the application could be observed. */
   readonly endMs: number;
@@ -18,7 +18,7 @@ export interface Surroundings {
 export const faultsOn = (
   route: Route,
   sinceMs: number,
-  { app, nodes, partitions, machineOf }: Surroundings,
+  { app, nodes, partitions, machineOf }: ReachabilityHistory,
 ): Span[] => {
   const hops = [route.proxy, route.server].filter((name) => name !== null);
   const machines = [app, ...hops.map(machineOf)];
@@ -39,10 +39,10 @@ export const faultsOn = (
 };
 
 /** Returns whether the application itself ended a blocking command on a reachable server, as on a client timeout. */
-export const isLeftFreely = (wait: AppWait, surroundings: Surroundings): boolean =>
+export const isEndedVoluntarily = (wait: AppWait, reachability: ReachabilityHistory): boolean =>
   wait.command !== null &&
   wait.isInterrupted === false &&
-  faultsOn(wait.route, wait.fromMs, surroundings).every(
+  faultsOn(wait.route, wait.fromMs, reachability).every(
     (fault) => fault.fromMs >= (wait.resumedMs ?? Infinity) || endOf(fault) <= wait.fromMs,
   );
 
@@ -50,29 +50,29 @@ export const isLeftFreely = (wait: AppWait, surroundings: Surroundings): boolean
  * Returns the periods of a wait in which its server was unreachable. If only the end of the run closed an outside
  * client's connection, the last period stays open.
  */
-const unreachableIn = (wait: AppWait, surroundings: Surroundings): readonly Span[] =>
-  faultsOn(wait.route, wait.fromMs, surroundings).flatMap((fault) => {
+const unreachableIn = (wait: AppWait, reachability: ReachabilityHistory): readonly Span[] =>
+  faultsOn(wait.route, wait.fromMs, reachability).flatMap((fault) => {
     const span = { fromMs: Math.max(fault.fromMs, wait.fromMs), toMs: Math.min(endOf(fault), endOf(wait)) };
-    const isOpen = span.toMs === endOf(wait) && span.toMs >= surroundings.endMs;
+    const isOpen = span.toMs === endOf(wait) && span.toMs >= reachability.endMs;
     return span.toMs - span.fromMs > LATE_MS ? [{ ...span, toMs: isOpen ? null : span.toMs }] : [];
   });
 
 /** Returns whether a wait's server was unreachable when the wait ended, or still is. */
-export const isStalled = (wait: AppWait, surroundings: Surroundings): boolean =>
-  unreachableIn(wait, surroundings).some(({ toMs }) => toMs === null || toMs === wait.toMs);
+export const isStalled = (wait: AppWait, reachability: ReachabilityHistory): boolean =>
+  unreachableIn(wait, reachability).some(({ toMs }) => toMs === null || toMs === wait.toMs);
 
 /** Returns whether a fault ended a wait, or made the application abandon it. */
-export const isBroken = (wait: AppWait, surroundings: Surroundings): boolean =>
-  wait.isInterrupted === true || isStalled(wait, surroundings);
+export const isBroken = (wait: AppWait, reachability: ReachabilityHistory): boolean =>
+  wait.isInterrupted === true || isStalled(wait, reachability);
 
 /**
  * Returns the periods in which a wait stalled: while its server was unreachable, and from its failure until it resumed.
  */
-export const stallsOf = (wait: AppWait, surroundings: Surroundings): readonly Span[] => {
+export const stallsOf = (wait: AppWait, reachability: ReachabilityHistory): readonly Span[] => {
   const { toMs, resumedMs = null, isClosed } = wait;
   const isResumed = toMs !== null && resumedMs !== null && resumedMs > toMs;
   return [
-    ...unreachableIn(wait, surroundings),
-    ...(isResumed && (isClosed !== true || isBroken(wait, surroundings)) ? [{ fromMs: toMs, toMs: resumedMs }] : []),
+    ...unreachableIn(wait, reachability),
+    ...(isResumed && (isClosed !== true || isBroken(wait, reachability)) ? [{ fromMs: toMs, toMs: resumedMs }] : []),
   ];
 };

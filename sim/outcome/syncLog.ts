@@ -13,7 +13,7 @@ import type { Interruption, SizeCause, SyncLoop, SyncsAtSize } from '../results/
 const LOOP_FAILURES = 2;
 const INTERRUPTIONS_MAX = 50;
 
-interface Followed {
+interface SyncState {
   readonly view: NodeView;
   /** When the server's latest full sync began, or null if it has been in sync since. */
   syncSinceMs: number | null;
@@ -41,15 +41,15 @@ const causeOf = ({ reason }: ProcessEnd, isSaving: boolean): SizeCause | null =>
 const isLoading = ({ process }: NodeView): boolean => process.server?.phase() === 'loading';
 
 export class SyncLog {
-  private readonly nodes: ReadonlyMap<NodeView, Followed>;
-  private readonly find: (place: Bytes) => NodeView | null;
+  private readonly nodes: ReadonlyMap<NodeView, SyncState>;
+  private readonly find: (address: Bytes) => NodeView | null;
   private readonly interruptions: Interruption[] = [];
   private fullSyncs = 0;
   private stopsDuringSync = 0;
   private longestSyncMs: number | null = null;
   private longestLoadMs: number | null = null;
 
-  constructor(views: readonly NodeView[], find: (place: Bytes) => NodeView | null) {
+  constructor(views: readonly NodeView[], find: (address: Bytes) => NodeView | null) {
     this.find = find;
     this.nodes = new Map(
       views.map((view) => [
@@ -70,7 +70,7 @@ export class SyncLog {
   }
 
   note(view: NodeView, note: Note, nowMs: number): void {
-    const node = this.nodes.get(view) as Followed;
+    const node = this.nodes.get(view) as SyncState;
     if (note.kind === 'mark') {
       if (note.name === 'replicaDroppedForOutput') node.dropsFor = 'outputBuffer';
       else if (note.name === 'replicaTimedOut') node.dropsFor = 'timeout';
@@ -93,7 +93,7 @@ export class SyncLog {
 
   /** Records a server's exit. Call it before the view forgets the server's role. */
   ended(view: NodeView, end: ProcessEnd, nowMs: number): void {
-    const node = this.nodes.get(view) as Followed;
+    const node = this.nodes.get(view) as SyncState;
     const cause = causeOf(end, node.isSaving);
     const syncing = [...this.nodes.values()].filter((other) => other !== node && other.syncSinceMs !== null);
     const isAwaited = [...this.nodes.keys()].some(
@@ -110,7 +110,7 @@ export class SyncLog {
 
   /** Returns whether some server is loading or syncing, and may still finish. */
   sample(nowMs: number): boolean {
-    for (const node of this.nodes.values()) this.follow(node, nowMs);
+    for (const node of this.nodes.values()) this.sampleNode(node, nowMs);
     for (const node of this.nodes.values()) node.offset = node.view.offset;
     return this.working().length > 0;
   }
@@ -130,7 +130,7 @@ export class SyncLog {
     return { fullSyncs, stopsDuringSync, longestSyncMs, longestLoadMs, interruptions, loops: this.loops(), unfinished };
   }
 
-  private follow(node: Followed, nowMs: number): void {
+  private sampleNode(node: SyncState, nowMs: number): void {
     const { view } = node;
     node.isSaving = view.process.server?.isSavingAtExit?.() === true;
     // A hook that fails over before its server stops ends the sync by promoting the replica.
@@ -154,7 +154,7 @@ export class SyncLog {
     node.failures = [];
   }
 
-  private working(): readonly Followed[] {
+  private working(): readonly SyncState[] {
     return [...this.nodes.values()].filter(({ view, syncSinceMs, failures }) => {
       if (view.process.state !== 'running' || failures.length >= LOOP_FAILURES) return false;
       if (isLoading(view)) return true;
@@ -178,7 +178,7 @@ export class SyncLog {
     this.interrupt(node, cause, nowMs);
   }
 
-  private interrupt(node: Followed, cause: SizeCause, nowMs: number): void {
+  private interrupt(node: SyncState, cause: SizeCause, nowMs: number): void {
     const during = node.syncSinceMs !== null ? 'sync' : node.loadSinceMs !== null ? 'load' : 'service';
     if (during !== 'service' && cause !== 'grace') node.failures.push(cause);
     if (this.interruptions.length < INTERRUPTIONS_MAX)

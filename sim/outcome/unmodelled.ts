@@ -6,12 +6,12 @@ import { type Circumstance, UNMODELLED, type VersionName, unmodelledSettings } f
 import type { FinishedWorld } from './finishedWorld.ts';
 import { commandText } from '../schema/commandWords.ts';
 import { VERSION_DEFAULT, isClusterNode } from '../topology/topology.ts';
-import type { Events } from './runSummary.ts';
+import type { SummarySource } from './runSummary.ts';
 
 type Words = readonly string[];
 
 /** The circumstance that each kind of plan step creates, for matching against unmodelled version differences. */
-const OF_STEP: Readonly<Record<string, Circumstance>> = {
+const STEP_CIRCUMSTANCES: Readonly<Record<string, Circumstance>> = {
   moveSlots: 'slot move',
   fixSlots: 'slot move',
   addNode: 'membership change',
@@ -21,7 +21,7 @@ const OF_STEP: Readonly<Record<string, Circumstance>> = {
 };
 
 /** The circumstance that each command in a plan creates, for matching against unmodelled version differences. */
-const OF_COMMAND: Readonly<Record<string, Circumstance>> = {
+const COMMAND_CIRCUMSTANCES: Readonly<Record<string, Circumstance>> = {
   failover: 'manual failover',
   'cluster failover': 'manual failover',
   'cluster setslot': 'slot move',
@@ -37,7 +37,11 @@ const pairsOf = (words: Words): readonly Words[] =>
   words.flatMap((_, index) => (index % 2 === 0 ? [words.slice(index, index + 2)] : []));
 
 /** Returns the names of the unmodelled behaviours that affect a run. `firstStepMs` is Infinity if no plan step ran. */
-export const unmodelledIn = (world: FinishedWorld, { strikes, failovers = [] }: Events, firstStepMs: number): Words => {
+export const unmodelledIn = (
+  world: FinishedWorld,
+  { strikes, failovers = [] }: SummarySource,
+  firstStepMs: number,
+): Words => {
   const { scenario, views, sentinels, observers, applications } = world;
   const { apps } = applications;
   const { processes } = scenario.topology;
@@ -75,9 +79,9 @@ export const unmodelledIn = (world: FinishedWorld, { strikes, failovers = [] }: 
   ];
   const occurred = new Set<string>([
     ...facts.flatMap(([name, isSo]) => (isSo ? [name] : [])),
-    ...steps.flatMap((entry) => OF_STEP[entry.do] ?? []),
+    ...steps.flatMap((entry) => STEP_CIRCUMSTANCES[entry.do] ?? []),
     ...sent.map((words) => `command ${words}`),
-    ...Object.entries(OF_COMMAND).flatMap(([words, name]) => (sent.includes(words) ? [name] : [])),
+    ...Object.entries(COMMAND_CIRCUMSTANCES).flatMap(([words, name]) => (sent.includes(words) ? [name] : [])),
     ...settings.flatMap((words) => [`setting ${words[0]}`, `setting ${words.join(' ')}`]),
     ...steps.map((entry) => `step ${entry.do}`),
     ...marks.map((name) => `mark ${name}`),

@@ -1,12 +1,17 @@
 /** Selects the invariant violations that show a problem beyond a run's downtime and lost redundancy. */
 import type { RunReport, VerdictReport } from '../report.ts';
 
-const OF_SERVICE: readonly string[] = ['clients-served', 'service-restored', 'stall-is-excusable'];
+const SERVICE_INVARIANTS: readonly string[] = ['clients-served', 'service-restored', 'stall-is-excusable'];
 /** The invariants on the final state, which has not settled if the service or a replica is still down. */
-const OF_END: readonly string[] = ['convergence', 'one-writable-primary', 'sentinels-agree', 'slot-maps-agree'];
+const FINAL_STATE_INVARIANTS: readonly string[] = [
+  'convergence',
+  'one-writable-primary',
+  'sentinels-agree',
+  'slot-maps-agree',
+];
 
 /** Returns the violated invariants, except those that only restate the downtime or the lost redundancy. */
-export const ownViolations = ({
+export const independentViolations = ({
   outcome,
   verdicts,
 }: Pick<RunReport, 'outcome' | 'verdicts'>): readonly VerdictReport[] => {
@@ -14,7 +19,7 @@ export const ownViolations = ({
   const isUnsettled =
     (availability?.downtime.measured === true && availability.downtime.value.recovery === 'never') ||
     (redundancy?.measured === true && redundancy.value.state === 'degraded');
-  const restating = [...OF_SERVICE, ...(isUnsettled ? OF_END : [])];
+  const restating = [...SERVICE_INVARIANTS, ...(isUnsettled ? FINAL_STATE_INVARIANTS : [])];
   return verdicts.filter(
     ({ name, verdict, isSometimes }) => verdict === 'violated' && isSometimes !== true && !restating.includes(name),
   );

@@ -32,20 +32,20 @@ const disturbedAt = ({ disturbances }: Circumstances, fromMs: number, toMs: numb
   return found && Math.max(found.fromMs, fromMs);
 };
 
-export interface Failing {
+export interface FailurePeriods {
   /** The periods in which the work failed. The last period has no end if the work still fails. */
   readonly spans: readonly Span[];
   /** The last series of failures, if it is unknown whether that series is over. */
   readonly unsettled?: FailureStreak;
 }
 
-export const failingOf = ({ successes, setbacks }: WorkRecord, around: Circumstances): Failing => {
+export const failurePeriodsOf = ({ successes, setbacks }: WorkRecord, circumstances: Circumstances): FailurePeriods => {
   const series: FailureStreak[] = [];
   for (const setback of setbacks) {
     const last = series.at(-1);
     const isNew = (span: Span): boolean => span.fromMs > (last?.toMs ?? 0) && span.fromMs <= setback.fromMs + JITTER_MS;
     const isSame = last !== undefined && (last.successes === setback.successes || setback.fromMs - last.toMs <= GAP_MS);
-    if (!isSame || around.disturbances.some(isNew)) series.push(setback);
+    if (!isSame || circumstances.disturbances.some(isNew)) series.push(setback);
     else series[series.length - 1] = mergeFailureStreaks(last, setback);
   }
   const spans = series.map(({ fromMs, toMs, successes: before }): Span => {
@@ -55,8 +55,9 @@ export const failingOf = ({ successes, setbacks }: WorkRecord, around: Circumsta
   const last = series.at(-1);
   if (last === undefined) return { spans };
   const endless = { spans: [...spans, { fromMs: last.fromMs, toMs: null }] };
-  const sinceMs = elapsedMs(around, last.toMs, around.endMs);
-  const isCalm = ({ toMs }: FailureStreak): boolean => disturbedAt(around, toMs - NOTICED_MS, toMs) === undefined;
+  const sinceMs = elapsedMs(circumstances, last.toMs, circumstances.endMs);
+  const isCalm = ({ toMs }: FailureStreak): boolean =>
+    disturbedAt(circumstances, toMs - NOTICED_MS, toMs) === undefined;
   if (successes.length === last.successes) {
     if (last.count > 1 && sinceMs <= 2 * last.stepMs + LATE_MS) return endless;
     const hasWaited = last.toMs - last.fromMs > LATE_MS && sinceMs <= LATE_MS;
@@ -65,7 +66,7 @@ export const failingOf = ({ successes, setbacks }: WorkRecord, around: Circumsta
   if (last.isMixed && last.toMs - last.fromMs > GAP_MS && sinceMs <= 2 * Math.min(last.stepMs, GAP_MS) + JITTER_MS)
     return isCalm(last) ? endless : { spans, unsettled: last };
   // Failures that recur without a new disturbance may come from a second, slower client.
-  const latestMs = around.disturbances.findLast(({ fromMs }) => fromMs <= last.fromMs)?.fromMs ?? 0;
+  const latestMs = circumstances.disturbances.findLast(({ fromMs }) => fromMs <= last.fromMs)?.fromMs ?? 0;
   const since = series.filter(({ toMs }) => toMs >= latestMs);
   const stepMs = since.reduce((most, { fromMs }, at) => Math.max(most, fromMs - (since[at - 1]?.toMs ?? fromMs)), 0);
   const isDue = stepMs > 0 && isCalm(last) && sinceMs <= 2 * stepMs + LATE_MS;
@@ -73,7 +74,7 @@ export const failingOf = ({ successes, setbacks }: WorkRecord, around: Circumsta
 };
 
 /** The successes of a piece of declared work, overall or on one shard. */
-export interface Series {
+export interface SuccessSeries {
   readonly times: readonly number[];
   /** Returns when the work first met a failure between the success at `index` and `toMs`. */
   troubleAt(index: number, toMs: number): number | undefined;
@@ -105,22 +106,27 @@ const paceOf = (gaps: readonly number[]): number => {
 };
 
 /** Returns the lengths of the gaps between successes in undisturbed operation. */
-const usualGaps = (times: readonly number[], around: Circumstances): readonly number[] => {
+const usualGaps = (times: readonly number[], circumstances: Circumstances): readonly number[] => {
   const gaps = times.slice(1).map((toMs, index) => [times[index] as number, toMs] as const);
-  const before = gaps.filter(([, toMs]) => toMs <= around.firstStepMs);
-  const usual = before.length >= GAPS_MIN ? before : gaps.filter((gap) => disturbedAt(around, ...gap) === undefined);
-  if (usual.length > 0) return usual.map((gap) => elapsedMs(around, ...gap));
+  const before = gaps.filter(([, toMs]) => toMs <= circumstances.firstStepMs);
+  const usual =
+    before.length >= GAPS_MIN ? before : gaps.filter((gap) => disturbedAt(circumstances, ...gap) === undefined);
+  if (usual.length > 0) return usual.map((gap) => elapsedMs(circumstances, ...gap));
   // Work that was disturbed from its start shows its pace only by gaps that are too short to be outages.
-  const short = gaps.map((gap) => elapsedMs(around, ...gap)).filter((ms) => ms <= LATE_MS);
+  const short = gaps.map((gap) => elapsedMs(circumstances, ...gap)).filter((ms) => ms <= LATE_MS);
   return short.length >= GAPS_MIN ? short : [];
 };
 
-export const gapsOf = ({ times, troubleAt, takenOverAt, isShard }: Series, around: Circumstances): Gaps => {
-  const usual = usualGaps(times, around);
+export const gapsOf = (
+  { times, troubleAt, takenOverAt, isShard }: SuccessSeries,
+  circumstances: Circumstances,
+): Gaps => {
+  const usual = usualGaps(times, circumstances);
   const longestMs = usual.reduce((most, ms) => Math.max(most, ms), 0);
   // If the work's interval exceeds the time before the first fault, its idle time by then is the only sign of its pace.
-  const beforeMs = around.firstStepMs === Infinity ? undefined : times.findLast((atMs) => atMs <= around.firstStepMs);
-  const idleMs = beforeMs === undefined ? 0 : elapsedMs(around, beforeMs, around.firstStepMs);
+  const beforeMs =
+    circumstances.firstStepMs === Infinity ? undefined : times.findLast((atMs) => atMs <= circumstances.firstStepMs);
+  const idleMs = beforeMs === undefined ? 0 : elapsedMs(circumstances, beforeMs, circumstances.firstStepMs);
   const paceMs = paceOf([...usual, idleMs]);
   const [lateMs, overdueMs] = [
     paceMs + Math.min(Math.max(paceMs / 2, JITTER_MS), LATE_MS),
@@ -131,15 +137,15 @@ export const gapsOf = ({ times, troubleAt, takenOverAt, isShard }: Series, aroun
   let paused: Pick<Gaps, 'doubt'> = {};
   for (const [index, lastMs] of times.entries()) {
     const ownMs = times[index + 1];
-    if (ownMs !== undefined && (ownMs <= around.firstStepMs || ownMs - lastMs <= lateMs)) continue;
+    if (ownMs !== undefined && (ownMs <= circumstances.firstStepMs || ownMs - lastMs <= lateMs)) continue;
     const nextMs = Math.min(ownMs ?? Infinity, takenOverAt(lastMs, overdueMs) ?? Infinity);
-    const toMs = Math.min(nextMs, around.endMs);
-    const lengthMs = elapsedMs(around, lastMs, toMs);
+    const toMs = Math.min(nextMs, circumstances.endMs);
+    const lengthMs = elapsedMs(circumstances, lastMs, toMs);
     // Work that had stopped before a disturbance was not stopped by it.
     const dueMs = nextMs === Infinity ? Math.min(toMs, lastMs + longestMs + LATE_MS) : toMs;
     const [troubleMs, disturbedMs] = [
       troubleAt(index, dueMs),
-      isShard ? undefined : disturbedAt(around, lastMs, dueMs),
+      isShard ? undefined : disturbedAt(circumstances, lastMs, dueMs),
     ];
     const causeMs = Math.min(troubleMs ?? Infinity, disturbedMs ?? Infinity);
     const fromMs = causeMs <= lastMs + paceMs ? causeMs : lastMs;
@@ -154,7 +160,10 @@ export const gapsOf = ({ times, troubleAt, takenOverAt, isShard }: Series, aroun
       lengthMs > overdueMs ? causeMs !== Infinity || isAfterOutage : troubleMs !== undefined && lengthMs > lateMs;
     if (isStuck) return { spans: [...spans, { fromMs, toMs: null, index }], overdueMs };
     if (lengthMs > overdueMs && !isShard) return { spans, doubt: { kind: 'stopped', atMs: lastMs }, overdueMs };
-    if (troubleMs !== undefined || (!isShard && lastMs <= around.firstStepMs && around.firstStepMs !== Infinity))
+    if (
+      troubleMs !== undefined ||
+      (!isShard && lastMs <= circumstances.firstStepMs && circumstances.firstStepMs !== Infinity)
+    )
       return { spans, doubt: { kind: 'notDue', atMs: lastMs }, overdueMs };
   }
   return { spans, overdueMs, ...paused };

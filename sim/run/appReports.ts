@@ -4,7 +4,7 @@ import type { Operation } from '../client/history.ts';
 import type { AppService } from '../outcome/availability.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { surroundingsOf } from '../outcome/appService.ts';
-import type { Ended } from '../outcome/evidence.ts';
+import type { FinishedRun } from '../outcome/evidence.ts';
 import { endOf, lengthWithin, unionOf, without } from '../outcome/spans.ts';
 import { statement } from '../results/outcome.ts';
 import { isStalled } from '../outcome/stalls.ts';
@@ -14,7 +14,7 @@ const SUGGESTED_MAX = 3;
 
 /** Builds the reports of custom workloads and applications. `services` has one entry per application, in order. */
 export const appReports = (
-  ended: Ended,
+  ended: FinishedRun,
   state: FinalState,
   report: LedgerReport,
   services: readonly AppService[],

@@ -3,7 +3,7 @@
  * The message code identifies the subject. Version 1 reports have only English text, which is parsed instead.
  */
 import { type MetricName, RELEASED_METRIC_NAMES } from '../results/figureName.ts';
-import { FIGURES } from '../outcome/figures.ts';
+import { METRICS } from '../outcome/figures.ts';
 import { PROPERTY_CHECK } from './property.ts';
 import { type Phrase, type Wording, phrase } from '../text/phrase.ts';
 import { CHECKS } from '../verify/checkRows.ts';
@@ -72,7 +72,7 @@ const other = (text: string): Subject => ({ kind: 'other', about: text });
 /** Identifies a metric by its label. Stored reports may use the label of an earlier release. */
 const metricSubject = (about: string, isBelow: boolean): Subject => {
   const figure =
-    FIGURES.find(({ what }) => what === about) ?? FIGURES.find(({ name }) => RELEASED_METRIC_NAMES[name] === about);
+    METRICS.find(({ what }) => what === about) ?? METRICS.find(({ name }) => RELEASED_METRIC_NAMES[name] === about);
   return { kind: 'figure', about, isBelow, ...(figure === undefined ? {} : { figure: figure.name }) };
 };
 

@@ -9,7 +9,7 @@
 import type { CheckResult } from '../verify/check.ts';
 import { failuresOf } from './failures.ts';
 import { findKind } from '../fault/kinds.ts';
-import { FIGURES, type Measured } from '../outcome/figures.ts';
+import { METRICS, type MetricSource } from '../outcome/figures.ts';
 import { downtimeLengths } from '../outcome/availability.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import type { RunOutcome } from '../results/outcome.ts';
@@ -89,8 +89,8 @@ const unserved = (
 };
 
 /** Returns the value and bounds of each metric that the scenario bounds. */
-export const boundsOf = (run: Measured, expects: Expectations): readonly BoundReport[] =>
-  FIGURES.flatMap(({ name, what, of }) => {
+export const boundsOf = (run: MetricSource, expects: Expectations): readonly BoundReport[] =>
+  METRICS.flatMap(({ name, what, of }) => {
     const bounds = expects[name];
     return bounds === undefined
       ? []

@@ -14,7 +14,7 @@ import type { SentinelView } from '../verify/views/sentinelView.ts';
 import { type Call, describeCall } from '../client/call.ts';
 import type { History } from '../client/history.ts';
 import { withExplanation } from '../story/explanation.ts';
-import type { Measured } from '../outcome/figures.ts';
+import type { MetricSource } from '../outcome/figures.ts';
 import {
   boundFailures,
   boundsOf,
@@ -47,7 +47,7 @@ import { type Verdicts, verdictsOf } from './verdicts.ts';
 import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { appService } from '../outcome/appService.ts';
-import { endedOf } from '../outcome/evidence.ts';
+import { finishedRunOf } from '../outcome/evidence.ts';
 import { appReports } from './appReports.ts';
 import { violationOf } from './violations.ts';
 import { resultText } from '../verify/evidence/observations.ts';
@@ -78,7 +78,7 @@ export const reportOf = (
   );
   const clients = clientReports(world.history, scenario);
   const endMs = outageEnd / MICROS_PER_MS;
-  const ended = endedOf(world, state.serving, strikes, endMs);
+  const ended = finishedRunOf(world, state.serving, strikes, endMs);
   const services = world.applications.apps.map((app) => appService(ended, app));
   const apps = appReports(ended, state, ledger, services);
   const outcome = outcomeOf(
@@ -87,7 +87,7 @@ export const reportOf = (
     { strikes, ledger, failovers, verdicts, addresses, clients, apps: withoutConsoles(world, apps) },
   );
   const zones = zoneOutages(world.probes, outageEnd).map((zone) => withDiscarded(zone, outcome.availability));
-  const measured: Measured = {
+  const measured: MetricSource = {
     ledger,
     strikes,
     failovers,
@@ -188,7 +188,7 @@ const withoutApps = (ledger: LedgerReport, apps: readonly AppReport[]): LedgerRe
 });
 
 /** Returns one message for each reason that the run fails. */
-const failuresOf = (world: World, measured: Measured, results: readonly NamedResult[]): readonly Wording[] => {
+const failuresOf = (world: World, measured: MetricSource, results: readonly NamedResult[]): readonly Wording[] => {
   const {
     scenario: { expects },
     restarts,

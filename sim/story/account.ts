@@ -7,7 +7,7 @@ import { assert } from '../../engine/core/errors.ts';
 import { groupBy } from '../groupBy.ts';
 import { type RunOutcome, statement } from '../results/outcome.ts';
 import { LATE_MS } from '../outcome/spans.ts';
-import { ownViolations } from '../outcome/violations.ts';
+import { independentViolations } from '../outcome/violations.ts';
 import { type Phrase, joinMessages, phrase } from '../text/phrase.ts';
 import { type Course, isOneOf } from './course.ts';
 import type { Harms } from './harms.ts';
@@ -111,7 +111,7 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
     ...harms.outages.slice(0, 1).map(({ step }) => step),
   ]);
   const causes = new Set([...harms.steps, ...endsOf(course, named, course.endMs)]);
-  const violations = ownViolations(course.report).map(({ name }) => name);
+  const violations = independentViolations(course.report).map(({ name }) => name);
   const firstViolation = steps.find(
     (step) => isOneOf(step, ['violated']) && step.tone === 'loss' && step.weight > WEIGHT.repeated,
   );

@@ -1,6 +1,6 @@
 /** Collects a run's harms (data loss, downtime, violations, lost redundancy), and the faults that caused each. */
 import { worstGroup } from '../outcome/availability.ts';
-import { ownViolations } from '../outcome/violations.ts';
+import { independentViolations } from '../outcome/violations.ts';
 import type { VerdictReport } from '../report.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import type { Course } from './course.ts';
@@ -27,7 +27,7 @@ export const harmsOf = (course: Course, results: Results): Harms => {
   const { losses, anomalies, outages } = results;
   const worst = worstGroup(course.report.outcome?.availability.groups ?? []);
   const own = outages.filter(({ group }) => group === worst);
-  const violations = ownViolations(course.report);
+  const violations = independentViolations(course.report);
   const stuck = unsyncedStep(course, ['loop', 'unsynced', 'newId', 'followsItself', 'orderRefused']);
   const down = course.missing.flatMap((node) =>
     course.isUp(node, course.endMs) ? [] : behindEnd(course, node, course.endMs),

@@ -3,7 +3,7 @@
  */
 import { groupBy } from '../groupBy.ts';
 import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
-import { ownViolations } from '../outcome/violations.ts';
+import { independentViolations } from '../outcome/violations.ts';
 import { type Phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { type Course, isOneOf } from './course.ts';
@@ -143,7 +143,7 @@ export const unsyncedStep = (
 const endingTone = (course: Course, { anomalies, outages }: Results): Draft['tone'] => {
   const { report, missing } = course;
   if (report.ledger.lost > 0 || anomalies.length > 0 || failedVerdicts(report)[0] !== undefined) return 'loss';
-  if (outages.length + missing.length + ownViolations(report).length > 0 || unsyncedStep(course) !== undefined)
+  if (outages.length + missing.length + independentViolations(report).length > 0 || unsyncedStep(course) !== undefined)
     return 'outage';
   const { data, availability } = report.outcome ?? {};
   const isServed =

@@ -1,7 +1,7 @@
 /** The schema of a scenario's expectations: verdicts of invariants, and bounds on the run's metrics. */
 import { CHECKS } from '../verify/checkRows.ts';
 import { name, text, whole } from '../schema/parameters.ts';
-import { FIGURES } from '../outcome/figures.ts';
+import { METRICS } from '../outcome/figures.ts';
 import type { MetricName } from '../results/figureName.ts';
 import type {
   Bounds,
@@ -76,7 +76,7 @@ const NAME = name('a process');
 const NAMES = list('all of the primaries', PRIMARIES_MAX, NAME, 1);
 
 const FIGURE_FIELDS = Object.fromEntries(
-  FIGURES.map((figure) => [figure.name, bounds(figure.description ?? figure.what)]),
+  METRICS.map((figure) => [figure.name, bounds(figure.description ?? figure.what)]),
 ) as Described<Pick<Expectations, MetricName>>;
 
 export const EXPECTS: ObjectField = or(

@@ -7,7 +7,7 @@
 import { downtimeLengths, probesLostMs, worstGroup } from '../outcome/availability.ts';
 import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
 import type { RunReport } from '../report.ts';
-import { ownViolations } from '../outcome/violations.ts';
+import { independentViolations } from '../outcome/violations.ts';
 import { SERVED_CHECK } from '../run/judge.ts';
 import { isOneOf } from '../story/course.ts';
 import type { Harm, RunObservation } from '../results/experiments.ts';
@@ -41,7 +41,7 @@ export const observe = (report: RunReport): RunObservation => {
     isOneOutage: outages.length === 1 && lengthWithin(discarded, 0, Infinity) < LATE_MS,
     hasFailover: report.explanation?.steps.some((step) => isOneOf(step, ['promoted'])) === true,
     missingReplicas,
-    violated: ownViolations(report).map(({ name }) => name),
+    violated: independentViolations(report).map(({ name }) => name),
     wasServed: !verdicts.some(({ name, verdict }) => name === SERVED_CHECK && verdict === 'violated'),
     misses:
       strikes.filter(

@@ -8,7 +8,7 @@ import { at } from '../../scenarios/authoring/plan.ts';
 import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
 import { loadApp } from '../../scenarios/node/app/js/loadApp.ts';
 import { type AppReport, type PlanEntry, runScenario } from '../../sim/index.ts';
-import { APP_FIGURES, UNKNOWN, harmsOf } from '../../sim/outcome/appFigures.ts';
+import { APP_METRICS, UNKNOWN, harmsOf } from '../../sim/outcome/appFigures.ts';
 import { scenario } from '../support/appRun.ts';
 import { resolvedScenario } from './resolved.ts';
 import { fewerInCi } from '../support/tiers.ts';
@@ -166,7 +166,7 @@ describe.each(['ioredis', 'redis'])('an outage that outlasts the run, with %s', 
     );
     const app = apps[0] ?? expect.fail('no report');
     expect(failedCalls(app)).toBeGreaterThan(0);
-    return { figure: APP_FIGURES[0]?.of(app), downtime: outcome?.availability.downtime };
+    return { figure: APP_METRICS[0]?.of(app), downtime: outcome?.availability.downtime };
   };
 
   test('an application is reported as never recovered if its calls keep failing', async () => {

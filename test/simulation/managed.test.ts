@@ -9,7 +9,7 @@ import { withDelay } from '../../scenarios/cli/options/delayFlag.ts';
 import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
 import { loadApp } from '../../scenarios/node/app/js/loadApp.ts';
 import { type PlanEntry, expandScenario, runScenario } from '../../sim/index.ts';
-import { APP_FIGURES } from '../../sim/outcome/appFigures.ts';
+import { APP_METRICS } from '../../sim/outcome/appFigures.ts';
 import { falseSteps } from '../support/stepFacts.ts';
 import { resolvedScenario } from './resolved.ts';
 import { fewerInCi } from '../support/tiers.ts';
@@ -70,7 +70,7 @@ describe('an application on a managed service', () => {
     const workloads = appWorkloads({ ...app, env: { SETTINGS: settings } });
     const { apps = [], outcome } = runScenario(resolvedScenario(`managed/${name}`), 1, { workloads });
     const line = outcome?.summary.find(({ text }) => text.startsWith('Downtime beyond'))?.text;
-    const row = APP_FIGURES.find(({ key }) => key === 'beyondDelayMs')?.of(apps[0] ?? expect.fail('no report'));
+    const row = APP_METRICS.find(({ key }) => key === 'beyondDelayMs')?.of(apps[0] ?? expect.fail('no report'));
     return { line, row, beyondMs: apps[0]?.beyondDelayMs ?? NaN, gapMs: Number(apps[0]?.output.at(-1)?.text) };
   };
 

@@ -2,7 +2,7 @@
  * Renders a run's report in the web UI, with the same facts in the same order as on the terminal. Text is never
  * inserted as HTML.
  */
-import { UNKNOWN, shownFigures } from '../../sim/outcome/appFigures.ts';
+import { UNKNOWN, visibleAppMetrics } from '../../sim/outcome/appFigures.ts';
 import { phrase } from '../../sim/text/phrase.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { FAULTLINE, quoteArgument } from '../../sim/text/command.ts';
@@ -97,7 +97,7 @@ const applications = ({ apps = [] }: RunReport): readonly HTMLElement[] =>
         heading(text('report.applications')),
         table(
           [text('pair.figure'), ...apps.map(({ name }) => name)],
-          shownFigures(apps.map((app) => (figure) => figure.of(app))).map(({ figure, values }) => [
+          visibleAppMetrics(apps.map((app) => (figure) => figure.of(app))).map(({ figure, values }) => [
             phrased(figure.title).replace(/^ +/, '\u2003'),
             ...values.map((value) => {
               if (value === UNKNOWN) return phrased(phrase('label.unmeasured'));

@@ -1,5 +1,5 @@
 /** Compares the metrics and verdicts of two runs, to show the effect of one change. */
-import { FIGURES } from '../../sim/outcome/figures.ts';
+import { METRICS } from '../../sim/outcome/figures.ts';
 import { groupBy } from '../../sim/groupBy.ts';
 import { DOWNTIME_PARTS, type DowntimePart, downtimeParts } from '../../sim/outcome/downtimeParts.ts';
 import type { Downtime } from '../../sim/results/outcome.ts';
@@ -8,7 +8,7 @@ import type { Wording } from '../../sim/text/phrase.ts';
 import { type Cohort, type Grouped, cohortsOf, membersPhrase, recoveryOf } from './cohorts.ts';
 
 export interface FigurePair {
-  /** The metric's name in `FIGURES`. `what` is its English description. */
+  /** The metric's name in `METRICS`. `what` is its English description. */
   readonly name: string;
   readonly what: string;
   /** The metric's value in the left run, or null if there was nothing to measure. */
@@ -50,7 +50,7 @@ export interface Comparison {
 
 /** Compares two run reports, omitting metrics that neither run has. */
 export const compareReports = (left: RunReport, right: RunReport): Comparison => {
-  const figures = FIGURES.filter(({ name }) => name !== 'unavailableMs' && name !== 'downtimeMs')
+  const figures = METRICS.filter(({ name }) => name !== 'unavailableMs' && name !== 'downtimeMs')
     .map(({ name, what, of, isMs, isBad }): FigurePair => {
       // If the writes could not be verified, the loss is unknown rather than zero.
       const known = (run: RunReport): number | null =>

@@ -2,7 +2,7 @@
 import { InvariantError } from '../../../engine/core/errors.ts';
 import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
 import { observedLedger } from '../../../sim/verify/ledger/observedLedger.ts';
-import { type Observed, observedAvailability } from '../../../sim/outcome/observedAvailability.ts';
+import { type ObservedRun, observedAvailability } from '../../../sim/outcome/observedAvailability.ts';
 import { runScenario } from '../../../sim/index.ts';
 import { untestedOf } from '../../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
@@ -16,7 +16,7 @@ const LEVELS: readonly unknown[] = ['notice', 'warning'];
 
 export const measureVirtual = (scenario: ResolvedScenario, seed: number): MeasuredRun => {
   const lines: LoggedLine[] = [];
-  const seen: (Pick<Observed, 'history' | 'probes'> & { readonly read: FinalReadResult })[] = [];
+  const seen: (Pick<ObservedRun, 'history' | 'probes'> & { readonly read: FinalReadResult })[] = [];
   const report = runScenario(scenario, seed, {
     sink: {
       record: ({ at, kind, node, detail }) => {

@@ -1,16 +1,22 @@
 /** Formats application metrics as table rows. The columns are instances in a run report, or the values of `--vary`. */
 import { localize, translate } from '../../node/io/language.ts';
 import { grouped, seconds } from '../../node/io/tables.ts';
-import { type AppFigure, type AppValue, type Column, UNKNOWN, shownFigures } from '../../../sim/outcome/appFigures.ts';
+import {
+  type AppMetric,
+  type AppValue,
+  type Column,
+  UNKNOWN,
+  visibleAppMetrics,
+} from '../../../sim/outcome/appFigures.ts';
 
 /** Returns a row for each metric worth showing: its title, then its value in each column. */
 export const figureRows = (columns: readonly Column[]): readonly (readonly string[])[] =>
-  shownFigures(columns).map(({ figure, values }) => [
+  visibleAppMetrics(columns).map(({ figure, values }) => [
     localize(figure.title),
     ...values.map((value) => figureText(figure, value)),
   ]);
 
-export const figureText = ({ isMs }: AppFigure, value: AppValue): string => {
+export const figureText = ({ isMs }: AppMetric, value: AppValue): string => {
   if (value === null) return '-';
   return value === UNKNOWN ? translate`not measured` : isMs ? seconds(value) : grouped(value);
 };

@@ -1,7 +1,7 @@
 /** Exports campaigns as CSV for spreadsheets and notebooks, with a row of all metrics for each run. */
-import { FIGURES } from '../../../sim/outcome/figures.ts';
+import { METRICS } from '../../../sim/outcome/figures.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
-import { APP_FIGURES } from '../../../sim/outcome/appFigures.ts';
+import { APP_METRICS } from '../../../sim/outcome/appFigures.ts';
 
 export interface CampaignRuns {
   readonly scenario: string;
@@ -9,7 +9,7 @@ export interface CampaignRuns {
 }
 
 /** The original metric columns. Newer columns such as `downtimeMs` come last, so that existing ones do not move. */
-const FIRST = FIGURES.map(({ name }) => name).filter((name) => name !== 'downtimeMs');
+const FIRST = METRICS.map(({ name }) => name).filter((name) => name !== 'downtimeMs');
 const HEAD: readonly string[] = [
   'scenario',
   'seed',
@@ -29,7 +29,7 @@ const cell = (text: string): string => {
 
 /** Renders the CSV. Unmeasured values are empty, and an application metric gets a column only if some run has it. */
 export const campaignCsv = (campaigns: readonly CampaignRuns[]): string => {
-  const ofApps = APP_FIGURES.map(({ key }) => key).filter((key) =>
+  const ofApps = APP_METRICS.map(({ key }) => key).filter((key) =>
     campaigns.some(({ runs }) => runs.some(({ apps }) => apps?.[key] !== undefined)),
   );
   return [

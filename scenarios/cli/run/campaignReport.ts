@@ -3,7 +3,7 @@ import { addExcuse } from '../../../sim/explore/campaign.ts';
 import { plainFailure } from '../../../sim/run/failures.ts';
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
 import { distribution, histogram, tallyOf } from '../../../sim/explore/histogram.ts';
-import { FIGURES } from '../../../sim/outcome/figures.ts';
+import { METRICS } from '../../../sim/outcome/figures.ts';
 import type { MetricName } from '../../../sim/results/figureName.ts';
 import { excuseText } from '../output/excuseText.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
@@ -13,7 +13,7 @@ import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import { caveatLines } from '../output/caveatText.ts';
 import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
-import { APP_FIGURES, sum } from '../../../sim/outcome/appFigures.ts';
+import { APP_METRICS, sum } from '../../../sim/outcome/appFigures.ts';
 import { figureText } from '../output/appFigures.ts';
 import { capitalised } from '../../../sim/why/causeWords.ts';
 import type { CampaignReport, FigureSpread, SometimesRow, ViolatedCheck } from '../documents/campaignDocument.ts';
@@ -48,7 +48,7 @@ export const campaignReport = (
     },
     failed: runs.filter((run) => !run.ok).map((run) => run.seed),
     figures: Object.fromEntries(
-      FIGURES.flatMap(({ name }) => {
+      METRICS.flatMap(({ name }) => {
         const spread = spreadOf(runs, ({ figures }) => figures[name]);
         return spread === null ? [] : [[name, spread]];
       }),
@@ -75,7 +75,7 @@ const sometimesRows = (runs: readonly CampaignRun[]): readonly SometimesRow[] =>
 
 const appSpreads = (runs: readonly CampaignRun[]): NonNullable<CampaignReport['apps']> =>
   Object.fromEntries(
-    APP_FIGURES.flatMap(({ key }): readonly (readonly [string, FigureSpread | null])[] => {
+    APP_METRICS.flatMap(({ key }): readonly (readonly [string, FigureSpread | null])[] => {
       if (runs.some(({ apps }) => apps?.[key] === null)) return [[key, null]];
       const spread = spreadOf(runs, ({ apps }) => apps?.[key] ?? undefined);
       return spread === null ? [] : [[key, spread]];
@@ -127,7 +127,7 @@ const figureRows = ({ figures }: CampaignReport): readonly (readonly string[])[]
   });
 
 const appRows = ({ apps = {} }: CampaignReport): readonly (readonly string[])[] =>
-  APP_FIGURES.flatMap((figure) => {
+  APP_METRICS.flatMap((figure) => {
     const spread = apps[figure.key];
     const title = localize(figure.title);
     if (spread === null) return [[title, translate`not measured`, '', '', '']];

@@ -6,7 +6,7 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { runScenario } from '../../../sim/index.ts';
-import { FIGURES } from '../../../sim/outcome/figures.ts';
+import { METRICS } from '../../../sim/outcome/figures.ts';
 import { worstDowntime } from '../../../sim/outcome/availability.ts';
 import type { Downtime, Measurement, RunOutcome } from '../../../sim/results/outcome.ts';
 import { compareSeverity, downtimeSeverity } from '../../../sim/outcome/severity.ts';
@@ -29,7 +29,14 @@ import { CompiledModules } from '../../node/app/js/modules/compiledModules.ts';
 import { holdsSecret } from '../../node/app/js/appSecrets.ts';
 import { appWorkloads } from '../../node/app/js/appWorkload.ts';
 import { figureRows, sideBySide } from '../output/appFigures.ts';
-import { APP_FIGURES, type AppFigure, type Column, UNKNOWN, sum, together } from '../../../sim/outcome/appFigures.ts';
+import {
+  APP_METRICS,
+  type AppMetric,
+  type Column,
+  UNKNOWN,
+  combineValues,
+  sum,
+} from '../../../sim/outcome/appFigures.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 import type { VariedRow } from '../documents/campaignDocument.ts';
 
@@ -132,7 +139,7 @@ const downtimeText = (downtime: Measurement<Downtime>): string => {
 const rowOf = (value: string, reports: readonly RunReport[]): VariedRow => {
   const apps = reports.flatMap((report) => report.apps ?? []);
   const figures = Object.fromEntries(
-    APP_FIGURES.flatMap((figure) => {
+    APP_METRICS.flatMap((figure) => {
       const value = over(reports, figure);
       return value === null ? [] : [[figure.key, value]];
     }),
@@ -182,14 +189,14 @@ const caveatLines = (rows: readonly VariedRow[]): readonly string[] => {
 /** Aggregates each run metric over the seeds: the sum for counts, and the median for durations. */
 const runFigures = (reports: readonly RunReport[]): Readonly<Record<string, number>> =>
   Object.fromEntries(
-    FIGURES.flatMap((figure) => {
+    METRICS.flatMap((figure) => {
       const values = reports.flatMap((report) => figure.of(report) ?? []).sort((left, right) => left - right);
       return values.length === 0 ? [] : [[figure.name, figure.isMs ? (values[values.length >> 1] ?? 0) : sum(values)]];
     }),
   );
 
 const runRows = (rows: readonly VariedRow[]): readonly (readonly string[])[] =>
-  FIGURES.flatMap(({ name, what, isMs }) => {
+  METRICS.flatMap(({ name, what, isMs }) => {
     const values = rows.map(({ run }) => run?.[name] ?? null);
     const title = localize(undefined, what).replace(/ ms$/, '');
     const hasDowntime = rows.some(({ run, downtime }) => run !== undefined && downtimeText(downtime) !== seconds(0));
@@ -204,8 +211,8 @@ const runRows = (rows: readonly VariedRow[]): readonly (readonly string[])[] =>
  * Aggregates an application metric over the seeds: the sum of counts or the median of durations. Returns null if no
  * instance has the metric, or a run did not measure it.
  */
-const over = (reports: readonly RunReport[], { of, isMs }: AppFigure): number | null => {
-  const byRun = reports.map(({ apps = [] }) => together(apps.map(of), isMs));
+const over = (reports: readonly RunReport[], { of, isMs }: AppMetric): number | null => {
+  const byRun = reports.map(({ apps = [] }) => combineValues(apps.map(of), isMs));
   const known = byRun.filter((value) => typeof value === 'number').sort((left, right) => left - right);
   if (known.length === 0 || byRun.includes(UNKNOWN)) return null;
   return isMs ? (known[known.length >> 1] ?? null) : sum(known);

@@ -1,7 +1,7 @@
 /** The report of a run on real processes. It has the format of `faultline run`, with unobservable fields left empty. */
 import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
 import { judgeReads, staleness } from '../../../sim/verify/consistency/staleReads.ts';
-import type { Measured } from '../../../sim/outcome/figures.ts';
+import type { MetricSource } from '../../../sim/outcome/figures.ts';
 import type { MetricName } from '../../../sim/results/figureName.ts';
 import type { History } from '../../../sim/client/history.ts';
 import type { ProbeRecord } from '../../../sim/client/probe.ts';
@@ -209,7 +209,7 @@ const LOSSES: readonly string[] = ['lost', 'waitedLost'] satisfies readonly Metr
  * Checks the expected bounds of a real run's metrics. A register shows only its last value, so a superseded write may
  * have been lost first. Such writes may therefore count towards a minimum of lost writes.
  */
-const boundsOfReal = (run: Measured, expects: Expectations): readonly BoundReport[] =>
+const boundsOfReal = (run: MetricSource, expects: Expectations): readonly BoundReport[] =>
   boundsOf(run, expects)
     .filter(({ name }) => !UNSEEN.includes(name))
     .map((bound) =>

@@ -2,13 +2,13 @@
 import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import { sometimesOf } from '../../../sim/explore/coverage.ts';
 import { type Excuse, excusesOf } from '../../../sim/explore/runSummary.ts';
-import { FIGURES } from '../../../sim/outcome/figures.ts';
+import { METRICS } from '../../../sim/outcome/figures.ts';
 import type { MetricName } from '../../../sim/results/figureName.ts';
 import { type Caveat, caveatsOf } from '../../../sim/outcome/caveats.ts';
 import { type RunReport, type AppReport } from '../../../sim/report.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { placedMessage } from '../app/js/ownErrors.ts';
-import { APP_FIGURES, UNKNOWN, together } from '../../../sim/outcome/appFigures.ts';
+import { APP_METRICS, UNKNOWN, combineValues } from '../../../sim/outcome/appFigures.ts';
 
 /** One run of a campaign. */
 export interface CampaignRun {
@@ -17,7 +17,7 @@ export interface CampaignRun {
   readonly virtualMs: number;
   /** The metrics that could be measured. Empty if the run ended in an error. */
   readonly figures: Readonly<Partial<Record<MetricName, number>>>;
-  /** The combined metrics of all applications, by the keys of `APP_FIGURES`. An unmeasured metric is null. */
+  /** The combined metrics of all applications, by the keys of `APP_METRICS`. An unmeasured metric is null. */
   readonly apps?: Readonly<Record<string, number | null>>;
   /** Names of the checks that were violated, whether that was expected or not. */
   readonly violated: readonly string[];
@@ -36,7 +36,7 @@ export interface CampaignRun {
 
 const figuresOf = (report: RunReport): CampaignRun['figures'] =>
   Object.fromEntries(
-    FIGURES.flatMap(({ name, of }) => {
+    METRICS.flatMap(({ name, of }) => {
       const value = of(report);
       // Round to microseconds, the resolution of virtual time.
       return value === null ? [] : [[name, Math.round(value * 1000) / 1000]];
@@ -45,8 +45,8 @@ const figuresOf = (report: RunReport): CampaignRun['figures'] =>
 
 const appFiguresOf = (apps: readonly AppReport[]): NonNullable<CampaignRun['apps']> =>
   Object.fromEntries(
-    APP_FIGURES.flatMap(({ key, of, isMs }) => {
-      const value = together(apps.map(of), isMs);
+    APP_METRICS.flatMap(({ key, of, isMs }) => {
+      const value = combineValues(apps.map(of), isMs);
       return value === null ? [] : [[key, value === UNKNOWN ? null : value]];
     }),
   );

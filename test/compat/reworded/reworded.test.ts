@@ -42,7 +42,7 @@ const loadReworded = async (): Promise<Build> => {
       for (const [code, template] of Object.entries(table)) table[code] = reword(template);
     }
   }
-  for (const figure of (await import('../../../sim/outcome/figures.ts')).FIGURES)
+  for (const figure of (await import('../../../sim/outcome/figures.ts')).METRICS)
     Object.assign(figure, { what: `reworded ${figure.name}` });
   const build = await load();
   vi.resetModules();

@@ -5,7 +5,7 @@ import { type Bytes, bytes, encodeCommand } from '../../../../engine/index.ts';
 import { type Shape, shapeTopology } from '../../../../scenarios/authoring/shapes.ts';
 import { assertJobCountsConsistent } from '../../../../sim/app/uses/jobs.ts';
 import { InteractiveRun, idleScenario, openScenario, runScenario } from '../../../../sim/index.ts';
-import { APP_FIGURES, UNKNOWN, harmsOf } from '../../../../sim/outcome/appFigures.ts';
+import { APP_METRICS, UNKNOWN, harmsOf } from '../../../../sim/outcome/appFigures.ts';
 
 const ignore = () => undefined;
 const NEVER = { value: { recovery: 'never' } };
@@ -149,7 +149,7 @@ test.each([
   sendAs('other', 'n1', ['EVAL', ...words]);
   const { app, apps } = finish();
   expect(harmsOf([app])['missed-messages']).toBe(missed);
-  expect(APP_FIGURES.find(({ key }) => key === 'messagesPublished')?.of(apps[1] ?? app)).toBe(UNKNOWN);
+  expect(APP_METRICS.find(({ key }) => key === 'messagesPublished')?.of(apps[1] ?? app)).toBe(UNKNOWN);
 });
 
 test('a lock release is recognised in a script that also writes another key', () => {

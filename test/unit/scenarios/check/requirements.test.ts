@@ -4,7 +4,7 @@ import type { CaseApp, CaseOutcome } from '../../../../scenarios/check/caseRun.t
 import type { FaultCase } from '../../../../scenarios/check/failures.ts';
 import { judgeRequirements, needsPairs, parseRequirements } from '../../../../scenarios/check/requirements.ts';
 import { rowOf } from '../../../../scenarios/check/table.ts';
-import { HARM_NAMES, type Harms } from '../../../../sim/outcome/appFigures.ts';
+import { type AppHarms, HARM_NAMES } from '../../../../sim/outcome/appFigures.ts';
 import { measured, notMeasured } from '../../../../sim/results/outcome.ts';
 import { phrase } from '../../../../sim/text/phrase.ts';
 import { TOPOLOGY, cell, down, losing, recovering, report, run, unverified } from './made.ts';
@@ -100,7 +100,7 @@ describe('requirements', () => {
   test.each(HARM_NAMES)(
     'a requirement on %s limits that count in the worst run, and fails if it is not measured',
     (name) => {
-      const withHarms = (harms: Harms) => run({ apps: [APP], harms });
+      const withHarms = (harms: AppHarms) => run({ apps: [APP], harms });
       const others = Object.fromEntries(HARM_NAMES.map((other) => [other, 9]));
       const judgedRuns = (limit: number, ...counts: readonly (number | null)[]) => {
         const runs = counts.map((count) => withHarms({ ...others, [name]: count }));

@@ -17,7 +17,7 @@ import { teachesKorean } from '../../../../scenarios/locale/ko/teaches.ts';
 import { wordsKorean } from '../../../../scenarios/locale/ko/words.ts';
 import { CHECKS } from '../../../../sim/verify/checkRows.ts';
 import { CAUSE_WORDS } from '../../../../sim/text/causeWords.ts';
-import { FIGURES } from '../../../../sim/outcome/figures.ts';
+import { METRICS } from '../../../../sim/outcome/figures.ts';
 import { KINDS } from '../../../../sim/fault/kinds.ts';
 import { TARGETS } from '../../../../sim/fault/targetRows.ts';
 import { targetPhrase } from '../../../../sim/fault/targetWords.ts';
@@ -93,7 +93,7 @@ describe('the Korean translation tables', () => {
   });
 
   test('every metric and target role has a Korean translation', () => {
-    expect(FIGURES.map(({ what }) => what).filter((what) => korean[what] === undefined)).toEqual([]);
+    expect(METRICS.map(({ what }) => what).filter((what) => korean[what] === undefined)).toEqual([]);
     expect(
       TARGETS.map(({ name }) => name).filter((role) => korean[targetPhrase(role)?.code ?? ''] === undefined),
     ).toEqual([]);

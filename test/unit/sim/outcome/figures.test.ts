@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { findScenario } from '../../../../scenarios/index.ts';
-import { FIGURES, type Measured } from '../../../../sim/outcome/figures.ts';
+import { METRICS, type MetricSource } from '../../../../sim/outcome/figures.ts';
 import { boundFailures, boundsOf } from '../../../../sim/run/judge.ts';
 import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { validateScenario } from '../../../../sim/validate/validateScenario.ts';
 
-const measured: Measured = {
+const measured: MetricSource = {
   ledger: {
     acknowledged: 10,
     survived: 4,
@@ -52,7 +52,7 @@ test('a metric with no occurrences in the run counts as 0 for its bound', () => 
   ).toEqual([0, 0]);
 });
 
-test.each(FIGURES.map(({ name }) => name))('scenario validation accepts a bound on the metric %s', (name) => {
+test.each(METRICS.map(({ name }) => name))('scenario validation accepts a bound on the metric %s', (name) => {
   const expects = { verdicts: {}, [name]: { max: 3 } };
   const scenario = { ...findScenario('replication/primary-power-loss'), expects };
   expect(validateScenario(scenario, 'one').expects).toEqual(expects);
