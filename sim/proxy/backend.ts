@@ -8,14 +8,14 @@
 import type { Bytes, Host } from '../../engine/index.ts';
 import { hashText } from '../../engine/core/hash.ts';
 import { BackendServer } from './backendServer.ts';
-import type { Rule, Section, Test } from './proxyConfig.ts';
+import type { AclTest, Rule, Section } from './proxyConfig.ts';
 
 export type Backends = ReadonlyMap<string, Backend>;
 
 /** Evaluates a rule's condition. `own` is the backend used by a test that does not name a backend. */
 export const isMatched = ({ alternatives, isUnless }: Rule, own: string, backends: Backends): boolean => {
-  const holds = ({ backend, server, min, max }: Test): boolean => {
-    const servers = backends.get(backend ?? own)?.counted(server) ?? 0;
+  const holds = ({ backend, server, min, max }: AclTest): boolean => {
+    const servers = backends.get(backend ?? own)?.countUsable(server) ?? 0;
     return min <= servers && servers <= max;
   };
   return isUnless !== alternatives.some((terms) => terms.every((term) => term.tests.some(holds) !== term.isNegated));
@@ -43,15 +43,17 @@ export class Backend {
   }
 
   /** Returns the number of usable servers. Given a server's name, returns 1 if that server is UP, and otherwise 0. */
-  counted(name: string | null): number {
-    return name === null ? this.usable().length : this.upCalled(name).length;
+  countUsable(name: string | null): number {
+    return name === null ? this.usable().length : this.upServersNamed(name).length;
   }
 
   /** The servers that may get the next connection. */
   candidates(): readonly BackendServer[] {
     const { serverRules, name } = this.config;
-    const rule = serverRules.find((one) => this.upCalled(one.target).length > 0 && isMatched(one, name, this.all));
-    return rule === undefined ? this.usable() : this.upCalled(rule.target);
+    const rule = serverRules.find(
+      (one) => this.upServersNamed(one.target).length > 0 && isMatched(one, name, this.all),
+    );
+    return rule === undefined ? this.usable() : this.upServersNamed(rule.target);
   }
 
   /** Chooses the server for a connection, avoiding `failed` if there is another. Returns null if no server is UP. */
@@ -82,7 +84,7 @@ export class Backend {
     return servers.reduce((best, one) => ((load(one) - load(best) || one.chosenAt - best.chosenAt) < 0 ? one : best));
   }
 
-  private upCalled(name: string): readonly BackendServer[] {
+  private upServersNamed(name: string): readonly BackendServer[] {
     return this.servers.filter(({ isUp, config }) => isUp && config.name === name);
   }
 

@@ -26,7 +26,7 @@ export class BackendServer {
   private readonly changed: (server: BackendServer) => void;
   private isHealthy = true;
   /** The number of consecutive health checks that contradict the server's current state. */
-  private against: number;
+  private contraryChecks: number;
   private isStopped = false;
 
   /** `changed` is called when the server has gone UP or DOWN, or its address has changed. */
@@ -35,7 +35,7 @@ export class BackendServer {
     this.backend = backend;
     this.config = config;
     this.changed = changed;
-    this.against = config.fall - 1;
+    this.contraryChecks = config.fall - 1;
   }
 
   get isUp(): boolean {
@@ -47,12 +47,12 @@ export class BackendServer {
   }
 
   /** Changes the server's address. Null means that its name no longer resolves. */
-  move(address: Bytes | null): void {
+  setAddress(address: Bytes | null): void {
     if (address === this.address) return;
     const wasUp = this.isUp;
     if (this.address === null) {
       this.isHealthy = true;
-      this.against = this.config.fall - 1;
+      this.contraryChecks = this.config.fall - 1;
     }
     this.address = address;
     this.report(wasUp, address === null ? 'its name does not resolve' : `its address is ${address}`);
@@ -73,14 +73,14 @@ export class BackendServer {
 
   private checked(failure: string | null): void {
     const { rise, fall, interMs, fastInterMs, downInterMs } = this.config;
-    this.against = (failure === null) === this.isHealthy ? 0 : this.against + 1;
-    if (this.against >= (this.isHealthy ? fall : rise)) {
+    this.contraryChecks = (failure === null) === this.isHealthy ? 0 : this.contraryChecks + 1;
+    if (this.contraryChecks >= (this.isHealthy ? fall : rise)) {
       const wasUp = this.isUp;
       this.isHealthy = !this.isHealthy;
-      this.against = 0;
+      this.contraryChecks = 0;
       this.report(wasUp, failure ?? 'check passed');
     }
-    this.checkAfter((this.against > 0 ? fastInterMs : this.isHealthy ? null : downInterMs) ?? interMs);
+    this.checkAfter((this.contraryChecks > 0 ? fastInterMs : this.isHealthy ? null : downInterMs) ?? interMs);
   }
 
   private report(wasUp: boolean, reason: string): void {

@@ -5,7 +5,7 @@
  * Source: HAProxy 2.6 configuration manual, "Time format", "Server and default-server options", "tcp-check" and "Using
  * ACLs to form conditions".
  */
-import type { CheckStep, Rule, ServerOptions, Term, Test } from './proxyConfig.ts';
+import type { AclTerm, AclTest, CheckStep, Rule, ServerOptions } from './proxyConfig.ts';
 import { unescaped } from './configWords.ts';
 
 const UNIT_MS: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
@@ -32,7 +32,7 @@ export const count = (word: string = '', min: number = 0, max: number = COUNT_MA
   /^\d{1,9}$/.test(word) && Number(word) >= min && Number(word) <= max ? Number(word) : null;
 
 /** Parses `host:port`, where the host may be empty. Returns null if the port is invalid. */
-export const placeOf = (word: string = ''): { readonly host: string; readonly port: number } | null => {
+export const parseHostPort = (word: string = ''): { readonly host: string; readonly port: number } | null => {
   const colon = word.lastIndexOf(':');
   const port = colon < 0 ? null : count(word.slice(colon + 1), 1, PORT_MAX);
   return port === null ? null : { host: word.slice(0, colon).replace(/^(?:ipv4|tcp4?)@/, ''), port };
@@ -94,14 +94,14 @@ const HARMLESS_OPTION =
 /** Matches the unmodelled server options that take no value. */
 const OTHER_FLAG = /^(?:(?:no-|check-)?send-proxy.*|(?:no-)?agent-check|check-via-socks4|allow-0rtt|stick)$/;
 
-export interface ReadOptions {
+export interface ParsedServerOptions {
   readonly options: ServerOptions;
   /** The options and values that have an effect. `unmodelled` names the options that are not modelled. */
   readonly kept: readonly string[];
   readonly unmodelled: readonly string[];
 }
 
-export const serverOptions = (words: readonly string[], defaults: ServerOptions): ReadOptions => {
+export const serverOptions = (words: readonly string[], defaults: ServerOptions): ParsedServerOptions => {
   let options = defaults;
   const kept: string[] = [];
   const unmodelled: string[] = [];
@@ -162,7 +162,7 @@ const RANGES: ReadonlyMap<string, (value: number) => readonly [number, number]> 
 ]);
 
 /** Parses an ACL test: `srv_is_up([backend/]server)`, or `nbsrv([backend])` compared with a number. */
-export const testOf = ([fetch = '', ...words]: readonly string[]): Test | null => {
+export const testOf = ([fetch = '', ...words]: readonly string[]): AclTest | null => {
   const [, backend = null, server] = /^srv_is_up\((?:([^/()]+)\/)?([^/()]+)\)$/.exec(fetch) ?? [];
   if (server !== undefined) return words.length === 0 ? { backend, server, min: 1, max: 1 } : null;
   const counted = /^nbsrv(?:\(([^()]*)\))?$/.exec(fetch);
@@ -173,8 +173,8 @@ export const testOf = ([fetch = '', ...words]: readonly string[]): Test | null =
   return { backend: counted[1] || null, server: null, min, max };
 };
 
-const ALWAYS: Test = { backend: null, server: null, min: 0, max: Infinity };
-const PREDEFINED: ReadonlyMap<string, readonly Test[]> = new Map([
+const ALWAYS: AclTest = { backend: null, server: null, min: 0, max: Infinity };
+const PREDEFINED: ReadonlyMap<string, readonly AclTest[]> = new Map([
   ['TRUE', [ALWAYS]],
   ['FALSE', []],
 ]);
@@ -182,10 +182,10 @@ const PREDEFINED: ReadonlyMap<string, readonly Test[]> = new Map([
 /** Parses the arguments of a routing rule: `TARGET [if|unless CONDITION]`. */
 export const ruleOf = (
   [target, keyword = 'if', ...words]: readonly string[],
-  acls: ReadonlyMap<string, readonly Test[]>,
+  acls: ReadonlyMap<string, readonly AclTest[]>,
 ): Rule | null => {
   if (target === undefined || target.includes('%') || !['if', 'unless'].includes(keyword)) return null;
-  const alternatives: Term[][] = [[]];
+  const alternatives: AclTerm[][] = [[]];
   let isNegated = false;
   for (let at = 0; at < words.length; at++) {
     const [, signs = '', word = ''] = /^(!*)(.*)$/s.exec(words[at] ?? '') ?? [];

@@ -14,7 +14,7 @@ export interface ConfigLine {
 }
 
 /** The value of an environment variable; undefined if it is not set. */
-export type Variables = (name: string) => string | undefined;
+export type EnvironmentLookup = (name: string) => string | undefined;
 
 const ESCAPED: Readonly<Record<string, string>> = { r: '\r', n: '\n', t: '\t' };
 const ESCAPE = /\\(?:x([0-9A-Fa-f]{2})|([rnt \\#'"]))/y;
@@ -29,13 +29,13 @@ export const escaped = (text: string): string =>
 
 /** Decodes the escape sequences of a token into bytes. */
 export const unescaped = (word: string): Bytes =>
-  bytes(word.replace(new RegExp(ESCAPE, 'g'), (_, hex?: string, plain?: string) => meantBy(hex, plain)));
+  bytes(word.replace(new RegExp(ESCAPE, 'g'), (_, hex?: string, plain?: string) => decodeEscape(hex, plain)));
 
-const meantBy = (hex: string | undefined, plain: string = ''): string =>
+const decodeEscape = (hex: string | undefined, plain: string = ''): string =>
   hex === undefined ? (ESCAPED[plain] ?? plain) : String.fromCharCode(Number.parseInt(hex, 16));
 
 /** Tokenises a configuration, skipping empty lines and comments. */
-export const configLines = (text: string, variables: Variables): readonly ConfigLine[] =>
+export const configLines = (text: string, variables: EnvironmentLookup): readonly ConfigLine[] =>
   utf8(text)
     .split(/\r?\n/)
     .flatMap((one, index) => {
@@ -49,7 +49,7 @@ const matchAt = (pattern: RegExp, text: string, at: number): RegExpExecArray | n
   return sticky.exec(text);
 };
 
-const wordsOf = (text: string, variables: Variables): readonly string[] | null => {
+const wordsOf = (text: string, variables: EnvironmentLookup): readonly string[] | null => {
   const words: string[] = [];
   let word: string | null = null;
   let quote = '';
@@ -60,7 +60,7 @@ const wordsOf = (text: string, variables: Variables): readonly string[] | null =
     let part = letter;
     if (escape !== null) {
       const [whole, hex, plain] = escape;
-      part = meantBy(hex, plain);
+      part = decodeEscape(hex, plain);
       at += whole.length - 1;
     } else if (variable !== null) {
       const [whole, braced, otherwise = '', bare = ''] = variable;

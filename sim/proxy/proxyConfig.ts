@@ -48,7 +48,7 @@ export interface ServerConfig extends ServerOptions {
 }
 
 /** An ACL test on the number of usable servers, counting either a whole backend or one named server. */
-export interface Test {
+export interface AclTest {
   /** The backend whose servers are counted, or null for the backend that contains the rule. */
   readonly backend: string | null;
   readonly server: string | null;
@@ -57,8 +57,8 @@ export interface Test {
 }
 
 /** A term of an ACL condition. It holds if any of its tests passes or, if negated, if none does. */
-export interface Term {
-  readonly tests: readonly Test[];
+export interface AclTerm {
+  readonly tests: readonly AclTest[];
   readonly isNegated: boolean;
 }
 
@@ -67,7 +67,7 @@ export interface Term {
  */
 export interface Rule {
   readonly target: string;
-  readonly alternatives: readonly (readonly Term[])[];
+  readonly alternatives: readonly (readonly AclTerm[])[];
   readonly isUnless: boolean;
 }
 
@@ -89,7 +89,7 @@ export interface Section {
   defaultBackend: string | null;
   backendRules: readonly Rule[];
   serverRules: readonly Rule[];
-  acls: ReadonlyMap<string, readonly Test[]>;
+  acls: ReadonlyMap<string, readonly AclTest[]>;
   balance: (typeof BALANCES)[number];
   usesAllBackups: boolean;
   retries: number;

@@ -12,7 +12,7 @@ import {
   count,
   intervalMs,
   isAmple,
-  placeOf,
+  parseHostPort,
   ruleOf,
   serverOptions,
   testOf,
@@ -23,7 +23,7 @@ import { BALANCES, type ProxyConfig, type Resolvers, type Section, TIMEOUTS } fr
 type Words = readonly string[];
 
 /** The result of parsing one line of haproxy.cfg. */
-export interface ReadLine {
+export interface ParsedProxyLine {
   /** The line's proxy section, or null if the line is in `global`, `resolvers` or a section without effect. */
   readonly section: Section | null;
   /** The line's tokens that are modelled and have an effect. Empty if there are none. */
@@ -32,8 +32,8 @@ export interface ReadLine {
   readonly unmodelled: Words;
 }
 
-export interface ReadConfig extends ProxyConfig {
-  readonly lines: readonly ReadLine[];
+export interface ParsedProxyConfig extends ProxyConfig {
+  readonly lines: readonly ParsedProxyLine[];
 }
 
 /** The maximum number of lines in an HAProxy configuration. */
@@ -89,14 +89,17 @@ const newSection = (
 });
 
 /** Parses a tokenised haproxy.cfg. `balance` is the algorithm for backends that do not set one. */
-export const readProxyConfig = (given: readonly Words[], balance: Section['balance'] = 'roundrobin'): ReadConfig => {
+export const readProxyConfig = (
+  given: readonly Words[],
+  balance: Section['balance'] = 'roundrobin',
+): ParsedProxyConfig => {
   const sections: Section[] = [];
   const resolvers = new Map<string, Resolvers>();
   let hardStopMs: number | null = null;
   let [kind, name] = ['', ''];
-  const lines = joinedSends(given).map((words, index): ReadLine => {
+  const lines = joinedSends(given).map((words, index): ParsedProxyLine => {
     const [keyword = '', value = ''] = words;
-    const outside = (kept: Words, unmodelled: Words = []): ReadLine => ({ section: null, kept, unmodelled });
+    const outside = (kept: Words, unmodelled: Words = []): ParsedProxyLine => ({ section: null, kept, unmodelled });
     if (words.length === 0) return outside([]);
     if (PROXIES.includes(keyword) || OTHER_SECTION.test(keyword)) {
       [kind, name] = [keyword, value];
@@ -155,7 +158,7 @@ const inherited = (sections: readonly Section[], words: Words): Section | undefi
     : sections.findLast(({ kind, name }) => kind === 'defaults' && (from === undefined || name === from));
 };
 
-const readLine = (section: Section, given: Words, index: number): Omit<ReadLine, 'section'> => {
+const readLine = (section: Section, given: Words, index: number): Omit<ParsedProxyLine, 'section'> => {
   const [keyword = '', value = ''] = given;
   if (HARMLESS.test(given.slice(0, 3).join(' ')) || (keyword === 'maxconn' && isAmple(value)))
     return { kept: [], unmodelled: [] };
@@ -183,7 +186,7 @@ const changeOf = (section: Section, [keyword, ...words]: Words, index: number): 
     case 'mode':
       return value === 'tcp' || value === 'http' ? { isHttp: value === 'http' } : null;
     case 'bind': {
-      const ports = value.split(',').flatMap((place) => placeOf(place)?.port ?? []);
+      const ports = value.split(',').flatMap((place) => parseHostPort(place)?.port ?? []);
       return ports.length === 0 ? null : { ports: [...new Set([...section.ports, ...ports])] };
     }
     case 'default_backend':
@@ -233,14 +236,14 @@ const optionOf = (name: string | undefined, isOn: boolean): Partial<Section> | n
 export const serverWords = (keyword: string | undefined): number =>
   keyword === 'server' ? 3 : keyword === 'server-template' ? 4 : 1;
 
-const readServer = (section: Section, words: Words, line: number): Omit<ReadLine, 'section'> => {
+const readServer = (section: Section, words: Words, line: number): Omit<ParsedProxyLine, 'section'> => {
   const [keyword = '', name = '', range = ''] = words;
   const head = words.slice(0, serverWords(keyword));
   const { options, kept, unmodelled } = serverOptions(words.slice(head.length), section.serverDefaults);
   if (keyword === 'default-server') section.serverDefaults = options;
   else {
     // A server without a port uses the port that the client has connected to.
-    const place = placeOf(head.at(-1)) ?? placeOf(`${head.at(-1)}:${section.ports[0]}`);
+    const place = parseHostPort(head.at(-1)) ?? parseHostPort(`${head.at(-1)}:${section.ports[0]}`);
     const names = keyword === 'server' ? [name] : templateNames(name, range);
     if (place === null || names.length === 0 || head.length < serverWords(keyword))
       return { kept: [], unmodelled: [keyword] };

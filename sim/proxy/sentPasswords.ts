@@ -2,7 +2,7 @@
 import { escaped, unescaped } from './configWords.ts';
 
 /** Quotes an argument of an inline Redis command, if necessary. */
-export const inlineWord = (word: string): string =>
+export const quoteInlineArgument = (word: string): string =>
   /[\s"'\\]/.test(word) ? `"${word.replace(/["\\]/g, '\\$&')}"` : word;
 
 const WORD = String.raw`"(?:\\.|[^"\\\r\n])*"|'[^'\r\n]*'|[^\s"']\S*`;
@@ -16,7 +16,7 @@ const unquoted = (word: string): string =>
   word.startsWith('"') ? word.slice(1, -1).replace(/\\(.)/g, '$1') : word.startsWith("'") ? word.slice(1, -1) : word;
 
 /** Returns the argument of `tcp-check send` with each password replaced by the result of `map`. */
-export const mapSent = (sent: string, map: (password: string) => string): string => {
+export const mapSentPasswords = (sent: string, map: (password: string) => string): string => {
   const text = unescaped(sent);
   const mapped = text.startsWith('*')
     ? text.replace(IN_RESP, (_, head: string, password: string) => {
@@ -25,7 +25,7 @@ export const mapSent = (sent: string, map: (password: string) => string): string
       })
     : text.replace(INLINE, (whole, head: string, word: string) => {
         const other = map(unquoted(word));
-        return other === unquoted(word) ? whole : `${head}${inlineWord(other)}`;
+        return other === unquoted(word) ? whole : `${head}${quoteInlineArgument(other)}`;
       });
   return mapped === text ? sent : escaped(mapped);
 };

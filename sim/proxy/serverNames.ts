@@ -48,5 +48,5 @@ const distribute = (addresses: readonly Bytes[], servers: readonly BackendServer
   const free = new Set(addresses);
   const moving = servers.filter(({ address }) => address === null || !free.delete(address));
   const left = [...free];
-  for (const [index, server] of moving.entries()) server.move(left[index] ?? null);
+  for (const [index, server] of moving.entries()) server.setAddress(left[index] ?? null);
 };

@@ -4,7 +4,7 @@
  *
  * Source: redis.conf, sentinel.conf and the command reference of Redis 7.0.
  */
-import { mapSent } from '../proxy/sentPasswords.ts';
+import { mapSentPasswords } from '../proxy/sentPasswords.ts';
 
 /**
  * Returns the replacement for a password. A password known only by its SHA-256 is passed as `#HASH`. `user` is set if a
@@ -45,7 +45,7 @@ const mapRule = (rule: string, map: MapPassword): string => {
 /** Applies `map` to each password in a line of redis.conf, sentinel.conf or haproxy.cfg. */
 export const mapDirective = (words: readonly string[], map: MapPassword): readonly string[] => {
   const [name = '', option = ''] = words.map((word) => word.toLowerCase());
-  if (name === 'tcp-check' && option === 'send') return mapFrom(words, 2, (sent) => mapSent(sent, map));
+  if (name === 'tcp-check' && option === 'send') return mapFrom(words, 2, (sent) => mapSentPasswords(sent, map));
   if (name === 'user') return mapFrom(words, 2, (rule) => mapRule(rule, map));
   const first = PARAMETER.test(name)
     ? 1

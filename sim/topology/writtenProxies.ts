@@ -13,7 +13,7 @@ import { flag, name, text, whole, words } from '../schema/parameters.ts';
 import { MS_MAX, PRE_STOP, PROBES, RESTART_DELAYS } from './platformFields.ts';
 import { freeAddress, portsOf, serversBehind } from './proxies.ts';
 import { type ProcessSpec, RESTART_POLICIES, type Topology, isClusterNode, passwordOf } from './topology.ts';
-import { inlineWord } from '../proxy/sentPasswords.ts';
+import { quoteInlineArgument } from '../proxy/sentPasswords.ts';
 import { unknownName } from '../text/nearest.ts';
 import { DOCKER_DNS } from './dns.ts';
 
@@ -77,7 +77,7 @@ export const pingCheck = (password: string | null): Directives => [
   ...(password === null
     ? []
     : [
-        ['tcp-check', 'send', escaped(`AUTH ${inlineWord(password)}\r\n`)],
+        ['tcp-check', 'send', escaped(`AUTH ${quoteInlineArgument(password)}\r\n`)],
         ['tcp-check', 'expect', 'string', '+OK'],
       ]),
   ['tcp-check', 'send', escaped('PING\r\n')],

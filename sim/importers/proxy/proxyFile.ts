@@ -7,9 +7,9 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { isBytes } from '../../../engine/core/bytes.ts';
 import { roleWord } from '../../../engine/index.ts';
-import { type Variables, configLines } from '../../proxy/configWords.ts';
+import { type EnvironmentLookup, configLines } from '../../proxy/configWords.ts';
 import { type Section, type ServerConfig, backendsOf, stepsOf } from '../../proxy/proxyConfig.ts';
-import { PROXY_LINES_MAX, type ReadConfig, readProxyConfig, serverWords } from '../../proxy/readConfig.ts';
+import { PROXY_LINES_MAX, type ParsedProxyConfig, readProxyConfig, serverWords } from '../../proxy/readConfig.ts';
 import { TEXT_MAX, WORDS_MAX } from '../../schema/parameters.ts';
 import { type ProcessSpec, directiveOf } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
@@ -44,7 +44,7 @@ export interface ProxyReading {
  * Splits haproxy.cfg into lines with source locations. Throws `ScenarioError` for an unterminated quote or too many
  * lines.
  */
-export const proxyLines = (file: string, text: string, variables: Variables): readonly ProxyLine[] =>
+export const proxyLines = (file: string, text: string, variables: EnvironmentLookup): readonly ProxyLine[] =>
   configLines(text, variables).map(({ line, words }, index) => {
     const at = { file, line, key: /^[a-z][\w.-]{0,40}$/.exec(words?.[0] ?? '')?.[0] ?? 'line' };
     if (words === null) throw locatedError(at, file, said`unterminated quote`);
@@ -155,7 +155,7 @@ const selectsPrimary = (frontend: Section, backend: Section): boolean =>
  * primary.
  */
 const writeFrontend = (
-  config: ReadConfig,
+  config: ParsedProxyConfig,
   frontends: readonly Section[],
   behind: (servers: readonly ServerConfig[]) => readonly ProcessSpec[],
 ): Section | undefined => {
@@ -181,7 +181,7 @@ const writeFrontend = (
  * Returns `frontends`, their backends, the backends that their rules test, and the `defaults` sections that any of them
  * inherit.
  */
-const usedSections = (config: ReadConfig, frontends: readonly Section[]): ReadonlySet<Section> => {
+const usedSections = (config: ParsedProxyConfig, frontends: readonly Section[]): ReadonlySet<Section> => {
   const routing = [...frontends, ...frontends.flatMap((frontend) => backendsOf(config, frontend))];
   const tested = routing
     .flatMap(({ backendRules, serverRules }) => [...backendRules, ...serverRules])

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { configLines, unescaped } from '../../../../sim/proxy/configWords.ts';
 import { stepsOf } from '../../../../sim/proxy/proxyConfig.ts';
 import { readProxyConfig } from '../../../../sim/proxy/readConfig.ts';
-import { mapSent } from '../../../../sim/proxy/sentPasswords.ts';
+import { mapSentPasswords } from '../../../../sim/proxy/sentPasswords.ts';
 
 const wordsOf = (text: string) => configLines(text, (name) => ({ PW: 'a b' })[name]).map(({ words }) => words ?? []);
 const read = (text: string) => readProxyConfig(wordsOf(text));
@@ -74,5 +74,5 @@ test.each([
   [String.raw`*2\r\n$4\r\nAUTH\r\n$2\r\ns3\r\n`, String.raw`*2\r\n$4\r\nAUTH\r\n$4\r\n<s3>\r\n`],
   [String.raw`info replication\r\n`, String.raw`info replication\r\n`],
 ])('mapSent replaces only passwords in the tcp-check payload %s', (sent, mapped) =>
-  expect(mapSent(sent, (password) => `<${password}>`)).toBe(mapped),
+  expect(mapSentPasswords(sent, (password) => `<${password}>`)).toBe(mapped),
 );
