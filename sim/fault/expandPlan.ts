@@ -8,7 +8,7 @@
  */
 import { ScenarioError } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { Streams } from '../random/streams.ts';
+import { RandomStreams } from '../random/streams.ts';
 import { evictedAfterMs, leavesLostNode } from '../topology/platform.ts';
 import { withSuccessors } from '../topology/sparePods.ts';
 import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../scenario.ts';
@@ -33,7 +33,7 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
   }
   const expanded = isExpanded(scenario)
     ? withJitter(scenario, seed)
-    : generated(scenario, scenario.plan as PlanGenerator, new Streams(seed));
+    : generated(scenario, scenario.plan as PlanGenerator, new RandomStreams(seed));
   const { plan, topology } = expanded;
   // The plan and the duration of an interactive run are not known in advance.
   const isOpen = scenario.workload.outside !== undefined;
@@ -54,7 +54,7 @@ const MILLION = 1_000_000;
 /** Applies the steps' `jitterMs`. Without it, a fault at a round time may always hit the same phase of a timer. */
 const withJitter = (scenario: ExpandedScenario, seed: number): ExpandedScenario => {
   if (scenario.plan.every(({ when }) => !('jitterMs' in when))) return scenario;
-  const share = new Streams(seed).named('plan/jitter').below(MILLION) / MILLION;
+  const share = new RandomStreams(seed).named('plan/jitter').below(MILLION) / MILLION;
   const plan = scenario.plan.map((entry): PlanEntry => {
     const { when } = entry;
     return 'jitterMs' in when
@@ -78,7 +78,7 @@ export const withAppTargets = (scenario: ResolvedScenario, apps: readonly string
 export const scenarioForSeed = (scenario: ResolvedScenario, seed: number): ResolvedScenario =>
   generatesDeployment(scenario) ? expandScenario(scenario, seed) : scenario;
 
-const generated = (scenario: ResolvedScenario, generator: PlanGenerator, streams: Streams): ExpandedScenario =>
+const generated = (scenario: ResolvedScenario, generator: PlanGenerator, streams: RandomStreams): ExpandedScenario =>
   generatesDeployment(scenario)
     ? randomScenario(scenario, generator, streams)
     : { ...scenario, plan: chaos(scenario, generator, streams) };
@@ -86,7 +86,7 @@ const generated = (scenario: ResolvedScenario, generator: PlanGenerator, streams
 /** The possible probabilities of including each fault kind in a plan. Each run picks one at random. */
 const DENSITIES_PER_MILLION: readonly number[] = [60_000, 120_000, 250_000, 400_000];
 
-const chaos = (scenario: ResolvedScenario, generator: PlanGenerator, streams: Streams): readonly PlanEntry[] => {
+const chaos = (scenario: ResolvedScenario, generator: PlanGenerator, streams: RandomStreams): readonly PlanEntry[] => {
   const planContext = planContextOf(scenario, streams.named('plan/damage'));
   const rows = rowsFor(generator, planContext, scenario);
   const swarm = streams.named('plan/swarm');

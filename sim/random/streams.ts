@@ -50,17 +50,17 @@ export class RandomStream {
   /** Returns a shuffled copy, using the Fisher–Yates algorithm. */
   shuffle<Item>(items: readonly Item[]): Item[] {
     const out = items.slice();
-    for (let place = out.length - 1; place > 0; place--) {
-      const other = this.below(place + 1);
-      const item = out[place] as Item;
-      out[place] = out[other] as Item;
+    for (let index = out.length - 1; index > 0; index--) {
+      const other = this.below(index + 1);
+      const item = out[index] as Item;
+      out[index] = out[other] as Item;
       out[other] = item;
     }
     return out;
   }
 }
 
-export class Streams {
+export class RandomStreams {
   private readonly seed: number;
   private readonly prefix: string;
   private readonly streams: Map<string, RandomStream> = new Map();
@@ -73,8 +73,8 @@ export class Streams {
   }
 
   /** Returns a new set of streams for the same seed, which is independent of this set and of every other scope. */
-  scoped(scope: string): Streams {
-    return new Streams(this.seed, `${this.prefix}${scope}/`);
+  scoped(scope: string): RandomStreams {
+    return new RandomStreams(this.seed, `${this.prefix}${scope}/`);
   }
 
   /** Returns the stream with the given name. The same name always returns the same object. */

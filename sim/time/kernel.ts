@@ -21,7 +21,7 @@
 import { assert } from '../../engine/core/errors.ts';
 import { type Lanes, lanesHex, mix32, rollText } from '../../engine/core/hash.ts';
 import { type CauseId, type Micros, NO_CAUSE, causeId, micros, MICROS_PER_SECOND } from '../../engine/core/units.ts';
-import { Streams } from '../random/streams.ts';
+import { RandomStreams } from '../random/streams.ts';
 import type { DataGauge, Gauge, TraceDetail, TraceRecord, TraceSink } from './traceEvent.ts';
 import { EventQueue } from './eventQueue.ts';
 import { KIND_COUNT, KIND_NAMES, type TraceKindName } from './kinds.ts';
@@ -51,7 +51,7 @@ export class Kernel {
   readonly seed: number;
   /** The seed as two integers, for hash-based random values. */
   readonly seedLanes: Readonly<Lanes>;
-  readonly streams: Streams;
+  readonly streams: RandomStreams;
   /**
    * The time on accurate clocks at the start of the run, in microseconds since the Unix epoch. It is not a whole
    * second, so that the servers' once-per-second activity (`everysec`, lag updates) is not always in phase with the
@@ -74,7 +74,7 @@ export class Kernel {
 
   constructor(seed: number, startUnixSeconds: number = START_UNIX_SECONDS) {
     this.seed = seed;
-    this.streams = new Streams(seed);
+    this.streams = new RandomStreams(seed);
     this.startMicros = startUnixSeconds * MICROS_PER_SECOND + this.streams.named('wall clock').below(MICROS_PER_SECOND);
     this.seedLanes = { lo: mix32(seed | 0), hi: mix32(Math.floor(seed / 0x100000000) ^ 0x27d4eb2f) };
   }

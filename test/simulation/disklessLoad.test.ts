@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { primaryWithReplicas } from '../../scenarios/catalog/persistence/deployment.ts';
 import { at, command, kill, lossy, partition, threeClients } from '../../scenarios/authoring/plan.ts';
 import { runScenario } from '../../sim/run/run.ts';
-import { Streams } from '../../sim/random/streams.ts';
+import { RandomStreams } from '../../sim/random/streams.ts';
 import type { PlanEntry, ResolvedScenario, RunReport } from '../../sim/index.ts';
 import type { TraceRecord } from '../../sim/time/traceEvent.ts';
 import { safetyProblems } from './resolved.ts';
@@ -20,7 +20,7 @@ const OTHERS = ['redis-main', 'C1', 'C2', 'C3', 'P1'];
 const VALUE_BYTES = 5000;
 
 const scenarioOf = (mode: string, plan: number): ResolvedScenario => {
-  const stream = new Streams(plan).named('plan');
+  const stream = new RandomStreams(plan).named('plan');
   const draw = (below: number): number => stream.below(below);
   const entries: PlanEntry[] = [];
   for (const [index, replica] of REPLICAS.entries()) {

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { at, threeClients } from '../../scenarios/authoring/plan.ts';
 import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/catalog/persistence/deployment.ts';
 import { runScenario } from '../../sim/run/run.ts';
-import { Streams } from '../../sim/random/streams.ts';
+import { RandomStreams } from '../../sim/random/streams.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { safetyProblems } from './resolved.ts';
@@ -30,7 +30,7 @@ const FAULTS: readonly ((draw: (below: number) => number) => Pick<PlanEntry, 'do
 
 /** Returns a scenario with `appendfsync` set to `policy`, and random faults generated from the seed `plan`. */
 const randomScenario = (policy: 'always' | 'everysec' | 'no', plan: number, lone: boolean): ResolvedScenario => {
-  const stream = new Streams(plan).named('plan');
+  const stream = new RandomStreams(plan).named('plan');
   const draw = (below: number): number => stream.below(below);
   const names = ['redis-main', 'redis-replica-1', 'redis-replica-2'];
   const entries = Array.from({ length: 3 + draw(4) }, (): PlanEntry => {

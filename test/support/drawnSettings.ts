@@ -5,7 +5,7 @@
 import type { ClientSpec, ResolvedScenario } from '../../sim/scenario.ts';
 import { VERSION_NAMES, type VersionName } from '../../engine/versions.ts';
 import { PRIMARY_NAME } from '../../scenarios/authoring/topologies.ts';
-import { Streams } from '../../sim/random/streams.ts';
+import { RandomStreams } from '../../sim/random/streams.ts';
 
 /** A directive and its possible values. The arguments within a value are separated by spaces. */
 type Choice = readonly [directive: string, values: readonly string[]];
@@ -63,7 +63,7 @@ const SINCE_REDIS_7: readonly string[] = ['propagation-error-behavior', 'replica
 const SET_ONE_IN = 4;
 
 export const withDrawnSettings = (scenario: ResolvedScenario, seed: number): ResolvedScenario => {
-  const stream = new Streams(seed).named('settings');
+  const stream = new RandomStreams(seed).named('settings');
   const pick = <Item>(items: readonly Item[]): Item => items[stream.below(items.length)] as Item;
   const oneIn = (count: number): boolean => stream.below(count) === 0;
   const { topology, workload } = scenario;

@@ -3,7 +3,7 @@
  * chunks at random. Everything derives from a seed, so a crash can be reproduced.
  */
 import { type Socket, connect } from 'node:net';
-import { Streams } from '../../sim/random/streams.ts';
+import { RandomStreams } from '../../sim/random/streams.ts';
 
 export interface FuzzReport {
   readonly requests: number;
@@ -204,7 +204,7 @@ const pingMs = async (port: number): Promise<number> => {
 /** Fuzzes the server until `isOver`. Throws an error with the seed if the server stops replying. */
 export const fuzz = async ({ port, seed, isOver, commands }: FuzzOptions): Promise<FuzzReport> => {
   const used = commands.filter((name) => !LEFT_OUT.includes(name) && !LEFT_OUT.includes(name.split('|')[0] as string));
-  const streams = new Streams(seed);
+  const streams = new RandomStreams(seed);
   const report = { requests: 0, bytes: 0, connections: 0, slowestPingMs: 0 };
   try {
     for (let round = 0; !isOver(round); round++) {

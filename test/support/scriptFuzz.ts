@@ -2,7 +2,7 @@
  * Fuzzes a server with random Lua scripts and function libraries: values of any type and depth, metatables, coroutines,
  * and library calls with arbitrary arguments. Everything derives from a seed, so a crash can be reproduced.
  */
-import { Streams } from '../../sim/random/streams.ts';
+import { RandomStreams } from '../../sim/random/streams.ts';
 import { RawClient } from './rawClient.ts';
 import { wireText } from './wireText.ts';
 
@@ -246,7 +246,7 @@ const ended = async (port: number, answer: Promise<string>): Promise<void> => {
 
 /** Runs random scripts. Throws an error with the seed and the script if a script gets no reply. */
 export const fuzzScripts = async ({ port, seed, scripts }: ScriptFuzzOptions): Promise<void> => {
-  const streams = new Streams(seed);
+  const streams = new RandomStreams(seed);
   for (let count = 0; count < scripts; count++) {
     const stream = streams.named(`script ${count}`);
     const commands = conversation((below) => stream.below(below));

@@ -1,5 +1,5 @@
 /** Generates the steps of a random plan from a table of fault kinds, and sorts them. */
-import type { RandomStream, Streams } from '../../random/streams.ts';
+import type { RandomStream, RandomStreams } from '../../random/streams.ts';
 import type { PlanEntry } from '../../scenario.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
 import type { ChaosRow, PlanContext } from './ground.ts';
@@ -15,7 +15,7 @@ export const generateFaults = (
   rows: readonly ChaosRow[],
   density: number,
   planContext: PlanContext,
-  streams: Streams,
+  streams: RandomStreams,
 ): readonly GeneratedFault[] =>
   rows.flatMap((row) => {
     const draws = streams.named(`plan/${row.name}`);

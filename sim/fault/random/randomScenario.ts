@@ -11,7 +11,7 @@
  * Invariant: the result depends only on the scenario and the seed.
  */
 import type { VersionName } from '../../../engine/index.ts';
-import type { Streams } from '../../random/streams.ts';
+import type { RandomStreams } from '../../random/streams.ts';
 import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../../scenario.ts';
 import { VERSION_DEFAULT } from '../../topology/topology.ts';
 import { recoveryMsOf } from '../../verify/invariants/recovery.ts';
@@ -76,7 +76,7 @@ const withFewStops = (plan: readonly PlanEntry[], stopsMax: number): readonly Pl
 export const randomScenario = (
   given: ResolvedScenario,
   generator: PlanGenerator,
-  ofSeed: Streams,
+  ofSeed: RandomStreams,
 ): ExpandedScenario => {
   const { deployment, hasAof: needsAof } = topologyTraitsOf(given.topology);
   const { generatorVersion = 1, commands = [], serverCommands = [] } = generator;

@@ -1,6 +1,6 @@
 /** Generates short fault plans from a seed, using only faults that can also be injected into real processes. */
 import type { VersionName } from '../../../engine/index.ts';
-import { Streams } from '../../../sim/random/streams.ts';
+import { RandomStreams } from '../../../sim/random/streams.ts';
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import { at, command, kill, partition, pause, start, terminate } from '../../../scenarios/authoring/plan.ts';
 import { withVersions } from '../../../scenarios/authoring/topologies.ts';
@@ -30,7 +30,7 @@ const manualFailover: Fault = (atMs, node) => [command(at(atMs), node, 'CLUSTER'
 
 /** One or two faults on different nodes of a cluster (odd seeds) or a Sentinel deployment (even seeds). */
 export const generatedPlan = (version: VersionName, seed: number): Scenario => {
-  const stream = new Streams(seed).named('differential');
+  const stream = new RandomStreams(seed).named('differential');
   const isCluster = seed % 2 === 1;
   const topology = isCluster
     ? threeAndThree({ nodeTimeoutMs: TIMEOUT_MS, directives: PERSISTED })

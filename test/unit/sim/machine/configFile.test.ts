@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { CONFIG_FILE, configText, prepareConfigFile } from '../../../../sim/machine/configFile.ts';
 import { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
-import { Streams } from '../../../../sim/random/streams.ts';
+import { RandomStreams } from '../../../../sim/random/streams.ts';
 
 const DIRECTIVES = [
   ['save', ''],
@@ -26,7 +26,7 @@ describe('the configuration file at the first start', () => {
     (keeping) => {
       const directory = new SimDirectory('data');
       expect(prepareConfigFile(directory, keeping, DIRECTIVES)).toBe(FIRST);
-      directory.losePower(new Streams(1).named('power'), false);
+      directory.losePower(new RandomStreams(1).named('power'), false);
       expect(directory.find(CONFIG_FILE)?.content.read()).toBe(FIRST);
     },
   );

@@ -1,22 +1,22 @@
 import { expect, it } from 'vitest';
 import { drawHash } from '../../../../sim/random/drawHash.ts';
 import { LAN_LATENCY_MICROS, QuantileTable } from '../../../../sim/random/quantiles.ts';
-import { Streams } from '../../../../sim/random/streams.ts';
+import { RandomStreams } from '../../../../sim/random/streams.ts';
 
 it('a random stream depends only on its seed and name, not on the use of other streams', () => {
-  const alone = new Streams(42);
+  const alone = new RandomStreams(42);
   const first = Array.from({ length: 20 }, () => alone.named('a').below(1000));
-  const crowded = new Streams(42);
+  const crowded = new RandomStreams(42);
   const again = Array.from({ length: 20 }, () => {
     crowded.named('b').integer();
     return crowded.named('a').below(1000);
   });
   expect(again).toEqual(first);
-  expect(Array.from({ length: 20 }, () => new Streams(43).named('a').below(1000))).not.toEqual(first);
+  expect(Array.from({ length: 20 }, () => new RandomStreams(43).named('a').below(1000))).not.toEqual(first);
 });
 
 it('a random stream generates values within the requested ranges', () => {
-  const stream = new Streams(1).named('x');
+  const stream = new RandomStreams(1).named('x');
   const seen = new Set<number>();
   for (let index = 0; index < 1000; index++) seen.add(stream.between(3, 6));
   expect([...seen].sort()).toEqual([3, 4, 5, 6]);
@@ -24,7 +24,7 @@ it('a random stream generates values within the requested ranges', () => {
   expect(stream.shuffle([1, 2, 3, 4, 5]).sort()).toEqual([1, 2, 3, 4, 5]);
   expect([...Array(100)].filter(() => stream.chance(0))).toHaveLength(0);
   expect([...Array(100)].filter(() => stream.chance(1_000_000))).toHaveLength(100);
-  expect(() => new Streams(-1)).toThrow();
+  expect(() => new RandomStreams(-1)).toThrow();
 });
 
 it('random LAN latencies have the specified median and tail', () => {
