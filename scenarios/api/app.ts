@@ -2,7 +2,7 @@
 import { said } from '../../engine/core/said.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { PROGRESS } from '../../sim/app/progress.ts';
-import { type Field, made } from '../../sim/schema/field.ts';
+import { type Field, generated } from '../../sim/schema/field.ts';
 import { readAs } from '../../sim/schema/readField.ts';
 import { FREE_TEXT } from '../../sim/schema/stored.ts';
 import { RESTART_POLICIES } from '../../sim/topology/topology.ts';
@@ -17,7 +17,7 @@ export interface TestAppOptions extends AppOptions {
 }
 
 /** The schema of the `progress` option: one `--progress` pattern or a list of them. */
-export const PATTERNS: Field = made('', (value, path) => readAs(PROGRESS, [value].flat(), path));
+export const PATTERNS: Field = generated('', (value, path) => readAs(PROGRESS, [value].flat(), path));
 
 const OPTIONS: Readonly<Record<keyof TestAppOptions, Field>> = {
   name: FREE_TEXT,

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { said } from '../../engine/core/said.ts';
 import type { CheckFactory, WorkloadFactory } from '../../sim/index.ts';
 import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
-import type { Described, Field } from '../../sim/schema/field.ts';
+import type { Field, FieldDescriptions } from '../../sim/schema/field.ts';
 import { FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
 import { fitting, named } from '../authoring/checkOptions.ts';
 import { loadApp } from '../node/app/js/loadApp.ts';
@@ -39,7 +39,7 @@ export const CODE: Field = fitting(
   (part) => isFunction(part) || isPath(part),
 );
 
-export const BINARY_OPTIONS: Described<BinaryOptions> = {
+export const BINARY_OPTIONS: FieldDescriptions<BinaryOptions> = {
   binary: fitting(said`a path or a list of paths`, (value) => [value].flat().every((one) => typeof one === 'string')),
   binaryModules: listOf(FREE_TEXT),
 };
@@ -48,7 +48,7 @@ export const BINARY_OPTIONS: Described<BinaryOptions> = {
 const binariesIn = ({ binary = [], binaryModules = [] }: BinaryOptions): Pick<OwnModules, 'binaries'> =>
   [binary, binaryModules].flat().length === 0 ? {} : { binaries: testedBinaries([binary].flat(), binaryModules) };
 
-export const CUSTOM_CODE: Described<CustomCode> = {
+export const CUSTOM_CODE: FieldDescriptions<CustomCode> = {
   ...BINARY_OPTIONS,
   workloads: listOf(
     fitting(

@@ -2,7 +2,7 @@
 import { basename, dirname } from 'node:path';
 import { said } from '../../engine/core/said.ts';
 import { type Topology, importDeployment } from '../../sim/index.ts';
-import { type Described, type Field, needed } from '../../sim/schema/field.ts';
+import { type Field, type FieldDescriptions, needed } from '../../sim/schema/field.ts';
 import { text } from '../../sim/schema/parameters.ts';
 import { FREE_TEXT, count as between, entries, listOf } from '../../sim/schema/stored.ts';
 import { RESTART_POLICIES, TOPOLOGY_MACHINES_MAX } from '../../sim/topology/topology.ts';
@@ -38,7 +38,9 @@ const count = (min: number = 0): Field => between(min, TOPOLOGY_MACHINES_MAX);
 
 const DIRECTIVES = listOf(listOf(FREE_TEXT));
 
-const COMMON: Described<Pick<ClusterPlan, 'name' | 'directives' | 'directivesOf' | 'zones' | 'restart' | 'version'>> = {
+const COMMON: FieldDescriptions<
+  Pick<ClusterPlan, 'name' | 'directives' | 'directivesOf' | 'zones' | 'restart' | 'version'>
+> = {
   name: FREE_TEXT,
   directives: DIRECTIVES,
   directivesOf: entries(Infinity, DIRECTIVES),
@@ -47,7 +49,7 @@ const COMMON: Described<Pick<ClusterPlan, 'name' | 'directives' | 'directivesOf'
   version: VERSION_FIELD,
 };
 
-const SENTINEL_PLAN: Described<SentinelPlan> = {
+const SENTINEL_PLAN: FieldDescriptions<SentinelPlan> = {
   primaries: count(1),
   replicas: needed(count()),
   sentinels: needed(count(1)),
@@ -59,7 +61,7 @@ const SENTINEL_PLAN: Described<SentinelPlan> = {
   ...COMMON,
 };
 
-const CLUSTER_PLAN: Described<ClusterPlan> = {
+const CLUSTER_PLAN: FieldDescriptions<ClusterPlan> = {
   primaries: needed(count(1)),
   replicasEach: needed(count()),
   spares: count(),

@@ -23,7 +23,7 @@ import {
   redactSecrets,
 } from '../../sim/index.ts';
 import { thrownText } from '../../sim/run/property.ts';
-import { type Described, hasField, orNull } from '../../sim/schema/field.ts';
+import { type FieldDescriptions, hasField, orNull } from '../../sim/schema/field.ts';
 import { ANYTHING } from '../../sim/schema/stored.ts';
 import { checkScenario } from '../../sim/validate/checkScenario.ts';
 import { chaosOn } from '../authoring/chaosOn.ts';
@@ -92,7 +92,7 @@ export class FoundFailure extends Error {
   }
 }
 
-const OPTIONS: Described<ExploreOptions> = {
+const OPTIONS: FieldDescriptions<ExploreOptions> = {
   scenario: SCENARIO,
   topology: fitting(
     said`a topology or the path of a deployment file`,

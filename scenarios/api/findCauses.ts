@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { scenarioForSeed } from '../../sim/fault/expandPlan.ts';
 import { redactSecrets, runScenario } from '../../sim/index.ts';
-import { type Described, orNull } from '../../sim/schema/field.ts';
+import { type FieldDescriptions, orNull } from '../../sim/schema/field.ts';
 import { searchCauses } from '../../sim/why/causes.ts';
 import type { Causes } from '../../sim/results/experiments.ts';
 import { harmsIn, observe } from '../../sim/why/observation.ts';
@@ -29,7 +29,7 @@ export interface FindCausesOptions extends CustomCode {
   readonly onProgress?: (runs: number) => void;
 }
 
-const OPTIONS: Described<FindCausesOptions> = {
+const OPTIONS: FieldDescriptions<FindCausesOptions> = {
   ...CUSTOM_CODE,
   workers: integer(1),
   runsMax: integer(0),

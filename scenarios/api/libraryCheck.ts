@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { said } from '../../engine/core/said.ts';
 import type { DeploymentFile, Measurement } from '../../sim/index.ts';
-import { type Described, orNull } from '../../sim/schema/field.ts';
+import { type FieldDescriptions, orNull } from '../../sim/schema/field.ts';
 import { listOf } from '../../sim/schema/stored.ts';
 import { fitting, integer } from '../authoring/checkOptions.ts';
 import { DEPLOYMENT_OPTIONS, checkDeploymentArguments, isDeploymentText } from '../check/deploymentOptions.ts';
@@ -34,7 +34,7 @@ export interface NodeCheckOptions
 
 const FILE = fitting(said`a path or ${'{ file, text }'}`, (value) => isPath(value) || isDeploymentText(value));
 
-const OPTIONS: Described<NodeCheckOptions> = {
+const OPTIONS: FieldDescriptions<NodeCheckOptions> = {
   ...DEPLOYMENT_OPTIONS,
   ...BINARY_OPTIONS,
   place: FILE,

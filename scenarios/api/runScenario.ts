@@ -22,7 +22,7 @@ import {
   runScenario as runResolved,
   verifyScenario as verifyResolved,
 } from '../../sim/index.ts';
-import type { Described } from '../../sim/schema/field.ts';
+import type { FieldDescriptions } from '../../sim/schema/field.ts';
 import { FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
 import {
   FLAG,
@@ -59,7 +59,7 @@ export interface SingleRunOptions extends Omit<RunOptions, keyof CustomCode | 'r
 const OBJECT = fitting(said`an object`, isObject);
 const SEED = integer(0);
 
-const OPTIONS: Described<SingleRunOptions> = {
+const OPTIONS: FieldDescriptions<SingleRunOptions> = {
   ...CUSTOM_CODE,
   onAppLine: FUNCTION,
   onServerLine: FUNCTION,
@@ -131,7 +131,7 @@ export const expandScenario = (scenario: ScenarioSource, seed: number): Expanded
   return expandResolved(scenarioOf('expandScenario', scenario, false), seed);
 };
 
-const SHRINK_OPTIONS: Described<ShrinkOptions> = {
+const SHRINK_OPTIONS: FieldDescriptions<ShrinkOptions> = {
   keeps: listOf(named(said`part of a run`, SHRINK_PARTS)),
   runsMax: integer(0),
   isOver: FUNCTION,

@@ -6,7 +6,7 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import type { VersionName } from '../../engine/versions.ts';
 import { openScenario, redactSecrets } from '../../sim/index.ts';
-import type { Described } from '../../sim/schema/field.ts';
+import type { FieldDescriptions } from '../../sim/schema/field.ts';
 import { FREE_TEXT, entries, listOf } from '../../sim/schema/stored.ts';
 import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
 import { FUNCTION, checkArgument, checkOptions, fitting, integer, isObject } from '../authoring/checkOptions.ts';
@@ -67,7 +67,7 @@ const LIMIT_MS = 300_000;
 
 const isSeed = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 
-const OPTIONS: Described<SimulateOptions> = {
+const OPTIONS: FieldDescriptions<SimulateOptions> = {
   ...BINARY_OPTIONS,
   deployment: fitting('a name, a path, a topology or a scenario', (value) => isPath(value) || isObject(value)),
   version: VERSION_FIELD,

@@ -9,7 +9,7 @@ import {
   idleScenario,
   redactSecrets,
 } from '../../sim/index.ts';
-import { type Described, hasField, needed } from '../../sim/schema/field.ts';
+import { type FieldDescriptions, hasField, needed } from '../../sim/schema/field.ts';
 import { FREE_TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
 import { FLAG, checkOptions, integer, isObject, named } from '../authoring/checkOptions.ts';
 import { SHAPES, type Shape, isShape, shapeTopology } from '../authoring/shapes.ts';
@@ -34,7 +34,7 @@ export type UpTarget =
 
 const PORT_MAX = 65_535;
 
-const OPTIONS: Described<UpOptions> = {
+const OPTIONS: FieldDescriptions<UpOptions> = {
   seed: integer(0),
   clients: listOf(FREE_TEXT),
   port: count(0, PORT_MAX),

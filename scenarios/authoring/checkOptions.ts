@@ -6,10 +6,10 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
-import { type Field, type Fields, made } from '../../sim/schema/field.ts';
+import { type Field, type SchemaFields, generated } from '../../sim/schema/field.ts';
 import { type Parameter, flag } from '../../sim/schema/parameters.ts';
 import { Problems, readingFile } from '../../sim/schema/problems.ts';
-import { readAs, readFields, shownValue } from '../../sim/schema/readField.ts';
+import { formatValue, readAs, readFields } from '../../sim/schema/readField.ts';
 import { FREE_TEXT, record } from '../../sim/schema/stored.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
 import { isThenable } from '../../sim/client/synchronous.ts';
@@ -20,26 +20,26 @@ export const isObject = (value: unknown): value is Readonly<Record<string, unkno
 /** Formats an argument for an error message. */
 export const shownArgument = (value: unknown): Sentence => {
   if (isThenable(value)) return said`a promise (is an await missing?)`;
-  return typeof value === 'function' ? said`a function` : shownValue(value);
+  return typeof value === 'function' ? said`a function` : formatValue(value);
 };
 
 /** Returns a field that accepts the values for which `fits` is true. Its error reads "must be", followed by `what`. */
 export const fitting = (what: Sentence, fits: (value: unknown) => boolean): Field =>
-  made('', (value, path) => {
+  generated('', (value, path) => {
     if (fits(value)) return value;
     throw new ScenarioError(said`${path}: ${said`must be ${what}, not ${shownArgument(value)}`}`);
   });
 
 /** Returns a field that accepts one of `names`. Its error message suggests the most similar names. */
 export const named = (what: Sentence, names: readonly string[]): Field =>
-  made('', (value, path) => {
+  generated('', (value, path) => {
     const name = readAs<string>(FREE_TEXT, value, path);
     if (names.includes(name)) return name;
     throw new ScenarioError(said`${path}: ${unknownName(what, name, names)}`);
   });
 
 export const integer = (min: number): Field =>
-  made('', (value, path) => {
+  generated('', (value, path) => {
     if (Number.isSafeInteger(value) && (value as number) >= min) return value;
     throw new ScenarioError(said`${path}: must be an integer of at least ${min}`);
   });
@@ -48,7 +48,7 @@ export const FLAG: Parameter = flag('');
 export const FUNCTION: Field = fitting(said`a function`, (value) => typeof value === 'function');
 
 /** Environment variables. Their values may be secrets, so messages do not quote them. */
-export const VARIABLES: Field = made('', (value, path) => {
+export const VARIABLES: Field = generated('', (value, path) => {
   const wrong = isObject(value) ? Object.keys(value).find((name) => typeof value[name] !== 'string') : null;
   if (wrong === undefined) return value;
   throw new ScenarioError(
@@ -59,7 +59,7 @@ export const VARIABLES: Field = made('', (value, path) => {
 });
 
 /** Validates an options object. Throws one `ScenarioError` that names `caller` and every invalid option. */
-export const checkOptions = (caller: string, options: unknown, fields: Fields): void =>
+export const checkOptions = (caller: string, options: unknown, fields: SchemaFields): void =>
   readingFile(caller, () => {
     readAs(
       fitting(said`an object`, (value) => isObject(value) && !isThenable(value)),

@@ -3,14 +3,14 @@
  * load the simulator twice.
  */
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
-import type { Described } from '../../sim/schema/field.ts';
+import type { FieldDescriptions } from '../../sim/schema/field.ts';
 import { ANYTHING, FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
 import { DEPLOYMENT_OPTIONS, DEPLOYMENT_TEXT, checkDeploymentArguments } from './deploymentOptions.ts';
 import { runFaultCase } from './caseRun.ts';
 import { type CheckDeploymentOptions, type DeploymentCheck, checkDeployment as check } from './checkDeployment.ts';
 import type { CheckRunner } from './runs.ts';
 
-const OPTIONS: Described<CheckDeploymentOptions> = {
+const OPTIONS: FieldDescriptions<CheckDeploymentOptions> = {
   ...DEPLOYMENT_OPTIONS,
   apps: listOf(ANYTHING),
   services: listOf(FREE_TEXT),

@@ -1,7 +1,7 @@
 /** Validates the arguments of `checkDeployment`, in Node.js and in a browser. */
 import { PARTIAL_SIZE } from '../../sim/topology/sizeFields.ts';
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
-import { type Described, type Field, type Fields } from '../../sim/schema/field.ts';
+import { type Field, type FieldDescriptions, type SchemaFields } from '../../sim/schema/field.ts';
 import { FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
 import { DNS } from '../../sim/topology/dns.ts';
 import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
@@ -22,7 +22,7 @@ export const isDeploymentText = (value: unknown): boolean =>
 
 export const DEPLOYMENT_TEXT: Field = fitting('{ file, text }', isDeploymentText);
 
-export const DEPLOYMENT_OPTIONS: Described<Omit<CheckDeploymentOptions, 'apps' | 'services'>> = {
+export const DEPLOYMENT_OPTIONS: FieldDescriptions<Omit<CheckDeploymentOptions, 'apps' | 'services'>> = {
   accept: listOf(FREE_TEXT),
   acceptedFindings: listOf(FREE_TEXT),
   as: VERSION_FIELD,
@@ -60,7 +60,7 @@ export const DEPLOYMENT_OPTIONS: Described<Omit<CheckDeploymentOptions, 'apps' |
 };
 
 /** Throws `ScenarioError` for the files and `ConfigError` for the options, as the check itself does. */
-export const checkDeploymentArguments = (files: unknown, file: Field, options: unknown, fields: Fields): void => {
+export const checkDeploymentArguments = (files: unknown, file: Field, options: unknown, fields: SchemaFields): void => {
   checkArgument('checkDeployment', 'files', files, listOf(file));
   try {
     checkOptions('checkDeployment', options, fields);

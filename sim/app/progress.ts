@@ -1,7 +1,7 @@
 /** The patterns of `--progress`, such as `SET order:*`: a command, and a glob for one of its keys or its channel. */
 import { type Bytes, ScenarioError, factOf, globMatch, utf8 } from '../../engine/index.ts';
 import { type Said, said } from '../../engine/core/said.ts';
-import { type Field, made } from '../schema/field.ts';
+import { type Field, generated } from '../schema/field.ts';
 import { readAs } from '../schema/readField.ts';
 import { FREE_TEXT, listOf } from '../schema/stored.ts';
 import { isHousekeepingCommand, unifiedName } from './appCommands.ts';
@@ -46,7 +46,7 @@ export const checkedPatterns = (texts: readonly string[], location: string): rea
   return [...new Set(texts.map((text) => text.trim()))];
 };
 
-export const PROGRESS: Field = made('', (value, path) =>
+export const PROGRESS: Field = generated('', (value, path) =>
   checkedPatterns(readAs<string[]>(listOf(FREE_TEXT, PATTERNS_MAX), value, path), path),
 );
 

@@ -9,7 +9,7 @@ import { PROGRESS } from './progress.ts';
 import type { RecordedHostCall, RecordedTurn } from '../results/recordings.ts';
 import { ANYTHING, listOf, record } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';
-import { type Field, made } from '../schema/field.ts';
+import { type Field, generated } from '../schema/field.ts';
 import { name, text } from '../schema/parameters.ts';
 
 const STARTS_MAX = 10_000;
@@ -59,7 +59,7 @@ export const APP_RECORDING: Field = record(
     zone: name(''),
     restart: text('', RESTART_POLICIES),
     starts: listOf(
-      made('', (turns, path) =>
+      generated('', (turns, path) =>
         readAs<unknown[]>(TURNS, turns, path).map((turn, index) => readTurn(turn, `${path}[${index}]`)),
       ),
       STARTS_MAX,

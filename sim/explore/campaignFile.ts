@@ -1,7 +1,7 @@
 /** Reads the state file of a search. The file is untrusted, so every field that determines what runs is validated. */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { type Field, type Fields, type ObjectField, orNull, hasField } from '../schema/field.ts';
+import { type Field, type ObjectField, type SchemaFields, hasField, orNull } from '../schema/field.ts';
 import { readingFile } from '../schema/problems.ts';
 import { readAs } from '../schema/readField.ts';
 import { ANYTHING, FREE_TEXT, TEXT, count, entries, like, listOf, record } from '../schema/stored.ts';
@@ -18,21 +18,21 @@ import { NO_COVERAGE } from './coverage.ts';
 const CAMPAIGNS_MAX = 1000;
 
 /** Builds the schema of a failure class with additional fields. The arguments are those of `like`. */
-export const classLike = (model: object, required: Fields = {}, optional: Fields = {}): ObjectField =>
+export const classLike = (model: object, required: SchemaFields = {}, optional: SchemaFields = {}): ObjectField =>
   like({ check: '', cause: '', ...model }, required, { code: FREE_TEXT, label: FREE_TEXT, ...optional });
 
-const candidateLike = (model: object, optional: Fields = {}): Field =>
+const candidateLike = (model: object, optional: SchemaFields = {}): Field =>
   like(
     { traceHash: '', entries: 0, ...model },
     { seed: count() },
     { plan: listOf(like({ do: '', when: {} })), ...optional },
   );
 
-const HARM: Fields = { downtimeMs: orNull(count()), cutOffMs: count(), caveats: listOf(TEXT) };
+const HARM: SchemaFields = { downtimeMs: orNull(count()), cutOffMs: count(), caveats: listOf(TEXT) };
 
 const INTERESTING = listOf(candidateLike({ lost: 0, unavailableMs: 0, signature: '', features: [], tried: 0 }, HARM));
 
-const COMPARED: Fields = { comparison: like({ result: '', reason: '' }) };
+const COMPARED: SchemaFields = { comparison: like({ result: '', reason: '' }) };
 
 const LISTED = listOf(classLike({ detail: '' }));
 const EXCUSES = listOf(classLike({ detail: '', count: 0, seeds: [] }));

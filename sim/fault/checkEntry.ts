@@ -4,14 +4,14 @@
  */
 import { Said, said } from '../../engine/core/said.ts';
 import type { Problems } from '../schema/problems.ts';
-import { shownValue } from '../schema/readField.ts';
+import { formatValue } from '../schema/readField.ts';
 import { unknownName } from '../text/nearest.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { isNodeIdOf } from '../schema/commandWords.ts';
 import { checkPattern } from './eventPatterns.ts';
 import { KINDS, findKind } from './kinds.ts';
 import { THE_OTHERS } from './linkKinds.ts';
-import { type Parameter, describeParameter, misfit, targetsIn, withinBounds } from '../schema/parameters.ts';
+import { type Parameter, describeParameter, targetsIn, unmetExpectation, withinBounds } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import type { KindRow } from './injection.ts';
 import { checkClusterNode, checkProcess, checkTarget } from './target.ts';
@@ -111,8 +111,8 @@ const checkParameters = (
       problems.add(`${stepPath}.with`, unknownName(said`parameter of '${entry.do}'`, name, Object.keys(takes)));
       continue;
     }
-    const wanted = isArgv(parameter, value) ? null : misfit(parameter, value);
-    if (wanted !== null) problems.add(`${stepPath}.with.${name}`, said`must be ${wanted}, not ${shownValue(value)}`);
+    const wanted = isArgv(parameter, value) ? null : unmetExpectation(parameter, value);
+    if (wanted !== null) problems.add(`${stepPath}.with.${name}`, said`must be ${wanted}, not ${formatValue(value)}`);
   }
   // Do not report missing parameters after an unknown parameter, which may be a misspelling.
   if (isUnknown) return;

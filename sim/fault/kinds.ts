@@ -5,7 +5,7 @@ import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { phrase } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
-import { type CommandWord, isNodeIdOf, wordsToSend } from '../schema/commandWords.ts';
+import { type CommandWord, isNodeIdOf, resolveArgv } from '../schema/commandWords.ts';
 import { CLUSTER_KINDS } from './clusterKinds.ts';
 import { CONTAINER_KINDS, restartUnlessStopped } from './containerKinds.ts';
 import { DISK_KINDS } from './diskKinds.ts';
@@ -249,7 +249,7 @@ export const KINDS: readonly KindRow[] = [
       ) {
         throw new PlanError(said`'command' requires with.argv, as a list of strings`);
       }
-      return wordsToSend(argv as readonly CommandWord[], (target) => {
+      return resolveArgv(argv as readonly CommandWord[], (target) => {
         const process = resolveProcess(parts, target);
         return process === null ? null : parts.cluster.nameOf(process);
       });

@@ -9,7 +9,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { ConfigError, NO_CAUSE, ScenarioError } from '../../engine/index.ts';
 import { AssertionRecorder, type Statements } from '../verify/statements.ts';
 import type { RunReport, VerdictReport } from '../report.ts';
-import { shownValue } from '../schema/readField.ts';
+import { formatValue } from '../schema/readField.ts';
 import { phrase, renderMessage } from '../text/phrase.ts';
 import { withoutAnsi } from '../text/withoutAnsi.ts';
 import { isThenable } from '../client/synchronous.ts';
@@ -92,7 +92,7 @@ const returnedText = (value: unknown): string | null => {
     if ('message' in value) return thrownText(value);
   }
   throw new ScenarioError(
-    said`property: must return a boolean, a description of what is wrong, or nothing, not ${shownValue(value)}`,
+    said`property: must return a boolean, a description of what is wrong, or nothing, not ${formatValue(value)}`,
   );
 };
 

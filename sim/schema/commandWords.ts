@@ -17,14 +17,14 @@ export const isNodeIdOf = (word: unknown): word is NodeIdOf =>
   typeof word === 'object' && word !== null && !Array.isArray(word) && typeof (word as NodeIdOf).idOf === 'string';
 
 /** Formats a command argument for display. */
-const wordText = (word: CommandWord): string => (typeof word === 'string' ? word : `ID(${word.idOf})`);
+const argumentText = (word: CommandWord): string => (typeof word === 'string' ? word : `ID(${word.idOf})`);
 
 /** Formats the command in a plan step's `with.argv` for display. Returns '' if there is none. */
 export const commandText = (argv: unknown): string =>
-  Array.isArray(argv) ? (argv as readonly CommandWord[]).map(wordText).join(' ') : '';
+  Array.isArray(argv) ? (argv as readonly CommandWord[]).map(argumentText).join(' ') : '';
 
 /** Replaces each `{idOf}` argument with its node ID. Returns null if a target matches no process or has no node ID. */
-export const wordsToSend = (
+export const resolveArgv = (
   argv: readonly CommandWord[],
   idOf: (target: string) => string | null,
 ): readonly string[] | null => {

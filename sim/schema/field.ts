@@ -3,14 +3,14 @@
  * parameters of faults. This file defines the composite types.
  */
 import type { Sentence } from '../../engine/core/said.ts';
-import type { Parameter, Standing } from './parameters.ts';
+import type { FieldBase, Parameter } from './parameters.ts';
 import type { Problems } from './problems.ts';
 
-export type Field = Parameter | ListField | MapField | ObjectField | EitherField | MadeField;
+export type Field = Parameter | ListField | MapField | ObjectField | EitherField | GeneratedField;
 
-export type Fields = Readonly<Record<string, Field>>;
+export type SchemaFields = Readonly<Record<string, Field>>;
 
-export interface ListField extends Standing {
+export interface ListField extends FieldBase {
   readonly type: 'list';
   readonly of: Field;
   readonly min: number;
@@ -18,7 +18,7 @@ export interface ListField extends Standing {
 }
 
 /** An object whose keys the scenario's author chooses. */
-export interface MapField extends Standing {
+export interface MapField extends FieldBase {
   readonly type: 'map';
   readonly of: Field;
   readonly max: number;
@@ -28,22 +28,22 @@ export interface MapField extends Standing {
   readonly isOpen?: true;
 }
 
-export interface ObjectField extends Standing {
+export interface ObjectField extends FieldBase {
   readonly type: 'object';
   /** The name of the object's type, and of its section in the reference. */
   readonly name: string;
   /** A general description of this type of object, independent of the field that holds it. */
   readonly is: string;
-  readonly fields: Fields;
+  readonly fields: SchemaFields;
   /** Validates the object as a whole, and returns its final value. Called only if each of its fields is valid. */
-  readonly finish?: (value: never, place: ValidationContext) => unknown;
+  readonly finish?: (value: never, context: ValidationContext) => unknown;
   readonly variants?: Variants;
   /** Set if unknown fields are allowed. They are kept without validation. */
   readonly isOpen?: true;
 }
 
 /** A field that accepts one of several forms. */
-export interface EitherField extends Standing {
+export interface EitherField extends FieldBase {
   readonly type: 'either';
   readonly forms: readonly Field[];
   /** Returns the form against which a value should be validated. */
@@ -51,7 +51,7 @@ export interface EitherField extends Standing {
 }
 
 /** A field that only Faultline generates. `read` validates it, and throws `ScenarioError` with the field's path. */
-export interface MadeField extends Standing {
+export interface GeneratedField extends FieldBase {
   readonly type: 'made';
   readonly read: (value: unknown, path: string) => unknown;
 }
@@ -68,7 +68,7 @@ export interface Variant {
   readonly needs: readonly string[];
   readonly refuses: readonly string[];
   /** The fields whose description differs in this variant. */
-  readonly fields: Fields;
+  readonly fields: SchemaFields;
 }
 
 /** The context for validating an object as a whole: its path, and where to report problems. */
@@ -78,11 +78,11 @@ export interface ValidationContext {
   /** Whether the scenario was saved by an earlier build, and so must keep the meaning that it had then. */
   readonly isSaved: boolean;
   /** Reports a problem with the field `name`, which is a relative path such as `clients[1].name`. */
-  wrong(name: string, what: Sentence): void;
+  reject(name: string, what: Sentence): void;
 }
 
 /** A description for every field of a type. Omitting a field is a compile error. */
-export type Described<Type> = { readonly [Name in keyof Type]-?: Field };
+export type FieldDescriptions<Type> = { readonly [Name in keyof Type]-?: Field };
 
 export const list = (says: string, max: number, of: Field, min: number = 0): ListField => ({
   type: 'list',
@@ -103,15 +103,15 @@ export const map = (says: string, max: number, of: Field, known: MapField['known
 export const object = <Type>(
   name: string,
   says: string,
-  fields: Described<Type>,
-  finish?: (value: Type, place: ValidationContext) => unknown,
+  fields: FieldDescriptions<Type>,
+  finish?: (value: Type, context: ValidationContext) => unknown,
   variants?: Variants,
 ): ObjectField => ({
   type: 'object',
   name,
   is: says,
   says,
-  fields: fields as Fields,
+  fields: fields as SchemaFields,
   ...(finish === undefined ? {} : { finish }),
   ...(variants === undefined ? {} : { variants }),
 });
@@ -123,7 +123,7 @@ export const either = (says: string, forms: readonly Field[], formOf: EitherFiel
   formOf,
 });
 
-export const made = (says: string, read: MadeField['read']): MadeField => ({ type: 'made', says, read });
+export const generated = (says: string, read: GeneratedField['read']): GeneratedField => ({ type: 'made', says, read });
 
 /** Marks a field as required. */
 export const needed = <Kind extends Field>(field: Kind): Kind => ({ ...field, isNeeded: true });

@@ -43,7 +43,7 @@ export type ParameterType =
   | 'slots';
 
 /** Fields common to all parameter descriptions. */
-export interface Standing {
+export interface FieldBase {
   /** A short description, written to follow the name. */
   readonly says: string;
   /** Set if the field is required. Required fault parameters are listed in the fault's definition instead. */
@@ -54,7 +54,7 @@ export interface Standing {
   readonly orNull?: true;
 }
 
-export interface Parameter extends Standing {
+export interface Parameter extends FieldBase {
   readonly type: ParameterType;
   /** For a number, the unit. `min` and `max` bound a number; for a string, `min` is the minimum length. */
   readonly unit?: string;
@@ -92,29 +92,29 @@ export const number = (unit: string, says: string, limits: Limits): Parameter =>
   min: 0,
   ...limits,
 });
-export const whole = (unit: string, says: string, limits: Limits): Parameter => ({
-  ...number(unit, says, limits),
+export const whole = (unit: string, description: string, limits: Limits): Parameter => ({
+  ...number(unit, description, limits),
   isWhole: true,
 });
 
 /** Describes a duration parameter of at most one day. */
-export const milliseconds = (says: string, initial?: number): Parameter =>
-  number('ms', says, { max: MS_PER_DAY, ...(initial === undefined ? {} : { initial }) });
+export const milliseconds = (description: string, initial?: number): Parameter =>
+  number('ms', description, { max: MS_PER_DAY, ...(initial === undefined ? {} : { initial }) });
 
 const plain =
   (type: ParameterType) =>
   (says: string): Parameter => ({ type, says });
-export const flag: (says: string) => Parameter = plain('flag');
-export const target: (says: string) => Parameter = plain('target');
-export const groups: (says: string) => Parameter = plain('groups');
-export const words: (says: string) => Parameter = plain('words');
-export const command: (says: string) => Parameter = plain('command');
-export const slots: (says: string) => Parameter = plain('slots');
-export const name: (says: string) => Parameter = plain('name');
-export const fileName: (says: string) => Parameter = plain('fileName');
-export const place: (says: string) => Parameter = plain('place');
-export const address: (says: string) => Parameter = plain('address');
-export const oneByteText: (says: string) => Parameter = plain('bytes');
+export const flag: (description: string) => Parameter = plain('flag');
+export const target: (description: string) => Parameter = plain('target');
+export const groups: (description: string) => Parameter = plain('groups');
+export const words: (description: string) => Parameter = plain('words');
+export const command: (description: string) => Parameter = plain('command');
+export const slots: (description: string) => Parameter = plain('slots');
+export const name: (description: string) => Parameter = plain('name');
+export const fileName: (description: string) => Parameter = plain('fileName');
+export const hostPort: (description: string) => Parameter = plain('place');
+export const address: (description: string) => Parameter = plain('address');
+export const oneByteText: (description: string) => Parameter = plain('bytes');
 export const text = (says: string, oneOf?: readonly string[]): Parameter => ({
   type: 'text',
   says,
@@ -191,7 +191,7 @@ export const describeParameter = ({ type, unit = '', min = 0, max = Infinity, is
 };
 
 /** Returns a description of the allowed values if `value` is invalid, or null if it is valid. */
-export const misfit = (parameter: Parameter, value: unknown): Sentence | null => {
+export const unmetExpectation = (parameter: Parameter, value: unknown): Sentence | null => {
   if (FITS[parameter.type](value, parameter)) return null;
   if (
     (parameter.type === 'words' || parameter.type === 'command') &&

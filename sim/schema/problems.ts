@@ -3,7 +3,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 
 /** The maximum number of problems to report. The rest are only counted: a file may have a million invalid entries. */
-const TOLD_MAX = 20;
+const REPORTED_MAX = 20;
 
 /** An error that carries several problems. Its message lists them on one line. */
 class ScenarioErrors extends ScenarioError {
@@ -38,11 +38,11 @@ export const readingFile = <Value>(file: string, read: () => Value): Value => {
 export class Problems {
   /** The total number of problems, including those that are not listed. */
   count = 0;
-  private readonly told: Sentence[] = [];
+  private readonly reported: Sentence[] = [];
 
   /** Records a problem at a path in the scenario, such as `plan[3].when.atMs`. */
   add(path: string, what: Sentence): void {
-    this.tell(said`${path === '' ? '(top)' : path}: ${what}`);
+    this.record(said`${path === '' ? '(top)' : path}: ${what}`);
   }
 
   /** Runs `check`, and records the problems of any `ScenarioError` that it throws. */
@@ -51,19 +51,21 @@ export class Problems {
       check();
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      for (const problem of problemsOf(error)) this.tell(problem);
+      for (const problem of problemsOf(error)) this.record(problem);
     }
   }
 
   /** Throws one error with all recorded problems, if there are any. */
   throwAll(): void {
-    const untold = this.count - this.told.length;
+    const unreported = this.count - this.reported.length;
     if (this.count > 0)
-      throw errorOf(untold === 0 ? this.told : [...this.told, said`and ${untold} more {0|problem|problems}`]);
+      throw errorOf(
+        unreported === 0 ? this.reported : [...this.reported, said`and ${unreported} more {0|problem|problems}`],
+      );
   }
 
-  private tell(problem: Sentence): void {
+  private record(problem: Sentence): void {
     this.count++;
-    if (this.told.length < TOLD_MAX) this.told.push(problem);
+    if (this.reported.length < REPORTED_MAX) this.reported.push(problem);
   }
 }

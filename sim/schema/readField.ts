@@ -6,19 +6,19 @@
  * object. A value that contains a problem becomes `undefined`.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
-import { describeParameter, misfit } from './parameters.ts';
+import { describeParameter, unmetExpectation } from './parameters.ts';
 import { unknownName } from '../text/nearest.ts';
 import type { Field, ListField, MapField, ObjectField, ValidationContext } from './field.ts';
 import { Problems } from './problems.ts';
 
-export type Reading = Pick<ValidationContext, 'problems' | 'isSaved'>;
+export type ReadContext = Pick<ValidationContext, 'problems' | 'isSaved'>;
 
 const SHOWN_MAX = 60;
 /** The maximum number of unknown fields that are reported for one object. */
 const UNKNOWN_MAX = 5;
 const NAME = /^[A-Za-z][A-Za-z0-9._-]{0,62}$/;
 
-const placeIn = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
+const childPath = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
 
 /** Describes a field's allowed values for an error message. */
 export const describeField = (field: Field): Sentence => {
@@ -45,20 +45,20 @@ const describeForm = (field: Field): Sentence => {
 };
 
 /** Formats a value for an error message, truncating long text. */
-export const shownValue = (value: unknown): Sentence => {
+export const formatValue = (value: unknown): Sentence => {
   if (Array.isArray(value)) return value.length === 0 ? said`an empty list` : said`a list`;
   if (typeof value === 'object' && value !== null) return said`an object`;
   const text = typeof value === 'string' ? JSON.stringify(value.slice(0, SHOWN_MAX + 1)) : String(value);
   return text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text;
 };
 
-const wrong = (
+const rejectValue = (
   problems: Problems,
   path: string,
   field: Field,
   value: unknown,
   what: Sentence = describeField(field),
-): undefined => problems.add(path, said`must be ${what}, not ${shownValue(value)}`) as undefined;
+): undefined => problems.add(path, said`must be ${what}, not ${formatValue(value)}`) as undefined;
 
 /** Reads a whole value. Throws one `ScenarioError` with everything that is wrong. */
 export const readAs = <Value>(field: Field, value: unknown, path: string): Value => {
@@ -68,7 +68,7 @@ export const readAs = <Value>(field: Field, value: unknown, path: string): Value
   return read as Value;
 };
 
-export const readField = (field: Field, value: unknown, path: string, reading: Reading): unknown => {
+export const readField = (field: Field, value: unknown, path: string, reading: ReadContext): unknown => {
   const { problems } = reading;
   if (value === null && field.orNull === true) return null;
   switch (field.type) {
@@ -88,17 +88,17 @@ export const readField = (field: Field, value: unknown, path: string, reading: R
       return read;
     }
     default: {
-      const what = misfit(field, value);
+      const what = unmetExpectation(field, value);
       return what === null
         ? value
-        : wrong(problems, path, field, value, field.orNull === true ? said`${what} or null` : what);
+        : rejectValue(problems, path, field, value, field.orNull === true ? said`${what} or null` : what);
     }
   }
 };
 
-const readList = (field: ListField, value: unknown, path: string, reading: Reading): unknown => {
+const readList = (field: ListField, value: unknown, path: string, reading: ReadContext): unknown => {
   const { problems } = reading;
-  if (!Array.isArray(value)) return wrong(problems, path, field, value);
+  if (!Array.isArray(value)) return rejectValue(problems, path, field, value);
   if (value.length > field.max)
     return problems.add(path, said`must have at most ${field.max} {0|item|items}`) as undefined;
   if (value.length < field.min) return problems.add(path, said`must not be empty`) as undefined;
@@ -110,9 +110,9 @@ const readList = (field: ListField, value: unknown, path: string, reading: Readi
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-const readMap = (field: MapField, value: unknown, path: string, reading: Reading): unknown => {
+const readMap = (field: MapField, value: unknown, path: string, reading: ReadContext): unknown => {
   const { problems } = reading;
-  if (!isObject(value)) return wrong(problems, path, field, value);
+  if (!isObject(value)) return rejectValue(problems, path, field, value);
   const names = Object.keys(value);
   if (names.length > field.max)
     return problems.add(path, said`must have at most ${field.max} {0|item|items}`) as undefined;
@@ -120,12 +120,12 @@ const readMap = (field: MapField, value: unknown, path: string, reading: Reading
   const entries = names.map((name, index) => {
     if (field.isOpen === true) return [name, readField(field.of, value[name], `${path}[${index}]`, reading)] as const;
     if (!NAME.test(name)) problems.add(path, said`'${name.slice(0, SHOWN_MAX)}' is not a valid name`);
-    return [name, readField(field.of, value[name], placeIn(path, name), reading)] as const;
+    return [name, readField(field.of, value[name], childPath(path, name), reading)] as const;
   });
   return problems.count === before ? Object.fromEntries(entries) : undefined;
 };
 
-const readObject = (field: ObjectField, value: unknown, path: string, reading: Reading): unknown => {
+const readObject = (field: ObjectField, value: unknown, path: string, reading: ReadContext): unknown => {
   const { problems } = reading;
   const before = problems.count;
   const described = readFields(field, value, path, reading);
@@ -134,7 +134,7 @@ const readObject = (field: ObjectField, value: unknown, path: string, reading: R
   const done = field.finish(values as never, {
     ...reading,
     path,
-    wrong: (name, what) => problems.add(placeIn(path, name), what),
+    reject: (name, what) => problems.add(childPath(path, name), what),
   });
   return problems.count === before ? done : undefined;
 };
@@ -144,24 +144,24 @@ export const readFields = (
   field: ObjectField,
   value: unknown,
   path: string,
-  reading: Reading,
+  reading: ReadContext,
 ): Readonly<Record<string, unknown>> => {
   const { problems } = reading;
   const { fields } = field;
-  if (!isObject(value)) return wrong(problems, path, field, value) ?? {};
+  if (!isObject(value)) return rejectValue(problems, path, field, value) ?? {};
   for (const name of (field.isOpen === true ? [] : Object.keys(value))
     .filter((one) => !Object.hasOwn(fields, one))
     .slice(0, UNKNOWN_MAX)) {
     const shown = name.slice(0, SHOWN_MAX);
-    problems.add(placeIn(path, shown), unknownName(said`field`, shown, Object.keys(fields)));
+    problems.add(childPath(path, shown), unknownName(said`field`, shown, Object.keys(fields)));
   }
   return Object.fromEntries(
     Object.entries(fields).flatMap(([name, one]) => {
       const found = Object.hasOwn(value, name) ? value[name] : undefined;
       const read =
         found === undefined
-          ? missing(one, placeIn(path, name), problems)
-          : readField(one, found, placeIn(path, name), reading);
+          ? missing(one, childPath(path, name), problems)
+          : readField(one, found, childPath(path, name), reading);
       return read === undefined ? [] : [[name, read] as const];
     }),
   );

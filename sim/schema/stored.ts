@@ -1,10 +1,20 @@
 /** Descriptions of files that Faultline writes and reads back. They appear in no reference, so they need no prose. */
-import { type Field, type Fields, type ListField, type ObjectField, list, made, map, needed, object } from './field.ts';
+import {
+  type Field,
+  type ListField,
+  type ObjectField,
+  type SchemaFields,
+  generated,
+  list,
+  map,
+  needed,
+  object,
+} from './field.ts';
 import { type Parameter, text, whole } from './parameters.ts';
 
 export const TEXT: Parameter = text('');
 export const FREE_TEXT: Parameter = { ...TEXT, isFree: true };
-export const ANYTHING: Field = made('', (value) => value);
+export const ANYTHING: Field = generated('', (value) => value);
 
 export const count = (min: number = 0, max: number = Number.MAX_SAFE_INTEGER): Parameter => whole('', '', { min, max });
 
@@ -14,7 +24,7 @@ export const listOf = (item: Field, max: number = Infinity, min: number = 0): Li
 export const entries = (max: number, value: Field): Field => ({ ...map('', max, value), isOpen: true });
 
 /** An object that must have all of `required`, may have `optional`, and has nothing else. */
-export const record = (required: Fields, optional: Fields = {}): ObjectField =>
+export const record = (required: SchemaFields, optional: SchemaFields = {}): ObjectField =>
   object('', '', {
     ...Object.fromEntries(Object.entries(required).map(([name, field]) => [name, needed(field)])),
     ...optional,
@@ -24,7 +34,7 @@ export const record = (required: Fields, optional: Fields = {}): ObjectField =>
  * An object with the fields of `model` and their types, and with `required` and `optional` as in `record`. Other fields
  * are kept.
  */
-export const like = (model: object, required: Fields = {}, optional: Fields = {}): ObjectField => ({
+export const like = (model: object, required: SchemaFields = {}, optional: SchemaFields = {}): ObjectField => ({
   ...record(
     { ...Object.fromEntries(Object.entries(model).map(([name, value]) => [name, typeOf(value)])), ...required },
     optional,

@@ -90,7 +90,7 @@ export const topologyByHand = (written: WrittenTopology, place: ValidationContex
     };
   });
   if (watch !== undefined && nodes.every(({ directives }) => directives !== undefined))
-    place.wrong('watch', said`applies only to sentinels without directives, and there are none`);
+    place.reject('watch', said`applies only to sentinels without directives, and there are none`);
   return {
     name,
     machines,
@@ -101,10 +101,14 @@ export const topologyByHand = (written: WrittenTopology, place: ValidationContex
   };
 };
 
-const checkDistinct = (all: readonly { readonly name: string }[], list: string, { wrong }: ValidationContext): void => {
+const checkDistinct = (
+  all: readonly { readonly name: string }[],
+  list: string,
+  { reject }: ValidationContext,
+): void => {
   const seen = new Set<string>();
   for (const [index, { name }] of all.entries()) {
-    if (seen.has(name)) wrong(`${list}[${index}].name`, said`'${name}' is specified twice`);
+    if (seen.has(name)) reject(`${list}[${index}].name`, said`'${name}' is specified twice`);
     seen.add(name);
   }
 };
@@ -122,11 +126,11 @@ const impliedMachines = ({ machines, processes, proxies = [] }: WrittenTopology)
   });
 };
 
-const addressed = (machines: readonly WrittenMachine[], { wrong }: ValidationContext): readonly MachineSpec[] => {
+const addressed = (machines: readonly WrittenMachine[], { reject }: ValidationContext): readonly MachineSpec[] => {
   const taken = new Set<string>();
   for (const [index, { address }] of machines.entries()) {
     if (address === undefined) continue;
-    if (taken.has(address)) wrong(`machines[${index}].address`, said`${address} is specified twice`);
+    if (taken.has(address)) reject(`machines[${index}].address`, said`${address} is specified twice`);
     taken.add(address);
   }
   let next = 0;
@@ -140,13 +144,13 @@ const addressed = (machines: readonly WrittenMachine[], { wrong }: ValidationCon
 const checkPlaces = (
   machines: readonly MachineSpec[],
   processes: readonly Placed[],
-  { wrong }: ValidationContext,
+  { reject }: ValidationContext,
 ): void => {
   const ports = new Set<string>();
   for (const [index, { name, machine, port, zone }] of processes.entries()) {
     const found = machines.find((one) => one.name === machine);
     if (found === undefined)
-      wrong(
+      reject(
         `processes[${index}].machine`,
         unknownName(
           said`machine`,
@@ -155,9 +159,9 @@ const checkPlaces = (
         ),
       );
     else if (zone !== undefined && found.zone !== zone)
-      wrong(`processes[${index}].zone`, said`is ${zone}, but its machine ${machine} is in ${found.zone}`);
+      reject(`processes[${index}].zone`, said`is ${zone}, but its machine ${machine} is in ${found.zone}`);
     if (ports.has(`${machine}:${port}`))
-      wrong(
+      reject(
         `processes[${index}].port`,
         said`${name} cannot use ${`${machine}:${port}`}: it is already used by another process`,
       );
@@ -177,14 +181,14 @@ const dataNode = (
   process: Placed,
   { placed, machines, isMember }: Surroundings,
   index: number,
-  { wrong }: ValidationContext,
+  { reject }: ValidationContext,
 ): Placed => {
   const { kind, port, follows, directives = [] } = process;
   if (kind === 'sentinel') return process;
   const has = (name: string): boolean => directiveOf({ directives }, name) !== null;
   const primary = placed.find((one) => one.name === follows && one.kind === 'redis' && one !== process);
   if (follows !== undefined && primary === undefined) {
-    wrong(
+    reject(
       `processes[${index}].follows`,
       unknownName(
         said`other data node`,
@@ -262,36 +266,36 @@ const watching = (
 const clusterOf = (
   cluster: ClusterSetup,
   processes: readonly ProcessSpec[],
-  { wrong }: ValidationContext,
+  { reject }: ValidationContext,
 ): ClusterSetup => {
   const { create, replicas, parts } = cluster;
   const seen = new Set<string>();
   for (const [index, name] of create.entries()) {
     const node = processes.find((process) => process.name === name);
     if (node === undefined || !isClusterNode(node))
-      wrong(`cluster.create[${index}]`, said`'${name}' is not a process with cluster-enabled yes`);
+      reject(`cluster.create[${index}]`, said`'${name}' is not a process with cluster-enabled yes`);
     const place = parts === undefined ? (node?.machine ?? name) : name;
     if (seen.has(place))
-      wrong(
+      reject(
         `cluster.create[${index}]`,
         said`'${name}' is listed twice or shares its machine with another node; nodes that share a machine need their roles set in 'parts'`,
       );
     seen.add(place);
   }
-  if (parts !== undefined) checkParts(parts, create.length, wrong);
+  if (parts !== undefined) checkParts(parts, create.length, reject);
   else {
     try {
       clusterParts(create.length, replicas);
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      wrong('cluster', error.said);
+      reject('cluster', error.said);
     }
   }
   return cluster;
 };
 
 /** Checks that each node has a role, that no slot is assigned twice, and that each replica refers to a primary. */
-const checkParts = (parts: readonly ClusterPart[], nodes: number, wrong: ValidationContext['wrong']): void => {
+const checkParts = (parts: readonly ClusterPart[], nodes: number, wrong: ValidationContext['reject']): void => {
   if (parts.length !== nodes) wrong('cluster.parts', said`must have ${nodes} {0|item|items}, one for each node`);
   const taken = new Uint8Array(SLOTS);
   for (const [index, part] of parts.entries()) {

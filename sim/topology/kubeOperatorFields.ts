@@ -25,11 +25,11 @@ export const KUBE_OPERATOR: ObjectField = object<KubeOperator>(
 );
 
 /** Checks that the topology suits its operator, and adds the operator's pod defaults. */
-export const operatedTopology = (topology: Topology, { wrong }: ValidationContext): Topology => {
+export const operatedTopology = (topology: Topology, { reject }: ValidationContext): Topology => {
   const { operator, machines, processes, cluster } = topology;
   const waiting = machines.findIndex(({ pod }) => pod?.update?.strategy === 'operator');
   if (waiting >= 0 && operator?.resource !== 'RedisFailover')
-    wrong(`machines[${waiting}].pod.update.strategy`, said`needs the operator of a RedisFailover to delete the pods`);
+    reject(`machines[${waiting}].pod.update.strategy`, said`needs the operator of a RedisFailover to delete the pods`);
   if (operator === undefined) return topology;
   const { resource, primaryService } = operator;
   const monitored = sentinelServices(topology).length;
@@ -38,16 +38,16 @@ export const operatedTopology = (topology: Topology, { wrong }: ValidationContex
     (one) => one.kind === 'redis' && !spares.includes(one.machine) && directiveOf(one, 'replicaof') === null,
   );
   if ([...machines, ...processes].some((one) => one.name === operator.name))
-    wrong('operator.name', said`'${operator.name}' is specified twice`);
+    reject('operator.name', said`'${operator.name}' is specified twice`);
   if ((resource === 'RedisCluster') !== (cluster !== undefined))
-    wrong('operator.resource', said`must be RedisCluster for a cluster, and only for a cluster`);
+    reject('operator.resource', said`must be RedisCluster for a cluster, and only for a cluster`);
   else if (monitored === 0 && (resource === 'RedisFailover' || resource === 'RedisSentinel'))
-    wrong('operator.resource', said`${resource} needs sentinels, but the deployment has none`);
+    reject('operator.resource', said`${resource} needs sentinels, but the deployment has none`);
   else if (cluster === undefined && (primaries.length !== 1 || monitored > 1))
-    wrong('operator.resource', said`${resource} manages exactly one primary with its replicas`);
+    reject('operator.resource', said`${resource} manages exactly one primary with its replicas`);
   if (new Set(processes.map(({ machine }) => machine)).size < processes.length)
-    wrong('operator', said`needs a machine for each server, since each runs in its own pod`);
+    reject('operator', said`needs a machine for each server, since each runs in its own pod`);
   if (primaryService !== undefined && (cluster !== undefined || !primaries[0]?.aliases.includes(primaryService)))
-    wrong('operator.primaryService', said`'${primaryService}' must be an alias of the primary, outside a cluster`);
+    reject('operator.primaryService', said`'${primaryService}' must be an alias of the primary, outside a cluster`);
   return withOperatedPods(topology);
 };

@@ -39,17 +39,17 @@ export const MANAGED: ObjectField = object<Managed>(
 );
 
 /** Checks that the topology suits its managed service, if it has one. */
-export const checkManaged = (topology: Topology, { wrong }: ValidationContext): Topology => {
+export const checkManaged = (topology: Topology, { reject }: ValidationContext): Topology => {
   const { managed, machines, processes, cluster, operator, proxies } = topology;
   if (managed === undefined) return topology;
   const primaries = processes.filter((one) => directiveOf(one, 'replicaof') === null);
   const names = [...machines.map((one) => one.name), ...processes.flatMap((one) => [one.name, ...one.aliases])];
   if (primaries.length !== 1 || new Set(processes.map(({ port }) => port)).size > 1)
-    wrong('managed', said`needs exactly one primary and its replicas, all on the same port, and no sentinels`);
+    reject('managed', said`needs exactly one primary and its replicas, all on the same port, and no sentinels`);
   else if ((cluster ?? operator ?? proxies) !== undefined)
-    wrong('managed', said`cannot be combined with a cluster, an operator or proxies`);
+    reject('managed', said`cannot be combined with a cluster, an operator or proxies`);
   for (const taken of [managed.endpoint, MANAGED_NAME].filter((one) => names.includes(one)))
-    wrong('managed', said`'${taken}' is specified twice`);
+    reject('managed', said`'${taken}' is specified twice`);
   return topology;
 };
 

@@ -1,5 +1,5 @@
 /** The schema of the container and pod settings in `platform.ts`. */
-import { flag, name, place, text, whole, words } from '../schema/parameters.ts';
+import { flag, hostPort, name, text, whole, words } from '../schema/parameters.ts';
 import { type ObjectField, list, needed, object, orNull } from '../schema/field.ts';
 import {
   FAILOVER_SCRIPTS,
@@ -41,7 +41,7 @@ const QUESTION: ObjectField = object<HealthQuestion>('HealthQuestion', 'a comman
   command: needed(words('the command and its arguments')),
   wants: needed(list('the reply must contain one of these', WANTED_MAX, text('a string'), 1)),
   rejects: list('the reply must contain none of these', WANTED_MAX, text('a string')),
-  server: place('the server to query (default: the container itself)'),
+  server: hostPort('the server to query (default: the container itself)'),
   once: flag('skip this command once the container has replied as expected'),
 });
 
@@ -97,7 +97,7 @@ const FAILOVER_HOOK: ObjectField = object<FailoverHook>(
     script: needed(
       text('after the order, sleep and save, or wait for the demotion; or CLUSTER FAILOVER', FAILOVER_SCRIPTS),
     ),
-    sentinels: list('the sentinels behind the Service that it asks', PODS_MAX, place('a sentinel')),
+    sentinels: list('the sentinels behind the Service that it asks', PODS_MAX, hostPort('a sentinel')),
     primaryName: text('the name under which they monitor the primary'),
     password: text('the password of the sentinels'),
     waitMs: whole('ms', 'how long the hook sleeps or waits', { max: MS_MAX }),

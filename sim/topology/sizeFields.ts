@@ -2,8 +2,8 @@
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { BYTES_PER_MIB } from '../../engine/core/units.ts';
 import {
-  type Described,
   type Field,
+  type FieldDescriptions,
   type ObjectField,
   type ValidationContext,
   either,
@@ -96,7 +96,7 @@ const count = (says: string): Field => {
   return either(says, [plain, withUnit], (value) => (typeof value === 'string' ? withUnit : plain));
 };
 
-const SPEEDS: Described<NonNullable<WrittenSize['speeds']>> = {
+const SPEEDS: FieldDescriptions<NonNullable<WrittenSize['speeds']>> = {
   network: amount('what each server can send (default: 10Gbit/s)'),
   disk: amount('the throughput of its disk (default: 250MB/s)'),
   save: amount('how fast its CPU makes a snapshot (default: by the key size)'),
@@ -108,7 +108,7 @@ const SPEEDS: Described<NonNullable<WrittenSize['speeds']>> = {
 
 const DATA: Field = amount('the memory that all keys use, such as 20GB');
 
-const SIZE_FIELDS: Described<WrittenSize> = {
+const SIZE_FIELDS: FieldDescriptions<WrittenSize> = {
   data: needed(DATA),
   writeRate: amount('the growth of the replication stream, such as 30MB/s (default: 0)'),
   keys: count('the number of keys, such as 20M (default: one for each KB)'),
@@ -129,5 +129,5 @@ export const SIZE: ObjectField = object<WrittenSize>(
   'Size',
   'the dataset size and write rate to simulate (default: a tiny dataset)',
   SIZE_FIELDS,
-  (written, { wrong }: ValidationContext) => readSize(written, wrong),
+  (written, { reject }: ValidationContext) => readSize(written, reject),
 );

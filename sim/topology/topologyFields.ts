@@ -5,14 +5,14 @@
 import { SIZE } from './sizeFields.ts';
 import { SLOTS, VERSION_NAMES } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { address, flag, name, number, place, text, whole, words } from '../schema/parameters.ts';
+import { address, flag, hostPort, name, number, text, whole, words } from '../schema/parameters.ts';
 import {
-  type Described,
   type Field,
+  type FieldDescriptions,
   type ObjectField,
   type ValidationContext,
+  generated,
   list,
-  made,
   needed,
   object,
   or,
@@ -102,7 +102,7 @@ const ASK: ObjectField = object<AskSentinels>(
   'the sentinels that the entrypoint asks for the primary',
   {
     primaryName: needed(text('the name under which they monitor the primary')),
-    sentinels: needed(list('the sentinels, queried in this order', SENTINELS_MAX, place('a sentinel'), 1)),
+    sentinels: needed(list('the sentinels, queried in this order', SENTINELS_MAX, hostPort('a sentinel'), 1)),
     password: needed(orNull(text('the password of the sentinels'))),
     tries: needed(whole('rounds', 'how many times the whole list is tried', { min: 1, max: ENTRYPOINT_TRIES_MAX })),
     pauseMs: needed(whole('ms', 'the pause between rounds', { max: ENTRYPOINT_MS_MAX })),
@@ -110,7 +110,7 @@ const ASK: ObjectField = object<AskSentinels>(
     mustAnswer: flag('the primary that they report must accept connections'),
     service: ASKED_SERVICE,
     servers: object<AskedServers>('AskedServers', 'the data nodes that are asked if no sentinel replies', {
-      places: needed(list('the data nodes, queried in this order', TOPOLOGY_PROCESSES_MAX, place('a data node'))),
+      places: needed(list('the data nodes, queried in this order', TOPOLOGY_PROCESSES_MAX, hostPort('a data node'))),
       waitMs: needed(whole('ms', 'how long they are queried until one is a primary', { max: ENTRYPOINT_MS_MAX })),
     }),
     keepsRole: flag('a data node that learns of no primary keeps its last role'),
@@ -134,7 +134,9 @@ const ENTRYPOINT: ObjectField = object<Entrypoint>(
     waitForPrimaryMs: needed(whole('ms', "how long it waits for the primary's port", { max: ENTRYPOINT_MS_MAX })),
     nodes: NODE_NAMES,
     follows: orNull(
-      place('the primary to replicate from after a restart, or null for none (default: the primary in `directives`)'),
+      hostPort(
+        'the primary to replicate from after a restart, or null for none (default: the primary in `directives`)',
+      ),
     ),
     script: START_SCRIPT,
   },
@@ -234,14 +236,14 @@ const PROCESS: ObjectField = object<WrittenProcess>(
 
 const checkProcess = (
   { kind, follows, directives = [], configFile }: WrittenProcess,
-  { wrong }: ValidationContext,
+  { reject }: ValidationContext,
 ): void => {
   if (kind === 'redis' && directives.some(([word]) => word?.toLowerCase() === 'sentinel'))
-    wrong('directives', said`has 'sentinel' lines, but kind is redis`);
+    reject('directives', said`has 'sentinel' lines, but kind is redis`);
   if (kind === 'sentinel' && follows !== undefined)
-    wrong('follows', said`applies only to data nodes: a sentinel gets its primary from its directives`);
+    reject('follows', said`applies only to data nodes: a sentinel gets its primary from its directives`);
   if (kind === 'sentinel' && configFile === 'none')
-    wrong('configFile', said`must not be none: a sentinel does not start without a configuration file`);
+    reject('configFile', said`must not be none: a sentinel does not start without a configuration file`);
 };
 
 const RANGE: ObjectField = object<SlotRange>(
@@ -251,8 +253,8 @@ const RANGE: ObjectField = object<SlotRange>(
     first: needed(whole('', 'the first slot', { max: SLOTS - 1 })),
     last: needed(whole('', 'the last slot', { max: SLOTS - 1 })),
   },
-  (range, { wrong }) => {
-    if (range.last < range.first) wrong('last', said`must be an integer from ${range.first} to ${SLOTS - 1}`);
+  (range, { reject }) => {
+    if (range.last < range.first) reject('last', said`must be an integer from ${range.first} to ${SLOTS - 1}`);
     return range;
   },
 );
@@ -274,11 +276,11 @@ const PART: ObjectField = object<WrittenPart>(
       max: TOPOLOGY_PROCESSES_MAX - 1,
     }),
   },
-  (part, { wrong }) => {
+  (part, { reject }) => {
     if (part.kind === 'primary' && part.slots === undefined)
-      wrong('slots', said`is required and must be ${said`a list`}`);
+      reject('slots', said`is required and must be ${said`a list`}`);
     if (part.kind === 'replica' && part.primary === undefined)
-      wrong('primary', said`is required and must be ${said`a number`}`);
+      reject('primary', said`is required and must be ${said`a number`}`);
     return part.kind === 'primary'
       ? { kind: part.kind, slots: part.slots }
       : { kind: part.kind, primary: part.primary };
@@ -334,9 +336,9 @@ const DISTANCE: ObjectField = object<Distance>(
     ms: needed(number('ms', 'the typical one-way latency', { min: 1, max: DISTANCE_MS_MAX })),
     jitterMs: number('ms', 'the maximum random delay added to each packet', { max: DISTANCE_MS_MAX }),
   },
-  (distance, { wrong }) => {
+  (distance, { reject }) => {
     const [left, right] = distance.zones;
-    if (left === right) wrong('zones', said`must be two different zones`);
+    if (left === right) reject('zones', said`must be two different zones`);
     return distance;
   },
 );
@@ -364,7 +366,7 @@ const OMISSION: ObjectField = object<Omission>(
   { name: needed(text('its kind', OMISSION_NAMES)), text: needed(text('the warning that reports it')) },
 );
 
-const FIELDS: Described<WrittenTopology> = {
+const FIELDS: FieldDescriptions<WrittenTopology> = {
   name: or('this scenario', text("the deployment's name in reports")),
   processes: needed(list('the servers', TOPOLOGY_PROCESSES_MAX, PROCESS, 1)),
   machines: list('the machines (default: one per process)', TOPOLOGY_MACHINES_MAX, MACHINE),
@@ -393,8 +395,8 @@ const FIELDS: Described<WrittenTopology> = {
     name('a machine'),
   ),
   published: list('ports of the Docker host that lead to servers', TOPOLOGY_PROCESSES_MAX, PUBLISHED_PORT),
-  phrases: made('the name, warnings and notes in translatable form', readPhrases),
-  redacted: made('indicates that the passwords are placeholders', (value) => (value instanceof Map ? value : {})),
+  phrases: generated('the name, warnings and notes in translatable form', readPhrases),
+  redacted: generated('indicates that the passwords are placeholders', (value) => (value instanceof Map ? value : {})),
   tlsExpiresMs: whole(
     'ms',
     "when the TLS certificates expire, from the start of the run, by each machine's clock (default: not during the run)",

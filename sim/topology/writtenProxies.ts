@@ -119,7 +119,7 @@ export const withProxy = (topology: Topology, called: string): Topology => {
 export const proxiesByHand = (
   written: readonly WrittenProxy[],
   { name: topology, machines, processes: servers }: Pick<Topology, 'name' | 'machines' | 'processes'>,
-  { wrong }: ValidationContext,
+  { reject }: ValidationContext,
 ): readonly ProcessSpec[] => {
   const names = new Set(servers.map((server) => server.name));
   const places = new Set(servers.map(({ machine, port }) => `${machine}:${port}`));
@@ -127,11 +127,11 @@ export const proxiesByHand = (
     const path = `proxies[${index}]`;
     const field = config === undefined ? 'directives' : 'config';
     if (config !== undefined && proxy.directives !== undefined)
-      wrong(`${path}.config`, said`cannot be combined with directives`);
+      reject(`${path}.config`, said`cannot be combined with directives`);
     const directives =
       config?.map((line, at) => {
         const [{ words: found } = { words: [] }] = configLines(line, () => undefined);
-        if (found === null) wrong(`${path}.config[${at}]`, said`unterminated quote`);
+        if (found === null) reject(`${path}.config[${at}]`, said`unterminated quote`);
         return found ?? [];
       }) ??
       proxy.directives ??
@@ -139,7 +139,7 @@ export const proxiesByHand = (
     const { lines, frontends } = readProxyConfig(directives);
     for (const [at, { unmodelled }] of lines.entries())
       if (unmodelled.length > 0)
-        wrong(`${path}.${field}[${at}]`, said`is not valid, or is not modelled: ${unmodelled.join(', ')}`);
+        reject(`${path}.${field}[${at}]`, said`is not valid, or is not modelled: ${unmodelled.join(', ')}`);
     const bound = frontends.flatMap(({ isHttp, ports }) => (isHttp ? [] : ports));
     const spec: ProcessSpec = {
       ...proxy,
@@ -150,17 +150,17 @@ export const proxiesByHand = (
       persistentData: false,
       origin: proxy.origin ?? `${topology}: ${proxy.name}`,
     };
-    if (!bound.includes(spec.port)) wrong(`${path}.${field}`, said`has no TCP frontend that binds port ${spec.port}`);
-    if (names.has(spec.name)) wrong(`${path}.name`, said`'${spec.name}' is specified twice`);
+    if (!bound.includes(spec.port)) reject(`${path}.${field}`, said`has no TCP frontend that binds port ${spec.port}`);
+    if (names.has(spec.name)) reject(`${path}.name`, said`'${spec.name}' is specified twice`);
     names.add(spec.name);
     const known = machines.map((machine) => machine.name);
-    if (!known.includes(spec.machine)) wrong(`${path}.machine`, unknownName(said`machine`, spec.machine, known));
-    if (servers.some(isClusterNode)) wrong(path, said`a proxy in front of a cluster is not modelled`);
+    if (!known.includes(spec.machine)) reject(`${path}.machine`, unknownName(said`machine`, spec.machine, known));
+    if (servers.some(isClusterNode)) reject(path, said`a proxy in front of a cluster is not modelled`);
     else if (bound.includes(spec.port) && serversBehind({ machines, processes: servers }, spec).length === 0)
-      wrong(`${path}.${field}`, said`no server behind port ${spec.port} is a process of the deployment`);
+      reject(`${path}.${field}`, said`no server behind port ${spec.port} is a process of the deployment`);
     for (const place of portsOf(spec).map((port) => `${spec.machine}:${port}`)) {
       if (places.has(place))
-        wrong(`${path}.port`, said`${spec.name} cannot use ${place}: it is already used by another process`);
+        reject(`${path}.port`, said`${spec.name} cannot use ${place}: it is already used by another process`);
       places.add(place);
     }
     return spec;

@@ -12,7 +12,7 @@ import type {
   Tolerance,
 } from '../scenario.ts';
 import { PATTERN } from './planFields.ts';
-import { type Described, type ObjectField, either, list, map, needed, object, or } from '../schema/field.ts';
+import { type FieldDescriptions, type ObjectField, either, list, map, needed, object, or } from '../schema/field.ts';
 
 const VERDICTS_MAX = 64;
 const CLIENTS_MAX = 64;
@@ -77,7 +77,7 @@ const NAMES = list('all of the primaries', PRIMARIES_MAX, NAME, 1);
 
 const FIGURE_FIELDS = Object.fromEntries(
   METRICS.map((figure) => [figure.name, bounds(figure.description ?? figure.what)]),
-) as Described<Pick<Expectations, MetricName>>;
+) as FieldDescriptions<Pick<Expectations, MetricName>>;
 
 export const EXPECTS: ObjectField = or(
   { verdicts: {} },

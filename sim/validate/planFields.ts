@@ -16,9 +16,9 @@ import {
   type ObjectField,
   type Variant,
   either,
+  generated,
   hasField,
   list,
-  made,
   map,
   needed,
   object,
@@ -110,7 +110,7 @@ export const ENTRY: ObjectField = object<PlanEntry>(
     with: map(
       "the step's parameters",
       PARAMETERS_MAX,
-      made('a value', (value, path) => readValue(value, path)),
+      generated('a value', (value, path) => readValue(value, path)),
     ),
     mayMiss: flag('do not fail the run if the step matches no target, is rejected, or is interrupted by another step'),
   },
@@ -196,13 +196,13 @@ const GENERATOR: ObjectField = object<PlanGenerator>(
       max: CHAOS_BOUNDS.entriesMax,
     }),
   },
-  (generator, { wrong }) => {
+  (generator, { reject }) => {
     for (const [index, kind] of (generator.kinds ?? []).entries()) {
-      if (!CHAOS_KINDS.includes(kind)) wrong(`kinds[${index}]`, unknownName(said`chaos kind`, kind, CHAOS_KINDS));
+      if (!CHAOS_KINDS.includes(kind)) reject(`kinds[${index}]`, unknownName(said`chaos kind`, kind, CHAOS_KINDS));
     }
     for (const field of ['generatorVersion', 'serverCommands', 'versions', 'commands'] as const)
       if (generator.generate !== 'random' && field in generator)
-        wrong(field, said`applies only to the generator random`);
+        reject(field, said`applies only to the generator random`);
     return generator;
   },
 );

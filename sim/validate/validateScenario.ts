@@ -14,7 +14,7 @@ import { CLIENT_DEFAULTS, clientsFor, zonesOf } from '../client/usualClients.ts'
 import { hasField } from '../schema/field.ts';
 import { ENTRY } from './planFields.ts';
 import { Problems, readingFile } from '../schema/problems.ts';
-import { type Reading, readField, readFields } from '../schema/readField.ts';
+import { type ReadContext, readField, readFields } from '../schema/readField.ts';
 import { SCENARIO, type WrittenScenario } from './scenarioFields.ts';
 import { WAYS, type Written, type WrittenWay, type WrittenWorkload } from './workFields.ts';
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
@@ -81,7 +81,7 @@ interface Read {
   readonly topology: Topology | null;
 }
 
-const read = (value: unknown, reading: Reading, deployed: Topology | null = null): Read => {
+const read = (value: unknown, reading: ReadContext, deployed: Topology | null = null): Read => {
   const { problems } = reading;
   const { $schema: _, ...written } = readFields(SCENARIO, value, '', reading) as unknown as WrittenScenario;
   const given = written.topology;

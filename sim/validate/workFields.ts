@@ -4,7 +4,7 @@ import { OUTSIDE, OUTSIDE_CLIENTS_MAX } from '../app/outside/arrivals.ts';
 import { APP_RECORDING } from '../app/readTape.ts';
 import { readableKeys } from '../client/work/keys.ts';
 import { CLIENT_DEFAULTS } from '../client/usualClients.ts';
-import { flag, name, oneByteText, place, text, whole } from '../schema/parameters.ts';
+import { flag, hostPort, name, oneByteText, text, whole } from '../schema/parameters.ts';
 import {
   CLIENT_LIBRARIES,
   type ClientSpec,
@@ -20,12 +20,12 @@ import {
 import type { ClusterService, FollowedService, Locator, ServerChoice } from '../topology/serviceWay.ts';
 import type { SentinelService } from '../topology/sentinelService.ts';
 import {
-  type Described,
   type Field,
+  type FieldDescriptions,
   type ObjectField,
   type ValidationContext,
+  generated,
   list,
-  made,
   needed,
   object,
   or,
@@ -98,15 +98,15 @@ const WORK_FIELDS: readonly (keyof ClientWork)[] = [
   ...new Set(Object.values(WORKLOADS).flatMap(({ fields }) => fields)),
 ];
 
-const checkTwice = (field: string, names: readonly string[], { wrong }: ValidationContext): void => {
+const checkTwice = (field: string, names: readonly string[], { reject }: ValidationContext): void => {
   const twice = names.findIndex((one, index) => names.indexOf(one) !== index);
-  if (twice >= 0) wrong(`${field}[${twice}]`, said`'${names[twice] ?? ''}' is specified twice`);
+  if (twice >= 0) reject(`${field}[${twice}]`, said`'${names[twice] ?? ''}' is specified twice`);
 };
 
-const SERVICE: Described<SentinelService> = {
+const SERVICE: FieldDescriptions<SentinelService> = {
   name: needed(name('the name under which the sentinels monitor the primary')),
   sentinels: needed(
-    list('the sentinels, in the order in which they are first queried', SENTINELS_MAX, place('a sentinel'), 1),
+    list('the sentinels, in the order in which they are first queried', SENTINELS_MAX, hostPort('a sentinel'), 1),
   ),
   password: { ...text('the password of the sentinels'), min: 1 },
 };
@@ -137,7 +137,7 @@ const SENTINEL_ONCE: ObjectField = object<SentinelService>(
 const CLUSTER: ObjectField = object<ClusterService>(
   'ClusterNodes',
   'fetches the slot map from any node and follows redirections',
-  { nodes: needed(list('the startup nodes', CLUSTER_NODES_MAX, place('a node'), 1)) },
+  { nodes: needed(list('the startup nodes', CLUSTER_NODES_MAX, hostPort('a node'), 1)) },
   (service, at) => {
     checkTwice('nodes', service.nodes, at);
     return service;
@@ -146,8 +146,8 @@ const CLUSTER: ObjectField = object<ClusterService>(
 
 export const WAYS: readonly (keyof ServerChoice)[] = ['server', 'sentinel', 'sentinelOnce', 'cluster'];
 
-const LOCATOR: Described<Locator> = {
-  server: place('the server to connect to; its name is resolved on each connection'),
+const LOCATOR: FieldDescriptions<Locator> = {
+  server: hostPort('the server to connect to; its name is resolved on each connection'),
   sentinel: SENTINEL,
   sentinelOnce: SENTINEL_ONCE,
   cluster: CLUSTER,
@@ -167,10 +167,10 @@ export interface WrittenWorkload extends Omit<WorkloadSpec, 'clients' | 'probes'
   readonly probes?: readonly Written<ProbeSpec>[];
 }
 
-const checkWay = (client: WrittenWay, { wrong }: ValidationContext): void => {
+const checkWay = (client: WrittenWay, { reject }: ValidationContext): void => {
   const [first, second] = WAYS.filter((way) => client[way] !== undefined);
   if (first !== undefined && second !== undefined)
-    wrong(second, said`conflicts with ${first}: specify only one way to connect`);
+    reject(second, said`conflicts with ${first}: specify only one way to connect`);
 };
 
 const QUEUE: ObjectField = object<QueueSpec>(
@@ -180,8 +180,8 @@ const QUEUE: ObjectField = object<QueueSpec>(
     side: needed(text('whether it pushes elements or consumes them', ['producer', 'consumer'])),
     takesBy: text('the command that a consumer uses (default: `LPOP`)', ['LPOP', 'BLPOP', 'LMOVE']),
   },
-  (queue, { wrong }) => {
-    if (queue.side === 'producer' && queue.takesBy !== undefined) wrong('takesBy', said`applies only to consumers`);
+  (queue, { reject }) => {
+    if (queue.side === 'producer' && queue.takesBy !== undefined) reject('takesBy', said`applies only to consumers`);
     return queue;
   },
 );
@@ -253,7 +253,11 @@ const CLIENT: ObjectField = object<Written<ClientSpec>>(
     countsChanges: flag('send some commands in a transaction with INFO, to see whether they change data'),
     queue: QUEUE,
     lock: LOCK,
-    servers: list('servers that a reader queries in turn, instead of `server`', READER_SERVERS_MAX, place('a server')),
+    servers: list(
+      'servers that a reader queries in turn, instead of `server`',
+      READER_SERVERS_MAX,
+      hostPort('a server'),
+    ),
     readsFrom: text('where a reader with `sentinel` sends its reads (default: the primary)', ['primary', 'replicas']),
     fromMs: whole('ms', 'when it starts, from the start of the run (default: immediately)', { max: RUN_MS_MAX }),
     untilMs: whole('ms', 'when it stops, from the start of the run (default: at the end)', { min: 1, max: RUN_MS_MAX }),
@@ -282,38 +286,38 @@ const CLIENT: ObjectField = object<Written<ClientSpec>>(
 
 const checkClient = (client: Written<ClientSpec>, at: ValidationContext): void => {
   const { kind, like, loop, thinkMs, servers, readsFrom, fromMs, untilMs } = client;
-  const { wrong } = at;
+  const { reject } = at;
   for (const field of WORK_FIELDS) {
     if (client[field] !== undefined && !WORKLOADS[kind].fields.includes(field))
-      wrong(field, said`is not supported by clients of kind ${kind}`);
+      reject(field, said`is not supported by clients of kind ${kind}`);
   }
-  if (kind === 'commands' && client.commands === undefined) wrong('commands', said`is required for this kind`);
-  if (thinkMs !== undefined && loop !== 'closed') wrong('thinkMs', said`applies only to a closed loop`);
+  if (kind === 'commands' && client.commands === undefined) reject('commands', said`is required for this kind`);
+  if (thinkMs !== undefined && loop !== 'closed') reject('thinkMs', said`applies only to a closed loop`);
   if (fromMs !== undefined && untilMs !== undefined && fromMs >= untilMs)
-    wrong('untilMs', said`must be later than fromMs`);
+    reject('untilMs', said`must be later than fromMs`);
   checkRates(client, at);
   checkWay(client, at);
   const way = WAYS.find((one) => client[one] !== undefined);
   if (like !== undefined && (way === 'cluster' || way === 'sentinelOnce'))
-    wrong('like', said`applies only to clients that use server or sentinel, not ${way}`);
+    reject('like', said`applies only to clients that use server or sentinel, not ${way}`);
   if (servers !== undefined && way !== undefined && way !== 'server')
-    wrong('servers', said`can replace server, but cannot be used with sentinels or a cluster`);
+    reject('servers', said`can replace server, but cannot be used with sentinels or a cluster`);
   if (readsFrom !== undefined && way !== undefined && way !== 'sentinel')
-    wrong('readsFrom', said`requires sentinel, which provides the list of replicas`);
+    reject('readsFrom', said`requires sentinel, which provides the list of replicas`);
 };
 
 /** Checks that each rate change starts after the previous change has finished and before the client stops. */
 const checkRates = (
   { rates = [], thinkMs, untilMs = Infinity }: Written<ClientSpec>,
-  { wrong }: ValidationContext,
+  { reject }: ValidationContext,
 ): void => {
   if (rates.length > 0 && thinkMs !== undefined)
-    wrong('rates', said`conflicts with thinkMs, which also sets the request rate`);
+    reject('rates', said`conflicts with thinkMs, which also sets the request rate`);
   let from = 0;
   for (const [index, { atMs, overMs = 0 }] of rates.entries()) {
     if (atMs < from)
-      wrong(`rates[${index}].atMs`, said`must be ${from} or later, after the previous change has finished`);
-    if (atMs >= untilMs) wrong(`rates[${index}].atMs`, said`must be before untilMs`);
+      reject(`rates[${index}].atMs`, said`must be ${from} or later, after the previous change has finished`);
+    if (atMs >= untilMs) reject(`rates[${index}].atMs`, said`must be before untilMs`);
     from = atMs + Math.max(1, overMs);
   }
 };
@@ -344,24 +348,24 @@ export const WORKLOAD: ObjectField = object<WrittenWorkload>(
       PROBES_MAX,
       PROBE,
     ),
-    apps: made('recordings of the applications in a saved run', (value, path) =>
+    apps: generated('recordings of the applications in a saved run', (value, path) =>
       readAs(listOf(APP_RECORDING, APPS_MAX), value, path),
     ),
-    outside: made('recordings of the outside clients of an interactive run', (value, path) =>
+    outside: generated('recordings of the outside clients of an interactive run', (value, path) =>
       readAs(listOf(OUTSIDE, OUTSIDE_CLIENTS_MAX), value, path),
     ),
   },
-  (workload, { wrong }) => {
+  (workload, { reject }) => {
     const { clients = [], probes = [], apps = [], outside = [] } = workload;
     const seen = new Set<string>();
     for (const [part, all] of Object.entries({ clients, probes, apps, outside })) {
       for (const [index, one] of all.entries()) {
-        if (seen.has(one.name)) wrong(`${part}[${index}].name`, said`'${one.name}' is specified twice`);
+        if (seen.has(one.name)) reject(`${part}[${index}].name`, said`'${one.name}' is specified twice`);
         seen.add(one.name);
       }
     }
     if (clients.some(({ kind }) => kind === 'reader') && readableKeys(clients as readonly ClientSpec[]).length === 0) {
-      wrong('clients', said`a reader requires a client that writes registers without ttlMs`);
+      reject('clients', said`a reader requires a client that writes registers without ttlMs`);
     }
     return workload;
   },

@@ -81,8 +81,8 @@ const ACCEPTANCE = object<Acceptance>(
   'A finding that does not fail the check.',
   { id: needed({ ...text('The id of the finding.', RULE_IDS), isLookedUp: true }), reason: needed(REASON) },
   ({ id, reason }, place) => {
-    if (!RULE_IDS.includes(id)) place.wrong('id', unknownName(said`finding`, id, RULE_IDS));
-    if (reason.trim() === '') place.wrong('reason', said`must not be empty`);
+    if (!RULE_IDS.includes(id)) place.reject('id', unknownName(said`finding`, id, RULE_IDS));
+    if (reason.trim() === '') place.reject('reason', said`must not be empty`);
     return { id, reason: reason.trim() };
   },
 );
@@ -101,7 +101,7 @@ const ACCEPTED = object<Accepted>(
   (accepted, place) => {
     accepted.findings?.forEach(({ id }, index, all) => {
       if (all.findIndex((other) => other.id === id) < index)
-        place.wrong(`findings[${index}].id`, said`is specified twice`);
+        place.reject(`findings[${index}].id`, said`is specified twice`);
     });
     return accepted;
   },
@@ -139,23 +139,24 @@ const checkSyntax = (config: Config, place: ValidationContext): Config => {
   const parts = [require].flat();
   const wrong = parts.findIndex((_, index) => isRefused(() => parseRequirements(parts.slice(0, index + 1).join(','))));
   if (wrong >= 0)
-    place.wrong(
+    place.reject(
       typeof require === 'string' ? 'require' : `require[${wrong}]`,
       said`invalid or repeated requirement in '${parts[wrong] ?? ''}'; expected survives=1machine, rpo<=1s, lost<=0.1% or rto<=15s`,
     );
   for (const [index, pattern] of [config.progress ?? []].flat().entries()) {
     const problem = patternProblem(pattern);
-    if (problem !== null) place.wrong(typeof config.progress === 'string' ? 'progress' : `progress[${index}]`, problem);
+    if (problem !== null)
+      place.reject(typeof config.progress === 'string' ? 'progress' : `progress[${index}]`, problem);
   }
   if (config.size !== undefined)
-    readSize({ data: '1TB', ...config.size }, (field, what) => place.wrong(`size.${field}`, what));
+    readSize({ data: '1TB', ...config.size }, (field, what) => place.reject(`size.${field}`, what));
   if (within !== undefined && isRefused(() => parseTime(within, 'within')))
-    place.wrong('within', said`must be a duration from 1s to 60m, such as 90s`);
+    place.reject('within', said`must be a duration from 1s to 60m, such as 90s`);
   if (budget !== undefined && isRefused(() => parseBudget(budget)))
-    place.wrong('budget', said`must be a duration such as 60s, 5m or 1h`);
+    place.reject('budget', said`must be a duration such as 60s, 5m or 1h`);
   for (const key of ['slowDns', 'dnsTtl'] as const) {
     if (isRefused(() => parseDnsTime(config[key] ?? '0s', key)))
-      place.wrong(key, said`must be a duration from 0s to 600s, such as 3s or 500ms`);
+      place.reject(key, said`must be a duration from 0s to 600s, such as 3s or 500ms`);
   }
   return config;
 };

@@ -18,7 +18,7 @@ import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
 import { ANYTHING, TEXT, like, listOf } from '../../../sim/schema/stored.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { readingFile } from '../../../sim/schema/problems.ts';
-import { made, orNull } from '../../../sim/schema/field.ts';
+import { generated, orNull } from '../../../sim/schema/field.ts';
 import { flag } from '../../../sim/schema/parameters.ts';
 import { STATE, classLike } from '../../../sim/explore/campaignFile.ts';
 import type { ShardPart } from '../documents/exploreDocument.ts';
@@ -57,13 +57,13 @@ export const readShardPart = (value: unknown, origin: string): ShardPart =>
         target: TEXT,
         own: listOf(like({}, { flag: TEXT, hash: TEXT }), OWN_MAX),
         shrinks: flag(''),
-        run: made('', readRunInOrder),
+        run: generated('', readRunInOrder),
         state: STATE,
         shrunk: ANYTHING,
       },
       { isStored: flag('') },
     );
-    const shrunk = made('', (item, path) => readShrunk(item, path, part.run));
+    const shrunk = generated('', (item, path) => readShrunk(item, path, part.run));
     return { ...part, shrunk: readAs(listOf(orNull(shrunk), part.state.groups.length), part.shrunk, 'shard.shrunk') };
   });
 

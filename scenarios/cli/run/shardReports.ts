@@ -7,7 +7,7 @@ import { parseJson } from '../../node/io/parseJson.ts';
 import { differentBinaries } from '../../node/runner/ownCode.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { ANYTHING, TEXT, count, record } from '../../../sim/schema/stored.ts';
-import type { Fields } from '../../../sim/schema/field.ts';
+import type { SchemaFields } from '../../../sim/schema/field.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 import type { ShardHead } from '../documents/campaignDocument.ts';
 
@@ -106,7 +106,11 @@ const SHARDS_MAX = 99_999;
 /**
  * Validates a report's `shard` field: the fields of `ShardHead`, the required fields in `more`, and any in `optional`.
  */
-export const readShard = <Part extends ShardHead>(value: unknown, more: Fields, optional: Fields = {}): Part => {
+export const readShard = <Part extends ShardHead>(
+  value: unknown,
+  more: SchemaFields,
+  optional: SchemaFields = {},
+): Part => {
   const part = readAs<Part>(
     record(
       {

@@ -1,6 +1,6 @@
 /** The OpenAPI description of the control API. `openapi.json` in the package is a copy of it. */
 import { LIVE_EVENTS } from '../../../sim/live/liveEvents.ts';
-import type { Fields, ObjectField } from '../../../sim/schema/field.ts';
+import type { ObjectField, SchemaFields } from '../../../sim/schema/field.ts';
 import { record } from '../../../sim/schema/stored.ts';
 import { type Schema, schemaOf } from '../../../sim/validate/jsonSchema.ts';
 import { ENTRY } from '../../../sim/validate/planFields.ts';
@@ -113,7 +113,7 @@ const inlined = (field: ObjectField): Schema => {
   return JSON.parse(JSON.stringify(root, resolve)) as Schema;
 };
 
-const requestOf = (method: Route['method'], takes: Fields | 'step'): Schema => {
+const requestOf = (method: Route['method'], takes: SchemaFields | 'step'): Schema => {
   const schema = inlined(takes === 'step' ? { ...ENTRY, fields: STEP_FIELDS } : record({}, takes));
   const properties = Object.entries(schema['properties'] as Schema);
   if (properties.length === 0) return {};

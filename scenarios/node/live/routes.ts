@@ -3,7 +3,7 @@ import { MS_PER_MINUTE } from '../../../engine/core/units.ts';
 import { WORK_NAME } from '../../../sim/app/outside/arrivals.ts';
 import { WORK_RESULTS, type WorkResult } from '../../../sim/results/recordings.ts';
 import type { Step } from '../../../sim/index.ts';
-import { type Fields, needed } from '../../../sim/schema/field.ts';
+import { type SchemaFields, needed } from '../../../sim/schema/field.ts';
 import { name, target, text, whole } from '../../../sim/schema/parameters.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import type { LiveDeployment } from './liveDeployment.ts';
@@ -14,7 +14,7 @@ export interface Route {
   readonly path: string;
   readonly summary: string;
   /** The fields of a POST's JSON body or a GET's query, or `'step'` for a plan step, which the run validates. */
-  readonly takes: Fields | 'step';
+  readonly takes: SchemaFields | 'step';
   /** The name of the reply's schema. */
   readonly returns:
     | 'State'
@@ -33,14 +33,14 @@ export interface Route {
 const HOUR_MS = 60 * MS_PER_MINUTE;
 const AFTER = whole('', 'only events with a greater id count', { max: Number.MAX_SAFE_INTEGER });
 
-export const WAIT_OPTIONS: Fields = {
+export const WAIT_OPTIONS: SchemaFields = {
   node: name('only events about this server count'),
   after: AFTER,
   timeoutMs: whole('ms', 'the real time after which the request fails (default: 60000)', { max: HOUR_MS }),
 };
-export const SKIPPED: Fields[string] = whole('ms', 'the simulated time to skip', { max: HOUR_MS });
+export const SKIPPED: SchemaFields[string] = whole('ms', 'the simulated time to skip', { max: HOUR_MS });
 
-export const PROGRESS_FIELDS: Fields = {
+export const PROGRESS_FIELDS: SchemaFields = {
   work: needed(WORK_NAME),
   result: needed(text('how the attempt has ended, or `finished` if there will be no further one', WORK_RESULTS)),
 };

@@ -8,7 +8,7 @@ import { bytes } from '../../../engine/core/bytes.ts';
 import type { AdminTask } from '../../../sim/client/cluster/clusterAdmin.ts';
 import { adminScript } from '../../../sim/fault/clusterKinds.ts';
 import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
-import { type CommandWord, isNodeIdOf, wordsToSend } from '../../../sim/schema/commandWords.ts';
+import { type CommandWord, isNodeIdOf, resolveArgv } from '../../../sim/schema/commandWords.ts';
 import { findKind } from '../../../sim/fault/kinds.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
 import { type OutcomeReporter, isUnauthenticated, numberOf } from '../../../sim/fault/injection.ts';
@@ -358,7 +358,7 @@ const FAULTS: Readonly<Record<StepKindName, Strike>> = {
     );
     if (isNodeIdOf(unknown)) return UNKNOWN_ROLE(unknown.idOf);
     return (
-      wordsToSend(words as readonly CommandWord[], (target) => {
+      resolveArgv(words as readonly CommandWord[], (target) => {
         const process = parts.processes(target)?.[0];
         return process === undefined ? null : parts.nodeIdOf(process);
       }) ?? 'nobody'

@@ -5,7 +5,7 @@
 import { isBytes } from '../../../engine/core/bytes.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { type Field, made } from '../../schema/field.ts';
+import { type Field, generated } from '../../schema/field.ts';
 import { type Parameter, name, text } from '../../schema/parameters.ts';
 import { readAs } from '../../schema/readField.ts';
 import { ANYTHING, count, listOf, record } from '../../schema/stored.ts';
@@ -64,11 +64,11 @@ const readResults = (value: unknown, path: string): readonly WorkResult[] => {
 export const WORK_NAME: Parameter = { ...text('the name of the work, as reports show it'), min: 1 };
 
 export const OUTSIDE: Field = record(
-  { name: name(''), zone: name(''), arrivals: made('', readArrivals) },
+  { name: name(''), zone: name(''), arrivals: generated('', readArrivals) },
   {
     heard: listOf(count(0, 0xffff_ffff), ARRIVALS_MAX),
-    skipped: made('', readSkips),
+    skipped: generated('', readSkips),
     progress: PROGRESS,
-    results: made('', readResults),
+    results: generated('', readResults),
   },
 );

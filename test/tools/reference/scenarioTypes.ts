@@ -1,7 +1,7 @@
 /** Generates the types of scenario files from their schema, so that an invalid scenario does not compile. */
 import type { Parameter } from '../../../sim/schema/parameters.ts';
 import { TARGETS } from '../../../sim/fault/targetRows.ts';
-import type { Field, Fields, ObjectField, Variants } from '../../../sim/schema/field.ts';
+import type { Field, ObjectField, SchemaFields, Variants } from '../../../sim/schema/field.ts';
 import { SCENARIO } from '../../../sim/validate/scenarioFields.ts';
 
 interface Module {
@@ -133,7 +133,7 @@ const nameOf = (field: ObjectField, user: Output): string => {
   return known;
 };
 
-const linesOf = (fields: Fields, output: Output): readonly { readonly says: string; readonly line: string }[] =>
+const linesOf = (fields: SchemaFields, output: Output): readonly { readonly says: string; readonly line: string }[] =>
   Object.entries(fields)
     .filter(([, field]) => field.type !== 'made')
     .map(([name, field]) => ({
@@ -141,7 +141,7 @@ const linesOf = (fields: Fields, output: Output): readonly { readonly says: stri
       line: `readonly ${name}${field.isNeeded === true ? '' : '?'}: ${typeOf(field, output)}`,
     }));
 
-const unionOf = (fields: Fields, { by, rows }: Variants, output: Output): string =>
+const unionOf = (fields: SchemaFields, { by, rows }: Variants, output: Output): string =>
   rows
     .map(({ name, needs, refuses, fields: own }) => {
       const members = Object.entries(fields)

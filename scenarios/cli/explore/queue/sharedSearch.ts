@@ -21,7 +21,7 @@ import type { OwnModules } from '../../../node/runner/ownModules.ts';
 import type { SeedSetup } from '../../../node/runner/seedPool.ts';
 import { TEXT, like, listOf, record } from '../../../../sim/schema/stored.ts';
 import { readAs } from '../../../../sim/schema/readField.ts';
-import { made } from '../../../../sim/schema/field.ts';
+import { generated } from '../../../../sim/schema/field.ts';
 
 export const PREFIX: string = 'faultline';
 const SEARCHES: string = `${PREFIX}:searches`;
@@ -120,7 +120,7 @@ export const publish = async (client: Redis, text: string): Promise<void> => {
 export const fetchSetup = async (client: Redis, name: string, own: OwnModules): Promise<SeedSetup> => {
   const text = await client.get(`${PREFIX}:setup:${name}`);
   if (text === null) throw new ScenarioError(said`the search has expired after a day of inactivity`);
-  const app = made('', (item, path): AppSpec => {
+  const app = generated('', (item, path): AppSpec => {
     const { code, settings } = readAs<{ readonly code: string; readonly settings: AppSettings }>(APP, item, path);
     const ours = (own.apps ?? []).find((one) => appCode(one).hash === code);
     if (ours === undefined) throw new ScenarioError(said`${path}: this application was not passed to this worker`);
@@ -129,7 +129,7 @@ export const fetchSetup = async (client: Redis, name: string, own: OwnModules): 
   const { apps, ...setup } = readAs<Omit<SeedSetup, 'own'> & { readonly apps: readonly AppSpec[] }>(
     record({
       scenarios: listOf(
-        made('', (item, path) => readSavedRun(item, path).scenario),
+        generated('', (item, path) => readSavedRun(item, path).scenario),
         LIST_MAX,
       ),
       planted: listOf(TEXT, LIST_MAX),
