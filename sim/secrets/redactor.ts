@@ -27,7 +27,7 @@ export const URL_PASSWORD: RegExp = /(\b[a-z][a-z0-9+.-]{0,30}:\/\/[^\s:/@]{0,20
 const URL_TOKEN = /(\b[a-z][a-z0-9+.-]{0,30}:\/\/)[\w.~%-]{16,400}(?=@)/gi;
 
 /** Matches text that introduces a password, such as `requirepass` or `password=`. */
-const ANNOUNCED = new RegExp(
+const PASSWORD_PREFIX = new RegExp(
   `(?:${[
     String.raw`(?:requirepass|\wauth|-pass|password|\bauth(?:\s+default)?|auth-pass\s+\S+|\s-a)["',]*\s+(?:is\s+|-\s+)?`,
     String.raw`(?:pass(?:word|wd|phrase)?|pwd|pw|auth|secret|token|_key)\\?["']?\s*[:=]\s*`,
@@ -104,7 +104,7 @@ export class Redactor {
               const before = rest.slice(Math.max(0, at - CONTEXT_LENGTH), at);
               const isWhole =
                 !WORD_BEFORE.test(before) && !WORD_AFTER.test(rest.slice(at + form.length, at + form.length + 2));
-              return isWhole && (strength === 'word' || ANNOUNCED.test(before)) ? replacement : form;
+              return isWhole && (strength === 'word' || PASSWORD_PREFIX.test(before)) ? replacement : form;
             }),
       text,
     );
