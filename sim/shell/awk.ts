@@ -4,19 +4,19 @@
  *
  * Source: POSIX, "awk". Debian has mawk. Only in BusyBox does a carriage return separate fields like a blank.
  */
-import { type Expression, expressionOf } from './shellExpressions.ts';
-import { escaped, linesOf, textOf } from './shellText.ts';
+import { type ShellRegex, compileRegex } from './shellExpressions.ts';
+import { decodeToolEscapes, linesOf, textOf } from './shellText.ts';
 import type { ShellWork } from './shellWork.ts';
-import { Options, type Tool, type ToolPlace, printed, withText } from './tool.ts';
+import { Options, type Tool, type ToolContext, printed, withText } from './tool.ts';
 
 type Value = string | number;
 type Term = () => Value;
 type Action = () => void;
 
-const SIGNS_MAX = 300;
+const TOKENS_MAX = 300;
 const INTEGER_MAX = 2_147_483_647;
 /** Matches one awk token. A slash begins a regular expression unless it follows a value. */
-const SIGN = /"(?:\\.|[^"\\])*"|(?<![\w)"] *)\/(?:\\.|[^/\\\n])+\/|\w+|[=!<>+]=|!~|&&|\|\||\+\+|[^ \t]/g;
+const TOKEN = /"(?:\\.|[^"\\])*"|(?<![\w)"] *)\/(?:\\.|[^/\\\n])+\/|\w+|[=!<>+]=|!~|&&|\|\||\+\+|[^ \t]/g;
 const KEYWORDS =
   /^(?:BEGIN|END|if|else|print|printf|exit|next|getline|g?sub|for|while|do|in|function|delete|length|RS|ORS|FNR|FILENAME|ENVIRON|IGNORECASE)$/;
 
@@ -48,7 +48,7 @@ const difference = (left: Value, right: Value): number =>
 
 /** Compiles an awk program into closures and runs it. Throws `SyntaxError` for unsupported constructs. */
 class Awk {
-  private readonly left: string[];
+  private readonly tokens: string[];
   private readonly variables: Map<string, Value>;
   private readonly work: ShellWork;
   private readonly blanks: RegExp;
@@ -59,20 +59,20 @@ class Awk {
   private fields: string[] = [];
   private end: 'next' | 'exit' | null = null;
 
-  constructor(program: string, variables: Map<string, Value>, { work, isBusyBox }: ToolPlace) {
+  constructor(program: string, variables: Map<string, Value>, { work, isBusyBox }: ToolContext) {
     this.blanks = isBusyBox ? /[ \t\r]+/ : /[ \t]+/;
-    this.left = [...(program.match(SIGN) ?? [])].reverse();
+    this.tokens = [...(program.match(TOKEN) ?? [])].reverse();
     this.variables = variables;
     this.work = work;
-    if (this.left.length > SIGNS_MAX) throw new SyntaxError('too long');
+    if (this.tokens.length > TOKENS_MAX) throw new SyntaxError('too long');
   }
 
   run(text: string): string {
     const rules = { BEGIN: [] as Action[], line: [] as Action[], END: [] as Action[] };
-    for (this.skip(); this.left.length > 0; this.skip()) {
-      const when = this.takes('BEGIN') ? 'BEGIN' : this.takes('END') ? 'END' : 'line';
-      const pattern = this.left.at(-1) === '{' ? () => 1 : this.either();
-      const action = this.left.at(-1) === '{' ? this.statement() : () => this.print(this.line);
+    for (this.skip(); this.tokens.length > 0; this.skip()) {
+      const when = this.accept('BEGIN') ? 'BEGIN' : this.accept('END') ? 'END' : 'line';
+      const pattern = this.tokens.at(-1) === '{' ? () => 1 : this.parseOr();
+      const action = this.tokens.at(-1) === '{' ? this.statement() : () => this.print(this.line);
       rules[when].push(() => isTrue(pattern()) && action());
     }
     this.lines = linesOf(text);
@@ -87,7 +87,7 @@ class Awk {
   }
 
   private all(actions: readonly Action[]): void {
-    this.work.looked(actions.length);
+    this.work.chargeScan(actions.length);
     for (const action of actions) if (this.end === null) action();
   }
 
@@ -100,7 +100,7 @@ class Awk {
   }
 
   private setField(index: number, text: string): void {
-    this.work.looked(text.length);
+    this.work.chargeScan(text.length);
     if (index > 0) {
       this.fields.splice(index - 1, 1, text);
       this.line = this.fields.join(this.separator);
@@ -125,75 +125,75 @@ class Awk {
   }
 
   private print(text: string): void {
-    this.work.made(text.length + 1);
+    this.work.chargeText(text.length + 1);
     this.output.push(text);
   }
 
-  private takes(sign: string): boolean {
-    return this.left.at(-1) === sign && this.left.pop() !== undefined;
+  private accept(token: string): boolean {
+    return this.tokens.at(-1) === token && this.tokens.pop() !== undefined;
   }
 
-  private expect(sign: string): void {
-    if (!this.takes(sign)) throw new SyntaxError(`${sign} is missing`);
+  private expect(token: string): void {
+    if (!this.accept(token)) throw new SyntaxError(`${token} is missing`);
   }
 
   private skip(): void {
-    while (/^[;\n]$/.test(this.left.at(-1) ?? '')) this.left.pop();
+    while (/^[;\n]$/.test(this.tokens.at(-1) ?? '')) this.tokens.pop();
   }
 
   private get isAtEnd(): boolean {
-    return /^[;\n}]$/.test(this.left.at(-1) ?? ';');
+    return /^[;\n}]$/.test(this.tokens.at(-1) ?? ';');
   }
 
-  private expression(pattern: string): Expression {
-    const expression = expressionOf(pattern, { program: 'awk', isExtended: true }, this.work);
+  private expression(pattern: string): ShellRegex {
+    const expression = compileRegex(pattern, { program: 'awk', isExtended: true }, this.work);
     if (expression === null) throw new SyntaxError('unsupported expression');
     return expression;
   }
 
   /** Parses a regular expression, written as `/text/` or `"text"`. */
-  private pattern(): Expression {
-    const sign = this.left.pop() ?? '';
-    if (!/^["/]./.test(sign)) throw new SyntaxError('a pattern is missing');
-    return this.expression(sign.startsWith('"') ? escaped(sign.slice(1, -1)) : sign.slice(1, -1));
+  private pattern(): ShellRegex {
+    const token = this.tokens.pop() ?? '';
+    if (!/^["/]./.test(token)) throw new SyntaxError('a pattern is missing');
+    return this.expression(token.startsWith('"') ? decodeToolEscapes(token.slice(1, -1)) : token.slice(1, -1));
   }
 
   private statement(): Action {
     this.skip();
-    if (this.takes('{')) {
+    if (this.accept('{')) {
       const actions: Action[] = [];
-      for (this.skip(); !this.takes('}'); this.skip()) actions.push(this.statement());
+      for (this.skip(); !this.accept('}'); this.skip()) actions.push(this.statement());
       return () => this.all(actions);
     }
-    if (this.takes('if')) {
-      const condition = this.single();
+    if (this.accept('if')) {
+      const condition = this.parsePrimary();
       const then = this.statement();
       this.skip();
-      const otherwise = this.takes('else') ? this.statement() : () => {};
+      const otherwise = this.accept('else') ? this.statement() : () => {};
       return () => (isTrue(condition()) ? then() : otherwise());
     }
-    const action = this.plain();
+    const action = this.parseSimpleStatement();
     if (!this.isAtEnd) throw new SyntaxError('the statement continues');
     return action;
   }
 
-  private plain(): Action {
-    const word = this.left.pop() ?? '';
+  private parseSimpleStatement(): Action {
+    const word = this.tokens.pop() ?? '';
     if (word === 'exit' || word === 'next') return () => void (this.end = word);
     if (word === 'getline') return () => void this.read();
     if (word === 'sub' || word === 'gsub') return this.substitution(word === 'gsub');
     if (word === 'print') {
-      const terms = this.isAtEnd ? [() => this.line] : [this.joined()];
-      while (this.takes(',')) terms.push(this.joined());
+      const terms = this.isAtEnd ? [() => this.line] : [this.parseConcatenation()];
+      while (this.accept(',')) terms.push(this.parseConcatenation());
       return () => this.print(terms.map((term) => term()).join(this.separator));
     }
-    const operator = this.left.pop() ?? '';
+    const operator = this.tokens.pop() ?? '';
     if (!/^[A-Za-z_]/.test(word) || KEYWORDS.test(word) || !['=', '+=', '++'].includes(operator))
       throw new SyntaxError('unsupported statement');
-    const term = operator === '++' ? () => 1 : this.either();
+    const term = operator === '++' ? () => 1 : this.parseOr();
     return () => {
       const value = operator === '=' ? term() : exact(numberOf(this.variables.get(word) ?? 0) + numberOf(term()));
-      this.work.kept(String(value).length);
+      this.work.checkSize(String(value).length);
       this.variables.set(word, value);
     };
   }
@@ -202,110 +202,111 @@ class Awk {
     this.expect('(');
     const pattern = this.pattern();
     this.expect(',');
-    const put = this.joined();
-    const hasTarget = this.takes(',');
+    const put = this.parseConcatenation();
+    const hasTarget = this.accept(',');
     if (hasTarget) this.expect('$');
-    const target = hasTarget ? this.single() : () => 0;
+    const target = hasTarget ? this.parsePrimary() : () => 0;
     this.expect(')');
     return () => {
       const index = numberOf(target());
       const text = pattern.replaced(this.field(index), isGlobal, ({ texts: [whole = ''] }) => {
         const piece = String(put()).replaceAll('&', () => whole);
-        this.work.made(piece.length);
+        this.work.chargeText(piece.length);
         return piece;
       });
       this.setField(index, text);
     };
   }
 
-  private either(): Term {
-    const left = this.both();
-    if (!this.takes('||')) return left;
-    const right = this.either();
+  private parseOr(): Term {
+    const left = this.parseAnd();
+    if (!this.accept('||')) return left;
+    const right = this.parseOr();
     return () => Number(isTrue(left()) || isTrue(right()));
   }
 
-  private both(): Term {
+  private parseAnd(): Term {
     const left = this.comparison();
-    if (!this.takes('&&')) return left;
-    const right = this.both();
+    if (!this.accept('&&')) return left;
+    const right = this.parseAnd();
     return () => Number(isTrue(left()) && isTrue(right()));
   }
 
   private comparison(): Term {
-    const left = this.joined();
-    const sign = this.left.at(-1) ?? '';
-    const holds = COMPARISONS.get(sign);
-    if (holds === undefined && sign !== '~' && sign !== '!~') return left;
-    this.left.pop();
+    const left = this.parseConcatenation();
+    const token = this.tokens.at(-1) ?? '';
+    const holds = COMPARISONS.get(token);
+    if (holds === undefined && token !== '~' && token !== '!~') return left;
+    this.tokens.pop();
     if (holds === undefined) {
       const pattern = this.pattern();
-      return () => Number((pattern.find(String(left())) !== null) === (sign === '~'));
+      return () => Number((pattern.find(String(left())) !== null) === (token === '~'));
     }
-    const right = this.joined();
+    const right = this.parseConcatenation();
     return () => Number(holds.includes(difference(left(), right())));
   }
 
   /** Parses a concatenation of adjacent values. */
-  private joined(): Term {
+  private parseConcatenation(): Term {
     const terms = [this.sum()];
-    while (/^["$(\w]/.test(this.left.at(-1) ?? '')) terms.push(this.sum());
+    while (/^["$(\w]/.test(this.tokens.at(-1) ?? '')) terms.push(this.sum());
     return terms.length === 1 ? (terms[0] as Term) : () => terms.map((term) => term()).join('');
   }
 
   private sum(): Term {
     let term = this.remainder();
-    while (/^[-+]$/.test(this.left.at(-1) ?? '')) {
-      const [left, sign, right] = [term, this.left.pop(), this.remainder()];
-      term = () => exact(numberOf(left()) + numberOf(right()) * (sign === '+' ? 1 : -1));
+    while (/^[-+]$/.test(this.tokens.at(-1) ?? '')) {
+      const [left, token, right] = [term, this.tokens.pop(), this.remainder()];
+      term = () => exact(numberOf(left()) + numberOf(right()) * (token === '+' ? 1 : -1));
     }
     return term;
   }
 
   private remainder(): Term {
-    const left = this.single();
-    if (!this.takes('%')) return left;
-    const right = this.single();
+    const left = this.parsePrimary();
+    if (!this.accept('%')) return left;
+    const right = this.parsePrimary();
     return () => exact(numberOf(left()) % numberOf(right()));
   }
 
-  private single(): Term {
-    if (/^\/./.test(this.left.at(-1) ?? '')) {
+  private parsePrimary(): Term {
+    if (/^\/./.test(this.tokens.at(-1) ?? '')) {
       const pattern = this.pattern();
       return () => Number(pattern.find(this.line) !== null);
     }
-    const sign = this.left.pop() ?? '';
-    if (sign === '$' || sign === '!') {
-      const inner = this.single();
-      return sign === '$' ? () => this.field(numberOf(inner())) : () => Number(!isTrue(inner()));
+    const token = this.tokens.pop() ?? '';
+    if (token === '$' || token === '!') {
+      const inner = this.parsePrimary();
+      return token === '$' ? () => this.field(numberOf(inner())) : () => Number(!isTrue(inner()));
     }
-    if (sign === '(') {
-      const inner = this.either();
+    if (token === '(') {
+      const inner = this.parseOr();
       this.expect(')');
       return inner;
     }
-    if (/^"./.test(sign)) return () => escaped(sign.slice(1, -1));
-    if (/^\d+$/.test(sign)) return () => Number(sign);
-    if (!/^[A-Za-z_]/.test(sign) || KEYWORDS.test(sign) || this.left.at(-1) === '(')
+    if (/^"./.test(token)) return () => decodeToolEscapes(token.slice(1, -1));
+    if (/^\d+$/.test(token)) return () => Number(token);
+    if (!/^[A-Za-z_]/.test(token) || KEYWORDS.test(token) || this.tokens.at(-1) === '(')
       throw new SyntaxError('unsupported value');
-    return () => (sign === 'NR' ? this.count : sign === 'NF' ? this.fields.length : (this.variables.get(sign) ?? ''));
+    return () =>
+      token === 'NR' ? this.count : token === 'NF' ? this.fields.length : (this.variables.get(token) ?? '');
   }
 }
 
-export const awk: Tool = (args, input, place) => {
+export const awk: Tool = (args, input, context) => {
   const options = Options.of(args, 'F:v:');
   if (options === null) return null;
   const [program = '', ...paths] = options.operands;
   const variables = new Map<string, Value>(
     [...options.values('v'), ...options.values('F').map((value) => `FS=${value}`)].map((word) => [
       word.slice(0, word.indexOf('=')),
-      escaped(word.slice(word.indexOf('=') + 1)),
+      decodeToolEscapes(word.slice(word.indexOf('=') + 1)),
     ]),
   );
-  return withText(paths, input, place, (text) => {
-    if (place.unknown.sourceIn(text) !== null) return printed(text);
+  return withText(paths, input, context, (text) => {
+    if (context.unknown.sourceIn(text) !== null) return printed(text);
     try {
-      return printed(new Awk(program, variables, place).run(text));
+      return printed(new Awk(program, variables, context).run(text));
     } catch (error) {
       if (error instanceof SyntaxError) return null;
       throw error;

@@ -6,9 +6,9 @@
  * Source: POSIX, "Utilities"; GNU coreutils and BusyBox for their usual options.
  */
 import { textOf } from './shellText.ts';
-import { DONE, Options, type Tool, type ToolPlace, type ToolResult, failure, printed, textAt } from './tool.ts';
+import { DONE, Options, type Tool, type ToolContext, type ToolResult, failure, printed, textAt } from './tool.ts';
 
-type Action = (path: string, options: Options, place: ToolPlace) => ToolResult | null;
+type Action = (path: string, options: Options, context: ToolContext) => ToolResult | null;
 
 const LONG = {
   force: 'f',
@@ -26,7 +26,7 @@ const LONG = {
 const overall = (
   results: readonly (ToolResult | null)[],
   options: Options,
-  { unknown }: ToolPlace,
+  { unknown }: ToolContext,
 ): ToolResult | null => {
   const result = results.findLast((one) => one?.status !== 0) ?? DONE;
   return results.includes(null) ? null : { ...result, output: options.has('v') ? unknown.mark('-v') : '' };
@@ -34,18 +34,18 @@ const overall = (
 
 const forEach =
   (letters: string, action: Action): Tool =>
-  (args, _input, place) => {
+  (args, _input, context) => {
     const options = Options.of(args, letters, LONG);
     if (options === null) return null;
     if (options.operands.length === 0) return options.has('f') ? DONE : failure();
     return overall(
-      options.operands.map((path) => action(path, options, place)),
+      options.operands.map((path) => action(path, options, context)),
       options,
-      place,
+      context,
     );
   };
 
-const isMissing = (path: string, { files }: ToolPlace): boolean =>
+const isMissing = (path: string, { files }: ToolContext): boolean =>
   files.isComplete(path) && !files.isDirectory(path) && files.at(path) === null;
 
 const makeDirectory: Action = (path, options, { files }) => {
@@ -58,10 +58,10 @@ const makeDirectory: Action = (path, options, { files }) => {
   return isReported ? null : DONE;
 };
 
-const remove: Action = (path, options, place) => {
-  if (isMissing(path, place)) return options.has('f') ? DONE : failure();
-  if (place.files.isDirectory(path) && !options.has('rR')) return failure();
-  place.files.remove(path);
+const remove: Action = (path, options, context) => {
+  if (isMissing(path, context)) return options.has('f') ? DONE : failure();
+  if (context.files.isDirectory(path) && !options.has('rR')) return failure();
+  context.files.remove(path);
   return DONE;
 };
 
@@ -71,28 +71,28 @@ const touch: Action = (path, _options, { files }) => {
   return isReported ? null : DONE;
 };
 
-type Transfer = (from: string, to: string, options: Options, place: ToolPlace) => ToolResult | null;
+type Transfer = (from: string, to: string, options: Options, context: ToolContext) => ToolResult | null;
 
 /** Creates a tool like `cp`, which takes sources and a target that may be a directory. */
 const transfer =
   (letters: string, action: Transfer): Tool =>
-  (args, _input, place) => {
+  (args, _input, context) => {
     const options = Options.of(args, letters, LONG);
     const target = options?.operands.pop();
     if (options === null || target === undefined || options.operands.length === 0) return null;
-    const isInto = place.files.isDirectory(target) || (target.endsWith('/') && !place.files.isComplete(target));
+    const isInto = context.files.isDirectory(target) || (target.endsWith('/') && !context.files.isComplete(target));
     if (!isInto && (options.operands.length > 1 || target.endsWith('/'))) return null;
     const nameOf = (path: string): string => /([^/]*)\/*$/.exec(path)?.[1] ?? '';
     return overall(
-      options.operands.map((from) => action(from, isInto ? `${target}/${nameOf(from)}` : target, options, place)),
+      options.operands.map((from) => action(from, isInto ? `${target}/${nameOf(from)}` : target, options, context)),
       options,
-      place,
+      context,
     );
   };
 
-const copied = (from: string, to: string, isDeep: boolean, place: ToolPlace): ToolResult | null => {
-  const { files } = place;
-  if (isMissing(from, place) || files.absolute(from) === files.absolute(to)) return failure();
+const copyPath = (from: string, to: string, isDeep: boolean, context: ToolContext): ToolResult | null => {
+  const { files } = context;
+  if (isMissing(from, context) || files.absolute(from) === files.absolute(to)) return failure();
   if (!files.isDirectory(from)) {
     if (files.at(from) === null || files.isDirectory(to)) return null;
     const isReported = files.lacksDirectory(to);
@@ -106,14 +106,14 @@ const copied = (from: string, to: string, isDeep: boolean, place: ToolPlace): To
   return DONE;
 };
 
-const copy: Transfer = (from, to, options, place) =>
-  options.has('n') && place.files.at(to) !== null ? DONE : copied(from, to, options.has('rRa'), place);
+const copy: Transfer = (from, to, options, context) =>
+  options.has('n') && context.files.at(to) !== null ? DONE : copyPath(from, to, options.has('rRa'), context);
 
-const move: Transfer = (from, to, options, place) => {
-  if (place.files.isDirectory(to) || place.files.absolute(from) === place.files.absolute(to)) return null;
-  if (options.has('n') && place.files.at(to) !== null) return DONE;
-  const result = copied(from, to, true, place);
-  if (result?.status === 0) place.files.remove(from);
+const move: Transfer = (from, to, options, context) => {
+  if (context.files.isDirectory(to) || context.files.absolute(from) === context.files.absolute(to)) return null;
+  if (options.has('n') && context.files.at(to) !== null) return DONE;
+  const result = copyPath(from, to, true, context);
+  if (result?.status === 0) context.files.remove(from);
   return result;
 };
 
@@ -128,21 +128,21 @@ const link: Transfer = (from, to, options, { files }) => {
 const install: Tool = (args, ...rest) =>
   (args.includes('-d')
     ? forEach('dm:o:g:', makeDirectory)
-    : transfer('Dpvm:o:g:', (from, to, options, place) => {
-        if (options.has('D')) place.files.makeDirectory(`${to}/..`);
-        return copied(from, to, false, place);
+    : transfer('Dpvm:o:g:', (from, to, options, context) => {
+        if (options.has('D')) context.files.makeDirectory(`${to}/..`);
+        return copyPath(from, to, false, context);
       }))(args, ...rest);
 
 /** Models `chown`, `chgrp` and `chmod`, which succeed unless a file is known to be missing. */
-const changeAccess: Tool = (args, _input, place) => {
+const changeAccess: Tool = (args, _input, context) => {
   const [, ...paths] = args.filter((word) => !word.startsWith('-'));
-  return paths.some((path) => place.unknown.sourceIn(path) === null && isMissing(path, place)) ? failure() : DONE;
+  return paths.some((path) => context.unknown.sourceIn(path) === null && isMissing(path, context)) ? failure() : DONE;
 };
 
-const concatenate: Tool = (args, input, place) => {
+const concatenate: Tool = (args, input, context) => {
   const paths = Options.of(args, '')?.operands;
   if (paths === undefined) return args.some((word) => /^-[^-AbeEnstTuv]/.test(word)) ? failure() : null;
-  const texts = (paths.length === 0 ? ['-'] : paths).map((path) => (path === '-' ? input() : textAt(path, place)));
+  const texts = (paths.length === 0 ? ['-'] : paths).map((path) => (path === '-' ? input() : textAt(path, context)));
   return { ...(texts.includes(null) ? failure() : DONE), output: texts.join('') };
 };
 
@@ -156,8 +156,8 @@ const tee: Tool = (args, input, { files }) => {
   return printed(text);
 };
 
-const list: Tool = (args, _input, place) => {
-  const { files, isBusyBox } = place;
+const list: Tool = (args, _input, context) => {
+  const { files, isBusyBox } = context;
   const options = Options.of(args, '1A');
   if (options === null) return null;
   const [path = '.', other] = options.operands;
@@ -165,7 +165,7 @@ const list: Tool = (args, _input, place) => {
     const names = files.list(path)?.filter((name) => options.has('A') || !name.startsWith('.'));
     return names === undefined ? null : printed(textOf(names));
   }
-  if (other === undefined && isMissing(path, place)) return failure(isBusyBox ? 1 : 2);
+  if (other === undefined && isMissing(path, context)) return failure(isBusyBox ? 1 : 2);
   const areFiles = options.operands.every((one) => !files.isDirectory(one) && files.at(one) !== null);
   return areFiles ? printed(textOf(options.operands.toSorted())) : null;
 };

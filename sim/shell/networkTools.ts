@@ -10,9 +10,9 @@ import { isAddress } from '../topology/addresses.ts';
 import { TOOL_PROGRAM } from './programs.ts';
 import { runCli } from './redisCli.ts';
 import { textOf } from './shellText.ts';
-import type { Link, Running } from './surroundings.ts';
-import { DONE, FAILED, Options, type ToolPlace, type ToolResult, printed } from './tool.ts';
-import type { Waits } from './waits.ts';
+import type { Coroutine, ScriptConnection } from './surroundings.ts';
+import { DONE, FAILED, Options, type ToolContext, type ToolResult, printed } from './tool.ts';
+import type { ScriptWaits } from './waits.ts';
 
 /** How long a program takes to start. */
 const SPAWN_MS = 5;
@@ -33,7 +33,7 @@ const LOOKUPS: readonly string[] = ['getent', 'dig', 'nslookup', 'host'];
 const PORT_CHECKS: readonly string[] = ['nc', 'ncat', 'netcat', 'ping'];
 
 /** The names of the programs that use the network, other than redis-cli. */
-export const ASKING: readonly string[] = [...LOOKUPS, ...PORT_CHECKS];
+export const NETWORK_PROGRAMS: readonly string[] = [...LOOKUPS, ...PORT_CHECKS];
 
 const UNIT_MS: Readonly<Record<string, number>> = { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: SLEEP_MS_MAX };
 
@@ -45,22 +45,22 @@ export const durationMsOf = (word: string): number | null => {
 };
 
 export class NetworkTools {
-  readonly waits: Waits;
-  private readonly place: ToolPlace;
+  readonly waits: ScriptWaits;
+  private readonly context: ToolContext;
 
-  constructor(waits: Waits, place: ToolPlace) {
+  constructor(waits: ScriptWaits, context: ToolContext) {
     this.waits = waits;
-    this.place = place;
+    this.context = context;
   }
 
   static has(name: string): boolean {
-    return name === 'sleep' || ASKING.includes(name) || TOOL_PROGRAM.test(name);
+    return name === 'sleep' || NETWORK_PROGRAMS.includes(name) || TOOL_PROGRAM.test(name);
   }
 
   /** Runs `sleep` or a network tool. Returns null if the call is not supported. */
-  *run(name: string, args: readonly string[], input: () => string): Running<ToolResult | null> {
-    const { waits, place } = this;
-    if (place.unknown.sourceIn(args.join('')) !== null) return null;
+  *run(name: string, args: readonly string[], input: () => string): Coroutine<ToolResult | null> {
+    const { waits, context } = this;
+    if (context.unknown.sourceIn(args.join('')) !== null) return null;
     if (name === 'sleep') {
       const durationMs = args.length === 1 ? durationMsOf(args[0] ?? '') : null;
       if (durationMs !== null) yield* waits.sleep(Math.max(SPAWN_MS, durationMs));
@@ -73,12 +73,12 @@ export class NetworkTools {
       waits,
       input,
       connect: (host, port) => this.connect(host, port),
-      variable: (variable) => place.values.exported(variable),
+      variable: (variable) => context.values.exported(variable),
     });
   }
 
   /** Whether the port accepts a connection. */
-  *isOpen(host: string, port: number): Running<boolean> {
+  *isOpen(host: string, port: number): Coroutine<boolean> {
     const link = yield* this.connect(host, port);
     if (typeof link !== 'string') link.close();
     return typeof link !== 'string';
@@ -88,7 +88,7 @@ export class NetworkTools {
    * Runs `wait-for-it host:port -t seconds`. Returns whether the port opened in time, or null for unsupported
    * arguments.
    */
-  *waitFor(args: readonly string[]): Running<boolean | null> {
+  *waitFor(args: readonly string[]): Coroutine<boolean | null> {
     const options = Options.of(args, 'sqh:p:t:', { strict: 's', quiet: 'q', host: 'h', port: 'p', timeout: 't' });
     const [host = options?.value('h'), port = options?.value('p')] = options?.operands[0]?.split(':') ?? [];
     if (options === null || host === undefined || !/^\d+$/.test(port ?? '')) return null;
@@ -96,7 +96,7 @@ export class NetworkTools {
     return (yield* this.waits.within(limitMs, this.untilOpen(host, Number(port)))) ?? false;
   }
 
-  private *untilOpen(host: string, port: number): Running<true> {
+  private *untilOpen(host: string, port: number): Coroutine<true> {
     while (!(yield* this.isOpen(host, port))) yield* this.waits.sleep(1000);
     return true;
   }
@@ -105,22 +105,24 @@ export class NetworkTools {
    * Resolves a host name. The container's own names are in its /etc/hosts. Shorter forms of its pod's name are assumed
    * to resolve before the pod is ready, as they must have done at installation.
    */
-  private *addressesOf(name: string): Running<readonly string[]> {
-    const { waits, place } = this;
+  private *addressesOf(name: string): Coroutine<readonly string[]> {
+    const { waits, context } = this;
     if (isAddress(name)) return [name];
     if (name === 'localhost') return ['127.0.0.1'];
-    if (name === place.ownName || `${place.fullName}.`.startsWith(`${name}.`)) return [waits.around.address];
-    return yield* waits.for<readonly string[]>((done) => waits.around.lookUp(name.replace(/\.$/, ''), done));
+    if (name === context.ownName || `${context.fullName}.`.startsWith(`${name}.`)) return [waits.environment.address];
+    return yield* waits.for<readonly string[]>((done) => waits.environment.lookUp(name.replace(/\.$/, ''), done));
   }
 
-  private *connect(host: string, port: number): Running<Link | string> {
+  private *connect(host: string, port: number): Coroutine<ScriptConnection | string> {
     const [address] = yield* this.addressesOf(host);
     if (address === undefined) return UNKNOWN_NAME;
-    const link = yield* this.waits.for<Link | NetError>((done) => this.waits.around.open(address, port, done));
+    const link = yield* this.waits.for<ScriptConnection | NetError>((done) =>
+      this.waits.environment.open(address, port, done),
+    );
     return typeof link === 'string' ? (REASONS[link] ?? REFUSED) : link;
   }
 
-  private *lookUp(program: string, args: readonly string[]): Running<ToolResult | null> {
+  private *lookUp(program: string, args: readonly string[]): Coroutine<ToolResult | null> {
     const words = program === 'dig' ? args.filter((word) => !/^(?:\+.*|[Aa]|-4)$/.test(word)) : args;
     const [name, other] = program === 'getent' ? words.slice(1) : words;
     const isPlain =
@@ -152,7 +154,7 @@ export class NetworkTools {
     );
   }
 
-  private *netcat(args: readonly string[]): Running<ToolResult | null> {
+  private *netcat(args: readonly string[]): Coroutine<ToolResult | null> {
     const options = Options.of(args, 'zvn4w:');
     const [host = '', port = ''] = options?.operands ?? [];
     if (options?.has('z') !== true || !/^\d+$/.test(port)) return null;
@@ -160,7 +162,7 @@ export class NetworkTools {
     return isOpen === true ? DONE : FAILED;
   }
 
-  private *ping(args: readonly string[]): Running<ToolResult | null> {
+  private *ping(args: readonly string[]): Coroutine<ToolResult | null> {
     const options = Options.of(args, 'qn4c:w:W:');
     const [host] = options?.operands ?? [];
     if (options?.has('c') !== true || host === undefined) return null;
@@ -171,6 +173,9 @@ export class NetworkTools {
     if (link !== null && typeof link !== 'string') link.close();
     yield* this.waits.sleep(Math.max(0, Number(options.value('c')) - 1 || 0) * 1000);
     const isUp = link === REFUSED || (link !== null && typeof link !== 'string');
-    return printed(`PING ${host} (${address}): 56 data bytes\n${this.place.unknown.markWord('ping')}\n`, Number(!isUp));
+    return printed(
+      `PING ${host} (${address}): 56 data bytes\n${this.context.unknown.markWord('ping')}\n`,
+      Number(!isUp),
+    );
   }
 }

@@ -7,7 +7,7 @@ export const TOOL_PROGRAM: RegExp = /^(?:\/\S*\/)?(?:redis|valkey)-cli$/;
  * Prepends the server's name, as an image's entrypoint does, if the command is empty or begins with an option or
  * `.conf`.
  */
-export const prefixed = (words: readonly string[], program: string): readonly string[] => {
-  const [first = ''] = words;
-  return words.length === 0 || first.startsWith('-') || first.endsWith('.conf') ? [program, ...words] : words;
+export const withServerProgram = (argv: readonly string[], program: string): readonly string[] => {
+  const [first = ''] = argv;
+  return argv.length === 0 || first.startsWith('-') || first.endsWith('.conf') ? [program, ...argv] : argv;
 };

@@ -7,12 +7,12 @@
 import { ErrorReply, type Reply, Status, type VersionName, bytes, quote, versionOf } from '../../engine/index.ts';
 import { linesOf } from './shellText.ts';
 import { splitShellWords } from './shellWords.ts';
-import type { Link, Running } from './surroundings.ts';
+import type { Coroutine, ScriptConnection } from './surroundings.ts';
 import type { ToolResult } from './tool.ts';
-import type { Waits } from './waits.ts';
+import type { ScriptWaits } from './waits.ts';
 
 /** Opens a connection, or returns the system's message for why it cannot. */
-export type Connect = (host: string, port: number) => Running<Link | string>;
+export type Connect = (host: string, port: number) => Coroutine<ScriptConnection | string>;
 
 interface Call {
   /** The option values by name. A flag has an empty value. */
@@ -32,7 +32,7 @@ const WITHOUT_TIMEOUT: readonly VersionName[] = ['redis-6.2', 'redis-7.0', 'redi
 const WARNING = "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n";
 
 /** Parses redis-cli's arguments. Returns its error message if they are invalid, or null for an unmodelled option. */
-const callOf = (args: readonly string[], version: VersionName): Call | string | null => {
+const parseArguments = (args: readonly string[], version: VersionName): Call | string | null => {
   const options = new Map<string, string>();
   let at = 0;
   for (let word = args[at]; word?.startsWith('-') === true; word = args[++at]) {
@@ -87,25 +87,25 @@ export const printedReply = (reply: Reply, argv: readonly string[], options: Cal
 };
 
 /** The environment in which the modelled redis-cli runs. */
-export interface CliPlace {
-  readonly waits: Waits;
+export interface RedisCliContext {
+  readonly waits: ScriptWaits;
   readonly connect: Connect;
   variable(name: string): string | undefined;
   input(): string;
 }
 
 /** Runs the modelled redis-cli. Returns null if the call is not supported. */
-export function* runCli(args: readonly string[], place: CliPlace): Running<ToolResult | null> {
-  const { version } = place.waits.around;
-  const call = callOf(args, version);
+export function* runCli(args: readonly string[], context: RedisCliContext): Coroutine<ToolResult | null> {
+  const { version } = context.waits.environment;
+  const call = parseArguments(args, version);
   if (call === null || typeof call === 'string') return call === null ? null : { status: 1, output: '', errors: call };
   const { options, argv } = call;
-  const commands = argv.length > 0 ? [argv] : linesOf(place.input()).map((line) => splitShellWords(line) ?? []);
+  const commands = argv.length > 0 ? [argv] : linesOf(context.input()).map((line) => splitShellWords(line) ?? []);
   if (commands.some(([name = '']) => ENDLESS.test(name))) return null;
   const warning = options.has('-a') && !options.has('--no-auth-warning') ? WARNING : '';
   const [host, port] = [options.get('-h') ?? '127.0.0.1', Number.parseInt(options.get('-p') ?? PORT) || 0];
   const link =
-    (yield* place.waits.within(Number(options.get('-t') ?? 0) * 1000, place.connect(host, port))) ??
+    (yield* context.waits.within(Number(options.get('-t') ?? 0) * 1000, context.connect(host, port))) ??
     'Connection timed out';
   if (typeof link === 'string') {
     const product = versionOf(version).product === 'valkey' ? 'Valkey' : 'Redis';
@@ -113,20 +113,20 @@ export function* runCli(args: readonly string[], place: CliPlace): Running<ToolR
     return { status: Number(argv.length > 0), output: '', errors };
   }
   try {
-    const result = yield* converse(link, call, commands, place);
+    const result = yield* sendCommands(link, call, commands, context);
     return result && { ...result, errors: warning + result.errors };
   } finally {
     link.close();
   }
 }
 
-function* converse(
-  link: Link,
+function* sendCommands(
+  link: ScriptConnection,
   { options }: Call,
   commands: readonly (readonly string[])[],
-  { waits, variable }: CliPlace,
-): Running<(ToolResult & { readonly errors: string }) | null> {
-  const { version } = waits.around;
+  { waits, variable }: RedisCliContext,
+): Coroutine<(ToolResult & { readonly errors: string }) | null> {
+  const { version } = waits.environment;
   const ofValkey = versionOf(version).product === 'valkey' ? variable('VALKEYCLI_AUTH') : undefined;
   const password = options.get('-a') ?? ofValkey ?? variable('REDISCLI_AUTH');
   const [user, database = '0'] = [options.get('--user'), options.get('-n')];

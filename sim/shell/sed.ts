@@ -4,10 +4,10 @@
  *
  * Source: POSIX, "sed"; GNU sed for its usual options.
  */
-import { type Expression, type Match, expressionOf } from './shellExpressions.ts';
-import { escaped, linesOf } from './shellText.ts';
+import { type Match, type ShellRegex, compileRegex } from './shellExpressions.ts';
+import { decodeToolEscapes, linesOf } from './shellText.ts';
 import type { ShellWork } from './shellWork.ts';
-import { DONE, Options, type Tool, type ToolPlace, failure, printed, withText } from './tool.ts';
+import { DONE, Options, type Tool, type ToolContext, failure, printed, withText } from './tool.ts';
 
 /** The state of sed while it processes one input line. */
 interface Cycle {
@@ -36,16 +36,16 @@ const print = ({ output, line, lines, index, lastEnd }: Cycle, isEnded: boolean 
   void output.push(line + (index === lines.length - 1 && !isEnded ? lastEnd : '\n'));
 
 class SedReader {
-  private left: string;
+  private remaining: string;
   private readonly isExtended: boolean;
   private readonly isBusyBox: boolean;
   private readonly work: ShellWork;
   /** Whether the command that is being read has two addresses. */
   private hasRange = false;
 
-  constructor(script: string, isExtended: boolean, { work, isBusyBox }: ToolPlace) {
+  constructor(script: string, isExtended: boolean, { work, isBusyBox }: ToolContext) {
     this.isBusyBox = isBusyBox;
-    this.left = script;
+    this.remaining = script;
     this.isExtended = isExtended;
     this.work = work;
   }
@@ -53,13 +53,13 @@ class SedReader {
   /** Parses commands up to the script's end or a closing brace. Returns null if any command is not supported. */
   edits(depth: number = 0): Edit | null {
     const edits: Edit[] = [];
-    for (this.take(/^[\s;]*/); depth > 0 ? this.take(/^\}/) === null : this.left !== ''; this.take(/^[\s;]*/)) {
+    for (this.take(/^[\s;]*/); depth > 0 ? this.take(/^\}/) === null : this.remaining !== ''; this.take(/^[\s;]*/)) {
       const isChosen = this.range();
       const isNegated = this.take(/^\s*(!?)\s*/)?.[1] === '!';
       const edit = isChosen === null ? null : this.command(depth);
       if (isChosen === null || edit === null) return null;
       edits.push((cycle) => {
-        this.work.looked(1);
+        this.work.chargeScan(1);
         if (cycle.end === null && isChosen(cycle) !== isNegated) edit(cycle);
       });
     }
@@ -69,14 +69,14 @@ class SedReader {
   }
 
   private take(pattern: RegExp): RegExpExecArray | null {
-    const match = pattern.exec(this.left);
-    this.left = this.left.slice(match?.[0].length ?? 0);
+    const match = pattern.exec(this.remaining);
+    this.remaining = this.remaining.slice(match?.[0].length ?? 0);
     return match;
   }
 
   private range(): IsChosen | null {
     const [, from] = this.take(ADDRESS) ?? [];
-    this.hasRange = this.left.startsWith(',');
+    this.hasRange = this.remaining.startsWith(',');
     if (from === undefined) return () => true;
     const first = this.address(from);
     if (this.take(/^,/) === null) return from === '0' ? null : first;
@@ -104,9 +104,9 @@ class SedReader {
   }
 
   /** Compiles a regular expression. An empty pattern, which would reuse the previous expression, is not supported. */
-  private expression(pattern: string, ignoresCase: boolean): Expression | null {
+  private expression(pattern: string, ignoresCase: boolean): ShellRegex | null {
     const { isExtended, work } = this;
-    return pattern === '' ? null : expressionOf(pattern, { program: 'sed', isExtended, ignoresCase }, work);
+    return pattern === '' ? null : compileRegex(pattern, { program: 'sed', isExtended, ignoresCase }, work);
   }
 
   private command(depth: number): Edit | null {
@@ -121,9 +121,9 @@ class SedReader {
       /\\[^ntr\\\n]/.test(added)
     )
       return null;
-    const text = `${escaped(added.replaceAll('\\\n', '\n'))}\n`;
+    const text = `${decodeToolEscapes(added.replaceAll('\\\n', '\n'))}\n`;
     return (cycle) => {
-      this.work.made(added.length + 1);
+      this.work.chargeText(added.length + 1);
       if (letter === 'a') cycle.appended.push(text);
       else if (letter === 'i' || letter === 'c') cycle.output.push(text);
       else if (letter === 'p') print(cycle, this.isBusyBox);
@@ -157,7 +157,7 @@ class SedReader {
         : /^\\\d$/.test(piece)
           ? Number(piece[1])
           : /^\\[ntr]$/.test(piece)
-            ? escaped(piece)
+            ? decodeToolEscapes(piece)
             : piece.replace(/^\\/, ''),
     );
     return (cycle) => {
@@ -165,7 +165,7 @@ class SedReader {
       cycle.line = expression.replaced(cycle.line, flags.includes('g') || ordinal !== null, ({ texts }: Match) => {
         if (++count !== (ordinal ?? count)) return texts[0] ?? '';
         const text = pieces.map((piece) => (typeof piece === 'number' ? (texts[piece] ?? '') : piece));
-        for (const one of text) work.looked(one.length + 1);
+        for (const one of text) work.chargeScan(one.length + 1);
         return text.join('');
       });
       if (count > 0 && flags.includes('p')) print(cycle);
@@ -176,7 +176,7 @@ class SedReader {
 /**
  * Applies a sed script to a text. Text with unknown parts stays unknown, unless that part is the container's address.
  */
-const edited = (text: string, edit: Edit, isQuiet: boolean, { unknown }: ToolPlace): string => {
+const applyScript = (text: string, edit: Edit, isQuiet: boolean, { unknown }: ToolContext): string => {
   if (unknown.sourceIn(text) !== null && !unknown.isOwnAddress(text)) return text;
   const lines = linesOf(text);
   const lastEnd = text.endsWith('\n') ? '\n' : '';
@@ -195,7 +195,7 @@ const edited = (text: string, edit: Edit, isQuiet: boolean, { unknown }: ToolPla
 
 const LONG = { 'in-place': 'i', expression: 'e', quiet: 'n', 'regexp-extended': 'E', 'follow-symlinks': 'u' };
 
-export const sed: Tool = (args, input, place) => {
+export const sed: Tool = (args, input, context) => {
   // Text attached to `-i` is the suffix of a backup file.
   const inPlace = /^(-[nEr]*i)(.+)$/;
   const suffix = args.map((word) => inPlace.exec(word)?.[2]).find((found) => found !== undefined);
@@ -206,21 +206,22 @@ export const sed: Tool = (args, input, place) => {
   );
   if (options === null) return null;
   const script = options.has('e') ? options.values('e').join('\n') : (options.operands.shift() ?? '');
-  const edit = new SedReader(script, options.has('Er'), place).edits();
+  const edit = new SedReader(script, options.has('Er'), context).edits();
   const { operands: paths } = options;
-  if (edit === null || (place.isBusyBox && options.has('i') && /q\s*(?:[;}]|$)/m.test(script))) return null;
-  const result = (text: string): string => edited(text, edit, options.has('n'), place);
-  if (!options.has('i')) return withText(paths, input, place, (text) => printed(result(text)), place.isBusyBox ? 1 : 2);
-  if (paths.length === 0 || paths.some((path) => place.files.isDirectory(path))) return null;
+  if (edit === null || (context.isBusyBox && options.has('i') && /q\s*(?:[;}]|$)/m.test(script))) return null;
+  const result = (text: string): string => applyScript(text, edit, options.has('n'), context);
+  if (!options.has('i'))
+    return withText(paths, input, context, (text) => printed(result(text)), context.isBusyBox ? 1 : 2);
+  if (paths.length === 0 || paths.some((path) => context.files.isDirectory(path))) return null;
   let done = DONE;
   for (const path of paths) {
-    const file = place.files.at(path);
-    if (file === null && !place.files.isComplete(path) && !place.isLive) return null;
-    if (file === null) done = failure(place.isBusyBox ? 1 : 2);
+    const file = context.files.at(path);
+    if (file === null && !context.files.isComplete(path) && !context.isLive) return null;
+    if (file === null) done = failure(context.isBusyBox ? 1 : 2);
     if (file === null) continue;
-    place.work.looked(file.text.length);
-    if (suffix !== undefined) place.files.copy(path, path + suffix);
-    place.files.write(path, result(file.text));
+    context.work.chargeScan(file.text.length);
+    if (suffix !== undefined) context.files.copy(path, path + suffix);
+    context.files.write(path, result(file.text));
   }
   return done;
 };

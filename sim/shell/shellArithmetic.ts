@@ -4,15 +4,15 @@
  * Source: POSIX, "Arithmetic Expansion"; Bash, "Shell Arithmetic".
  */
 
-export interface Variables {
+export interface ArithmeticVariables {
   /** Whether the shell has `**`, `++`, `--`, the comma operator and `base#digits`. */
   readonly isExtended: boolean;
   get(name: string): string | undefined;
   set(name: string, value: string): void;
 }
 
-const SIGNS_MAX = 200;
-const SIGN = /\d+#\w+|\w+|\+\+|--|&&|\|\||\*\*|(?:<<|>>|[-+*/%<>=!&|^])=?|\S/g;
+const TOKENS_MAX = 200;
+const TOKEN = /\d+#\w+|\w+|\+\+|--|&&|\|\||\*\*|(?:<<|>>|[-+*/%<>=!&|^])=?|\S/g;
 const BITS = 64;
 
 type Term = () => bigint;
@@ -58,24 +58,25 @@ export const integerOf = (text: string): bigint | null => {
 
 /** Compiles an expression into closures, so that a branch that is not taken has no effect. Throws `SyntaxError`. */
 class Calculation {
-  private readonly left: string[];
-  private readonly variables: Variables;
+  private readonly tokens: string[];
+  private readonly variables: ArithmeticVariables;
 
-  constructor(text: string, variables: Variables) {
-    this.left = [...(text.match(SIGN) ?? [])].reverse();
+  constructor(text: string, variables: ArithmeticVariables) {
+    this.tokens = [...(text.match(TOKEN) ?? [])].reverse();
     this.variables = variables;
     const isExtension = (sign: string): boolean => /^(?:\*\*|\+\+|--|,)$|#/.test(sign);
-    if (this.left.length > SIGNS_MAX || (!variables.isExtended && this.left.some(isExtension))) throw new SyntaxError();
+    if (this.tokens.length > TOKENS_MAX || (!variables.isExtended && this.tokens.some(isExtension)))
+      throw new SyntaxError();
   }
 
   value(): bigint {
-    const term = this.left.length === 0 && this.variables.isExtended ? () => 0n : this.list();
-    if (this.left.length > 0) throw new SyntaxError();
+    const term = this.tokens.length === 0 && this.variables.isExtended ? () => 0n : this.list();
+    if (this.tokens.length > 0) throw new SyntaxError();
     return term();
   }
 
-  private takes(sign: string): boolean {
-    return this.left.at(-1) === sign && this.left.pop() !== undefined;
+  private accept(sign: string): boolean {
+    return this.tokens.at(-1) === sign && this.tokens.pop() !== undefined;
   }
 
   private valueOf(name: string): bigint {
@@ -84,48 +85,52 @@ class Calculation {
     return value;
   }
 
-  private assigned(name: string, value: bigint | boolean): bigint {
+  private assign(name: string, value: bigint | boolean): bigint {
     this.variables.set(name, String(wrapped(value)));
     return wrapped(value);
   }
 
   private list(): Term {
     const terms = [this.assignment()];
-    while (this.takes(',')) terms.push(this.assignment());
+    while (this.accept(',')) terms.push(this.assignment());
     return () => terms.reduce((_last, term) => term(), 0n);
   }
 
   private assignment(): Term {
     const [, operator] =
-      (isName(this.left.at(-1)) ? /^([-+*/%&|^]?|<<|>>)=$/.exec(this.left.at(-2) ?? '') : null) ?? [];
+      (isName(this.tokens.at(-1)) ? /^([-+*/%&|^]?|<<|>>)=$/.exec(this.tokens.at(-2) ?? '') : null) ?? [];
     if (operator !== undefined) {
-      const [, name = ''] = this.left.splice(-2);
+      const [, name = ''] = this.tokens.splice(-2);
       const operation = LEVELS.find((level) => level.has(operator))?.get(operator);
       const term = this.assignment();
-      return () => this.assigned(name, operation?.(this.valueOf(name), term) ?? term());
+      return () => this.assign(name, operation?.(this.valueOf(name), term) ?? term());
     }
-    const condition = this.joined(0);
-    if (!this.takes('?')) return condition;
+    const condition = this.parseBinary(0);
+    if (!this.accept('?')) return condition;
     const one = this.list();
-    if (!this.takes(':')) throw new SyntaxError();
+    if (!this.accept(':')) throw new SyntaxError();
     const other = this.assignment();
     return () => (condition() === 0n ? other() : one());
   }
 
-  private joined(rank: number): Term {
+  private parseBinary(rank: number): Term {
     const level = LEVELS[rank];
     if (level === undefined) return this.power();
-    let term = this.joined(rank + 1);
-    while (level.has(this.left.at(-1) ?? '')) {
-      const [left, operation, right] = [term, level.get(this.left.pop() ?? '') as Operation, this.joined(rank + 1)];
+    let term = this.parseBinary(rank + 1);
+    while (level.has(this.tokens.at(-1) ?? '')) {
+      const [left, operation, right] = [
+        term,
+        level.get(this.tokens.pop() ?? '') as Operation,
+        this.parseBinary(rank + 1),
+      ];
       term = () => wrapped(operation(left(), right));
     }
     return term;
   }
 
   private power(): Term {
-    const base = this.single();
-    if (!this.takes('**')) return base;
+    const base = this.parseUnary();
+    if (!this.accept('**')) return base;
     const exponent = this.power();
     return () => {
       const [factor, count] = [base(), exponent()];
@@ -134,24 +139,24 @@ class Calculation {
     };
   }
 
-  private single(): Term {
-    const sign = this.left.pop() ?? '';
+  private parseUnary(): Term {
+    const sign = this.tokens.pop() ?? '';
     if (/^[-+!~]$/.test(sign)) {
-      const term = this.single();
+      const term = this.parseUnary();
       return () => wrapped(sign === '-' ? -term() : sign === '+' ? term() : sign === '~' ? ~term() : term() === 0n);
     }
-    if ((sign === '++' || sign === '--') && isName(this.left.at(-1))) {
-      const name = this.left.pop() ?? '';
-      return () => this.assigned(name, this.valueOf(name) + (sign === '++' ? 1n : -1n));
+    if ((sign === '++' || sign === '--') && isName(this.tokens.at(-1))) {
+      const name = this.tokens.pop() ?? '';
+      return () => this.assign(name, this.valueOf(name) + (sign === '++' ? 1n : -1n));
     }
     if (sign === '(') {
       const term = this.list();
-      if (!this.takes(')')) throw new SyntaxError();
+      if (!this.accept(')')) throw new SyntaxError();
       return term;
     }
     if (isName(sign)) {
-      const step = this.takes('++') ? 1n : this.takes('--') ? -1n : 0n;
-      return () => (step === 0n ? this.valueOf(sign) : this.assigned(sign, this.valueOf(sign) + step) - step);
+      const step = this.accept('++') ? 1n : this.accept('--') ? -1n : 0n;
+      return () => (step === 0n ? this.valueOf(sign) : this.assign(sign, this.valueOf(sign) + step) - step);
     }
     const value = integerOf(sign.replace(/^10#0*(?=\d+$)/, '').replace(/^16#/, '0x'));
     if (value === null) throw new SyntaxError();
@@ -160,7 +165,7 @@ class Calculation {
 }
 
 /** Evaluates an arithmetic expression. Returns null if it is unsupported or fails, as on a division by zero. */
-export const calculated = (text: string, variables: Variables): bigint | null => {
+export const evaluateArithmetic = (text: string, variables: ArithmeticVariables): bigint | null => {
   try {
     return new Calculation(text, variables).value();
   } catch (error) {

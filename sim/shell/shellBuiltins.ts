@@ -4,21 +4,21 @@
  *
  * Source: POSIX shell command language, "Special Built-In Utilities"; Bash, "Shell Builtin Commands".
  */
-import { echo, formatted } from './printing.ts';
+import { echo, printfOutput } from './printing.ts';
 import type { ShellExpansion } from './shellExpansion.ts';
 import { type Piece, splitFields } from './shellFields.ts';
 import type { ShellStreams } from './shellStreams.ts';
 import { type Status, UnknownStatus } from './shellText.ts';
 import { BLANKS, type ShellOption, type Variable } from './shellValues.ts';
-import { DONE, FAILED, Options, type ToolPlace, type ToolResult, failure, printed } from './tool.ts';
+import { DONE, FAILED, Options, type ToolContext, type ToolResult, failure, printed } from './tool.ts';
 
 /** Thrown to leave a shell, a function or a number of loops. After `exec`, the shell is gone and runs no trap. */
-export class Leaving extends Error {
+export class ControlTransfer extends Error {
   readonly what: 'exit' | 'exec' | 'return' | 'break' | 'continue';
   readonly status: Status;
   readonly loops: number;
 
-  constructor(what: Leaving['what'], status: Status, loops: number = 1) {
+  constructor(what: ControlTransfer['what'], status: Status, loops: number = 1) {
     super();
     this.what = what;
     this.status = status;
@@ -26,20 +26,20 @@ export class Leaving extends Error {
   }
 }
 
-export interface BuiltinPlace {
-  readonly place: ToolPlace;
+export interface BuiltinContext {
+  readonly place: ToolContext;
   readonly streams: ShellStreams;
   readonly words: ShellExpansion;
 }
 
 /** A shell builtin. It returns null if the call is not supported. */
-type Builtin = (args: readonly string[], shell: BuiltinPlace) => ToolResult | null;
+type Builtin = (args: readonly string[], shell: BuiltinContext) => ToolResult | null;
 
 const NAME = /^[A-Za-z_]\w*$/;
 
 const LETTERS: Readonly<Record<string, ShellOption>> = { e: 'errexit', u: 'nounset', a: 'allexport', f: 'noglob' };
-const OF_SET: readonly string[] = [...Object.values(LETTERS), 'pipefail'];
-const OF_SHOPT: readonly string[] = ['nocasematch', 'nullglob', 'dotglob', 'inherit_errexit'];
+const SET_OPTIONS: readonly string[] = [...Object.values(LETTERS), 'pipefail'];
+const SHOPT_OPTIONS: readonly string[] = ['nocasematch', 'nullglob', 'dotglob', 'inherit_errexit'];
 /** The `set` options that are ignored, because they affect only logging, traps or terminals. */
 const IGNORED: readonly string[] = 'x v m h E T xtrace verbose monitor errtrace functrace'.split(' ');
 
@@ -49,7 +49,7 @@ const IGNORED: readonly string[] = 'x v m h E T xtrace verbose monitor errtrace 
  */
 export const setOptions = (
   args: readonly string[],
-  place: ToolPlace,
+  place: ToolContext,
   others: string = '',
 ): readonly string[] | null => {
   const { options, dialect } = place.values;
@@ -59,9 +59,10 @@ export const setOptions = (
     for (const letter of letters.filter((one) => !others.includes(one))) {
       const name = letter === 'o' ? (args[++at] ?? '') : (LETTERS[letter] ?? letter);
       // dash has `pipefail` only since Debian 13.
-      const isKnown = IGNORED.includes(name) || (OF_SET.includes(name) && (name !== 'pipefail' || dialect.isExtended));
+      const isKnown =
+        IGNORED.includes(name) || (SET_OPTIONS.includes(name) && (name !== 'pipefail' || dialect.isExtended));
       if (!isKnown) place.skip(`set ${sign}${letter === 'o' ? `o ${name}` : letter}`);
-      if (OF_SET.includes(name)) options[sign === '-' ? 'add' : 'delete'](name as ShellOption);
+      if (SET_OPTIONS.includes(name)) options[sign === '-' ? 'add' : 'delete'](name as ShellOption);
     }
   }
   return at >= args.length ? null : args.slice(args[at] === '--' || args[at] === '-' ? at + 1 : at);
@@ -69,7 +70,7 @@ export const setOptions = (
 
 const set: Builtin = (args, { place }) => {
   const operands = setOptions(args, place);
-  const doubt = place.unknown.doubtIn(args.join(''));
+  const doubt = place.unknown.unboundedSourceIn(args.join(''));
   if (doubt !== null) place.skip(doubt);
   if (operands !== null && operands.join('\0') !== place.values.args.join('\0')) place.values.changes++;
   place.values.args = operands ?? place.values.args;
@@ -77,7 +78,7 @@ const set: Builtin = (args, { place }) => {
 };
 
 const shopt: Builtin = ([flag, ...names], { place: { values } }) => {
-  if ((flag !== '-s' && flag !== '-u') || !names.every((name) => OF_SHOPT.includes(name))) return null;
+  if ((flag !== '-s' && flag !== '-u') || !names.every((name) => SHOPT_OPTIONS.includes(name))) return null;
   for (const name of names) values.options[flag === '-s' ? 'add' : 'delete'](name as ShellOption);
   return DONE;
 };
@@ -87,7 +88,7 @@ const leave =
   ([given], { place: { values, unknown } }) => {
     const source = unknown.sourceIn(given ?? '');
     if ((what === 'return' && !values.mayReturn) || (source === null && !/^\d{1,9}$/.test(given ?? '0'))) return null;
-    throw new Leaving(
+    throw new ControlTransfer(
       what,
       source === null ? (given === undefined ? values.status : Number(given) % 256) : new UnknownStatus(source),
     );
@@ -97,16 +98,16 @@ const leaveLoop =
   (what: 'break' | 'continue'): Builtin =>
   ([count = '1'], { place: { values } }) => {
     if (values.loops === 0 || !/^[1-9]\d*$/.test(count)) return null;
-    throw new Leaving(what, 0, Math.min(values.loops, Number(count)));
+    throw new ControlTransfer(what, 0, Math.min(values.loops, Number(count)));
   };
 
 const shift: Builtin = ([count = '1'], { place: { values, work } }) => {
   if (!/^\d+$/.test(count)) return null;
   if (Number(count) > values.args.length) {
-    if (values.dialect.name === 'dash') throw new Leaving('exit', values.dialect.errorStatus);
+    if (values.dialect.name === 'dash') throw new ControlTransfer('exit', values.dialect.errorStatus);
     return FAILED;
   }
-  work.looked(values.args.length);
+  work.chargeScan(values.args.length);
   values.args = values.args.slice(Number(count));
   values.changes++;
   return DONE;
@@ -158,7 +159,7 @@ const read: Builtin = (args, { place, streams: { input } }) => {
   const [whole = '', line = '', end] =
     (options.has('r') ? /^([^\n]*)(\n?)/ : /^((?:\\[^]|[^\n])*)(\n?)/).exec(input.text) ?? [];
   input.text = input.text.slice(whole.length);
-  work.looked(whole.length);
+  work.chargeScan(whole.length);
   const pieces = (options.has('r') ? [line] : (line.match(/\\[^]?|[^\\]+/g) ?? [])).flatMap(
     (text): readonly Piece[] => {
       if (options.has('r') || !text.startsWith('\\')) return [{ kind: 'expanded', text }];
@@ -185,7 +186,7 @@ const read: Builtin = (args, { place, streams: { input } }) => {
       isRest ? text.slice(field?.start, stop) : (field?.text ?? (source === null ? '' : unknown.mark(source))),
     );
   }
-  return unknown.doubtIn(line) === null ? (end === '' ? FAILED : DONE) : null;
+  return unknown.unboundedSourceIn(line) === null ? (end === '' ? FAILED : DONE) : null;
 };
 
 const readLines: Builtin = (args, { place: { values, unknown }, streams }) => {
@@ -195,19 +196,19 @@ const readLines: Builtin = (args, { place: { values, unknown }, streams }) => {
     options?.has('t') ? line.replace('\n', '') : line,
   );
   values.setList(options?.operands[0] ?? 'MAPFILE', lines);
-  return options === null || unknown.doubtIn(text) !== null ? null : DONE;
+  return options === null || unknown.unboundedSourceIn(text) !== null ? null : DONE;
 };
 
 const print: Builtin = (args, { place }) => {
   const { values } = place;
   const name = values.dialect.isBash && args[0] === '-v' && NAME.test(args[1] ?? '') ? args[1] : undefined;
-  const text = formatted(name === undefined ? args : args.slice(2), values.dialect, place);
+  const text = printfOutput(name === undefined ? args : args.slice(2), values.dialect, place);
   if (name !== undefined) values.set(name, text ?? place.unknown.mark('printf'));
   return text === null ? null : printed(name === undefined ? text : '');
 };
 
 /** Converts the value of `(( … ))` or `let` to an exit status. Throws `UnknownStatus` if the value is unknown. */
-export const ofNumber = (number: string, { unknown }: ToolPlace): ToolResult =>
+export const arithmeticStatus = (number: string, { unknown }: ToolContext): ToolResult =>
   unknown.known(number) === '0' ? FAILED : DONE;
 
 export const BUILTINS: ReadonlyMap<string, Builtin> = new Map(
@@ -225,7 +226,7 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map(
     mapfile: readLines,
     readarray: readLines,
     cd: changeDirectory,
-    let: (args, { words, place }) => ofNumber(args.map((text) => words.calculate(text)).at(-1) ?? '0', place),
+    let: (args, { words, place }) => arithmeticStatus(args.map((text) => words.calculate(text)).at(-1) ?? '0', place),
     echo: (args, { place }) => echo(args, place.values.dialect, place),
     printf: print,
   } satisfies Record<string, Builtin>),
@@ -240,7 +241,7 @@ export interface Declaration {
 }
 
 /** Parses a call of `export`, `local`, `readonly` or `declare`. Returns null if it is not supported. */
-export const declarationOf = ([command, ...args]: readonly string[], { values }: ToolPlace): Declaration | null => {
+export const declarationOf = ([command, ...args]: readonly string[], { values }: ToolContext): Declaration | null => {
   const { dialect, scopes } = values;
   const letters = command === 'export' ? 'n' : command === 'readonly' ? 'aA' : 'aAirxg';
   const options = Options.of(args, dialect.isBash ? letters : '');

@@ -6,29 +6,29 @@
 import { type Sentence, said } from '../../engine/core/said.ts';
 import type { ImageShell } from '../topology/startScript.ts';
 import { type Dialect, dialectOf, dialectOfSh } from './dialects.ts';
-import { ASKING, NetworkTools, durationMsOf } from './networkTools.ts';
-import { type Failure, failureOf, isFragment } from './processes/failures.ts';
+import { NETWORK_PROGRAMS, NetworkTools, durationMsOf } from './networkTools.ts';
+import { type ScriptFailure, failureOf, isFragment } from './processes/failures.ts';
 import { lastCommands } from './processes/lastCommands.ts';
 import { ProcessTree, isInit, lineageOf } from './processes/processTree.ts';
 import { inForeground, isDaemon } from './processes/serverSettings.ts';
-import { type Trial, isEndless } from './processes/trial.ts';
-import { SERVER_PROGRAM, TOOL_PROGRAM, prefixed } from './programs.ts';
-import { BUILTINS, Leaving, setOptions } from './shellBuiltins.ts';
+import { type SignalTrial, isEndless } from './processes/trial.ts';
+import { SERVER_PROGRAM, TOOL_PROGRAM, withServerProgram } from './programs.ts';
+import { BUILTINS, ControlTransfer, setOptions } from './shellBuiltins.ts';
 import type { ShellExpansion } from './shellExpansion.ts';
 import { type ContainerFiles, ShellFiles, type StartFile } from './shellFiles.ts';
 import { ShellStreams } from './shellStreams.ts';
 import { ShellProblem, readScript } from './shellSyntax.ts';
-import { tested } from './shellTest.ts';
+import { evaluateTest } from './shellTest.ts';
 import { type Status, UnknownStatus, UnknownTexts } from './shellText.ts';
 import { QUERIES, TOOLS, WITHOUT_EFFECT } from './shellTools.ts';
-import type { Script, Step } from './shellTree.ts';
+import type { Pipeline, ShellScript } from './shellTree.ts';
 import { BLANKS, ShellValues, exportedVariable } from './shellValues.ts';
 import { ShellWork } from './shellWork.ts';
-import type { Running, Surroundings } from './surroundings.ts';
-import { DONE, type ToolPlace, type ToolResult, failure, printed } from './tool.ts';
-import { Waits } from './waits.ts';
+import type { Coroutine, ScriptEnvironment } from './surroundings.ts';
+import { DONE, type ToolContext, type ToolResult, failure, printed } from './tool.ts';
+import { ScriptWaits } from './waits.ts';
 
-export interface Container extends ContainerFiles {
+export interface ShellContainer extends ContainerFiles {
   readonly variables: ReadonlyMap<string, string>;
   /** Whether the platform adds this variable, whose value is not known yet. */
   hasVariableLater?(name: string): boolean;
@@ -40,30 +40,30 @@ export interface Container extends ContainerFiles {
   /** The image's `/bin/sh`. Absent if it is not known. */
   readonly sh?: ImageShell | undefined;
   /** The network and clock of a live run. If absent, other servers are assumed to be up, with unknown replies. */
-  readonly surroundings?: Surroundings;
+  readonly surroundings?: ScriptEnvironment;
   /** The signal or crash experiment. If present, the script is interpreted beyond the start of its server. */
-  readonly trial?: Trial;
+  readonly trial?: SignalTrial;
 }
 
 /** An unsupported construct that the interpreter skipped. */
-export interface Skipped {
+export interface SkippedConstruct {
   readonly construct: string;
   readonly line: number;
 }
 
 /** Thrown when only the server is left running, to unwind every script that led to it. */
-export class Ended extends Error {}
+export class ScriptFinished extends Error {}
 
 /** Thrown to stop interpreting a background job. */
-class Abandoned extends Error {}
+class JobAbandoned extends Error {}
 
 /**
  * The interpreter functions that commands call. `isTested` means that the status is a condition, so `set -e` does not
  * apply.
  */
 interface Shell {
-  script(script: Script, isTested: boolean): Running<Status>;
-  subshell(running: Running<Status>): Running<Status>;
+  script(script: ShellScript, isTested: boolean): Coroutine<Status>;
+  subshell(coroutine: Coroutine<Status>): Coroutine<Status>;
   words(): ShellExpansion;
 }
 
@@ -86,22 +86,29 @@ const WRAPPERS: ReadonlyMap<string, number> = new Map([
   ['su-exec', 1],
 ]);
 /** Matches the wrapper options that do not affect the wrapped command. `WITH_VALUE` matches those that take a value. */
-const OF_WRAPPER =
+const WRAPPER_OPTION =
   /^(?:command -p|time -p|nice -\d+|sudo -E|setsid -w|tini -[gsvw]+|dumb-init (?:-c|--single-child)|setpriv --.*)$/;
 const WITH_VALUE = /^(?:exec -a|nice -n|sudo -[ug]|setpriv --re[ug]id)$/;
 /** The directories of `PATH`. */
-const PROGRAMS: readonly string[] = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
+const PATH_DIRECTORIES: readonly string[] = [
+  '/usr/local/sbin',
+  '/usr/local/bin',
+  '/usr/sbin',
+  '/usr/bin',
+  '/sbin',
+  '/bin',
+];
 /** Unmodelled programs that are assumed to succeed, even in a condition, since a script may wait for them. */
 const ASSUMED: readonly string[] = ['curl', 'kill'];
 /** The programs that accept any arguments, including arguments with unknown values. */
-const PASSING: readonly string[] = [...WITHOUT_EFFECT, 'echo', 'printf', 'chown', 'chgrp', 'chmod'];
+const ACCEPTS_UNKNOWN_ARGS: readonly string[] = [...WITHOUT_EFFECT, 'echo', 'printf', 'chown', 'chgrp', 'chmod'];
 const SETTINGS_FILE = /^[\w./-]+\.(?:conf|acl)$/;
 /** Variables of the shell and of the image whose values are not modelled. */
 const UNKNOWN_VARIABLE = /^(?:[$!-]|HOME|PPID|LINENO|(?:REDIS|VALKEY)_VERSION)$/;
 const UNKNOWN_IN_BASH = /^(?:BASH_VERSION|BASHPID|FUNCNAME|PIPESTATUS|OSTYPE|EPOCHSECONDS|SECONDS)$/;
 
 /** The files in which a container finds its own name. */
-const providedFiles = ({ ownName, fullName = ownName, surroundings }: Container): ReadonlyMap<string, string> => {
+const providedFiles = ({ ownName, fullName = ownName, surroundings }: ShellContainer): ReadonlyMap<string, string> => {
   const [, namespace] = /\.([^.]+)\.svc\.cluster\.local$/.exec(fullName) ?? [];
   const names = [...new Set([fullName, ownName])].join('\t');
   return new Map(
@@ -117,30 +124,30 @@ const providedFiles = ({ ownName, fullName = ownName, surroundings }: Container)
 };
 
 export class ShellCommands {
-  readonly place: ToolPlace;
+  readonly place: ToolContext;
   readonly streams: ShellStreams;
   readonly processes: ProcessTree;
   /** The texts of all scripts that were run, including scripts that could not be parsed. */
   readonly scripts: Set<string> = new Set();
-  readonly skipped: Skipped[] = [];
-  readonly failures: Failure[] = [];
+  readonly skipped: SkippedConstruct[] = [];
+  readonly failures: ScriptFailure[] = [];
   server: readonly string[] | null = null;
   /** The variables of the shell that started the server. */
   variables: ReadonlyMap<string, string> = new Map();
   order: readonly string[] | null = null;
   looksUp = false;
   isWrapped = false;
-  private readonly container: Container;
+  private readonly container: ShellContainer;
   private readonly shell: Shell;
   private readonly network: NetworkTools | null;
   /** A cache of parsed scripts, keyed by dialect and text. */
-  private readonly trees: Map<string, Script> = new Map();
+  private readonly trees: Map<string, ShellScript> = new Map();
   private readonly sinceMs: number;
   private calls = 0;
   private jobs = 0;
   private isInBackground = false;
 
-  constructor(container: Container, files: ReadonlyMap<string, StartFile>, shell: Shell) {
+  constructor(container: ShellContainer, files: ReadonlyMap<string, StartFile>, shell: Shell) {
     const { ownName, fullName = ownName, surroundings: around, sh } = container;
     const work = new ShellWork();
     const skip = (construct: string): string => this.skip(construct);
@@ -163,7 +170,7 @@ export class ShellCommands {
     };
     this.processes = new ProcessTree(this.place.values);
     this.streams = new ShellStreams(this.place);
-    this.network = around === undefined ? null : new NetworkTools(new Waits(around, work), this.place);
+    this.network = around === undefined ? null : new NetworkTools(new ScriptWaits(around, work), this.place);
   }
 
   problem(message: Sentence): ShellProblem {
@@ -177,32 +184,32 @@ export class ShellCommands {
   }
 
   leaveJob(): void {
-    if (this.jobs > 0) throw new Abandoned();
+    if (this.jobs > 0) throw new JobAbandoned();
   }
 
   /** Stops interpretation at a command that never returns. Reports a problem if the script has started nothing. */
   waitForever(): never {
     this.leaveJob();
-    if (this.server !== null || this.order !== null) throw new Ended();
+    if (this.server !== null || this.order !== null) throw new ScriptFinished();
     throw this.problem(said`waits forever, and starts no server`);
   }
 
-  *isOpen(host: string, port: number): Running<boolean> {
+  *isOpen(host: string, port: number): Coroutine<boolean> {
     this.place.unknown.assumptions++;
     return this.network === null || (yield* this.network.isOpen(host, port));
   }
 
   /** Runs a background job (`&`). In a live run, the job is interpreted only up to its first wait. */
-  *inBackground({ commands: [first], operator }: Step, job: Running<Status>): Running<Status> {
+  *inBackground({ commands: [first], operator }: Pipeline, job: Coroutine<Status>): Coroutine<Status> {
     const was = this.isInBackground;
     this.isInBackground = this.place.isLive || first?.kind === 'simple';
     this.jobs++;
     try {
       const last = operator === ';' && first?.kind === 'simple' ? [first] : [];
-      const running = this.shell.subshell(this.processes.fork(job, last));
-      yield* this.container.trial?.job(this.processes, running) ?? running;
+      const coroutine = this.shell.subshell(this.processes.fork(job, last));
+      yield* this.container.trial?.job(this.processes, coroutine) ?? coroutine;
     } catch (error) {
-      if (!(error instanceof Abandoned)) throw error;
+      if (!(error instanceof JobAbandoned)) throw error;
     } finally {
       this.jobs--;
       this.isInBackground = was;
@@ -211,7 +218,7 @@ export class ShellCommands {
   }
 
   /** Runs a simple command. `mayBeFunction` is false after prefixes such as `command` and `exec`. */
-  *call(words: readonly string[], isTested: boolean, mayBeFunction: boolean = true): Running<Status> {
+  *call(words: readonly string[], isTested: boolean, mayBeFunction: boolean = true): Coroutine<Status> {
     if (++this.calls > CALLS_MAX) throw this.endless();
     try {
       const { values } = this.place;
@@ -227,29 +234,32 @@ export class ShellCommands {
       if (name === '.' || name === 'source') return yield* this.source(words, isTested);
       if (name === 'eval') return yield* this.evaluate(args.join(' '), isTested);
       if (WAIT_FOR.test(name)) return yield* this.waitFor(name, args);
-      if (/(?:^|\/)timeout$/.test(name)) return yield* this.processes.behind([name], this.timeout(args));
+      if (/(?:^|\/)timeout$/.test(name)) return yield* this.processes.runWithPrefix([name], this.timeout(args));
       if (/(?:^|\/)env$/.test(name)) return yield* this.shell.subshell(this.withVariables(args));
       const wrapped = this.wrapped(name, args);
-      if (wrapped === null) return yield* this.completed(words, this.resultOf(words));
+      if (wrapped === null) return yield* this.runAndEmit(words, this.resultOf(words));
       if (wrapped.length === 0) return 0;
-      const status = yield* this.processes.behind(words.slice(0, -wrapped.length), this.call(wrapped, isTested, false));
-      if (name === 'exec') throw new Leaving('exec', status);
+      const status = yield* this.processes.runWithPrefix(
+        words.slice(0, -wrapped.length),
+        this.call(wrapped, isTested, false),
+      );
+      if (name === 'exec') throw new ControlTransfer('exec', status);
       return status;
     } finally {
       this.calls--;
     }
   }
 
-  *evaluate(text: string, isTested: boolean): Running<Status> {
+  *evaluate(text: string, isTested: boolean): Coroutine<Status> {
     // A single unknown word can be passed on, but any other unknown text could contain any command.
-    if (this.place.unknown.doubtIn(text) !== null) return this.emit(['eval', text], null);
+    if (this.place.unknown.unboundedSourceIn(text) !== null) return this.emit(['eval', text], null);
     return yield* this.shell.script(this.read(text), isTested);
   }
 
   /** Runs a command and emits its result. If the command depends on unknown text, its output and status are unknown. */
-  *completed(words: readonly string[], running: Running<ToolResult | null>): Running<Status> {
+  *runAndEmit(words: readonly string[], coroutine: Coroutine<ToolResult | null>): Coroutine<Status> {
     try {
-      return this.emit(words, yield* running);
+      return this.emit(words, yield* coroutine);
     } catch (error) {
       if (!(error instanceof UnknownStatus)) throw error;
       const isSilent = /^(?:\[\[?|\(\(|test|let)$/.test(words[0] ?? '') || words.some((word) => /^-\w*q/.test(word));
@@ -269,7 +279,7 @@ export class ShellCommands {
     const { unknown, work } = this.place;
     const { line } = work;
     this.container.trial?.skipped();
-    const [text = ''] = unknown.spelled(given).split('\n', 1);
+    const [text = ''] = unknown.forDisplay(given).split('\n', 1);
     const construct = text.length > CONSTRUCT_LENGTH_MAX ? `${text.slice(0, CONSTRUCT_LENGTH_MAX)}…` : text;
     const isNew = !this.skipped.some((one) => one.construct === construct && one.line === line);
     if (isNew && this.skipped.length < SKIPPED_MAX) {
@@ -306,7 +316,7 @@ export class ShellCommands {
       return typeof values.status === 'number' ? String(values.status) : unknown.mark(values.status.message);
     if (name === '!' && trial !== undefined) return trial.lastJob;
     if (name === 'PWD') return files.directory;
-    if (name === 'PATH') return PROGRAMS.join(':');
+    if (name === 'PATH') return PATH_DIRECTORIES.join(':');
     if (name === 'RANDOM' && isExtended) return String(around?.random() ?? unknown.markWord('$RANDOM'));
     if (name === 'SECONDS' && isBash && around !== undefined)
       return String(Math.floor((around.nowMs() - this.sinceMs) / 1000));
@@ -323,7 +333,7 @@ export class ShellCommands {
     return (this.place.isLive ? given.replace(/^\n+/, '') : given).replaceAll('\r\n', '\n');
   }
 
-  private read(given: string): Script {
+  private read(given: string): ShellScript {
     const { values } = this.place;
     this.scripts.add(given);
     // A real shell treats the CR as part of the last word, but the deployed copy of the script may not have it.
@@ -338,19 +348,21 @@ export class ShellCommands {
   /** Returns the command that a wrapper such as `exec` runs, or null if this is not a supported wrapper call. */
   private wrapped(name: string, args: readonly string[]): readonly string[] | null {
     const short = name.replace(/^.*\//, '');
-    if (OWN_ENTRYPOINT.test(name) && this.scriptAt(name) === null) return prefixed(args, this.container.program);
+    if (OWN_ENTRYPOINT.test(name) && this.scriptAt(name) === null)
+      return withServerProgram(args, this.container.program);
     const before = WRAPPERS.get(short);
     if (before === undefined) return null;
     const first = args.findIndex(
       (word, index) => word === '--' || !(word.startsWith('-') || WITH_VALUE.test(`${short} ${args[index - 1]}`)),
     );
     const flags = (first < 0 ? args : args.slice(0, first)).filter((word) => word.startsWith('-'));
-    if (!flags.every((word) => [OF_WRAPPER, WITH_VALUE].some((known) => known.test(`${short} ${word}`)))) return null;
+    if (!flags.every((word) => [WRAPPER_OPTION, WITH_VALUE].some((known) => known.test(`${short} ${word}`))))
+      return null;
     return first < 0 ? [] : args.slice(first + before + (args[first] === '--' ? 1 : 0));
   }
 
   /** Runs `env`. The caller provides the subshell. */
-  private *withVariables(args: readonly string[]): Running<Status> {
+  private *withVariables(args: readonly string[]): Coroutine<Status> {
     const { values } = this.place;
     values.execute();
     let at = 0;
@@ -361,21 +373,23 @@ export class ShellCommands {
       else if (word === '-i') for (const one of values.all.keys()) values.unset(one);
       else if (word !== '--') this.skip(`env ${word.replace(/=.*/s, '')}`);
     }
-    return at < args.length ? yield* this.call(args.slice(at), false) : this.emit(['env'], this.local('env', []));
+    return at < args.length
+      ? yield* this.call(args.slice(at), false)
+      : this.emit(['env'], this.runLocalTool('env', []));
   }
 
-  private *timeout(args: readonly string[]): Running<Status> {
+  private *timeout(args: readonly string[]): Coroutine<Status> {
     const at = args.findIndex((word, index) => !word.startsWith('-') && !/^-[sk]$/.test(args[index - 1] ?? ''));
     const [limit = '', ...words] = at < 0 ? [] : args.slice(at);
     const limitMs = durationMsOf(limit);
     if (limitMs === null || words.length === 0) return this.emit(['timeout'], null);
-    const running = this.call(words, false, false);
-    if (this.network !== null) return (yield* this.network.waits.within(limitMs, running)) ?? TIMED_OUT;
+    const coroutine = this.call(words, false, false);
+    if (this.network !== null) return (yield* this.network.waits.within(limitMs, coroutine)) ?? TIMED_OUT;
     this.jobs++;
     try {
-      return yield* running;
+      return yield* coroutine;
     } catch (error) {
-      if (!(error instanceof Abandoned)) throw error;
+      if (!(error instanceof JobAbandoned)) throw error;
       return TIMED_OUT;
     } finally {
       this.jobs--;
@@ -383,7 +397,7 @@ export class ShellCommands {
   }
 
   /** Runs wait-for-it. Unless it is strict, it runs its command even if the port stays closed. */
-  private *waitFor(name: string, args: readonly string[]): Running<Status> {
+  private *waitFor(name: string, args: readonly string[]): Coroutine<Status> {
     const end = args.includes('--') ? args.indexOf('--') : args.length;
     const [own, words] = [args.slice(0, end), args.slice(end + 1)];
     const isOpen = this.network === null || (yield* this.network.waitFor(own));
@@ -393,7 +407,7 @@ export class ShellCommands {
     return words.length === 0 ? 0 : yield* this.call(words, false, false);
   }
 
-  private *invoke(body: Script, args: readonly string[], isTested: boolean): Running<Status> {
+  private *invoke(body: ShellScript, args: readonly string[], isTested: boolean): Coroutine<Status> {
     const { values } = this.place;
     const { scopes, loops } = values;
     scopes.push(new Map());
@@ -406,11 +420,11 @@ export class ShellCommands {
     }
   }
 
-  private *source([name, path = '', ...args]: readonly string[], isTested: boolean): Running<Status> {
+  private *source([name, path = '', ...args]: readonly string[], isTested: boolean): Coroutine<Status> {
     const text = this.place.files.at(path)?.text;
     if (text === undefined)
       throw this.problem(said`'${[name, path, ...args].join(' ')}' runs a script that is not in this file`);
-    if (this.place.unknown.doubtIn(text) !== null) return this.emit([`${name} ${path}`], null);
+    if (this.place.unknown.unboundedSourceIn(text) !== null) return this.emit([`${name} ${path}`], null);
     const hasArguments = args.length > 0 && this.place.values.dialect.isExtended;
     return yield* this.nested(this.read(text), hasArguments ? args : null, isTested);
   }
@@ -418,14 +432,14 @@ export class ShellCommands {
   /**
    * Runs a function body or sourced script, which `return` can end. If `args` is null, it keeps the caller's arguments.
    */
-  private *nested(script: Script, args: readonly string[] | null, isTested: boolean): Running<Status> {
+  private *nested(script: ShellScript, args: readonly string[] | null, isTested: boolean): Coroutine<Status> {
     const { values } = this.place;
     const { args: before, mayReturn } = values;
     Object.assign(values, { args: args ?? before, mayReturn: true });
     try {
-      return yield* this.followed(script, isTested);
+      return yield* this.runScript(script, isTested);
     } catch (error) {
-      if (!(error instanceof Leaving) || error.what !== 'return') throw error;
+      if (!(error instanceof ControlTransfer) || error.what !== 'return') throw error;
       return error.status;
     } finally {
       Object.assign(values, { args: args === null ? values.args : before, mayReturn });
@@ -436,7 +450,7 @@ export class ShellCommands {
    * Runs a nested script. Outside a live run nothing happens after the start, so even a background script is
    * interpreted up to its server.
    */
-  private *followed(script: Script, isTested: boolean): Running<Status> {
+  private *runScript(script: ShellScript, isTested: boolean): Coroutine<Status> {
     const was = this.isInBackground;
     this.isInBackground &&= this.place.isLive;
     try {
@@ -447,7 +461,7 @@ export class ShellCommands {
   }
 
   /** Runs `sh -c TEXT`, `sh FILE`, or a script that is piped into a shell. The caller provides the subshell. */
-  private *interpreter(dialect: Dialect, words: readonly string[]): Running<Status> {
+  private *interpreter(dialect: Dialect, words: readonly string[]): Coroutine<Status> {
     const { values, files, unknown } = this.place;
     const [name = '', ...given] = words;
     const args = given.filter((word, index) => index > 1 || !/^--(?:login|norc|noprofile)$/.test(word));
@@ -465,43 +479,43 @@ export class ShellCommands {
     if (text === undefined) throw this.problem(said`'${words.join(' ')}' runs a script that is not in this file`);
     values.name = (isInline ? rest.shift() : operand) ?? name;
     values.args = rest;
-    if (unknown.doubtIn(text) !== null) return this.emit([name], null);
+    if (unknown.unboundedSourceIn(text) !== null) return this.emit([name], null);
     const script = this.read(text);
     const last = isInline ? lastCommands(script, this.asRead(text), dialect) : [];
-    return yield* this.processes.run('shell', this.followed(script, false), last);
+    return yield* this.processes.run('shell', this.runScript(script, false), last);
   }
 
   /** Runs a builtin, a script in the container, or a program. Returns null if the command is not supported. */
-  private *resultOf(words: readonly string[]): Running<ToolResult | null> {
+  private *resultOf(words: readonly string[]): Coroutine<ToolResult | null> {
     const { place, streams } = this;
     const [name = '', ...args] = words;
     const builtin = BUILTINS.get(name);
     if (builtin !== undefined) return builtin(args, { place, streams, words: this.shell.words() });
-    if (name === '[' || name === '[[' || name === 'test') return yield* tested(words, place);
+    if (name === '[' || name === '[[' || name === 'test') return yield* evaluateTest(words, place);
     const script = TOOL_PROGRAM.test(name) ? null : this.scriptAt(name);
-    if (script !== null) return yield* this.executed(script, args);
+    if (script !== null) return yield* this.runFile(script, args);
     const short = name.replace(/^\/(?:usr\/)?(?:local\/)?s?bin\//, '');
-    place.work.looked(streams.input.text.length);
+    place.work.chargeScan(streams.input.text.length);
     const { trial } = this.container;
     const status = trial === undefined ? null : yield* trial.command(this, short, args);
     if (status !== null) return { status, output: '' };
     // The server runs in the background and the script only waits from here on, so interpretation ends.
     const isIdle = isEndless([short, ...args]);
-    if (this.server !== null && (short === 'wait' || isIdle) && this.jobs === 0) throw new Ended();
+    if (this.server !== null && (short === 'wait' || isIdle) && this.jobs === 0) throw new ScriptFinished();
     if (isIdle && !place.isLive) this.waitForever();
     if (TOOL_PROGRAM.test(name) && args.some((word, index) => word === 'create' && args[index - 1] === '--cluster')) {
       this.order = args;
       if (!place.isLive) return DONE;
     }
-    if (!NetworkTools.has(short)) return this.local(short, args);
-    if (this.network === null) return this.assumed(short, args);
+    if (!NetworkTools.has(short)) return this.runLocalTool(short, args);
+    if (this.network === null) return this.runWithoutNetwork(short, args);
     if (!this.isInBackground) return yield* this.network.run(short, args, () => streams.takeInput());
     this.skip(`${short} … &`);
-    throw new Abandoned();
+    throw new JobAbandoned();
   }
 
   /** Runs a script file with the shell named in its shebang line, or else with the current shell. */
-  private *executed(path: string, args: readonly string[]): Running<ToolResult | null> {
+  private *runFile(path: string, args: readonly string[]): Coroutine<ToolResult | null> {
     const [, line] = /^\n*#! *(?:\S*\/env +(?:-S +)?)?(.*)/.exec(this.place.files.at(path)?.text ?? '') ?? [];
     const [program = '', ...flags] = line?.trim().split(/ +/) ?? [this.place.values.dialect.name];
     const dialect = dialectOf(program, this.container.sh);
@@ -512,7 +526,7 @@ export class ShellCommands {
     };
   }
 
-  private local(name: string, args: readonly string[]): ToolResult | null {
+  private runLocalTool(name: string, args: readonly string[]): ToolResult | null {
     const { unknown, values } = this.place;
     const around = this.container.surroundings;
     if (around !== undefined && name === 'date' && args.join() === '+%s')
@@ -522,7 +536,7 @@ export class ShellCommands {
     if (/^(?:command|which)$/.test(name) && isCertain)
       return printed(`${/^\w+-(?:server|sentinel|cli)$/.test(asked) ? '/usr/local/bin/' : ''}${asked}\n`);
     if (this.streams.isCircular(name, args)) return null;
-    const isClear = PASSING.includes(name) || unknown.doubtIn(args.join('')) === null;
+    const isClear = ACCEPTS_UNKNOWN_ARGS.includes(name) || unknown.unboundedSourceIn(args.join('')) === null;
     const result = isClear ? (TOOLS.get(name)?.(args, () => this.streams.takeInput(), this.place) ?? null) : null;
     if (result !== null || !(QUERIES.includes(name) || SERVER_PROGRAM.test(name))) return result;
     // Of the `find` actions, allow only access changes, as in the official entrypoint's `-exec chown redis {} +`.
@@ -535,7 +549,7 @@ export class ShellCommands {
    * Models a network tool without a network: other servers are assumed to be up, with unknown replies. A DNS lookup
    * returns the name itself in place of its address.
    */
-  private assumed(name: string, args: readonly string[]): ToolResult | null {
+  private runWithoutNetwork(name: string, args: readonly string[]): ToolResult | null {
     const { unknown } = this.place;
     if (name === 'sleep') return DONE;
     unknown.assumptions++;
@@ -548,7 +562,8 @@ export class ShellCommands {
           ? printed(`${second} ${second}\n`)
           : null;
     }
-    if (ASKING.includes(name)) return /^(?:nslookup|host)$/.test(name) ? printed(unknown.markWord(name)) : DONE;
+    if (NETWORK_PROGRAMS.includes(name))
+      return /^(?:nslookup|host)$/.test(name) ? printed(unknown.markWord(name)) : DONE;
     const text = args.join(' ');
     if (/(?:^| )ping$/i.test(text)) return printed('PONG\n');
     const [, setting, value] = /(?:^| )config set (\S+) (\S+)$/i.exec(text) ?? [];
@@ -559,12 +574,12 @@ export class ShellCommands {
 
   /** Returns the path of the container's script with this name, or null if there is none. */
   private scriptAt(name: string): string | null {
-    const paths = name.includes('/') ? [name] : PROGRAMS.map((directory) => `${directory}/${name}`);
+    const paths = name.includes('/') ? [name] : PATH_DIRECTORIES.map((directory) => `${directory}/${name}`);
     return paths.find((path) => this.place.files.at(path) !== null) ?? null;
   }
 
-  /** Starts the server. If it runs in the foreground, interpretation ends here, except in a `Trial`. */
-  private *start(given: readonly string[]): Running<Status> {
+  /** Starts the server. If it runs in the foreground, interpretation ends here, except in a `SignalTrial`. */
+  private *start(given: readonly string[]): Coroutine<Status> {
     const { files, values } = this.place;
     if (this.server !== null)
       throw this.problem(said`'${given.join(' ')}' starts a second server in this container, which is not modelled`);
@@ -579,6 +594,6 @@ export class ShellCommands {
     if (this.isInBackground || detaches) surroundings?.started(this.server);
     if (trial !== undefined) return yield* trial.started(this, process, detaches);
     if (detaches) return 0;
-    throw this.isInBackground ? new Abandoned() : new Ended();
+    throw this.isInBackground ? new JobAbandoned() : new ScriptFinished();
   }
 }

@@ -48,17 +48,17 @@ interface Syntax {
 }
 
 /** Compiles a regular expression. Returns null if it is invalid or not supported. */
-export const expressionOf = (pattern: string, syntax: Syntax, work: ShellWork): Expression | null => {
+export const compileRegex = (pattern: string, syntax: Syntax, work: ShellWork): ShellRegex | null => {
   if (pattern.length > LENGTH_MAX) return null;
-  const signs = signsIn(pattern, work);
+  const tokens = tokenizePattern(pattern, work);
   try {
-    return new Expression(
-      signs.map((sign, index) => {
+    return new ShellRegex(
+      tokens.map((token, index) => {
         // In basic syntax, `^` and `$` are anchors only at the ends of a branch, and a leading `*` is literal.
-        const isFirst = /^\\[(|]$/.test(signs[index - 1] ?? '\\(');
-        const isLast = /^\\[)|]$/.test(signs[index + 1] ?? '\\)');
-        const isPlain = sign === '$' ? !isLast : sign === '^' ? !isFirst : sign === '*' && isFirst;
-        return isPlain && !syntax.isExtended ? `\\${sign}` : signOf(sign, syntax);
+        const isFirst = /^\\[(|]$/.test(tokens[index - 1] ?? '\\(');
+        const isLast = /^\\[)|]$/.test(tokens[index + 1] ?? '\\)');
+        const isPlain = token === '$' ? !isLast : token === '^' ? !isFirst : token === '*' && isFirst;
+        return isPlain && !syntax.isExtended ? `\\${token}` : translateToken(token, syntax);
       }),
       syntax,
       work,
@@ -69,8 +69,8 @@ export const expressionOf = (pattern: string, syntax: Syntax, work: ShellWork): 
   }
 };
 
-export const bracketOf = (sign: string): string =>
-  sign
+export const bracketOf = (token: string): string =>
+  token
     .replace(/\[:(\w+):\]/g, (_whole, name: string) => CLASSES[name] ?? '')
     .replace(/^(\[\^?)\]/, '$1\\]')
     .replace(/(?!^)\[/g, '\\[');
@@ -78,11 +78,11 @@ export const bracketOf = (sign: string): string =>
 /**
  * Compiles a token in JavaScript's notation into a character test. Returns null for an invalid token, such as `[z-a]`.
  */
-export const characterOf = (sign: string, ignoresCase: boolean): IsCharacter | null => {
-  const [plain] = /^[^\\.]$|(?<=^\\)\W$/.exec(sign) ?? [];
+export const characterOf = (token: string, ignoresCase: boolean): IsCharacter | null => {
+  const [plain] = /^[^\\.]$|(?<=^\\)\W$/.exec(token) ?? [];
   if (plain !== undefined && !ignoresCase) return (character) => character === plain;
   try {
-    const expression = new RegExp(`^${sign}$`, ignoresCase ? 'is' : 's');
+    const expression = new RegExp(`^${token}$`, ignoresCase ? 'is' : 's');
     return (character) => expression.test(character);
   } catch {
     return null;
@@ -106,15 +106,15 @@ const REPEATS: Readonly<Record<string, readonly [number, number]>> = {
   '?': [0, 1],
 };
 
-export class Expression {
-  private readonly fits: Next;
+export class ShellRegex {
+  private readonly matchesAt: Next;
   private readonly ignoresCase: boolean;
   private readonly work: ShellWork;
   /** The start and end offsets of each capture group. Group 0 is the whole match. */
-  private readonly places: (readonly [number, number] | undefined)[] = [];
+  private readonly groupSpans: (readonly [number, number] | undefined)[] = [];
   /** Whether the expression begins with `^` or `.*`, so that only the first start offset needs to be tried. */
   private readonly isAtBegin: boolean;
-  private longest: Expression['places'] = [];
+  private longest: ShellRegex['groupSpans'] = [];
   private text = '';
   private parts = 0;
 
@@ -122,15 +122,15 @@ export class Expression {
    * Compiles tokens in JavaScript's notation. Throws `SyntaxError` for an invalid expression, and for a group with
    * unbounded repetition.
    */
-  constructor(signs: readonly string[], { program, ignoresCase = false }: Syntax, work: ShellWork) {
+  constructor(tokens: readonly string[], { program, ignoresCase = false }: Syntax, work: ShellWork) {
     this.ignoresCase = ignoresCase;
     this.work = work;
-    this.isAtBegin = /^(?:\^|\.\*)/.test(signs.slice(0, 2).join('')) && !signs.includes('|');
-    const left = [...signs].reverse();
+    this.isAtBegin = /^(?:\^|\.\*)/.test(tokens.slice(0, 2).join('')) && !tokens.includes('|');
+    const left = [...tokens].reverse();
     // Among alternatives, POSIX takes the longest match and Perl the first.
-    const triesAll = program !== 'perl' && signs.includes('|');
-    this.fits = this.group(left, { count: 0 })((at) => {
-      if (at > (this.longest[0]?.[1] ?? -1)) this.longest = [...this.places];
+    const triesAll = program !== 'perl' && tokens.includes('|');
+    this.matchesAt = this.group(left, { count: 0 })((at) => {
+      if (at > (this.longest[0]?.[1] ?? -1)) this.longest = [...this.groupSpans];
       return !triesAll || at === this.text.length;
     });
     if (left.length > 0) throw new SyntaxError('unmatched closing bracket');
@@ -139,12 +139,12 @@ export class Expression {
   /** Returns the first match that begins at or after `from`, or null if there is none. */
   find(text: string, from: number = 0): Match | null {
     this.text = text;
-    this.places.fill(undefined);
+    this.groupSpans.fill(undefined);
     this.longest = [];
-    this.work.looked(CHARACTERS_OF_CALL);
+    this.work.chargeScan(CHARACTERS_OF_CALL);
     for (let start = from; start <= Math.min(this.isAtBegin ? from : Infinity, text.length); start++) {
-      this.work.looked(1);
-      if (!this.fits(start) && this.longest.length === 0) continue;
+      this.work.chargeScan(1);
+      if (!this.matchesAt(start) && this.longest.length === 0) continue;
       return {
         start,
         end: this.longest[0]?.[1] ?? start,
@@ -181,16 +181,16 @@ export class Expression {
     return (next) => {
       let begin = 0;
       const close: Next = (at) => {
-        const before = this.places[number];
-        this.places[number] = [begin, at];
+        const before = this.groupSpans[number];
+        this.groupSpans[number] = [begin, at];
         if (next(at)) return true;
-        this.places[number] = before;
+        this.groupSpans[number] = before;
         return false;
       };
       const all = choices.map((choice) => choice(close));
       return (at) => {
         begin = at;
-        this.work.looked(CHARACTERS_OF_CALL);
+        this.work.chargeScan(CHARACTERS_OF_CALL);
         return all.some((one) => one(at));
       };
     };
@@ -198,9 +198,9 @@ export class Expression {
 
   private sequence(left: string[], groups: { count: number }): Part {
     const parts: Part[] = [];
-    for (let sign = left.at(-1); sign !== undefined && sign !== '|' && sign !== ')'; sign = left.at(-1)) {
+    for (let token = left.at(-1); token !== undefined && token !== '|' && token !== ')'; token = left.at(-1)) {
       left.pop();
-      parts.push(this.part(sign, left, groups));
+      parts.push(this.part(token, left, groups));
     }
     return (next) => {
       this.parts += parts.length + 1;
@@ -209,8 +209,8 @@ export class Expression {
     };
   }
 
-  private part(sign: string, left: string[], groups: { count: number }): Part {
-    if (sign === '(') {
+  private part(token: string, left: string[], groups: { count: number }): Part {
+    if (token === '(') {
       const group = this.group(left, groups);
       if (left.pop() !== ')') throw new SyntaxError('unclosed bracket');
       const repeat = repeatOf(left);
@@ -226,23 +226,26 @@ export class Expression {
         return rest;
       };
     }
-    if (sign === '^') return (next) => (at) => at === 0 && next(at);
-    if (sign === '$') return (next) => (at) => at === this.text.length && next(at);
-    if (sign === '\\b') return (next) => (at) => isOfWord(this.text[at - 1]) !== isOfWord(this.text[at]) && next(at);
-    if (sign === '\\<') return (next) => (at) => !isOfWord(this.text[at - 1]) && isOfWord(this.text[at]) && next(at);
-    if (sign === '\\>') return (next) => (at) => isOfWord(this.text[at - 1]) && !isOfWord(this.text[at]) && next(at);
-    if (sign in REPEATS) throw new SyntaxError('nothing to repeat');
-    const isIt = characterOf(sign === '{' ? '\\{' : sign, this.ignoresCase);
-    if (isIt === null) throw new SyntaxError('unsupported character pattern');
-    return this.repeated(isIt, repeatOf(left) ?? [1, 1]);
+    if (token === '^') return (next) => (at) => at === 0 && next(at);
+    if (token === '$') return (next) => (at) => at === this.text.length && next(at);
+    if (token === '\\b')
+      return (next) => (at) => isWordCharacter(this.text[at - 1]) !== isWordCharacter(this.text[at]) && next(at);
+    if (token === '\\<')
+      return (next) => (at) => !isWordCharacter(this.text[at - 1]) && isWordCharacter(this.text[at]) && next(at);
+    if (token === '\\>')
+      return (next) => (at) => isWordCharacter(this.text[at - 1]) && !isWordCharacter(this.text[at]) && next(at);
+    if (token in REPEATS) throw new SyntaxError('nothing to repeat');
+    const matches = characterOf(token === '{' ? '\\{' : token, this.ignoresCase);
+    if (matches === null) throw new SyntaxError('unsupported character pattern');
+    return this.repeated(matches, repeatOf(left) ?? [1, 1]);
   }
 
   /** Matches a repeated character greedily, and backtracks one character at a time. */
-  private repeated(isIt: IsCharacter, [min, max]: readonly [number, number]): Part {
+  private repeated(matches: IsCharacter, [min, max]: readonly [number, number]): Part {
     return (next) => (at) => {
       let end = at;
-      while (end < this.text.length && end - at < max && isIt(this.text[end] as string)) end++;
-      this.work.looked(end - at + 1);
+      while (end < this.text.length && end - at < max && matches(this.text[end] as string)) end++;
+      this.work.chargeScan(end - at + 1);
       for (; end - at >= min; end--) if (next(end)) return true;
       return false;
     };
@@ -251,38 +254,38 @@ export class Expression {
 
 /** Consumes a quantifier and returns its minimum and maximum. Returns null if there is none; a `{` is then literal. */
 const repeatOf = (left: string[]): readonly [number, number] | null => {
-  const [whole = '', sign = '', least = '', comma = '', most = ''] =
+  const [whole = '', token = '', least = '', comma = '', most = ''] =
     /^(?:([*+?])|\{(?=,?\d)(\d*)(,?)(\d*)\})/.exec(left.slice(-LONGEST_REPEAT).reverse().join('')) ?? [];
   if (whole === '') return null;
   left.length -= whole.length;
-  return REPEATS[sign] ?? [Number(least), comma === '' ? Number(least) : most === '' ? Infinity : Number(most)];
+  return REPEATS[token] ?? [Number(least), comma === '' ? Number(least) : most === '' ? Infinity : Number(most)];
 };
 
 /** The length of the longest supported quantifier, `{1000,1000}`. */
 const LONGEST_REPEAT = 11;
 
-const isOfWord = (character: string | undefined): boolean => character !== undefined && /\w/.test(character);
+const isWordCharacter = (character: string | undefined): boolean => character !== undefined && /\w/.test(character);
 
 /** Splits a pattern into tokens: bracket expressions such as `[a-z]`, escaped characters and single characters. */
-export const signsIn = (pattern: string, work: ShellWork): readonly string[] => {
+export const tokenizePattern = (pattern: string, work: ShellWork): readonly string[] => {
   // Charge for the worst case, in which each `[` causes a scan to the end of the pattern.
-  work.looked(pattern.length * pattern.split('[').length);
+  work.chargeScan(pattern.length * pattern.split('[').length);
   return pattern.match(/\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\\[^]|[^]/g) ?? [];
 };
 
 /** Translates one token of a POSIX regular expression into JavaScript's notation. */
-const signOf = (sign: string, { program, isExtended }: Syntax): string => {
+const translateToken = (token: string, { program, isExtended }: Syntax): string => {
   const [letters, inBrackets] = ESCAPES[program];
-  if (sign.startsWith('[') && sign.length > 1)
+  if (token.startsWith('[') && token.length > 1)
     return bracketOf(
-      sign.replace(/\\(.?)/g, (whole, next: string) =>
+      token.replace(/\\(.?)/g, (whole, next: string) =>
         inBrackets.includes(next) ? whole : whole.replaceAll('\\', '\\\\'),
       ),
     );
-  const isBare = sign.length === 1;
-  const character = isBare ? sign : sign.slice(1);
+  const isBare = token.length === 1;
+  const character = isBare ? token : token.slice(1);
   if (/[(){}+?|]/.test(character)) return isBare === isExtended ? character : `\\${character}`;
   if (isBare) return /[/\]]/.test(character) ? `\\${character}` : character;
   if (/[\w<>]/.test(character) && !letters.includes(character)) throw new SyntaxError('unsupported escape');
-  return sign;
+  return token;
 };

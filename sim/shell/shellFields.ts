@@ -4,7 +4,7 @@
  * Source: POSIX shell command language, "Field Splitting"; Bash, "Brace Expansion".
  */
 import { literalPattern } from './shellPatterns.ts';
-import type { Part, Word } from './shellTree.ts';
+import type { ShellWord, WordPart } from './shellTree.ts';
 import { BLANKS } from './shellValues.ts';
 import type { ShellWork } from './shellWork.ts';
 
@@ -14,7 +14,7 @@ export interface Piece {
   readonly text: string;
 }
 
-export interface Field {
+export interface ShellField {
   text: string;
   /** The field as a glob pattern, with quoted wildcards escaped. */
   pattern: string;
@@ -26,8 +26,8 @@ const FIELDS_MAX = 1000;
 
 export const patternOfPiece = ({ kind, text }: Piece): string => (kind === 'quoted' ? literalPattern(text) : text);
 
-export const splitFields = (pieces: readonly Piece[], separators: string): readonly Field[] => {
-  const fields: Field[] = [];
+export const splitFields = (pieces: readonly Piece[], separators: string): readonly ShellField[] => {
+  const fields: ShellField[] = [];
   const signs = separators.replace(/[\\\]^-]/g, '\\$&');
   const runs = new RegExp(`[${signs}]|[^${signs}]+`, 'g');
   // Blanks that have ended a field belong to a separator that follows them.
@@ -38,7 +38,7 @@ export const splitFields = (pieces: readonly Piece[], separators: string): reado
       if (kind === 'gap') state = 'between';
       else if (kind !== 'expanded' || !separators.includes(text)) {
         if (state !== 'inside') fields.push({ text: '', pattern: '', start });
-        const field = fields.at(-1) as Field;
+        const field = fields.at(-1) as ShellField;
         field.text += text;
         field.pattern += patternOfPiece({ kind, text });
         state = 'inside';
@@ -53,13 +53,13 @@ export const splitFields = (pieces: readonly Piece[], separators: string): reado
 };
 
 /** A character that is not quoted, or any other part of a word. */
-type Atom = string | Part;
+type Atom = string | WordPart;
 
-const atomsOf = (word: Word): readonly Atom[] =>
+const atomsOf = (word: ShellWord): readonly Atom[] =>
   word.flatMap((part): Atom[] => (part.kind === 'text' && !part.isQuoted ? [...part.text] : [part]));
 
-const wordOf = (atoms: readonly Atom[]): Word => {
-  const parts: Part[] = [];
+const wordOf = (atoms: readonly Atom[]): ShellWord => {
+  const parts: WordPart[] = [];
   for (const atom of atoms) {
     const last = parts.at(-1);
     if (typeof atom !== 'string') parts.push(atom);
@@ -70,7 +70,7 @@ const wordOf = (atoms: readonly Atom[]): Word => {
 };
 
 /** Splits a word at the first unquoted `sign`. Returns null if there is none. */
-export const splitWord = (word: Word, sign: string): readonly [Word, Word] | null => {
+export const splitWord = (word: ShellWord, sign: string): readonly [ShellWord, ShellWord] | null => {
   const atoms = atomsOf(word);
   const at = atoms.indexOf(sign);
   return at < 0 ? null : [wordOf(atoms.slice(0, at)), wordOf(atoms.slice(at + 1))];
@@ -99,7 +99,7 @@ const rangeOf = (text: string): readonly string[] | null => {
  */
 const expandedOnce = (atoms: readonly Atom[], work: ShellWork): readonly (readonly Atom[])[] | null => {
   for (let open = atoms.indexOf('{'); open >= 0; open = atoms.indexOf('{', open + 1)) {
-    work.looked(atoms.length);
+    work.chargeScan(atoms.length);
     const members: Atom[][] = [[]];
     let [close, depth] = [open + 1, 0];
     for (; close < atoms.length && (depth > 0 || atoms[close] !== '}'); close++) {
@@ -116,16 +116,16 @@ const expandedOnce = (atoms: readonly Atom[], work: ShellWork): readonly (readon
     const before = atoms[open - 1];
     if (all === undefined || (typeof before === 'object' && before.kind === 'variable' && !before.isQuoted))
       return null;
-    work.looked(all.length * atoms.length);
+    work.chargeScan(all.length * atoms.length);
     return all.map((member) => [...atoms.slice(0, open), ...member, ...atoms.slice(close + 1)]);
   }
   return [];
 };
 
 /** Performs brace expansion, as in `a{1..3}b` and `a{x,y}b`. Returns null for unsupported forms. */
-export const braced = (word: Word, work: ShellWork): readonly Word[] | null => {
+export const expandBraces = (word: ShellWord, work: ShellWork): readonly ShellWord[] | null => {
   if (!word.some((part) => part.kind === 'text' && !part.isQuoted && part.text.includes('{'))) return [word];
-  const words: Word[] = [];
+  const words: ShellWord[] = [];
   const left = [atomsOf(word)];
   for (let atoms = left.pop(); atoms !== undefined; atoms = left.pop()) {
     const results = expandedOnce(atoms, work);

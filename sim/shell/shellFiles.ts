@@ -1,5 +1,5 @@
 /** A container's file system while its start script runs: the initial files, and the script's changes to them. */
-import { fits, hasWildcard } from './shellPatterns.ts';
+import { hasWildcard, matchesGlob } from './shellPatterns.ts';
 import type { ShellWork } from './shellWork.ts';
 
 /** A file in a container as its server finds it. */
@@ -32,7 +32,7 @@ export interface ContainerFiles {
 
 const DEVICE = /^\/(?:dev|proc|sys)\//;
 /** Files that an image, the kernel or the platform may have, although the deployment's files do not show them. */
-const OF_SYSTEM =
+const SYSTEM_PATH =
   /^\/(?:(?:dev|proc|sys|usr\/share|(?:var\/)?run\/secrets)\/|etc\/(?:resolv\.conf|hosts|passwd|\w+-release)$)/;
 /** The directories that are empty in the images. */
 const EMPTY: readonly string[] = ['/data', '/tmp'];
@@ -85,7 +85,7 @@ export class ShellFiles {
   }
 
   absolute(path: string): string {
-    this.work.looked(this.directory.length + path.length);
+    this.work.chargeScan(this.directory.length + path.length);
     const parts: string[] = [];
     for (const part of (path.startsWith('/') ? path : `${this.directory}/${path}`).split('/')) {
       if (part === '..') parts.pop();
@@ -95,12 +95,12 @@ export class ShellFiles {
   }
 
   at(path: string): StartFile | null {
-    const place = this.absolute(path);
-    const own = this.files.get(place);
+    const absolutePath = this.absolute(path);
+    const own = this.files.get(absolutePath);
     if (own !== undefined) return own;
-    const text = this.provided.get(place);
+    const text = this.provided.get(absolutePath);
     const { file, key } = this.container;
-    return this.container.find(place) ?? (text === undefined ? null : { file, key, text, isRewritten: true });
+    return this.container.find(absolutePath) ?? (text === undefined ? null : { file, key, text, isRewritten: true });
   }
 
   read(path: string): string | null {
@@ -113,8 +113,8 @@ export class ShellFiles {
     return EMPTY.some((directory) => isWithin(this.absolute(path), directory)) && !this.isUnlisted(path);
   }
 
-  isOfSystem(path: string): boolean {
-    return OF_SYSTEM.test(this.absolute(path));
+  isSystemPath(path: string): boolean {
+    return SYSTEM_PATH.test(this.absolute(path));
   }
 
   /** Whether the directory of this path is known to be missing. */
@@ -138,7 +138,7 @@ export class ShellFiles {
       const lists = prefixes.map((prefix) => this.list(prefix, /\.(?:conf|sh|acl)$/.test(part)));
       if (lists.includes(null)) return null;
       const isFound = (name: string): boolean =>
-        (withHidden || !name.startsWith('.') || part.startsWith('.')) && fits(name, part, this.work);
+        (withHidden || !name.startsWith('.') || part.startsWith('.')) && matchesGlob(name, part, this.work);
       found = prefixes.flatMap((prefix, at) => (lists[at] ?? []).filter(isFound).map((name) => prefix + name));
     }
     const isListed = hasWildcard(pattern.slice(pattern.lastIndexOf('/') + 1));
@@ -152,8 +152,13 @@ export class ShellFiles {
    * assumed to contain only data, unless `isForSettings` is set.
    */
   list(directory: string, isForSettings: boolean = false): readonly string[] | null {
-    const place = this.absolute(directory);
-    if (this.isUnlisted(place) ? isForSettings || !place.endsWith('/data') : OF_SYSTEM.test(`${place}/`)) return null;
+    const absolutePath = this.absolute(directory);
+    if (
+      this.isUnlisted(absolutePath)
+        ? isForSettings || !absolutePath.endsWith('/data')
+        : SYSTEM_PATH.test(`${absolutePath}/`)
+    )
+      return null;
     const names = new Set(this.below(directory).map((name) => name.split('/', 1).join()));
     return [...names].filter((name) => name !== DIRECTORY_MARK).sort();
   }
@@ -162,19 +167,19 @@ export class ShellFiles {
   below(directory: string): readonly string[] {
     const within = `${this.absolute(directory)}/`.replace('//', '/');
     const paths = [...new Set([...(this.container.paths?.() ?? []), ...this.files.keys()])];
-    this.work.looked(paths.length);
+    this.work.chargeScan(paths.length);
     return paths
       .filter((path) => path.startsWith(within) && this.files.get(path) !== null)
       .map((path) => path.slice(within.length));
   }
 
   isDirectory(path: string): boolean {
-    const place = this.absolute(path);
+    const absolutePath = this.absolute(path);
     if (path === '') return false;
     return (
-      ['/', ...EMPTY].includes(place) ||
-      (![...this.removed].some((one) => isWithin(place, one)) && this.container.hasDirectory(place)) ||
-      this.below(place).length > 0
+      ['/', ...EMPTY].includes(absolutePath) ||
+      (![...this.removed].some((one) => isWithin(absolutePath, one)) && this.container.hasDirectory(absolutePath)) ||
+      this.below(absolutePath).length > 0
     );
   }
 
@@ -182,14 +187,19 @@ export class ShellFiles {
   makeDirectory(path: string): void {
     const { file, key } = this.container;
     const missing: string[] = [];
-    for (let place = this.absolute(path); !this.isDirectory(place); place = this.absolute(`${place}/..`))
-      missing.push(place);
-    for (const place of missing) this.put(`${place}/${DIRECTORY_MARK}`, { file, key, text: '', isRewritten: true });
+    for (
+      let absolutePath = this.absolute(path);
+      !this.isDirectory(absolutePath);
+      absolutePath = this.absolute(`${absolutePath}/..`)
+    )
+      missing.push(absolutePath);
+    for (const absolutePath of missing)
+      this.put(`${absolutePath}/${DIRECTORY_MARK}`, { file, key, text: '', isRewritten: true });
   }
 
   /** Writes a file. Pass false for `isCounted` if the caller updates `changes` itself. */
   write(path: string, text: string, isCounted: boolean = true): void {
-    this.work.kept(text.length);
+    this.work.checkSize(text.length);
     if (DEVICE.test(path)) return;
     const before = this.at(path);
     this.noteLines(before?.text ?? '', text);
@@ -214,11 +224,12 @@ export class ShellFiles {
 
   /** Removes a file, or a directory with all its contents. */
   remove(path: string): void {
-    const place = this.absolute(path);
-    const isDirectory = this.isDirectory(place);
-    this.links.delete(place);
-    for (const one of isDirectory ? this.below(place).map((name) => `${place}/${name}`) : [place]) this.put(one, null);
-    if (isDirectory) this.removed.add(place);
+    const absolutePath = this.absolute(path);
+    const isDirectory = this.isDirectory(absolutePath);
+    this.links.delete(absolutePath);
+    for (const one of isDirectory ? this.below(absolutePath).map((name) => `${absolutePath}/${name}`) : [absolutePath])
+      this.put(one, null);
+    if (isDirectory) this.removed.add(absolutePath);
   }
 
   /** Returns all files that the script has written, in this start or an earlier start. */
@@ -237,11 +248,11 @@ export class ShellFiles {
     return this.container.unlisted?.some((directory) => isWithin(this.absolute(path), directory)) === true;
   }
 
-  private put(place: string, file: StartFile | null): void {
-    this.work.looked(this.links.size);
-    if ([...this.links].some((ends) => ends.includes(place))) this.skip('ln');
-    if (this.contested.has(place)) this.skip(`… ${place} | … > ${place}`);
-    this.files.set(place, file);
-    this.container.changed?.(place, file?.text ?? null);
+  private put(absolutePath: string, file: StartFile | null): void {
+    this.work.chargeScan(this.links.size);
+    if ([...this.links].some((ends) => ends.includes(absolutePath))) this.skip('ln');
+    if (this.contested.has(absolutePath)) this.skip(`… ${absolutePath} | … > ${absolutePath}`);
+    this.files.set(absolutePath, file);
+    this.container.changed?.(absolutePath, file?.text ?? null);
   }
 }

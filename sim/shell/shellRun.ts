@@ -12,24 +12,24 @@
  * Source: POSIX shell command language; `dialects.ts` has what differs between shells.
  */
 import { said } from '../../engine/core/said.ts';
-import type { Failure } from './processes/failures.ts';
-import { Leaving, declarationOf, ofNumber } from './shellBuiltins.ts';
-import { type Container, Ended, ShellCommands, type Skipped } from './shellCommands.ts';
+import type { ScriptFailure } from './processes/failures.ts';
+import { ControlTransfer, arithmeticStatus, declarationOf } from './shellBuiltins.ts';
+import { ScriptFinished, ShellCommands, type ShellContainer, type SkippedConstruct } from './shellCommands.ts';
 import { ShellExpansion } from './shellExpansion.ts';
-import { braced } from './shellFields.ts';
+import { expandBraces } from './shellFields.ts';
 import type { StartFile } from './shellFiles.ts';
-import { fits } from './shellPatterns.ts';
-import { type ShellStreams, type Stream, reading } from './shellStreams.ts';
+import { matchesGlob } from './shellPatterns.ts';
+import { type ShellStreams, type Stream, inputStream } from './shellStreams.ts';
 import { DECLARING, type ShellProblem, notInDialect } from './shellSyntax.ts';
-import { isSign } from './shellWords.ts';
-import { testedWords } from './shellTest.ts';
+import { isLiteralWord } from './shellWords.ts';
+import { evaluateBashTest } from './shellTest.ts';
 import { type Status, UnknownStatus } from './shellText.ts';
-import type { Assignment, Command, Redirection, Script, Step, Word } from './shellTree.ts';
-import type { Running } from './surroundings.ts';
-import { type ToolPlace, type ToolResult, failure } from './tool.ts';
+import type { Assignment, Pipeline, Redirection, ShellCommand, ShellScript, ShellWord } from './shellTree.ts';
+import type { Coroutine } from './surroundings.ts';
+import { type ToolContext, type ToolResult, failure } from './tool.ts';
 
 /** The result of interpreting a container's command. */
-export interface Followed {
+export interface ShellRunResult {
   /** The server's command line, or null if no server is started. */
   readonly server: readonly string[] | null;
   /**
@@ -40,8 +40,8 @@ export interface Followed {
   readonly status: number;
   /** The line number of the last command that ran. */
   readonly line: number;
-  readonly skipped: readonly Skipped[];
-  readonly failures: readonly Failure[];
+  readonly skipped: readonly SkippedConstruct[];
+  readonly failures: readonly ScriptFailure[];
   /** The script line that wrote each line of text to a file, keyed by the trimmed text. */
   readonly writtenAt: ReadonlyMap<string, number>;
   /** The arguments of the script's `redis-cli --cluster create`, or null if it creates no cluster. */
@@ -55,7 +55,7 @@ export interface Followed {
   readonly scripts: readonly string[];
 }
 
-type Of<Kind extends Command['kind']> = Extract<Command, { kind: Kind }>;
+type CommandOfKind<Kind extends ShellCommand['kind']> = Extract<ShellCommand, { kind: Kind }>;
 
 const ROUNDS_MAX = 1000;
 /** In a live `Trial`, a loop that runs alongside the server counts as endless after this many iterations. */
@@ -86,9 +86,9 @@ export const withoutAnnouncedLines = (text: string, isOwn: (text: string) => boo
     .join('\n');
 
 export class ShellRun {
-  private readonly container: Container;
+  private readonly container: ShellContainer;
   private readonly commands: ShellCommands;
-  private readonly place: ToolPlace;
+  private readonly context: ToolContext;
   private readonly words: ShellExpansion;
   private nesting = 0;
   private readonly streams: ShellStreams;
@@ -96,19 +96,19 @@ export class ShellRun {
   private substituted: Status = 0;
 
   /** `files` are the files left by an earlier start. */
-  constructor(container: Container, files: ReadonlyMap<string, StartFile> = new Map()) {
+  constructor(container: ShellContainer, files: ReadonlyMap<string, StartFile> = new Map()) {
     this.container = container;
     this.commands = new ShellCommands(container, files, {
       script: (script, isTested) => this.script(script, isTested),
-      subshell: (running) => this.subshell(running),
+      subshell: (coroutine) => this.subshell(coroutine),
       words: () => this.words,
     });
-    this.place = this.commands.place;
+    this.context = this.commands.place;
     this.streams = this.commands.streams;
-    this.words = new ShellExpansion(this.place, {
+    this.words = new ShellExpansion(this.context, {
       outputOf: (script) => this.outputOf(script),
       missing: () => {
-        throw new Leaving('exit', this.place.values.dialect.errorStatus);
+        throw new ControlTransfer('exit', this.context.values.dialect.errorStatus);
       },
     });
   }
@@ -119,21 +119,21 @@ export class ShellRun {
   }
 
   /** Interprets the container's command, up to the server that it starts. */
-  *follow(words: readonly string[]): Running<Followed> {
-    const { commands, place } = this;
-    const { unknown } = place;
+  *interpret(words: readonly string[]): Coroutine<ShellRunResult> {
+    const { commands, context } = this;
+    const { unknown } = context;
     let status: Status = 0;
     try {
       status = yield* commands.call(words, false);
     } catch (error) {
-      if (error instanceof UnknownStatus) throw this.depends(error.message);
-      if (error instanceof Leaving) status = error.status;
-      else if (!(error instanceof Ended)) throw error;
+      if (error instanceof UnknownStatus) throw this.dependencyProblem(error.message);
+      if (error instanceof ControlTransfer) status = error.status;
+      else if (!(error instanceof ScriptFinished)) throw error;
     }
     const isOwn = (text: string): boolean => unknown.isOwnAddress(text);
     const server = commands.server === null ? null : withoutAnnounced(commands.server, isOwn);
     const files = new Map(
-      [...place.files.all()].map(([path, file]): readonly [string, StartFile] => {
+      [...context.files.all()].map(([path, file]): readonly [string, StartFile] => {
         const text = unknown.sourceIn(file.text) === null ? file.text : withoutAnnouncedLines(file.text, isOwn);
         const source = unknown.sourceIn(text);
         return [path, { ...file, text, ...(source === null ? {} : { unknown: source }) }];
@@ -143,9 +143,9 @@ export class ShellRun {
     const read = new Set(server);
     for (const text of read)
       for (const path of server?.includes(text) === true ? [text] : (text.match(INCLUDED) ?? []))
-        read.add(files.get(place.files.absolute(path))?.text ?? '');
+        read.add(files.get(context.files.absolute(path))?.text ?? '');
     const source = [...read].map((text) => unknown.sourceIn(text)).find((found) => found !== null);
-    if (source !== undefined) throw this.depends(source);
+    if (source !== undefined) throw this.dependencyProblem(source);
     const variables = new Map(
       [...commands.variables]
         .filter(([name, value]) => value !== this.container.variables.get(name) && !isOwn(value))
@@ -155,10 +155,10 @@ export class ShellRun {
       server,
       isWrapped: commands.isWrapped,
       status: typeof status === 'number' ? status : 0,
-      line: place.work.line,
+      line: context.work.line,
       skipped: commands.skipped,
       failures: commands.failures,
-      writtenAt: place.files.writtenAt,
+      writtenAt: context.files.writtenAt,
       order: commands.order,
       files,
       looksUp: commands.looksUp,
@@ -167,58 +167,58 @@ export class ShellRun {
     };
   }
 
-  private depends(source: string): ShellProblem {
+  private dependencyProblem(source: string): ShellProblem {
     return this.commands.problem(
-      said`what is started depends on the runtime output of '${this.place.unknown.spelled(source)}', which the importer cannot determine; specify the server command directly`,
+      said`what is started depends on the runtime output of '${this.context.unknown.forDisplay(source)}', which the importer cannot determine; specify the server command directly`,
     );
   }
 
   /** Resolves a status that decides the next command. Throws `UnknownStatus` if it is unknown and cannot be assumed. */
-  private decided(status: Status): number {
+  private resolveStatus(status: Status): number {
     if (typeof status === 'number') return status;
     if (!status.isAssumed) throw status;
-    this.place.skip(status.message);
+    this.context.skip(status.message);
     return 0;
   }
 
   /** Runs a list of commands. `isTested` means that the status is a condition, so `set -e` does not apply. */
-  private *script(script: Script, isTested: boolean): Running<Status> {
-    const { values } = this.place;
+  private *script(script: ShellScript, isTested: boolean): Coroutine<Status> {
+    const { values } = this.context;
     if (script.length === 0) values.status = 0;
     for (const [index, step] of script.entries()) {
       if (step.operator !== ';' && typeof values.status !== 'number' && this.isIdle(step)) {
         if (step.operator === '||') values.status = 0;
         continue;
       }
-      if (step.operator !== ';') values.status = this.decided(values.status);
+      if (step.operator !== ';') values.status = this.resolveStatus(values.status);
       if (step.operator !== ';' && (values.status === 0) !== (step.operator === '&&')) continue;
       const isOwnTested = isTested || step.isNegated || (script[index + 1]?.operator ?? ';') !== ';';
-      const running = this.pipe(step, isOwnTested);
-      const status = yield* step.isBackground ? this.commands.inBackground(step, running) : running;
+      const coroutine = this.pipe(step, isOwnTested);
+      const status = yield* step.isBackground ? this.commands.inBackground(step, coroutine) : coroutine;
       const isOpen = typeof status !== 'number' && !status.isAssumed;
-      values.status = step.isNegated && !isOpen ? Number(this.decided(status) === 0) : status;
+      values.status = step.isNegated && !isOpen ? Number(this.resolveStatus(status) === 0) : status;
       if (typeof status !== 'number' || status === 0 || isOwnTested || !endsShell(step)) continue;
-      if (values.traps.get('ERR')) this.place.skip('trap ERR');
-      if (values.options.has('errexit')) throw new Leaving('exit', status);
+      if (values.traps.get('ERR')) this.context.skip('trap ERR');
+      if (values.options.has('errexit')) throw new ControlTransfer('exit', status);
     }
     return values.status;
   }
 
   /** Returns whether a step always succeeds and at most writes to the log, like the `true` in `a || true`. */
-  private isIdle({ commands: [command, other], isNegated }: Step): boolean {
+  private isIdle({ commands: [command, other], isNegated }: Pipeline): boolean {
     if (command?.kind !== 'simple' || other !== undefined || isNegated) return false;
     const { words, redirections } = command;
-    const names = this.streams.isRead ? ['true', ':'] : ['true', ':', 'echo'];
+    const names = this.streams.isOutputCaptured ? ['true', ':'] : ['true', ':', 'echo'];
     return (
-      names.some((name) => isSign(words[0], name)) &&
+      names.some((name) => isLiteralWord(words[0], name)) &&
       redirections.every(({ operator }) => operator === '>&') &&
       words.flat().every((part) => part.kind === 'text' || (part.kind === 'variable' && part.operator === ''))
     );
   }
 
   /** Runs a pipeline, one command at a time. Each command reads the previous command's output. */
-  private *pipe({ commands }: Step, isTested: boolean): Running<Status> {
-    const { files, values } = this.place;
+  private *pipe({ commands }: Pipeline, isTested: boolean): Coroutine<Status> {
+    const { files, values } = this.context;
     const [only] = commands;
     if (only !== undefined && commands.length === 1) return yield* this.command(only, isTested);
     const { reads, contested } = files;
@@ -233,7 +233,7 @@ export class ShellRun {
         values.status = before;
         const own = yield* this.subshell(this.commands.processes.fork(this.command(command, isTested)), input, output);
         if (own !== 0 || !values.options.has('pipefail')) status = own;
-        input = reading(output?.text ?? '');
+        input = inputStream(output?.text ?? '');
       }
     } finally {
       for (const path of files.reads) reads?.add(path);
@@ -242,20 +242,20 @@ export class ShellRun {
     return status;
   }
 
-  private *subshell(running: Running<Status>, input?: Stream, output?: Stream): Running<Status> {
-    const { values, files } = this.place;
+  private *subshell(coroutine: Coroutine<Status>, input?: Stream, output?: Stream): Coroutine<Status> {
+    const { values, files } = this.context;
     const [{ directory }, { open }, join] = [files, this.streams, values.fork()];
     this.streams.open = new Map(open);
     if (input !== undefined) this.streams.open.set(0, input);
     if (output !== undefined) this.streams.open.set(1, output);
     try {
-      const ended = yield* untilLeft(running);
-      const status = ended instanceof Leaving ? ended.status : ended;
+      const ended = yield* catchControlTransfer(coroutine);
+      const status = ended instanceof ControlTransfer ? ended.status : ended;
       const trap = values.traps.get('EXIT');
-      if (!trap || (ended instanceof Leaving && ended.what === 'exec')) return status;
+      if (!trap || (ended instanceof ControlTransfer && ended.what === 'exec')) return status;
       values.status = status;
-      const last = yield* untilLeft(this.commands.evaluate(trap, false));
-      return last instanceof Leaving ? last.status : status;
+      const last = yield* catchControlTransfer(this.commands.evaluate(trap, false));
+      return last instanceof ControlTransfer ? last.status : status;
     } finally {
       join();
       files.directory = directory;
@@ -263,8 +263,8 @@ export class ShellRun {
     }
   }
 
-  private *outputOf(script: Script): Running<string> {
-    const { values, work } = this.place;
+  private *outputOf(script: ShellScript): Coroutine<string> {
+    const { values, work } = this.context;
     const [{ status }, { line }, output] = [values, work, this.streams.pipe()];
     this.substituted = yield* this.subshell(this.commands.processes.fork(this.substitution(script)), undefined, output);
     // In Bash, `$?` in the rest of the command is the status of the substitution.
@@ -273,8 +273,8 @@ export class ShellRun {
     return output.text;
   }
 
-  private *substitution(script: Script): Running<Status> {
-    const { options, dialect } = this.place.values;
+  private *substitution(script: ShellScript): Coroutine<Status> {
+    const { options, dialect } = this.context.values;
     if (dialect.name !== 'dash' && !options.has('inherit_errexit')) options.delete('errexit');
     const [command] = script[0]?.commands ?? [];
     // Bash's `$(< file)` is equivalent to `$(cat < file)`.
@@ -283,8 +283,8 @@ export class ShellRun {
     return yield* this.script(script, false);
   }
 
-  private *command(command: Command, isTested: boolean): Running<Status> {
-    const { work, values } = this.place;
+  private *command(command: ShellCommand, isTested: boolean): Coroutine<Status> {
+    const { work, values } = this.context;
     work.step();
     work.line = command.line;
     if (++this.nesting > NESTING_MAX) throw this.commands.endless();
@@ -295,9 +295,9 @@ export class ShellRun {
       const isPlain = command.kind === 'simple' && !this.isCondition(command.words);
       const fields = isPlain ? yield* this.words.fieldsOf(command.words) : [];
       for (const redirection of command.redirections) {
-        const stream = yield* this.opened(redirection);
+        const stream = yield* this.openRedirection(redirection);
         if (stream === null && !values.dialect.isBash && [...SPECIAL, 'exec'].includes(fields[0] ?? ''))
-          throw new Leaving('exit', values.dialect.errorStatus);
+          throw new ControlTransfer('exit', values.dialect.errorStatus);
         if (stream === null)
           return this.commands.emit([redirection.operator], failure(values.dialect.isExtended ? 1 : 2));
         for (const descriptor of redirection.descriptor === 'both' ? [1, 2] : [redirection.descriptor]) {
@@ -323,16 +323,16 @@ export class ShellRun {
     }
   }
 
-  private isCondition(words: readonly Word[]): boolean {
-    return this.place.values.dialect.isBash && isSign(words[0], '[[');
+  private isCondition(words: readonly ShellWord[]): boolean {
+    return this.context.values.dialect.isBash && isLiteralWord(words[0], '[[');
   }
 
   /** Opens the stream of a redirection. Returns null if that fails. */
-  private *opened({ operator, target }: Redirection): Running<Stream | null> {
+  private *openRedirection({ operator, target }: Redirection): Coroutine<Stream | null> {
     const [first] = target;
-    if (operator === '<(' && first?.kind === 'command') return reading(yield* this.outputOf(first.script));
-    if (operator === '<<') return reading(yield* this.words.textOf(target));
-    const { values, work } = this.place;
+    if (operator === '<(' && first?.kind === 'command') return inputStream(yield* this.outputOf(first.script));
+    if (operator === '<<') return inputStream(yield* this.words.textOf(target));
+    const { values, work } = this.context;
     // Bash expands a redirection's target like an argument, and requires exactly one result.
     const [text = '', other] = values.dialect.isBash
       ? yield* this.words.fieldsOf([target])
@@ -342,29 +342,29 @@ export class ShellRun {
     if (host === undefined) return this.streams.opened(operator, text);
     if (!values.dialect.isBash) throw notInDialect('/dev/tcp', values.dialect, work.line);
     const isOpen = yield* this.commands.isOpen(host, Number(port));
-    return isOpen ? reading(this.place.unknown.mark('/dev/tcp')) : null;
+    return isOpen ? inputStream(this.context.unknown.mark('/dev/tcp')) : null;
   }
 
-  private *compound(command: Command, isTested: boolean): Running<Status> {
+  private *compound(command: ShellCommand, isTested: boolean): Coroutine<Status> {
     switch (command.kind) {
       case 'simple':
-        return yield* this.commands.completed(['[['], testedWords(command.words, this.words, this.place));
+        return yield* this.commands.runAndEmit(['[['], evaluateBashTest(command.words, this.words, this.context));
       case 'group': {
-        const running = this.script(command.body, isTested);
+        const coroutine = this.script(command.body, isTested);
         const { processes } = this.commands;
         return yield* command.isSubshell
-          ? this.subshell(processes.run('shell', running, processes.current?.last))
-          : running;
+          ? this.subshell(processes.run('shell', coroutine, processes.current?.last))
+          : coroutine;
       }
       case 'function':
-        this.place.values.functions.set(command.name, command.body);
+        this.context.values.functions.set(command.name, command.body);
         return 0;
       case 'calculation':
-        return yield* this.commands.completed(['(('], this.calculation(command.word));
+        return yield* this.commands.runAndEmit(['(('], this.calculation(command.word));
       case 'if':
         for (const [condition, body] of command.branches) {
-          this.place.values.status = this.decided(yield* this.script(condition, true));
-          if (this.place.values.status === 0) return yield* this.script(body, isTested);
+          this.context.values.status = this.resolveStatus(yield* this.script(condition, true));
+          if (this.context.values.status === 0) return yield* this.script(body, isTested);
         }
         return yield* this.script(command.otherwise, isTested);
       case 'case':
@@ -378,55 +378,62 @@ export class ShellRun {
     }
   }
 
-  private *calculation(word: Word): Running<ToolResult> {
-    return ofNumber(yield* this.words.numberOf(word), this.place);
+  private *calculation(word: ShellWord): Coroutine<ToolResult> {
+    return arithmeticStatus(yield* this.words.numberOf(word), this.context);
   }
 
-  private *cases({ word, branches }: Of<'case'>, isTested: boolean): Running<Status> {
-    const { unknown, values, work } = this.place;
+  private *cases({ word, branches }: CommandOfKind<'case'>, isTested: boolean): Coroutine<Status> {
+    const { unknown, values, work } = this.context;
     const text = unknown.known(yield* this.words.textOf(word));
     for (const { patterns, body } of branches)
       for (const pattern of patterns)
-        if (fits(text, unknown.known(yield* this.words.patternOf(pattern)), work, values.options.has('nocasematch')))
+        if (
+          matchesGlob(
+            text,
+            unknown.known(yield* this.words.patternOf(pattern)),
+            work,
+            values.options.has('nocasematch'),
+          )
+        )
           return yield* this.script(body, isTested);
     return 0;
   }
 
-  private *each({ name, words, body }: Of<'for'>, isTested: boolean): Running<Status> {
-    const { values, unknown } = this.place;
+  private *each({ name, words, body }: CommandOfKind<'for'>, isTested: boolean): Coroutine<Status> {
+    const { values, unknown } = this.context;
     let status: Status = 0;
     for (const value of words === null ? values.args : yield* this.words.fieldsOf(words)) {
-      const doubt = unknown.doubtIn(value);
-      if (doubt !== null) this.place.skip(doubt);
+      const doubt = unknown.unboundedSourceIn(value);
+      if (doubt !== null) this.context.skip(doubt);
       if (doubt !== null) continue;
       values.set(name, value);
-      const ended = yield* this.round(body, isTested);
+      const ended = yield* this.runIteration(body, isTested);
       status = ended ?? 0;
       if (ended === null) break;
     }
     return status;
   }
 
-  private *counting({ first, condition, next, body }: Of<'counting'>, isTested: boolean): Running<Status> {
+  private *counting({ first, condition, next, body }: CommandOfKind<'counting'>, isTested: boolean): Coroutine<Status> {
     yield* this.words.numberOf(first);
     for (let status: Status | null = 0; ; yield* this.words.numberOf(next)) {
-      this.place.work.step();
+      this.context.work.step();
       const text = yield* this.words.textOf(condition);
-      if (text.trim() !== '' && this.place.unknown.known(this.words.calculate(text)) === '0') return status;
-      status = yield* this.round(body, isTested);
+      if (text.trim() !== '' && this.context.unknown.known(this.words.calculate(text)) === '0') return status;
+      status = yield* this.runIteration(body, isTested);
       if (status === null) return 0;
     }
   }
 
   /** Runs one iteration of a loop's body. Returns its status, or null after `break`. */
-  private *round(body: Script, isTested: boolean): Running<Status | null> {
-    const { values } = this.place;
+  private *runIteration(body: ShellScript, isTested: boolean): Coroutine<Status | null> {
+    const { values } = this.context;
     values.loops++;
     try {
       return yield* this.script(body, isTested);
     } catch (error) {
-      if (!(error instanceof Leaving) || (error.what !== 'break' && error.what !== 'continue')) throw error;
-      if (error.loops > 1) throw new Leaving(error.what, 0, error.loops - 1);
+      if (!(error instanceof ControlTransfer) || (error.what !== 'break' && error.what !== 'continue')) throw error;
+      if (error.loops > 1) throw new ControlTransfer(error.what, 0, error.loops - 1);
       values.status = 0;
       return error.what === 'break' ? null : 0;
     } finally {
@@ -438,17 +445,17 @@ export class ShellRun {
    * Runs a `while` or `until` loop. In a live run, `ShellWork` and `Waits` bound it. Otherwise, a loop that makes no
    * progress is assumed to end if other processes can change its condition.
    */
-  private *loop(command: Of<'while'>, isTested: boolean): Running<Status> {
-    const { values, files, unknown, isLive, work } = this.place;
+  private *loop(command: CommandOfKind<'while'>, isTested: boolean): Coroutine<Status> {
+    const { values, files, unknown, isLive, work } = this.context;
     const changes = (): number => values.changes + files.changes - this.streams.input.text.length;
     const { trial } = this.container;
     let status: Status = 0;
     for (let rounds = 1; ; rounds++) {
-      work.looked(1);
+      work.chargeScan(1);
       const [before, { assumptions }, doubts] = [changes(), unknown, trial?.doubts];
       const { server } = this.commands;
-      if (!(yield* this.goesOn(command))) return status;
-      const ended = yield* this.round(command.body, isTested);
+      if (!(yield* this.shouldContinue(command))) return status;
+      const ended = yield* this.runIteration(command.body, isTested);
       if (ended === null) return 0;
       status = ended;
       const isTried = trial !== undefined && this.commands.server !== null;
@@ -461,24 +468,24 @@ export class ShellRun {
     }
   }
 
-  private *goesOn({ condition, isUntil }: Of<'while'>): Running<boolean> {
-    const { values, unknown, isLive } = this.place;
+  private *shouldContinue({ condition, isUntil }: CommandOfKind<'while'>): Coroutine<boolean> {
+    const { values, unknown, isLive } = this.context;
     try {
-      values.status = this.decided(yield* this.script(condition, true));
+      values.status = this.resolveStatus(yield* this.script(condition, true));
       return (values.status === 0) !== isUntil;
     } catch (error) {
       if (!(error instanceof UnknownStatus) || isLive) throw error;
       // A loop that waits for a reply is assumed to get it.
-      if (!unknown.isWord(error.message)) this.place.skip(error.message);
+      if (!unknown.isWord(error.message)) this.context.skip(error.message);
       return false;
     }
   }
 
-  private *simple(assignments: readonly Assignment[], fields: readonly string[], isTested: boolean): Running<Status> {
-    const { values } = this.place;
+  private *simple(assignments: readonly Assignment[], fields: readonly string[], isTested: boolean): Coroutine<Status> {
+    const { values } = this.context;
     const [name] = fields;
     if (name !== undefined && DECLARING.includes(name) && !values.dialect.missing.includes(name))
-      return yield* this.declared(assignments, fields);
+      return yield* this.runDeclaration(assignments, fields);
     const before = assignments.map((one) => [one.name, values.variable(one.name)] as const);
     const { changes } = values;
     for (const assignment of assignments) yield* this.words.assign(assignment);
@@ -495,20 +502,20 @@ export class ShellRun {
   }
 
   /** Runs a declaration such as `export` or `local`. All values are expanded before any variable changes. */
-  private *declared(assignments: readonly Assignment[], fields: readonly string[]): Running<Status> {
-    const { values, work } = this.place;
+  private *runDeclaration(assignments: readonly Assignment[], fields: readonly string[]): Coroutine<Status> {
+    const { values, work } = this.context;
     if (values.dialect.isBash && fields[0] === 'export' && fields[1] === '-f') {
       for (const name of fields.slice(2)) values.exportedFunctions.add(name);
       return 0;
     }
-    const declaration = declarationOf(fields, this.place);
-    const literal = (text: string): readonly Word[] => [[{ kind: 'text', text, isQuoted: true }]];
+    const declaration = declarationOf(fields, this.context);
+    const literal = (text: string): readonly ShellWord[] => [[{ kind: 'text', text, isQuoted: true }]];
     const all: Assignment[] = [];
     for (const one of assignments)
       all.push(one.isList ? one : { ...one, words: literal(yield* this.words.textOf(one.words[0] ?? [])) });
     const hasBraces = ({ words: [word = []], isList }: Assignment): boolean =>
-      !isList && braced(word, work)?.length !== 1;
-    if (values.dialect.isBash && assignments.some(hasBraces)) this.place.skip(`${fields[0]} {…}`);
+      !isList && expandBraces(word, work)?.length !== 1;
+    if (values.dialect.isBash && assignments.some(hasBraces)) this.context.skip(`${fields[0]} {…}`);
     const names = all.map(({ name }) => name);
     for (const word of declaration?.operands ?? []) {
       const [name = '', value] = word.split(/=(.*)/s);
@@ -522,12 +529,12 @@ export class ShellRun {
   }
 }
 
-/** Runs commands and returns their status, or the `Leaving` error that ended them early. */
-function* untilLeft(running: Running<Status>): Running<Status | Leaving> {
+/** Runs commands and returns their status, or the `ControlTransfer` error that ended them early. */
+function* catchControlTransfer(coroutine: Coroutine<Status>): Coroutine<Status | ControlTransfer> {
   try {
-    return yield* running;
+    return yield* coroutine;
   } catch (error) {
-    if (error instanceof Leaving) return error;
+    if (error instanceof ControlTransfer) return error;
     throw error;
   }
 }
@@ -535,7 +542,7 @@ function* untilLeft(running: Running<Status>): Running<Status | Leaving> {
 /**
  * Returns whether `set -e` applies to a step's status. A compound command's failure comes from an exempt inner command.
  */
-const endsShell = ({ commands: [first, second] }: Step): boolean =>
+const endsShell = ({ commands: [first, second] }: Pipeline): boolean =>
   second !== undefined ||
   first?.kind === 'simple' ||
   first?.kind === 'calculation' ||

@@ -4,7 +4,7 @@
  * Invariant: a file is truncated when it is opened, and writes to it are not buffered.
  * Source: POSIX shell command language, "Redirection".
  */
-import { type ToolPlace, textAt } from './tool.ts';
+import { type ToolContext, textAt } from './tool.ts';
 
 export interface Stream {
   /** The input that has not been read yet. */
@@ -17,33 +17,33 @@ export interface Stream {
   readonly close?: () => void;
 }
 
-export const reading = (text: string): Stream => ({ text, write: null });
+export const inputStream = (text: string): Stream => ({ text, write: null });
 
 const STANDARD: readonly string[] = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
 
 export class ShellStreams {
-  open: Map<number, Stream> = new Map([0, 1, 2].map((descriptor) => [descriptor, reading('')]));
-  private readonly place: ToolPlace;
+  open: Map<number, Stream> = new Map([0, 1, 2].map((descriptor) => [descriptor, inputStream('')]));
+  private readonly context: ToolContext;
   /** The files that a running command has opened with `>`. */
   private readonly truncated: Set<string> = new Set();
 
-  constructor(place: ToolPlace) {
-    this.place = place;
+  constructor(context: ToolContext) {
+    this.context = context;
   }
 
   get input(): Stream {
-    return this.open.get(0) ?? reading('');
+    return this.open.get(0) ?? inputStream('');
   }
 
   /** Whether the output goes to a variable, a file or a pipe. */
-  get isRead(): boolean {
+  get isOutputCaptured(): boolean {
     return Boolean(this.open.get(1)?.write);
   }
 
   /** Whether a program reads the file that it writes. What happens then depends on its buffers. */
   isCircular(name: string, args: readonly string[]): boolean {
     const path = this.open.get(name === 'tee' ? 0 : 1)?.path;
-    return /^(?:cat|[ef]?grep|tee)$/.test(name) && args.some((word) => this.place.files.absolute(word) === path);
+    return /^(?:cat|[ef]?grep|tee)$/.test(name) && args.some((word) => this.context.files.absolute(word) === path);
   }
 
   takeInput(): string {
@@ -59,12 +59,12 @@ export class ShellStreams {
 
   /** Creates a pipe: a stream from which everything written to it can be read. */
   pipe(): Stream {
-    const { work } = this.place;
+    const { work } = this.context;
     const stream: Stream = {
       text: '',
       write: (text) => {
-        work.made(text.length);
-        work.kept(stream.text.length + text.length);
+        work.chargeText(text.length);
+        work.checkSize(stream.text.length + text.length);
         stream.text += text;
       },
     };
@@ -73,18 +73,19 @@ export class ShellStreams {
 
   /** Opens the stream for `<`, `>`, `>>`, `<&` or `>&`. Returns null if it cannot be opened. */
   opened(operator: string, target: string): Stream | null {
-    const { files, unknown, skip } = this.place;
-    const unsupported = (): Stream => reading(skip(`${operator} ${target}`));
-    if (operator.endsWith('&')) return target === '-' ? reading('') : (this.open.get(Number(target)) ?? unsupported());
+    const { files, unknown, skip } = this.context;
+    const unsupported = (): Stream => inputStream(skip(`${operator} ${target}`));
+    if (operator.endsWith('&'))
+      return target === '-' ? inputStream('') : (this.open.get(Number(target)) ?? unsupported());
     if (STANDARD.includes(target)) return this.open.get(STANDARD.indexOf(target)) ?? null;
-    if (unknown.doubtIn(target) !== null) return unsupported();
+    if (unknown.unboundedSourceIn(target) !== null) return unsupported();
     if (target === '' || (operator !== '<' && files.isDirectory(target))) return null;
     if (operator === '<') {
-      const text = textAt(target, this.place);
+      const text = textAt(target, this.context);
       if (text === null && files.isDirectory(target)) return unsupported();
-      return text === null ? null : { ...reading(text), path: files.absolute(target) };
+      return text === null ? null : { ...inputStream(text), path: files.absolute(target) };
     }
-    if (/^\/(?:dev|proc|sys)\//.test(target)) return reading('');
+    if (/^\/(?:dev|proc|sys)\//.test(target)) return inputStream('');
     // Do not fail on a missing directory, since the image's Dockerfile may have created it.
     if (files.lacksDirectory(target)) unsupported();
     const path = files.absolute(target);
@@ -94,7 +95,7 @@ export class ShellStreams {
   }
 
   private file(path: string, isAppended: boolean): Stream {
-    const { files, work } = this.place;
+    const { files, work } = this.context;
     const before = files.at(path)?.text;
     for (const stream of this.open.values())
       if (stream.path === path && before !== undefined && !isAppended) stream.text = '';
@@ -104,7 +105,7 @@ export class ShellStreams {
       text: '',
       path,
       write: (text) => {
-        work.made(text.length);
+        work.chargeText(text.length);
         const file = files.at(path);
         if (file !== null) files.write(path, file.text + text, false);
       },

@@ -9,9 +9,9 @@
 import { type Sentence, said } from '../../engine/core/said.ts';
 import type { Dialect } from './dialects.ts';
 import { type InvalidSyntax, type SyntaxMistake, invalidSyntax } from './processes/failures.ts';
-import { shellEscaped } from './shellText.ts';
-import type { Assignment, Command, Part, Redirection, Script, Step, Word } from './shellTree.ts';
-import { isSign } from './shellWords.ts';
+import { decodeShellEscapes } from './shellText.ts';
+import type { Assignment, Pipeline, Redirection, ShellCommand, ShellScript, ShellWord, WordPart } from './shellTree.ts';
+import { isLiteralWord } from './shellWords.ts';
 
 /** An error that prevents a script from being interpreted. `line` counts within the script, from 1. */
 export class ShellProblem extends Error {
@@ -43,24 +43,24 @@ const BLANK = /(?:[ \t]|\\\n)+/y;
 const OPERATOR = /&&|\|\||;;&?|;&|[;&|()\n]/y;
 const REDIRECTION = /(\d*)(&>>?|<<<|<<-?|>>|>\||[<>]&|[<>])/y;
 const EXPANSION = /:?[-=?+]|##?|%%?|\/[/#%]?|,,?|\^\^?|[:@*]/y;
-const EMPTY: Part = { kind: 'text', text: '', isQuoted: true };
+const EMPTY: WordPart = { kind: 'text', text: '', isQuoted: true };
 const ERRORS_TO_OUTPUT: Redirection = {
   operator: '>&',
   descriptor: 2,
   target: [{ kind: 'text', text: '1', isQuoted: true }],
 };
 
-export const readScript = (text: string, dialect: Dialect): Script => {
+export const readScript = (text: string, dialect: Dialect): ShellScript => {
   if (text.length > LENGTH_MAX) throw new ShellProblem(said`script is longer than ${LENGTH_MAX} characters`, 1);
   return new ShellReader(text, dialect, 1, 0).whole();
 };
 
 /** A here-document whose text begins on the next line. */
-interface Awaited {
+interface PendingHereDoc {
   readonly end: string;
   readonly isLiteral: boolean;
   readonly isIndented: boolean;
-  readonly redirection: { target: Word };
+  readonly redirection: { target: ShellWord };
 }
 
 class ShellReader {
@@ -71,7 +71,7 @@ class ShellReader {
   private at = 0;
   private outermostStart = 0;
   private counted: { readonly at: number; readonly line: number };
-  private awaited: Awaited[] = [];
+  private pendingHereDocs: PendingHereDoc[] = [];
 
   constructor(text: string, dialect: Dialect, firstLine: number, depth: number) {
     this.dialect = dialect;
@@ -81,7 +81,7 @@ class ShellReader {
     this.counted = { at: 0, line: firstLine };
   }
 
-  whole(): Script {
+  whole(): ShellScript {
     const script = this.script();
     if (this.at < this.text.length) throw this.unexpected();
     return script;
@@ -139,7 +139,7 @@ class ShellReader {
   /** Consumes a newline, and the bodies of any here-documents that follow it. */
   private newline(): void {
     this.at++;
-    for (const { end, isLiteral, isIndented, redirection } of this.awaited) {
+    for (const { end, isLiteral, isIndented, redirection } of this.pendingHereDocs) {
       const lines: string[] = [];
       for (;;) {
         const stop = this.text.indexOf('\n', this.at);
@@ -155,11 +155,11 @@ class ShellReader {
         ? [{ kind: 'text', text, isQuoted: true }]
         : this.document(text, this.line - lines.length);
     }
-    this.awaited = [];
+    this.pendingHereDocs = [];
   }
 
   /** Parses the body of a here-document, like text in double quotes but without a closing quote. */
-  private document(text: string, line: number = this.line): Word {
+  private document(text: string, line: number = this.line): ShellWord {
     return this.inner(() => new ShellReader(text, this.dialect, line, this.depth).quoted(null));
   }
 
@@ -171,20 +171,20 @@ class ShellReader {
     return found;
   }
 
-  private script(): Script {
+  private script(): ShellScript {
     return this.inner(() => this.steps());
   }
 
   /** Parses commands up to a closing keyword or operator, such as `fi` or `)`. */
-  private steps(): Script {
-    const steps: Step[] = [];
-    let operator: Step['operator'] = ';';
+  private steps(): ShellScript {
+    const steps: Pipeline[] = [];
+    let operator: Pipeline['operator'] = ';';
     for (;;) {
       this.separators();
       if (this.depth === 1 && operator === ';') this.outermostStart = this.at;
       if (this.at >= this.text.length || this.peek(/\)|;;|;&/y) !== null || this.isClosing()) break;
       const start = this.at;
-      const isNegated = this.takes(/!(?=\s)/y);
+      const isNegated = this.accept(/!(?=\s)/y);
       const commands = [this.command()];
       this.blanks();
       while (this.peek(/\|(?!\|)/y) !== null) {
@@ -195,11 +195,11 @@ class ShellReader {
         commands.push(this.command());
         this.blanks();
       }
-      const sign = this.peek(OPERATOR);
-      const isBackground = sign === '&';
+      const token = this.peek(OPERATOR);
+      const isBackground = token === '&';
       steps.push({ operator, isNegated, commands, isBackground, start, end: this.at });
-      operator = sign === '&&' || sign === '||' ? sign : ';';
-      if (sign === '&&' || sign === '||' || sign === ';' || isBackground) this.at += sign.length;
+      operator = token === '&&' || token === '||' ? token : ';';
+      if (token === '&&' || token === '||' || token === ';' || isBackground) this.at += token.length;
     }
     if (operator !== ';') throw this.problem(said`expected a command after '${operator}'`, 'token');
     return steps;
@@ -216,7 +216,7 @@ class ShellReader {
   }
 
   /** Consumes a keyword and the blanks after it, if it comes next. Returns whether it did. */
-  private takes(pattern: RegExp): boolean {
+  private accept(pattern: RegExp): boolean {
     const found = this.take(pattern) !== null;
     if (found) this.blanks();
     return found;
@@ -228,7 +228,7 @@ class ShellReader {
       throw this.problem(said`'${word}' is missing`, 'token');
   }
 
-  private command(): Command {
+  private command(): ShellCommand {
     this.blanks();
     const { line } = this;
     const found = this.compound(line);
@@ -239,11 +239,11 @@ class ShellReader {
     return { ...found, redirections };
   }
 
-  private compound(line: number): Command | null {
-    const place = { line, redirections: [] };
+  private compound(line: number): ShellCommand | null {
+    const common = { line, redirections: [] };
     if (this.peek(/\(\([^\n]*\)\)/y) !== null && this.isAtCalculation) {
       this.needs('isBash', '((');
-      return { ...place, kind: 'calculation', word: this.calculation() };
+      return { ...common, kind: 'calculation', word: this.calculation() };
     }
     const word = this.peek(/(?:if|while|until|for|case|function)(?=\s)|for(?=\(\()|\{(?=\s)|\(|[\w-]+\s*\(\s*\)/y);
     if (word === null) return null;
@@ -253,54 +253,54 @@ class ShellReader {
       if (name.includes('-')) this.needs('isBash', `${name}()`);
       this.separators();
       const [start, commands] = [this.at, [this.inner(() => this.command())]];
-      const step: Step = { operator: ';', isNegated: false, commands, isBackground: false, start, end: this.at };
-      return { ...place, kind: 'function', name, body: [step] };
+      const step: Pipeline = { operator: ';', isNegated: false, commands, isBackground: false, start, end: this.at };
+      return { ...common, kind: 'function', name, body: [step] };
     }
     this.at += word.length;
     switch (word) {
       case 'if':
-        return { ...place, ...this.branches() };
+        return { ...common, ...this.branches() };
       case 'for':
         this.blanks();
-        return { ...place, ...(this.peek(/\(\(/y) === null ? this.loop() : this.counting()) };
+        return { ...common, ...(this.peek(/\(\(/y) === null ? this.loop() : this.counting()) };
       case 'case':
-        return { ...place, ...this.cases() };
+        return { ...common, ...this.cases() };
       case '{':
       case '(': {
         const body = this.script();
         if (word === '{') this.expect('\\}');
         else this.close(')');
-        return { ...place, kind: 'group', body, isSubshell: word === '(' };
+        return { ...common, kind: 'group', body, isSubshell: word === '(' };
       }
       default: {
         const condition = this.script();
         this.expect('do');
         const body = this.script();
         this.expect('done');
-        return { ...place, kind: 'while', isUntil: word === 'until', condition, body };
+        return { ...common, kind: 'while', isUntil: word === 'until', condition, body };
       }
     }
   }
 
-  private branches(): Pick<Extract<Command, { kind: 'if' }>, 'kind' | 'branches' | 'otherwise'> {
-    const branches: (readonly [Script, Script])[] = [];
+  private branches(): Pick<Extract<ShellCommand, { kind: 'if' }>, 'kind' | 'branches' | 'otherwise'> {
+    const branches: (readonly [ShellScript, ShellScript])[] = [];
     do {
       const condition = this.script();
       this.expect('then');
       branches.push([condition, this.script()]);
       this.separators();
-    } while (this.takes(/elif(?=\s)/y));
+    } while (this.accept(/elif(?=\s)/y));
     const otherwise = this.take(/else(?=\s)/y) === null ? [] : this.script();
     this.expect('fi');
     return { kind: 'if', branches, otherwise };
   }
 
-  private loop(): Pick<Extract<Command, { kind: 'for' }>, 'kind' | 'name' | 'words' | 'body'> {
+  private loop(): Pick<Extract<ShellCommand, { kind: 'for' }>, 'kind' | 'name' | 'words' | 'body'> {
     const [name] = this.take(NAME) ?? [];
     if (name === undefined) throw this.problem(said`'for' without a variable`);
     this.separators();
-    let words: Word[] | null = null;
-    if (this.takes(/in(?=[\s;])/y)) {
+    let words: ShellWord[] | null = null;
+    if (this.accept(/in(?=[\s;])/y)) {
       words = [];
       for (this.blanks(); this.peek(OPERATOR) === null && this.at < this.text.length; this.blanks())
         words.push(this.nextWord());
@@ -308,7 +308,10 @@ class ShellReader {
     return { kind: 'for', name, words, body: this.body() };
   }
 
-  private counting(): Pick<Extract<Command, { kind: 'counting' }>, 'kind' | 'first' | 'condition' | 'next' | 'body'> {
+  private counting(): Pick<
+    Extract<ShellCommand, { kind: 'counting' }>,
+    'kind' | 'first' | 'condition' | 'next' | 'body'
+  > {
     this.needs('isBash', 'for ((');
     const [first = [], condition = [], next = []] = this.parenthesised()
       .split(';')
@@ -316,7 +319,7 @@ class ShellReader {
     return { kind: 'counting', first, condition, next, body: this.body() };
   }
 
-  private body(): Script {
+  private body(): ShellScript {
     this.blanks();
     this.take(/;/y);
     this.expect('do');
@@ -333,7 +336,7 @@ class ShellReader {
     return this.text[at] === ')';
   }
 
-  private calculation(): Word {
+  private calculation(): ShellWord {
     return this.document(this.parenthesised());
   }
 
@@ -349,14 +352,14 @@ class ShellReader {
     return this.text.slice(begin + 2, this.at - 2);
   }
 
-  private cases(): Pick<Extract<Command, { kind: 'case' }>, 'kind' | 'word' | 'branches'> {
+  private cases(): Pick<Extract<ShellCommand, { kind: 'case' }>, 'kind' | 'word' | 'branches'> {
     this.blanks();
     const word = this.readWord();
     this.expect('in');
-    const branches: { patterns: readonly Word[]; body: Script }[] = [];
+    const branches: { patterns: readonly ShellWord[]; body: ShellScript }[] = [];
     for (this.separators(); this.peek(/esac(?![^\s;&|()<>])/y) === null; this.separators()) {
       this.take(/\(/y);
-      const patterns: Word[] = [];
+      const patterns: ShellWord[] = [];
       do {
         this.blanks();
         patterns.push(this.readWord());
@@ -371,28 +374,28 @@ class ShellReader {
     return { kind: 'case', word, branches };
   }
 
-  private close(sign: string): void {
+  private close(token: string): void {
     this.separators();
-    if (this.text[this.at] !== sign) throw this.problem(said`'${sign}' is missing`);
+    if (this.text[this.at] !== token) throw this.problem(said`'${token}' is missing`);
     this.at++;
   }
 
-  private simple(line: number): Command {
+  private simple(line: number): ShellCommand {
     const assignments: Assignment[] = [];
-    const words: Word[] = [];
+    const words: ShellWord[] = [];
     const redirections: Redirection[] = [];
     let wordsStart = this.at;
     // Inside `[[ … ]]`, shell operators are parsed as words.
     const isTest = this.dialect.isExtended && this.peek(/\[\[(?=\s)/y) !== null;
     for (this.blanks(); this.at < this.text.length; this.blanks()) {
       if (words.length === 0) wordsStart = this.at;
-      const mayAssign = words.length === 0 || DECLARING.some((name) => isSign(words[0], name));
+      const mayAssign = words.length === 0 || DECLARING.some((name) => isLiteralWord(words[0], name));
       const assigned = mayAssign ? this.take(/([A-Za-z_]\w*)(?:\[([^\]\s]+)\])?(\+?)=/y) : null;
-      const inTest = isTest && !words.some((word) => isSign(word, ']]')) ? this.testWord(words.at(-1)) : null;
+      const inTest = isTest && !words.some((word) => isLiteralWord(word, ']]')) ? this.testWord(words.at(-1)) : null;
       if (assigned !== null) assignments.push(this.assignment(assigned));
       else if (inTest !== null) words.push(inTest);
       else if (this.isAtRedirection) redirections.push(this.redirection());
-      else if (this.text[this.at] === '(' && isSign(words[0], '[[') && !this.dialect.isBash)
+      else if (this.text[this.at] === '(' && isLiteralWord(words[0], '[[') && !this.dialect.isBash)
         this.needs('isBash', '[[ (');
       else if (this.peek(/[;&|)\n]/y) !== null) break;
       else words.push(this.nextWord());
@@ -403,9 +406,9 @@ class ShellReader {
   }
 
   /** Parses an operator or a regular expression in `[[ … ]]`. Returns null if an ordinary word follows. */
-  private testWord(before: Word | undefined): Word | null {
+  private testWord(before: ShellWord | undefined): ShellWord | null {
     if (this.dialect.isBash) this.separators();
-    if (this.dialect.isBash && isSign(before, '=~')) {
+    if (this.dialect.isBash && isLiteralWord(before, '=~')) {
       let open = 0;
       return this.readWord((character) => {
         open += Number(character === '(') - Number(character === ')');
@@ -413,15 +416,15 @@ class ShellReader {
       });
     }
     if (!this.dialect.isBash && this.peek(/[(<>]/y) !== null) this.needs('isBash', `[[ ${this.text[this.at]}`);
-    const [sign] = this.take(/&&|\|\||[()<>]/y) ?? [];
-    return sign === undefined ? null : [{ kind: 'text', text: sign, isQuoted: false }];
+    const [token] = this.take(/&&|\|\||[()<>]/y) ?? [];
+    return token === undefined ? null : [{ kind: 'text', text: token, isQuoted: false }];
   }
 
   private assignment([whole, name = '', index, plus]: RegExpExecArray): Assignment {
     if (whole !== `${name}=` || this.text[this.at] === '(') this.needs('isBash', `${whole}${this.peek(/\(/y) ?? ''}`);
     const target = { name, index: index === undefined ? null : this.document(index), isAppended: plus === '+' };
     if (this.take(/\(/y) === null) return { ...target, isList: false, words: [this.readWord()] };
-    const words: Word[] = [];
+    const words: ShellWord[] = [];
     for (this.separators(); /[^;&|<>()]/.test(this.text[this.at] ?? ')'); this.separators())
       words.push(this.nextWord());
     this.close(')');
@@ -429,7 +432,7 @@ class ShellReader {
   }
 
   /** Parses a word, and throws if there is none. */
-  private nextWord(): Word {
+  private nextWord(): ShellWord {
     const { at } = this;
     const word = this.readWord();
     if (this.at === at) throw this.problem(said`expected a command, found '${this.text.slice(at, at + 20).trim()}'`);
@@ -443,13 +446,13 @@ class ShellReader {
     const redirection = {
       operator: operator.replace('>|', '>').replace('&>', '>'),
       descriptor: operator.startsWith('&') ? ('both' as const) : Number(number || Number(!operator.startsWith('<'))),
-      target: [] as Word,
+      target: [] as ShellWord,
     };
     if (operator === '<<' || operator === '<<-') {
       const [, mark, end = ''] = this.take(/(["'\\]?)([\w.-]+)["']?/y) ?? [];
       if (mark === undefined) throw this.problem(said`'<<' without a delimiter`);
       redirection.operator = '<<';
-      this.awaited.push({ end, isLiteral: mark !== '', isIndented: operator === '<<-', redirection });
+      this.pendingHereDocs.push({ end, isLiteral: mark !== '', isIndented: operator === '<<-', redirection });
     } else if (operator === '<' && isPiped) {
       this.needs('isExtended', '<(');
       redirection.operator = '<(';
@@ -465,8 +468,8 @@ class ShellReader {
   }
 
   /** Parses one word, up to the first unquoted character for which `isEnd` is true. */
-  private readWord(isEnd: (character: string) => boolean = (character) => /[ \t\n;&|<>()]/.test(character)): Word {
-    const parts: Part[] = [];
+  private readWord(isEnd: (character: string) => boolean = (character) => /[ \t\n;&|<>()]/.test(character)): ShellWord {
+    const parts: WordPart[] = [];
     let text = '';
     const flush = (): void => {
       if (text !== '') parts.push({ kind: 'text', text, isQuoted: false });
@@ -505,8 +508,8 @@ class ShellReader {
   }
 
   /** Parses double-quoted text up to and including `end`, or to the end of the input if `end` is null. */
-  private quoted(end: '"' | '}' | null): Word {
-    const parts: Part[] = [];
+  private quoted(end: '"' | '}' | null): ShellWord {
+    const parts: WordPart[] = [];
     let text = '';
     const flush = (): void => {
       if (text !== '') parts.push({ kind: 'text', text, isQuoted: true });
@@ -537,7 +540,7 @@ class ShellReader {
   }
 
   /** Parses an expansion that starts with `$` or a backquote. */
-  private expansion(isQuoted: boolean): Part {
+  private expansion(isQuoted: boolean): WordPart {
     if (this.text[this.at] === '`') {
       const [, inside] = this.take(/`((?:\\[^]|[^`\\])*)`/y) ?? [];
       if (inside === undefined) throw this.problem(said`unterminated backquote`);
@@ -553,7 +556,7 @@ class ShellReader {
       };
     }
     const [, literal] = (isQuoted || !this.dialect.isExtended ? null : this.take(/\$'((?:\\[^]|[^'\\])*)'/y)) ?? [];
-    const text = literal === undefined ? undefined : shellEscaped(literal, 'quotes', this.dialect);
+    const text = literal === undefined ? undefined : decodeShellEscapes(literal, 'quotes', this.dialect);
     if (text === null) throw this.problem(said`unsupported escape in '${literal ?? ''}'`);
     if (text !== undefined) return { kind: 'text', text, isQuoted: true };
     if (!isQuoted && this.dialect.isBash && this.take(/\$(?=")/y) !== null) return EMPTY;
@@ -574,7 +577,7 @@ class ShellReader {
   }
 
   /** Parses the rest of a parameter expansion after `${`. */
-  private parameter(isQuoted: boolean): Part {
+  private parameter(isQuoted: boolean): WordPart {
     const [prefix = ''] = this.take(/[#!](?=[\w@*])/y) ?? [];
     const [, name, subscript] = this.take(/([A-Za-z_]\w*|[@*#?$!]|\d+)(?:\[([^\]]+)\])?/y) ?? [];
     if (name === undefined) throw this.problem(said`'\${' without a name`);
@@ -582,7 +585,9 @@ class ShellReader {
     // Inside double quotes, a default value is parsed as quoted text, but a pattern has its own quoting.
     const isInQuotes = isQuoted && /[-=?+]/.test(operator);
     const word =
-      operator === '' ? [] : this.inner(() => (isInQuotes ? this.quoted('}') : this.readWord((sign) => sign === '}')));
+      operator === ''
+        ? []
+        : this.inner(() => (isInQuotes ? this.quoted('}') : this.readWord((token) => token === '}')));
     if (!isInQuotes && this.take(/\}/y) === null)
       throw this.problem(said`unsupported parameter expansion starting with '\${${name}'`);
     const index =

@@ -4,13 +4,13 @@
  * Source: POSIX, "test"; Bash, "Conditional Constructs".
  */
 import type { ShellExpansion } from './shellExpansion.ts';
-import { expressionOf } from './shellExpressions.ts';
-import { fits } from './shellPatterns.ts';
-import { isSign } from './shellWords.ts';
+import { compileRegex } from './shellExpressions.ts';
+import { matchesGlob } from './shellPatterns.ts';
+import { isLiteralWord } from './shellWords.ts';
 import { UnknownStatus } from './shellText.ts';
-import type { Word } from './shellTree.ts';
-import type { Running } from './surroundings.ts';
-import { DONE, FAILED, type ToolPlace, type ToolResult, failure } from './tool.ts';
+import type { ShellWord } from './shellTree.ts';
+import type { Coroutine } from './surroundings.ts';
+import { DONE, FAILED, type ToolContext, type ToolResult, failure } from './tool.ts';
 
 /** For each numeric comparison operator, the signs of the operands' difference for which it is true. */
 const NUMBERS: ReadonlyMap<string, readonly number[]> = new Map([
@@ -31,33 +31,33 @@ class Unsupported extends Error {}
 /** Thrown for a condition that the shell rejects, as when an unquoted variable is empty or has several words. */
 class Malformed extends Error {}
 
-type Condition = () => Running<boolean>;
+type Condition = () => Coroutine<boolean>;
 
 /** The words of a condition. Those of Bash's `[[` are expanded only when they are needed. */
 interface Operands {
   /** The text of each word for matching operators, or null for a word that cannot be an operator. */
   readonly signs: readonly (string | null)[];
   readonly form: '[' | '[[' | 'ash';
-  text(index: number, use: 'text' | 'pattern' | 'expression' | 'number'): Running<string>;
+  text(index: number, use: 'text' | 'pattern' | 'expression' | 'number'): Coroutine<string>;
 }
 
 class ConditionReader {
   private readonly operands: Operands;
-  private readonly place: ToolPlace;
+  private readonly context: ToolContext;
   private at = 0;
 
-  constructor(operands: Operands, place: ToolPlace) {
+  constructor(operands: Operands, context: ToolContext) {
     this.operands = operands;
-    this.place = place;
+    this.context = context;
   }
 
   /** Evaluates the condition. Returns null if it is unsupported, and throws `UnknownStatus` for unknown values. */
-  *result(): Running<ToolResult | null> {
+  *result(): Coroutine<ToolResult | null> {
     const { signs, form } = this.operands;
     try {
       if (signs.length > WORDS_MAX) return null;
       if (signs.length === 0) return FAILED;
-      const condition = this.joined(true);
+      const condition = this.parseLogical(true);
       if (this.at < signs.length) throw new Malformed();
       return (yield* condition()) ? DONE : FAILED;
     } catch (error) {
@@ -69,15 +69,15 @@ class ConditionReader {
     }
   }
 
-  private takes(sign: string): boolean {
+  private accept(sign: string): boolean {
     return this.operands.signs[this.at] === sign && ++this.at > 0;
   }
 
-  private joined(isEither: boolean): Condition {
-    const left = isEither ? this.joined(false) : this.single();
+  private parseLogical(isEither: boolean): Condition {
+    const left = isEither ? this.parseLogical(false) : this.parsePrimary();
     const isPlain = this.operands.form === '[';
-    if (!this.takes(isEither ? (isPlain ? '-o' : '||') : isPlain ? '-a' : '&&')) return left;
-    const right = this.joined(isEither);
+    if (!this.accept(isEither ? (isPlain ? '-o' : '||') : isPlain ? '-a' : '&&')) return left;
+    const right = this.parseLogical(isEither);
     return function* () {
       const first = yield* left();
       // `test` does not short-circuit, so it rejects a bad operand on either side.
@@ -89,7 +89,7 @@ class ConditionReader {
     };
   }
 
-  private single(): Condition {
+  private parsePrimary(): Condition {
     const { signs } = this.operands;
     const { at } = this;
     const [first, second] = [signs[at] ?? '', signs[at + 1] ?? ''];
@@ -98,15 +98,15 @@ class ConditionReader {
       this.at += 3;
       return () => this.binary(at, second);
     }
-    if (at + 1 < signs.length && this.takes('!')) {
-      const inner = this.single();
+    if (at + 1 < signs.length && this.accept('!')) {
+      const inner = this.parsePrimary();
       return function* () {
         return !(yield* inner());
       };
     }
-    if (at + 1 < signs.length && this.takes('(')) {
-      const inner = this.joined(true);
-      if (!this.takes(')')) throw new Malformed();
+    if (at + 1 < signs.length && this.accept('(')) {
+      const inner = this.parseLogical(true);
+      if (!this.accept(')')) throw new Malformed();
       return inner;
     }
     const isUnary = at + 1 < signs.length && UNARY.test(first);
@@ -114,10 +114,10 @@ class ConditionReader {
     return () => (isUnary ? this.unary(first, at + 1) : this.unary('-n', at));
   }
 
-  private *unary(option: string, index: number): Running<boolean> {
-    const { files, unknown, values } = this.place;
+  private *unary(option: string, index: number): Coroutine<boolean> {
+    const { files, unknown, values } = this.context;
     const text = yield* this.operands.text(index, 'text');
-    const doubt = unknown.doubtIn(text);
+    const doubt = unknown.unboundedSourceIn(text);
     if (doubt !== null) throw new UnknownStatus(doubt);
     if (option === '-z' || option === '-n') return (text === '') === (option === '-z');
     if (option === '-v' && values.dialect.isBash && /^\w+$/.test(text)) return values.get(text) !== undefined;
@@ -128,13 +128,13 @@ class ConditionReader {
     if (option !== '-f' && option !== '-s' && files.isDirectory(text)) return true;
     const file = option === '-d' || text === '' ? null : files.at(text);
     // Permissions are not modelled, and neither are the files of the system.
-    if (file === null ? files.isOfSystem(text) || PROGRAM.test(text) : option === '-x')
+    if (file === null ? files.isSystemPath(text) || PROGRAM.test(text) : option === '-x')
       throw new UnknownStatus(`[ ${option} ${text} ]`, true);
     return file === null ? option === '-s' && files.isDirectory(text) : option !== '-s' || file.text !== '';
   }
 
-  private *binary(index: number, operator: string): Running<boolean> {
-    const { unknown, values, work } = this.place;
+  private *binary(index: number, operator: string): Coroutine<boolean> {
+    const { unknown, values, work } = this.context;
     const { form, text } = this.operands;
     const holds = NUMBERS.get(operator);
     const use =
@@ -149,9 +149,9 @@ class ConditionReader {
     if (operator === '<' || operator === '>') return operator === '<' ? left < right : left > right;
     if (operator === '==' && !values.dialect.isExtended) throw new Malformed();
     if (use === 'pattern')
-      return (form === '[' ? left === right : fits(left, right, work, ignoresCase)) !== (operator === '!=');
+      return (form === '[' ? left === right : matchesGlob(left, right, work, ignoresCase)) !== (operator === '!=');
     const syntax = { program: 'grep', isExtended: true, ignoresCase } as const;
-    const expression = use === 'expression' && form !== '[' ? expressionOf(right, syntax, work) : null;
+    const expression = use === 'expression' && form !== '[' ? compileRegex(right, syntax, work) : null;
     if (expression === null) throw new Unsupported();
     const match = expression.find(left);
     if (form === '[[') values.setList('BASH_REMATCH', match?.texts ?? []);
@@ -160,23 +160,23 @@ class ConditionReader {
 }
 
 /** Evaluates `test`, `[` or ash's `[[`, whose arguments are already expanded. May throw `UnknownStatus`. */
-export function* tested([name, ...args]: readonly string[], place: ToolPlace): Running<ToolResult | null> {
+export function* evaluateTest([name, ...args]: readonly string[], context: ToolContext): Coroutine<ToolResult | null> {
   const signs = name === 'test' ? args : args.slice(0, -1);
   if (name !== 'test' && args.at(-1) !== (name === '[' ? ']' : ']]')) return failure(2);
   // oxlint-disable-next-line require-yield
-  const text = function* (index: number): Running<string> {
+  const text = function* (index: number): Coroutine<string> {
     return signs[index] ?? '';
   };
-  return yield* new ConditionReader({ signs, form: name === '[[' ? 'ash' : '[', text }, place).result();
+  return yield* new ConditionReader({ signs, form: name === '[[' ? 'ash' : '[', text }, context).result();
 }
 
 /** Evaluates Bash's `[[`, in which words are not split and quoted text is literal. May throw `UnknownStatus`. */
-export function* testedWords(
-  all: readonly Word[],
+export function* evaluateBashTest(
+  all: readonly ShellWord[],
   expansion: ShellExpansion,
-  place: ToolPlace,
-): Running<ToolResult | null> {
-  if (!isSign(all.at(-1), ']]')) return null;
+  context: ToolContext,
+): Coroutine<ToolResult | null> {
+  if (!isLiteralWord(all.at(-1), ']]')) return null;
   const words = all.slice(1, -1);
   const signs = words.map(([part, other]) => (part?.kind === 'text' && !part.isQuoted && !other ? part.text : null));
   const text: Operands['text'] = function* (index, use) {
@@ -187,5 +187,5 @@ export function* testedWords(
       .map((piece) => (piece.kind === 'quoted' ? piece.text.replace(/[.*+?|^$(){}[\\]/g, '\\$&') : piece.text))
       .join('');
   };
-  return yield* new ConditionReader({ signs, form: '[[', text }, place).result();
+  return yield* new ConditionReader({ signs, form: '[[', text }, context).result();
 }

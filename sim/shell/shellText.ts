@@ -18,7 +18,7 @@ export const textOf = (lines: readonly string[]): string => lines.map((line) => 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\x07', b: '\b', f: '\f', v: '\v' };
 
 /** Decodes backslash escapes as `sed`, `awk` and `tr` do. */
-export const escaped = (text: string): string =>
+export const decodeToolEscapes = (text: string): string =>
   text.replace(/\\([ntrafv\\"]|[01][0-7]{2})/g, (_whole, sign: string) =>
     sign.length > 1 ? String.fromCharCode(Number.parseInt(sign, 8)) : (ESCAPES[sign] ?? sign),
   );
@@ -27,17 +27,17 @@ export const escaped = (text: string): string =>
  * Decodes backslash escapes as a shell does in an argument of `echo` or `%b`, in a `printf` format, or in `$'…'`.
  * Returns null if an escape is not supported.
  */
-export const shellEscaped = (
+export const decodeShellEscapes = (
   text: string,
-  place: 'argument' | 'format' | 'quotes',
+  context: 'argument' | 'format' | 'quotes',
   dialect: Dialect,
 ): string | null => {
   let isSupported = true;
-  const pattern = place === 'argument' ? /\\(0[0-7]{0,3}|x[\da-fA-F]{2}|[^])/g : /\\([0-7]{1,3}|x[\da-fA-F]{2}|[^])/g;
+  const pattern = context === 'argument' ? /\\(0[0-7]{0,3}|x[\da-fA-F]{2}|[^])/g : /\\([0-7]{1,3}|x[\da-fA-F]{2}|[^])/g;
   const result = text.replace(pattern, (whole, sign: string) => {
     if (sign === '\\' || sign === 'e') return sign === 'e' ? '\x1b' : sign;
-    if (/^["'?]/.test(sign)) return place === 'quotes' || (place === 'format' && dialect.isBash) ? sign : whole;
-    const isCode = sign.length > 1 || (place !== 'argument' && /[0-7]/.test(sign));
+    if (/^["'?]/.test(sign)) return context === 'quotes' || (context === 'format' && dialect.isBash) ? sign : whole;
+    const isCode = sign.length > 1 || (context !== 'argument' && /[0-7]/.test(sign));
     if (!isCode) isSupported &&= !/[0-7cxuUE]/.test(sign);
     if (!isCode) return ESCAPES[sign] ?? whole;
     const code = sign.startsWith('x') ? Number.parseInt(sign.slice(1), 16) : Number.parseInt(sign, 8);
@@ -106,7 +106,7 @@ export class UnknownTexts {
   }
 
   /** Like `sourceIn`, but ignores unknown output that is assumed to be a single word. */
-  doubtIn(text: string): string | null {
+  unboundedSourceIn(text: string): string | null {
     return this.sourcesIn(text).find((source) => !this.isWord(source)) ?? null;
   }
 
@@ -122,7 +122,7 @@ export class UnknownTexts {
   }
 
   /** Replaces the markers of unknown text with `…`, for messages. */
-  spelled(text: string): string {
+  forDisplay(text: string): string {
     return text.replace(MARKS, '…');
   }
 

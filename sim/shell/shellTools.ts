@@ -11,12 +11,12 @@ import { sha256 } from '../../engine/core/sha256.ts';
 import { awk } from './awk.ts';
 import { DIALECTS } from './dialects.ts';
 import { FILE_TOOLS } from './fileTools.ts';
-import { echo, formatted } from './printing.ts';
+import { echo, printfOutput } from './printing.ts';
 import { sed } from './sed.ts';
-import { calculated } from './shellArithmetic.ts';
-import { type Expression, expressionOf } from './shellExpressions.ts';
-import { escaped, isAscii, linesOf, textOf } from './shellText.ts';
-import { DONE, FAILED, Options, type Tool, type ToolPlace, type ToolResult, printed, withText } from './tool.ts';
+import { evaluateArithmetic } from './shellArithmetic.ts';
+import { type ShellRegex, compileRegex } from './shellExpressions.ts';
+import { decodeToolEscapes, isAscii, linesOf, textOf } from './shellText.ts';
+import { DONE, FAILED, Options, type Tool, type ToolContext, type ToolResult, printed, withText } from './tool.ts';
 
 /** The programs that change nothing that a server reads, and whose output only goes to the log. */
 export const WITHOUT_EFFECT: readonly string[] =
@@ -30,16 +30,16 @@ export const QUERIES: readonly string[] =
 
 const SEQUENCE_MAX = 1000;
 
-type Filter = (text: string, options: Options, place: ToolPlace) => string | null;
+type Filter = (text: string, options: Options, context: ToolContext) => string | null;
 
 /** Creates a tool that transforms the text of a file or of its input. Unknown text stays unknown. */
 const filter =
   (letters: string, change: Filter, long?: Readonly<Record<string, string>>): Tool =>
-  (args, input, place) => {
+  (args, input, context) => {
     const options = Options.of(args, letters, long);
     if (options === null || options.operands.length > 1) return null;
-    return withText(options.operands, input, place, (text) => {
-      const output = place.unknown.sourceIn(text) === null ? change(text, options, place) : text;
+    return withText(options.operands, input, context, (text) => {
+      const output = context.unknown.sourceIn(text) === null ? change(text, options, context) : text;
       return output === null ? null : printed(output);
     });
   };
@@ -72,11 +72,11 @@ const translate: Tool = (args, input, { unknown }) => {
   if (options.operands.some((set) => /\\[^ntrafv01]/.test(set.replaceAll('\\\\', '')))) return null;
   const text = input();
   if (unknown.sourceIn(text) !== null) return printed(text);
-  const places = new Map([...from].map((character, index) => [character, index]));
-  const isIn = (character: string): boolean => places.has(character) !== options.has('c');
+  const positions = new Map([...from].map((character, index) => [character, index]));
+  const isIn = (character: string): boolean => positions.has(character) !== options.has('c');
   const changed = [...text].flatMap((character) => {
     if (!isIn(character)) return [character];
-    return options.has('d') ? [] : [to[Math.min(places.get(character) ?? Infinity, to.length - 1)] ?? character];
+    return options.has('d') ? [] : [to[Math.min(positions.get(character) ?? Infinity, to.length - 1)] ?? character];
   });
   const isRepeated = (character: string, index: number): boolean =>
     options.has('s') && changed[index - 1] === character && (to === '' ? isIn(character) : to.includes(character));
@@ -95,7 +95,7 @@ const SETS: ReadonlyMap<string, string> = new Map([
 
 /** Expands the ranges and classes in a `tr` set, such as `a-z`, to all their characters. */
 const charactersOf = (text: string): string =>
-  escaped(text)
+  decodeToolEscapes(text)
     .replace(/\[:(\w+):\]/g, (whole, name: string) => SETS.get(name) ?? whole)
     .replace(/([ -~])-([ -~])/g, (_whole, first: string, last: string) => {
       const code = first.charCodeAt(0);
@@ -105,7 +105,7 @@ const charactersOf = (text: string): string =>
     });
 
 /** Creates `head` if `isFirst` is set, and otherwise `tail`. */
-const some = (isFirst: boolean): Tool => {
+const headOrTail = (isFirst: boolean): Tool => {
   const chosen = filter(
     'n:c:q',
     (text, options) => {
@@ -140,8 +140,8 @@ const GREP_LONG = {
 const grepExpression = (
   pattern: string,
   options: Options,
-  { work, unknown, hasMusl }: ToolPlace,
-): Expression | null => {
+  { work, unknown, hasMusl }: ToolContext,
+): ShellRegex | null => {
   const isExtended = options.has('EP');
   const plain = options.has('F') ? pattern.replace(/[.*[\]^$\\]/g, '\\$&') : pattern;
   const [open, close] = isExtended ? ['(', ')'] : ['\\(', '\\)'];
@@ -151,16 +151,16 @@ const grepExpression = (
   const whole = options.has('x') ? `^${inner.replace(/^\^|(?<!\\)\$$/g, '')}$` : options.has('w') ? bounded : plain;
   const program = options.has('P') ? 'perl' : hasMusl ? 'muslGrep' : 'grep';
   const syntax = { program, isExtended, ignoresCase: options.has('i') } as const;
-  return expressionOf(unknown.known(whole), syntax, work);
+  return compileRegex(unknown.known(whole), syntax, work);
 };
 
-const grep: Tool = (args, input, place) => {
-  const options = Options.of(args, `EFivqcowxshnae:m:A:B:${place.isBusyBox ? '' : 'P'}`, GREP_LONG);
+const grep: Tool = (args, input, context) => {
+  const options = Options.of(args, `EFivqcowxshnae:m:A:B:${context.isBusyBox ? '' : 'P'}`, GREP_LONG);
   if (options === null) return null;
   const patterns = (options.has('e') ? options.values('e') : options.operands.splice(0, 1)).flatMap((one) =>
     one.split('\n'),
   );
-  const expressions = patterns.map((pattern) => grepExpression(pattern, options, place));
+  const expressions = patterns.map((pattern) => grepExpression(pattern, options, context));
   const { operands: paths } = options;
   if (expressions.includes(null) || patterns.length === 0 || (options.has('o') && patterns.length > 1)) return null;
   if (options.has('AB') && (options.has('no') || paths.length > 1)) return null;
@@ -175,7 +175,7 @@ const grep: Tool = (args, input, place) => {
     const found = lines
       .flatMap((line, index) => (matchesIn(line).length > 0 === options.has('v') ? [] : [index]))
       .slice(0, Number(options.value('m') ?? Infinity));
-    if (found.length === 0 || place.unknown.doubtIn(text) !== null) place.unknown.known(text);
+    if (found.length === 0 || context.unknown.unboundedSourceIn(text) !== null) context.unknown.known(text);
     const shownAt = (index: number): readonly string[] =>
       (options.has('o') ? matchesIn(lines[index] ?? '').filter((match) => match !== '') : [lines[index]]).map(
         (line) => `${options.has('n') ? `${index + 1}:` : ''}${line}`,
@@ -187,9 +187,9 @@ const grep: Tool = (args, input, place) => {
         : found.flatMap(shownAt);
     return printed(options.has('q') ? '' : textOf(shown.map((line) => prefix + line)), Number(found.length === 0));
   };
-  if (paths.length < 2) return withText(paths, input, place, (text) => search(text, ''), 2);
+  if (paths.length < 2) return withText(paths, input, context, (text) => search(text, ''), 2);
   const results = paths.map((path) =>
-    withText([path], input, place, (text) => search(text, options.has('h') ? '' : `${path}:`), 2),
+    withText([path], input, context, (text) => search(text, options.has('h') ? '' : `${path}:`), 2),
   );
   if (results.some((result) => result === null || result.status === 2)) return null;
   return printed(
@@ -259,7 +259,7 @@ const substitute: Tool = ([named, other], input, { values, work }) => {
     input().replace(variable, (whole, plain: string | undefined, braced: string | undefined) => {
       const name = plain ?? braced ?? '';
       const text = named === undefined || wanted.has(name) ? (values.exported(name) ?? '') : whole;
-      work.looked(text.length);
+      work.chargeScan(text.length);
       return text;
     }),
   );
@@ -277,19 +277,21 @@ const sequence: Tool = (args) => {
 const calculate: Tool = (args, _input, { work, unknown }) => {
   const [text = '', operator, pattern = ''] = args.map((word) => unknown.known(word));
   if (operator === ':' && args.length === 3) {
-    const expression = expressionOf(pattern.replace(/^\^?/, '^'), { program: 'grep', isExtended: false }, work);
+    const expression = compileRegex(pattern.replace(/^\^?/, '^'), { program: 'grep', isExtended: false }, work);
     const [whole = '', group = ''] = expression?.find(text)?.texts ?? [];
     const result = pattern.includes('\\(') ? group : String(whole.length);
     return expression === null ? null : printed(`${result}\n`, Number(/^0*$/.test(result)));
   }
   const isPlain =
     args.length % 2 === 1 && args.every((word) => /^(?:0|-?[1-9]\d{0,8}|[-+*/%()]|[<>!]=|[<>])$/.test(word));
-  const value = isPlain ? calculated(args.join(' '), { isExtended: false, get: () => undefined, set: () => {} }) : null;
+  const value = isPlain
+    ? evaluateArithmetic(args.join(' '), { isExtended: false, get: () => undefined, set: () => {} })
+    : null;
   return value === null ? null : printed(`${value}\n`, Number(value === 0n));
 };
 
 /** Creates a tool that extracts part of a path, such as `basename`. */
-const ofPath =
+const pathTool =
   (change: (path: string, other: string) => string): Tool =>
   ([path, other = '', ...rest], _input, { unknown }) =>
     path === undefined || path.startsWith('-') || rest.length > 0
@@ -321,9 +323,9 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map(
     ...FILE_TOOLS,
     ulimit: setLimit,
     umask: setLimit,
-    echo: (args, _input, place) => echo(args, DIALECTS.bash, place),
-    printf: (args, _input, place) => {
-      const text = formatted(args, DIALECTS.bash, place);
+    echo: (args, _input, context) => echo(args, DIALECTS.bash, context),
+    printf: (args, _input, context) => {
+      const text = printfOutput(args, DIALECTS.bash, context);
       return text === null ? null : printed(text);
     },
     cut: filter('b:c:d:f:s', cut, { delimiter: 'd', fields: 'f', characters: 'c' }),
@@ -333,8 +335,8 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map(
     fgrep: (args, ...rest) => grep(['-F', ...args], ...rest),
     sed,
     tr: translate,
-    head: some(true),
-    tail: some(false),
+    head: headOrTail(true),
+    tail: headOrTail(false),
     sort: filter('nruV', sort),
     uniq: filter('c', unique),
     wc: filter('lwcm', count),
@@ -352,11 +354,11 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map(
     seq: sequence,
     expr: calculate,
     false: () => FAILED,
-    basename: ofPath((path, end) => {
+    basename: pathTool((path, end) => {
       const name = path === '/' ? path : path.slice(path.lastIndexOf('/') + 1);
       return name.endsWith(end) && name !== end ? name.slice(0, name.length - end.length) : name;
     }),
-    dirname: ofPath((path) => (path.includes('/') ? path.slice(0, path.lastIndexOf('/')) || '/' : '.')),
+    dirname: pathTool((path) => (path.includes('/') ? path.slice(0, path.lastIndexOf('/')) || '/' : '.')),
     pwd: (_args, _input, { files }) => printed(`${files.directory}\n`),
     id: (args) => (/^-[ug]$/.test(args.join(' ')) ? printed('0\n') : null),
     whoami: () => printed('root\n'),

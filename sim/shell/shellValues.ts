@@ -1,7 +1,7 @@
 /** The state of a shell that a subshell gets a copy of: variables, arrays, functions, arguments, options and traps. */
 import type { Dialect } from './dialects.ts';
 import type { Status } from './shellText.ts';
-import type { Script } from './shellTree.ts';
+import type { ShellScript } from './shellTree.ts';
 
 export interface Variable {
   /** The variable's values by key. A scalar has only the key `0`, and an unset variable has no members. */
@@ -43,7 +43,7 @@ export class ShellValues {
   private readonly owner: Owner;
   /** For each running function, the outer variables that its `local` variables shadow. */
   scopes: Map<string, Variable>[] = [];
-  functions: Map<string, Script> = new Map();
+  functions: Map<string, ShellScript> = new Map();
   /** The names of the functions exported with `export -f`. */
   readonly exportedFunctions: Set<string> = new Set();
   options: Set<ShellOption> = new Set();

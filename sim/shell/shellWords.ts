@@ -3,7 +3,7 @@
  *
  * Source: POSIX shell command language, "Quoting".
  */
-import type { Word } from './shellTree.ts';
+import type { ShellWord } from './shellTree.ts';
 
 /** Splits text into words at unquoted blanks. Returns null if a quote is not closed. */
 export const splitShellWords = (text: string): readonly string[] | null => {
@@ -40,5 +40,5 @@ const closingQuote = (text: string, opening: number): number => {
 };
 
 /** Returns whether a word is exactly this text, unquoted. */
-export const isSign = (word: Word | undefined, text: string): boolean =>
+export const isLiteralWord = (word: ShellWord | undefined, text: string): boolean =>
   word?.length === 1 && word[0]?.kind === 'text' && !word[0].isQuoted && word[0].text === text;

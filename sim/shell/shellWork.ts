@@ -19,17 +19,17 @@ export class ShellWork {
   private length = 0;
 
   /** Resets the counters after the script has waited. The limits apply to the work between two waits. */
-  rested(): void {
+  reset(): void {
     this.steps = 0;
     this.length = 0;
   }
 
   /** Charges for one command. Like the other charging methods, it throws `ShellProblem` if a limit is exceeded. */
   step(): void {
-    this.looked(CHARACTERS_OF_STEP);
+    this.chargeScan(CHARACTERS_OF_STEP);
   }
 
-  looked(characters: number): void {
+  chargeScan(characters: number): void {
     this.steps += characters / CHARACTERS_OF_STEP;
     if (this.steps > STEPS_MAX)
       throw new ShellProblem(
@@ -39,13 +39,13 @@ export class ShellWork {
   }
 
   /** Charges for newly created text, such as a variable's value or a command's output. */
-  made(characters: number): void {
+  chargeText(characters: number): void {
     this.length += characters;
-    this.kept(this.length);
+    this.checkSize(this.length);
   }
 
   /** Checks the size of a file or another stored text against the limit. */
-  kept(characters: number): void {
+  checkSize(characters: number): void {
     if (characters > TEXT_MAX)
       throw new ShellProblem(
         said`produces more than ${TEXT_MAX} characters of text, so the importer cannot interpret it; specify the server command directly`,

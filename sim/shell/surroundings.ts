@@ -10,14 +10,14 @@ import type { NetError, Reply, VersionName } from '../../engine/index.ts';
 export type Cancel = () => void;
 
 /** An open connection. */
-export interface Link {
+export interface ScriptConnection {
   /** Sends a command and passes its reply to `done`, or `undefined` if the connection is lost first. */
   send(argv: readonly string[], done: (reply: Reply | undefined) => void): Cancel;
   close(): void;
 }
 
 /** The clock, DNS and network available to a running script. Callbacks may be called synchronously. */
-export interface Surroundings {
+export interface ScriptEnvironment {
   /** The container's own address. */
   readonly address: string;
   /** The version of the container's redis-cli. */
@@ -28,7 +28,7 @@ export interface Surroundings {
   random(): number;
   sleep(durationMs: number, done: () => void): Cancel;
   lookUp(name: string, done: (addresses: readonly string[]) => void): Cancel;
-  open(address: string, port: number, done: (link: Link | NetError) => void): Cancel;
+  open(address: string, port: number, done: (link: ScriptConnection | NetError) => void): Cancel;
   /** Called when the script has started its server in the background. */
   started(words: readonly string[]): void;
   /** Called when the interpreter skips an unsupported program, and continues without its effect or output. */
@@ -36,21 +36,21 @@ export interface Surroundings {
 }
 
 /** Begins an operation, and calls `resume` when it is over. */
-export type Wait = (resume: () => void) => void;
+export type ScriptWait = (resume: () => void) => void;
 
-export type Running<Result> = Generator<Wait, Result, void>;
+export type Coroutine<Result> = Generator<ScriptWait, Result, void>;
 
 /** Runs a script to its end, resuming it after each wait. Passes its result to `done`, or its error to `failed`. */
 export const drive = <Result>(
-  running: Running<Result>,
+  coroutine: Coroutine<Result>,
   done: (result: Result) => void,
   failed: (error: unknown) => void,
 ): void => {
   const advance = (): void => {
     for (let isOver = true; isOver;) {
-      let step: IteratorResult<Wait, Result>;
+      let step: IteratorResult<ScriptWait, Result>;
       try {
-        step = running.next();
+        step = coroutine.next();
       } catch (error) {
         return failed(error);
       }
@@ -68,17 +68,17 @@ export const drive = <Result>(
 };
 
 /** Runs a script synchronously and returns its result. Every wait must complete immediately. */
-export const finished = <Result>(running: Running<Result>): Result => {
-  let step = running.next();
+export const runSync = <Result>(coroutine: Coroutine<Result>): Result => {
+  let step = coroutine.next();
   while (step.done !== true) {
     try {
       step.value(() => {});
     } catch (error) {
       // Throw the error into the script, which may handle it, as it does at the end of a dry run.
-      step = running.throw(error);
+      step = coroutine.throw(error);
       continue;
     }
-    step = running.next();
+    step = coroutine.next();
   }
   return step.value;
 };

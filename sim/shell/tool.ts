@@ -12,7 +12,7 @@ export interface ToolResult {
 }
 
 /** The context in which a modelled program runs. */
-export interface ToolPlace {
+export interface ToolContext {
   readonly files: ShellFiles;
   readonly values: ShellValues;
   readonly unknown: UnknownTexts;
@@ -33,7 +33,7 @@ export interface ToolPlace {
 }
 
 /** A modelled program. It returns null if the call is not supported. `input` consumes the rest of standard input. */
-export type Tool = (args: readonly string[], input: () => string, place: ToolPlace) => ToolResult | null;
+export type Tool = (args: readonly string[], input: () => string, context: ToolContext) => ToolResult | null;
 
 export const printed = (output: string, status: number = 0): ToolResult => ({ status, output });
 export const DONE: ToolResult = printed('');
@@ -87,11 +87,11 @@ export class Options {
  * Reads a file, or returns null if it does not exist. A file that the image or platform may provide has unknown text.
  * In a live run that applies only to system files, since the first start showed which files the script needs.
  */
-export const textAt = (path: string, { files, work, unknown, isLive }: ToolPlace): string | null => {
+export const textAt = (path: string, { files, work, unknown, isLive }: ToolContext): string | null => {
   if (path === '/dev/null') return '';
   const text = files.read(path);
-  work.looked(text?.length ?? 0);
-  const isMissing = files.isComplete(path) || (isLive && !files.isOfSystem(path));
+  work.chargeScan(text?.length ?? 0);
+  const isMissing = files.isComplete(path) || (isLive && !files.isSystemPath(path));
   return text ?? (isMissing ? null : `${unknown.mark(`cat ${path}`)}\n`);
 };
 
@@ -102,12 +102,12 @@ export const textAt = (path: string, { files, work, unknown, isLive }: ToolPlace
 export const withText = (
   paths: readonly string[],
   input: () => string,
-  place: ToolPlace,
+  context: ToolContext,
   use: (text: string) => ToolResult | null,
   status: number = 1,
 ): ToolResult | null => {
-  const texts = (paths.length === 0 ? ['-'] : paths).map((path) => (path === '-' ? input() : textAt(path, place)));
+  const texts = (paths.length === 0 ? ['-'] : paths).map((path) => (path === '-' ? input() : textAt(path, context)));
   if (texts.includes(null))
-    return texts.length === 1 && !place.files.isDirectory(paths[0] ?? '') ? failure(status) : null;
+    return texts.length === 1 && !context.files.isDirectory(paths[0] ?? '') ? failure(status) : null;
   return use(texts.map((text, index) => (index < texts.length - 1 ? textOf(linesOf(text ?? '')) : text)).join(''));
 };

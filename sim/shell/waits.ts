@@ -2,7 +2,7 @@
 import { said } from '../../engine/core/said.ts';
 import { ShellProblem } from './shellSyntax.ts';
 import type { ShellWork } from './shellWork.ts';
-import type { Cancel, Running, Surroundings } from './surroundings.ts';
+import type { Cancel, Coroutine, ScriptEnvironment } from './surroundings.ts';
 
 /** The maximum number of waits in a script. A loop that polls once a second needs hours to reach it. */
 const WAITS_MAX = 200_000;
@@ -10,35 +10,35 @@ const WAITS_MAX = 200_000;
 /** Thrown to abort the commands that run under a time limit. */
 class TimedOut extends Error {}
 
-export class Waits {
-  readonly around: Surroundings;
+export class ScriptWaits {
+  readonly environment: ScriptEnvironment;
   private readonly work: ShellWork;
   private deadlineMs = Infinity;
   private count = 0;
 
-  constructor(around: Surroundings, work: ShellWork) {
-    this.around = around;
+  constructor(environment: ScriptEnvironment, work: ShellWork) {
+    this.environment = environment;
     this.work = work;
   }
 
-  *sleep(durationMs: number): Running<void> {
-    const leftMs = Math.max(0, this.deadlineMs - this.around.nowMs());
-    yield* this.until<void>((done) => this.around.sleep(Math.min(durationMs, leftMs), done), Infinity);
+  *sleep(durationMs: number): Coroutine<void> {
+    const leftMs = Math.max(0, this.deadlineMs - this.environment.nowMs());
+    yield* this.until<void>((done) => this.environment.sleep(Math.min(durationMs, leftMs), done), Infinity);
     if (durationMs > leftMs) throw new TimedOut();
   }
 
   /** Waits for an asynchronous operation and returns its result, subject to the current deadline. */
-  *for<Result>(begin: (done: (result: Result) => void) => Cancel): Running<Result> {
+  *for<Result>(begin: (done: (result: Result) => void) => Cancel): Coroutine<Result> {
     return yield* this.until(begin, this.deadlineMs);
   }
 
   /** Runs a coroutine with a time limit, where 0 means no limit. Returns null if it times out. */
-  *within<Result>(limitMs: number, running: Running<Result>): Running<Result | null> {
+  *within<Result>(limitMs: number, coroutine: Coroutine<Result>): Coroutine<Result | null> {
     const outer = this.deadlineMs;
-    const own = limitMs > 0 ? this.around.nowMs() + limitMs : Infinity;
+    const own = limitMs > 0 ? this.environment.nowMs() + limitMs : Infinity;
     this.deadlineMs = Math.min(outer, own);
     try {
-      return yield* running;
+      return yield* coroutine;
     } catch (error) {
       if (error instanceof TimedOut && own < outer) return null;
       throw error;
@@ -47,8 +47,8 @@ export class Waits {
     }
   }
 
-  private *until<Result>(begin: (done: (result: Result) => void) => Cancel, deadlineMs: number): Running<Result> {
-    const { around } = this;
+  private *until<Result>(begin: (done: (result: Result) => void) => Cancel, deadlineMs: number): Coroutine<Result> {
+    const { environment } = this;
     if (++this.count > WAITS_MAX) throw new ShellProblem(said`waits more than ${WAITS_MAX} times`, this.work.line);
     const results: Result[] = [];
     yield (resume) => {
@@ -59,12 +59,12 @@ export class Waits {
         resume();
       });
       if (results.length > 0 || deadlineMs === Infinity) return;
-      cancelTimer = around.sleep(Math.max(0, deadlineMs - around.nowMs()), () => {
+      cancelTimer = environment.sleep(Math.max(0, deadlineMs - environment.nowMs()), () => {
         cancel();
         resume();
       });
     };
-    this.work.rested();
+    this.work.reset();
     if (results.length === 0) throw new TimedOut();
     return results[0] as Result;
   }

@@ -12,10 +12,10 @@ import {
   ms,
   utf8,
 } from '../../engine/index.ts';
-import type { Cancel, Link, Surroundings } from '../shell/surroundings.ts';
+import type { Cancel, ScriptConnection, ScriptEnvironment } from '../shell/surroundings.ts';
 import { type StartScript, withSecrets } from '../topology/startScript.ts';
 
-export type ScriptNetwork = Pick<Surroundings, 'nowMs' | 'random' | 'sleep' | 'lookUp' | 'open'>;
+export type ScriptNetwork = Pick<ScriptEnvironment, 'nowMs' | 'random' | 'sleep' | 'lookUp' | 'open'>;
 
 export interface NetworkPlace {
   /** Translates an address to the address that the Host connects to. Returns null if connecting is not allowed. */
@@ -32,7 +32,7 @@ const KEEP_ALIVE_MS = 15_000;
 const nothing: Cancel = () => {};
 
 /** A connection to a host that is not simulated: it opens, and gives no reply. */
-export const outsideLink = (asked: () => void): Link => ({
+export const outsideLink = (asked: () => void): ScriptConnection => ({
   send: (_argv, done) => {
     asked();
     done(undefined);
@@ -58,7 +58,11 @@ export const hostNetwork = (
     });
     return () => void (isWanted = false);
   };
-  const connect = (address: string | undefined, port: number, done: (link: Link | NetError) => void): Cancel => {
+  const connect = (
+    address: string | undefined,
+    port: number,
+    done: (link: ScriptConnection | NetError) => void,
+  ): Cancel => {
     const reached = address === undefined ? null : place.reach(bytes(address));
     if (reached !== null && port > 0 && port < 65_536)
       return openLink(host, reached, port, (word) => withSecrets(utf8(word), secrets), done);
@@ -102,7 +106,7 @@ const openLink = (
   address: Bytes,
   port: number,
   encoded: (word: string) => string,
-  done: (link: Link | NetError) => void,
+  done: (link: ScriptConnection | NetError) => void,
 ): Cancel => {
   const decoder = new ReplyDecoder();
   let waiting: ((reply: Reply | undefined) => void) | null = null;
@@ -122,7 +126,7 @@ const openLink = (
     waiting = null;
     answer(reply);
   };
-  const linkOf = (connection: Connection): Link => ({
+  const linkOf = (connection: Connection): ScriptConnection => ({
     send: (argv, answer) => {
       waiting = answer;
       connection.write(encodeCommand(argv.map((word) => bytes(encoded(word)))));

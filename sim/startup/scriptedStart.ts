@@ -17,7 +17,7 @@ import {
   said,
   versionOf,
 } from '../../engine/index.ts';
-import type { Followed } from '../shell/shellRun.ts';
+import type { ShellRunResult } from '../shell/shellRun.ts';
 import { ShellProblem } from '../shell/shellSyntax.ts';
 import { drive } from '../shell/surroundings.ts';
 import { ADDRESS_TOKEN, type StartScript } from '../topology/startScript.ts';
@@ -161,7 +161,7 @@ export class ScriptedStart {
   }
 
   /** Runs a container's script, and passes its result to `done`, or null if the script cannot be interpreted. */
-  private run(stored: StoredContainer, done: (followed: Followed | null) => void): void {
+  private run(stored: StoredContainer, done: (followed: ShellRunResult | null) => void): void {
     const { host, script, platform, spec } = this;
     const { container } = stored;
     const network = hostNetwork(host, script, {

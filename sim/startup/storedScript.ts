@@ -1,6 +1,6 @@
 /** Runs the containers of a stored start script. The importer does this too, to verify what it has stored. */
-import { type Followed, ShellRun } from '../shell/shellRun.ts';
-import type { Running, Surroundings } from '../shell/surroundings.ts';
+import { ShellRun, type ShellRunResult } from '../shell/shellRun.ts';
+import type { Coroutine, ScriptEnvironment } from '../shell/surroundings.ts';
 import { OWN_ADDRESS, OWN_INDEX, type ScriptContainer, withSecrets } from '../topology/startScript.ts';
 import { type FilesPlace, KeptFiles } from './containerFiles.ts';
 import { type Lines, type ServerArguments, serverArguments, serverLines } from './serverLines.ts';
@@ -33,7 +33,7 @@ export class StoredContainer {
     return text.replaceAll(OWN_INDEX, /-(\d+)(?:-new\d*)?$/.exec(machine)?.[1] ?? '0').replaceAll(OWN_ADDRESS, address);
   }
 
-  run(surroundings: Surroundings): Running<Followed> {
+  run(surroundings: ScriptEnvironment): Coroutine<ShellRunResult> {
     const { files, place, container } = this;
     const { ownName, fullName, program } = place.script;
     place.state.begin(files.owner);
@@ -52,7 +52,7 @@ export class StoredContainer {
       unlisted: container.unlisted,
       surroundings,
     });
-    return shell.follow(container.command.map((word) => this.filled(word)));
+    return shell.interpret(container.command.map((word) => this.filled(word)));
   }
 
   configuration(server: readonly string[]): Configuration {

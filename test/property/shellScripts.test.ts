@@ -6,7 +6,7 @@ import { interpretStart } from '../../sim/importers/shell/startScript.ts';
 import { UnknownStatus } from '../../sim/shell/shellText.ts';
 import { Rehearsal, Stalled } from '../../sim/importers/shell/rehearsal.ts';
 import { ShellRun } from '../../sim/shell/shellRun.ts';
-import { finished } from '../../sim/shell/surroundings.ts';
+import { runSync } from '../../sim/shell/surroundings.ts';
 
 const PIECES = [
   'redis-server',
@@ -132,7 +132,7 @@ test('a random script with reachable servers runs, stalls or throws a ShellProbl
     fc.property(fc.array(fc.constantFrom(...PIECES), { maxLength: 12 }), (pieces) => {
       try {
         const run = new ShellRun({ ...container, surroundings: new Rehearsal(peers, () => null) });
-        finished(run.follow(['sh', '-c', pieces.join(' ')]));
+        runSync(run.interpret(['sh', '-c', pieces.join(' ')]));
       } catch (error) {
         if (!(error instanceof Stalled)) expect(error).toBeInstanceOf(ShellProblem);
       }

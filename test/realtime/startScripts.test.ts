@@ -10,7 +10,7 @@ import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { caseScenario } from '../../scenarios/check/caseScenario.ts';
 import { faultCaseNamed } from '../../scenarios/check/failures.ts';
 import { importDeployment, noOtherFiles } from '../../sim/index.ts';
-import { type Followed, ShellRun } from '../../sim/shell/shellRun.ts';
+import { ShellRun, type ShellRunResult } from '../../sim/shell/shellRun.ts';
 import { drive } from '../../sim/shell/surroundings.ts';
 import { hostNetwork } from '../../sim/startup/hostNetwork.ts';
 import { eventually, freePort, startServerProcess, withServers } from '../support/redisServer.ts';
@@ -53,8 +53,8 @@ const interpreted = async (script: string, version: VersionName = 'redis-7.0'): 
       skipped: (program) => expect.fail(`skipped ${program}`),
     },
   });
-  const running = run.follow(['bash', '-c', `(\n${script}\n) > /out 2> /err`]);
-  const { files, status } = await new Promise<Followed>((resolve, reject) => drive(running, resolve, reject));
+  const running = run.interpret(['bash', '-c', `(\n${script}\n) > /out 2> /err`]);
+  const { files, status } = await new Promise<ShellRunResult>((resolve, reject) => drive(running, resolve, reject));
   return { output: files.get('/out')?.text, errors: files.get('/err')?.text, status };
 };
 

@@ -3,7 +3,7 @@
  * start scripts, its variables, or the files that the deployment contains for it.
  */
 import type { KnownImage } from '../images/images.ts';
-import { TOOL_PROGRAM, prefixed } from '../../shell/programs.ts';
+import { TOOL_PROGRAM, withServerProgram } from '../../shell/programs.ts';
 import {
   type CommandLineToken,
   hasOption,
@@ -46,7 +46,7 @@ const commandOf = ({ entrypoint, command }: EditableContainer): readonly string[
 const startsDirectly = (container: EditableContainer): boolean => {
   const words = commandOf(container);
   const isPrefixed = container.image?.kind === 'official' && !container.entrypoint.has();
-  const first = (isPrefixed ? prefixed(words, 'redis-server') : words).findIndex(isServerProgram);
+  const first = (isPrefixed ? withServerProgram(words, 'redis-server') : words).findIndex(isServerProgram);
   // A wrapper may precede the server. In a client command, however, `redis-server` may be just a host name.
   return first === 0 || (first > 0 && container.image !== null && !words.some((word) => TOOL_PROGRAM.test(word)));
 };

@@ -7,7 +7,7 @@
 import { DIALECTS } from '../../shell/dialects.ts';
 import { SERVER_PROGRAM } from '../../shell/programs.ts';
 import { ShellProblem, readScript } from '../../shell/shellSyntax.ts';
-import type { Command, Script, Step, Word } from '../../shell/shellTree.ts';
+import type { Pipeline, ShellCommand, ShellScript, ShellWord } from '../../shell/shellTree.ts';
 
 type Edit = readonly [start: number, end: number, text: string];
 
@@ -34,23 +34,23 @@ export const withExec = (script: string): string | null => {
   }
 };
 
-const spelled = (word: Word): string =>
+const spelled = (word: ShellWord): string =>
   word
     .map((part) => (part.kind === 'text' ? part.text : part.kind === 'variable' ? `$${part.name}` : '$()'))
     .join('')
     .replaceAll('\0', '');
 
-const wordsOf = (command: Command | undefined): readonly string[] =>
+const wordsOf = (command: ShellCommand | undefined): readonly string[] =>
   command?.kind === 'simple' ? command.words.map(spelled) : [];
 
-const bodiesOf = (command: Command): readonly Script[] => {
+const bodiesOf = (command: ShellCommand): readonly ShellScript[] => {
   if (command.kind === 'if') return [...command.branches.map(([, body]) => body), command.otherwise];
   if (command.kind === 'case') return command.branches.map(({ body }) => body);
   if (command.kind === 'while') return [command.condition, command.body];
   return 'body' in command ? [command.body] : [];
 };
 
-const hasServer = ({ commands }: Step): boolean =>
+const hasServer = ({ commands }: Pipeline): boolean =>
   commands.some((command) => {
     const words = wordsOf(command);
     const programs = PREFIX.test(words[0] ?? '') ? words : words.slice(0, 1);
@@ -59,7 +59,7 @@ const hasServer = ({ commands }: Step): boolean =>
   });
 
 /** Whether a script step only waits or logs. */
-const isIdle = ({ commands }: Step): boolean =>
+const isIdle = ({ commands }: Pipeline): boolean =>
   commands.every((command) => {
     if (command.redirections.some(({ target }) => !/^(?:\d|\/dev\/null)$/.test(spelled(target)))) return false;
     if (command.kind !== 'simple') return bodiesOf(command).flat().every(isIdle);
@@ -68,7 +68,7 @@ const isIdle = ({ commands }: Step): boolean =>
     return IDLE.test(name) && all.flat().every(({ kind }) => kind !== 'command');
   });
 
-const editsOf = (script: Script, text: string): readonly Edit[] | null => {
+const editsOf = (script: ShellScript, text: string): readonly Edit[] | null => {
   const index = script.findIndex(hasServer);
   const [step, last] = [script[index], script.at(-1)];
   if (step === undefined || last === undefined) return [];

@@ -1,8 +1,8 @@
 /** Interprets the command of a Compose service or a pod's container, with its variables and mounted files. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { prefixed } from '../../shell/programs.ts';
-import type { Container } from '../../shell/shellCommands.ts';
-import type { Followed } from '../../shell/shellRun.ts';
+import { withServerProgram } from '../../shell/programs.ts';
+import type { ShellContainer } from '../../shell/shellCommands.ts';
+import type { ShellRunResult } from '../../shell/shellRun.ts';
 import { skippedProgram } from '../../startup/scriptedStart.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
@@ -28,7 +28,9 @@ export interface ImageFiles {
  * used.
  */
 export const commandOf = ({ entrypoint, command }: ComposeService, program: string): readonly string[] =>
-  entrypoint === null ? prefixed(command?.words ?? [], program) : [...entrypoint.words, ...(command?.words ?? [])];
+  entrypoint === null
+    ? withServerProgram(command?.words ?? [], program)
+    : [...entrypoint.words, ...(command?.words ?? [])];
 
 const templateOf = (service: ComposeService, program: string): Template => {
   const ownName = (service.hostname ?? service.containerName)?.text ?? service.name;
@@ -52,14 +54,14 @@ const isUnlisted = ({ hostPath, volume, subPath, target }: Mount): boolean =>
  * location.
  */
 export const writerOf =
-  (reader: ComposeReader, at: LocatedText, { writtenAt }: Followed): WrittenBy =>
+  (reader: ComposeReader, at: LocatedText, { writtenAt }: ShellRunResult): WrittenBy =>
   (text) => {
     const line = writtenAt.get(text.trim());
     return line === undefined ? undefined : { at: { file: reader.file, ...reader.locate(at) }, line };
   };
 
 /** Warns about the constructs in a start script that the interpreter skipped. */
-export const warnOfSkipped = (reader: ComposeReader, at: LocatedText, { skipped }: Followed): void => {
+export const warnOfSkipped = (reader: ComposeReader, at: LocatedText, { skipped }: ShellRunResult): void => {
   for (const { construct, line } of skipped) reader.warnAt(at, omitted('script', skippedProgram(construct, line)));
 };
 
@@ -86,7 +88,7 @@ export const interpretContainer = (
       throw error;
     }
   };
-  const container: Container = {
+  const container: ShellContainer = {
     ...own,
     program,
     sh: shellOf(service.image.text),

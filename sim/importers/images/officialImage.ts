@@ -49,7 +49,7 @@ import {
   outlivesContainer,
   storageOf,
 } from './dataDirectory.ts';
-import { SERVER_PROGRAM, prefixed } from '../../shell/programs.ts';
+import { SERVER_PROGRAM, withServerProgram } from '../../shell/programs.ts';
 import { isWithin } from '../../shell/shellFiles.ts';
 
 type ServerContainer =
@@ -227,7 +227,9 @@ const containerOf = (
 
 /** Whether no script of the user runs before the server. */
 export const startsDirectly = ({ entrypoint, command }: ComposeService): boolean =>
-  SERVER_PROGRAM.test(prefixed([...(entrypoint?.words ?? []), ...(command?.words ?? [])], 'redis-server')[0] ?? '');
+  SERVER_PROGRAM.test(
+    withServerProgram([...(entrypoint?.words ?? []), ...(command?.words ?? [])], 'redis-server')[0] ?? '',
+  );
 
 /**
  * Matches directories that distribution packages create and name in their redis.conf. They do not exist in the images.

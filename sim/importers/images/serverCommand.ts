@@ -11,7 +11,7 @@ import type { ComposeService, LocatedArgv } from '../compose/composeService.ts';
 import type { ConfLine } from '../conf/redisConf.ts';
 import type { LocatedText, WrittenBy } from '../placed.ts';
 import type { StartFile } from '../../shell/shellFiles.ts';
-import type { Followed } from '../../shell/shellRun.ts';
+import type { ShellRunResult } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
 import { TOOL_PROGRAM } from '../../shell/programs.ts';
 import { type ServerArguments, serverArguments } from '../../startup/serverLines.ts';
@@ -38,8 +38,8 @@ export type ContainerCommand =
       readonly looksUp: boolean;
       /** The server's command, and the variables that a start script has set. */
       readonly words: readonly string[];
-      readonly variables: Followed['variables'];
-      readonly scripts: Followed['scripts'];
+      readonly variables: ShellRunResult['variables'];
+      readonly scripts: ShellRunResult['scripts'];
       readonly wrapper: Wrapper | null;
     }
   /** A one-off `redis-cli` command. */
@@ -111,8 +111,8 @@ interface StartedServer extends LocatedArgv {
   readonly written: ReadonlyMap<string, StartFile>;
   readonly writtenBy: WrittenBy;
   readonly looksUp: boolean;
-  readonly variables: Followed['variables'];
-  readonly scripts: Followed['scripts'];
+  readonly variables: ShellRunResult['variables'];
+  readonly scripts: ShellRunResult['scripts'];
   readonly wrapper: Wrapper | null;
 }
 

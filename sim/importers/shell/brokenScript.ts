@@ -4,7 +4,7 @@
  * Invariant: a script is called broken only if nothing that was skipped or assumed could have started its server.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import type { Followed } from '../../shell/shellRun.ts';
+import type { ShellRunResult } from '../../shell/shellRun.ts';
 import type { ShellProblem } from '../../shell/shellSyntax.ts';
 import type { StartupExit } from '../cannotStart.ts';
 import { queriedBy } from './startScript.ts';
@@ -44,7 +44,7 @@ export const syntaxExit = ({ syntax, line, said: message }: ShellProblem): Start
  * Explains why a script ended without starting a server or creating its cluster. Returns null if the failure is not
  * certain.
  */
-export const scriptExit = ({ order, failures, skipped, scripts, status, line }: Followed): StartupExit | null => {
+export const scriptExit = ({ order, failures, skipped, scripts, status, line }: ShellRunResult): StartupExit | null => {
   const fragment = failures.find(({ isFragment }) => isFragment);
   const split = fragment && { why: fragmentAt(fragment.line), output: fragment.output, fix: JOIN_LINES };
   if (order !== null) {
@@ -64,7 +64,7 @@ export const scriptExit = ({ order, failures, skipped, scripts, status, line }: 
 /**
  * Returns warnings for script mistakes that do not prevent the server from starting or the cluster from being created.
  */
-export const scriptMistakes = ({ server, failures, scripts }: Followed): readonly Said[] => [
+export const scriptMistakes = ({ server, failures, scripts }: ShellRunResult): readonly Said[] => [
   ...failures.filter(({ isFragment }) => isFragment).map(({ line }) => said`${fragmentAt(line)} (fix: ${JOIN_LINES})`),
   ...scripts
     .flatMap((text) => CONTINUED.exec(text)?.[1] ?? [])

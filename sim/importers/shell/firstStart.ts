@@ -5,10 +5,10 @@
  * Invariant: addresses that a script has looked up are replaced with names before the importer sees the result.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import type { Container } from '../../shell/shellCommands.ts';
-import { type Followed, ShellRun, withoutAnnounced, withoutAnnouncedLines } from '../../shell/shellRun.ts';
+import type { ShellContainer } from '../../shell/shellCommands.ts';
+import { ShellRun, type ShellRunResult, withoutAnnounced, withoutAnnouncedLines } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
-import { finished } from '../../shell/surroundings.ts';
+import { runSync } from '../../shell/surroundings.ts';
 import { type Lines, serverArguments, serverLines } from '../../startup/serverLines.ts';
 import { OWN_ADDRESS, type ScriptHost, type StartScript, addressToken } from '../../topology/startScript.ts';
 import { SERVER_PROGRAM } from '../../shell/programs.ts';
@@ -30,9 +30,9 @@ export interface Neighbours {
   serverAt(address: string, port: number, isInit: boolean): NewServer | string | null;
 }
 
-export interface Repeatable extends Followed {
+export interface Repeatable extends ShellRunResult {
   /** Creates a fresh container in which the script runs the same way again. */
-  readonly again: () => Container;
+  readonly again: () => ShellContainer;
 }
 
 /** Thrown when a script queries other containers that have not been read yet. */
@@ -71,7 +71,7 @@ export class FirstStart {
   }
 
   /** Interprets a container's command. Throws `ShellProblem`, `Postponed`, `ClientOnlyScript` or `Stalled`. */
-  interpret(words: readonly string[], given: Container, source: ScriptSource): Repeatable {
+  interpret(words: readonly string[], given: ShellContainer, source: ScriptSource): Repeatable {
     const recorded = new RecordedContainer(given, source);
     const scripts = new Set<string>();
     const hasVariableLater = (name: string): boolean =>
@@ -100,7 +100,7 @@ export class FirstStart {
     if (source.isInit) this.init.push(recorded);
     else if (this.isLive && followed.server !== null && typeof neighbours === 'object' && neighbours !== null)
       this.script = this.store(recorded, followed.server, followed.files, neighbours);
-    const again = (): Container =>
+    const again = (): ShellContainer =>
       rehearsed !== null && typeof neighbours === 'object' && neighbours !== null
         ? inRehearsal(given, source, neighbours)
         : { ...given, hasVariableLater };
@@ -116,12 +116,12 @@ export class FirstStart {
     recorded: RecordedContainer,
     neighbours: Neighbours,
     asked: ReturnType<typeof queriedBy>,
-  ): Followed | null {
+  ): ShellRunResult | null {
     const { at, isInit } = recorded.source;
     const platformVariables = recorded.source.platformVariables();
     const container = inRehearsal(recorded.container, recorded.source, neighbours);
     const rehearsal = container.surroundings;
-    const followed = finished(new ShellRun(container).follow(words));
+    const followed = runSync(new ShellRun(container).interpret(words));
     if (asked === 'network' && rehearsal.hasAskedOutside && !rehearsal.hasAskedInside) return null;
     if (isInit ? followed.status !== 0 : followed.server === null) throw new Stalled();
     this.passwords.push(...rehearsal.passwords);
@@ -162,7 +162,7 @@ export class FirstStart {
   private store(
     main: RecordedContainer,
     server: readonly string[],
-    files: Followed['files'],
+    files: ShellRunResult['files'],
     neighbours: Neighbours,
   ): StartScript | null {
     const { container } = main;
@@ -199,10 +199,10 @@ const mayStart = (recorded: RecordedContainer): boolean => {
 };
 
 const inRehearsal = (
-  container: Container,
+  container: ShellContainer,
   source: ScriptSource,
   neighbours: Neighbours,
-): Container & { readonly surroundings: Rehearsal } => {
+): ShellContainer & { readonly surroundings: Rehearsal } => {
   const written = new Map<string, string | null>();
   const textAt = (path: string): string | null => written.get(path) ?? container.find(path)?.text ?? null;
   return {
@@ -227,7 +227,7 @@ const rehearsalOf = (neighbours: Neighbours, isInit: boolean, textAt: (path: str
     },
   );
 
-const attempted = (follow: () => Followed): Followed | ShellProblem => {
+const attempted = (follow: () => ShellRunResult): ShellRunResult | ShellProblem => {
   try {
     return follow();
   } catch (error) {

@@ -5,7 +5,7 @@
  * Invariant: data files, keys and certificates are never collected.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import type { Container } from '../../shell/shellCommands.ts';
+import type { ShellContainer } from '../../shell/shellCommands.ts';
 import { isWithin } from '../../shell/shellFiles.ts';
 import { DATA_FILE } from '../../startup/containerFiles.ts';
 import type { ScriptContainer, ScriptFile, ScriptVolume } from '../../topology/startScript.ts';
@@ -42,13 +42,13 @@ const EDITS_COMMENTS = /^[^#\n]*\b(?:sed|grep|awk)\b.*#/m;
 
 export class RecordedContainer {
   /** A wrapper of the container that records which files and directories are looked up. */
-  readonly container: Container;
+  readonly container: ShellContainer;
   readonly source: ScriptSource;
   /** The files looked up so far, by path, with null for a file that does not exist. */
   private readonly read: Map<string, ScriptFile | null> = new Map();
   private readonly directories: Set<string> = new Set();
 
-  constructor(given: Container, source: ScriptSource) {
+  constructor(given: ShellContainer, source: ScriptSource) {
     this.source = source;
     this.container = {
       ...given,

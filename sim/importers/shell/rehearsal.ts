@@ -5,11 +5,11 @@
  * Source: INFO replication, ROLE and SENTINEL of Redis 7.0.
  */
 import { ErrorReply, OK, PONG, type Reply, type Said, bytes, said } from '../../../engine/index.ts';
-import type { Cancel, Link, Surroundings } from '../../shell/surroundings.ts';
+import type { Cancel, ScriptConnection, ScriptEnvironment } from '../../shell/surroundings.ts';
 import { outsideLink } from '../../startup/hostNetwork.ts';
 import { askedOutside, skippedProgram } from '../../startup/scriptedStart.ts';
 import { isLoopback } from '../../topology/addresses.ts';
-import { Ended } from '../../shell/shellCommands.ts';
+import { ScriptFinished } from '../../shell/shellCommands.ts';
 
 /** The state of a newly started server that scripts can query. */
 export interface NewServer {
@@ -41,10 +41,10 @@ const PORT = 6379;
 const nothing: Cancel = () => {};
 const texts = (...words: readonly string[]): Reply => words.map((word) => bytes(word));
 
-export class Rehearsal implements Surroundings {
+export class Rehearsal implements ScriptEnvironment {
   readonly address: string;
   /** The version of the mock redis-cli, chosen so that it has the options of all versions. */
-  readonly version: Surroundings['version'] = 'valkey-9';
+  readonly version: ScriptEnvironment['version'] = 'valkey-9';
   /** Warnings about the parts of the first start that are not simulated. */
   readonly omissions: Said[] = [];
   readonly passwords: string[] = [];
@@ -79,7 +79,7 @@ export class Rehearsal implements Surroundings {
   }
 
   sleep(durationMs: number, done: () => void): Cancel {
-    if (++this.waits > WAITS_MAX) throw this.own === null ? new Stalled() : new Ended();
+    if (++this.waits > WAITS_MAX) throw this.own === null ? new Stalled() : new ScriptFinished();
     this.clockMs += durationMs;
     done();
     return nothing;
@@ -93,7 +93,7 @@ export class Rehearsal implements Surroundings {
     return nothing;
   }
 
-  open(given: string, port: number, done: Parameters<Surroundings['open']>[2]): Cancel {
+  open(given: string, port: number, done: Parameters<ScriptEnvironment['open']>[2]): Cancel {
     this.isEndless ||= this.waits > WAITS_MAX / 2 && this.own !== null;
     const address = isLoopback(given) ? this.address : given;
     const server = address === this.address && port === this.own?.port ? this.own : this.peers.serverAt(address, port);
@@ -115,7 +115,7 @@ export class Rehearsal implements Surroundings {
     this.omissions.push(skippedProgram(program, line));
   }
 
-  private linkTo(server: NewServer): Link {
+  private linkTo(server: NewServer): ScriptConnection {
     let isKnown = server.password === null;
     return {
       close: nothing,

@@ -3,11 +3,11 @@
  * are running.
  */
 import { said } from '../../../engine/core/said.ts';
-import { ASKING } from '../../shell/networkTools.ts';
-import type { Container } from '../../shell/shellCommands.ts';
-import { type Followed, ShellRun } from '../../shell/shellRun.ts';
+import { NETWORK_PROGRAMS } from '../../shell/networkTools.ts';
+import type { ShellContainer } from '../../shell/shellCommands.ts';
+import { ShellRun, type ShellRunResult } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
-import { finished } from '../../shell/surroundings.ts';
+import { runSync } from '../../shell/surroundings.ts';
 
 /** Thrown when a script's result depends on the files left by an earlier start. */
 export class DiffersLater extends ShellProblem {}
@@ -20,13 +20,13 @@ const SERVER_WRITE_MARKER = '# written by the server\n';
  */
 export const interpretStart = (
   words: readonly string[],
-  container: Container,
+  container: ShellContainer,
   scripts: Set<string> = new Set(),
-): Followed => {
-  const follow = (files?: Followed['files']): Followed => {
+): ShellRunResult => {
+  const follow = (files?: ShellRunResult['files']): ShellRunResult => {
     const run = new ShellRun(container, files);
     try {
-      return finished(run.follow(words));
+      return runSync(run.interpret(words));
     } finally {
       for (const text of run.scripts) scripts.add(text);
     }
@@ -58,7 +58,7 @@ export const interpretStart = (
 const BEGIN = String.raw`(?:^|[;&|(\x60!{=/]|\b(?:if|elif|then|else|do|while|until|timeout +\S+))[ \t"']*`;
 const CLIENT = /\b(?:redis|valkey)-cli\b/;
 const OTHER = new RegExp(
-  String.raw`${BEGIN}(?:(?:${ASKING.join('|')}) +[^\s=]|wait[-_]?for(?:[-_]?it)?(?:\.sh)? )|/dev/tcp/`,
+  String.raw`${BEGIN}(?:(?:${NETWORK_PROGRAMS.join('|')}) +[^\s=]|wait[-_]?for(?:[-_]?it)?(?:\.sh)? )|/dev/tcp/`,
   'm',
 );
 

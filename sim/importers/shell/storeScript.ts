@@ -6,7 +6,7 @@
  */
 import { utf8 } from '../../../engine/core/bytes.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
-import { finished } from '../../shell/surroundings.ts';
+import { runSync } from '../../shell/surroundings.ts';
 import { ScriptState } from '../../startup/scriptState.ts';
 import { type Lines, absolute, serverArguments, serverLines } from '../../startup/serverLines.ts';
 import { StoredContainer } from '../../startup/storedScript.ts';
@@ -176,7 +176,7 @@ const verified = (
   for (const container of containers) {
     const stored = new StoredContainer(container, place);
     const rehearsal = original.rehearsal(container !== script.container, (path) => stored.files.textAt(path));
-    const followed = attempted(() => finished(stored.run(rehearsal)));
+    const followed = attempted(() => runSync(stored.run(rehearsal)));
     if (followed === null || !rehearsal.passwords.every((sent) => isHidden(sent, script))) return null;
     done.push({
       ...container,

@@ -4,11 +4,11 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { Decided, Trial, type TrialResult } from '../../shell/processes/trial.ts';
-import type { Container } from '../../shell/shellCommands.ts';
+import { SignalTrial, TrialDecided, type TrialResult } from '../../shell/processes/trial.ts';
+import type { ShellContainer } from '../../shell/shellCommands.ts';
 import { ShellRun } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
-import { finished } from '../../shell/surroundings.ts';
+import { runSync } from '../../shell/surroundings.ts';
 import { ON_SERVER_EXIT, ON_STOP, type Wrapper } from '../../topology/platform.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService, LocatedArgv } from '../compose/composeService.ts';
@@ -32,18 +32,18 @@ export const wrapperOf = (
   reader: ComposeReader,
   { hasInit = false, hasOtherStopSignal = false, restart }: ComposeService,
   { at, words }: LocatedArgv,
-  containerOf: () => Container,
+  containerOf: () => ShellContainer,
 ): Wrapper | null => {
-  const resultOf = (trial: Trial): TrialResult => {
+  const resultOf = (trial: SignalTrial): TrialResult => {
     try {
-      return trial.ended(finished(new ShellRun({ ...containerOf(), trial }).follow(words)).status);
+      return trial.ended(runSync(new ShellRun({ ...containerOf(), trial }).interpret(words)).status);
     } catch (error) {
-      if (error instanceof Decided) return error.result;
+      if (error instanceof TrialDecided) return error.result;
       if (error instanceof ShellProblem || error instanceof Stalled || error instanceof ScenarioError) return 'unknown';
       throw error;
     }
   };
-  const [stop, crash] = [resultOf(new Trial('stop', hasInit)), resultOf(new Trial('crash', hasInit))];
+  const [stop, crash] = [resultOf(new SignalTrial('stop', hasInit)), resultOf(new SignalTrial('crash', hasInit))];
   if (stop === 'leaves')
     throw reader.cannotStart(at, {
       why: said`the script ends while its server is in the background, so the container exits`,

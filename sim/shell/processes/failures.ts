@@ -4,9 +4,9 @@
  * Source: Bash 5.2, dash 0.5.12 and BusyBox 1.35, which `test/interop/brokenScripts.test.ts` compares.
  */
 import type { Dialect } from '../dialects.ts';
-import type { ToolPlace } from '../tool.ts';
+import type { ToolContext } from '../tool.ts';
 
-export interface Failure {
+export interface ScriptFailure {
   readonly line: number;
   readonly output: string;
   /** Whether the command name is an option or an address, and so probably belongs to the previous line. */
@@ -25,8 +25,8 @@ export interface InvalidSyntax {
 export const isFragment = (name: string): boolean => /^(?:--?[a-z][\w-]*|[\w.-]+:\d+)$/.test(name);
 
 /** Returns the error that a command prints, or null if the command is not known to fail with a message. */
-export const failureOf = ([name = '', ...args]: readonly string[], place: ToolPlace): Failure | null => {
-  const { files, values, work, isBusyBox } = place;
+export const failureOf = ([name = '', ...args]: readonly string[], context: ToolContext): ScriptFailure | null => {
+  const { files, values, work, isBusyBox } = context;
   const { line } = work;
   if (isFragment(name))
     return { line, output: `${name}: ${values.dialect.isBash ? 'command ' : ''}not found`, isFragment: true };

@@ -5,21 +5,21 @@
  * `test/interop/processOne.test.ts` compares them.
  */
 import type { Dialect } from '../dialects.ts';
-import type { Command, Script } from '../shellTree.ts';
+import type { ShellCommand, ShellScript } from '../shellTree.ts';
 
-export const lastCommands = (script: Script, text: string, { name }: Dialect): readonly Command[] => {
+export const lastCommands = (script: ShellScript, text: string, { name }: Dialect): readonly ShellCommand[] => {
   const rest = text.slice(script.at(-1)?.end);
   // A shell reads line by line, and replaces itself only if it knows that no line follows.
   if (name === 'dash' || (name === 'ash' ? rest : rest.slice(0, -1)).includes('\n')) return [];
   return name === 'ash' ? inAsh(script) : inBash(script, text);
 };
 
-const lastOf = (script: Script): Command | undefined => {
+const lastOf = (script: ShellScript): ShellCommand | undefined => {
   const step = script.at(-1);
   return step?.commands.length !== 1 || step.isNegated || step.isBackground ? undefined : step.commands[0];
 };
 
-const inAsh = (script: Script): readonly Command[] => {
+const inAsh = (script: ShellScript): readonly ShellCommand[] => {
   const command = lastOf(script);
   if (command === undefined) return [];
   if (command.kind === 'simple') return [command];
@@ -34,7 +34,7 @@ const inAsh = (script: Script): readonly Command[] => {
  * Returns the command that Bash implicitly execs. It considers only the right side of the last line's outermost
  * operator.
  */
-const inBash = (script: Script, text: string): readonly Command[] => {
+const inBash = (script: ShellScript, text: string): readonly ShellCommand[] => {
   const command = lastOf(script);
   if (command?.kind !== 'simple' || command.redirections.length > 0) return [];
   const first = script.findLastIndex(({ operator }) => operator === ';');

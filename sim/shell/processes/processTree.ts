@@ -4,9 +4,9 @@
  * Invariant: a program that replaces a process keeps that process's ID and parent.
  * Source: POSIX shell command language, "Shell Execution Environment"; the documentation of tini, dumb-init and sudo.
  */
-import type { Command } from '../shellTree.ts';
+import type { ShellCommand } from '../shellTree.ts';
 import type { ShellValues } from '../shellValues.ts';
-import type { Running } from '../surroundings.ts';
+import type { Coroutine } from '../surroundings.ts';
 
 /**
  * The kind of a process. An `init` forwards signals to its child and exits with it. A `groupInit` forwards them to all
@@ -21,7 +21,7 @@ export interface Process {
   readonly traps: ReadonlyMap<string, string>;
   readonly isBash: boolean;
   /** The commands that replace this shell process even without `exec`. */
-  readonly last: readonly Command[];
+  readonly last: readonly ShellCommand[];
 }
 
 /** The process and its ancestors, the oldest first. */
@@ -48,12 +48,12 @@ export class ProcessTree {
   }
 
   /** Called before the shell runs a command, to decide whether the command replaces the shell process. */
-  begin(command: Command): void {
+  begin(command: ShellCommand): void {
     this.replaces = this.current?.last.includes(command) === true && ![...this.values.traps.values()].some(Boolean);
   }
 
   /** Creates the process for a program that starts now. */
-  next(kind: Kind, last: readonly Command[] = [], replaces: boolean = this.replaces): Process {
+  next(kind: Kind, last: readonly ShellCommand[] = [], replaces: boolean = this.replaces): Process {
     const { current, values } = this;
     // A program does not inherit its shell's traps, but ignored signals stay ignored.
     const ignored = new Map([...(current?.traps ?? [])].filter(([, action]) => action === ''));
@@ -62,32 +62,32 @@ export class ProcessTree {
   }
 
   /** Runs a program, or a subshell that may replace its shell. */
-  *run<Result>(kind: Kind, running: Running<Result>, last?: readonly Command[]): Running<Result> {
-    return yield* this.within(this.next(kind, last), running);
+  *run<Result>(kind: Kind, coroutine: Coroutine<Result>, last?: readonly ShellCommand[]): Coroutine<Result> {
+    return yield* this.within(this.next(kind, last), coroutine);
   }
 
   /** Runs a subshell that is always a child. */
-  *fork<Result>(running: Running<Result>, last: readonly Command[] = []): Running<Result> {
-    return yield* this.within(this.next('shell', last, false), running);
+  *fork<Result>(coroutine: Coroutine<Result>, last: readonly ShellCommand[] = []): Coroutine<Result> {
+    return yield* this.within(this.next('shell', last, false), coroutine);
   }
 
   /** Runs a command that has a prefix such as `exec` or `tini --`. Most prefix programs replace themselves with it. */
-  *behind<Result>([path = '', ...flags]: readonly string[], running: Running<Result>): Running<Result> {
+  *runWithPrefix<Result>([path = '', ...flags]: readonly string[], coroutine: Coroutine<Result>): Coroutine<Result> {
     const name = path.replace(/^.*\//, '');
     const has = (flag: RegExp): boolean => flags.some((word) => flag.test(word));
     this.replaces ||= name === 'exec';
-    if (/^(?:time|timeout|setsid)$/.test(name)) return yield* this.run('unknown', running);
-    if (!/^(?:tini|dumb-init|sudo)$/.test(name)) return yield* running;
+    if (/^(?:time|timeout|setsid)$/.test(name)) return yield* this.run('unknown', coroutine);
+    if (!/^(?:tini|dumb-init|sudo)$/.test(name)) return yield* coroutine;
     const isForGroup = name === 'tini' ? has(/^-\w*g/) : name === 'dumb-init' && !has(/^(?:-c|--single-child)$/);
-    return yield* this.run(isForGroup ? 'groupInit' : 'init', running);
+    return yield* this.run(isForGroup ? 'groupInit' : 'init', coroutine);
   }
 
-  private *within<Result>(process: Process, running: Running<Result>): Running<Result> {
+  private *within<Result>(process: Process, coroutine: Coroutine<Result>): Coroutine<Result> {
     const { current, replaces } = this;
     this.current = process;
     this.replaces = false;
     try {
-      return yield* running;
+      return yield* coroutine;
     } finally {
       this.current = current;
       this.replaces = replaces;

@@ -1,6 +1,6 @@
 /** The few settings of a server that matter to the script which starts it. Included files are not read. */
 import type { ShellFiles } from '../shellFiles.ts';
-import type { ToolPlace } from '../tool.ts';
+import type { ToolContext } from '../tool.ts';
 
 /** Returns a setting from the server's command line or configuration file, or '' if neither sets it. */
 const settingOf = (name: string, server: readonly string[], files: ShellFiles): string => {
@@ -20,13 +20,13 @@ export const inForeground = (server: readonly string[], files: ShellFiles): read
 };
 
 /** Whether redis-cli with these arguments connects to this server, and has its password. */
-export const reachesServer = (args: readonly string[], server: readonly string[], place: ToolPlace): boolean => {
+export const reachesServer = (args: readonly string[], server: readonly string[], context: ToolContext): boolean => {
   const option = (...names: readonly string[]): string | undefined =>
     args.find((_word, index) => names.includes(args[index - 1] ?? ''));
-  const password = settingOf('requirepass', server, place.files);
+  const password = settingOf('requirepass', server, context.files);
   return (
     ['localhost', '127.0.0.1'].includes(option('-h', '-u', '-s') ?? 'localhost') &&
-    (option('-p') ?? '6379') === (settingOf('port', server, place.files) || '6379') &&
-    ['', option('-a', '--pass') ?? place.values.exported('REDISCLI_AUTH')].includes(password)
+    (option('-p') ?? '6379') === (settingOf('port', server, context.files) || '6379') &&
+    ['', option('-a', '--pass') ?? context.values.exported('REDISCLI_AUTH')].includes(password)
   );
 };

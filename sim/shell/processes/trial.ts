@@ -11,8 +11,8 @@ import type { Wrapper } from '../../topology/platform.ts';
 import { durationMsOf } from '../networkTools.ts';
 import { TOOL_PROGRAM } from '../programs.ts';
 import type { Status } from '../shellText.ts';
-import type { Running } from '../surroundings.ts';
-import type { ToolPlace } from '../tool.ts';
+import type { Coroutine } from '../surroundings.ts';
+import type { ToolContext } from '../tool.ts';
 import { type Process, type ProcessTree, isInit, lineageOf } from './processTree.ts';
 import { reachesServer } from './serverSettings.ts';
 
@@ -20,7 +20,7 @@ import { reachesServer } from './serverSettings.ts';
 export type TrialResult = Wrapper[keyof Wrapper] | 'leaves' | 'unknown';
 
 /** Thrown to end the experiment as soon as its result is known. */
-export class Decided extends Error {
+export class TrialDecided extends Error {
   readonly result: TrialResult;
 
   constructor(result: TrialResult) {
@@ -32,9 +32,9 @@ export class Decided extends Error {
 /** The parts of the shell interpreter that the experiment uses. */
 export interface TrialShell {
   readonly processes: ProcessTree;
-  readonly place: ToolPlace;
+  readonly place: ToolContext;
   readonly server: readonly string[] | null;
-  evaluate(text: string, isTested: boolean): Running<Status>;
+  evaluate(text: string, isTested: boolean): Coroutine<Status>;
   /** Stops interpreting the background job that contains the current command, if there is one. */
   leaveJob(): void;
 }
@@ -56,7 +56,7 @@ const PROMPT_MS = 2000;
 export const isEndless = (words: readonly string[]): boolean =>
   /^(?:tail .*(?:-[fF]\b|--follow)|sleep inf)/.test(words.join(' '));
 
-export class Trial {
+export class SignalTrial {
   /** Counts the commands whose results are not known, or could show the script that its server is gone. */
   doubts = 0;
   private readonly event: 'stop' | 'crash';
@@ -83,11 +83,11 @@ export class Trial {
 
   /** Called when the interpreter skips an unsupported command, which makes the result uncertain. */
   skipped(): void {
-    if (this.hasHappened) throw new Decided('unknown');
+    if (this.hasHappened) throw new TrialDecided('unknown');
     if (this.server !== null) this.doubts++;
   }
 
-  *job({ nextId: id, current }: ProcessTree, running: Running<Status>): Running<Status> {
+  *job({ nextId: id, current }: ProcessTree, running: Coroutine<Status>): Coroutine<Status> {
     const job: Job = { id, parent: current?.id, status: null };
     this.open.push(id);
     try {
@@ -103,7 +103,7 @@ export class Trial {
    * Called when the script starts its server. Returns the command's status. In a background job, the script sees a
    * crash only when it waits for the job.
    */
-  *started(shell: TrialShell, server: Process, isDaemon: boolean): Running<Status> {
+  *started(shell: TrialShell, server: Process, isDaemon: boolean): Coroutine<Status> {
     this.server = isDaemon ? { ...server, id: 0, parent: null } : server;
     if (isDaemon) return 0;
     if (this.event === 'stop') return yield* this.block(shell, server);
@@ -112,7 +112,7 @@ export class Trial {
   }
 
   /** Handles a command that waits or sends a signal, and returns its status. Returns null for any other command. */
-  *command(shell: TrialShell, name: string, args: readonly string[]): Running<Status | null> {
+  *command(shell: TrialShell, name: string, args: readonly string[]): Coroutine<Status | null> {
     const sleepMs = name === 'sleep' ? (durationMsOf(args[0] ?? '') ?? 0) : 0;
     if (isEndless([name, ...args]) || sleepMs >= ENDLESS_MS)
       return yield* this.block(shell, shell.processes.next('program'));
@@ -123,7 +123,7 @@ export class Trial {
     if (name === 'sleep') return 0;
     if (TOOL_PROGRAM.test(name) && this.hasHappened) {
       const isShutdown = /(?:^| )shutdown(?: save)?$/i.test(args.join(' '));
-      if (!isShutdown || !reachesServer(args, shell.server ?? [], shell.place)) throw new Decided('unknown');
+      if (!isShutdown || !reachesServer(args, shell.server ?? [], shell.place)) throw new TrialDecided('unknown');
       this.serverState = 'saved';
       return 0;
     }
@@ -132,8 +132,8 @@ export class Trial {
   }
 
   /** Called for a loop that does not terminate. `isWatching` means that the loop may notice the server's exit. */
-  *looping(shell: TrialShell, isWatching: boolean): Running<void> {
-    if (isWatching && this.event === 'crash') throw new Decided('unknown');
+  *looping(shell: TrialShell, isWatching: boolean): Coroutine<void> {
+    if (isWatching && this.event === 'crash') throw new TrialDecided('unknown');
     yield* this.block(shell, shell.processes.current, this.sleepMs > PROMPT_MS);
   }
 
@@ -149,7 +149,7 @@ export class Trial {
     return lineageOf(this.server).some((process) => process.id === id);
   }
 
-  private *wait(shell: TrialShell, args: readonly string[]): Running<Status> {
+  private *wait(shell: TrialShell, args: readonly string[]): Coroutine<Status> {
     const { current } = shell.processes;
     const isAny = args[0] === '-n' && current?.isBash === true;
     const ids = args.slice(Number(isAny));
@@ -158,14 +158,14 @@ export class Trial {
     );
     const own = jobs.find((job) => this.hasServer(job));
     const isRace = isAny && jobs.some((job) => job !== own && job.status !== null);
-    if (isRace || jobs.length < ids.length) throw new Decided('unknown');
+    if (isRace || jobs.length < ids.length) throw new TrialDecided('unknown');
     if (own !== undefined && this.serverState !== 'running') {
       this.serverState = 'saved';
       own.status = 0;
     }
     const awaited = isAny && own !== undefined ? [own] : jobs;
     if (awaited.some(({ status }) => status === null)) return yield* this.block(shell, current);
-    if (own !== undefined && !this.hasHappened) this.happen();
+    if (own !== undefined && !this.hasHappened) this.triggerEvent();
     return args.length === 0 ? 0 : (awaited.at(-1)?.status ?? 0);
   }
 
@@ -178,14 +178,14 @@ export class Trial {
     const signal = this.server?.isBash === true ? /^-(?:s )?(?:(?:SIG)?TERM|15) / : /^-(?:s )?(?:TERM|15) /;
     for (const word of args.join(' ').replace(signal, '').split(' ')) {
       const job = this.jobs.find(({ id }) => String(id) === word);
-      if (job === undefined || (this.hasServer(job) && job.id !== this.server?.id)) throw new Decided('unknown');
+      if (job === undefined || (this.hasServer(job) && job.id !== this.server?.id)) throw new TrialDecided('unknown');
       if (!this.hasServer(job)) job.status = INTERRUPTED;
       else if (this.serverState === 'running') this.serverState = 'signalled';
     }
     return 0;
   }
 
-  private happen(): void {
+  private triggerEvent(): void {
     this.hasHappened = true;
     this.sleepMs = 0;
   }
@@ -193,22 +193,22 @@ export class Trial {
   /**
    * Handles a process that waits forever. Returns only if a trap interrupts it. `isSlow` means a trap would run late.
    */
-  private *block(shell: TrialShell, blocked: Process | null, isSlow: boolean = false): Running<Status> {
+  private *block(shell: TrialShell, blocked: Process | null, isSlow: boolean = false): Coroutine<Status> {
     shell.leaveJob();
     const lineage = lineageOf(blocked);
-    if (this.server === null || lineage.some(({ kind }) => kind === 'unknown')) throw new Decided('unknown');
-    if (this.event === 'crash') throw new Decided('stays');
-    if (this.hasHappened) throw new Decided(this.serverState === 'running' ? 'ignores' : 'unknown');
+    if (this.server === null || lineage.some(({ kind }) => kind === 'unknown')) throw new TrialDecided('unknown');
+    if (this.event === 'crash') throw new TrialDecided('stays');
+    if (this.hasHappened) throw new TrialDecided(this.serverState === 'running' ? 'ignores' : 'unknown');
     const receiver = lineage.find((process) => !isInit(process));
     const trap = receiver?.traps.get('TERM');
     if (trap === undefined) {
       // Bash catches SIGTERM in order to run an EXIT trap.
-      if (receiver?.isBash === true && receiver.traps.has('EXIT')) throw new Decided('unknown');
-      throw new Decided(this.hasInit || receiver !== lineage[0] ? 'exits' : 'ignores');
+      if (receiver?.isBash === true && receiver.traps.has('EXIT')) throw new TrialDecided('unknown');
+      throw new TrialDecided(this.hasInit || receiver !== lineage[0] ? 'exits' : 'ignores');
     }
-    if (isSlow || lineage.some(({ kind }) => kind === 'groupInit')) throw new Decided('unknown');
-    if (trap === '' || receiver !== blocked) throw new Decided('ignores');
-    this.happen();
+    if (isSlow || lineage.some(({ kind }) => kind === 'groupInit')) throw new TrialDecided('unknown');
+    if (trap === '' || receiver !== blocked) throw new TrialDecided('ignores');
+    this.triggerEvent();
     yield* shell.evaluate(trap, false);
     return INTERRUPTED;
   }

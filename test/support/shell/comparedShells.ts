@@ -8,7 +8,7 @@ import { Rehearsal } from '../../../sim/importers/shell/rehearsal.ts';
 import type { ShellName } from '../../../sim/shell/dialects.ts';
 import { ShellRun } from '../../../sim/shell/shellRun.ts';
 import { ShellProblem } from '../../../sim/shell/shellSyntax.ts';
-import { finished } from '../../../sim/shell/surroundings.ts';
+import { runSync } from '../../../sim/shell/surroundings.ts';
 
 export const MODES = ['importer', 'later start'] as const;
 type Mode = (typeof MODES)[number];
@@ -87,7 +87,7 @@ const interpreted = (shell: ShellName, script: string, mode: Mode): Result | str
   });
   try {
     const words = ['sh', '-c', '"$@" > /out', 'sh', shell, '-c', script];
-    const { files, status, server, skipped } = finished(run.follow(words));
+    const { files, status, server, skipped } = runSync(run.interpret(words));
     const omissions = mode === 'importer' ? skipped.map(({ construct }) => construct) : rehearsal.omissions.map(String);
     // A file with unknown contents counts as reported, because a server that reads it is rejected.
     const [report] = [...omissions, ...[...files.values()].flatMap(({ unknown }) => unknown ?? [])];

@@ -1,6 +1,6 @@
 /** Tests the interpretation of container start scripts like those in published Compose files. */
 import { describe, expect, test } from 'vitest';
-import type { Followed } from '../../../../../sim/shell/shellRun.ts';
+import type { ShellRunResult } from '../../../../../sim/shell/shellRun.ts';
 import { ShellProblem } from '../../../../../sim/shell/shellSyntax.ts';
 import type { StartFile } from '../../../../../sim/shell/shellFiles.ts';
 import { interpretStart } from '../../../../../sim/importers/shell/startScript.ts';
@@ -17,7 +17,7 @@ const VARIABLES = new Map([
   ['QUOTED', 'a"b'],
 ]);
 
-const follow = (script: string, args: readonly string[] = []): Followed =>
+const follow = (script: string, args: readonly string[] = []): ShellRunResult =>
   interpretStart(['sh', '-c', script, 'sh', ...args], {
     variables: VARIABLES,
     ownName: 'me',
