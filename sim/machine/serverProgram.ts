@@ -126,7 +126,7 @@ export const serverProgram = (
         },
       );
       process.script = start;
-      return isFirst ? start.first() : start.later();
+      return isFirst ? start.startFirst() : start.restart();
     }
     const isPrepared = isFirst || (configFileOf(spec) === 'ofPod' && !process.isNewPod && !process.isInInit);
     process.isInInit = spec.entrypoint?.ask?.forcesFailover === true;

@@ -15,7 +15,7 @@ export interface DataFiles {
 }
 
 /** The context in which a container's files are resolved. */
-export interface FilesPlace {
+export interface FilesContext {
   readonly script: StartScript;
   readonly state: ScriptState;
   /** The name of the process. */
@@ -32,18 +32,18 @@ export class KeptFiles implements ContainerFiles {
   readonly file = '';
   readonly key = '';
   private readonly container: ScriptContainer;
-  private readonly place: FilesPlace;
+  private readonly context: FilesContext;
   private readonly dataKey: string;
 
-  constructor(container: ScriptContainer, place: FilesPlace) {
+  constructor(container: ScriptContainer, context: FilesContext) {
     this.container = container;
-    this.place = place;
-    this.dataKey = this.keyIn(place.script.container, `${place.script.dataPath}/`);
+    this.context = context;
+    this.dataKey = this.keyIn(context.script.container, `${context.script.dataPath}/`);
   }
 
   /** The name that identifies the container on its machine. */
   get owner(): string {
-    return this.container === this.place.script.container ? this.place.process : 'init container';
+    return this.container === this.context.script.container ? this.context.process : 'init container';
   }
 
   keyOf(path: string): string {
@@ -51,7 +51,7 @@ export class KeptFiles implements ContainerFiles {
   }
 
   /** Returns a file's text as the deployment provides it, before any change by a script, or null. */
-  given(path: string): string | null {
+  originalText(path: string): string | null {
     return this.container.files.find((file) => file.path === path)?.text ?? null;
   }
 
@@ -69,16 +69,16 @@ export class KeptFiles implements ContainerFiles {
   }
 
   paths(): readonly string[] {
-    const { container, place } = this;
-    const { files } = place.state;
+    const { container, context } = this;
+    const { files } = context.state;
     const keys = [
       ...files.keys(),
-      ...place.data
+      ...context.data
         .list()
         .filter((name) => DATA_FILE.test(name))
         .map((name) => this.dataKey + name),
     ];
-    const kept = ['', place.script.dataPath, ...container.volumes.map(({ path }) => path)].flatMap((directory) => {
+    const kept = ['', context.script.dataPath, ...container.volumes.map(({ path }) => path)].flatMap((directory) => {
       const prefix = this.keyOf(`${directory}/`);
       return keys.filter((key) => key.startsWith(prefix)).map((key) => `${directory}/${key.slice(prefix.length)}`);
     });
@@ -88,29 +88,29 @@ export class KeptFiles implements ContainerFiles {
   }
 
   changed(path: string, text: string | null): void {
-    const { data, state } = this.place;
+    const { data, state } = this.context;
     const name = this.dataName(path);
     if (name === null)
-      state.files.set(this.keyOf(path), { ...state.files.get(this.keyOf(path)), text, over: this.given(path) });
+      state.files.set(this.keyOf(path), { ...state.files.get(this.keyOf(path)), text, over: this.originalText(path) });
     else if (text === null) data.remove(name);
     else if (name.endsWith('.conf')) data.write(name, text);
-    else this.place.unknown(path);
+    else this.context.unknown(path);
   }
 
   textAt(path: string): string | null {
-    const { container, place } = this;
+    const { container, context } = this;
     const name = this.dataName(path);
-    if (name?.endsWith('.conf') === true) return place.data.read(name);
+    if (name?.endsWith('.conf') === true) return context.data.read(name);
     // A script can only test that a snapshot or an AOF exists, so the contents are a dummy.
-    if (name !== null) return place.data.list().includes(name) ? 'data\n' : null;
-    const kept = place.state.files.get(this.keyOf(path));
-    if (kept !== undefined && kept.over === this.given(path)) return kept.text;
+    if (name !== null) return context.data.list().includes(name) ? 'data\n' : null;
+    const kept = context.state.files.get(this.keyOf(path));
+    if (kept !== undefined && kept.over === this.originalText(path)) return kept.text;
     const file = container.files.find((one) => one.path === path);
     const isUnknown =
       file === undefined
         ? container.unlisted.some((directory) => path.startsWith(`${directory}/`)) && !container.missing.includes(path)
         : file.text === undefined;
-    if (isUnknown) place.unknown(path);
+    if (isUnknown) context.unknown(path);
     return file === undefined ? null : (file.text ?? '');
   }
 
@@ -121,7 +121,7 @@ export class KeptFiles implements ContainerFiles {
   }
 
   private keyIn(container: ScriptContainer, path: string): string {
-    const { script, process } = this.place;
+    const { script, process } = this.context;
     const volume = container.volumes.reduce<ScriptVolume | undefined>(
       (deepest, one) => (isWithin(path, one.path) && one.path.length > (deepest?.path.length ?? 0) ? one : deepest),
       undefined,

@@ -17,7 +17,7 @@ import { type StartScript, withSecrets } from '../topology/startScript.ts';
 
 export type ScriptNetwork = Pick<ScriptEnvironment, 'nowMs' | 'random' | 'sleep' | 'lookUp' | 'open'>;
 
-export interface NetworkPlace {
+export interface ScriptNetworkHooks {
   /** Translates an address to the address that the Host connects to. Returns null if connecting is not allowed. */
   reach(address: Bytes): Bytes | null;
   /** Called when a name does not resolve. */
@@ -44,7 +44,7 @@ export const outsideLink = (asked: () => void): ScriptConnection => ({
 export const hostNetwork = (
   host: Host,
   { hosts, secrets }: Pick<StartScript, 'hosts' | 'secrets'>,
-  place: NetworkPlace,
+  hooks: ScriptNetworkHooks,
 ): ScriptNetwork => {
   const random = (): number => (host.entropy(1).charCodeAt(0) % 128) * 256 + host.entropy(1).charCodeAt(0);
   // Name servers rotate the addresses of a name, and a Service chooses one of its pods.
@@ -53,7 +53,7 @@ export const hostNetwork = (
     host.resolve(utf8(name), (addresses) => {
       if (!isWanted) return;
       const first = addresses.length < 2 ? 0 : random() % addresses.length;
-      if (addresses.length === 0) place.unresolved(name);
+      if (addresses.length === 0) hooks.unresolved(name);
       done([...addresses.slice(first), ...addresses.slice(0, first)]);
     });
     return () => void (isWanted = false);
@@ -63,7 +63,7 @@ export const hostNetwork = (
     port: number,
     done: (link: ScriptConnection | NetError) => void,
   ): Cancel => {
-    const reached = address === undefined ? null : place.reach(bytes(address));
+    const reached = address === undefined ? null : hooks.reach(bytes(address));
     if (reached !== null && port > 0 && port < 65_536)
       return openLink(host, reached, port, (word) => withSecrets(utf8(word), secrets), done);
     done('refused');
@@ -85,7 +85,7 @@ export const hostNetwork = (
     open: (address, port, done) => {
       const known = hosts.find((one) => one.address === address);
       if (known?.kind === 'outside') {
-        done(outsideLink(() => place.askedOutside(known.name)));
+        done(outsideLink(() => hooks.askedOutside(known.name)));
         return nothing;
       }
       if (known?.kind !== 'service') return connect(address, port, done);

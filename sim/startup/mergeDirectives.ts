@@ -6,12 +6,17 @@ import { configName } from '../../engine/index.ts';
 import type { Lines } from './serverLines.ts';
 
 /** The directives whose first argument names their subject, so that they may appear once per subject. */
-const OF_SUBJECT: readonly string[] = ['user', 'rename-command', 'client-output-buffer-limit', 'loadmodule'];
+const KEYED_BY_FIRST_ARGUMENT: readonly string[] = [
+  'user',
+  'rename-command',
+  'client-output-buffer-limit',
+  'loadmodule',
+];
 
 /** Returns a key that is equal for directives that configure the same setting. */
 const keyOf = ([name = '', first = '', ...rest]: readonly string[]): string => {
   if (name === 'sentinel') return `${name} ${first.toLowerCase()} ${rest.length > 1 ? rest[0] : ''}`;
-  return OF_SUBJECT.includes(name) ? `${name} ${first}` : configName(name);
+  return KEYED_BY_FIRST_ARGUMENT.includes(name) ? `${name} ${first}` : configName(name);
 };
 
 const byKey = (lines: Lines): ReadonlyMap<string, Lines> => {

@@ -11,10 +11,10 @@
  * Invariant: what a script writes is durable immediately.
  */
 
-export type Scope = 'volume' | 'pod' | 'data' | 'layer' | 'start';
+export type FileScope = 'volume' | 'pod' | 'data' | 'layer' | 'start';
 
 /** Returns the storage key of a file. `owner` is the name of a volume or a container. */
-export const keyOf = (scope: Scope, owner: string, path: string = ''): string =>
+export const keyOf = (scope: FileScope, owner: string, path: string = ''): string =>
   `${scope}:${owner}/${path.replace(/^\//, '')}`;
 
 export interface KeptFile {

@@ -108,45 +108,45 @@ export class ScriptedStart {
   }
 
   /** Performs the first start without running the scripts. The files are as the deployment's installation left them. */
-  first(): void {
+  startFirst(): void {
     const { main, init, platform } = this;
     for (const stored of [...init.slice(platform.state.initsDone), main]) this.restore(stored);
     platform.state.initsDone = init.length;
     this.isOver = true;
     platform.initialised();
-    this.launch(this.script.server.map((word) => this.filled(word)));
+    this.launch(this.script.server.map((word) => this.fillPlaceholders(word)));
   }
 
   /** Writes the files that the container has written at its first start. */
   private restore({ container, files }: StoredContainer): void {
-    for (const { path, text = '' } of container.written) files.changed(path, this.filled(text));
+    for (const { path, text = '' } of container.written) files.changed(path, this.fillPlaceholders(text));
   }
 
-  private filled(text: string): string {
+  private fillPlaceholders(text: string): string {
     return this.main
-      .filled(text)
+      .fillPlaceholders(text)
       .replace(ADDRESS_TOKEN, (_token, name: string) => this.platform.recorded(name) ?? name);
   }
 
-  later(): void {
+  restart(): void {
     const { platform, spec } = this;
     const { state } = platform;
     const next = this.init[state.initsDone];
     if (next === undefined) {
       platform.initialised();
-      this.run(this.main, (followed) => {
+      this.run(this.main, (result) => {
         this.isOver = true;
-        if (followed === null) this.launch(null);
-        else if (followed.server !== null) this.launch(followed.server);
-        if (followed !== null && (followed.server === null || followed.status !== 0)) this.exit(followed.status);
+        if (result === null) this.launch(null);
+        else if (result.server !== null) this.launch(result.server);
+        if (result !== null && (result.server === null || result.status !== 0)) this.exit(result.status);
       });
     } else if ((state.initRunner ??= spec.name) !== spec.name)
-      this.host.setTimer(ms(INIT_DONE_EVERY_MS), () => this.later());
+      this.host.setTimer(ms(INIT_DONE_EVERY_MS), () => this.restart());
     else
-      this.run(next, (followed) => {
+      this.run(next, (result) => {
         // The restart policy runs a failed init container again.
-        if (followed !== null && followed.status !== 0) return this.exit(followed.status);
-        const isUnknown = [...(followed?.files ?? [])].some(
+        if (result !== null && result.status !== 0) return this.exit(result.status);
+        const isUnknown = [...(result?.files ?? [])].some(
           ([path, { unknown }]) => unknown !== undefined && path.endsWith('.conf'),
         );
         if (isUnknown)
@@ -154,14 +154,14 @@ export class ScriptedStart {
             next.container,
             said`writes an unknown value to the configuration at a later start, which then behaves like the first`,
           );
-        if (followed === null || isUnknown) this.restore(next);
+        if (result === null || isUnknown) this.restore(next);
         state.initsDone++;
-        this.later();
+        this.restart();
       });
   }
 
   /** Runs a container's script, and passes its result to `done`, or null if the script cannot be interpreted. */
-  private run(stored: StoredContainer, done: (followed: ShellRunResult | null) => void): void {
+  private run(stored: StoredContainer, done: (result: ShellRunResult | null) => void): void {
     const { host, script, platform, spec } = this;
     const { container } = stored;
     const network = hostNetwork(host, script, {
@@ -221,7 +221,11 @@ export class ScriptedStart {
       isSaved: saved !== undefined && text === main.files.textAt(configPath ?? '') && text?.includes(saved) === true,
     });
     if (configPath !== null && !isPinned)
-      platform.state.serve(spec.name, { key, over: main.files.given(configPath), read: () => platform.config() });
+      platform.state.serve(spec.name, {
+        key,
+        over: main.files.originalText(configPath),
+        read: () => platform.config(),
+      });
   }
 
   /** Replaces Service IPs with their names, and /etc/hosts names with their addresses. The simulation has neither. */

@@ -72,12 +72,12 @@ const splitAgain = (name: string, values: readonly string[]): readonly string[] 
 };
 
 /** Maps Valkey's new directive names, which the engine does not know, to the Redis names. */
-const OF_VALKEY: Readonly<Record<string, string>> = { primaryauth: 'masterauth', primaryuser: 'masteruser' };
+const VALKEY_ALIASES: Readonly<Record<string, string>> = { primaryauth: 'masterauth', primaryuser: 'masteruser' };
 
 /** Returns a directive with its canonical name. Splits a `replicaof` that has host and port in one argument. */
 export const canonical = (name: string, values: readonly string[]): readonly string[] => {
   const lower = name.toLowerCase();
-  const word = OF_VALKEY[lower] ?? configName(lower);
+  const word = VALKEY_ALIASES[lower] ?? configName(lower);
   if (word === 'sentinel' && values[0]?.toLowerCase() === SENTINEL_DIRECTIVE.rebootPeriodNew)
     return [word, SENTINEL_DIRECTIVE.rebootPeriod, ...values.slice(1)];
   const isJoined = word === 'replicaof' && values.length === 1;

@@ -2,10 +2,10 @@
 import { ShellRun, type ShellRunResult } from '../shell/shellRun.ts';
 import type { Coroutine, ScriptEnvironment } from '../shell/surroundings.ts';
 import { OWN_ADDRESS, OWN_INDEX, type ScriptContainer, withSecrets } from '../topology/startScript.ts';
-import { type FilesPlace, KeptFiles } from './containerFiles.ts';
+import { type FilesContext, KeptFiles } from './containerFiles.ts';
 import { type Lines, type ServerArguments, serverArguments, serverLines } from './serverLines.ts';
 
-export interface ScriptPlace extends FilesPlace {
+export interface StoredScriptContext extends FilesContext {
   readonly machine: string;
   readonly address: string;
 }
@@ -19,24 +19,24 @@ export interface Configuration extends Pick<ServerArguments, 'isSentinel' | 'con
 export class StoredContainer {
   readonly files: KeptFiles;
   readonly container: ScriptContainer;
-  private readonly place: ScriptPlace;
+  private readonly context: StoredScriptContext;
 
-  constructor(container: ScriptContainer, place: ScriptPlace) {
+  constructor(container: ScriptContainer, context: StoredScriptContext) {
     this.container = container;
-    this.place = place;
-    this.files = new KeptFiles(container, place);
+    this.context = context;
+    this.files = new KeptFiles(container, context);
   }
 
   /** Fills this pod's ordinal and address into a text. A pod's successor has the same ordinal. */
-  filled(text: string): string {
-    const { machine, address } = this.place;
+  fillPlaceholders(text: string): string {
+    const { machine, address } = this.context;
     return text.replaceAll(OWN_INDEX, /-(\d+)(?:-new\d*)?$/.exec(machine)?.[1] ?? '0').replaceAll(OWN_ADDRESS, address);
   }
 
   run(surroundings: ScriptEnvironment): Coroutine<ShellRunResult> {
-    const { files, place, container } = this;
-    const { ownName, fullName, program } = place.script;
-    place.state.begin(files.owner);
+    const { files, context, container } = this;
+    const { ownName, fullName, program } = context.script;
+    context.state.begin(files.owner);
     const shell = new ShellRun({
       file: '',
       key: '',
@@ -45,14 +45,14 @@ export class StoredContainer {
       paths: () => files.paths(),
       changed: (path, text) => files.changed(path, text),
       variables: this.variables(),
-      ownName: this.filled(ownName),
-      fullName: this.filled(fullName),
+      ownName: this.fillPlaceholders(ownName),
+      fullName: this.fillPlaceholders(fullName),
       program,
       sh: container.sh,
       unlisted: container.unlisted,
       surroundings,
     });
-    return shell.interpret(container.command.map((word) => this.filled(word)));
+    return shell.interpret(container.command.map((word) => this.fillPlaceholders(word)));
   }
 
   configuration(server: readonly string[]): Configuration {
@@ -60,7 +60,7 @@ export class StoredContainer {
     const lines = serverLines(given, (path) => this.files.textAt(path));
     return {
       ...given,
-      lines: lines?.map((words) => words.map((word) => withSecrets(word, this.place.script.secrets))) ?? null,
+      lines: lines?.map((words) => words.map((word) => withSecrets(word, this.context.script.secrets))) ?? null,
     };
   }
 
@@ -68,7 +68,7 @@ export class StoredContainer {
     return new Map(
       this.container.environment.map((pair) => [
         pair.slice(0, pair.indexOf('=')),
-        this.filled(pair.slice(pair.indexOf('=') + 1)),
+        this.fillPlaceholders(pair.slice(pair.indexOf('=') + 1)),
       ]),
     );
   }

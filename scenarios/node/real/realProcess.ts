@@ -81,7 +81,7 @@ export class RealProcess extends LivingProcess {
       const start = new ScriptedStart(host, this.spec, script, this.scriptPlatform(), ({ directives, hasFile }) =>
         launch(withNodesFileInData(directives), hasFile ? 'rewritten' : 'none'),
       );
-      return this.starts === 1 ? start.first() : start.later();
+      return this.starts === 1 ? start.startFirst() : start.restart();
     }
     const isPrepared = this.starts === 1 || (configFileOf(this.spec) === 'ofPod' && !this.isNewPod);
     runEntrypoint(
