@@ -9,13 +9,13 @@ import { type RunOutcome, statement } from '../results/outcome.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import { independentViolations } from '../outcome/violations.ts';
 import { type Phrase, joinMessages, phrase } from '../text/phrase.ts';
-import { type Course, isOneOf } from './course.ts';
-import type { Harms } from './harms.ts';
+import { type RunHistory, isOneOf } from './course.ts';
+import type { RunHarms } from './harms.ts';
 import type { AccountEvent, HarmName, RunAccount } from '../results/explanation.ts';
 import { headlineOf } from './headline.ts';
 import { lossReasonsOf } from './lossAccount.ts';
 import { failedMs } from './outageSteps.ts';
-import { type Draft, justBefore } from './step.ts';
+import { type DraftStep, justBefore } from './step.ts';
 import { namesPhrase, sentenceOf, stepPhrases } from './stepWords.ts';
 import { disturbedMs, endsOf } from './symptoms.ts';
 
@@ -43,46 +43,46 @@ const DETAILED: Parameters<typeof isOneOf>[1] = [
 ];
 
 /** Builds the narrative of a run from all steps of its explanation, given in order. */
-export const accountOf = (course: Course, steps: readonly Draft[], harms: Harms): RunAccount => {
-  const { outcome } = course.report;
+export const accountOf = (runHistory: RunHistory, steps: readonly DraftStep[], harms: RunHarms): RunAccount => {
+  const { outcome } = runHistory.report;
   const indexesOf = (name: HarmName): readonly number[] =>
     harms.faults[name].map(({ step }) => steps.indexOf(step)).filter((index) => index >= 0);
   const { circumstance = null, time = null } = harms.downtime ?? {};
-  const isTold = [...harms.steps].some((step) =>
+  const isCoveredByStep = [...harms.steps].some((step) =>
     isOneOf(step, ['unsynced', 'loop', 'newId', 'followsItself', 'orderRefused']),
   );
-  const reasons = [...lossReasonsOf(course.report), circumstance, time, isTold ? null : harms.unsynced];
+  const reasons = [...lossReasonsOf(runHistory.report), circumstance, time, isCoveredByStep ? null : harms.unsynced];
   return {
-    headline: outcome === undefined ? [] : headlineOf(course, outcome, harms),
+    headline: outcome === undefined ? [] : headlineOf(runHistory, outcome, harms),
     faults: {
       loss: indexesOf('loss'),
       downtime: indexesOf('downtime'),
       violation: indexesOf('violation'),
       redundancy: indexesOf('redundancy'),
     },
-    setup: statement(setupOf(course, outcome)),
-    events: eventsOf(course, steps, harms),
+    setup: statement(setupOf(runHistory, outcome)),
+    events: eventsOf(runHistory, steps, harms),
     reasons: reasons.flatMap((reason) => (reason ? [statement(reason)] : [])),
   };
 };
 
-const setupOf = (course: Course, outcome: RunOutcome | undefined): Phrase => {
-  const { dataNodes, sentinels, proxies, report } = course;
+const setupOf = (runHistory: RunHistory, outcome: RunOutcome | undefined): Phrase => {
+  const { dataNodes, sentinels, proxies, report } = runHistory;
   const apps = report.apps?.length ?? 0;
   // Count the roles just before the first fault or promotion: cluster nodes start as primaries, and pods may start
   // late.
   const atMs = Math.min(
-    course.endMs,
-    justBefore(disturbedMs(course)),
-    ...course.steps.filter((step) => isOneOf(step, ['promoted'])).map((step) => justBefore(step.atMs)),
+    runHistory.endMs,
+    justBefore(disturbedMs(runHistory)),
+    ...runHistory.steps.filter((step) => isOneOf(step, ['promoted'])).map((step) => justBefore(step.atMs)),
   );
-  const first = course.primariesAt(atMs);
+  const first = runHistory.primariesAt(atMs);
   const count = (
     code: `story.${'replicas' | 'sentinels' | 'proxies' | 'clients' | 'apps'}`,
     number: number,
   ): readonly Phrase[] => (number === 0 ? [] : [phrase(code, { count: number })]);
   const servers = [
-    course.isCluster
+    runHistory.isCluster
       ? phrase('account.cluster', { count: first.length })
       : phrase('account.primaries', { count: first.length, names: namesPhrase(first) }),
     ...count('story.replicas', dataNodes.length - first.length),
@@ -90,7 +90,7 @@ const setupOf = (course: Course, outcome: RunOutcome | undefined): Phrase => {
     ...count('story.proxies', proxies.length),
   ];
   const load = [
-    ...count('story.clients', course.clients.length - apps),
+    ...count('story.clients', runHistory.clients.length - apps),
     ...count('story.apps', apps),
     ...(outcome?.data.measured === true ? [phrase('account.acknowledged', { count: report.ledger.acknowledged })] : []),
   ];
@@ -102,7 +102,7 @@ const setupOf = (course: Course, outcome: RunOutcome | undefined): Phrase => {
   };
 };
 
-const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readonly AccountEvent[] => {
+const eventsOf = (runHistory: RunHistory, steps: readonly DraftStep[], harms: RunHarms): readonly AccountEvent[] => {
   const named = Object.values(harms.faults).flat();
   const results = new Set([
     ...named.map(({ step }) => step),
@@ -110,8 +110,8 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
     ...harms.anomalies.slice(0, 1),
     ...harms.outages.slice(0, 1).map(({ step }) => step),
   ]);
-  const causes = new Set([...harms.steps, ...endsOf(course, named, course.endMs)]);
-  const violations = independentViolations(course.report).map(({ name }) => name);
+  const causes = new Set([...harms.steps, ...endsOf(runHistory, named, runHistory.endMs)]);
+  const violations = independentViolations(runHistory.report).map(({ name }) => name);
   const firstViolation = steps.find(
     (step) => isOneOf(step, ['violated']) && step.tone === 'loss' && step.weight > WEIGHT.repeated,
   );
@@ -120,17 +120,17 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
   // These steps add nothing: the headline covers losses before the faults, and a group without failed writes had only
   // the loss.
   const redundant = [
-    course.last(['doomed'], justBefore(disturbedMs(course))),
-    ...harms.outages.flatMap(({ group, step }) => (failedMs(course, group) < LATE_MS ? [step] : [])),
+    runHistory.last(['doomed'], justBefore(disturbedMs(runHistory))),
+    ...harms.outages.flatMap(({ group, step }) => (failedMs(runHistory, group) < LATE_MS ? [step] : [])),
   ];
-  const rankOf = (step: Draft): number | null => {
+  const rankOf = (step: DraftStep): number | null => {
     const { weight, planIndexes, tone, part, about } = step;
     if (results.has(step)) return weight + BONUS.harm;
     const isPlanned = planIndexes.length > 0 || isOneOf(step, ['over']);
     if (causes.has(step) && isPlanned) return Math.max(weight, WEIGHT.major) + BONUS.cause;
     // No other step reports the start of a sentinel or a proxy.
-    if (isOneOf(step, ['start', 'boot'])) return about.some((node) => course.dataNodes.includes(node)) ? null : 0;
-    if (planIndexes.some((index) => course.report.strikes[index]?.refused === true)) return BONUS.cause;
+    if (isOneOf(step, ['start', 'boot'])) return about.some((node) => runHistory.dataNodes.includes(node)) ? null : 0;
+    if (planIndexes.some((index) => runHistory.report.strikes[index]?.refused === true)) return BONUS.cause;
     if (weight <= WEIGHT.repeated || isOneOf(step, ['begins', 'ends'])) return null;
     if (isOneOf(step, ['violated']) && !violations.includes(String(step.values['check']))) return null;
     if (step === firstViolation) return weight + BONUS.harm;
@@ -144,14 +144,14 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
     const rank = rankOf(step);
     const isFault =
       step.planIndexes.length > 0 &&
-      course.faults.some((fault) => fault.step === step && (named.includes(fault) || fault.isFault));
+      runHistory.faults.some((fault) => fault.step === step && (named.includes(fault) || fault.isFault));
     const mark = harms.losses.includes(step) ? 'lost' : isFault ? 'fault' : undefined;
     return rank === null
       ? []
-      : [{ atMs: step.atMs, step: index, ...(mark && { mark }), rank, ...statement(lineOf(course, step)) }];
+      : [{ atMs: step.atMs, step: index, ...(mark && { mark }), rank, ...statement(lineOf(runHistory, step)) }];
   });
   assert(
-    named.every(({ step }) => step.atMs > course.endMs || events.some((event) => steps[event.step] === step)),
+    named.every(({ step }) => step.atMs > runHistory.endMs || events.some((event) => steps[event.step] === step)),
     'a named fault is an event',
   );
   // Merge events with the same text, since several nodes may do the same at about the same time.
@@ -164,7 +164,7 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
     .sort((left, right) => left.step - right.step);
 };
 
-const lineOf = ({ report }: Course, step: Draft): Phrase => {
+const lineOf = ({ report }: RunHistory, step: DraftStep): Phrase => {
   const isRefused = step.planIndexes.some((index) => report.strikes[index]?.refused === true);
   return step.part === 'blocker' || isRefused || isOneOf(step, DETAILED) ? sentenceOf(step) : stepPhrases(step).title;
 };

@@ -4,14 +4,14 @@
  */
 import { type SummaryLine, statement } from '../results/outcome.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
-import type { Course } from './course.ts';
-import type { Harms } from './harms.ts';
+import type { RunHistory } from './course.ts';
+import type { RunHarms } from './harms.ts';
 import { lossAccountOf, lossReasonsOf } from './lossAccount.ts';
 import { sentences, stepPhrases } from './stepWords.ts';
 import type { Fault } from './symptoms.ts';
 import type { Accounts } from '../results/explanation.ts';
 
-export const accountsOf = ({ report }: Course, { downtime, unsynced }: Harms): Accounts => {
+export const harmCausesOf = ({ report }: RunHistory, { downtime, unsynced }: RunHarms): Accounts => {
   const loss = lossAccountOf(report);
   return {
     ...(loss === undefined ? {} : { loss }),
@@ -22,14 +22,14 @@ export const accountsOf = ({ report }: Course, { downtime, unsynced }: Harms): A
 
 /** The lines of the summary with the topic `cause`. */
 export const causeLinesOf = (
-  { report }: Course,
-  { faults, downtime, unsynced, violated }: Harms,
+  { report }: RunHistory,
+  { faults, downtime, unsynced, violated }: RunHarms,
 ): readonly SummaryLine<'cause'>[] => {
-  const told = (some: readonly Fault[], ...more: readonly (Phrase | null | undefined)[]): readonly Phrase[] => [
+  const describe = (some: readonly Fault[], ...more: readonly (Phrase | null | undefined)[]): readonly Phrase[] => [
     ...new Set([...some.map(({ step }) => stepPhrases(step).title), ...more.flatMap((one) => one ?? [])]),
   ];
-  const ofLoss = told(faults.loss, ...lossReasonsOf(report));
-  const ofDowntime = told(faults.downtime, downtime?.account.cause?.phrase, downtime?.time);
+  const ofLoss = describe(faults.loss, ...lossReasonsOf(report));
+  const ofDowntime = describe(faults.downtime, downtime?.account.cause?.phrase, downtime?.time);
   return [
     report.ledger.lost > 0 && phrase('summary.lossCause', { cause: sentences(ofLoss) }),
     downtime !== undefined &&

@@ -7,11 +7,11 @@ import { allProcesses } from '../topology/proxies.ts';
 import type { Copies } from './copies.ts';
 import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
 import type { MilestoneLog } from './milestones.ts';
-import type { Draft } from './step.ts';
+import type { DraftStep } from './step.ts';
 import type { Fault } from './symptoms.ts';
 
 /** The observers whose records of a run are used to explain it. */
-export interface Witnesses {
+export interface RunRecords {
   readonly milestones: MilestoneLog;
   /** Determines which lost writes each node had. Absent if only a trace of the run is available. */
   readonly copies?: Copies;
@@ -20,9 +20,9 @@ export interface Witnesses {
 }
 
 /** A step code that also matches every code that extends it. For example, `back` matches `back.empty`. */
-type Family = StepCode | 'back';
+type StepFamily = StepCode | 'back';
 
-export class Course {
+export class RunHistory {
   readonly scenario: ExpandedScenario;
   readonly report: RunReport;
   readonly copies: Copies | undefined;
@@ -41,16 +41,16 @@ export class Course {
   readonly endMs: number;
   readonly knownMs: number;
   /** The explanation's steps, in the order in which they were added. */
-  readonly steps: Draft[] = [];
+  readonly steps: DraftStep[] = [];
   readonly faults: Fault[] = [];
   /** For each step that reports a recovery blocker or a proxy's route, the time at which that state ended. */
-  readonly untilMs: Map<Draft, number> = new Map();
+  readonly untilMs: Map<DraftStep, number> = new Map();
   private readonly byKind: ReadonlyMap<string, readonly DomainEvent[]>;
   private readonly lives: ReadonlyMap<string, readonly DomainEvent[]>;
 
   constructor(
     scenario: ExpandedScenario,
-    { milestones: log, copies, readiedMs = () => [] }: Witnesses,
+    { milestones: log, copies, readiedMs = () => [] }: RunRecords,
     report: RunReport,
   ) {
     const named = (kind: string): readonly string[] =>
@@ -75,7 +75,7 @@ export class Course {
     this.lives = new Map(groupBy(lives, ({ node }) => node).map((same) => [same[0].node, same]));
   }
 
-  add(step: Draft): Draft {
+  add(step: DraftStep): DraftStep {
     this.steps.push(step);
     return step;
   }
@@ -162,36 +162,44 @@ export class Course {
   }
 
   /** Returns the latest step at or before `atMs` whose code equals or extends one of `codes`. */
-  last(codes: readonly Family[], atMs: number, isMeant: (step: Draft) => boolean = () => true): Draft | undefined {
-    return this.latest(atMs, (step) => isOneOf(step, codes) && isMeant(step));
+  last(
+    codes: readonly StepFamily[],
+    atMs: number,
+    matches: (step: DraftStep) => boolean = () => true,
+  ): DraftStep | undefined {
+    return this.latest(atMs, (step) => isOneOf(step, codes) && matches(step));
   }
 
   /** The promotion that replaced a node, unless that node has been promoted since. */
-  replacementOf(node: string, atMs: number): Draft | undefined {
+  replacementOf(node: string, atMs: number): DraftStep | undefined {
     const last = this.last(['promoted'], atMs, ({ about }) => about.includes(node));
     return last?.about[0] === node ? undefined : last;
   }
 
   /** The primaries that have not been replaced, whether or not they are up. */
-  rightfulAt(atMs: number): readonly string[] {
+  unreplacedPrimariesAt(atMs: number): readonly string[] {
     return this.dataNodes.filter(
       (node) => this.lastRoleAt(node, atMs)?.isPrimary === true && this.replacementOf(node, atMs) === undefined,
     );
   }
 
   /** Returns the earliest step at or after `atMs` whose code equals or extends one of `codes`. */
-  first(codes: readonly Family[], atMs: number, isMeant: (step: Draft) => boolean = () => true): Draft | undefined {
-    const found = this.steps.filter((step) => step.atMs >= atMs && isOneOf(step, codes) && isMeant(step));
+  first(
+    codes: readonly StepFamily[],
+    atMs: number,
+    matches: (step: DraftStep) => boolean = () => true,
+  ): DraftStep | undefined {
+    const found = this.steps.filter((step) => step.atMs >= atMs && isOneOf(step, codes) && matches(step));
     return found.sort((left, right) => left.atMs - right.atMs)[0];
   }
 
-  latest(atMs: number, isMeant: (step: Draft) => boolean): Draft | undefined {
-    let found: Draft | undefined;
+  latest(atMs: number, matches: (step: DraftStep) => boolean): DraftStep | undefined {
+    let found: DraftStep | undefined;
     for (const step of this.steps)
-      if (step.atMs <= atMs && step.atMs >= (found?.atMs ?? -Infinity) && isMeant(step)) found = step;
+      if (step.atMs <= atMs && step.atMs >= (found?.atMs ?? -Infinity) && matches(step)) found = step;
     return found;
   }
 }
 
-export const isOneOf = ({ code }: { readonly code: string }, codes: readonly Family[]): boolean =>
+export const isOneOf = ({ code }: { readonly code: string }, codes: readonly StepFamily[]): boolean =>
   codes.some((one) => code === one || code.startsWith(`${one}.`));

@@ -5,12 +5,12 @@ import type { CauseStep, CopyFate, LostWrite, VerdictReport } from '../report.ts
 import type { LossRule } from '../text/lossPhrases.ts';
 import { phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
-import { type Course, isOneOf } from './course.ts';
+import { type RunHistory, isOneOf } from './course.ts';
 import { addUnsynced } from './obstacleSteps.ts';
 import { operationText } from '../client/operationText.ts';
-import { type Draft, draft, justBefore } from './step.ts';
+import { type DraftStep, draft, justBefore } from './step.ts';
 import type { StepFact } from '../results/explanation.ts';
-import { type Symptom, behindEnd, stepsBehind, faultsBehind } from './symptoms.ts';
+import { type Symptom, causesOfExit, faultsBehind, stepsBehind } from './symptoms.ts';
 import { failedVerdicts } from '../verify/evidence/failedVerdicts.ts';
 
 const WEIGHT = { largest: 98, lock: 98, violated: 94, doomed: 86, further: 63, atEnd: 56, repeated: 20 } as const;
@@ -20,9 +20,9 @@ const LOSSES_MAX = 24;
 /** How long after a proxy's routing has changed a connection may still use the old route. */
 const ROUTED_MS = 15_000;
 
-type Fate = 'discarded' | 'destroyed' | 'stranded' | 'removed';
+type LossKind = 'discarded' | 'destroyed' | 'stranded' | 'removed';
 
-const FATES: Readonly<Partial<Record<CopyFate, Fate>>> = {
+const FATES: Readonly<Partial<Record<CopyFate, LossKind>>> = {
   discarded: 'discarded',
   died: 'destroyed',
   kept: 'stranded',
@@ -45,7 +45,7 @@ const LAG_MS_MIN = 10;
 
 export const isPromotion = ({ fate }: CauseStep): boolean => fate === 'promoted';
 
-const fateOf = ({ fate = 'unexplained' }: CauseStep): Fate => FATES[fate] ?? 'removed';
+const lossKindOf = ({ fate = 'unexplained' }: CauseStep): LossKind => FATES[fate] ?? 'removed';
 
 /** Returns the ledger's record of what happened to the last copy of a lost write. */
 export const lastCopyOf = ({ chain }: LostWrite): CauseStep | undefined =>
@@ -54,9 +54,9 @@ export const lastCopyOf = ({ chain }: LostWrite): CauseStep | undefined =>
     .reduce<CauseStep | undefined>((last, step) => (step.atMs >= (last?.atMs ?? 0) ? step : last), undefined);
 
 /** Whether a replica still had the write when the run ended, and discarded it when stopped servers were started. */
-const isAfterRun = ({ endMs }: Course, write: LostWrite): boolean => {
+const isAfterRun = ({ endMs }: RunHistory, write: LostWrite): boolean => {
   const copy = lastCopyOf(write);
-  return copy !== undefined && copy.atMs > endMs && fateOf(copy) === 'discarded';
+  return copy !== undefined && copy.atMs > endMs && lossKindOf(copy) === 'discarded';
 };
 
 /** Returns the node that removed a copy. For an eviction that is the primary, since a replica only repeats it. */
@@ -64,15 +64,15 @@ const actorOf = ({ node, by = node }: CauseStep): string => by;
 
 /** Returns the key that groups lost copies into one step. Evictions and deletions are grouped by rule, not by time. */
 const keyOf = (copy: CauseStep): string =>
-  `${actorOf(copy)} ${fateOf(copy)} ${fateOf(copy) === 'removed' ? copy.ruleId : copy.atMs}`;
+  `${actorOf(copy)} ${lossKindOf(copy)} ${lossKindOf(copy) === 'removed' ? copy.ruleId : copy.atMs}`;
 
 /** Adds the explanation steps for lost writes. Returns the loss steps, the largest first. */
-export const addLossSteps = (course: Course): readonly Draft[] => {
-  const { lostWrites } = course.report.ledger;
+export const addLossSteps = (runHistory: RunHistory): readonly DraftStep[] => {
+  const { lostWrites } = runHistory.report.ledger;
   const inOrder = lostWrites.toSorted((left, right) => left.acknowledgedMs - right.acknowledgedMs);
   const [first] = inOrder;
   if (first === undefined) return [];
-  course.add(
+  runHistory.add(
     doomedStep(lostWrites.find(({ acknowledgedBy }) => (acknowledgedBy ?? 0) > 0) ?? first, lostWrites.length),
   );
   const copies = inOrder.flatMap((write) => {
@@ -85,21 +85,24 @@ export const addLossSteps = (course: Course): readonly Draft[] => {
     .map((same) => {
       const last = same.reduce((latest, one) => (one.copy.atMs > latest.copy.atMs ? one : latest));
       const kinds = groupBy(same, ({ write }) => write.chain.map(({ node, ruleId }) => `${node} ${ruleId}`).join());
-      return { ...last, oldest: kinds.map(([{ write }]) => write), writes: countAt(course, last.copy) };
+      return { ...last, oldest: kinds.map(([{ write }]) => write), writes: countAt(runHistory, last.copy) };
     })
     .sort((left, right) => right.writes - left.writes || left.copy.atMs - right.copy.atMs);
-  let untold = lostWrites.length;
+  let unaccounted = lostWrites.length;
   return losses.flatMap(({ copy, write, oldest, writes }, rank) => {
     // Once all lost writes are accounted for, the remaining losses are copies of the same writes on other nodes.
-    if (untold <= 0) return [];
-    untold -= writes;
-    const causes = oldest.flatMap((one) => behindLoss(course, one)).filter((cause) => cause !== undefined);
-    return course.add({ ...loss(course, copy, write, writes, rank === 0 ? WEIGHT.largest : WEIGHT.further), causes });
+    if (unaccounted <= 0) return [];
+    unaccounted -= writes;
+    const causes = oldest.flatMap((one) => causesOfLoss(runHistory, one)).filter((cause) => cause !== undefined);
+    return runHistory.add({
+      ...loss(runHistory, copy, write, writes, rank === 0 ? WEIGHT.largest : WEIGHT.further),
+      causes,
+    });
   });
 };
 
 /** Builds the step that shows the acknowledgement of a write that is later lost, with any confirmation by WAIT. */
-const doomedStep = (write: LostWrite, lost: number): Draft => {
+const doomedStep = (write: LostWrite, lost: number): DraftStep => {
   const { client, operation, node, acknowledgedMs, acknowledgedBy } = write;
   const replicas = acknowledgedBy ?? 0;
   const code = replicas > 0 ? 'doomed.waited' : lost === 1 ? 'doomed.only' : 'doomed';
@@ -120,12 +123,12 @@ const doomedStep = (write: LostWrite, lost: number): Draft => {
 };
 
 /** Counts the lost writes that a node lost in the same way as `copy`, even if another node kept them for longer. */
-const countAt = ({ report, copies }: Course, copy: CauseStep): number => {
-  const [key, fate] = [keyOf(copy), fateOf(copy)];
+const countAt = ({ report, copies }: RunHistory, copy: CauseStep): number => {
+  const [key, fate] = [keyOf(copy), lossKindOf(copy)];
   const had = fate === 'stranded' ? copies?.keptBy(copy.node) : copies?.droppedAt(copy.node, copy.atMs);
   // A replication position does not show that a key was deleted or migrated.
   const isInPlace = ({ chain }: LostWrite): boolean =>
-    chain.every((step) => isPromotion(step) || fateOf(step) !== 'removed');
+    chain.every((step) => isPromotion(step) || lossKindOf(step) !== 'removed');
   return report.ledger.lostWrites.filter(
     (write) =>
       (fate !== 'removed' && had?.(write) === true && isInPlace(write)) ||
@@ -134,41 +137,48 @@ const countAt = ({ report, copies }: Course, copy: CauseStep): number => {
 };
 
 /** Returns the time just before a node's last full sync began. A large dataset is flushed long before the load ends. */
-const beforeSync = (course: Course, node: string, atMs: number): number =>
-  justBefore(course.all('syncBegan').findLast((began) => began.node === node && began.atMs <= atMs)?.atMs ?? atMs);
+const beforeSync = (runHistory: RunHistory, node: string, atMs: number): number =>
+  justBefore(runHistory.all('syncBegan').findLast((began) => began.node === node && began.atMs <= atMs)?.atMs ?? atMs);
 
 /** Returns the acknowledging server's copy, if that server discarded the same writes just before `last.node` did. */
-const discardedByAuthor = (course: Course, last: CauseStep, write: LostWrite, writes: number): CauseStep | undefined =>
+const discardedByAuthor = (
+  runHistory: RunHistory,
+  last: CauseStep,
+  write: LostWrite,
+  writes: number,
+): CauseStep | undefined =>
   write.chain.find(
     (copy) =>
       copy.node === write.node &&
       copy.node !== last.node &&
       copy.fate === 'discarded' &&
       last.atMs - copy.atMs < LATE_MS &&
-      countAt(course, copy) === writes,
+      countAt(runHistory, copy) === writes,
   );
 
-const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number, weight: number): Draft => {
+const loss = (runHistory: RunHistory, copy: CauseStep, write: LostWrite, writes: number, weight: number): DraftStep => {
   const node = actorOf(copy);
-  const isLater = isAfterRun(course, write);
-  const fate = isLater ? 'stranded' : fateOf(copy);
-  const atMs = fate === 'stranded' ? course.endMs : copy.atMs;
+  const isLater = isAfterRun(runHistory, write);
+  const fate = isLater ? 'stranded' : lossKindOf(copy);
+  const atMs = fate === 'stranded' ? runHistory.endMs : copy.atMs;
   const dropped = { is: 'dropped', node, writes, sinceMs: justBefore(atMs) } as const;
-  const restart = course
+  const restart = runHistory
     .all('role')
     .find((role) => role.node === node && role.change === 'started' && role.atMs >= atMs);
   // The count is only a minimum if no primary executed some writes, since the ledger does not know which node had them.
-  const isMinimum = course.report.ledger.lostWrites.some((one) => one.position === null && one.acknowledgedMs < atMs);
-  const facts: Readonly<Record<Fate, readonly StepFact[]>> = {
-    discarded: [{ ...dropped, sinceMs: beforeSync(course, node, atMs), ...(isMinimum && { isMinimum }) }],
+  const isMinimum = runHistory.report.ledger.lostWrites.some(
+    (one) => one.position === null && one.acknowledgedMs < atMs,
+  );
+  const facts: Readonly<Record<LossKind, readonly StepFact[]>> = {
+    discarded: [{ ...dropped, sinceMs: beforeSync(runHistory, node, atMs), ...(isMinimum && { isMinimum }) }],
     destroyed: [
       { is: 'down', node },
-      { ...dropped, atMs: Math.min(restart?.atMs ?? atMs, course.endMs) },
+      { ...dropped, atMs: Math.min(restart?.atMs ?? atMs, runHistory.endMs) },
     ],
     stranded: [{ is: 'holds', node, writes }],
     removed: [{ is: 'lacks', node, writes }],
   };
-  const own = fate === 'discarded' && !isMinimum ? discardedByAuthor(course, copy, write, writes) : undefined;
+  const own = fate === 'discarded' && !isMinimum ? discardedByAuthor(runHistory, copy, write, writes) : undefined;
   const code: StepCode = isLater
     ? 'discarded.later'
     : copy.ruleId === 'rule.emptied'
@@ -183,78 +193,94 @@ const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number,
   return draft(isLater ? { atMs } : { atMs, event: copy.event }, code, weight, {
     tone: 'loss',
     about: [node],
-    values: { node, writes, ...(author && { author: author.node }), ...(fateOf(copy) === 'discarded' ? {} : { rule }) },
+    values: {
+      node,
+      writes,
+      ...(author && { author: author.node }),
+      ...(lossKindOf(copy) === 'discarded' ? {} : { rule }),
+    },
     facts: [
       ...facts[fate],
       ...(author === undefined
         ? []
-        : [{ ...dropped, node: author.node, sinceMs: beforeSync(course, author.node, author.atMs) }]),
+        : [{ ...dropped, node: author.node, sinceMs: beforeSync(runHistory, author.node, author.atMs) }]),
     ],
   });
 };
 
-const behindLoss = (course: Course, write: LostWrite): readonly (Draft | undefined)[] => {
+const causesOfLoss = (runHistory: RunHistory, write: LostWrite): readonly (DraftStep | undefined)[] => {
   const { node = '', acknowledgedMs, invokedMs, chain } = write;
   return [
-    ...chain.flatMap((step) => behindCopy(course, write, step)),
-    ...behindLag(course, write),
-    course.first(['promoted.stale'], acknowledgedMs, ({ about }) => chain.some((step) => step.node === about[1])),
-    course.last(
+    ...chain.flatMap((step) => causesOfCopyLoss(runHistory, write, step)),
+    ...causesOfLag(runHistory, write),
+    runHistory.first(['promoted.stale'], acknowledgedMs, ({ about }) => chain.some((step) => step.node === about[1])),
+    runHistory.last(
       ['routed.several'],
       acknowledgedMs,
-      (step) => (course.untilMs.get(step) ?? 0) >= invokedMs - ROUTED_MS && step.about.includes(node),
+      (step) => (runHistory.untilMs.get(step) ?? 0) >= invokedMs - ROUTED_MS && step.about.includes(node),
     ),
   ];
 };
 
 /** Returns the steps that caused the loss of one copy of a write. */
-const behindCopy = (course: Course, write: LostWrite, step: CauseStep): readonly (Draft | undefined)[] => {
+const causesOfCopyLoss = (
+  runHistory: RunHistory,
+  write: LostWrite,
+  step: CauseStep,
+): readonly (DraftStep | undefined)[] => {
   const { node, atMs, fate, ruleId } = step;
   const { acknowledgedMs, chain } = write;
-  const roleOf = (name: string | null | undefined, codes: Parameters<Course['last']>[0]): Draft | undefined =>
-    course.last(codes, atMs, (one) => one.about[0] === name && (one.atMs >= acknowledgedMs || !isOneOf(one, ['back'])));
-  const behind = (is: Symptom['is'], sinceMs: number, nodes = [node]): readonly Draft[] =>
-    stepsBehind(course, { is, nodes, atMs, sinceMs });
+  const roleOf = (name: string | null | undefined, codes: Parameters<RunHistory['last']>[0]): DraftStep | undefined =>
+    runHistory.last(
+      codes,
+      atMs,
+      (one) => one.about[0] === name && (one.atMs >= acknowledgedMs || !isOneOf(one, ['back'])),
+    );
+  const behind = (is: Symptom['is'], sinceMs: number, nodes = [node]): readonly DraftStep[] =>
+    stepsBehind(runHistory, { is, nodes, atMs, sinceMs });
   switch (fate) {
     case 'promoted':
       return [roleOf(node, ['promoted']), roleOf(node, ['back'])];
     case 'died': {
       // The server had already been replaced, so its exit did not cause the loss.
       if (node === write.node && chain.some((one) => isPromotion(one) && one.atMs < atMs)) return [];
-      const { data } = course.report.outcome ?? {};
+      const { data } = runHistory.report.outcome ?? {};
       const hasSnapshots = data?.measured === true && data.value.extent === 'snapshot';
       const is =
         (ruleId && ON_DISK[ruleId]) ?? (hasSnapshots && ruleId === 'rule.memoryOnly' ? 'unwritten' : 'unsaved');
-      return [...behindEnd(course, node, atMs), ...behind(is, is === 'unwritten' ? acknowledgedMs : 0)];
+      return [...causesOfExit(runHistory, node, atMs), ...behind(is, is === 'unwritten' ? acknowledgedMs : 0)];
     }
     case 'discarded':
-      return [roleOf(node, ['demoted', 'back']), roleOf(course.roleAt(node, atMs)?.primary, ['promoted', 'back'])];
+      return [roleOf(node, ['demoted', 'back']), roleOf(runHistory.roleAt(node, atMs)?.primary, ['promoted', 'back'])];
     case 'kept':
-      return [roleOf(node, ['back']), chain.some(isPromotion) ? undefined : course.last(['promoted', 'point'], atMs)];
+      return [
+        roleOf(node, ['back']),
+        chain.some(isPromotion) ? undefined : runHistory.last(['promoted', 'point'], atMs),
+      ];
     case 'evicted':
       return [...behind('limited', 0), roleOf(actorOf(step), ['promoted'])];
     case 'moved':
     case 'taken':
       return ruleId === 'rule.commanded'
         ? behind('overwritten', atMs)
-        : behind('migrated', acknowledgedMs, [...course.dataNodes]);
+        : behind('migrated', acknowledgedMs, [...runHistory.dataNodes]);
     default:
       return [];
   }
 };
 
 /** Returns the steps that explain why the promoted replica had not received a write while its primary could send it. */
-const behindLag = (
-  course: Course,
+const causesOfLag = (
+  runHistory: RunHistory,
   { node, acknowledgedMs: atMs, chain }: LostWrite,
-): readonly (Draft | undefined)[] => {
+): readonly (DraftStep | undefined)[] => {
   const promotion = chain.find((step) => isPromotion(step) && step.atMs >= atMs);
   if (node === undefined || promotion === undefined) return [];
   const lastMs = Math.min(promotion.atMs, ...chain.filter((step) => step.node === node).map((step) => step.atMs));
   const needsMs = Math.min(lastMs - atMs, LATE_MS) / 2;
   const hadIt = chain.some((step) => step.node === promotion.node && step.fate === 'died');
   if (needsMs < LAG_MS_MIN || hadIt) return [];
-  const faults = faultsBehind(course, {
+  const faults = faultsBehind(runHistory, {
     is: 'silent',
     nodes: [promotion.node],
     peers: [node],
@@ -265,7 +291,7 @@ const behindLag = (
   const isLasting = faults.some(({ untilMs }) => untilMs >= lastMs - LATE_MS);
   return [
     ...faults.map(({ step }) => step),
-    isLasting ? undefined : addUnsynced(course, promotion.node, justBefore(lastMs)),
+    isLasting ? undefined : addUnsynced(runHistory, promotion.node, justBefore(lastMs)),
   ];
 };
 
@@ -282,18 +308,18 @@ export const anomaliesOf = (verdicts: readonly VerdictReport[]): readonly Verdic
 };
 
 /** Adds a step for each violated invariant. Returns the steps of the violations that clients' calls demonstrate. */
-export const addViolationSteps = (course: Course): readonly Draft[] => {
-  const violated = course.report.verdicts.filter(
+export const addViolationSteps = (runHistory: RunHistory): readonly DraftStep[] => {
+  const violated = runHistory.report.verdicts.filter(
     ({ verdict, name }) => verdict === 'violated' && !REPORTED_ELSEWHERE.includes(name),
   );
-  const shown = anomaliesOf(violated).map((verdict, rank) => course.add(anomaly(course, verdict, rank === 0)));
+  const shown = anomaliesOf(violated).map((verdict, rank) => runHistory.add(anomaly(runHistory, verdict, rank === 0)));
   const others = violated.filter(({ evidence = [] }) => evidence.length === 0);
-  const failed = failedVerdicts(course.report);
+  const failed = failedVerdicts(runHistory.report);
   for (const verdict of others) {
     const isUnexpected = verdict.event !== undefined && verdict.expected !== 'violated';
     const weight = isUnexpected ? WEIGHT.violated : verdict === others.at(-1) ? WEIGHT.atEnd : WEIGHT.repeated;
-    const step = violation(verdict, Math.min(course.endMs, verdict.violation?.atMs ?? Infinity), weight, []);
-    course.add(failed.includes(verdict) ? { ...step, tone: 'loss' } : step);
+    const step = violation(verdict, Math.min(runHistory.endMs, verdict.violation?.atMs ?? Infinity), weight, []);
+    runHistory.add(failed.includes(verdict) ? { ...step, tone: 'loss' } : step);
   }
   return shown;
 };
@@ -302,8 +328,8 @@ const violation = (
   { name: check, phrase, detail, event = 0 }: VerdictReport,
   atMs: number,
   weight: number,
-  causes: readonly (Draft | undefined)[],
-): Draft =>
+  causes: readonly (DraftStep | undefined)[],
+): DraftStep =>
   draft({ atMs, event }, 'violated', weight, {
     tone: 'outage',
     values: { check, detail: phrase ?? detail },
@@ -311,18 +337,18 @@ const violation = (
     causes,
   });
 
-const anomaly = (course: Course, verdict: VerdictReport, isFirst: boolean): Draft => {
+const anomaly = (runHistory: RunHistory, verdict: VerdictReport, isFirst: boolean): DraftStep => {
   const { evidence = [], event = 0, lock } = verdict;
   const fromMs = Math.min(...evidence.map(({ invokedMs }) => invokedMs));
   const lastMs = Math.max(...evidence.map(({ completedMs, invokedMs }) => completedMs ?? invokedMs));
-  const atMs = lock?.atMs ?? Math.min(course.endMs, lastMs);
+  const atMs = lock?.atMs ?? Math.min(runHistory.endMs, lastMs);
   const causes = [
-    course.last(['promoted', 'back'], atMs, (step) => step.code !== 'back.replica' && step.code !== 'back.rival'),
+    runHistory.last(['promoted', 'back'], atMs, (step) => step.code !== 'back.replica' && step.code !== 'back.rival'),
     ...[fromMs, atMs].flatMap((ms) =>
-      stepsBehind(course, {
+      stepsBehind(runHistory, {
         is: 'silent',
-        nodes: course.dataNodes,
-        peers: course.dataNodes,
+        nodes: runHistory.dataNodes,
+        peers: runHistory.dataNodes,
         atMs: ms,
         needsMs: LAG_MS_MIN,
       }),
@@ -336,7 +362,7 @@ const anomaly = (course: Course, verdict: VerdictReport, isFirst: boolean): Draf
   const taken =
     takenMs === null || takenMs > atMs
       ? undefined
-      : course.add(
+      : runHistory.add(
           draft({ atMs: takenMs }, 'lockTaken', WEIGHT.doomed, {
             about: [client],
             values: { key, client },

@@ -7,15 +7,15 @@ import { type Phrase, type Wording, phrase } from '../text/phrase.ts';
 import { duration } from '../text/wording.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { downAfterMsOf } from '../topology/topology.ts';
-import type { Course } from './course.ts';
-import { type Outage, RECOVERY_MS, holdsOf, isAfterFault, sourceOf } from './outageSteps.ts';
-import { phasesOf, rounded } from './phases.ts';
+import type { RunHistory } from './course.ts';
+import { type ExplainedOutage, RECOVERY_MS, faultPeriodsOf, isAfterFault, sourceOf } from './outageSteps.ts';
+import { phasesOf, roundPhases } from './phases.ts';
 import type { Blocker, DowntimeAccount, Phase } from '../results/explanation.ts';
 import { justBefore } from './step.ts';
 import { namesPhrase, sentenceOf, sentences } from './stepWords.ts';
 import { faultsOf, isFailing } from './symptoms.ts';
 
-export interface Downtime {
+export interface DowntimeExplanation {
   readonly account: DowntimeAccount;
   /** A cause that follows from the setup of the deployment or its clients, and that no step reports. */
   readonly circumstance: Phrase | null;
@@ -32,25 +32,25 @@ const BLOCKERS_MAX = 2;
 const MOSTLY = 3 / 4;
 
 /** Explains the downtime. `outage` is the longest outage of the group that determines the deployment's downtime. */
-export const downtimeOf = (course: Course, outage: Outage): Downtime => {
+export const explainDowntime = (runHistory: RunHistory, outage: ExplainedOutage): DowntimeExplanation => {
   const { group, span } = outage;
   const isEndless = group.outages.at(-1)?.toMs === null;
-  const totalMs = lengthWithin(group.outages, 0, course.endMs);
-  const phases = isEndless ? [] : phasesOf(course, group);
+  const totalMs = lengthWithin(group.outages, 0, runHistory.endMs);
+  const phases = isEndless ? [] : phasesOf(runHistory, group);
   const knownMs = phases.reduce((sum, { name, ms }) => sum + (name === 'undetermined' ? 0 : ms), 0);
   const time =
     knownMs === 0 || 2 * knownMs < totalMs
       ? null
-      : timePhrase(totalMs < SHOWN_MS ? phases : rounded(phases, SHOWN_MS, totalMs));
-  const blockers = blockersOf(course, outage);
+      : timePhrase(totalMs < SHOWN_MS ? phases : roundPhases(phases, SHOWN_MS, totalMs));
+  const blockers = blockersOf(runHistory, outage);
   const lasting = blockers.filter(({ fromMs, toMs }) =>
-    isEndless ? toMs >= course.clientsEndMs - RECOVERY_MS : toMs - fromMs >= (endOf(span) - span.fromMs) * LASTING,
+    isEndless ? toMs >= runHistory.clientsEndMs - RECOVERY_MS : toMs - fromMs >= (endOf(span) - span.fromMs) * LASTING,
   );
-  const ofClients = isEndless ? (strayWrites(course, group) ?? fixedAddress(course, group)) : null;
-  const ofServers = isEndless ? allDown(course, span) : withoutFailover(course, outage, phases);
+  const ofClients = isEndless ? (strayWrites(runHistory, group) ?? fixedAddress(runHistory, group)) : null;
+  const ofServers = isEndless ? allDown(runHistory, span) : withoutFailover(runHistory, outage, phases);
   const circumstance =
     ofClients ??
-    (lasting.length > 0 ? null : (ofServers ?? (2 * knownMs < totalMs ? rejections(course, outage) : null)));
+    (lasting.length > 0 ? null : (ofServers ?? (2 * knownMs < totalMs ? rejections(runHistory, outage) : null)));
   const isDiscarded = phases.some(({ name, ms }) => name === 'discarded' && ms > totalMs * MOSTLY);
   const cause =
     lasting.length > 0
@@ -60,11 +60,11 @@ export const downtimeOf = (course: Course, outage: Outage): Downtime => {
 };
 
 /** Returns an outage's blockers, with repeats merged. A proof that recovery was impossible covers the whole outage. */
-const blockersOf = (course: Course, outage: Outage): readonly Blocker[] => {
+const blockersOf = (runHistory: RunHistory, outage: ExplainedOutage): readonly Blocker[] => {
   const { span, step: end } = outage;
-  const isOwn = isAfterFault(course, outage);
+  const isOwn = isAfterFault(runHistory, outage);
   const steps = end.causes.filter(
-    (step) => step.part === 'blocker' && (isOwn || faultsOf(course, [step]).length === 0),
+    (step) => step.part === 'blocker' && (isOwn || faultsOf(runHistory, [step]).length === 0),
   );
   const { excuse } = end.values;
   const proof = excuse === undefined ? [] : [phrase('why.blocked', { why: excuse as Wording })];
@@ -73,7 +73,7 @@ const blockersOf = (course: Course, outage: Outage): readonly Blocker[] => {
     ...groupBy(steps, ({ code }) => code).map((same) => ({
       ...statement(sentenceOf(same[0])),
       fromMs: Math.max(span.fromMs, Math.min(...same.map(({ atMs }) => atMs))),
-      toMs: Math.min(end.atMs, Math.max(...same.map((step) => course.untilMs.get(step) ?? Infinity))),
+      toMs: Math.min(end.atMs, Math.max(...same.map((step) => runHistory.untilMs.get(step) ?? Infinity))),
     })),
   ].sort((left, right) => right.toMs - right.fromMs - (left.toMs - left.fromMs));
 };
@@ -87,9 +87,9 @@ const timePhrase = (phases: readonly Phase[]): Phrase => {
   return phrase('account.spent', { phases: namesPhrase(parts, Infinity) });
 };
 
-const allDown = (course: Course, { fromMs }: Span): Phrase | null => {
-  const { dataNodes, endMs, scenario } = course;
-  if (dataNodes.some((node) => course.isUp(node, endMs) || course.isUp(node, fromMs + LATE_MS))) return null;
+const allDown = (runHistory: RunHistory, { fromMs }: Span): Phrase | null => {
+  const { dataNodes, endMs, scenario } = runHistory;
+  if (dataNodes.some((node) => runHistory.isUp(node, endMs) || runHistory.isUp(node, fromMs + LATE_MS))) return null;
   const isRestarted = scenario.topology.processes.some(
     ({ name, restart }) => dataNodes.includes(name) && restart !== 'no',
   );
@@ -98,7 +98,7 @@ const allDown = (course: Course, { fromMs }: Span): Phrase | null => {
 };
 
 /** Returns an explanation if the clients kept getting OK from a node whose writes were lost, until they stopped. */
-const strayWrites = ({ clientsEndMs, report }: Course, { discarded }: ClientGroup): Phrase | null => {
+const strayWrites = ({ clientsEndMs, report }: RunHistory, { discarded }: ClientGroup): Phrase | null => {
   // The availability probes keep writing after the clients have stopped.
   const isLasting = discarded.some((span) => span.fromMs < clientsEndMs && endOf(span) >= clientsEndMs - LATE_MS);
   const hasLost = report.ledger.lost > 0 || (report.apps ?? []).some(({ writes }) => (writes?.lost ?? 0) > 0);
@@ -108,23 +108,26 @@ const strayWrites = ({ clientsEndMs, report }: Course, { discarded }: ClientGrou
 /**
  * Returns an explanation if all clients connect to one fixed node, which is down or a replica while another is primary.
  */
-const fixedAddress = (course: Course, { members }: ClientGroup): Phrase | null => {
-  const { clients, probes } = course.scenario.workload;
+const fixedAddress = (runHistory: RunHistory, { members }: ClientGroup): Phrase | null => {
+  const { clients, probes } = runHistory.scenario.workload;
   const hosts = [...clients, ...probes]
     .filter(({ name }) => members.includes(name))
     .map(({ server }) => server?.split(':')[0]);
   const [node] = hosts;
-  const [other] = course.primariesAt(course.endMs);
-  if (course.isCluster || node === undefined || other === undefined || hosts.some((host) => host !== node)) return null;
-  if (!course.dataNodes.includes(node)) return null;
-  if (!course.isUp(node, course.endMs)) return phrase('why.fixedAddress', { node, other });
-  return course.roleAt(node, course.endMs)?.isPrimary === false ? phrase('why.fixedReplica', { node, other }) : null;
+  const [other] = runHistory.primariesAt(runHistory.endMs);
+  if (runHistory.isCluster || node === undefined || other === undefined || hosts.some((host) => host !== node))
+    return null;
+  if (!runHistory.dataNodes.includes(node)) return null;
+  if (!runHistory.isUp(node, runHistory.endMs)) return phrase('why.fixedAddress', { node, other });
+  return runHistory.roleAt(node, runHistory.endMs)?.isPrimary === false
+    ? phrase('why.fixedReplica', { node, other })
+    : null;
 };
 
-const rejections = (course: Course, { group, span }: Outage): Phrase | null => {
+const rejections = (runHistory: RunHistory, { group, span }: ExplainedOutage): Phrase | null => {
   const error =
-    sourceOf(course, group, span)?.error?.split(' ')[0] ??
-    usualError((course.report.clients ?? []).filter(({ name }) => group.members.includes(name)));
+    sourceOf(runHistory, group, span)?.error?.split(' ')[0] ??
+    usualError((runHistory.report.clients ?? []).filter(({ name }) => group.members.includes(name)));
   return error === null ? null : phrase('why.rejected', { error });
 };
 
@@ -138,24 +141,28 @@ export const usualError = (clients: readonly Pick<ClientReport, 'errors'>[]): st
 };
 
 /** Explains why an unavailable primary was not replaced, if no node even marked it SDOWN or PFAIL. */
-const withoutFailover = (course: Course, { group, span }: Outage, phases: readonly Phase[]): Phrase | null => {
-  const { topology } = course.scenario;
+const withoutFailover = (
+  runHistory: RunHistory,
+  { group, span }: ExplainedOutage,
+  phases: readonly Phase[],
+): Phrase | null => {
+  const { topology } = runHistory.scenario;
   const lengthMs = endOf(span) - span.fromMs;
   const isStall = phases.some(({ name, ms }) => (name === 'fault' || name === 'restart') && 2 * ms >= lengthMs);
   const isNoticed =
-    course.all('suspected').some(({ atMs }) => covers(span, atMs)) ||
-    (course.report.failovers ?? []).some(({ atMs }) => atMs >= span.fromMs - LATE_MS && atMs < endOf(span));
+    runHistory.all('suspected').some(({ atMs }) => covers(span, atMs)) ||
+    (runHistory.report.failovers ?? []).some(({ atMs }) => atMs >= span.fromMs - LATE_MS && atMs < endOf(span));
   // A failover would not help if the primary is only partitioned from a proxy or a client.
-  const hasData = (names: readonly string[]): boolean => names.some((node) => course.dataNodes.includes(node));
-  const fault = holdsOf(course, group, span).find(
+  const hasData = (names: readonly string[]): boolean => names.some((node) => runHistory.dataNodes.includes(node));
+  const fault = faultPeriodsOf(runHistory, group, span).find(
     ({ fault: { step, sides = [] } }) =>
-      course.primariesAt(justBefore(step.atMs)).some((node) => step.about.includes(node)) && sides.every(hasData),
+      runHistory.primariesAt(justBefore(step.atMs)).some((node) => step.about.includes(node)) && sides.every(hasData),
   )?.fault;
   if (!isStall || isNoticed || lengthMs < LATE_MS || fault === undefined) return null;
-  if (course.dataNodes.length === 1) return phrase('why.noReplica');
-  if (!course.isCluster && course.sentinels.length === 0)
+  if (runHistory.dataNodes.length === 1) return phrase('why.noReplica');
+  if (!runHistory.isCluster && runHistory.sentinels.length === 0)
     return (topology.operator ?? topology.managed) === undefined ? phrase('why.noSentinels') : null;
-  const ms = course.isCluster ? Math.max(...nodeTimeouts(topology).values()) : downAfterMsOf(topology);
-  const setting = course.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
+  const ms = runHistory.isCluster ? Math.max(...nodeTimeouts(topology).values()) : downAfterMsOf(topology);
+  const setting = runHistory.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
   return isFailing(fault) && lengthMs <= ms + LATE_MS ? phrase('why.tooShort', { setting, ms }) : null;
 };

@@ -5,36 +5,36 @@ import { lengthWithin } from '../outcome/spans.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { renderMessage } from '../text/phrase.ts';
-import { Course, type Witnesses } from './course.ts';
+import { RunHistory, type RunRecords } from './course.ts';
 import { addLossSteps, addViolationSteps } from './dataSteps.ts';
 import { addFailoverSteps, addStallSteps } from './failoverSteps.ts';
 import { addMigrationSteps, addPlatformSteps, addRoleSteps, addSyncSteps } from './nodeSteps.ts';
 import { addPlanSteps } from './planSteps.ts';
 import { addObstacleSteps, addUnsyncedSteps } from './obstacleSteps.ts';
 import { accountOf } from './account.ts';
-import { accountsOf, causeLinesOf } from './accounts.ts';
+import { causeLinesOf, harmCausesOf } from './accounts.ts';
 import type { Accounts, ExplanationStep, RunExplanation } from '../results/explanation.ts';
 import { harmsOf } from './harms.ts';
 import { addOutageSteps } from './outageSteps.ts';
 import { type Results, addRefusalSteps, beginning, ending } from './serviceSteps.ts';
-import type { Draft } from './step.ts';
+import type { DraftStep } from './step.ts';
 import { stepPhrases } from './stepWords.ts';
 import { whyOf } from './why.ts';
 
 /** The report with its `explanation`, and with the causes in its summary. */
-export const withExplanation = (scenario: ExpandedScenario, witnesses: Witnesses, report: RunReport): RunReport => {
-  const course = new Course(scenario, witnesses, report);
-  const results = addSteps(course);
+export const withExplanation = (scenario: ExpandedScenario, records: RunRecords, report: RunReport): RunReport => {
+  const runHistory = new RunHistory(scenario, records, report);
+  const results = addSteps(runHistory);
   // The sort is stable, so a cause stays before an effect of the same instant.
-  const during = [beginning(course), ...course.steps.filter(({ atMs }) => atMs <= course.endMs)];
-  const drafts = [...during.sort((left, right) => left.atMs - right.atMs), ending(course, results)];
-  const harms = harmsOf(course, results);
-  const explanation = { ...linked(drafts), account: accountOf(course, drafts, harms) };
+  const during = [beginning(runHistory), ...runHistory.steps.filter(({ atMs }) => atMs <= runHistory.endMs)];
+  const drafts = [...during.sort((left, right) => left.atMs - right.atMs), ending(runHistory, results)];
+  const harms = harmsOf(runHistory, results);
+  const explanation = { ...linked(drafts), account: accountOf(runHistory, drafts, harms) };
   if (report.outcome === undefined) return { ...report, explanation };
   const { summary } = report.outcome;
   const index = summary.findIndex(({ topic }) => topic === 'redundancy');
-  const outcome = { ...report.outcome, summary: summary.toSpliced(index, 0, ...causeLinesOf(course, harms)) };
-  const accounts = accountsOf(course, harms);
+  const outcome = { ...report.outcome, summary: summary.toSpliced(index, 0, ...causeLinesOf(runHistory, harms)) };
+  const accounts = harmCausesOf(runHistory, harms);
   assertSums(accounts, report);
   return { ...report, outcome, explanation: { ...explanation, accounts } };
 };
@@ -48,19 +48,19 @@ const assertSums = ({ loss, downtime }: Accounts, { ledger, outcome }: RunReport
   assert(downtime.phases.reduce((sum, { ms }) => sum + ms, 0) === totalMs, 'the phases add up to the downtime');
 };
 
-const addSteps = (course: Course): Results => {
+const addSteps = (runHistory: RunHistory): Results => {
   // The order matters: each function looks for causes among the steps that the earlier functions added.
   for (const add of [addPlanSteps, addPlatformSteps, addFailoverSteps, addRoleSteps, addObstacleSteps, addStallSteps])
-    add(course);
-  addSyncSteps(course);
-  addUnsyncedSteps(course);
-  addMigrationSteps(course);
-  addRefusalSteps(course);
-  const losses = addLossSteps(course);
-  return { losses, anomalies: addViolationSteps(course), outages: addOutageSteps(course, losses) };
+    add(runHistory);
+  addSyncSteps(runHistory);
+  addUnsyncedSteps(runHistory);
+  addMigrationSteps(runHistory);
+  addRefusalSteps(runHistory);
+  const losses = addLossSteps(runHistory);
+  return { losses, anomalies: addViolationSteps(runHistory), outages: addOutageSteps(runHistory, losses) };
 };
 
-const linked = (drafts: readonly Draft[]): RunExplanation => {
+const linked = (drafts: readonly DraftStep[]): RunExplanation => {
   const indexes = new Map(drafts.map((step, index) => [step, index]));
   const steps = drafts.map((step, index): ExplanationStep => {
     assert(step.atMs >= (drafts[index - 1]?.atMs ?? 0), 'steps are sorted by time');

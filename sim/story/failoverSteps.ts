@@ -10,11 +10,11 @@ import type { StepCode } from '../text/stepPhrases.ts';
 import { phrase } from '../text/phrase.ts';
 import { duration, listPhrase } from '../text/wording.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
-import { type Course, isOneOf } from './course.ts';
+import { type RunHistory, isOneOf } from './course.ts';
 import type { DomainEvent, EventOf } from '../events/domainEvent.ts';
-import { type Draft, draft, justBefore } from './step.ts';
+import { type DraftStep, draft, justBefore } from './step.ts';
 import type { StepFact, StepValue } from '../results/explanation.ts';
-import { behindEnd, stepsBehind } from './symptoms.ts';
+import { causesOfExit, stepsBehind } from './symptoms.ts';
 
 const WEIGHT = {
   blocked: 90,
@@ -32,32 +32,33 @@ const STAGE_MS = 3000;
 type Suspicion = EventOf<'suspected'>;
 type Verdict = EventOf<'agreed' | 'failed'>;
 
-export const addFailoverSteps = (course: Course): void => {
-  for (const election of course.all('elected')) course.add(elected(course, election));
-  for (const lost of course.all('notElected')) {
+export const addFailoverSteps = (runHistory: RunHistory): void => {
+  for (const election of runHistory.all('elected')) runHistory.add(elected(runHistory, election));
+  for (const lost of runHistory.all('notElected')) {
     const { node, other, votes, known } = lost;
     const tally = { votes, known, needed: neededOf(lost) };
     const facts: readonly StepFact[] = [gaveUp(lost), { is: 'notElected', node, ...tally }];
     // A lost election blocked nothing if another sentinel's failover overtook it.
-    const isOvertaken = votes >= tally.needed || course.all('elected').some((won) => isDuring(course, won, lost));
+    const isOvertaken =
+      votes >= tally.needed || runHistory.all('elected').some((won) => isDuring(runHistory, won, lost));
     if (!isOvertaken)
-      block(
-        course,
+      addBlocker(
+        runHistory,
         lost,
         'notElected',
         { node, other, ...tally },
         facts,
-        verdictBefore(course, lost, node),
-        ...behindVoters(course, lost),
+        verdictBefore(runHistory, lost, node),
+        ...causesOfMissingVotes(runHistory, lost),
       );
   }
   for (const code of ['noGoodReplica', 'timedOut'] as const)
-    for (const abort of course.all(code)) {
+    for (const abort of runHistory.all(code)) {
       const { node, other, atMs } = abort;
-      const election = course.last(['elected', 'forced'], atMs, ({ about }) => about[0] === node);
-      const unfit = course.all('unfit').filter((one) => one.node === node && one.atMs === atMs);
+      const election = runHistory.last(['elected', 'forced'], atMs, ({ about }) => about[0] === node);
+      const unfit = runHistory.all('unfit').filter((one) => one.node === node && one.atMs === atMs);
       if (code === 'timedOut' || unfit.length === 0)
-        block(course, abort, code, { node, other }, [gaveUp(abort)], election);
+        addBlocker(runHistory, abort, code, { node, other }, [gaveUp(abort)], election);
       else {
         const reasons = unfit.map(({ reason, other: replica }) => phrase(`story.unfit.${reason}`, { replica }));
         const facts = unfit.map(({ reason, other: replica }): StepFact => ({
@@ -68,55 +69,56 @@ export const addFailoverSteps = (course: Course): void => {
         }));
         const nodes = unfit.flatMap((one) => (one.reason === 'priority' ? [] : [one.other]));
         const faults = nodes.flatMap((replica) =>
-          stepsBehind(course, { is: 'silent', nodes: [replica], peers: [node, other], atMs }),
+          stepsBehind(runHistory, { is: 'silent', nodes: [replica], peers: [node, other], atMs }),
         );
         const values = { node, other, reasons: listPhrase(reasons) };
-        block(course, abort, 'noGoodReplica.unfit', values, [gaveUp(abort), ...facts], election, ...faults);
+        addBlocker(runHistory, abort, 'noGoodReplica.unfit', values, [gaveUp(abort), ...facts], election, ...faults);
       }
     }
-  for (const { sentinel: node, epoch, outcome, atMs: beganMs } of sentinelFailovers(course.report)) {
-    const end = course.all('ended').find((one) => one.node === node && one.atMs >= beganMs);
+  for (const { sentinel: node, epoch, outcome, atMs: beganMs } of sentinelFailovers(runHistory.report)) {
+    const end = runHistory.all('ended').find((one) => one.node === node && one.atMs >= beganMs);
     if (outcome !== 'its sentinel ended' || epoch === null || end === undefined) continue;
-    const election = course.last(['elected', 'forced'], end.atMs, ({ about }) => about[0] === node);
+    const election = runHistory.last(['elected', 'forced'], end.atMs, ({ about }) => about[0] === node);
     const facts: readonly StepFact[] = [
       { is: 'led', node },
       { is: 'down', node },
     ];
-    block(course, end, 'leaderLost', { node }, facts, election, ...behindEnd(course, node, end.atMs));
+    addBlocker(runHistory, end, 'leaderLost', { node }, facts, election, ...causesOfExit(runHistory, node, end.atMs));
   }
 };
 
 /** Adds the explanation steps for failovers that stalled. The promotion steps must have been added first. */
-export const addStallSteps = (course: Course): void => {
-  for (const candidate of course.all('candidate')) addDenied(course, candidate);
-  for (const episode of episodesOf(course)) addStall(course, episode);
-  for (const tilt of course.all('tilt')) {
+export const addStallSteps = (runHistory: RunHistory): void => {
+  for (const candidate of runHistory.all('candidate')) addDenied(runHistory, candidate);
+  for (const episode of episodesOf(runHistory)) addStall(runHistory, episode);
+  for (const tilt of runHistory.all('tilt')) {
     const { node, atMs } = tilt;
-    const causes = stepsBehind(course, {
+    const causes = stepsBehind(runHistory, {
       is: 'tilted',
       nodes: [node],
       atMs,
       sinceMs: atMs - LATE_MS,
       needsMs: TICK_MS,
     });
-    const step = block(course, tilt, 'tilt', { node }, [{ is: 'tilted', node }], ...causes);
-    course.untilMs.set(step, atMs + TILT_MS);
+    const step = addBlocker(runHistory, tilt, 'tilt', { node }, [{ is: 'tilted', node }], ...causes);
+    runHistory.untilMs.set(step, atMs + TILT_MS);
   }
-  for (const end of course.all('ended')) addUnwatched(course, end);
-  for (const down of course.all('clusterDown')) {
+  for (const end of runHistory.all('ended')) addUnwatched(runHistory, end);
+  for (const down of runHistory.all('clusterDown')) {
     const { node, atMs } = down;
-    const suspicion = course.all('suspected').findLast((one) => one.node === node && one.atMs <= atMs);
+    const suspicion = runHistory.all('suspected').findLast((one) => one.node === node && one.atMs <= atMs);
     const isCutOff =
-      suspicion !== undefined && atMs - suspicion.atMs < STAGE_MS && course.primariesAt(atMs).includes(node);
-    const hasVerdict = course.all('failed').some((one) => Math.abs(one.atMs - atMs) < STAGE_MS / 10);
-    if (!isCutOff || hasVerdict || course.last(['clusterDown'], atMs, ({ about }) => about.includes(node))) continue;
-    course.add(
+      suspicion !== undefined && atMs - suspicion.atMs < STAGE_MS && runHistory.primariesAt(atMs).includes(node);
+    const hasVerdict = runHistory.all('failed').some((one) => Math.abs(one.atMs - atMs) < STAGE_MS / 10);
+    if (!isCutOff || hasVerdict || runHistory.last(['clusterDown'], atMs, ({ about }) => about.includes(node)))
+      continue;
+    runHistory.add(
       draft(down, 'clusterDown', WEIGHT.clusterDown, {
         tone: 'outage',
         about: [node],
         values: { node },
         facts: [{ is: 'clusterDown', node }],
-        causes: [suspected(course, suspicion)],
+        causes: [suspected(runHistory, suspicion)],
       }),
     );
   }
@@ -126,18 +128,21 @@ export const addStallSteps = (course: Course): void => {
 const TICK_MS = 100;
 
 /** Returns the fault steps that kept the other sentinels, or a cluster's other primaries, from replying to a node. */
-const behindVoters = (course: Course, { node, atMs }: Pick<DomainEvent, 'node' | 'atMs'>): readonly Draft[] => {
-  const primaries = course.dataNodes.filter((name) => course.lastRoleAt(name, atMs)?.isPrimary === true);
-  const nodes = course.isCluster ? primaries : course.sentinels;
-  return stepsBehind(course, { is: 'silent', nodes, peers: [node], atMs, sinceMs: atMs - LATE_MS });
+const causesOfMissingVotes = (
+  runHistory: RunHistory,
+  { node, atMs }: Pick<DomainEvent, 'node' | 'atMs'>,
+): readonly DraftStep[] => {
+  const primaries = runHistory.dataNodes.filter((name) => runHistory.lastRoleAt(name, atMs)?.isPrimary === true);
+  const nodes = runHistory.isCluster ? primaries : runHistory.sentinels;
+  return stepsBehind(runHistory, { is: 'silent', nodes, peers: [node], atMs, sinceMs: atMs - LATE_MS });
 };
 
 /** Returns the fault steps that kept the primary `other` from replying to `node` at `atMs`. */
-const behindSilence = (
-  course: Course,
+const causesOfSilence = (
+  runHistory: RunHistory,
   { node, other }: Record<'node' | 'other', string>,
   atMs: number,
-): readonly Draft[] => stepsBehind(course, { is: 'silent', nodes: [other], peers: [node], atMs });
+): readonly DraftStep[] => stepsBehind(runHistory, { is: 'silent', nodes: [other], peers: [node], atMs });
 
 const neededOf = ({ known, quorum }: { readonly known: number; readonly quorum: number }): number =>
   Math.max(quorum, Math.floor(known / 2) + 1);
@@ -149,29 +154,33 @@ const gaveUp = ({ node, other }: { readonly node: string; readonly other: string
 });
 
 /** Returns whether an election was won between the losing sentinel's ODOWN and the end of its own attempt. */
-const isDuring = (course: Course, won: DomainEvent, lost: EventOf<'notElected'>): boolean => {
-  const since = course.all('agreed').findLast(({ node, atMs }) => node === lost.node && atMs <= lost.atMs)?.atMs ?? 0;
+const isDuring = (runHistory: RunHistory, won: DomainEvent, lost: EventOf<'notElected'>): boolean => {
+  const since =
+    runHistory.all('agreed').findLast(({ node, atMs }) => node === lost.node && atMs <= lost.atMs)?.atMs ?? 0;
   return won.atMs >= Math.max(since, lost.atMs - ELECTION_MS) - STAGE_MS && won.atMs <= lost.atMs;
 };
 
 /** The longest that a sentinel waits for votes. */
 const ELECTION_MS = 11_000;
 
-const block = (
-  course: Course,
+const addBlocker = (
+  runHistory: RunHistory,
   when: Pick<DomainEvent, 'atMs' | 'node'> & { readonly event?: number },
   code: StepCode,
   values: Readonly<Record<string, StepValue>>,
   facts: readonly StepFact[],
-  ...causes: readonly (Draft | undefined)[]
-): Draft => {
+  ...causes: readonly (DraftStep | undefined)[]
+): DraftStep => {
   const other = values['other'];
   // A missing quorum is less important if the primary is healthy, since no failover is needed.
-  const weight = code === 'noQuorum' && !isGone(course, String(other), when.atMs) ? WEIGHT.stopped : WEIGHT.blocked;
+  const weight = code === 'noQuorum' && !isGone(runHistory, String(other), when.atMs) ? WEIGHT.stopped : WEIGHT.blocked;
   const isRepeated =
-    course.last([code], when.atMs, (step) => step.values['other'] === other || when.atMs - step.atMs < ELECTION_MS) !==
-    undefined;
-  const blocker = course.add(
+    runHistory.last(
+      [code],
+      when.atMs,
+      (step) => step.values['other'] === other || when.atMs - step.atMs < ELECTION_MS,
+    ) !== undefined;
+  const blocker = runHistory.add(
     draft(when, code, isRepeated ? WEIGHT.repeated : weight, {
       part: 'blocker',
       tone: 'outage',
@@ -182,35 +191,38 @@ const block = (
     }),
   );
   // A failed attempt blocks until the next election is won, or no failover is needed any more.
-  const ends = [...course.all('elected'), ...course.all('cleared').filter((one) => (other ?? one.other) === one.other)];
+  const ends = [
+    ...runHistory.all('elected'),
+    ...runHistory.all('cleared').filter((one) => (other ?? one.other) === one.other),
+  ];
   const laterMs = ends.map(({ atMs }) => atMs).filter((atMs) => atMs > when.atMs);
-  course.untilMs.set(blocker, Math.min(course.endMs, ...laterMs));
+  runHistory.untilMs.set(blocker, Math.min(runHistory.endMs, ...laterMs));
   return blocker;
 };
 
 /** Returns the explanation step for an event, and creates it on first use. */
-const once = (course: Course, { event }: DomainEvent, code: StepCode, make: () => Draft): Draft =>
-  course.steps.find((step) => step.event === event && isOneOf(step, [code])) ?? course.add(make());
+const once = (runHistory: RunHistory, { event }: DomainEvent, code: StepCode, make: () => DraftStep): DraftStep =>
+  runHistory.steps.find((step) => step.event === event && isOneOf(step, [code])) ?? runHistory.add(make());
 
-const suspected = (course: Course, suspicion: Suspicion): Draft =>
-  once(course, suspicion, 'suspected', () => {
+const suspected = (runHistory: RunHistory, suspicion: Suspicion): DraftStep =>
+  once(runHistory, suspicion, 'suspected', () => {
     const { node, other, timeoutMs, atMs } = suspicion;
-    const code = course.isCluster ? 'suspected.pfail' : timeoutMs === undefined ? 'suspected.unfit' : 'suspected';
+    const code = runHistory.isCluster ? 'suspected.pfail' : timeoutMs === undefined ? 'suspected.unfit' : 'suspected';
     const timeout = timeoutMs === undefined ? {} : { timeoutMs };
-    const waitedMs = timeoutMs ?? nodeTimeouts(course.scenario.topology).get(node) ?? 0;
+    const waitedMs = timeoutMs ?? nodeTimeouts(runHistory.scenario.topology).get(node) ?? 0;
     // The primary stopped replying within one ping interval of the start of the timeout.
     const began = { sinceMs: atMs - waitedMs - TICK_MS, atMs: Math.min(atMs, atMs - waitedMs + LATE_MS + TICK_MS) };
     const causes =
       code === 'suspected.unfit'
         ? (['ordered', 'down'] as const).flatMap((is) =>
-            stepsBehind(course, {
+            stepsBehind(runHistory, {
               is,
               nodes: [other],
               atMs,
-              sinceMs: justBefore(course.lastRoleAt(other, atMs)?.atMs ?? 0),
+              sinceMs: justBefore(runHistory.lastRoleAt(other, atMs)?.atMs ?? 0),
             }),
           )
-        : stepsBehind(course, {
+        : stepsBehind(runHistory, {
             is: 'silent',
             nodes: [other],
             peers: [node],
@@ -225,11 +237,13 @@ const suspected = (course: Course, suspicion: Suspicion): Draft =>
     });
   });
 
-const confirmed = (course: Course, verdict: Verdict): Draft =>
-  once(course, verdict, verdict.kind, () => {
+const confirmed = (runHistory: RunHistory, verdict: Verdict): DraftStep =>
+  once(runHistory, verdict, verdict.kind, () => {
     const { kind, node, other, agreeing, of, atMs } = verdict;
-    const own = course.all('suspected').findLast((one) => one.node === node && one.other === other && one.atMs <= atMs);
-    const start = course
+    const own = runHistory
+      .all('suspected')
+      .findLast((one) => one.node === node && one.other === other && one.atMs <= atMs);
+    const start = runHistory
       .all('role')
       .findLast((one) => one.node === node && one.change === 'started' && one.atMs <= atMs);
     // Until a starting primary has evaluated the cluster's state, it assumes that there is one primary.
@@ -239,68 +253,74 @@ const confirmed = (course: Course, verdict: Verdict): Draft =>
     // A real server logs its FAIL verdict without the number of agreeing nodes.
     const uncounted = isUncounted ? 'failed.restarted' : isReplaced ? 'failed.replaced' : 'failed.quorum';
     const code = counts === null ? uncounted : kind === 'agreed' && agreeing === 1 ? 'agreed.alone' : kind;
-    const isRepeated = course.last([kind], atMs, (step) => step.about[1] === other && atMs - step.atMs < STAGE_MS);
+    const isRepeated = runHistory.last([kind], atMs, (step) => step.about[1] === other && atMs - step.atMs < STAGE_MS);
     return draft(verdict, code, isRepeated === undefined ? WEIGHT.agreed : WEIGHT.repeated, {
       about: [node, other],
       values: { node, other, ...counts },
       facts: [{ is: 'confirmed', node, other, ...counts }],
-      causes: own === undefined ? behindSilence(course, verdict, atMs) : [suspected(course, own)],
+      causes: own === undefined ? causesOfSilence(runHistory, verdict, atMs) : [suspected(runHistory, own)],
     });
   });
 
 /** Returns the ODOWN or FAIL step that a node acted on: a sentinel's own ODOWN, or a cluster's first FAIL. */
 const verdictBefore = (
-  course: Course,
+  runHistory: RunHistory,
   { other, atMs }: { readonly other: string; readonly atMs: number },
   node: string,
-): Draft | undefined => {
-  const own = course.all('agreed').findLast((one) => one.node === node && one.other === other && one.atMs <= atMs);
-  const failures = course.all('failed').filter((one) => one.other === other && one.atMs <= atMs);
+): DraftStep | undefined => {
+  const own = runHistory.all('agreed').findLast((one) => one.node === node && one.other === other && one.atMs <= atMs);
+  const failures = runHistory.all('failed').filter((one) => one.other === other && one.atMs <= atMs);
   const verdict = own ?? failures.find((one) => (failures.at(-1)?.atMs ?? 0) - one.atMs < STAGE_MS);
-  return verdict === undefined ? undefined : confirmed(course, verdict);
+  return verdict === undefined ? undefined : confirmed(runHistory, verdict);
 };
 
-const elected = (course: Course, election: EventOf<'elected'>): Draft => {
+const elected = (runHistory: RunHistory, election: EventOf<'elected'>): DraftStep => {
   const { node, other, votes, known, isForced, atMs } = election;
-  const orders = stepsBehind(course, { is: 'failedOver', nodes: [node], atMs, sinceMs: atMs - ELECTION_MS }).slice(-1);
+  const orders = stepsBehind(runHistory, { is: 'failedOver', nodes: [node], atMs, sinceMs: atMs - ELECTION_MS }).slice(
+    -1,
+  );
   const about = [node, other];
   if (isForced)
-    return draft(election, course.isCluster ? 'forced.takeover' : 'forced', WEIGHT.forced, {
+    return draft(election, runHistory.isCluster ? 'forced.takeover' : 'forced', WEIGHT.forced, {
       about,
       values: { node, other },
       facts: [{ is: 'forced', node, other }],
-      causes: [...orders, ...(course.isCluster ? behindSilence(course, election, atMs) : [])],
+      causes: [...orders, ...(runHistory.isCluster ? causesOfSilence(runHistory, election, atMs) : [])],
     });
   const tally = { votes, known, needed: neededOf(election) };
-  const verdict = orders[0] ?? verdictBefore(course, election, node);
-  return draft(election, course.isCluster ? 'elected.cluster' : 'elected', WEIGHT.elected, {
+  const verdict = orders[0] ?? verdictBefore(runHistory, election, node);
+  return draft(election, runHistory.isCluster ? 'elected.cluster' : 'elected', WEIGHT.elected, {
     about,
     values: { node, ...tally },
     facts: [{ is: 'elected', node, ...tally }],
-    causes: verdict === undefined ? behindSilence(course, election, atMs) : [verdict],
+    causes: verdict === undefined ? causesOfSilence(runHistory, election, atMs) : [verdict],
   });
 };
 
 /** A period in which at least one node had a primary marked SDOWN or PFAIL. */
-interface Episode {
+interface SuspicionPeriod {
   readonly other: string;
   readonly suspicions: Suspicion[];
   readonly suspecting: Map<string, Suspicion>;
   toMs: number;
 }
 
-const episodesOf = (course: Course): readonly Episode[] => {
-  const episodes: Episode[] = [];
-  const open = new Map<string, Episode>();
-  const changes: DomainEvent[] = [...course.all('suspected'), ...course.all('cleared'), ...course.all('ended')];
+const episodesOf = (runHistory: RunHistory): readonly SuspicionPeriod[] => {
+  const episodes: SuspicionPeriod[] = [];
+  const open = new Map<string, SuspicionPeriod>();
+  const changes: DomainEvent[] = [
+    ...runHistory.all('suspected'),
+    ...runHistory.all('cleared'),
+    ...runHistory.all('ended'),
+  ];
   for (const change of changes.sort((left, right) => left.event - right.event)) {
     if (change.kind === 'suspected') {
       const { other } = change;
-      const episode: Episode = open.get(other) ?? {
+      const episode: SuspicionPeriod = open.get(other) ?? {
         other,
         suspicions: [],
         suspecting: new Map(),
-        toMs: course.knownMs,
+        toMs: runHistory.knownMs,
       };
       if (!open.has(other)) episodes.push(episode);
       open.set(other, episode);
@@ -318,59 +338,62 @@ const episodesOf = (course: Course): readonly Episode[] => {
   return episodes;
 };
 
-const addStall = (course: Course, { other, suspicions, toMs: lastMs }: Episode): void => {
+const addStall = (runHistory: RunHistory, { other, suspicions, toMs: lastMs }: SuspicionPeriod): void => {
   const [first] = suspicions;
   if (first === undefined) return;
   const isWithin = (one: { readonly atMs: number }): boolean => one.atMs >= first.atMs && one.atMs <= lastMs;
-  const promotion = course.steps.find(
+  const promotion = runHistory.steps.find(
     (step) => isOneOf(step, ['promoted']) && step.about[1] === other && isWithin(step),
   );
   const toMs = promotion?.atMs ?? lastMs;
-  if (course.replacementOf(other, first.atMs) !== undefined && course.isCluster) return;
-  const verdict = [...course.all('agreed'), ...course.all('failed')].find(
+  if (runHistory.replacementOf(other, first.atMs) !== undefined && runHistory.isCluster) return;
+  const verdict = [...runHistory.all('agreed'), ...runHistory.all('failed')].find(
     (one) => one.other === other && isWithin(one),
   );
-  if (verdict === undefined || verdict.atMs > toMs) return addUnconfirmed(course, first, toMs);
+  if (verdict === undefined || verdict.atMs > toMs) return addUnconfirmed(runHistory, first, toMs);
   // PFAIL reports spread by gossip, which can take most of `cluster-node-timeout` even if nothing blocks them.
-  const usualMs = Math.max(STAGE_MS, nodeTimeouts(course.scenario.topology).get(verdict.node) ?? 0);
-  const waiting = suspicions.find(({ atMs }) => atMs + usualMs < verdict.atMs && isGone(course, other, atMs));
-  if (waiting !== undefined) addUnconfirmed(course, waiting, verdict.atMs);
-  if (course.isCluster && toMs - verdict.atMs >= STAGE_MS) addUnreplaced(course, verdict, toMs);
-  else if (toMs - verdict.atMs >= STAGE_MS) addDelayed(course, verdict, toMs);
-  else if (promotion === undefined) confirmed(course, verdict);
+  const usualMs = Math.max(STAGE_MS, nodeTimeouts(runHistory.scenario.topology).get(verdict.node) ?? 0);
+  const waiting = suspicions.find(({ atMs }) => atMs + usualMs < verdict.atMs && isGone(runHistory, other, atMs));
+  if (waiting !== undefined) addUnconfirmed(runHistory, waiting, verdict.atMs);
+  if (runHistory.isCluster && toMs - verdict.atMs >= STAGE_MS) addUnreplaced(runHistory, verdict, toMs);
+  else if (toMs - verdict.atMs >= STAGE_MS) addDelayed(runHistory, verdict, toMs);
+  else if (promotion === undefined) confirmed(runHistory, verdict);
 };
 
 /** Adds a step for a sentinel's failover delay after ODOWN, if nothing else explains why no failover starts. */
-const addDelayed = (course: Course, verdict: Verdict, toMs: number): void => {
+const addDelayed = (runHistory: RunHistory, verdict: Verdict, toMs: number): void => {
   const { other, atMs } = verdict;
-  const cause = confirmed(course, verdict);
-  const delay = course
+  const cause = confirmed(runHistory, verdict);
+  const delay = runHistory
     .all('delayed')
     .find((one) => one.other === other && one.atMs >= atMs && one.atMs < toMs - STAGE_MS);
-  const isExplained = course.steps.some(
+  const isExplained = runHistory.steps.some(
     (step) => step.part === 'blocker' && step.atMs >= atMs && step.atMs <= toMs + ELECTION_MS,
   );
-  const hasLeader = course.all('elected').some((one) => one.atMs >= atMs && one.atMs < atMs + STAGE_MS);
+  const hasLeader = runHistory.all('elected').some((one) => one.atMs >= atMs && one.atMs < atMs + STAGE_MS);
   if (delay === undefined || isExplained || hasLeader) return;
   const { node } = delay;
-  course.untilMs.set(block(course, delay, 'delayed', { node, other }, [{ is: 'delayed', node, other }], cause), toMs);
+  runHistory.untilMs.set(
+    addBlocker(runHistory, delay, 'delayed', { node, other }, [{ is: 'delayed', node, other }], cause),
+    toMs,
+  );
 };
 
-const isGone = (course: Course, node: string, atMs: number): boolean =>
-  !course.isUp(node, atMs) || course.isPaused(node, atMs);
+const isGone = (runHistory: RunHistory, node: string, atMs: number): boolean =>
+  !runHistory.isUp(node, atMs) || runHistory.isPaused(node, atMs);
 
-const addUnconfirmed = (course: Course, first: Suspicion, toMs: number): void => {
+const addUnconfirmed = (runHistory: RunHistory, first: Suspicion, toMs: number): void => {
   const { node, other, quorum } = first;
   const atMs = first.atMs + STAGE_MS;
-  const isOver = [...course.all('cleared').filter((one) => one.other === other), ...course.all('ended')].some(
+  const isOver = [...runHistory.all('cleared').filter((one) => one.other === other), ...runHistory.all('ended')].some(
     (one) => one.node === node && one.atMs >= first.atMs && one.atMs <= atMs,
   );
   // A cluster's minority marks healthy primaries PFAIL. That blocks no failover that is needed.
-  const isNeeded = !course.isCluster || isGone(course, other, atMs);
-  if (toMs <= atMs || isOver || !isNeeded) return void suspected(course, first);
+  const isNeeded = !runHistory.isCluster || isGone(runHistory, other, atMs);
+  if (toMs <= atMs || isOver || !isNeeded) return void suspected(runHistory, first);
   const needs = quorum === undefined ? {} : { quorum };
-  const step = block(
-    course,
+  const step = addBlocker(
+    runHistory,
     { atMs, node },
     quorum === undefined ? 'noQuorum.cluster' : 'noQuorum',
     { node, other, ...needs },
@@ -378,20 +401,22 @@ const addUnconfirmed = (course: Course, first: Suspicion, toMs: number): void =>
       { is: 'suspects', node, other },
       { is: 'unconfirmed', node, other, ...needs },
     ],
-    suspected(course, first),
-    ...behindVoters(course, { node, atMs }),
+    suspected(runHistory, first),
+    ...causesOfMissingVotes(runHistory, { node, atMs }),
   );
-  course.untilMs.set(step, toMs);
+  runHistory.untilMs.set(step, toMs);
 };
 
 /** Adds a step if a cluster replica was denied a vote, and had to wait for its next election. */
-const addDenied = (course: Course, candidate: EventOf<'candidate'>): void => {
+const addDenied = (runHistory: RunHistory, candidate: EventOf<'candidate'>): void => {
   const { node, other, atMs } = candidate;
-  const denial = course.all('voteDenied').find((one) => one.other === node && one.atMs >= atMs);
-  const next = course.all('candidate').find((one) => one.node === node && one.atMs > atMs && one.atMs <= course.endMs);
-  const untilMs = next?.atMs ?? course.endMs;
+  const denial = runHistory.all('voteDenied').find((one) => one.other === node && one.atMs >= atMs);
+  const next = runHistory
+    .all('candidate')
+    .find((one) => one.node === node && one.atMs > atMs && one.atMs <= runHistory.endMs);
+  const untilMs = next?.atMs ?? runHistory.endMs;
   if (denial === undefined || denial.atMs > atMs + STAGE_MS) return;
-  if (course.stateAt(node, untilMs) !== course.stateAt(node, atMs)) return;
+  if (runHistory.stateAt(node, untilMs) !== runHistory.stateAt(node, atMs)) return;
   const { node: voter, reason } = denial;
   if (next?.other !== other || next.atMs < atMs + STAGE_MS) return;
   const facts: readonly StepFact[] = [
@@ -400,37 +425,44 @@ const addDenied = (course: Course, candidate: EventOf<'candidate'>): void => {
     { is: 'candidate', node, other, atMs: next.atMs },
   ];
   const values = { node, other, voter, reason, time: duration(next.atMs - atMs) };
-  const step = block(course, candidate, 'notElected.denied', values, facts, verdictBefore(course, candidate, node));
-  course.untilMs.set(step, next.atMs);
+  const step = addBlocker(
+    runHistory,
+    candidate,
+    'notElected.denied',
+    values,
+    facts,
+    verdictBefore(runHistory, candidate, node),
+  );
+  runHistory.untilMs.set(step, next.atMs);
 };
 
 /** Adds the steps that explain why no replica took over from a cluster primary that was marked FAIL. */
-const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => {
+const addUnreplaced = (runHistory: RunHistory, verdict: Verdict, toMs: number): void => {
   const { other, atMs } = verdict;
-  const cause = confirmed(course, verdict);
-  const replicas = course.replicasOf(other, atMs);
+  const cause = confirmed(runHistory, verdict);
+  const replicas = runHistory.replicasOf(other, atMs);
   const isOfReplica = (one: DomainEvent): boolean =>
-    one.atMs >= atMs && one.atMs < toMs && course.replicasOf(other, one.atMs).includes(one.node);
+    one.atMs >= atMs && one.atMs < toMs && runHistory.replicasOf(other, one.atMs).includes(one.node);
   const triesLater = ({ node, atMs: sinceMs }: DomainEvent): boolean =>
-    course.all('candidate').some((one) => one.node === node && one.atMs > sinceMs && one.atMs < toMs);
-  const stale = course.all('tooOld').find((one) => isOfReplica(one) && !triesLater(one));
-  const candidate = course.all('candidate').find(isOfReplica);
-  const steps: Draft[] = [];
+    runHistory.all('candidate').some((one) => one.node === node && one.atMs > sinceMs && one.atMs < toMs);
+  const stale = runHistory.all('tooOld').find((one) => isOfReplica(one) && !triesLater(one));
+  const candidate = runHistory.all('candidate').find(isOfReplica);
+  const steps: DraftStep[] = [];
   // A node that fails just after its promotion can be replaced by the other replicas of its predecessor.
-  const former = course.predecessorOf(other, atMs);
-  if (replicas.length === 0 && (former === null || course.replicasOf(former, atMs).length === 0)) {
-    const none = block(
-      course,
+  const former = runHistory.predecessorOf(other, atMs);
+  if (replicas.length === 0 && (former === null || runHistory.replicasOf(former, atMs).length === 0)) {
+    const none = addBlocker(
+      runHistory,
       { atMs, node: other },
       'noReplica',
       { other },
       [{ is: 'noReplica', node: other }],
       cause,
-      ...course.dataNodes.flatMap((node) =>
-        course.lastRoleAt(node, atMs)?.primary === other ? behindEnd(course, node, atMs) : [],
+      ...runHistory.dataNodes.flatMap((node) =>
+        runHistory.lastRoleAt(node, atMs)?.primary === other ? causesOfExit(runHistory, node, atMs) : [],
       ),
     );
-    course.untilMs.set(none, course.all('role').find(isOfReplica)?.atMs ?? toMs);
+    runHistory.untilMs.set(none, runHistory.all('role').find(isOfReplica)?.atMs ?? toMs);
   }
   if (stale !== undefined) {
     const { node } = stale;
@@ -438,9 +470,9 @@ const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => 
       { is: 'tooOld', node },
       { is: 'replica', node, of: other },
     ];
-    const sinceMs = course.all('synced').findLast((one) => one.node === node && one.atMs <= atMs)?.atMs ?? 0;
-    const cuts = stepsBehind(course, { is: 'silent', nodes: [node], peers: [other], atMs, sinceMs });
-    steps.push(block(course, stale, 'tooOld', { node, other }, facts, cause, ...cuts));
+    const sinceMs = runHistory.all('synced').findLast((one) => one.node === node && one.atMs <= atMs)?.atMs ?? 0;
+    const cuts = stepsBehind(runHistory, { is: 'silent', nodes: [node], peers: [other], atMs, sinceMs });
+    steps.push(addBlocker(runHistory, stale, 'tooOld', { node, other }, facts, cause, ...cuts));
   }
   if (candidate !== undefined && toMs - candidate.atMs >= STAGE_MS) {
     const { node } = candidate;
@@ -449,29 +481,36 @@ const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => 
       { is: 'candidate', node, other },
       { is: 'replica', node, of: other, atMs: later },
     ];
-    const isTold = course.last(['notElected.denied'], candidate.atMs)?.atMs === candidate.atMs;
-    if (course.roleAt(node, later)?.primary === other && !isTold)
-      steps.push(block(course, candidate, 'notElected.cluster', { node, other }, facts, cause));
+    const isReported = runHistory.last(['notElected.denied'], candidate.atMs)?.atMs === candidate.atMs;
+    if (runHistory.roleAt(node, later)?.primary === other && !isReported)
+      steps.push(addBlocker(runHistory, candidate, 'notElected.cluster', { node, other }, facts, cause));
   }
-  for (const step of steps) course.untilMs.set(step, toMs);
+  for (const step of steps) runHistory.untilMs.set(step, toMs);
 };
 
 /** Adds a step if a primary with replicas stays down, and no sentinel or operator is running to replace it. */
-const addUnwatched = (course: Course, { node, atMs }: EventOf<'ended'>): void => {
-  if (course.isCluster || (course.report.operator ?? course.report.managed) !== undefined) return;
-  const wasPrimary = course.roleAt(node, justBefore(atMs))?.isPrimary === true;
-  const isWatched = course.sentinels.some((sentinel) => course.isUp(sentinel, atMs));
-  const staysDown = atMs + STAGE_MS < course.knownMs && course.stateAt(node, atMs + STAGE_MS)?.atMs === atMs;
-  if (!wasPrimary || isWatched || !staysDown || course.replicasOf(node, atMs).length === 0) return;
+const addUnwatched = (runHistory: RunHistory, { node, atMs }: EventOf<'ended'>): void => {
+  if (runHistory.isCluster || (runHistory.report.operator ?? runHistory.report.managed) !== undefined) return;
+  const wasPrimary = runHistory.roleAt(node, justBefore(atMs))?.isPrimary === true;
+  const isWatched = runHistory.sentinels.some((sentinel) => runHistory.isUp(sentinel, atMs));
+  const staysDown = atMs + STAGE_MS < runHistory.knownMs && runHistory.stateAt(node, atMs + STAGE_MS)?.atMs === atMs;
+  if (!wasPrimary || isWatched || !staysDown || runHistory.replicasOf(node, atMs).length === 0) return;
   const facts: readonly StepFact[] = [
     { is: 'down', node },
     { is: 'noSentinel', node },
   ];
-  const next = course.all('role').find((role) => role.isPrimary && role.atMs > atMs);
-  const untilMs = next?.atMs ?? course.endMs;
-  const code = course.all('sentinelUp').some((up) => up.atMs > atMs && up.atMs < untilMs)
+  const next = runHistory.all('role').find((role) => role.isPrimary && role.atMs > atMs);
+  const untilMs = next?.atMs ?? runHistory.endMs;
+  const code = runHistory.all('sentinelUp').some((up) => up.atMs > atMs && up.atMs < untilMs)
     ? 'noSentinel.yet'
     : 'noSentinel';
-  const step = block(course, { atMs, node }, code, { other: node }, facts, ...behindEnd(course, node, atMs));
-  course.untilMs.set(step, untilMs);
+  const step = addBlocker(
+    runHistory,
+    { atMs, node },
+    code,
+    { other: node },
+    facts,
+    ...causesOfExit(runHistory, node, atMs),
+  );
+  runHistory.untilMs.set(step, untilMs);
 };

@@ -9,15 +9,15 @@ import { type Phrase, phrase } from '../text/phrase.ts';
 import { duration, instant } from '../text/wording.ts';
 import { extentPhrase } from '../results/outcomeText.ts';
 import { APPS_CHECK, ASSERTIONS_CHECK } from '../app/appsServed.ts';
-import type { Course } from './course.ts';
-import type { Harms } from './harms.ts';
-import { type Outage, failedMs, isEveryone, isPartlyStuck, partValues, workOf } from './outageSteps.ts';
-import type { Draft } from './step.ts';
+import type { RunHistory } from './course.ts';
+import type { RunHarms } from './harms.ts';
+import { type ExplainedOutage, failedMs, isEveryone, isPartlyStuck, partValues, workOf } from './outageSteps.ts';
+import type { DraftStep } from './step.ts';
 import { namesPhrase, stepPhrases } from './stepWords.ts';
 import type { HeadLine } from '../results/explanation.ts';
 
 /** A headline sentence without its full stop. If `isHarm` is set, the faults that caused it are appended. */
-interface Claim extends Pick<HeadLine, 'topic' | 'tone'> {
+interface HeadlineClause extends Pick<HeadLine, 'topic' | 'tone'> {
   readonly claim: Phrase;
   readonly isHarm?: true;
   readonly isKnown?: false;
@@ -27,12 +27,12 @@ interface Claim extends Pick<HeadLine, 'topic' | 'tone'> {
 const NAMED_MAX = 3;
 const CLAIMED_ELSEWHERE: readonly string[] = [ASSERTIONS_CHECK, APPS_CHECK, 'clients-served', 'service-restored'];
 
-export const headlineOf = (course: Course, outcome: RunOutcome, harms: Harms): readonly HeadLine[] => {
-  const [data, service] = [dataClaims(course, outcome), serviceClaims(course, outcome, harms)];
-  const failure = failureClaims(course);
+export const headlineOf = (runHistory: RunHistory, outcome: RunOutcome, harms: RunHarms): readonly HeadLine[] => {
+  const [data, service] = [dataClaims(runHistory, outcome), serviceClaims(runHistory, outcome, harms)];
+  const failure = failureClaims(runHistory);
   const [violation, redundancy] = [
     failure.length > 0 && harms.anomalies.length === 0 ? [] : violationClaims(harms),
-    redundancyClaims(course, harms),
+    redundancyClaims(runHistory, harms),
   ];
   const isEndless = service[0]?.tone === 'bad';
   const claims = [
@@ -40,9 +40,9 @@ export const headlineOf = (course: Course, outcome: RunOutcome, harms: Harms): r
     ...(isEndless ? [...service, ...data, ...violation] : [...data, ...violation, ...service]),
     ...redundancy,
   ];
-  const orderOf = ({ tone, isKnown }: Claim): number => (tone === 'good' ? 2 : Number(isKnown === false));
+  const orderOf = ({ tone, isKnown }: HeadlineClause): number => (tone === 'good' ? 2 : Number(isKnown === false));
   let named = '';
-  const told = new Set<string>();
+  const reported = new Set<string>();
   return claims
     .toSorted((left, right) => orderOf(left) - orderOf(right))
     .map(({ topic, tone, claim, isHarm }) => {
@@ -51,10 +51,10 @@ export const headlineOf = (course: Course, outcome: RunOutcome, harms: Harms): r
       );
       const keys = [...faults.keys()];
       const isNew =
-        topic === 'redundancy' ? keys.some((key) => !told.has(key)) : keys.length > 0 && keys.join() !== named;
+        topic === 'redundancy' ? keys.some((key) => !reported.has(key)) : keys.length > 0 && keys.join() !== named;
       if (isNew) named = keys.join();
-      for (const key of keys) told.add(key);
-      const isUnexplained = isHarm && faults.size === 0 && course.faults.length > 0 && topic !== 'redundancy';
+      for (const key of keys) reported.add(key);
+      const isUnexplained = isHarm && faults.size === 0 && runHistory.faults.length > 0 && topic !== 'redundancy';
       const sentence = isNew
         ? phrase('account.after', { claim, faults: faultsPhrase([...faults.values()]) })
         : phrase(isUnexplained ? 'account.unexplained' : 'account.sentence', { claim });
@@ -63,7 +63,7 @@ export const headlineOf = (course: Course, outcome: RunOutcome, harms: Harms): r
 };
 
 /** Returns a key that is equal for repeats of the same fault, so that the fault is named once. */
-const keyOf = ({ code, about, values }: Draft): string => JSON.stringify([code, about, values['command']]);
+const keyOf = ({ code, about, values }: DraftStep): string => JSON.stringify([code, about, values['command']]);
 
 const faultsPhrase = (clauses: readonly Phrase[]): Phrase => {
   const [first, ...others] = clauses as [Phrase, ...Phrase[]];
@@ -72,12 +72,12 @@ const faultsPhrase = (clauses: readonly Phrase[]): Phrase => {
 };
 
 const dataClaims = (
-  { report: { ledger } }: Course,
+  { report: { ledger } }: RunHistory,
   { data, availability, restarted }: RunOutcome,
-): readonly Claim[] => {
-  const of = (tone: Claim['tone'], claim: Phrase): Claim => ({ topic: 'loss', tone, claim });
+): readonly HeadlineClause[] => {
+  const of = (tone: HeadlineClause['tone'], claim: Phrase): HeadlineClause => ({ topic: 'loss', tone, claim });
   const writes = data.measured ? data.value.writes : ledger.lost;
-  const lost: readonly Claim[] =
+  const lost: readonly HeadlineClause[] =
     writes === 0 ? [] : [{ ...of('bad', phrase('account.lost', { writes })), isHarm: true }];
   if (!data.measured)
     return [
@@ -106,11 +106,11 @@ const dataClaims = (
 };
 
 const serviceClaims = (
-  course: Course,
+  runHistory: RunHistory,
   { availability }: RunOutcome,
-  { outages, downtime }: Harms,
-): readonly Claim[] => {
-  const of = (tone: Claim['tone'], claim: Phrase): Claim => ({ topic: 'downtime', tone, claim });
+  { outages, downtime }: RunHarms,
+): readonly HeadlineClause[] => {
+  const of = (tone: HeadlineClause['tone'], claim: Phrase): HeadlineClause => ({ topic: 'downtime', tone, claim });
   const unknown = [availability.downtime, ...availability.groups.map((group) => group.downtime)].find(
     (one) => !one.measured,
   );
@@ -119,11 +119,11 @@ const serviceClaims = (
   const other = outages.find(
     (one) =>
       one.group !== main?.group &&
-      (main === undefined || failedMs(course, one.group) >= failedMs(course, main.group) + LATE_MS),
+      (main === undefined || failedMs(runHistory, one.group) >= failedMs(runHistory, main.group) + LATE_MS),
   );
-  const told = [main, other].flatMap((outage) => (outage === undefined ? [] : [outageClaim(course, outage)]));
+  const reported = [main, other].flatMap((outage) => (outage === undefined ? [] : [outageClaim(runHistory, outage)]));
   return [
-    ...told.map((claim, index): Claim => (index === 0 ? { ...claim, isHarm: true } : claim)),
+    ...reported.map((claim, index): HeadlineClause => (index === 0 ? { ...claim, isHarm: true } : claim)),
     ...(unknown?.measured === false
       ? [
           {
@@ -132,18 +132,18 @@ const serviceClaims = (
           } as const,
         ]
       : []),
-    ...(told.length === 0 && unknown === undefined ? [of('good', phrase('account.served'))] : []),
+    ...(reported.length === 0 && unknown === undefined ? [of('good', phrase('account.served'))] : []),
   ];
 };
 
-const outageClaim = (course: Course, { group, span, step }: Outage): Claim => {
+const outageClaim = (runHistory: RunHistory, { group, span, step }: ExplainedOutage): HeadlineClause => {
   const { outages, discarded } = group;
   const last = outages.at(-1);
-  const writes = isEveryone(course, group, span)
+  const writes = isEveryone(runHistory, group, span)
     ? phrase('account.writes')
     : phrase('account.writesOf', { who: step.values['sufferers'] as Phrase });
-  const work = discarded.length === 0 ? workOf(course, group) : undefined;
-  const undeclared = isPartlyStuck(course, group)
+  const work = discarded.length === 0 ? workOf(runHistory, group) : undefined;
+  const undeclared = isPartlyStuck(runHistory, group)
     ? phrase('account.partlyStalled', { app: group.name })
     : phrase(discarded.length === 0 ? 'account.failed' : 'account.failedOrLost', { writes });
   const failed = work === undefined ? undeclared : phrase('account.stalled', work);
@@ -153,17 +153,17 @@ const outageClaim = (course: Course, { group, span, step }: Outage): Claim => {
       tone: 'bad',
       claim: phrase('account.endless', { failed, since: instant(last.fromMs) }),
     };
-  const time = duration(lengthWithin(outages, 0, course.endMs));
+  const time = duration(lengthWithin(outages, 0, runHistory.endMs));
   const claim = phrase(outages.length > 1 ? 'account.outages' : 'account.outage', {
     failed,
-    time: discarded.length === 0 ? time : phrase('account.parts', { time, ...partValues(group, 0, course.endMs) }),
+    time: discarded.length === 0 ? time : phrase('account.parts', { time, ...partValues(group, 0, runHistory.endMs) }),
     count: outages.length,
   });
   return { topic: 'downtime', tone: 'warning', claim };
 };
 
 /** Returns the sentence for a built-in invariant that fails the run. Downtime and client anomalies have their own. */
-const failureClaims = ({ report }: Course): readonly Claim[] => {
+const failureClaims = ({ report }: RunHistory): readonly HeadlineClause[] => {
   const { name, phrase: found, evidence = [] } = leadingViolation(report) ?? {};
   const isBuiltIn = CHECKS.some((row) => row.name === name);
   if (found === undefined || !isBuiltIn || evidence.length > 0 || CLAIMED_ELSEWHERE.some((one) => one === name))
@@ -172,7 +172,7 @@ const failureClaims = ({ report }: Course): readonly Claim[] => {
   return [{ topic: 'violation', tone: 'bad', claim: phrase('account.found', { detail }) }];
 };
 
-const violationClaims = ({ violated, anomalies }: Harms): readonly Claim[] => {
+const violationClaims = ({ violated, anomalies }: RunHarms): readonly HeadlineClause[] => {
   if (violated === undefined) return [];
   if (violated.name === ASSERTIONS_CHECK)
     return [{ topic: 'violation', tone: 'bad', claim: phrase('account.asserted') }];
@@ -184,10 +184,10 @@ const violationClaims = ({ violated, anomalies }: Harms): readonly Claim[] => {
 /**
  * Returns the sentence on missing replicas. It is omitted after an endless outage: no replica syncs without a primary.
  */
-const redundancyClaims = (course: Course, { outages }: Harms): readonly Claim[] => {
-  const { missing, endMs } = course;
+const redundancyClaims = (runHistory: RunHistory, { outages }: RunHarms): readonly HeadlineClause[] => {
+  const { missing, endMs } = runHistory;
   if (missing.length === 0 || outages[0]?.span.toMs === null) return [];
-  const up = missing.filter((node) => course.isUp(node, endMs));
+  const up = missing.filter((node) => runHistory.isUp(node, endMs));
   const code =
     up.length === 0 ? 'account.down' : up.length === missing.length ? 'account.unsynced' : 'account.degraded';
   return [{ topic: 'redundancy', tone: 'warning', claim: phrase(code, { nodes: namesPhrase(missing) }), isHarm: true }];

@@ -17,7 +17,7 @@ const ON_DISK: Readonly<Partial<Record<LossRule, Phrase>>> = {
   'rule.noSync': phrase('because.noSync'),
 };
 /** The loss rules for writes whose server was replaced by another node. They share a remedy, so they are grouped. */
-const OF_REPLACEMENT: readonly (LossRule | undefined)[] = [
+const REPLACEMENT_RULES: readonly (LossRule | undefined)[] = [
   'rule.asynchronous',
   'rule.notTold',
   'rule.minority',
@@ -63,7 +63,7 @@ export const lossReasonsOf = ({ ledger: { lostWrites } }: RunReport): readonly P
   const keyOf = (write: LostWrite): string =>
     (write.permitted ? decisiveStep(write)?.ruleId : undefined) ?? write.cause;
   const isReplaced = (write: LostWrite): boolean =>
-    write.permitted && OF_REPLACEMENT.includes(decisiveStep(write)?.ruleId);
+    write.permitted && REPLACEMENT_RULES.includes(decisiveStep(write)?.ruleId);
   const shares = largestFirst(lostWrites, (write) => (isReplaced(write) ? '' : keyOf(write)));
   const others = shares.slice(REASONS_MAX).flat().length;
   return [

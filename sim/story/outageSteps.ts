@@ -8,8 +8,8 @@ import type { OutageSource, RunReport } from '../report.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { duration } from '../text/wording.ts';
 import { loopPhrase } from '../results/outcomeText.ts';
-import { type Course, isOneOf } from './course.ts';
-import { type Draft, draft, justBefore, rejectionOf } from './step.ts';
+import { type RunHistory, isOneOf } from './course.ts';
+import { type DraftStep, draft, justBefore, rejectionOf } from './step.ts';
 import type { StepFact } from '../results/explanation.ts';
 import { areNumbered, namesPhrase } from './stepWords.ts';
 import { type Fault, endsOf, faultsBehind, faultsOf, isFailing } from './symptoms.ts';
@@ -22,15 +22,15 @@ export const RECOVERY_MS = 15_000;
 /** The client errors that mean only that there was no reply. */
 const SILENCES: readonly string[] = ['timeout', 'disconnected'];
 
-export interface Outage {
+export interface ExplainedOutage {
   readonly group: ClientGroup;
   readonly span: Span;
   /** The explanation step that reports the end of the outage, or that it never ended. */
-  readonly step: Draft;
+  readonly step: DraftStep;
 }
 
 /** A period in which a fault kept a client group's writes from reaching their primary. */
-export interface Hold {
+export interface FaultPeriod {
   readonly fault: Fault;
   readonly fromMs: number;
   readonly toMs: number;
@@ -41,42 +41,42 @@ const isLike = (one: Span, other: Span): boolean =>
   (one.toMs === other.toMs || Math.abs(endOf(one) - endOf(other)) < LATE_MS);
 
 /** Returns the group's outage that roughly equals `span`. An application with unmeasured downtime has none. */
-const likeIn = ({ kind, downtime, outages }: ClientGroup, span: Span): Span | undefined =>
+const matchingOutageIn = ({ kind, downtime, outages }: ClientGroup, span: Span): Span | undefined =>
   kind === 'application' && !downtime.measured ? undefined : outages.find((other) => isLike(span, other));
 
 /** Adds the steps for all outages, and returns them. The first is the longest outage of the most affected group. */
-export const addOutageSteps = (course: Course, losses: readonly Draft[]): readonly Outage[] => {
-  const groups = course.report.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
+export const addOutageSteps = (runHistory: RunHistory, losses: readonly DraftStep[]): readonly ExplainedOutage[] => {
+  const groups = runHistory.report.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
   const worst = worstGroup(groups);
-  const lengthOf = (span: Span): number => Math.min(course.endMs, endOf(span) - span.fromMs);
-  const losing = faultsOf(course, losses);
-  const told: Outage[] = [];
+  const lengthOf = (span: Span): number => Math.min(runHistory.endMs, endOf(span) - span.fromMs);
+  const losing = faultsOf(runHistory, losses);
+  const reported: ExplainedOutage[] = [];
   for (const group of groups.toSorted((left, right) => Number(right === worst) - Number(left === worst))) {
     const spans = group.outages
       .toSorted((left, right) => lengthOf(right) - lengthOf(left))
       .filter((span, rank) => lengthOf(span) >= LATE_MS || (rank === 0 && group === worst))
-      .filter((span) => !told.some((other) => isLike(span, other.span)));
+      .filter((span) => !reported.some((other) => isLike(span, other.span)));
     for (const [rank, span] of spans.slice(0, OUTAGES_MAX).entries()) {
       const isMain = rank === 0 && (group === worst || group.discarded.length === 0);
-      told.push({ group, span, step: addOutage(course, group, span, { isMain, losing }) });
+      reported.push({ group, span, step: addOutage(runHistory, group, span, { isMain, losing }) });
     }
   }
-  return told;
+  return reported;
 };
 
 /** Returns the server, command and error with which an application's outage began. */
-export const sourceOf = ({ report }: Course, { name }: ClientGroup, span: Span): OutageSource | undefined =>
+export const sourceOf = ({ report }: RunHistory, { name }: ClientGroup, span: Span): OutageSource | undefined =>
   report.apps?.find((app) => app.name === name)?.outageSources?.find(({ fromMs }) => fromMs === span.fromMs);
 
 /** Returns an application's declared work with the worst downtime, or undefined for any other client group. */
-export const workOf = ({ report }: Course, { name }: ClientGroup): Record<'work' | 'app', string> | undefined => {
+export const workOf = ({ report }: RunHistory, { name }: ClientGroup): Record<'work' | 'app', string> | undefined => {
   const { progress = [] } = report.apps?.find((app) => app.name === name) ?? {};
   const worst = worstOf(progress, ({ downtime }) => downtimeSeverity(downtime));
   return worst && { work: worst.work, app: name };
 };
 
 /** Whether an application has not recovered although the deployment serves. Its other work may well succeed. */
-export const isPartlyStuck = ({ report }: Course, group: ClientGroup): boolean => {
+export const isPartlyStuck = ({ report }: RunHistory, group: ClientGroup): boolean => {
   const isEndless = ({ outages }: ClientGroup): boolean => outages.at(-1)?.toMs === null;
   const builtIn = report.outcome?.availability.groups.filter(({ kind }) => kind !== 'application') ?? [];
   return group.kind === 'application' && isEndless(group) && group.discarded.length === 0 && !builtIn.some(isEndless);
@@ -86,15 +86,15 @@ export const isPartlyStuck = ({ report }: Course, group: ClientGroup): boolean =
  * Returns the servers that a group writes to, up or not. At the start of an application's outage, only the server of
  * the failing connection counts.
  */
-const serversOf = (course: Course, group: ClientGroup, span: Span, atMs: number): readonly string[] => {
-  const { clients, probes } = course.scenario.workload;
-  const source = sourceOf(course, group, span);
+const serversOf = (runHistory: RunHistory, group: ClientGroup, span: Span, atMs: number): readonly string[] => {
+  const { clients, probes } = runHistory.scenario.workload;
+  const source = sourceOf(runHistory, group, span);
   const isDiscardedFirst = group.discarded.some((lost) => covers(lost, span.fromMs));
   if (group.kind === 'application' && atMs <= span.fromMs && !isDiscardedFirst)
-    return source === undefined ? [] : [source.server, ...course.proxies];
+    return source === undefined ? [] : [source.server, ...runHistory.proxies];
   return [
-    ...course.rightfulAt(atMs),
-    ...course.proxies,
+    ...runHistory.unreplacedPrimariesAt(atMs),
+    ...runHistory.proxies,
     ...[...clients, ...probes].flatMap(({ name, server }) =>
       group.members.includes(name) ? (server?.split(':')[0] ?? []) : [],
     ),
@@ -105,24 +105,24 @@ const serversOf = (course: Course, group: ClientGroup, span: Span, atMs: number)
 /**
  * Returns the faults that began an outage, and the faults that prolonged it after those ended or a failover happened.
  */
-export const holdsOf = (course: Course, group: ClientGroup, span: Span): readonly Hold[] => {
-  const holds: Hold[] = [];
+export const faultPeriodsOf = (runHistory: RunHistory, group: ClientGroup, span: Span): readonly FaultPeriod[] => {
+  const holds: FaultPeriod[] = [];
   for (
     let fromMs = span.fromMs, isFirst = true;
-    isFirst || fromMs < Math.min(endOf(span), course.endMs) - LATE_MS;
+    isFirst || fromMs < Math.min(endOf(span), runHistory.endMs) - LATE_MS;
     isFirst = false
   ) {
-    const nodes = serversOf(course, group, span, isFirst ? justBefore(fromMs) : fromMs);
-    const faults = faultsBehind(course, {
+    const nodes = serversOf(runHistory, group, span, isFirst ? justBefore(fromMs) : fromMs);
+    const faults = faultsBehind(runHistory, {
       is: isFirst ? 'unserved' : 'unreachable',
       nodes,
       // The primaries of a cluster must also reach each other.
-      peers: [...group.members, ...course.proxies, ...(course.isCluster ? nodes : [])],
+      peers: [...group.members, ...runHistory.proxies, ...(runHistory.isCluster ? nodes : [])],
       // A client notices a fault with its next write, or has sent one just before it.
       sinceMs: isFirst ? fromMs - LATE_MS : fromMs + 1,
       atMs: fromMs + LATE_MS,
     });
-    const promotion = course.first(['promoted'], fromMs + 1);
+    const promotion = runHistory.first(['promoted'], fromMs + 1);
     const found = faults.map((fault) => ({
       fault,
       fromMs,
@@ -133,35 +133,39 @@ export const holdsOf = (course: Course, group: ClientGroup, span: Span): readonl
     // A fault that only degrades service must not hide a later fault that stops it.
     const later = faults.some(isFailing)
       ? []
-      : course.faults.filter((one) => isFailing(one) && one.step.atMs > fromMs + LATE_MS);
+      : runHistory.faults.filter((one) => isFailing(one) && one.step.atMs > fromMs + LATE_MS);
     fromMs = Math.min(nextMs > fromMs ? nextMs : (promotion?.atMs ?? Infinity), ...later.map(({ step }) => step.atMs));
   }
   return holds;
 };
 
 /** Returns the group's clients that were active in an outage, except cluster clients whose shards stayed available. */
-const clientsOf = (course: Course, { kind, members }: ClientGroup, { fromMs, toMs }: Span): readonly string[] => {
-  const { clients = [], ledger } = course.report;
+const clientsOf = (
+  runHistory: RunHistory,
+  { kind, members }: ClientGroup,
+  { fromMs, toMs }: Span,
+): readonly string[] => {
+  const { clients = [], ledger } = runHistory.report;
   const isActive = (name: string): boolean => {
-    const spec = course.scenario.workload.clients.find((client) => client.name === name);
-    const lastMs = Math.min(toMs ?? Infinity, course.clientsEndMs - 1);
+    const spec = runHistory.scenario.workload.clients.find((client) => client.name === name);
+    const lastMs = Math.min(toMs ?? Infinity, runHistory.clientsEndMs - 1);
     return (spec?.fromMs ?? 0) < (toMs ?? Infinity) && (spec?.untilMs ?? Infinity) > Math.max(fromMs, lastMs);
   };
   const isSpared = (name: string): boolean =>
-    course.isCluster &&
+    runHistory.isCluster &&
     clients.some((one) => one.name === name && one.outageMs === 0 && Object.keys(one.errors).length === 0) &&
     ledger.lostWrites.every(({ client }) => client !== name);
   return members.filter(
-    (name) => course.clients.includes(name) && (kind !== 'zone' || (isActive(name) && !isSpared(name))),
+    (name) => runHistory.clients.includes(name) && (kind !== 'zone' || (isActive(name) && !isSpared(name))),
   );
 };
 
 /** Returns whether an outage began after one of its faults. A fault during the outage does not explain its start. */
-export const isAfterFault = (course: Course, { span, step }: Outage): boolean =>
-  faultsOf(course, [step]).some((fault) => fault.step.atMs <= span.fromMs + LATE_MS);
+export const isAfterFault = (runHistory: RunHistory, { span, step }: ExplainedOutage): boolean =>
+  faultsOf(runHistory, [step]).some((fault) => fault.step.atMs <= span.fromMs + LATE_MS);
 
 /** Returns how long a group's writes failed or waited, excluding the time in which they were acknowledged and lost. */
-export const failedMs = ({ endMs }: Course, group: ClientGroup): number => downtimeParts(group, 0, endMs).down;
+export const failedMs = ({ endMs }: RunHistory, group: ClientGroup): number => downtimeParts(group, 0, endMs).down;
 
 /** Returns a group's time with failed writes and its time with discarded writes, formatted for a message. */
 export const partValues = (group: ClientGroup, fromMs: number, toMs: number): Record<DowntimePart, Phrase> => {
@@ -170,43 +174,47 @@ export const partValues = (group: ClientGroup, fromMs: number, toMs: number): Re
 };
 
 /** Returns whether an outage affects all clients. Clients that the ledger does not track are in no group. */
-export const isEveryone = (course: Course, group: ClientGroup, span: Span): boolean => {
-  const { groups = [] } = course.report.outcome?.availability ?? {};
+export const isEveryone = (runHistory: RunHistory, group: ClientGroup, span: Span): boolean => {
+  const { groups = [] } = runHistory.report.outcome?.availability ?? {};
   const clientsIn = ({ members }: ClientGroup): number =>
-    members.filter((name) => course.clients.includes(name)).length;
+    members.filter((name) => runHistory.clients.includes(name)).length;
   return groups.every((one) => {
-    const like = likeIn(one, span);
+    const like = matchingOutageIn(one, span);
     if (like === undefined) return clientsIn(one) === 0 && clientsIn(group) > 0;
-    return clientsOf(course, one, like).length === clientsIn(one);
+    return clientsOf(runHistory, one, like).length === clientsIn(one);
   });
 };
 
 /** Describes the clients that an outage affects: `the clients`, `the other 2 clients`, or their user-given names. */
-const sufferersOf = (course: Course, group: ClientGroup, span: Span): Phrase => {
-  const { groups = [] } = course.report.outcome?.availability ?? {};
+const describeAffected = (runHistory: RunHistory, group: ClientGroup, span: Span): Phrase => {
+  const { groups = [] } = runHistory.report.outcome?.availability ?? {};
   // Include other groups with the same outage, since they get no step of their own.
   const clients = groups.flatMap((one) => {
-    const like = likeIn(one, span);
-    return like === undefined ? [] : clientsOf(course, one, like);
+    const like = matchingOutageIn(one, span);
+    return like === undefined ? [] : clientsOf(runHistory, one, like);
   });
-  const [count, all] = [clients.length, course.clients.length];
+  const [count, all] = [clients.length, runHistory.clients.length];
   if (!areNumbered(clients)) return namesPhrase(clients);
-  if (count === all || isEveryone(course, group, span)) return phrase('story.who.all', { count: all });
+  if (count === all || isEveryone(runHistory, group, span)) return phrase('story.who.all', { count: all });
   if (count === 0) return phrase('story.who.probe');
   if (group.isCutOff) return phrase('story.who.cutOff', { count });
   const isolated = groups.flatMap(({ isCutOff, members }) => (isCutOff ? members : []));
-  const isRest = course.clients.every((name) => clients.includes(name) || isolated.includes(name));
+  const isRest = runHistory.clients.every((name) => clients.includes(name) || isolated.includes(name));
   return isRest
     ? phrase('story.who.others', { count })
     : phrase('story.who.part', { count, all, names: namesPhrase(clients) });
 };
 
-const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first' | 'all', readonly Draft[]> => {
+const causesOf = (
+  runHistory: RunHistory,
+  group: ClientGroup,
+  span: Span,
+): Record<'first' | 'all', readonly DraftStep[]> => {
   const { fromMs, toMs } = span;
-  const atMs = toMs ?? course.endMs;
-  const within = course.steps.filter((step) => step.atMs >= fromMs - LATE_MS && step.atMs <= atMs);
-  const blockers = course.steps.filter((step) => {
-    const untilMs = course.untilMs.get(step) ?? step.atMs;
+  const atMs = toMs ?? runHistory.endMs;
+  const within = runHistory.steps.filter((step) => step.atMs >= fromMs - LATE_MS && step.atMs <= atMs);
+  const blockers = runHistory.steps.filter((step) => {
+    const untilMs = runHistory.untilMs.get(step) ?? step.atMs;
     if (step.part !== 'blocker' || step.atMs > atMs) return false;
     const error = rejectionOf(step);
     if (error === undefined) return step.code === 'expired' ? toMs === null : untilMs >= fromMs;
@@ -214,43 +222,43 @@ const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first
     const nodes = step.about;
     const isAsked =
       error === 'READONLY' ||
-      [step.atMs, untilMs].some((ms) => serversOf(course, group, span, ms).includes(nodes[0] ?? ''));
-    const isCut = faultsBehind(course, { is: 'unreachable', nodes, peers: group.members, atMs: step.atMs }).some(
+      [step.atMs, untilMs].some((ms) => serversOf(runHistory, group, span, ms).includes(nodes[0] ?? ''));
+    const isCut = faultsBehind(runHistory, { is: 'unreachable', nodes, peers: group.members, atMs: step.atMs }).some(
       ({ does, untilMs: endMs }) => does === 'cuts' && endMs >= untilMs,
     );
     return isAsked && !isCut && untilMs >= (toMs === null && error === 'LOADING' ? atMs - RECOVERY_MS : fromMs);
   });
   const all = within.filter((step) => isOneOf(step, ['promoted']));
   // The failover of a server that an application did not use explains nothing.
-  const used = serversOf(course, group, span, fromMs);
+  const used = serversOf(runHistory, group, span, fromMs);
   const isUsed = group.kind !== 'application' || all.some(({ about }) => about.some((node) => used.includes(node)));
   const promotions = isUsed ? all : [];
-  const demotion = course.last(['demoted'], fromMs + LATE_MS / 10, (step) => within.includes(step));
+  const demotion = runHistory.last(['demoted'], fromMs + LATE_MS / 10, (step) => within.includes(step));
   // Without a failover, recovery depends on the primary's restart, so a failed start is a cause.
-  const awaited = promotions.length === 0 ? serversOf(course, group, span, justBefore(fromMs)) : [];
+  const awaited = promotions.length === 0 ? serversOf(runHistory, group, span, justBefore(fromMs)) : [];
   const failedStart = within.find(
     (step) =>
       isOneOf(step, ['exited']) &&
-      step.about.some((node) => awaited.includes(node) && !course.isUp(node, justBefore(step.atMs))),
+      step.about.some((node) => awaited.includes(node) && !runHistory.isUp(node, justBefore(step.atMs))),
   );
   const recorded = [...blockers, ...promotions, ...[demotion, failedStart].filter((step) => step !== undefined)];
-  const known = faultsOf(course, recorded);
+  const known = faultsOf(runHistory, recorded);
   // A fault that only degrades service counts only if no recorded event explains how the outage began.
-  const holds = holdsOf(course, group, span).filter(
+  const holds = faultPeriodsOf(runHistory, group, span).filter(
     ({ fault }) => isFailing(fault) || known.includes(fault) || known.every(({ step }) => step.atMs > fromMs + LATE_MS),
   );
   const faults = [...known, ...holds.map(({ fault }) => fault)];
-  const isOfFault = ({ causes }: Draft): boolean => faults.some(({ step }) => causes.includes(step));
+  const isOfFault = ({ causes }: DraftStep): boolean => faults.some(({ step }) => causes.includes(step));
   // After an unhindered failover, only a DNS record or a proxy still has to change.
   const isHindered = promotions.every((promotion) => blockers.some((step) => step.atMs < promotion.atMs));
-  const repair = course.latest(
+  const repair = runHistory.latest(
     atMs,
     (step) =>
       step.atMs >= Math.max(fromMs, atMs - RECOVERY_MS) &&
       (isOneOf(step, ['point', 'endpointMoved', 'routed']) ||
         (isHindered && (isOneOf(step, ['demoted', 'fixSlots']) || (isOneOf(step, ['back']) && isOfFault(step))))),
   );
-  const ends = isHindered ? endsOf(course, faults, atMs).filter((end) => within.includes(end)) : [];
+  const ends = isHindered ? endsOf(runHistory, faults, atMs).filter((end) => within.includes(end)) : [];
   return {
     first: holds.filter((hold) => hold.fromMs === fromMs).map(({ fault }) => fault.step),
     all: [...holds.map(({ fault }) => fault.step), ...recorded, ...ends, ...(repair === undefined ? [] : [repair])],
@@ -259,38 +267,38 @@ const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first
 
 /** Adds the steps for one outage. `losing` lists the faults that caused data loss, and so explain discarded writes. */
 const addOutage = (
-  course: Course,
+  runHistory: RunHistory,
   group: ClientGroup,
   span: Span,
   { isMain, losing }: { readonly isMain: boolean; readonly losing: readonly Fault[] },
-): Draft => {
+): DraftStep => {
   const { fromMs, toMs } = span;
-  const atMs = toMs ?? course.endMs;
-  const clients = clientsOf(course, group, span);
+  const atMs = toMs ?? runHistory.endMs;
+  const clients = clientsOf(runHistory, group, span);
   // Programs read `who` in a report's JSON. The sentences use `sufferers`.
   const who = clients.length > 0 ? clients : phrase('group.zone', { name: group.name });
   const outage: StepFact = { is: 'outage', group: group.name, clients, fromMs, toMs };
-  const causes = causesOf(course, group, span);
+  const causes = causesOf(runHistory, group, span);
   const hasDiscards = group.discarded.some((lost) => lost.fromMs < atMs && endOf(lost) > fromMs);
   const ofLoss = losing.flatMap(({ step, untilMs }) =>
     hasDiscards && step.atMs <= atMs && untilMs >= fromMs ? [step] : [],
   );
-  const error = frequentError(course.report, clients);
+  const error = frequentError(runHistory.report, clients);
   const facts = error === null ? [outage] : [outage, { is: 'frequentError', clients, error } as const];
   const how =
     hasDiscards && toMs !== null
       ? phrase('story.how.parts', partValues(group, fromMs, toMs))
       : phrase(hasDiscards ? 'story.how.discarded' : 'story.how.failed');
-  const sufferers = sufferersOf(course, group, span);
-  const work = workOf(course, group);
+  const sufferers = describeAffected(runHistory, group, span);
+  const work = workOf(runHistory, group);
   const values = { who, sufferers, ...work, how: error === null ? how : phrase('story.how.error', { how, error }) };
   const common = { about: clients, facts, causes: [...causes.all, ...ofLoss] };
   if (!hasDiscards)
-    course.add(
+    runHistory.add(
       draft({ atMs: fromMs }, 'outage', WEIGHT.begun, { ...common, tone: 'outage', values, causes: causes.first }),
     );
   if (toMs !== null)
-    return course.add(
+    return runHistory.add(
       draft(
         { atMs },
         work === undefined || hasDiscards ? 'served' : 'served.work',
@@ -306,11 +314,11 @@ const addOutage = (
         },
       ),
     );
-  const verdict = course.report.verdicts.find(({ name }) => name === 'service-restored');
-  const [loop] = course.report.outcome?.size?.loops ?? [];
+  const verdict = runHistory.report.verdicts.find(({ name }) => name === 'service-restored');
+  const [loop] = runHistory.report.outcome?.size?.loops ?? [];
   const excuse = verdict?.excusePhrase ?? verdict?.excuse ?? (loop === undefined ? undefined : loopPhrase(loop));
-  const stuck = work === undefined ? (isPartlyStuck(course, group) ? 'stuck.partly' : 'stuck') : 'stuck.work';
-  return course.add(
+  const stuck = work === undefined ? (isPartlyStuck(runHistory, group) ? 'stuck.partly' : 'stuck') : 'stuck.work';
+  return runHistory.add(
     draft({ atMs }, excuse === undefined ? stuck : 'stuck.excused', WEIGHT.stuck, {
       ...common,
       part: excuse === undefined ? 'event' : 'blocker',

@@ -10,10 +10,10 @@ import type { ClientGroup, Span } from '../results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin, without } from '../outcome/spans.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { sentinelTimeoutOf } from '../topology/topology.ts';
-import { type Course, isOneOf } from './course.ts';
-import { holdsOf } from './outageSteps.ts';
-import { type Draft, justBefore, rejectionOf } from './step.ts';
-import { HOLDING, behindEnd } from './symptoms.ts';
+import { type RunHistory, isOneOf } from './course.ts';
+import { faultPeriodsOf } from './outageSteps.ts';
+import { type DraftStep, justBefore, rejectionOf } from './step.ts';
+import { DELAYING_EFFECTS, causesOfExit } from './symptoms.ts';
 import { PHASE_NAMES, type Phase, type PhaseName } from '../results/explanation.ts';
 
 interface Period {
@@ -35,28 +35,28 @@ const ELECTION_DELAY_MS = 500;
 const GAP_MS_MAX = 250;
 
 /** Returns the phases of a client group's downtime, in order of first occurrence. The downtime must have ended. */
-export const phasesOf = (course: Course, group: ClientGroup): readonly Phase[] => {
-  const known = [...endpointPeriods(course), ...failoverPeriods(course), ...serverPeriods(course)];
+export const phasesOf = (runHistory: RunHistory, group: ClientGroup): readonly Phase[] => {
+  const known = [...endpointPeriods(runHistory), ...failoverPeriods(runHistory), ...serverPeriods(runHistory)];
   const discarded = group.discarded.map(({ fromMs, toMs }): Period => ({
     name: 'discarded',
     fromMs,
     toMs: toMs ?? Infinity,
   }));
   const pieces = group.outages.flatMap((span) => {
-    const periods = [...discarded, ...known, ...faultPeriods(course, group, span)].filter(
+    const periods = [...discarded, ...known, ...faultPeriods(runHistory, group, span)].filter(
       ({ name, fromMs, toMs }) =>
         fromMs < endOf(span) &&
         toMs > span.fromMs - LATE_MS &&
         // An outage that ended before the operator acted was not waiting for the operator.
         (name !== 'operator' || toMs <= endOf(span) + GAP_MS_MAX),
     );
-    return split(span, [...periods, ...clientPeriods(course, group, span, periods)]);
+    return split(span, [...periods, ...clientPeriods(runHistory, group, span, periods)]);
   });
   const phases = groupBy(pieces, ({ name }) => name).map((same): Phase => {
     const detail = detailOf(same);
     return { name: same[0].name, ms: lengthOf(same), ...(detail === '' ? {} : { detail }) };
   });
-  return rounded(phases, 1, lengthWithin(group.outages, 0, course.endMs));
+  return roundPhases(phases, 1, lengthWithin(group.outages, 0, runHistory.endMs));
 };
 
 const lengthOf = (periods: readonly Period[]): number =>
@@ -69,7 +69,7 @@ const detailOf = (pieces: readonly Period[]): string => {
 };
 
 /** Rounds phases to multiples of `unitMs` so that they still add up to `totalMs`, and drops phases that become zero. */
-export const rounded = (phases: readonly Phase[], unitMs: number, totalMs: number): readonly Phase[] => {
+export const roundPhases = (phases: readonly Phase[], unitMs: number, totalMs: number): readonly Phase[] => {
   let [sumMs, givenMs] = [0, 0];
   return phases.flatMap((phase, index) => {
     sumMs += phase.ms;
@@ -97,7 +97,7 @@ const split = (span: Span, periods: readonly Period[]): readonly Period[] => {
 /**
  * Returns the periods spent in a managed service's failover delay, except where the primary returned before its end.
  */
-const endpointPeriods = ({ report: { managed } }: Course): readonly Period[] =>
+const endpointPeriods = ({ report: { managed } }: RunHistory): readonly Period[] =>
   (managed?.interruptions ?? []).flatMap(({ fromMs, toMs }): readonly Period[] => {
     const dueMs = fromMs + (managed?.delayMs ?? 0);
     const lateMs = (toMs ?? Infinity) - dueMs;
@@ -105,8 +105,8 @@ const endpointPeriods = ({ report: { managed } }: Course): readonly Period[] =>
   });
 
 /** Returns the periods of each failover, by tracing its promotion back through the election to the fault. */
-const failoverPeriods = (course: Course): readonly Period[] =>
-  course.steps
+const failoverPeriods = (runHistory: RunHistory): readonly Period[] =>
+  runHistory.steps
     .filter((step) => isOneOf(step, ['promoted']))
     .flatMap((promotion): readonly Period[] => {
       const {
@@ -115,9 +115,9 @@ const failoverPeriods = (course: Course): readonly Period[] =>
       } = promotion;
       const period = (name: PhaseName, fromMs: number, toMs: number): Period => ({ name, fromMs, toMs });
       const [cause] = promotion.causes;
-      const later = (codes: Parameters<typeof isOneOf>[1]): Draft | undefined =>
-        course.steps.find((step) => isOneOf(step, codes) && step.atMs >= atMs && step.about.includes(node));
-      const fix = course.steps.find((step) => step.code === 'fixSlots' && step.atMs >= atMs);
+      const later = (codes: Parameters<typeof isOneOf>[1]): DraftStep | undefined =>
+        runHistory.steps.find((step) => isOneOf(step, codes) && step.atMs >= atMs && step.about.includes(node));
+      const fix = runHistory.steps.find((step) => step.code === 'fixSlots' && step.atMs >= atMs);
       const after = [
         ...(fix === undefined ? [] : [period('operator', atMs, fix.atMs)]),
         ...[later(['point'])].flatMap((step) => (step === undefined ? [] : [period('operator', atMs, step.atMs)])),
@@ -128,20 +128,20 @@ const failoverPeriods = (course: Course): readonly Period[] =>
       if (isOneOf(cause, ['promote', 'operated', 'command', 'forced'])) {
         const faultMs =
           promotion.causes.find((step) => step !== cause && step.part === 'trigger')?.atMs ??
-          lostAt(course, old, atMs) ??
-          lostAt(course, node, justBefore(atMs));
+          lostAt(runHistory, old, atMs) ??
+          lostAt(runHistory, node, justBefore(atMs));
         return [promoting, period('operator', faultMs ?? cause.atMs, cause.atMs), ...after];
       }
       if (!isOneOf(cause, ['elected'])) return after;
       const order = cause.causes.find(({ code }) => code === 'command');
       if (order !== undefined) return [period('promotion', order.atMs, atMs), ...after];
-      return [promoting, ...detectionPeriods(course, old, node, cause.atMs), ...after];
+      return [promoting, ...detectionPeriods(runHistory, old, node, cause.atMs), ...after];
     });
 
 /** Returns when a primary went down, provided that it has not been a primary again since. */
-const lostAt = (course: Course, node: string, atMs: number): number | undefined => {
-  const role = course.all('role').findLast((one) => one.node === node && one.isPrimary && one.atMs < atMs);
-  return course
+const lostAt = (runHistory: RunHistory, node: string, atMs: number): number | undefined => {
+  const role = runHistory.all('role').findLast((one) => one.node === node && one.isPrimary && one.atMs < atMs);
+  return runHistory
     .all('ended')
     .find((one) => one.node === node && one.atMs >= (role?.atMs ?? Infinity) && one.atMs <= atMs)?.atMs;
 };
@@ -149,37 +149,44 @@ const lostAt = (course: Course, node: string, atMs: number): number | undefined 
 /**
  * Returns a failover's detection period, from the fault to the first lasting ODOWN or FAIL, and its election period.
  */
-const detectionPeriods = (course: Course, old: string, successor: string, electedMs: number): readonly Period[] => {
+const detectionPeriods = (
+  runHistory: RunHistory,
+  old: string,
+  successor: string,
+  electedMs: number,
+): readonly Period[] => {
   const isOfOld = ({ other, atMs }: { readonly other: string; readonly atMs: number }): boolean =>
     other === old && atMs <= electedMs;
-  const verdicts = [...course.all('agreed'), ...course.all('failed')]
+  const verdicts = [...runHistory.all('agreed'), ...runHistory.all('failed')]
     .filter(isOfOld)
     .sort((left, right) => left.atMs - right.atMs);
   // In a cluster only the candidate's view counts, and a scheduled election proceeds even if FAIL is cleared.
-  const withdrawals = course
+  const withdrawals = runHistory
     .all('cleared')
-    .filter(({ node, atMs }) => !course.isCluster || (node === successor && atMs < electedMs - ELECTION_DELAY_MS));
+    .filter(({ node, atMs }) => !runHistory.isCluster || (node === successor && atMs < electedMs - ELECTION_DELAY_MS));
   const clearedMs = withdrawals.findLast((one) => isOfOld(one) && one.atMs < (verdicts.at(-1)?.atMs ?? 0))?.atMs ?? 0;
   const verdict = verdicts.find(({ atMs }) => atMs >= clearedMs);
   if (verdict === undefined) return [];
-  const suspicion = course
+  const suspicion = runHistory
     .all('suspected')
     .find((one) => isOfOld(one) && one.atMs >= clearedMs && one.atMs <= verdict.atMs);
-  const timeoutMs = suspicion?.timeoutMs ?? nodeTimeouts(course.scenario.topology).get(verdict.node);
+  const timeoutMs = suspicion?.timeoutMs ?? nodeTimeouts(runHistory.scenario.topology).get(verdict.node);
   const faults =
-    course.last(['suspected'], verdict.atMs, ({ about, atMs }) => about[1] === old && atMs >= clearedMs)?.causes ?? [];
+    runHistory.last(['suspected'], verdict.atMs, ({ about, atMs }) => about[1] === old && atMs >= clearedMs)?.causes ??
+    [];
   const beganMs = (suspicion ?? verdict).atMs - (timeoutMs ?? 0);
   const fromMs = Math.min(beganMs, ...faults.map(({ atMs }) => atMs));
   const waitMs = verdict.atMs - fromMs;
   const isTimeout = timeoutMs !== undefined && waitMs >= timeoutMs - LATE_MS && waitMs <= 2 * timeoutMs;
-  const setting = `${course.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds'} ${timeoutMs}`;
-  const retryMs = sentinelTimeoutOf(course.scenario.topology, 'failover-timeout');
+  const setting = `${runHistory.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds'} ${timeoutMs}`;
+  const retryMs = sentinelTimeoutOf(runHistory.scenario.topology, 'failover-timeout');
   const isRetry =
     electedMs - verdict.atMs >= retryMs &&
-    course.all('delayed').some((one) => isOfOld(one) && one.atMs >= verdict.atMs);
+    runHistory.all('delayed').some((one) => isOfOld(one) && one.atMs >= verdict.atMs);
   // Nothing can be elected while all data nodes are down.
-  const backMs = course.all('role').findLast(({ node, atMs }) => node === successor && atMs < electedMs)?.atMs ?? 0;
-  const isAwaited = backMs > verdict.atMs && !course.dataNodes.some((node) => course.isUp(node, backMs - LATE_MS));
+  const backMs = runHistory.all('role').findLast(({ node, atMs }) => node === successor && atMs < electedMs)?.atMs ?? 0;
+  const isAwaited =
+    backMs > verdict.atMs && !runHistory.dataNodes.some((node) => runHistory.isUp(node, backMs - LATE_MS));
   return [
     ...(isAwaited ? [{ name: 'restart', fromMs: verdict.atMs, toMs: backMs } as const] : []),
     {
@@ -198,66 +205,66 @@ const detectionPeriods = (course: Course, old: string, successor: string, electe
 };
 
 /** Returns the period in which clients of a Service wait for a restarted primary's readiness probe to succeed. */
-const readinessPeriods = (course: Course, node: string, fromMs: number): readonly Period[] => {
-  const { topology, workload } = course.scenario;
+const readinessPeriods = (runHistory: RunHistory, node: string, fromMs: number): readonly Period[] => {
+  const { topology, workload } = runHistory.scenario;
   const { services = [] } = topology.processes.find(({ name }) => name === node) ?? {};
   const isUsed = [...workload.clients, ...workload.probes].some(({ server = '' }) =>
     services.includes(server.replace(/:\d+$/, '')),
   );
-  const toMs = course.readiedMs(node).find((atMs) => atMs > fromMs);
+  const toMs = runHistory.readiedMs(node).find((atMs) => atMs > fromMs);
   return isUsed && toMs !== undefined ? [{ name: 'readiness', fromMs, toMs }] : [];
 };
 
 /** Returns the periods in which primaries were down, loading or rejecting writes. */
-const serverPeriods = (course: Course): readonly Period[] => {
+const serverPeriods = (runHistory: RunHistory): readonly Period[] => {
   const replacedAt = (node: string, fromMs: number): number =>
-    course.steps.find(
+    runHistory.steps.find(
       (step) =>
         isOneOf(step, ['promoted']) &&
         step.atMs >= fromMs &&
-        [node, course.predecessorOf(node, fromMs)].includes(step.about[1] ?? ''),
+        [node, runHistory.predecessorOf(node, fromMs)].includes(step.about[1] ?? ''),
     )?.atMs ?? Infinity;
-  const downs = course.all('ended').flatMap(({ node, atMs: fromMs }): readonly Period[] => {
-    const isReplaced = course.last(['promoted'], fromMs, ({ about }) => about.includes(node))?.about[1] === node;
-    if (course.roleAt(node, justBefore(fromMs))?.isPrimary !== true || isReplaced) return [];
-    const backMs = course.all('role').find((one) => one.node === node && one.atMs > fromMs)?.atMs ?? Infinity;
+  const downs = runHistory.all('ended').flatMap(({ node, atMs: fromMs }): readonly Period[] => {
+    const isReplaced = runHistory.last(['promoted'], fromMs, ({ about }) => about.includes(node))?.about[1] === node;
+    if (runHistory.roleAt(node, justBefore(fromMs))?.isPrimary !== true || isReplaced) return [];
+    const backMs = runHistory.all('role').find((one) => one.node === node && one.atMs > fromMs)?.atMs ?? Infinity;
     const toMs = Math.min(backMs, replacedAt(node, fromMs));
-    const startedMs = course.stateAt(node, justBefore(fromMs))?.atMs ?? 0;
-    const order = behindEnd(course, node, fromMs).find((step) => step.atMs >= startedMs);
-    const loadingMs = course.all('LOADING').find((one) => one.node === node && one.atMs >= fromMs)?.atMs ?? toMs;
-    const upMs = clusterUpMs(course, node, backMs);
-    const routedMs = course.steps.find(
+    const startedMs = runHistory.stateAt(node, justBefore(fromMs))?.atMs ?? 0;
+    const order = causesOfExit(runHistory, node, fromMs).find((step) => step.atMs >= startedMs);
+    const loadingMs = runHistory.all('LOADING').find((one) => one.node === node && one.atMs >= fromMs)?.atMs ?? toMs;
+    const upMs = clusterUpMs(runHistory, node, backMs);
+    const routedMs = runHistory.steps.find(
       (step) => isOneOf(step, ['routed']) && step.atMs >= backMs && step.about.includes(node),
     )?.atMs;
     return [
       ...(order === undefined ? [] : [{ name: 'shutdown', fromMs: order.atMs, toMs: fromMs } as const]),
       { name: 'restart', fromMs, toMs },
-      ...(toMs < backMs ? [] : readinessPeriods(course, node, backMs)),
+      ...(toMs < backMs ? [] : readinessPeriods(runHistory, node, backMs)),
       { name: 'loading', fromMs: loadingMs, toMs },
       ...(toMs < backMs ? [] : [{ name: 'rejected', fromMs: backMs, toMs: upMs, detail: 'CLUSTERDOWN' } as const]),
       ...(toMs < backMs || routedMs === undefined ? [] : [{ name: 'proxy', fromMs: backMs, toMs: routedMs } as const]),
     ];
   });
-  const refusals = course.steps.flatMap((step): readonly Period[] => {
+  const refusals = runHistory.steps.flatMap((step): readonly Period[] => {
     const error = rejectionOf(step) ?? '';
     if (error === '') return [];
     const [node = ''] = step.about;
-    const lastMs = course.untilMs.get(step) ?? step.atMs;
+    const lastMs = runHistory.untilMs.get(step) ?? step.atMs;
     const fromMs =
-      error === 'READONLY' || course.roleAt(node, step.atMs)?.isPrimary === true
+      error === 'READONLY' || runHistory.roleAt(node, step.atMs)?.isPrimary === true
         ? step.atMs
-        : course.all('role').find((one) => one.node === node && one.isPrimary && one.atMs > step.atMs)?.atMs;
-    const endedMs = course.all('ended').find((one) => one.node === node && one.atMs >= lastMs)?.atMs ?? Infinity;
+        : runHistory.all('role').find((one) => one.node === node && one.isPrimary && one.atMs > step.atMs)?.atMs;
+    const endedMs = runHistory.all('ended').find((one) => one.node === node && one.atMs >= lastMs)?.atMs ?? Infinity;
     // Rejections are recorded only once a second, so the period may last that much beyond `lastMs`.
     if (fromMs === undefined || fromMs > lastMs) return [];
-    const away = course
+    const away = runHistory
       .all('ended')
       .flatMap((end) =>
         end.node === node
           ? [
               {
                 fromMs: end.atMs,
-                toMs: course.all('role').find((one) => one.node === node && one.atMs > end.atMs)?.atMs ?? null,
+                toMs: runHistory.all('role').find((one) => one.node === node && one.atMs > end.atMs)?.atMs ?? null,
               },
             ]
           : [],
@@ -270,38 +277,43 @@ const serverPeriods = (course: Course): readonly Period[] => {
     }));
   });
   // Periods of NOREPLICAS errors can be too short to have their own explanation step.
-  const unreplicated = course
+  const unreplicated = runHistory
     .all('NOREPLICAS')
     .flatMap(({ node, atMs }): readonly Period[] =>
-      course.roleAt(node, atMs)?.isPrimary === true && !refusals.some((one) => one.fromMs <= atMs && atMs < one.toMs)
+      runHistory.roleAt(node, atMs)?.isPrimary === true &&
+      !refusals.some((one) => one.fromMs <= atMs && atMs < one.toMs)
         ? [{ name: 'rejected', fromMs: atMs, toMs: atMs + LATE_MS, detail: 'NOREPLICAS' }]
         : [],
     );
-  return [...downs, ...refusals, ...unreplicated, ...memoryPeriods(course)].filter(({ fromMs, toMs }) => fromMs < toMs);
+  return [...downs, ...refusals, ...unreplicated, ...memoryPeriods(runHistory)].filter(
+    ({ fromMs, toMs }) => fromMs < toMs,
+  );
 };
 
 /**
  * Returns when a restarted primary, and every other primary that had marked the cluster down, accepted writes again.
  */
-const clusterUpMs = (course: Course, restarted: string, backMs: number): number => {
+const clusterUpMs = (runHistory: RunHistory, restarted: string, backMs: number): number => {
   const lastMs = (kind: 'clusterDown' | 'clusterUp', node: string): number =>
-    course.all(kind).findLast((one) => one.node === node && one.atMs < backMs)?.atMs ?? 0;
-  const waiting = course.primariesAt(backMs).filter((node) => lastMs('clusterDown', node) > lastMs('clusterUp', node));
+    runHistory.all(kind).findLast((one) => one.node === node && one.atMs < backMs)?.atMs ?? 0;
+  const waiting = runHistory
+    .primariesAt(backMs)
+    .filter((node) => lastMs('clusterDown', node) > lastMs('clusterUp', node));
   return Math.max(
     ...[restarted, ...waiting].map(
-      (node) => course.all('clusterUp').find((one) => one.node === node && one.atMs >= backMs)?.atMs ?? backMs,
+      (node) => runHistory.all('clusterUp').find((one) => one.node === node && one.atMs >= backMs)?.atMs ?? backMs,
     ),
   );
 };
 
 /** Returns the periods in which a primary was at `maxmemory`, until it freed memory, exited or changed its role. */
-const memoryPeriods = (course: Course): readonly Period[] => {
+const memoryPeriods = (runHistory: RunHistory): readonly Period[] => {
   const events = (['memoryFreed', 'ended', 'role', 'memoryFull'] as const)
-    .flatMap((kind): readonly DomainEvent[] => course.all(kind))
+    .flatMap((kind): readonly DomainEvent[] => runHistory.all(kind))
     .sort((left, right) => left.atMs - right.atMs);
   return groupBy(events, ({ node }) => node).flatMap((same) =>
     same.flatMap(({ kind, node, atMs: fromMs }, index): readonly Period[] =>
-      kind === 'memoryFull' && course.roleAt(node, fromMs)?.isPrimary === true
+      kind === 'memoryFull' && runHistory.roleAt(node, fromMs)?.isPrimary === true
         ? [{ name: 'rejected', fromMs, toMs: same[index + 1]?.atMs ?? Infinity, detail: 'OOM' }]
         : [],
     ),
@@ -312,30 +324,34 @@ const memoryPeriods = (course: Course): readonly Period[] => {
  * Returns the periods in which a fault delayed a group's writes or stopped a proxy. Downed data nodes have other
  * phases.
  */
-const faultPeriods = (course: Course, group: ClientGroup, span: Span): readonly Period[] =>
-  holdsOf(course, group, span).flatMap(({ fault: { does, step, nodes }, fromMs, toMs }): readonly Period[] => {
-    const isHeld = HOLDING.includes(does) || (does === 'stops' && nodes.some((node) => course.proxies.includes(node)));
-    const { command, what = step.code } = step.values;
-    const detail = String(command ?? what)
-      .split(' ', 2)
-      .join(' ');
-    return isHeld ? [{ name: 'fault', fromMs: Math.max(step.atMs, fromMs), toMs, detail }] : [];
-  });
+const faultPeriods = (runHistory: RunHistory, group: ClientGroup, span: Span): readonly Period[] =>
+  faultPeriodsOf(runHistory, group, span).flatMap(
+    ({ fault: { does, step, nodes }, fromMs, toMs }): readonly Period[] => {
+      const isHeld =
+        DELAYING_EFFECTS.includes(does) ||
+        (does === 'stops' && nodes.some((node) => runHistory.proxies.includes(node)));
+      const { command, what = step.code } = step.values;
+      const detail = String(command ?? what)
+        .split(' ', 2)
+        .join(' ');
+      return isHeld ? [{ name: 'fault', fromMs: Math.max(step.atMs, fromMs), toMs, detail }] : [];
+    },
+  );
 
 /** Returns the downtime attributed to the client: just after the last repair, and while other clients were served. */
 const clientPeriods = (
-  course: Course,
+  runHistory: RunHistory,
   group: ClientGroup,
   span: Span,
   periods: readonly Period[],
 ): readonly Period[] => {
   const toMs = endOf(span);
-  const demotion = course.last(['demoted'], toMs, ({ atMs }) => atMs >= span.fromMs - LATE_MS);
+  const demotion = runHistory.last(['demoted'], toMs, ({ atMs }) => atMs >= span.fromMs - LATE_MS);
   const repairedMs = Math.max(
     demotion?.atMs ?? -Infinity,
     ...periods.map((period) => period.toMs).filter((ms) => ms <= toMs),
   );
-  const zones = course.report.outcome?.availability.groups.filter(({ kind }) => kind === 'zone') ?? [];
+  const zones = runHistory.report.outcome?.availability.groups.filter(({ kind }) => kind === 'zone') ?? [];
   const zone = group.kind === 'zone' ? undefined : worstGroup(zones);
   const othersDownMs = Math.max(span.fromMs, ...(zone?.outages ?? []).filter(({ fromMs }) => fromMs < toMs).map(endOf));
   return [

@@ -7,8 +7,8 @@ import { commandText } from '../schema/commandWords.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { type StepCode, isStepCode } from '../text/stepPhrases.ts';
 import { allProcesses } from '../topology/proxies.ts';
-import type { Course } from './course.ts';
-import { type Draft, draft, justBefore } from './step.ts';
+import type { RunHistory } from './course.ts';
+import { type DraftStep, draft, justBefore } from './step.ts';
 import type { StepFact } from '../results/explanation.ts';
 import { clientsPhrase, namesPhrase, stepPhrases } from './stepWords.ts';
 
@@ -28,16 +28,16 @@ const LINGERS_MS_MAX = 5000;
 /** The maximum length of a quoted command or reply. Longer text is truncated. */
 const QUOTE_MAX = 80;
 
-export const addPlanSteps = (course: Course): void => {
+export const addPlanSteps = (runHistory: RunHistory): void => {
   const injected: Injected[] = [];
-  course.report.strikes.forEach((step, planIndex) => {
+  runHistory.report.strikes.forEach((step, planIndex) => {
     const { atMs, targets, entry } = step;
     if (atMs === null) return;
     // A command that got an error reply did nothing. A command without a reply may have run.
     const effect: Effect = step.refused === true && step.phrase === undefined ? { does: 'nothing' } : effectOf(entry);
     if (targets !== undefined) injected.push({ ...step, ...effect, planIndex, atMs, targets });
     else
-      course.add(
+      runHistory.add(
         draft({ atMs }, 'missed', WEIGHT.implied, {
           values: { what: entry.do },
           planIndexes: [planIndex],
@@ -49,15 +49,15 @@ export const addPlanSteps = (course: Course): void => {
   const together = groupBy(injected, ({ entry, atMs, outcome, sides }) =>
     JSON.stringify([entry.do, atMs, entry.forMs, outcome, entry.with?.['argv'], entry.with?.['oneWay'], sides]),
   );
-  const steps = together.map((same) => addInjection(course, same));
-  for (const [index, [one]] of together.entries()) addEnd(course, one, steps[index] as Draft, injected);
-  const expiresMs = course.scenario.topology.tlsExpiresMs ?? Infinity;
-  if (expiresMs >= course.endMs) return;
+  const steps = together.map((same) => addInjection(runHistory, same));
+  for (const [index, [one]] of together.entries()) addEnd(runHistory, one, steps[index] as DraftStep, injected);
+  const expiresMs = runHistory.scenario.topology.tlsExpiresMs ?? Infinity;
+  if (expiresMs >= runHistory.endMs) return;
   const facts: readonly StepFact[] = [{ is: 'certificatesExpired' }];
-  const step = course.add(
+  const step = runHistory.add(
     draft({ atMs: expiresMs }, 'expired', WEIGHT.healed, { part: 'blocker', tone: 'outage', facts }),
   );
-  course.faults.push({ step, does: 'locksOut', untilMs: Infinity, nodes: [] });
+  runHistory.faults.push({ step, does: 'locksOut', untilMs: Infinity, nodes: [] });
 };
 
 const isFault = ({ entry }: Injected): boolean => findKind(entry.do)?.isFault === true;
@@ -70,28 +70,28 @@ const quoted = (text: string): string => {
 /**
  * Removes the availability probes from a list of targets, unless nothing else is left. They mean nothing to readers.
  */
-const withoutProbes = ({ scenario }: Course, nodes: readonly string[]): readonly string[] => {
+const withoutProbes = ({ scenario }: RunHistory, nodes: readonly string[]): readonly string[] => {
   const others = nodes.filter((node) => scenario.workload.probes.every(({ name }) => name !== node));
   return others.length === 0 ? nodes : others;
 };
 
-const addInjection = (course: Course, same: readonly [Injected, ...Injected[]]): Draft => {
+const addInjection = (runHistory: RunHistory, same: readonly [Injected, ...Injected[]]): DraftStep => {
   const [one] = same;
   const { entry, does, atMs } = one;
   const nodes = [...new Set(same.flatMap(({ targets }) => targets))];
   const isProcess = entry.do === 'kill' || entry.do === 'pause' || entry.do === 'command';
-  const about = isProcess ? nodes : course.withProcesses(nodes);
-  const own = entry.do === 'partition' ? partition(course, one) : sentence(course, one, nodes);
+  const about = isProcess ? nodes : runHistory.withProcesses(nodes);
+  const own = entry.do === 'partition' ? partition(runHistory, one) : sentence(runHistory, one, nodes);
   const isInert = does === 'repairs' || does === 'nothing' || own.code === 'idle' || own.code === 'idle.resumed';
   const isMinor = isInert || entry.do === 'promote' || (!isFault(one) && atMs < SETUP_MS);
   const weight = isFault(one) ? WEIGHT.fault : does === 'orders' ? WEIGHT.action : WEIGHT.command;
-  const step = course.add(
+  const step = runHistory.add(
     draft(one, own.code, isMinor ? WEIGHT.implied : weight, {
       part: isInert ? 'event' : 'trigger',
       about,
       planIndexes: same.map(({ planIndex }) => planIndex),
       values: {
-        ...(own.values ?? { nodes: withoutProbes(course, nodes) }),
+        ...(own.values ?? { nodes: withoutProbes(runHistory, nodes) }),
         what: entry.do,
         outcome: one.phrase ?? quoted(one.outcome),
         ...(entry.do === 'command' ? { command: quoted(commandText(entry.with?.['argv'])) } : {}),
@@ -103,19 +103,19 @@ const addInjection = (course: Course, same: readonly [Injected, ...Injected[]]):
     }),
   );
   if (!isInert)
-    course.faults.push({
+    runHistory.faults.push({
       ...effectOf(entry),
       step,
       isFault: isFault(one) || does === 'stops' || does === 'stalls',
-      untilMs: Math.max(...same.map((each) => untilMsOf(course, each, about))),
-      nodes: entry.with?.['name'] !== undefined || does === 'failsNames' ? namedBy(course, one) : about,
-      sides: one.sides?.map((side) => course.withProcesses(side)),
+      untilMs: Math.max(...same.map((each) => untilMsOf(runHistory, each, about))),
+      nodes: entry.with?.['name'] !== undefined || does === 'failsNames' ? namedBy(runHistory, one) : about,
+      sides: one.sides?.map((side) => runHistory.withProcesses(side)),
     });
   return step;
 };
 
 /** Returns the processes that a DNS step affects: the processes with the step's name, or all if it has no name. */
-const namedBy = ({ scenario: { topology } }: Course, { entry }: Injected): readonly string[] => {
+const namedBy = ({ scenario: { topology } }: RunHistory, { entry }: Injected): readonly string[] => {
   const wanted = String(entry.with?.['name'] ?? topology.managed?.endpoint).split('.')[0];
   const isAny = entry.with?.['name'] === undefined || entry.with['name'] === topology.managed?.endpoint;
   return allProcesses(topology)
@@ -125,36 +125,36 @@ const namedBy = ({ scenario: { topology } }: Course, { entry }: Injected): reado
     .map(({ name }) => name);
 };
 
-const untilMsOf = (course: Course, one: Injected, about: readonly string[]): number => {
+const untilMsOf = (runHistory: RunHistory, one: Injected, about: readonly string[]): number => {
   const { entry, does, atMs, lastsMs, endedMs, delayMs = 0 } = one;
   if (lastsMs !== undefined) return atMs + lastsMs;
   if (does === 'stops') {
     // An action that has finished stopped only the processes that were down by then.
     const lastMs = isFault(one) || entry.do === 'command' ? Infinity : (endedMs ?? Infinity);
-    return Math.max(endedMs ?? atMs, ...about.map((node) => course.backMs(node, atMs, lastMs)));
+    return Math.max(endedMs ?? atMs, ...about.map((node) => runHistory.backMs(node, atMs, lastMs)));
   }
   if (findKind(entry.do)?.isOver === null || does === 'stalls')
     return (endedMs ?? Infinity) + Math.min(delayMs, LINGERS_MS_MAX);
   return (endedMs ?? (does === 'movesSlots' ? Infinity : atMs)) + ORDER_MS;
 };
 
-type Sentence = { readonly code: StepCode } & Partial<Pick<Draft, 'values' | 'facts'>>;
+type Sentence = { readonly code: StepCode } & Partial<Pick<DraftStep, 'values' | 'facts'>>;
 
 /** Returns the names for each side of a partition: its data nodes if it has any, or else its machines. */
-const sidesOf = (course: Course, { sides = [] }: Injected): Record<'left' | 'right', readonly string[]> => {
+const sidesOf = (runHistory: RunHistory, { sides = [] }: Injected): Record<'left' | 'right', readonly string[]> => {
   const [left = [], ...others] = sides.map((machines) => {
-    const servers = course.withProcesses(machines).filter((name) => course.dataNodes.includes(name));
+    const servers = runHistory.withProcesses(machines).filter((name) => runHistory.dataNodes.includes(name));
     return servers.length > 0 ? servers : machines;
   });
   return { left, right: others.flat() };
 };
 
 /** Describes one side of a partition, as in `n1 and 2 clients` or `n1 and n2 (with 1 sentinel and 2 clients)`. */
-const membersOf = (course: Course, machines: readonly string[]): Phrase => {
-  const names = course.withProcesses(machines);
+const membersOf = (runHistory: RunHistory, machines: readonly string[]): Phrase => {
+  const names = runHistory.withProcesses(machines);
   const among = (some: readonly string[]): readonly string[] => some.filter((name) => names.includes(name));
-  const [sentinels, clients] = [among(course.sentinels), among(course.clients)];
-  const servers = among([...course.dataNodes, ...course.proxies]);
+  const [sentinels, clients] = [among(runHistory.sentinels), among(runHistory.clients)];
+  const servers = among([...runHistory.dataNodes, ...runHistory.proxies]);
   const [first, second] = [
     ...(sentinels.length === 0 ? [] : [phrase('story.sentinels', { count: sentinels.length })]),
     ...(clients.length === 0 ? [] : [clientsPhrase(clients)]),
@@ -167,38 +167,40 @@ const membersOf = (course: Course, machines: readonly string[]): Phrase => {
     : phrase('story.side', { servers: namesPhrase(servers), others });
 };
 
-const partition = (course: Course, one: Injected): Sentence => {
+const partition = (runHistory: RunHistory, one: Injected): Sentence => {
   const { entry, sides = [] } = one;
   const isOneWay = entry.with?.['oneWay'] === true;
   const [first = [], ...rest] = isOneWay ? sides : sides.toSorted((left, right) => left.length - right.length);
-  const all = course.withProcesses(sides.flat());
-  const isWhole = [...course.dataNodes, ...course.sentinels, ...course.clients].every((name) => all.includes(name));
-  const side = membersOf(course, first);
-  const others = isWhole ? phrase('story.rest') : membersOf(course, rest.flat());
+  const all = runHistory.withProcesses(sides.flat());
+  const isWhole = [...runHistory.dataNodes, ...runHistory.sentinels, ...runHistory.clients].every((name) =>
+    all.includes(name),
+  );
+  const side = membersOf(runHistory, first);
+  const others = isWhole ? phrase('story.rest') : membersOf(runHistory, rest.flat());
   return {
     code: isOneWay ? 'partition.oneWay' : 'partition',
     values: {
-      ...sidesOf(course, one),
+      ...sidesOf(runHistory, one),
       side,
       others,
       clause: isWhole ? phrase('story.isolated', { side }) : phrase('story.separated', { side, others }),
     },
     facts: [
-      { is: 'cut', ...sidesOf(course, one) },
+      { is: 'cut', ...sidesOf(runHistory, one) },
       { is: 'cut', left: first, right: rest.flat() },
     ],
   };
 };
 
 const sentence = (
-  course: Course,
+  runHistory: RunHistory,
   { entry, does, atMs, outcome, lastsMs }: Injected,
   nodes: readonly string[],
 ): Sentence => {
   const kind = entry.do;
-  const { strikes } = course.report;
+  const { strikes } = runHistory.report;
   if (kind === 'kill' || kind === 'pause') {
-    const alive = nodes.filter((node) => course.stateAt(node, justBefore(atMs))?.kind !== 'ended');
+    const alive = nodes.filter((node) => runHistory.stateAt(node, justBefore(atMs))?.kind !== 'ended');
     if (alive.length === 0) return { code: 'idle' };
     // The end of a pause comes after the steps of the same instant, and so undoes a new pause too.
     const isResumed = (node: string): boolean =>
@@ -228,13 +230,13 @@ const NOUNS: Readonly<Partial<Record<EffectKind, `story.fault.${'link' | 'cut' |
 };
 
 /** Adds the explanation step for a fault's end, unless that is a data node's restart, which has its own step. */
-const addEnd = (course: Course, one: Injected, began: Draft, injected: readonly Injected[]): void => {
+const addEnd = (runHistory: RunHistory, one: Injected, began: DraftStep, injected: readonly Injected[]): void => {
   const { entry, does, planIndex, atMs: sinceMs, endedMs: atMs = Infinity } = one;
-  if (!isFault(one) || atMs <= sinceMs || atMs >= course.endMs) return;
-  if (does === 'stops' && began.about.some((node) => course.dataNodes.includes(node))) return;
+  if (!isFault(one) || atMs <= sinceMs || atMs >= runHistory.endMs) return;
+  if (does === 'stops' && began.about.some((node) => runHistory.dataNodes.includes(node))) return;
   const forMs = atMs - sinceMs;
-  const end = (code: StepCode, weight: number, { values, facts = [], ...rest }: Partial<Draft>): void =>
-    void course.add(
+  const end = (code: StepCode, weight: number, { values, facts = [], ...rest }: Partial<DraftStep>): void =>
+    void runHistory.add(
       draft({ atMs }, code, weight, {
         about: began.about,
         causes: [began],
@@ -247,11 +249,11 @@ const addEnd = (course: Course, one: Injected, began: Draft, injected: readonly 
     (other) => other.does === 'cuts' && other.atMs <= atMs && (other.endedMs ?? Infinity) > atMs,
   );
   if (does === 'cuts' && !isStillCut) {
-    const sides = sidesOf(course, one);
-    if (course.last(['healed'], atMs)?.atMs !== atMs)
+    const sides = sidesOf(runHistory, one);
+    if (runHistory.last(['healed'], atMs)?.atMs !== atMs)
       end('healed', WEIGHT.healed, { values: sides, facts: [{ is: 'connected', ...sides }] });
   } else if (entry.do === 'pause') {
-    const nodes = began.about.filter((node) => course.isPaused(node, atMs));
+    const nodes = began.about.filter((node) => runHistory.isPaused(node, atMs));
     const facts = nodes.map((node): StepFact => ({ is: 'running', node }));
     if (nodes.length > 0) end('resumed', WEIGHT.fault, { values: { nodes }, facts, about: nodes });
   } else

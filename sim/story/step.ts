@@ -8,17 +8,17 @@ import type { StepCode } from '../text/stepPhrases.ts';
 import type { ExplanationStep } from '../results/explanation.ts';
 
 /** An explanation step before the steps are sorted. Its causes are references instead of indexes. */
-export interface Draft extends Omit<ExplanationStep, 'code' | 'text' | 'causes'> {
+export interface DraftStep extends Omit<ExplanationStep, 'code' | 'text' | 'causes'> {
   readonly code: StepCode;
-  readonly causes: readonly Draft[];
+  readonly causes: readonly DraftStep[];
 }
 
 export const draft = (
   { atMs, event = 0 }: { readonly atMs: number; readonly event?: number },
   code: StepCode,
   weight: number,
-  rest: Partial<Omit<Draft, 'causes'>> & { readonly causes?: readonly (Draft | undefined)[] },
-): Draft => ({
+  rest: Partial<Omit<DraftStep, 'causes'>> & { readonly causes?: readonly (DraftStep | undefined)[] },
+): DraftStep => ({
   atMs,
   event,
   code,
@@ -37,5 +37,5 @@ export const draft = (
 export const justBefore = (atMs: number): number => atMs - 0.001;
 
 /** The error with which the step's node rejects requests; undefined for other steps. */
-export const rejectionOf = ({ part, facts }: Draft): string | undefined =>
+export const rejectionOf = ({ part, facts }: DraftStep): string | undefined =>
   part === 'blocker' ? facts.find((fact) => fact.is === 'replied')?.error : undefined;

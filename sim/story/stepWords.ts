@@ -18,7 +18,7 @@ const NAMES_MAX = 5;
 const NAMES_SHOWN = 3;
 
 export const stepPhrases = ({ code, values }: Pick<ExplanationStep, 'code' | 'values'>): StepPhrases => {
-  const shown = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, wordsOf(name, value)]));
+  const shown = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, formatValue(name, value)]));
   const of = (suffix: string): Phrase => ({ code: `story.${code}${suffix}`, values: shown });
   return { title: of(''), reason: plainReason(code, shown) ?? of('.why'), clause: of('.past') };
 };
@@ -31,7 +31,7 @@ export const sentenceOf = (step: Pick<ExplanationStep, 'code' | 'values'>): Phra
   return phrase('why.sentences', { first: title, second: reason });
 };
 
-const wordsOf = (name: string, value: StepValue): string | number | Phrase => {
+const formatValue = (name: string, value: StepValue): string | number | Phrase => {
   if (typeof value === 'number') return name.endsWith('Ms') ? duration(value) : value;
   return isNames(value) ? namesPhrase(value) : value;
 };

@@ -6,12 +6,12 @@
  */
 import type { Effect, EffectKind } from '../fault/effects.ts';
 import { LATE_MS } from '../outcome/spans.ts';
-import type { Course } from './course.ts';
-import { type Draft, justBefore } from './step.ts';
+import type { RunHistory } from './course.ts';
+import { type DraftStep, justBefore } from './step.ts';
 
 /** A plan step or a process exit, with its effect and the nodes that it affected. */
 export interface Fault extends Effect {
-  readonly step: Draft;
+  readonly step: DraftStep;
   readonly untilMs: number;
   /** Whether this is an injected fault or stops a process, as opposed to any other action of an operator. */
   readonly isFault?: boolean;
@@ -85,7 +85,14 @@ export interface Symptom {
 }
 
 /** The fault effects whose impact depends on how long they delay things. */
-export const HOLDING: readonly EffectKind[] = ['stalls', 'cuts', 'delays', 'slows', 'failsNames', 'movesClock'];
+export const DELAYING_EFFECTS: readonly EffectKind[] = [
+  'stalls',
+  'cuts',
+  'delays',
+  'slows',
+  'failsNames',
+  'movesClock',
+];
 
 const hits = ({ nodes: own, sides }: Fault, { nodes, peers = [] }: Symptom): boolean => {
   if (sides === undefined) return [...nodes, ...peers].some((node) => own.includes(node));
@@ -94,11 +101,11 @@ const hits = ({ nodes: own, sides }: Fault, { nodes, peers = [] }: Symptom): boo
   return sidesOf(nodes).some((near) => sidesOf(peers).some((far) => far !== near));
 };
 
-export const faultsBehind = ({ faults }: Course, symptom: Symptom): readonly Fault[] => {
+export const faultsBehind = ({ faults }: RunHistory, symptom: Symptom): readonly Fault[] => {
   const { atMs, sinceMs = atMs, needsMs = LATE_MS / 2 } = symptom;
   const able = faults.filter((fault) => {
     const { does, step, untilMs, delayMs = Infinity } = fault;
-    const isLarge = !HOLDING.includes(does) || Math.min(delayMs, untilMs - step.atMs) >= needsMs;
+    const isLarge = !DELAYING_EFFECTS.includes(does) || Math.min(delayMs, untilMs - step.atMs) >= needsMs;
     return step.atMs <= atMs && untilMs >= sinceMs && isLarge && hits(fault, symptom);
   });
   return (
@@ -107,26 +114,26 @@ export const faultsBehind = ({ faults }: Course, symptom: Symptom): readonly Fau
   );
 };
 
-export const stepsBehind = (course: Course, symptom: Symptom): readonly Draft[] =>
-  faultsBehind(course, symptom).map(({ step }) => step);
+export const stepsBehind = (runHistory: RunHistory, symptom: Symptom): readonly DraftStep[] =>
+  faultsBehind(runHistory, symptom).map(({ step }) => step);
 
-export const behindEnd = (course: Course, node: string, atMs: number): readonly Draft[] =>
-  stepsBehind(course, { is: 'down', nodes: [node], atMs });
+export const causesOfExit = (runHistory: RunHistory, node: string, atMs: number): readonly DraftStep[] =>
+  stepsBehind(runHistory, { is: 'down', nodes: [node], atMs });
 
 export const isFailing = ({ does }: Fault): boolean => FAILING.includes(does);
 
 /** Returns when the first fault began that could disturb any server, or Infinity if there was none. */
-export const disturbedMs = (course: Course): number => {
-  const all = [...course.dataNodes, ...course.sentinels];
+export const disturbedMs = (runHistory: RunHistory): number => {
+  const all = [...runHistory.dataNodes, ...runHistory.sentinels];
   const symptom = { nodes: all, peers: all, sinceMs: 0, atMs: Infinity };
   const faults = (['unserved', 'unsynced', 'ordered'] as const).flatMap((is) =>
-    faultsBehind(course, { is, ...symptom }),
+    faultsBehind(runHistory, { is, ...symptom }),
   );
   return Math.min(...faults.map(({ step }) => step.atMs));
 };
 
 /** Returns the given steps together with all their direct and indirect causes. */
-export const withCauses = (steps: readonly (Draft | undefined)[]): ReadonlySet<Draft> => {
+export const withCauses = (steps: readonly (DraftStep | undefined)[]): ReadonlySet<DraftStep> => {
   const found = new Set(steps.filter((step) => step !== undefined));
   for (const step of found) for (const cause of step.causes) found.add(cause);
   return found;
@@ -137,14 +144,14 @@ export const withCauses = (steps: readonly (Draft | undefined)[]): ReadonlySet<D
  * separate fault, and neither is an operator's reaction to a failure.
  */
 export const faultsOf = (
-  course: Course,
-  steps: readonly (Draft | undefined)[],
+  runHistory: RunHistory,
+  steps: readonly (DraftStep | undefined)[],
   reactions: readonly EffectKind[] = ['orders'],
 ): readonly Fault[] => {
   const found = withCauses(steps);
-  const own = course.faults.filter(({ step }) => found.has(step) && step.causes.length === 0);
+  const own = runHistory.faults.filter(({ step }) => found.has(step) && step.causes.length === 0);
   const hitsPrimary = ({ nodes, step }: Fault): boolean =>
-    course.rightfulAt(justBefore(step.atMs)).some((node) => nodes.includes(node));
+    runHistory.unreplacedPrimariesAt(justBefore(step.atMs)).some((node) => nodes.includes(node));
   const failures = own.filter((fault) => fault.does === 'failsOver' || (isFailing(fault) && hitsPrimary(fault)));
   const isReaction = (fault: Fault): boolean =>
     reactions.includes(fault.does) &&
@@ -154,8 +161,8 @@ export const faultsOf = (
 };
 
 /** Returns the steps at or before `atMs` that report the end of these faults. */
-export const endsOf = (course: Course, faults: readonly Fault[], atMs: number): readonly Draft[] =>
-  course.steps.filter(
+export const endsOf = (runHistory: RunHistory, faults: readonly Fault[], atMs: number): readonly DraftStep[] =>
+  runHistory.steps.filter(
     (end) =>
       end.atMs <= atMs &&
       end.facts.some(({ is }) => is === 'lasted') &&
