@@ -1,7 +1,7 @@
 /**
  * The types of a run's report, which is the JSON document of `faultline run`. Other tools depend on its field names.
  */
-import type { Managed } from './topology/managed.ts';
+import type { ManagedServiceSpec } from './topology/managed.ts';
 import type { Causes } from './results/experiments.ts';
 import type { RunExplanation } from './results/explanation.ts';
 import type { NodeHistory, RunOutcome, Statement } from './results/outcome.ts';
@@ -508,6 +508,6 @@ export interface EndpointInterruption {
 }
 
 /** The behaviour of a managed service in a run. Its failover delay is an input, not a measurement. */
-export interface ManagedReport extends Managed {
+export interface ManagedReport extends ManagedServiceSpec {
   readonly interruptions: readonly EndpointInterruption[];
 }

@@ -7,7 +7,7 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import { addressAt } from '../../sim/topology/addresses.ts';
-import { clusterParts } from '../../sim/topology/clusterSetup.ts';
+import { assignClusterRoles } from '../../sim/topology/clusterSetup.ts';
 import {
   DOWN_AFTER_MS_DEFAULT,
   FAILOVER_TIMEOUT_MS_DEFAULT,
@@ -272,7 +272,7 @@ export const clusterTopology = (plan: ClusterPlan): Topology => {
   const names = namesFrom('n', create.length + (plan.spares ?? 0));
   if (names.length > TOPOLOGY_MACHINES_MAX)
     throw new ScenarioError(said`${name}: more than ${TOPOLOGY_MACHINES_MAX} machines`);
-  clusterParts(create.length, replicas);
+  assignClusterRoles(create.length, replicas);
   const processes = names.map((node): ProcessSpec => ({
     name: node,
     kind: 'redis',

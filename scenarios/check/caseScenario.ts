@@ -9,7 +9,7 @@ import { POD_START_MS } from '../../sim/machine/pods.ts';
 import { SERVICE_CHECK } from '../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { RECONCILE_EVERY_MS } from '../../sim/topology/kubeOperator.ts';
-import { evictedAfterMs, leavesLostNode, patienceMs } from '../../sim/topology/platform.ts';
+import { evictedAfterMs, leavesLostNode, probeFailureDelayMs } from '../../sim/topology/platform.ts';
 import { type ProcessSpec, type Topology, directiveOf, downAfterMsOf } from '../../sim/topology/topology.ts';
 import { type FaultCase, type PlacedApp, faultCaseNamed, isUpkeep, planOf } from './failures.ts';
 import { parseVariedName, varied, variantsOf, variedName } from './variants.ts';
@@ -67,7 +67,7 @@ const probedWithinMs = (topology: Topology): number =>
     ...allProcesses(topology).map(({ kind, machine, probes }) =>
       kind === 'sentinel' || probes?.liveness === undefined
         ? 0
-        : patienceMs(probes.liveness) + probes.liveness.everyMs + replacedWithinMs(topology, machine),
+        : probeFailureDelayMs(probes.liveness) + probes.liveness.everyMs + replacedWithinMs(topology, machine),
     ),
   );
 

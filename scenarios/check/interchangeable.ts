@@ -6,7 +6,7 @@
  * Colours are then refined by those of related processes, until no more processes can be distinguished.
  */
 import { finalReadSlots } from '../../sim/client/work/keys.ts';
-import { partsOf } from '../../sim/topology/clusterSetup.ts';
+import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
 import { type ProcessSpec, type Topology, hostOf } from '../../sim/topology/topology.ts';
 import { wholeScenario } from './caseScenario.ts';
 import type { FaultCase } from './failures.ts';
@@ -123,7 +123,7 @@ class Colouring {
 const clusterRoles = (topology: Topology): ReadonlyMap<string, string> => {
   const slots = finalReadSlots(wholeScenario(topology).workload.clients);
   return new Map(
-    partsOf(topology).map((part, index) => [
+    clusterRolesOf(topology).map((part, index) => [
       topology.cluster?.create[index] ?? '',
       part.kind === 'replica'
         ? 'replica'

@@ -1,7 +1,7 @@
 /** Adjusts the setup and workload of a large cluster, so that `check` sees the same effects as in a small cluster. */
 import { finalReadSlots } from '../../sim/client/work/keys.ts';
 import type { ClientSpec, WorkloadSpec } from '../../sim/scenario.ts';
-import { partsOf } from '../../sim/topology/clusterSetup.ts';
+import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 
 /** The largest cluster for which the default clients and the default creation procedure are sufficient. */
@@ -21,7 +21,7 @@ export const formedInTime = (topology: Topology): Topology =>
  * Makes each client write to every shard as often as in a small cluster, since a shard without writes shows no loss.
  */
 export const onEveryShard = (topology: Topology, workload: WorkloadSpec): WorkloadSpec => {
-  const shards = partsOf(topology).flatMap((part) =>
+  const shards = clusterRolesOf(topology).flatMap((part) =>
     part.kind === 'primary' && part.slots.length > 0 ? [part.slots] : [],
   );
   if (shards.length <= SMALL.shards) return workload;

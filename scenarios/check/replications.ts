@@ -1,5 +1,5 @@
 /** Which data node replicates from which primary when a deployment starts. */
-import { partsOf } from '../../sim/topology/clusterSetup.ts';
+import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
 import { dataNodeAt } from '../../sim/importers/services.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../sim/topology/topology.ts';
 
@@ -14,7 +14,7 @@ export const replicationsOf = (topology: Topology): readonly Replication[] => {
   if (cluster !== undefined) {
     const nodeAt = (index: number): ProcessSpec =>
       processes.find(({ name }) => name === cluster.create[index]) as ProcessSpec;
-    return partsOf(topology).flatMap((part, index) =>
+    return clusterRolesOf(topology).flatMap((part, index) =>
       part.kind === 'replica' ? [{ primary: nodeAt(part.primary), replica: nodeAt(index) }] : [],
     );
   }

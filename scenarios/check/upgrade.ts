@@ -5,7 +5,7 @@
 import { type Said, type Sentence, said } from '../../engine/core/said.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { partsOf } from '../../sim/topology/clusterSetup.ts';
+import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
 import { type ProcessSpec, type Topology, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
 import { at, boot, command, power, upgrade } from '../authoring/plan.ts';
 import type { CaseOutcome } from './caseRun.ts';
@@ -120,7 +120,7 @@ const stepsOf = (topology: Topology, primaries: readonly string[]): readonly (st
  */
 const handOver = (topology: Topology, create: readonly string[]): readonly Omit<PlanEntry, 'when'>[] => {
   const when = at(0);
-  const parts = partsOf(topology);
+  const parts = clusterRolesOf(topology);
   const followers = create.flatMap((name, index) => {
     const part = parts[index];
     return part?.kind === 'replica' &&

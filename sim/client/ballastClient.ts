@@ -17,7 +17,7 @@ import {
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { RunSize } from '../net/network.ts';
 import type { Locator } from '../topology/serviceWay.ts';
-import { partsOf, rangeKeys } from '../topology/clusterSetup.ts';
+import { clusterRolesOf, shardHashTags } from '../topology/clusterSetup.ts';
 import { type Topology, directiveOf } from '../topology/topology.ts';
 import { locatedClient } from './locate.ts';
 import type { ServerClient } from './serverClient.ts';
@@ -69,7 +69,7 @@ const grainsPerShard = ({ processes }: Topology, { shards, dataBytes, speeds }: 
 
 /** Generates `count` keys for each shard, spread over its slots. */
 const storedKeys = (topology: Topology, count: number): Bytes[] => {
-  const shards = partsOf(topology).flatMap((part) =>
+  const shards = clusterRolesOf(topology).flatMap((part) =>
     part.kind === 'primary' && part.slots.length > 0 ? [{ slots: part.slots, count: 0 }] : [],
   );
   const keys: Bytes[] = [];
@@ -107,7 +107,7 @@ class BallastClient {
   private dueBytes = 0;
 
   constructor(host: Host, parts: BallastDependencies, keys: Bytes[], grain: Bytes) {
-    const tags = rangeKeys(parts.topology);
+    const tags = shardHashTags(parts.topology);
     this.host = host;
     this.parts = parts;
     this.unsent = keys;

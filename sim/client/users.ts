@@ -4,7 +4,7 @@
  */
 import { type Host, ms } from '../../engine/index.ts';
 import type { ClientSpec, ExpandedScenario } from '../scenario.ts';
-import { clusterPassword, clusterPlaces, partsOf } from '../topology/clusterSetup.ts';
+import { clusterEndpoints, clusterPassword, clusterRolesOf } from '../topology/clusterSetup.ts';
 import { type ClusterCreation, clusterCreator } from './cluster/clusterCreator.ts';
 import type { History } from './history.ts';
 import { type ProbeRecord, probeClient } from './probe.ts';
@@ -111,8 +111,8 @@ export const creatorOf = (
     zone: topology.machines.find(({ name }) => name === first?.machine)?.zone ?? 'operator',
     program: clusterCreator({
       ...callbacks,
-      nodes: clusterPlaces(topology),
-      parts: partsOf(topology),
+      nodes: clusterEndpoints(topology),
+      parts: clusterRolesOf(topology),
       meetsAll: topology.cluster?.meetsAll === true,
       password: clusterPassword(topology),
     }),

@@ -4,8 +4,8 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import type { ClientSpec, ProbeSpec, WorkloadKind, WorkloadSpec } from '../scenario.ts';
-import { type Locator, serviceWay } from '../topology/serviceWay.ts';
-import { clusterPlaces, rangeKeys } from '../topology/clusterSetup.ts';
+import { type Locator, serviceLocator } from '../topology/serviceWay.ts';
+import { clusterEndpoints, shardHashTags } from '../topology/clusterSetup.ts';
 import { type Topology, passwordOf } from '../topology/topology.ts';
 
 /** The default settings of a client. */
@@ -39,7 +39,7 @@ const clientIn = (
 
 /** Returns how clients locate the deployment's server. Throws `ScenarioError` if that cannot be determined. */
 export const locatorOf = (topology: Topology): Locator => {
-  const way = serviceWay(topology);
+  const way = serviceLocator(topology);
   if (way instanceof ScenarioError) throw way;
   return way;
 };
@@ -49,7 +49,7 @@ export const zonesOf = ({ machines }: Topology): readonly string[] => [...new Se
 
 /** Returns the locator for cluster clients: all of the topology's cluster nodes, and their password. */
 export const clusterLocator = (topology: Topology): Locator => {
-  const cluster = { nodes: clusterPlaces(topology) };
+  const cluster = { nodes: clusterEndpoints(topology) };
   const password = topology.processes.map(passwordOf).find((known) => known !== null);
   return password === undefined || password === null ? { cluster } : { cluster, password };
 };
@@ -68,7 +68,7 @@ export const clusterClients = (topology: Topology, zones: readonly string[] = [C
       clientIn(zones, index, kind, { ...locator, keys: KEYS }),
     ),
     probes: zones.flatMap((zone) =>
-      rangeKeys(topology).map((key, range): ProbeSpec => ({
+      shardHashTags(topology).map((key, range): ProbeSpec => ({
         name: `P${range + 1}-${zone}`,
         zone,
         key: `probe:${key}:${zone}`,

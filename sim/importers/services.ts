@@ -3,7 +3,7 @@
  * several without any connection, such as a cache and a queue. A cluster is one service.
  */
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
-import { withOwnProxies } from '../topology/proxies.ts';
+import { withoutUnusedProxies } from '../topology/proxies.ts';
 
 /** Returns the data node with this host (name or address) and port, or null if there is none. */
 export const dataNodeAt = (
@@ -32,7 +32,7 @@ export const servicesOf = (topology: Topology): readonly Topology[] => {
       const watching = watchingOnly(topology, process, primary);
       return watching === null ? [] : [watching];
     });
-    return withOwnProxies({ ...topology, processes: own });
+    return withoutUnusedProxies({ ...topology, processes: own });
   });
 };
 

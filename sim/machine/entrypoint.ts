@@ -11,7 +11,7 @@
 import { type Bytes, type Connection, type Host, type NetError, type Timer, bytes, ms } from '../../engine/index.ts';
 import { type ServerName, parseServerName } from '../client/redisClient.ts';
 import { Sentinels } from '../client/sentinels.ts';
-import { type Container, prepareNodes, rememberNodes } from '../topology/nodeAddresses.ts';
+import { type EntrypointContainer, prepareNodes, rememberNodes } from '../topology/nodeAddresses.ts';
 import { monitoredServer, withMonitored } from '../topology/sentinelDirectives.ts';
 import type { AskSentinels, ProcessSpec } from '../topology/topology.ts';
 import { searchPrimary } from './primarySearch.ts';
@@ -35,7 +35,7 @@ const REPLICAOF = 'replicaof';
 export const runEntrypoint = (
   host: Host,
   spec: ProcessSpec,
-  container: Container,
+  container: EntrypointContainer,
   isPrepared: boolean,
   start: (directives: Directives) => void,
 ): void => {
@@ -81,12 +81,12 @@ const initPod = (
   host: Host,
   spec: ProcessSpec,
   ask: AskSentinels,
-  container: Container,
+  container: EntrypointContainer,
   start: (directives: Directives) => void,
 ): void => {
   const again = (delayMs: number): void =>
     void host.setTimer(ms(delayMs), () => initPod(host, spec, ask, container, start));
-  const script = new HaScript(host, spec, ask, container.served);
+  const script = new HaScript(host, spec, ask, container.routedEndpoints);
   if (spec.kind === 'redis')
     script.init((decision) =>
       decision === 'failed' ? again(INIT_BACKOFF_MS) : start(decidedDirectives(spec, decision)),
@@ -127,7 +127,7 @@ const findPrimary = (
   host: Host,
   spec: ProcessSpec,
   ask: AskSentinels,
-  container: Container,
+  container: EntrypointContainer,
   done: (answer: PrimaryLookup) => void,
 ): void => {
   const starting = {
@@ -146,7 +146,7 @@ const findPrimary = (
 const askPrimary = (
   host: Host,
   ask: AskSentinels,
-  container: Container,
+  container: EntrypointContainer,
   questions: number,
   done: (answer: PrimaryLookup) => void,
 ): void => {
@@ -159,7 +159,7 @@ const askPrimary = (
 const askOnce = (
   host: Host,
   ask: AskSentinels,
-  container: Container,
+  container: EntrypointContainer,
   triesLeft: number,
   done: (answer: PrimaryLookup) => void,
 ): void => {
@@ -168,7 +168,7 @@ const askOnce = (
     if (triesLeft <= 1) done(answer);
     else host.setTimer(ms(ask.pauseMs), () => askOnce(host, ask, container, triesLeft - 1, done));
   };
-  const sentinels = service === undefined ? ask.sentinels : oneOf(host, container.served(ask.sentinels));
+  const sentinels = service === undefined ? ask.sentinels : oneOf(host, container.routedEndpoints(ask.sentinels));
   const sentinelClient = new Sentinels(
     host,
     { name, sentinels, ...(password === null ? {} : { password }) },
@@ -201,7 +201,7 @@ const isOwn = (spec: ProcessSpec, address: Bytes, server: ServerName): boolean =
  * Reads the previous primary from the sentinel's file, as the charts' start scripts do. The file lives as long as the
  * pod.
  */
-const earlierPrimary = (container: Container): ServerName | null => {
+const earlierPrimary = (container: EntrypointContainer): ServerName | null => {
   const [, host, port] = /^sentinel monitor \S+ (\S+) (\d+)/m.exec(container.sentinelConf() ?? '') ?? [];
   return host === undefined ? null : parseServerName(`${host}:${port}`);
 };

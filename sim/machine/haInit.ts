@@ -16,7 +16,7 @@ import { Operator } from '../client/operator.ts';
 import { type ServerName, parseServerName } from '../client/redisClient.ts';
 import { Sentinels } from '../client/sentinels.ts';
 import { renderMessage } from '../text/phrase.ts';
-import type { Container } from '../topology/nodeAddresses.ts';
+import type { EntrypointContainer } from '../topology/nodeAddresses.ts';
 import { type AskSentinels, type ProcessSpec, passwordOf } from '../topology/topology.ts';
 
 /** The pause after each attempt that fails. */
@@ -37,11 +37,11 @@ export class HaScript {
   private readonly host: Host;
   private readonly spec: ProcessSpec;
   private readonly ask: AskSentinels;
-  private readonly served: Container['served'];
+  private readonly served: EntrypointContainer['routedEndpoints'];
   private readonly client: Operator = new Operator();
 
   /** Creates the script for the pod whose data node is `spec`. */
-  constructor(host: Host, spec: ProcessSpec, ask: AskSentinels, served: Container['served']) {
+  constructor(host: Host, spec: ProcessSpec, ask: AskSentinels, served: EntrypointContainer['routedEndpoints']) {
     this.host = host;
     this.spec = spec;
     this.ask = ask;

@@ -10,7 +10,7 @@ import { type Host, bytes, ms } from '../../engine/index.ts';
 import { authGreetings, roleGreeting } from '../client/greetings.ts';
 import { RedisClient, type ServerName, parseServerName } from '../client/redisClient.ts';
 import { Sentinels } from '../client/sentinels.ts';
-import type { Container } from '../topology/nodeAddresses.ts';
+import type { EntrypointContainer } from '../topology/nodeAddresses.ts';
 import { type AskSentinels, type AskedServers, type ProcessSpec, directiveOf } from '../topology/topology.ts';
 import { CONFIG_FILE } from './configFile.ts';
 
@@ -20,7 +20,7 @@ const ROLE_TIMEOUT_MS = 3000;
 export interface StartContext {
   readonly host: Host;
   readonly spec: ProcessSpec;
-  readonly container: Container;
+  readonly container: EntrypointContainer;
   readonly ask: AskSentinels;
   isOwn(server: ServerName): boolean;
 }

@@ -26,7 +26,7 @@ import {
 import { said } from '../../engine/core/said.ts';
 import { runEntrypoint } from './entrypoint.ts';
 import { withNodesFileInData } from '../topology/lostFiles.ts';
-import type { Container } from '../topology/nodeAddresses.ts';
+import type { EntrypointContainer } from '../topology/nodeAddresses.ts';
 import { type ProcessSpec, VERSION_DEFAULT, configFileOf } from '../topology/topology.ts';
 import { CONFIG_FILE, configPolicyAt, configText, prepareConfigFile, writeAtStart } from './configFile.ts';
 import { firstTickMsOf } from './timers.ts';
@@ -83,7 +83,7 @@ const UNPROTECTED: Directive = { name: bytes('protected-mode'), values: [bytes('
 type Directives = ProcessSpec['directives'];
 
 /** What the platform knows when a container starts. */
-export interface Platform extends Pick<Container, 'addressOf' | 'served'> {
+export interface Platform extends Pick<EntrypointContainer, 'addressOf' | 'routedEndpoints'> {
   /** Returns the process's specification as its start script would configure it now. */
   configured(): ProcessSpec;
   /** Whether the process was added to a running deployment. If so, its first start behaves like a restart. */
@@ -130,10 +130,10 @@ export const serverProgram = (
     }
     const isPrepared = isFirst || (configFileOf(spec) === 'ofPod' && !process.isNewPod && !process.isInInit);
     process.isInInit = spec.entrypoint?.ask?.forcesFailover === true;
-    const container: Container = {
+    const container: EntrypointContainer = {
       address: process.machine.address,
       addressOf: platform.addressOf,
-      served: platform.served,
+      routedEndpoints: platform.routedEndpoints,
       read: (file) => process.directory.find(file)?.content.read() ?? null,
       write: (file, text) => writeAtStart(process.directory, file, text),
       serverConf: () =>

@@ -11,7 +11,7 @@
 import { type Host, roleOfWord } from '../../engine/index.ts';
 import type { ServerName } from '../client/redisClient.ts';
 import { LOOPBACK } from '../net/netStack.ts';
-import type { Container } from '../topology/nodeAddresses.ts';
+import type { EntrypointContainer } from '../topology/nodeAddresses.ts';
 import type { Sidecar } from '../topology/platform.ts';
 import { type AskSentinels, type ProcessSpec, directiveOf, passwordOf } from '../topology/topology.ts';
 import { CONFIG_FILE, configText, writeAtStart } from './configFile.ts';
@@ -20,7 +20,12 @@ import type { SimProcess } from './simProcess.ts';
 import { phrase } from '../text/phrase.ts';
 
 /** Starts the pod's sidecar, if it has one. It runs on the kubelet's Host, so it exits with the pod, not the server. */
-export const startSidecar = (host: Host, process: SimProcess, spec: ProcessSpec, served: Container['served']): void => {
+export const startSidecar = (
+  host: Host,
+  process: SimProcess,
+  spec: ProcessSpec,
+  served: EntrypointContainer['routedEndpoints'],
+): void => {
   const { sidecar, entrypoint } = spec;
   const ask = entrypoint?.ask ?? null;
   if (sidecar !== undefined && ask !== null) new SplitBrainSidecar(host, process, spec, sidecar, ask, served).start();
@@ -40,7 +45,7 @@ class SplitBrainSidecar {
     spec: ProcessSpec,
     settings: Sidecar,
     ask: AskSentinels,
-    served: Container['served'],
+    served: EntrypointContainer['routedEndpoints'],
   ) {
     this.host = host;
     this.process = process;

@@ -19,7 +19,7 @@ import { withPrimary } from '../machine/entrypoint.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { DnsServer } from '../net/names.ts';
 import type { EndpointInterruption, ManagedReport } from '../report.ts';
-import { MANAGED_NAME, type Managed } from '../topology/managed.ts';
+import { MANAGED_NAME, type ManagedServiceSpec } from '../topology/managed.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../topology/topology.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 
@@ -29,7 +29,7 @@ const NOTICED_MS = 110;
 
 /** The parts of the simulation that the managed service depends on. */
 export interface ManagedWorld {
-  readonly topology: Topology & { readonly managed: Managed };
+  readonly topology: Topology & { readonly managed: ManagedServiceSpec };
   readonly names: DnsServer;
   readonly views: readonly NodeView[];
   /** The node that a replica replicates from. */

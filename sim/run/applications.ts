@@ -14,7 +14,7 @@ import type { SimProcess } from '../machine/simProcess.ts';
 import { QuantileTable } from '../random/quantiles.ts';
 import type { AppReport } from '../report.ts';
 import type { WriteKind } from '../scenario.ts';
-import { serviceWay } from '../topology/serviceWay.ts';
+import { serviceLocator } from '../topology/serviceWay.ts';
 import type { OwnKey, OwnWorkload, WorkloadFactory } from './own.ts';
 import type { AppWorkload } from '../app/appHost.ts';
 import type { RunOptions } from './run.ts';
@@ -110,7 +110,7 @@ export class Applications {
         always,
         sometimes,
         every: (host, periodMs, tick) => every(host, recorder, periodMs, tick),
-        connect: (host, { to = serviceWay(scenario.topology), timeoutMs } = {}) => {
+        connect: (host, { to = serviceLocator(scenario.topology), timeoutMs } = {}) => {
           if (to instanceof ScenarioError) throw to;
           return customClient(host, { name: made.name, recorder, wrote }, to, timeoutMs);
         },

@@ -14,7 +14,7 @@ import { NO_SERVING_PRIMARY, type Serving, servedByOne, servedByRanges } from '.
 import { adminProgram, type AdminTask } from '../client/cluster/clusterAdmin.ts';
 import { finalReadKeys } from '../client/work/keys.ts';
 import { isWriter } from '../client/workload.ts';
-import { type Locator, serviceWay } from '../topology/serviceWay.ts';
+import { type Locator, serviceLocator } from '../topology/serviceWay.ts';
 import { clusterPassword } from '../topology/clusterSetup.ts';
 import { directiveOf } from '../topology/topology.ts';
 import { type Inspection, inspectionScripts, isInspected, newInspection, passwordsOf } from './inspection.ts';
@@ -64,7 +64,7 @@ export const readBack = (world: World): FinalReadResult => {
   const result = newFinalRead();
   const clients = world.scenario.workload.clients.filter(isWriter);
   // Custom workloads declare no connection method, so fall back to the method that fits the deployment.
-  const way = clients[0] ?? world.scenario.workload.probes[0] ?? serviceWay(world.scenario.topology);
+  const way = clients[0] ?? world.scenario.workload.probes[0] ?? serviceLocator(world.scenario.topology);
   if (way instanceof ScenarioError) return result;
   const believed =
     world.observers.watch.primary((way.sentinel ?? way.sentinelOnce)?.name) ??

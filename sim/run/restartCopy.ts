@@ -58,7 +58,7 @@ export const restartCopy = (world: World, { view, data, files }: AofCopy): Resta
       binaries: world.binaries,
       configured: () => spec,
       addressOf: () => null,
-      served: (places) => places,
+      routedEndpoints: (places) => places,
     }),
   });
   server.version = original.version;

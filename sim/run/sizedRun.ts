@@ -19,7 +19,7 @@ import type { ExpandedScenario } from '../scenario.ts';
 import { phrase } from '../text/phrase.ts';
 import { KIND } from '../time/kinds.ts';
 import { ClosureEvent } from '../time/simEvent.ts';
-import { serviceWay } from '../topology/serviceWay.ts';
+import { serviceLocator } from '../topology/serviceWay.ts';
 import { sizeModelIn } from '../topology/size.ts';
 import { sizeProblem } from '../topology/sizeProblem.ts';
 import type { World } from './world.ts';
@@ -76,7 +76,7 @@ export class SizedRun {
   get client(): ClientProgram {
     const { world, size, phases, filling } = this;
     const { topology, workload } = world.scenario;
-    const way = serviceWay(topology);
+    const way = serviceLocator(topology);
     const first = workload.probes[0] ?? workload.clients[0];
     const locator = way instanceof ScenarioError ? (first ?? way) : way;
     if (locator instanceof ScenarioError) throw locator;

@@ -8,7 +8,7 @@
 import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import { type SentinelView, primaryReportedBy } from '../verify/views/sentinelView.ts';
-import { nodeTimeouts, partsOf } from '../topology/clusterSetup.ts';
+import { clusterRolesOf, nodeTimeouts } from '../topology/clusterSetup.ts';
 import { maxmemoryOf } from '../topology/memorySizes.ts';
 import { type Topology, directiveOf, downAfterMsOf } from '../topology/topology.ts';
 import type { World } from './world.ts';
@@ -34,7 +34,7 @@ export const steadyState = (world: World): (() => boolean) => {
     return () => false;
   const detectionMs = detectionMsOf(topology);
   const quietMs = QUIET_MS + proxiesNoticeWithinMs(topology);
-  const shards = Math.max(1, partsOf(topology).filter(({ kind }) => kind === 'primary').length);
+  const shards = Math.max(1, clusterRolesOf(topology).filter(({ kind }) => kind === 'primary').length);
   return () => {
     const { kernel, observers, views, sentinels, plan } = world;
     const isQuietSince = (at: number, ms: number): boolean => kernel.now - at >= ms * MICROS_PER_MS;

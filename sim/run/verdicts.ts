@@ -21,7 +21,7 @@ import { type SimProcess, endedByPlatform } from '../machine/simProcess.ts';
 import { type Phrase, type Wording, joinMessages, phrase } from '../text/phrase.ts';
 import type { LedgerReport, StrikeReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
-import { wrongWay } from '../topology/serviceWay.ts';
+import { locatorProblem } from '../topology/serviceWay.ts';
 import { adjustForRealServers, ledgerFromFinalRead } from './realVerdicts.ts';
 import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -137,7 +137,7 @@ const noBugs = ({ acknowledged, bugs, lost, unknown, lostWrites }: LedgerReport)
 const whyUnserved = ({ scenario, clusterWaitsFor }: World, read: FinalReadResult): Wording | null => {
   const { topology, workload } = scenario;
   const wrong = [...workload.clients, ...workload.probes]
-    .map((client) => wrongWay(topology, client))
+    .map((client) => locatorProblem(topology, client))
     .find((why) => why !== null);
   if (clusterWaitsFor !== null) return phrase('service.neverMade', { why: wrong ?? clusterWaitsFor });
   if (wrong !== undefined) return wrong;

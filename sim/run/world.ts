@@ -365,7 +365,7 @@ export class World {
                   ? (this.managed?.configured(given) ?? given)
                   : withoutOperatorSettings(operator, given);
               },
-              served: (places) => this.pods.served(places),
+              routedEndpoints: (places) => this.pods.served(places),
               addressOf: (name, whileRunning) => this.addressOf(name, whileRunning),
             }),
       onExit: (ended, end) => this.ended(ended, end),

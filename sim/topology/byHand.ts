@@ -11,7 +11,7 @@ import { said } from '../../engine/core/said.ts';
 import type { ValidationContext } from '../schema/field.ts';
 import { unknownName } from '../text/nearest.ts';
 import { addressAt } from './addresses.ts';
-import { clusterParts } from './clusterSetup.ts';
+import { assignClusterRoles } from './clusterSetup.ts';
 import {
   DOWN_AFTER_MS_DEFAULT,
   FAILOVER_TIMEOUT_MS_DEFAULT,
@@ -28,7 +28,7 @@ import {
   directiveOf,
   isClusterNode,
 } from './topology.ts';
-import { type WrittenProxy, proxiesByHand } from './writtenProxies.ts';
+import { type WrittenProxy, expandProxies } from './writtenProxies.ts';
 
 const PORT = 6379;
 const ZONE = 'zone-a';
@@ -60,32 +60,32 @@ export interface WrittenTopology extends Omit<Topology, 'machines' | 'processes'
 }
 
 /** A process whose machine and port are filled in. */
-type Placed = WrittenProcess & Pick<ProcessSpec, 'machine' | 'port'>;
+type PlacedProcess = WrittenProcess & Pick<ProcessSpec, 'machine' | 'port'>;
 
-export const topologyByHand = (written: WrittenTopology, place: ValidationContext): Topology => {
+export const expandTopology = (written: WrittenTopology, place: ValidationContext): Topology => {
   const { name, machines: _machines, processes: _processes, proxies = [], cluster, watch, ...rest } = written;
-  const placed = written.processes.map((process): Placed => ({
+  const placed = written.processes.map((process): PlacedProcess => ({
     ...process,
     machine: process.machine ?? process.name,
     port: process.port ?? (process.kind === 'sentinel' ? SENTINEL_PORT : PORT),
   }));
   checkDistinct(written.machines ?? [], 'machines', place);
   checkDistinct(placed, 'processes', place);
-  const machines = addressed([...(written.machines ?? []), ...impliedMachines(written)], place);
-  checkPlaces(machines, placed, place);
+  const machines = assignAddresses([...(written.machines ?? []), ...impliedMachines(written)], place);
+  checkPlacement(machines, placed, place);
   const create =
     cluster?.create ??
     (cluster === undefined ? [] : placed.filter(({ kind }) => kind === 'redis').map(({ name }) => name));
   const nodes = placed.map((process, index) =>
-    dataNode(process, { placed, machines, isMember: create.includes(process.name) }, index, place),
+    expandDataNode(process, { placed, machines, isMember: create.includes(process.name) }, index, place),
   );
-  const watched = watchedIn(nodes, machines);
+  const watched = monitoredPrimaries(nodes, machines);
   const sentinels = nodes.filter(({ kind }) => kind === 'sentinel').length;
   const processes = nodes.map((process): ProcessSpec => {
     const { follows: _follows, zone: _zone, ...spec } = process;
     return {
       ...spec,
-      directives: process.directives ?? watching(process.port, watched, sentinels, watch),
+      directives: process.directives ?? monitorDirectives(process.port, watched, sentinels, watch),
       origin: process.origin ?? `${written.name}: ${process.name}`,
     };
   });
@@ -95,8 +95,8 @@ export const topologyByHand = (written: WrittenTopology, place: ValidationContex
     name,
     machines,
     processes,
-    ...(proxies.length === 0 ? {} : { proxies: proxiesByHand(proxies, { name, machines, processes }, place) }),
-    ...(cluster === undefined ? {} : { cluster: clusterOf({ ...cluster, create }, processes, place) }),
+    ...(proxies.length === 0 ? {} : { proxies: expandProxies(proxies, { name, machines, processes }, place) }),
+    ...(cluster === undefined ? {} : { cluster: checkCluster({ ...cluster, create }, processes, place) }),
     ...rest,
   };
 };
@@ -126,7 +126,10 @@ const impliedMachines = ({ machines, processes, proxies = [] }: WrittenTopology)
   });
 };
 
-const addressed = (machines: readonly WrittenMachine[], { reject }: ValidationContext): readonly MachineSpec[] => {
+const assignAddresses = (
+  machines: readonly WrittenMachine[],
+  { reject }: ValidationContext,
+): readonly MachineSpec[] => {
   const taken = new Set<string>();
   for (const [index, { address }] of machines.entries()) {
     if (address === undefined) continue;
@@ -141,9 +144,9 @@ const addressed = (machines: readonly WrittenMachine[], { reject }: ValidationCo
   });
 };
 
-const checkPlaces = (
+const checkPlacement = (
   machines: readonly MachineSpec[],
-  processes: readonly Placed[],
+  processes: readonly PlacedProcess[],
   { reject }: ValidationContext,
 ): void => {
   const ports = new Set<string>();
@@ -169,20 +172,20 @@ const checkPlaces = (
   }
 };
 
-interface Surroundings {
-  readonly placed: readonly Placed[];
+interface DataNodeContext {
+  readonly placed: readonly PlacedProcess[];
   readonly machines: readonly MachineSpec[];
   /** Whether the process is one of the nodes from which the cluster is created. */
   readonly isMember: boolean;
 }
 
 /** Adds the directives that a data node's other fields imply. Sentinels are returned unchanged. */
-const dataNode = (
-  process: Placed,
-  { placed, machines, isMember }: Surroundings,
+const expandDataNode = (
+  process: PlacedProcess,
+  { placed, machines, isMember }: DataNodeContext,
   index: number,
   { reject }: ValidationContext,
-): Placed => {
+): PlacedProcess => {
   const { kind, port, follows, directives = [] } = process;
   if (kind === 'sentinel') return process;
   const has = (name: string): boolean => directiveOf({ directives }, name) !== null;
@@ -203,13 +206,17 @@ const dataNode = (
       ...(port === PORT || has('port') ? [] : [['port', String(port)]]),
       ...(!isMember || has('cluster-enabled') ? [] : [['cluster-enabled', 'yes']]),
       ...directives,
-      ...(primary === undefined ? [] : followLines(primary, machines, has('masterauth'))),
+      ...(primary === undefined ? [] : replicaDirectives(primary, machines, has('masterauth'))),
     ],
   };
 };
 
 /** Returns a replica's `replicaof` directive, with `masterauth` if it still needs the primary's password. */
-const followLines = (primary: Placed, machines: readonly MachineSpec[], knowsPassword: boolean): Directives => {
+const replicaDirectives = (
+  primary: PlacedProcess,
+  machines: readonly MachineSpec[],
+  knowsPassword: boolean,
+): Directives => {
   const [password] = directiveOf({ directives: primary.directives ?? [] }, 'requirepass') ?? [];
   return [
     ...(password === undefined || knowsPassword ? [] : [['masterauth', password]]),
@@ -217,13 +224,16 @@ const followLines = (primary: Placed, machines: readonly MachineSpec[], knowsPas
   ];
 };
 
-const addressOf = ({ machine }: Placed, machines: readonly MachineSpec[]): string =>
+const addressOf = ({ machine }: PlacedProcess, machines: readonly MachineSpec[]): string =>
   machines.find(({ name }) => name === machine)?.address ?? machine;
 
-type Watched = Pick<SentinelConfiguration, 'primaryName' | 'primaryHost' | 'primaryPort' | 'primaryPassword'>;
+type MonitoredPrimary = Pick<SentinelConfiguration, 'primaryName' | 'primaryHost' | 'primaryPort' | 'primaryPassword'>;
 
 /** Returns the name, address and password of every primary, for sentinels without directives to monitor. */
-const watchedIn = (processes: readonly Placed[], machines: readonly MachineSpec[]): readonly Watched[] =>
+const monitoredPrimaries = (
+  processes: readonly PlacedProcess[],
+  machines: readonly MachineSpec[],
+): readonly MonitoredPrimary[] =>
   processes.flatMap((process) => {
     const { kind, name, port, directives = [] } = process;
     return kind === 'sentinel' || directiveOf({ directives }, 'replicaof') !== null
@@ -238,9 +248,9 @@ const watchedIn = (processes: readonly Placed[], machines: readonly MachineSpec[
         ];
   });
 
-const watching = (
+const monitorDirectives = (
   port: number,
-  watched: readonly Watched[],
+  watched: readonly MonitoredPrimary[],
   sentinels: number,
   watch: WrittenTopology['watch'] = {},
 ): Directives =>
@@ -263,7 +273,7 @@ const watching = (
  * Validates a cluster setup. Nodes may share a machine only if their roles are explicit, because redis-cli would
  * otherwise reassign replicas.
  */
-const clusterOf = (
+const checkCluster = (
   cluster: ClusterSetup,
   processes: readonly ProcessSpec[],
   { reject }: ValidationContext,
@@ -282,10 +292,10 @@ const clusterOf = (
       );
     seen.add(place);
   }
-  if (parts !== undefined) checkParts(parts, create.length, reject);
+  if (parts !== undefined) checkClusterRoles(parts, create.length, reject);
   else {
     try {
-      clusterParts(create.length, replicas);
+      assignClusterRoles(create.length, replicas);
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       reject('cluster', error.said);
@@ -295,7 +305,7 @@ const clusterOf = (
 };
 
 /** Checks that each node has a role, that no slot is assigned twice, and that each replica refers to a primary. */
-const checkParts = (parts: readonly ClusterPart[], nodes: number, wrong: ValidationContext['reject']): void => {
+const checkClusterRoles = (parts: readonly ClusterPart[], nodes: number, wrong: ValidationContext['reject']): void => {
   if (parts.length !== nodes) wrong('cluster.parts', said`must have ${nodes} {0|item|items}, one for each node`);
   const taken = new Uint8Array(SLOTS);
   for (const [index, part] of parts.entries()) {

@@ -24,33 +24,33 @@ export const CLUSTER_PRIMARIES_MIN = 3;
 const NODE_TIMEOUT_MS_DEFAULT = 15_000;
 
 /** Returns the roles and slots of the cluster's nodes, in order. Empty if the topology creates no cluster. */
-export const partsOf = ({ cluster }: Topology): readonly ClusterPart[] =>
-  cluster === undefined ? [] : (cluster.parts ?? clusterParts(cluster.create.length, cluster.replicas));
+export const clusterRolesOf = ({ cluster }: Topology): readonly ClusterPart[] =>
+  cluster === undefined ? [] : (cluster.parts ?? assignClusterRoles(cluster.create.length, cluster.replicas));
 
 /**
  * Adds explicit roles if cluster nodes share a machine, because redis-cli would otherwise reassign replicas. Throws
  * `ScenarioError` if the replicas could not authenticate with their primaries.
  */
-export const withParts = (cluster: ClusterSetup, processes: readonly ProcessSpec[]): ClusterSetup => {
-  const closed = processes.find(
+export const withClusterRoles = (cluster: ClusterSetup, processes: readonly ProcessSpec[]): ClusterSetup => {
+  const withoutPrimaryAuth = processes.find(
     (process) =>
       cluster.replicas > 0 &&
       cluster.create.includes(process.name) &&
       passwordOf(process) !== null &&
       directiveOf(process, 'masterauth') === null,
   );
-  if (closed !== undefined)
+  if (withoutPrimaryAuth !== undefined)
     throw new ScenarioError(
-      said`${closed.origin}: has a password but no masterauth, so the cluster's replicas could not authenticate with their primaries`,
+      said`${withoutPrimaryAuth.origin}: has a password but no masterauth, so the cluster's replicas could not authenticate with their primaries`,
     );
   const machines = new Set(processes.filter(({ name }) => cluster.create.includes(name)).map(({ machine }) => machine));
   return machines.size === cluster.create.length
     ? cluster
-    : { ...cluster, parts: clusterParts(cluster.create.length, cluster.replicas) };
+    : { ...cluster, parts: assignClusterRoles(cluster.create.length, cluster.replicas) };
 };
 
 /** Returns the role and slots of each node of a new cluster. Throws `ScenarioError` if there are too few nodes. */
-export const clusterParts = (nodes: number, replicas: number): readonly ClusterPart[] => {
+export const assignClusterRoles = (nodes: number, replicas: number): readonly ClusterPart[] => {
   const primaries = Math.floor(nodes / (replicas + 1));
   if (primaries < 1)
     throw new ScenarioError(
@@ -63,9 +63,9 @@ export const clusterParts = (nodes: number, replicas: number): readonly ClusterP
   const first = others.shift();
   if (first !== undefined) others.push(first);
   // Each primary gets its replicas in turn. Spare nodes are assigned in a second round.
-  for (const [place, node] of others.entries()) {
+  for (const [position, node] of others.entries()) {
     const primary =
-      place < primaries * replicas ? Math.floor(place / replicas) : (place - primaries * replicas) % primaries;
+      position < primaries * replicas ? Math.floor(position / replicas) : (position - primaries * replicas) % primaries;
     parts[node] = { kind: 'replica', primary };
   }
   return parts;
@@ -74,8 +74,8 @@ export const clusterParts = (nodes: number, replicas: number): readonly ClusterP
 /** Returns the slot range of the primary at `index`. Slots are divided equally, with rounded boundaries. */
 const rangeOf = (index: number, primaries: number): ClusterPart => {
   const share = SLOTS / primaries;
-  const endOf = (place: number): number =>
-    place === primaries - 1 ? SLOTS - 1 : Math.floor(place * share + share - 1 + 0.5);
+  const endOf = (position: number): number =>
+    position === primaries - 1 ? SLOTS - 1 : Math.floor(position * share + share - 1 + 0.5);
   return { kind: 'primary', slots: [{ first: index === 0 ? 0 : endOf(index - 1) + 1, last: endOf(index) }] };
 };
 
@@ -83,9 +83,9 @@ const rangeOf = (index: number, primaries: number): ClusterPart => {
  * Returns a hash tag (`{0}`, `{1}`, …) for each primary that has slots in the new cluster. Keys with that tag belong to
  * that primary.
  */
-export const rangeKeys = (topology: Topology): readonly string[] => {
+export const shardHashTags = (topology: Topology): readonly string[] => {
   const tags: string[] = [];
-  for (const part of partsOf(topology)) {
+  for (const part of clusterRolesOf(topology)) {
     if (part.kind !== 'primary' || part.slots.length === 0) continue;
     let tag = 0;
     while (!isIn(keySlot(bytes(`{${tag}}`)), part.slots)) tag++;
@@ -98,7 +98,7 @@ const isIn = (slot: number, ranges: readonly SlotRange[]): boolean =>
   ranges.some(({ first, last }) => slot >= first && slot <= last);
 
 /** Returns the `host:port` of the nodes from which the cluster is created. Empty if the topology creates no cluster. */
-export const clusterPlaces = ({ cluster, processes }: Topology): readonly string[] =>
+export const clusterEndpoints = ({ cluster, processes }: Topology): readonly string[] =>
   (cluster?.create ?? []).map((name) => {
     const process = processes.find((one) => one.name === name);
     if (process === undefined)

@@ -2,25 +2,30 @@
 import { configName } from '../../engine/index.ts';
 import type { ProcessSpec } from './topology.ts';
 
-export type Words = readonly string[];
+export type DirectiveArgs = readonly string[];
 
 /** Applies `edit` to the directives of a process, and to those of its next definition (`next`). */
-export const editLines = (process: ProcessSpec, edit: (lines: readonly Words[]) => readonly Words[]): ProcessSpec => ({
+export const editLines = (
+  process: ProcessSpec,
+  edit: (lines: readonly DirectiveArgs[]) => readonly DirectiveArgs[],
+): ProcessSpec => ({
   ...process,
   directives: edit(process.directives),
   ...(process.next === undefined ? {} : { next: { ...process.next, directives: edit(process.next.directives) } }),
 });
 
-const beginsWith = ([name = '', ...rest]: Words, [wanted = '', ...others]: Words): boolean =>
+const beginsWith = ([name = '', ...rest]: DirectiveArgs, [wanted = '', ...others]: DirectiveArgs): boolean =>
   configName(name.toLowerCase()) === configName(wanted) &&
   others.every((word, index) => rest[index]?.toLowerCase() === word.toLowerCase());
 
 /** Returns the last directive that begins with `start`. As in a configuration file, the last one takes effect. */
-export const lineOf = ({ directives }: Pick<ProcessSpec, 'directives'>, start: Words): Words | undefined =>
-  directives.findLast((words) => beginsWith(words, start));
+export const lineOf = (
+  { directives }: Pick<ProcessSpec, 'directives'>,
+  start: DirectiveArgs,
+): DirectiveArgs | undefined => directives.findLast((words) => beginsWith(words, start));
 
 /** Sets a directive. An existing directive is replaced in position, since some directives must precede others. */
-export const withDirective = (process: ProcessSpec, start: Words, values: Words): ProcessSpec =>
+export const withDirective = (process: ProcessSpec, start: DirectiveArgs, values: DirectiveArgs): ProcessSpec =>
   editLines(process, (lines) => {
     const index = lines.findLastIndex((words) => beginsWith(words, start));
     return index < 0 ? [...lines, [...start, ...values]] : lines.with(index, [...start, ...values]);

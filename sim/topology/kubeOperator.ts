@@ -55,11 +55,11 @@ const GRACE_MS = 30_000;
 const HEADROOM_MS = 10_000;
 
 /** Kubernetes' default probe timing. */
-const USUAL = { delayMs: 0, everyMs: 10_000, timeoutMs: 1000, failures: 3, successes: 1 } as const;
-const LATE = { ...USUAL, delayMs: 30_000, timeoutMs: 5000 } as const;
+const DEFAULT_PROBE_TIMING = { delayMs: 0, everyMs: 10_000, timeoutMs: 1000, failures: 3, successes: 1 } as const;
+const DELAYED_PROBE_TIMING = { ...DEFAULT_PROBE_TIMING, delayMs: 30_000, timeoutMs: 5000 } as const;
 
 /** The probe that OT-CONTAINER-KIT's operator uses for both liveness and readiness. */
-export const PONG_PROBE: HealthProbe = { ...USUAL, asks: [{ command: ['PING'], wants: ['PONG'] }] };
+export const PONG_PROBE: HealthProbe = { ...DEFAULT_PROBE_TIMING, asks: [{ command: ['PING'], wants: ['PONG'] }] };
 
 /** Returns the probes of a RedisFailover's containers. `primaryName` is the name that its sentinels monitor. */
 export const failoverProbes = (
@@ -68,9 +68,9 @@ export const failoverProbes = (
 ): Required<Pick<HealthProbes, 'liveness' | 'readiness'>> =>
   kind === 'redis'
     ? {
-        liveness: { ...LATE, everyMs: 15_000, failures: 6, asks: PONG_PROBE.asks },
+        liveness: { ...DELAYED_PROBE_TIMING, everyMs: 15_000, failures: 6, asks: PONG_PROBE.asks },
         readiness: {
-          ...LATE,
+          ...DELAYED_PROBE_TIMING,
           asks: [
             {
               command: ['INFO', 'replication'],
@@ -81,9 +81,9 @@ export const failoverProbes = (
         },
       }
     : {
-        liveness: { ...LATE, asks: PONG_PROBE.asks },
+        liveness: { ...DELAYED_PROBE_TIMING, asks: PONG_PROBE.asks },
         readiness: {
-          ...LATE,
+          ...DELAYED_PROBE_TIMING,
           asks: [
             {
               command: ['SENTINEL', SENTINEL_COMMAND.primaryAddress, primaryName],
@@ -150,15 +150,15 @@ const containerOf = (
   if (service === undefined || resource === 'RedisSentinel') return { ...file, entrypoint };
   // The hook knows only the password of its own server.
   const { password } = service;
-  const asked = {
+  const sentinelAccess = {
     sentinels: service.sentinels,
     primaryName: service.name,
     ...(!isFailover && password === passwordOf(process) ? { password } : {}),
   };
   const preStop: PreStop = {
     failover: isFailover
-      ? { script: 'sleep', ...asked, waitMs: 31_000 }
-      : { script: 'demotion', ...asked, waitMs: Math.max(MS_PER_SECOND, graceMs - HEADROOM_MS) },
+      ? { script: 'sleep', ...sentinelAccess, waitMs: 31_000 }
+      : { script: 'demotion', ...sentinelAccess, waitMs: Math.max(MS_PER_SECOND, graceMs - HEADROOM_MS) },
   };
   return { ...file, entrypoint, preStop };
 };

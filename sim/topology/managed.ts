@@ -9,14 +9,14 @@ import { name, whole } from '../schema/parameters.ts';
 import { type Topology, directiveOf } from './topology.ts';
 
 /** A managed service with one endpoint. It manages a primary and its replicas. */
-export interface Managed {
+export interface ManagedServiceSpec {
   /** The DNS name that clients connect to. */
   readonly endpoint: string;
   /** The assumed time from the loss of the primary until the endpoint resolves to a new primary. */
   readonly delayMs: number;
 }
 
-export const MANAGED_DEFAULT: Managed = { endpoint: 'primary-endpoint', delayMs: 5000 };
+export const MANAGED_DEFAULT: ManagedServiceSpec = { endpoint: 'primary-endpoint', delayMs: 5000 };
 
 /** The name of the service's process and machine. */
 export const MANAGED_NAME = 'managed-service';
@@ -24,7 +24,7 @@ export const MANAGED_NAME = 'managed-service';
 const FAILOVER_DELAY_MS_MAX = 600_000;
 
 /** The field `managed` of a topology. */
-export const MANAGED: ObjectField = object<Managed>(
+export const MANAGED: ObjectField = object<ManagedServiceSpec>(
   'Managed',
   'a managed service: one endpoint, which it moves to a replica when the primary is lost',
   {
@@ -54,7 +54,7 @@ export const checkManaged = (topology: Topology, { reject }: ValidationContext):
 };
 
 /** The `host:port` that clients connect to; null if the deployment is not managed. */
-export const endpointPlace = ({ managed, processes: [first] }: Topology): string | null =>
+export const managedEndpoint = ({ managed, processes: [first] }: Topology): string | null =>
   managed === undefined || first === undefined ? null : `${managed.endpoint}:${first.port}`;
 
 /** Returns the topology with a different failover delay. Throws `ConfigError` if it is not a managed service. */

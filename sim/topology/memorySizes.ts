@@ -53,11 +53,15 @@ export const quantityBytes = (text: string): number | null => {
   );
 };
 
-/** Validates and caps a memory limit parsed from `text`. `wrong` creates an error with the source location. */
-export const checkMemory = (text: string, size: number | null, wrong: (message: Sentence) => ScenarioError): number => {
-  if (size === null) throw wrong(said`'${text}' is not a valid memory size`);
+/** Validates and caps a memory limit parsed from `text`. `createError` creates an error with the source location. */
+export const checkMemory = (
+  text: string,
+  size: number | null,
+  createError: (message: Sentence) => ScenarioError,
+): number => {
+  if (size === null) throw createError(said`'${text}' is not a valid memory size`);
   if (size < LIMIT_BYTES_MIN)
-    throw wrong(said`'${text}' is ${size} {1|byte|bytes}, but a container needs at least 6 MB to start`);
+    throw createError(said`'${text}' is ${size} {1|byte|bytes}, but a container needs at least 6 MB to start`);
   return Math.min(size, LIMIT_BYTES_MAX);
 };
 

@@ -11,7 +11,7 @@ import { type Bytes, EMPTY, type Host, bytes, ms } from '../../engine/index.ts';
 import type { NodeNames } from './topology.ts';
 
 /** An entrypoint's access to the container in which it runs. */
-export interface Container {
+export interface EntrypointContainer {
   /** The machine's current address. */
   readonly address: Bytes;
   /** Reads a file in the data directory. Returns null if it does not exist. */
@@ -27,7 +27,7 @@ export interface Container {
   /** Resolves a container's name, or returns null. With `whileRunning`, only names of running containers resolve. */
   addressOf(name: string, whileRunning: boolean): Bytes | null;
   /** Returns the given `host:port` endpoints to which a platform Service currently routes connections. */
-  served(places: readonly string[]): readonly string[];
+  routedEndpoints(endpoints: readonly string[]): readonly string[];
 }
 
 const NODES_FILE = bytes('nodes.conf');
@@ -35,16 +35,16 @@ const NODES_FILE = bytes('nodes.conf');
 const KNOWN_FILE = bytes('nodes.sh');
 
 /** Records the addresses of all nodes at the first start, when all names resolve and nodes.conf needs no update. */
-export const rememberNodes = (container: Container, { names }: NodeNames): void =>
-  remember(container, new Map(names.map((name) => [name, container.addressOf(name, false) ?? EMPTY])));
+export const rememberNodes = (container: EntrypointContainer, { names }: NodeNames): void =>
+  saveAddresses(container, new Map(names.map((name) => [name, container.addressOf(name, false) ?? EMPTY])));
 
 /** Waits until all node names resolve, updates nodes.conf and calls `done`. Exits with status 1 on timeout. */
-export const prepareNodes = (host: Host, container: Container, nodes: NodeNames, done: () => void): void => {
+export const prepareNodes = (host: Host, container: EntrypointContainer, nodes: NodeNames, done: () => void): void => {
   const found = new Map<string, Bytes>();
   const next = (triesLeft: number): void => {
     const name = nodes.names.find((one) => !found.has(one));
     if (name === undefined) {
-      correct(container, found);
+      updateNodesFile(container, found);
       done();
       return;
     }
@@ -61,7 +61,7 @@ export const prepareNodes = (host: Host, container: Container, nodes: NodeNames,
   next(nodes.tries);
 };
 
-const correct = (container: Container, found: ReadonlyMap<string, Bytes>): void => {
+const updateNodesFile = (container: EntrypointContainer, found: ReadonlyMap<string, Bytes>): void => {
   const moved = new Map(
     (container.read(KNOWN_FILE) ?? EMPTY).split('\n').flatMap((line): readonly (readonly [string, Bytes])[] => {
       const [name = '', old = ''] = line.split(' ');
@@ -76,10 +76,10 @@ const correct = (container: Container, found: ReadonlyMap<string, Bytes>): void 
       bytes(text.replace(/ ([0-9.]+):/g, (whole, old: string) => (moved.has(old) ? ` ${moved.get(old)}:` : whole))),
     );
   }
-  remember(container, found);
+  saveAddresses(container, found);
 };
 
-const remember = (container: Container, found: ReadonlyMap<string, Bytes>): void => {
+const saveAddresses = (container: EntrypointContainer, found: ReadonlyMap<string, Bytes>): void => {
   const text = bytes([...found].map(([name, address]) => `${name} ${address}\n`).join(''));
   if (container.read(KNOWN_FILE) !== text) container.write(KNOWN_FILE, text);
 };

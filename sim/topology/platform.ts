@@ -62,7 +62,7 @@ export interface HealthProbe {
 }
 
 /** Returns the minimum time from the last reply of a hung container until the probe counts as failed. */
-export const patienceMs = ({ everyMs, timeoutMs, failures }: HealthProbe): number =>
+export const probeFailureDelayMs = ({ everyMs, timeoutMs, failures }: HealthProbe): number =>
   (failures - 1) * Math.max(everyMs, timeoutMs) + timeoutMs;
 
 /** The Kubernetes probes of a container. The others do not run until `startup` has succeeded. */

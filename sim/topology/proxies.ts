@@ -4,10 +4,10 @@ import { readProxyConfig } from '../proxy/readConfig.ts';
 import type { MachineSpec, ProcessSpec, Topology } from './topology.ts';
 import { addressAt, isLoopback } from './addresses.ts';
 
-type Deployed = Pick<Topology, 'processes' | 'proxies'>;
+type ProcessLists = Pick<Topology, 'processes' | 'proxies'>;
 
 /** Returns the topology's servers, followed by its proxies. */
-export const allProcesses = ({ processes, proxies = [] }: Deployed): readonly ProcessSpec[] => [
+export const allProcesses = ({ processes, proxies = [] }: ProcessLists): readonly ProcessSpec[] => [
   ...processes,
   ...proxies,
 ];
@@ -17,11 +17,11 @@ export const serversAt = (
   { machines, processes }: Pick<Topology, 'machines' | 'processes'>,
   { host, port }: { readonly host: string; readonly port: number },
 ): readonly ProcessSpec[] => {
-  const meant = new Set([
+  const matchingMachines = new Set([
     ...machines.filter(({ address }) => address === host).map(({ name }) => name),
     ...processes.filter(({ name, aliases }) => name === host || aliases.includes(host)).map(({ machine }) => machine),
   ]);
-  return processes.filter((one) => one.port === port && meant.has(one.machine));
+  return processes.filter((one) => one.port === port && matchingMachines.has(one.machine));
 };
 
 /** Returns the backends behind the port on which the proxy accepts writes. */
@@ -59,13 +59,13 @@ export const portsOf = ({ directives }: ProcessSpec): readonly number[] =>
  * Returns the `host:port` at which clients reach the proxies, or null if there are none. The host is an alias that all
  * proxies share, or else the first proxy's name.
  */
-export const proxyPlace = ({ proxies = [] }: Deployed): string | null => {
+export const proxyEndpoint = ({ proxies = [] }: ProcessLists): string | null => {
   const [first] = proxies;
   return first === undefined ? null : `${sharedName(proxies) ?? first.name}:${first.port}`;
 };
 
 /** The longest time that a proxy takes to notice that a server has changed; 0 without proxies. */
-export const proxiesNoticeWithinMs = ({ proxies = [] }: Deployed): number =>
+export const proxiesNoticeWithinMs = ({ proxies = [] }: ProcessLists): number =>
   Math.max(0, ...proxies.map(({ directives }) => noticesWithinMs(readProxyConfig(directives))));
 
 /** Returns the first alias that all the given proxies share. */
@@ -73,7 +73,7 @@ export const sharedName = (proxies: readonly ProcessSpec[]): string | undefined 
   proxies[0]?.aliases.find((alias) => proxies.every(({ aliases }) => aliases.includes(alias)));
 
 /** Removes the proxies that forward to none of the topology's servers, and the machines on which nothing runs. */
-export const withOwnProxies = (topology: Topology): Topology => {
+export const withoutUnusedProxies = (topology: Topology): Topology => {
   const { proxies: all = [], ...rest } = topology;
   const proxies = all.filter((proxy) => serversBehind(topology, proxy).length > 0);
   const used = new Set([...topology.processes, ...proxies].map(({ machine }) => machine));
@@ -93,5 +93,5 @@ export const freeAddress = (machines: readonly MachineSpec[], wanted: string = a
 };
 
 /** Returns the proxies without their `origin`, so that digests do not depend on where they were defined. */
-export const proxiesWithoutOrigins = ({ proxies }: Deployed): { readonly proxies?: readonly object[] } =>
+export const proxiesWithoutOrigins = ({ proxies }: ProcessLists): { readonly proxies?: readonly object[] } =>
   proxies === undefined ? {} : { proxies: proxies.map(({ origin: _origin, ...proxy }) => proxy) };

@@ -3,7 +3,14 @@ import { COMMAND_SLAVEOF } from '../../engine/index.ts';
 import type { ProcessSpec, Topology } from './topology.ts';
 
 /** The commands that a sentinel needs for a failover. */
-const NEEDED: readonly string[] = [COMMAND_SLAVEOF.toUpperCase(), 'CONFIG', 'CLIENT', 'EXEC', 'INFO', 'PING'];
+const FAILOVER_COMMANDS: readonly string[] = [
+  COMMAND_SLAVEOF.toUpperCase(),
+  'CONFIG',
+  'CLIENT',
+  'EXEC',
+  'INFO',
+  'PING',
+];
 
 export interface RenamedCommand {
   readonly command: string;
@@ -13,8 +20,8 @@ export interface RenamedCommand {
 }
 
 /** Returns the renamed commands for which some sentinel lacks a matching `sentinel rename-command`. */
-export const renamedUnknown = ({ processes }: Topology): readonly RenamedCommand[] =>
-  NEEDED.flatMap((command) => {
+export const renamesUnknownToSentinels = ({ processes }: Topology): readonly RenamedCommand[] =>
+  FAILOVER_COMMANDS.flatMap((command) => {
     const nameOn = ({ directives }: ProcessSpec): string | undefined =>
       directives.findLast(([word, from = '']) => word === 'rename-command' && from.toUpperCase() === command)?.[2];
     const nodes = processes.filter((process) => process.kind === 'redis' && nameOn(process) !== undefined);

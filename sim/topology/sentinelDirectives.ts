@@ -46,29 +46,31 @@ export interface SentinelConfiguration {
 
 const KNOWN_REPLICA = 'known-replica';
 
-export const sentinelDirectives = (wanted: SentinelConfiguration): Directives => {
-  const name = wanted.primaryName;
-  const own = (words: readonly (string | number)[], isGiven: boolean = true): Directives =>
+export const sentinelDirectives = (config: SentinelConfiguration): Directives => {
+  const name = config.primaryName;
+  const sentinelLine = (words: readonly (string | number)[], isGiven: boolean = true): Directives =>
     isGiven ? [['sentinel', ...words.map(String)]] : [];
-  const given = (option: string, value: string | number | undefined): Directives =>
-    value === undefined ? [] : own([option, value]);
+  const optionalLine = (option: string, value: string | number | undefined): Directives =>
+    value === undefined ? [] : sentinelLine([option, value]);
   return [
-    ['port', String(wanted.port)],
-    ...(wanted.password === undefined ? [] : [['requirepass', wanted.password]]),
-    ...own(['resolve-hostnames', 'yes'], wanted.resolvesNames),
-    ...own(['announce-hostnames', 'yes'], wanted.announcesNames),
-    ...given('announce-ip', wanted.announceIp),
-    ...given('announce-port', wanted.announcePort),
-    ...given('myid', wanted.id),
-    ...own(['monitor', name, wanted.primaryHost, wanted.primaryPort, wanted.quorum]),
-    ...own(['down-after-milliseconds', name, wanted.downAfterMs]),
-    ...own(['failover-timeout', name, wanted.failoverTimeoutMs]),
-    ...own(['parallel-syncs', name, wanted.parallelSyncs]),
-    ...own(['auth-user', name, wanted.primaryUser ?? ''], wanted.primaryUser !== undefined),
-    ...own(['auth-pass', name, wanted.primaryPassword ?? ''], wanted.primaryPassword !== undefined),
-    ...(wanted.knownReplicas ?? []).flatMap(({ host, port }) => own([KNOWN_REPLICA, name, host, port])),
-    ...(wanted.knownSentinels ?? []).flatMap(({ host, port, id }) => own(['known-sentinel', name, host, port, id])),
-    ...(wanted.more ?? []),
+    ['port', String(config.port)],
+    ...(config.password === undefined ? [] : [['requirepass', config.password]]),
+    ...sentinelLine(['resolve-hostnames', 'yes'], config.resolvesNames),
+    ...sentinelLine(['announce-hostnames', 'yes'], config.announcesNames),
+    ...optionalLine('announce-ip', config.announceIp),
+    ...optionalLine('announce-port', config.announcePort),
+    ...optionalLine('myid', config.id),
+    ...sentinelLine(['monitor', name, config.primaryHost, config.primaryPort, config.quorum]),
+    ...sentinelLine(['down-after-milliseconds', name, config.downAfterMs]),
+    ...sentinelLine(['failover-timeout', name, config.failoverTimeoutMs]),
+    ...sentinelLine(['parallel-syncs', name, config.parallelSyncs]),
+    ...sentinelLine(['auth-user', name, config.primaryUser ?? ''], config.primaryUser !== undefined),
+    ...sentinelLine(['auth-pass', name, config.primaryPassword ?? ''], config.primaryPassword !== undefined),
+    ...(config.knownReplicas ?? []).flatMap(({ host, port }) => sentinelLine([KNOWN_REPLICA, name, host, port])),
+    ...(config.knownSentinels ?? []).flatMap(({ host, port, id }) =>
+      sentinelLine(['known-sentinel', name, host, port, id]),
+    ),
+    ...(config.more ?? []),
   ];
 };
 

@@ -5,11 +5,11 @@
 import { ScenarioError, protectsWhenBound } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { type Wording, phrase } from '../text/phrase.ts';
-import { clusterPlaces } from './clusterSetup.ts';
-import { endpointPlace } from './managed.ts';
+import { clusterEndpoints } from './clusterSetup.ts';
+import { managedEndpoint } from './managed.ts';
 import { type SentinelService, sentinelServices } from './sentinelService.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from './topology.ts';
-import { portsOf, proxyPlace, serversBehind } from './proxies.ts';
+import { portsOf, proxyEndpoint, serversBehind } from './proxies.ts';
 
 /** The cluster nodes that a client is configured with. It discovers the others from them. */
 export interface ClusterService {
@@ -73,7 +73,7 @@ const NAMES_SHOWN_MAX = 12;
  * Returns how clients connect: as cluster clients, through an endpoint or proxy, through sentinels, or directly to the
  * primary. Returns an error if there is no primary or the choice is ambiguous.
  */
-export const serviceWay = (topology: Topology): Locator | ScenarioError => {
+export const serviceLocator = (topology: Topology): Locator | ScenarioError => {
   const wrong = (why: Sentence): ScenarioError => new ScenarioError(said`${topology.name}: ${why}`);
   const spares = new Set(topology.machines.filter(({ pod }) => pod?.isSpare === true).map(({ name }) => name));
   const primaries = topology.processes.filter(
@@ -83,24 +83,24 @@ export const serviceWay = (topology: Topology): Locator | ScenarioError => {
   if (primary === undefined) return wrong(said`no primary for clients to connect to`);
   const password = passwordOf(primary);
   const login = password === null ? {} : { password };
-  if (topology.cluster !== undefined) return { cluster: { nodes: clusterPlaces(topology) }, ...login };
-  const front = endpointPlace(topology) ?? proxyPlace(topology);
+  if (topology.cluster !== undefined) return { cluster: { nodes: clusterEndpoints(topology) }, ...login };
+  const front = managedEndpoint(topology) ?? proxyEndpoint(topology);
   if (front !== null && primaries.length === 1) return { server: front, ...login };
   const [service, ...others] = sentinelServices(topology);
   if (others.length > 0)
     return wrong(said`its sentinels monitor ${others.length + 1} primaries; pass each of these deployments separately`);
   if (service !== undefined) return { sentinel: { ...service, listens: false }, ...login };
   return primaries.length === 1
-    ? { server: placeOf(primary), ...login }
+    ? { server: endpointOf(primary), ...login }
     : wrong(
         said`${primaries.length} primaries (${primaries.map(({ name }) => name).join(', ')}), but no sentinels and no cluster; put each primary in a separate file`,
       );
 };
 
-const placeOf = ({ name, aliases, port }: ProcessSpec): string => `${aliases[0] ?? name}:${port}`;
+const endpointOf = ({ name, aliases, port }: ProcessSpec): string => `${aliases[0] ?? name}:${port}`;
 
 /** Returns why a client cannot connect to this deployment, or null if the configuration shows no problem. */
-export const wrongWay = (topology: Topology, client: { readonly name: string } & Locator): Wording | null => {
+export const locatorProblem = (topology: Topology, client: { readonly name: string } & Locator): Wording | null => {
   const { name, sentinel, sentinelOnce, cluster, server } = client;
   const service = sentinel ?? sentinelOnce;
   if (service !== undefined) {
@@ -110,51 +110,54 @@ export const wrongWay = (topology: Topology, client: { readonly name: string } &
         ? phrase('way.noSentinels', { client: name, name: service.name })
         : phrase('way.notWatched', { client: name, name: service.name, watched: listed(known) });
     }
-    return strangers(topology, 'sentinel', name, service.sentinels);
+    return unknownEndpointsProblem(topology, 'sentinel', name, service.sentinels);
   }
-  if (server === endpointPlace(topology)) return wrongPassword(topology, client, topology.processes.map(placeOf));
+  if (server === managedEndpoint(topology))
+    return passwordProblem(topology, client, topology.processes.map(endpointOf));
   const proxy = proxyAt(topology, server);
-  if (proxy !== undefined) return wrongPassword(topology, client, serversBehind(topology, proxy).map(placeOf));
-  const places = cluster?.nodes ?? [server ?? ''];
+  if (proxy !== undefined) return passwordProblem(topology, client, serversBehind(topology, proxy).map(endpointOf));
+  const endpoints = cluster?.nodes ?? [server ?? ''];
   return (
-    strangers(topology, 'redis', name, places) ?? whyClosed(topology, places) ?? wrongPassword(topology, client, places)
+    unknownEndpointsProblem(topology, 'redis', name, endpoints) ??
+    remoteAccessProblem(topology, endpoints) ??
+    passwordProblem(topology, client, endpoints)
   );
 };
 
 /** Returns the proxy that listens on the given `host:port`, if any. */
-export const proxyAt = (topology: Topology, place: string | undefined): ProcessSpec | undefined =>
+export const proxyAt = (topology: Topology, endpoint: string | undefined): ProcessSpec | undefined =>
   topology.proxies?.find((proxy) =>
-    portsOf(proxy).some((port) => placesOf(topology, { ...proxy, port }).includes(place ?? '')),
+    portsOf(proxy).some((port) => endpointsOf(topology, { ...proxy, port }).includes(endpoint ?? '')),
   );
 
 /** Returns every `host:port` of a process: one for its name, each alias and its machine's address. */
-const placesOf = ({ machines }: Topology, { name, aliases, machine, port }: ProcessSpec): readonly string[] => {
+const endpointsOf = ({ machines }: Topology, { name, aliases, machine, port }: ProcessSpec): readonly string[] => {
   const address = machines.find((one) => one.name === machine)?.address;
   return [name, ...aliases, ...(address === undefined ? [] : [address])].map((host) => `${host}:${port}`);
 };
 
 /** Returns an error message if none of a client's endpoints exists. One is enough, since the client tries each. */
-const strangers = (
+const unknownEndpointsProblem = (
   topology: Topology,
   kind: ProcessSpec['kind'],
   client: string,
-  places: readonly string[],
+  endpoints: readonly string[],
 ): Wording | null => {
   const processes = topology.processes.filter((process) => process.kind === kind);
-  const known = new Set(processes.flatMap((process) => placesOf(topology, process)));
-  return places.some((place) => known.has(place))
+  const known = new Set(processes.flatMap((process) => endpointsOf(topology, process)));
+  return endpoints.some((endpoint) => known.has(endpoint))
     ? null
     : processes.length === 1
-      ? phrase('way.otherPlace', { client, places: listed(places), known: listed(processes.map(placeOf)) })
-      : phrase('way.otherPlaces', { client, places: listed(places), known: listed(processes.map(placeOf)) });
+      ? phrase('way.otherPlace', { client, places: listed(endpoints), known: listed(processes.map(endpointOf)) })
+      : phrase('way.otherPlaces', { client, places: listed(endpoints), known: listed(processes.map(endpointOf)) });
 };
 
 /**
  * Returns why a server is unreachable from other machines or refuses their clients, or null if it accepts them.
  * Source: bind, protected-mode and cluster-announce-ip of Redis 7.0's redis.conf.
  */
-const whyClosed = (topology: Topology, places: readonly string[]): Wording | null => {
-  const process = processAt(topology, places);
+const remoteAccessProblem = (topology: Topology, endpoints: readonly string[]): Wording | null => {
+  const process = processAt(topology, endpoints);
   if (process === undefined) return null;
   const addresses = directiveOf(process, 'bind')?.flatMap((words) => words.split(' ')) ?? [];
   if (addresses.length > 0 && addresses.every((address) => LOOPBACK.test(address))) {
@@ -175,17 +178,17 @@ const whyClosed = (topology: Topology, places: readonly string[]): Wording | nul
 
 const LOOPBACK = /^-?(?:127\.|::1$|localhost$)/;
 
-const processAt = (topology: Topology, places: readonly string[]): ProcessSpec | undefined =>
+const processAt = (topology: Topology, endpoints: readonly string[]): ProcessSpec | undefined =>
   topology.processes.find(
-    (one) => one.kind === 'redis' && placesOf(topology, one).some((place) => places.includes(place)),
+    (one) => one.kind === 'redis' && endpointsOf(topology, one).some((endpoint) => endpoints.includes(endpoint)),
   );
 
-const wrongPassword = (
+const passwordProblem = (
   topology: Topology,
   { name, password }: { readonly name: string } & Locator,
-  places: readonly string[],
+  endpoints: readonly string[],
 ): Wording | null => {
-  const process = processAt(topology, places);
+  const process = processAt(topology, endpoints);
   const wanted = process === undefined ? null : passwordOf(process);
   if (process === undefined || wanted === null || password === wanted) return null;
   return password === undefined

@@ -1,7 +1,7 @@
 /** The declared size of a deployment, the speeds of its machines, and the times that follow from them. */
 import { BYTES_PER_MIB, MS_PER_SECOND } from '../../engine/core/units.ts';
 import { copiedBytes } from '../../engine/index.ts';
-import { partsOf } from './clusterSetup.ts';
+import { clusterRolesOf } from './clusterSetup.ts';
 import type { Topology } from './topology.ts';
 
 export const SPEED_NAMES = ['network', 'disk', 'save', 'load', 'write', 'flush', 'fork'] as const;
@@ -84,7 +84,7 @@ export const sizeModelOf = (size: DatasetSize, shards: number): SizeModel => {
 };
 
 export const shardsOf = (topology: Topology): number =>
-  Math.max(1, partsOf(topology).filter((part) => part.kind === 'primary' && part.slots.length > 0).length);
+  Math.max(1, clusterRolesOf(topology).filter((part) => part.kind === 'primary' && part.slots.length > 0).length);
 
 /** Returns the topology's size model, or null if it declares no size. */
 export const sizeModelIn = (topology: Topology): SizeModel | null =>

@@ -23,7 +23,7 @@ export const withSparePods = (topology: Topology, set: string, count: number): T
     like: last,
     name: `${stem}${Number(ordinal) + index + 1}`,
   }));
-  return withSpares(topology, spares, likeness);
+  return withSpares(topology, spares, copyProcess);
 };
 
 /** Adds running copies of a server, each on a machine of its own. A pod is copied with all its containers. */
@@ -40,7 +40,7 @@ export const withCopies = (topology: Topology, server: ProcessSpec, count: numbe
     { ...topology, processes: copied },
     names.map((name) => ({ like, name })),
     (process, from, to) => {
-      const copy = likeness(process, from, to);
+      const copy = copyProcess(process, from, to);
       return like.pod === undefined ? { ...copy, name: to.name, aliases: [to.name] } : copy;
     },
   );
@@ -114,9 +114,10 @@ const directivesIn = (
   );
 
 /** Copies a process into another pod, replacing the old pod's name and address. */
-const likeness = (process: ProcessSpec, from: MachineSpec, to: MachineSpec): ProcessSpec => {
-  const own = new RegExp(`(?<![\\w.-])${from.name.replaceAll('.', '\\.')}(?![\\w])`, 'g');
-  const renamed = (word: string): string => (word === from.address ? to.address : word.replace(own, to.name));
+const copyProcess = (process: ProcessSpec, from: MachineSpec, to: MachineSpec): ProcessSpec => {
+  const podNamePattern = new RegExp(`(?<![\\w.-])${from.name.replaceAll('.', '\\.')}(?![\\w])`, 'g');
+  const renamed = (word: string): string =>
+    word === from.address ? to.address : word.replace(podNamePattern, to.name);
   const { entrypoint, aliases } = process;
   const ask = entrypoint?.ask ?? null;
   return {
@@ -130,13 +131,16 @@ const likeness = (process: ProcessSpec, from: MachineSpec, to: MachineSpec): Pro
     ...(entrypoint === undefined || ask === null
       ? {}
       : {
-          entrypoint: { ...entrypoint, ask: { ...ask, sentinels: [...ask.sentinels, placeIn(from, ask.sentinels)] } },
+          entrypoint: {
+            ...entrypoint,
+            ask: { ...ask, sentinels: [...ask.sentinels, sentinelEndpointIn(from, ask.sentinels)] },
+          },
         }),
   };
 };
 
 /** Returns the `host:port` of this pod's sentinel, in the form that the other sentinels have: DNS name or address. */
-const placeIn = ({ name, address }: MachineSpec, [other = '']: readonly string[]): string => {
+const sentinelEndpointIn = ({ name, address }: MachineSpec, [other = '']: readonly string[]): string => {
   const [host = '', port = ''] = other.split(':');
   return `${isAddress(host) ? address : name + host.slice(host.indexOf('.'))}:${port}`;
 };

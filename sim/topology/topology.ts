@@ -6,7 +6,7 @@ import type { DatasetSize } from './size.ts';
 import { ScenarioError, type VersionName, configName } from '../../engine/index.ts';
 import type { Phrase } from '../text/phrase.ts';
 import type { KubeOperator } from './kubeOperator.ts';
-import type { Managed } from './managed.ts';
+import type { ManagedServiceSpec } from './managed.ts';
 import type { Dns, DockerDns } from './dns.ts';
 import type { HealthProbes, Pod, PreStop, RestartDelays, Sidecar, Wrapper } from './platform.ts';
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from './sentinelDirectives.ts';
@@ -333,7 +333,7 @@ export interface Topology {
   /** The Kubernetes operator that manages the servers. */
   readonly operator?: KubeOperator;
   /** The managed service that the servers belong to. */
-  readonly managed?: Managed;
+  readonly managed?: ManagedServiceSpec;
   /** Latencies between zones. Default: 0.6 ms, as between zones of one region. */
   readonly distances?: readonly Distance[];
   /**

@@ -1,6 +1,6 @@
 /**
  * The schema of a topology in a scenario. Importers fill in every field. A manually written topology needs only names,
- * roles and each replica's primary; `topologyByHand` adds the rest.
+ * roles and each replica's primary; `expandTopology` adds the rest.
  */
 import { SIZE } from './sizeFields.ts';
 import { SLOTS, VERSION_NAMES } from '../../engine/index.ts';
@@ -18,7 +18,7 @@ import {
   or,
   orNull,
 } from '../schema/field.ts';
-import { type WrittenProcess, type WrittenTopology, topologyByHand } from './byHand.ts';
+import { type WrittenProcess, type WrittenTopology, expandTopology } from './byHand.ts';
 import { DNS, DOCKER_DNS } from './dns.ts';
 import { KUBE_OPERATOR, operatedTopology } from './kubeOperatorFields.ts';
 import { MANAGED, checkManaged } from './managed.ts';
@@ -408,5 +408,5 @@ export const TOPOLOGY: ObjectField = object<WrittenTopology>(
   'Topology',
   'an inline deployment: the servers and their replication roles',
   FIELDS,
-  (written, place) => operatedTopology(checkManaged(topologyByHand(written, place), place), place),
+  (written, place) => operatedTopology(checkManaged(expandTopology(written, place), place), place),
 );

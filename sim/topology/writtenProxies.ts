@@ -84,7 +84,7 @@ export const pingCheck = (password: string | null): Directives => [
   ['tcp-check', 'expect', 'string', '+PONG'],
 ];
 
-const usualLines = (port: number, servers: readonly ProcessSpec[]): Directives => {
+const defaultProxyDirectives = (port: number, servers: readonly ProcessSpec[]): Directives => {
   const nodes = servers.filter(({ kind }) => kind === 'redis');
   return [
     ['listen', 'redis'],
@@ -98,31 +98,31 @@ const usualLines = (port: number, servers: readonly ProcessSpec[]): Directives =
 };
 
 /** Returns the topology with a single role-checking proxy, on its own machine in the first zone. */
-export const withProxy = (topology: Topology, called: string): Topology => {
+export const withProxy = (topology: Topology, proxyName: string): Topology => {
   const { machines, processes } = topology;
   const proxy: ProcessSpec = {
-    name: called,
+    name: proxyName,
     kind: 'proxy',
-    machine: called,
+    machine: proxyName,
     port: PORT,
     aliases: [],
-    directives: usualLines(PORT, processes),
+    directives: defaultProxyDirectives(PORT, processes),
     restart: 'no',
     persistentData: false,
-    origin: `${topology.name}: ${called}`,
+    origin: `${topology.name}: ${proxyName}`,
   };
-  const machine = { name: called, zone: machines[0]?.zone ?? '', address: freeAddress(machines) };
+  const machine = { name: proxyName, zone: machines[0]?.zone ?? '', address: freeAddress(machines) };
   return { ...topology, machines: [...machines, machine], proxies: [proxy] };
 };
 
 /** Fills in the defaults of written proxies, and reports their errors. */
-export const proxiesByHand = (
+export const expandProxies = (
   written: readonly WrittenProxy[],
   { name: topology, machines, processes: servers }: Pick<Topology, 'name' | 'machines' | 'processes'>,
   { reject }: ValidationContext,
 ): readonly ProcessSpec[] => {
   const names = new Set(servers.map((server) => server.name));
-  const places = new Set(servers.map(({ machine, port }) => `${machine}:${port}`));
+  const endpoints = new Set(servers.map(({ machine, port }) => `${machine}:${port}`));
   return written.map(({ config, zone: _zone, ...proxy }, index) => {
     const path = `proxies[${index}]`;
     const field = config === undefined ? 'directives' : 'config';
@@ -135,7 +135,7 @@ export const proxiesByHand = (
         return found ?? [];
       }) ??
       proxy.directives ??
-      usualLines(proxy.port ?? PORT, servers);
+      defaultProxyDirectives(proxy.port ?? PORT, servers);
     const { lines, frontends } = readProxyConfig(directives);
     for (const [at, { unmodelled }] of lines.entries())
       if (unmodelled.length > 0)
@@ -158,10 +158,10 @@ export const proxiesByHand = (
     if (servers.some(isClusterNode)) reject(path, said`a proxy in front of a cluster is not modelled`);
     else if (bound.includes(spec.port) && serversBehind({ machines, processes: servers }, spec).length === 0)
       reject(`${path}.${field}`, said`no server behind port ${spec.port} is a process of the deployment`);
-    for (const place of portsOf(spec).map((port) => `${spec.machine}:${port}`)) {
-      if (places.has(place))
-        reject(`${path}.port`, said`${spec.name} cannot use ${place}: it is already used by another process`);
-      places.add(place);
+    for (const endpoint of portsOf(spec).map((port) => `${spec.machine}:${port}`)) {
+      if (endpoints.has(endpoint))
+        reject(`${path}.port`, said`${spec.name} cannot use ${endpoint}: it is already used by another process`);
+      endpoints.add(endpoint);
     }
     return spec;
   });

@@ -20,7 +20,7 @@ import { WAYS, type Written, type WrittenWay, type WrittenWorkload } from './wor
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ClientSpec, PlanEntry, ProbeSpec, ResolvedScenario, Scenario, WorkloadSpec } from '../scenario.ts';
 import { withDns } from '../topology/dns.ts';
-import { serviceWay } from '../topology/serviceWay.ts';
+import { serviceLocator } from '../topology/serviceWay.ts';
 import { withSize } from '../topology/size.ts';
 import type { Topology } from '../topology/topology.ts';
 import { World } from '../run/world.ts';
@@ -149,7 +149,7 @@ const usualOf = (topology: Topology | null, part: string, problems: Problems): W
 /** Returns default connection settings for a client that specifies none: those of the deployment's only service. */
 const wayOf = (client: WrittenWay, topology: Topology | null, path: string, problems: Problems): WrittenWay => {
   if (WAYS.some((way) => client[way] !== undefined)) return {};
-  const way = topology === null ? null : serviceWay(topology);
+  const way = topology === null ? null : serviceLocator(topology);
   if (way === null) problems.add(`${path}.server`, said`is missing, and so are ${allOf(WAYS.slice(1))}`);
   else if (way instanceof ScenarioError)
     problems.add(`${path}.server`, said`is missing and cannot be inferred from the deployment: ${way.said}`);

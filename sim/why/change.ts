@@ -6,7 +6,7 @@ import type { Wording } from '../text/phrase.ts';
 import { listPhrase } from '../text/wording.ts';
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
 import type { ChangeKind, Harm } from '../results/experiments.ts';
-import type { Words } from '../topology/editProcess.ts';
+import type { DirectiveArgs } from '../topology/editProcess.ts';
 
 /** A directive that is set on all data nodes or all sentinels. `directive` is its line without the value. */
 export interface Setting {
@@ -26,7 +26,7 @@ export interface Change {
   /** The indexes of the plan steps that the change removes. */
   readonly planIndexes?: readonly number[];
   /** The configuration lines that the change removes or replaces, used to locate it in the deployment's files. */
-  readonly lines?: readonly Words[];
+  readonly lines?: readonly DirectiveArgs[];
   /** The default that applies in place of a removed setting. */
   readonly fallback?: string;
   /** The trade-off of a fix, regardless of what the run shows. */

@@ -18,7 +18,7 @@ import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../topology/
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
 import { type Change, editProcesses, namesOf } from './change.ts';
 import { dataNodesOf, sentinelsOf } from '../importers/roles.ts';
-import { type Words, editLines } from '../topology/editProcess.ts';
+import { type DirectiveArgs, editLines } from '../topology/editProcess.ts';
 
 /** Directives that are not removed, because they define the deployment's structure. */
 const DEFINING: readonly string[] = [
@@ -42,13 +42,13 @@ const QUALIFIED: readonly string[] = ['sentinel', 'rename-command', 'client-outp
 /** A directive with more distinct values than this, such as addresses, is removed from all processes in one change. */
 const VARIANTS_MAX = 2;
 
-const keyOf = ([first = '', second = '']: Words): string => {
+const keyOf = ([first = '', second = '']: DirectiveArgs): string => {
   const name = configName(first.toLowerCase());
   return QUALIFIED.includes(name) ? `${name} ${name === 'rename-command' ? second.toUpperCase() : second}` : name;
 };
 
 /** Returns the part of a directive that precedes its first secret. */
-const publicWords = (words: Words): Words => {
+const publicWords = (words: DirectiveArgs): DirectiveArgs => {
   const mapped = mapDirective(words, (password) => `${password}?`);
   const secrets = [
     mapped.findIndex((word, index) => word !== words[index]),
@@ -57,12 +57,12 @@ const publicWords = (words: Words): Words => {
   return words.slice(0, Math.min(words.length, ...secrets));
 };
 
-export const quoted = (lines: readonly Words[]): string =>
+export const quoted = (lines: readonly DirectiveArgs[]): string =>
   [...new Set(lines.map((words) => `\`${words.map((word) => (word === '' ? '""' : word)).join(' ')}\``))].join(', ');
 
 interface Holder {
   readonly process: ProcessSpec;
-  readonly lines: readonly Words[];
+  readonly lines: readonly DirectiveArgs[];
 }
 
 export const directiveChanges = (topology: Topology): readonly Change[] => [
@@ -92,9 +92,9 @@ const isSharedId = (key: string, processes: readonly ProcessSpec[]): boolean => 
   return new Set(ids).size < ids.length;
 };
 
-const keysIn = (lines: readonly Words[]): readonly string[] => [...new Set(lines.map(keyOf))];
+const keysIn = (lines: readonly DirectiveArgs[]): readonly string[] => [...new Set(lines.map(keyOf))];
 
-const linesWith = (key: string, { directives }: Pick<ProcessSpec, 'directives'>): readonly Words[] =>
+const linesWith = (key: string, { directives }: Pick<ProcessSpec, 'directives'>): readonly DirectiveArgs[] =>
   directives.filter((words) => keyOf(words) === key);
 
 const idOf = (prefix: string, key: string): string => `${prefix}-${key.toLowerCase().replace(/[^\w.-]+/g, '-')}`;

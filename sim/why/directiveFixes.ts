@@ -4,13 +4,13 @@ import { type Sentence, said } from '../../engine/core/said.ts';
 import { costOfFix } from '../importers/fix/fix.ts';
 import type { RunReport } from '../report.ts';
 import { duration } from '../text/wording.ts';
-import { renamedUnknown } from '../topology/renamedCommands.ts';
+import { renamesUnknownToSentinels } from '../topology/renamedCommands.ts';
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../topology/sentinelDirectives.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf, sentinelTimeoutOf } from '../topology/topology.ts';
 import { type Change, type Evidence, editProcesses, namesOf } from './change.ts';
 import { quoted } from './directiveChanges.ts';
 import { dataNodesOf, sentinelsOf } from '../importers/roles.ts';
-import { type Words, lineOf, withDirective } from '../topology/editProcess.ts';
+import { type DirectiveArgs, lineOf, withDirective } from '../topology/editProcess.ts';
 
 type Fits = (evidence: Evidence) => boolean;
 
@@ -43,7 +43,7 @@ export const directiveFixes = (topology: Topology): readonly Change[] => [
  */
 const setTo = (
   processes: readonly ProcessSpec[],
-  start: Words,
+  start: DirectiveArgs,
   { value, otherwise, cost }: { readonly value: string; readonly otherwise: string; readonly cost?: Sentence },
   fits: Fits,
 ): readonly Change[] => {
@@ -201,7 +201,7 @@ const sentinelFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => 
 
 const STALLS = /^(?:pause|command\.slow)$/;
 
-const isMonitor = ([name, option]: Words): boolean => name === 'sentinel' && option === 'monitor';
+const isMonitor = ([name, option]: DirectiveArgs): boolean => name === 'sentinel' && option === 'monitor';
 
 /**
  * Returns fixes that give replicas and sentinels the data nodes' password, if all data nodes have the same password.
@@ -209,7 +209,11 @@ const isMonitor = ([name, option]: Words): boolean => name === 'sentinel' && opt
 const passwordFixes = (topology: Topology): readonly Change[] => {
   const [password = null, ...others] = new Set(dataNodesOf(topology).map(passwordOf));
   if (password === null || others.length > 0) return [];
-  const fix = (id: string, all: readonly ProcessSpec[], startOf: (one: ProcessSpec) => Words): readonly Change[] => {
+  const fix = (
+    id: string,
+    all: readonly ProcessSpec[],
+    startOf: (one: ProcessSpec) => DirectiveArgs,
+  ): readonly Change[] => {
     const meant = all.filter((one) => lineOf(one, startOf(one))?.at(-1) !== password);
     const [first] = meant;
     if (first === undefined) return [];
@@ -256,7 +260,7 @@ const peerPasswordFixes = (sentinels: readonly ProcessSpec[]): readonly Change[]
 
 /** Returns a fix that adds `sentinel rename-command` for the commands that all data nodes have renamed. */
 const renameFixes = (topology: Topology): readonly Change[] => {
-  const renamed = renamedUnknown(topology).filter(
+  const renamed = renamesUnknownToSentinels(topology).filter(
     ({ to, nodes }) => to !== '' && nodes.length === dataNodesOf(topology).length,
   );
   const sentinels = sentinelsOf(topology);

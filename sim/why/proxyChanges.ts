@@ -12,7 +12,7 @@ import { roleCheck } from '../topology/writtenProxies.ts';
 import { type Change, editProcesses, namesOf } from './change.ts';
 import { quoted } from './directiveChanges.ts';
 import { dataNodesOf } from '../importers/roles.ts';
-import type { Words } from '../topology/editProcess.ts';
+import type { DirectiveArgs } from '../topology/editProcess.ts';
 
 const REMOVABLE = /^(?:timeout|retries|balance|use-server|hold|hard-stop-after|option (?:redispatch|allbackups))\b/;
 const SERVER_LINES: readonly string[] = ['server', 'server-template', 'default-server'];
@@ -25,9 +25,9 @@ const NOTICE_MS = 3000;
 
 export const proxyChanges = (topology: Topology): readonly Change[] => {
   const { proxies = [] } = topology;
-  const edited = (edit: (process: ProcessSpec) => readonly Words[]): Change['apply'] =>
+  const edited = (edit: (process: ProcessSpec) => readonly DirectiveArgs[]): Change['apply'] =>
     editProcesses(proxies, (proxy) => ({ ...proxy, directives: edit(proxy) }));
-  const removal = (words: Words, edit: (line: Words) => readonly Words[]): Change => ({
+  const removal = (words: DirectiveArgs, edit: (line: DirectiveArgs) => readonly DirectiveArgs[]): Change => ({
     id: `no-proxy-${words.slice(0, words.length > 2 ? 2 : 1).join('-')}`,
     kind: 'setting',
     label: said`without ${quoted([words])} on ${namesOf(proxies)}`,
@@ -41,7 +41,8 @@ export const proxyChanges = (topology: Topology): readonly Change[] => {
     cost,
     apply: edited(edit),
   });
-  const distinct = (all: readonly Words[]): readonly Words[] => groupBy(all, String).map(([words]) => words);
+  const distinct = (all: readonly DirectiveArgs[]): readonly DirectiveArgs[] =>
+    groupBy(all, String).map(([words]) => words);
   const lines = proxies.flatMap(({ directives }) => directives);
   const backends = proxies.flatMap(writeBackendsOf);
   const names = namesOf(proxies);
@@ -105,13 +106,13 @@ const resolverFix = (proxies: readonly ProcessSpec[]): readonly Change[] => {
   ];
 };
 
-const optionsIn = (line: Words): readonly Words[] =>
+const optionsIn = (line: DirectiveArgs): readonly DirectiveArgs[] =>
   line.flatMap((word, index) => {
     if (!SERVER_LINES.includes(line[0] ?? '') || index < serverWords(line[0])) return [];
     return FLAGS.includes(word) ? [[word]] : OPTIONS.includes(word) ? [line.slice(index, index + 2)] : [];
   });
 
-const withoutOption = (line: Words, option: Words): Words => {
+const withoutOption = (line: DirectiveArgs, option: DirectiveArgs): DirectiveArgs => {
   const index = line.findIndex(
     (_, at) => at >= serverWords(line[0]) && option.every((word, offset) => line[at + offset] === word),
   );
@@ -119,7 +120,7 @@ const withoutOption = (line: Words, option: Words): Words => {
 };
 
 /** Appends options to the server lines of the write backends. Later options override earlier ones. */
-const withServerOptions = (proxy: ProcessSpec, options: Words): readonly Words[] => {
+const withServerOptions = (proxy: ProcessSpec, options: DirectiveArgs): readonly DirectiveArgs[] => {
   const meant = new Set(writeBackendsOf(proxy).flatMap(({ servers }) => servers.map(({ line }) => line)));
   return proxy.directives.map((words, index) => (meant.has(index) ? [...words, ...options] : words));
 };
@@ -130,7 +131,7 @@ const checksRole = (backend: Section): boolean =>
     JSON.stringify(stepsOf(backend)).includes(roleWord('primary')));
 
 /** Replaces the health check of each write backend with a role check, inserted before its first server. */
-const withRoleCheck = (proxy: ProcessSpec, password: string | null): readonly Words[] => {
+const withRoleCheck = (proxy: ProcessSpec, password: string | null): readonly DirectiveArgs[] => {
   const backends = writeBackendsOf(proxy);
   const { lines } = readProxyConfig(proxy.directives);
   return withServerOptions(proxy, ['check']).flatMap((words, index) => {

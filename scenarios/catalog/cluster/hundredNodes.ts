@@ -4,7 +4,7 @@
  * with three primaries.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
-import { rangeKeys } from '../../../sim/topology/clusterSetup.ts';
+import { shardHashTags } from '../../../sim/topology/clusterSetup.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, client, kill } from '../../authoring/plan.ts';
 import { clusterLocator, threeAndThree } from './deployment.ts';
@@ -12,7 +12,7 @@ import { clusterLocator, threeAndThree } from './deployment.ts';
 const topology = threeAndThree({ primaries: 50, name: '50 primaries with a replica each' });
 
 const locator = clusterLocator(topology);
-const [firstRange = ''] = rangeKeys(topology);
+const [firstRange = ''] = shardHashTags(topology);
 
 export const hundredNodes: Scenario = {
   name: 'cluster/hundred-nodes',

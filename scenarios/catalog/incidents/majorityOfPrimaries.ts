@@ -7,7 +7,7 @@
  * - https://github.com/redis/redis/issues/6771: three machines have two nodes each. After a failover, two
  *   primaries share a machine, whose loss takes the cluster down.
  */
-import { partsOf } from '../../../sim/topology/clusterSetup.ts';
+import { clusterRolesOf } from '../../../sim/topology/clusterSetup.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { clusterClients, threeAndThree } from '../cluster/deployment.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -86,7 +86,7 @@ const threeMachines: Topology = {
   ...plain,
   machines: plain.machines.slice(0, 3),
   processes: plain.processes.map(onMachineOf),
-  ...(plain.cluster === undefined ? {} : { cluster: { ...plain.cluster, parts: partsOf(plain) } }),
+  ...(plain.cluster === undefined ? {} : { cluster: { ...plain.cluster, parts: clusterRolesOf(plain) } }),
 };
 
 export const twoPrimariesOnOneMachine: Incident = {

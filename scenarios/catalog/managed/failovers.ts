@@ -1,6 +1,6 @@
 /** Four ways in which a managed service's failover appears to clients. These scenarios are intended for `--app`. */
 import type { Expectations, PlanEntry, PlanTime, Scenario } from '../../../sim/scenario.ts';
-import { endpointPlace } from '../../../sim/topology/managed.ts';
+import { managedEndpoint } from '../../../sim/topology/managed.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { command, kill, power, threeClients } from '../../authoring/plan.ts';
 import { shapeTopology } from '../../authoring/shapes.ts';
@@ -20,7 +20,7 @@ const failover = (
   name: `managed/${name}`,
   teaches,
   topology: TOPOLOGY,
-  workload: threeClients(endpointPlace(TOPOLOGY) ?? ''),
+  workload: threeClients(managedEndpoint(TOPOLOGY) ?? ''),
   plan,
   durationMs: DURATION_MS,
   settlingMs: 30_000,

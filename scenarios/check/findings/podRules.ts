@@ -1,7 +1,7 @@
 /** Finding rules for Kubernetes pods: scaling, drains, updates, scheduling and probes. */
 import { said } from '../../../engine/core/said.ts';
 import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
-import { patienceMs } from '../../../sim/topology/platform.ts';
+import { probeFailureDelayMs } from '../../../sim/topology/platform.ts';
 import { withSparePods } from '../../../sim/topology/sparePods.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
@@ -180,7 +180,7 @@ const probeEndsSlowNodes: FindingRule = {
   suspect: (topology) => {
     const primary = primaryOf(topology);
     const liveness = primary?.probes?.liveness;
-    const patience = liveness === undefined ? Infinity : patienceMs(liveness);
+    const patience = liveness === undefined ? Infinity : probeFailureDelayMs(liveness);
     if (primary === null || liveness === undefined || patience >= HICCUP_MS || downAfterMsOf(topology) <= HICCUP_MS)
       return null;
     return {

@@ -1,6 +1,6 @@
 /** Finding rules for sentinels: their number, placement and configuration. */
 import { said } from '../../../engine/core/said.ts';
-import { renamedUnknown } from '../../../sim/topology/renamedCommands.ts';
+import { renamesUnknownToSentinels } from '../../../sim/topology/renamedCommands.ts';
 import { type ProcessSpec, directiveOf, downAfterMsOf, hostOf } from '../../../sim/topology/topology.ts';
 import type { FindingRule, Suspicion } from './finding.ts';
 import {
@@ -208,7 +208,7 @@ const renamedCommand: FindingRule = {
   fix: 'Add `sentinel rename-command` to every sentinel. A command that is renamed to `""` must be restored.',
   suspect: (topology) => {
     const primary = primaryOf(topology);
-    const renamed = renamedUnknown(topology);
+    const renamed = renamesUnknownToSentinels(topology);
     if (primary === null || renamed.length === 0) return null;
     const name = sentinelsOf(topology)[0]?.directives.find(([, option]) => option === 'monitor')?.[2] ?? '';
     const lines = (start: string): string => renamed.map(({ command }) => `${start} ${command}`).join(', ');

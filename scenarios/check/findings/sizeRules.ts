@@ -10,7 +10,7 @@ import { sizeFacts } from '../../../sim/outcome/runSummary.ts';
 import { amountText, duration, rateText } from '../../../sim/text/wording.ts';
 import { directiveBytes } from '../../../sim/topology/memorySizes.ts';
 import { copiedInSave } from '../../../sim/topology/size.ts';
-import { patienceMs } from '../../../sim/topology/platform.ts';
+import { probeFailureDelayMs } from '../../../sim/topology/platform.ts';
 import { replicasPerShard } from '../../../sim/topology/sizeProblem.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
@@ -156,7 +156,7 @@ const probeRule = (id: string, during: 'load' | 'sync', proofOf: (sized: Sized) 
       if (probe === undefined) return null;
       const { loadMs, syncMs } = sized.timesOfAll;
       const neededMs = during === 'load' ? loadMs : syncMs;
-      const [name, patience] = [isStartup ? 'startup' : 'liveness', duration(patienceMs(probe))] as const;
+      const [name, patience] = [isStartup ? 'startup' : 'liveness', duration(probeFailureDelayMs(probe))] as const;
       return {
         says:
           during === 'load'

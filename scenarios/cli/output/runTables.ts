@@ -9,7 +9,7 @@ import { phrase } from '../../../sim/text/phrase.ts';
 import type { LostWrite, RunReport } from '../../../sim/report.ts';
 import type { ClientSpec, ResolvedScenario, Verdict } from '../../../sim/scenario.ts';
 import type { Locator } from '../../../sim/topology/serviceWay.ts';
-import { partsOf } from '../../../sim/topology/clusterSetup.ts';
+import { clusterRolesOf } from '../../../sim/topology/clusterSetup.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { appsText } from './appText.ts';
 import { clientsText } from './clientText.ts';
@@ -86,7 +86,7 @@ const clusterText = (topology: Topology, name: string): string | null => {
   const { cluster } = topology;
   const place = cluster?.create.indexOf(name) ?? -1;
   if (cluster === undefined || place < 0) return null;
-  const part = partsOf(topology)[place];
+  const part = clusterRolesOf(topology)[place];
   if (part?.kind !== 'primary') return translate`replica of ${cluster.create[part?.primary ?? 0] ?? '?'}`;
   return part.slots.length === 0
     ? translate`primary without slots`

@@ -1,6 +1,6 @@
 /** What `faultline up` prints: the addresses, then roles and events as they change, and the report. */
 import type { LiveEvent, ServerState } from '../../../sim/index.ts';
-import { wrongWay } from '../../../sim/topology/serviceWay.ts';
+import { locatorProblem } from '../../../sim/topology/serviceWay.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { escapeControls, inTheirWords, localize, translate } from '../../node/io/language.ts';
@@ -69,7 +69,9 @@ const eventText = ({ atMs, phrase }: LiveEvent): string => `${seconds(atMs)}  ${
 const warningsOf = (live: LiveDeployment): readonly string[] => {
   const { scenario, plan } = live.run.world;
   const { omissions = [], phrases = {} } = scenario.topology;
-  const wrong = scenario.workload.probes.map((probe) => wrongWay(scenario.topology, probe)).find((why) => why !== null);
+  const wrong = scenario.workload.probes
+    .map((probe) => locatorProblem(scenario.topology, probe))
+    .find((why) => why !== null);
   const { isHealthy, nowMs } = live.state();
   const unready =
     wrong === undefined

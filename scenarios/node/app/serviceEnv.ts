@@ -2,7 +2,7 @@
  * The conventional environment variables that tell an application where Redis is. The user's variables override them.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { serviceWay } from '../../../sim/topology/serviceWay.ts';
+import { serviceLocator } from '../../../sim/topology/serviceWay.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 
 /**
@@ -13,7 +13,7 @@ export const serviceEnv = (
   addressOf: (place: string) => string = (place) => place,
   isTls: boolean = false,
 ): Readonly<Record<string, string>> => {
-  const way = serviceWay(topology);
+  const way = serviceLocator(topology);
   // With several Redis services there is no default, so the user must set the variables.
   if (way instanceof ScenarioError) return {};
   const { server, sentinel, cluster, password } = way;

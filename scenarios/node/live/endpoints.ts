@@ -4,7 +4,7 @@ import { parseServerName } from '../../../sim/client/redisClient.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { isLoopback } from '../../../sim/topology/addresses.ts';
 import { allProcesses, portsOf } from '../../../sim/topology/proxies.ts';
-import { serviceWay } from '../../../sim/topology/serviceWay.ts';
+import { serviceLocator } from '../../../sim/topology/serviceWay.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 
 export interface Endpoint {
@@ -37,7 +37,7 @@ export const endpointsOf = (topology: Topology): readonly Endpoint[] => {
       isSentinel: spec.kind === 'sentinel',
     })),
   );
-  const way = serviceWay(topology);
+  const way = serviceLocator(topology);
   const isAlone = servers.length === 1 && topology.machines.every(({ pod }) => pod === undefined);
   if (way instanceof ScenarioError || way.server === undefined || isAlone) return [...servers, NOWHERE];
   const { host, port } = parseServerName(bytes(way.server));

@@ -15,7 +15,7 @@ import { type Bytes, bytes } from '../../../engine/core/bytes.ts';
 import { configPolicyAt, preparedText } from '../../../sim/machine/configFile.ts';
 import { runEntrypoint } from '../../../sim/machine/entrypoint.ts';
 import { lostFiles, withNodesFileInData } from '../../../sim/topology/lostFiles.ts';
-import type { Container } from '../../../sim/topology/nodeAddresses.ts';
+import type { EntrypointContainer } from '../../../sim/topology/nodeAddresses.ts';
 import { type ProcessSpec, configFileOf } from '../../../sim/topology/topology.ts';
 import { LivingProcess, type ProcessPlace, type Start } from './livingProcess.ts';
 import { RealHost } from './realHost.ts';
@@ -35,7 +35,7 @@ export interface RealProcessDependencies extends ProcessPlace {
   /** Whether a machine of the run has this address. */
   isOfRun(address: string): boolean;
   lookUp(name: string): LookedUp;
-  readonly addressOf: Container['addressOf'];
+  readonly addressOf: EntrypointContainer['addressOf'];
   logged(line: string): void;
   /** Called when the process exits without being asked to. */
   endedByItself(status: number | null, signal: string | null): void;
@@ -92,7 +92,7 @@ export class RealProcess extends LivingProcess {
         addressOf: this.parts.addressOf,
         read: (file) => this.read(file),
         write: (file, text) => this.write(file, text),
-        served: (places) => places,
+        routedEndpoints: (places) => places,
         sentinelConf: () => {
           const found = readdirSync(this.parts.directory)
             .map((name) => join(this.parts.directory, name, 'sentinel.conf'))

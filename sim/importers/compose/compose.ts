@@ -11,7 +11,7 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { withParts } from '../../topology/clusterSetup.ts';
+import { withClusterRoles } from '../../topology/clusterSetup.ts';
 import { UNSUPPORTED_FORMAT } from '../formats.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { LeftOut, ProcessSpec, PublishedPort, ReadText, Topology } from '../../topology/topology.ts';
@@ -123,7 +123,7 @@ const deployProject = (
   return {
     name: file,
     ...deployed,
-    ...(cluster === null ? {} : { cluster: withParts(cluster, processes) }),
+    ...(cluster === null ? {} : { cluster: withClusterRoles(cluster, processes) }),
     ...(leftOut.length === 0 ? {} : { leftOut }),
     ...(unplaced.length < 2 ? {} : { unplaced }),
     ...(published.length === 0 ? {} : { published }),

@@ -10,7 +10,7 @@
  * Source: redis.conf and sentinel.conf of Redis 7.0; networking.c (acceptCommonHandler) for protected mode.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { CLUSTER_PRIMARIES_MIN, withParts } from '../../topology/clusterSetup.ts';
+import { CLUSTER_PRIMARIES_MIN, withClusterRoles } from '../../topology/clusterSetup.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { formatLocation, locatedError } from '../placed.ts';
 import type { ClusterSetup, ProcessSpec, ReadText, Topology } from '../../topology/topology.ts';
@@ -70,7 +70,7 @@ export const joinServers = (servers: readonly ConfServer[], warnings: Warnings, 
     ...(placed.machines.length === 1 && servers.every((one) => one.kind !== 'redis' || isLocal(one))
       ? { isLocal: true }
       : {}),
-    ...(cluster === null ? {} : { cluster: withParts(cluster, processes) }),
+    ...(cluster === null ? {} : { cluster: withClusterRoles(cluster, processes) }),
     ...warningFields(warnings.all, [...versions.notes, ...notesOf(servers, placed)]),
   };
 };

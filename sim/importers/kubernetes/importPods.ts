@@ -11,7 +11,7 @@ import { clusterOf } from '../compose/composeCluster.ts';
 import { type ClusterTool, type ComposeNode, readNode } from '../compose/composeNode.ts';
 import { reachableByVersion } from '../compose/composeReach.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import { withParts } from '../../topology/clusterSetup.ts';
+import { withClusterRoles } from '../../topology/clusterSetup.ts';
 import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
 import {
   type MachineSpec,
@@ -103,7 +103,7 @@ export const importPods = (
     name: reader.file,
     machines: pods,
     processes: specs,
-    ...(cluster === null ? {} : { cluster: withParts(cluster, specs) }),
+    ...(cluster === null ? {} : { cluster: withClusterRoles(cluster, specs) }),
     ...warningFields(reader.warnings, versions.notes),
   };
 };

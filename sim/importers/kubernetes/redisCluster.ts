@@ -6,7 +6,7 @@
  * `entrypoint.sh` of its image, read for their behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
-import { CLUSTER_PRIMARIES_MIN, clusterParts } from '../../topology/clusterSetup.ts';
+import { CLUSTER_PRIMARIES_MIN, assignClusterRoles } from '../../topology/clusterSetup.ts';
 import type { ClusterPart, ProcessSpec } from '../../topology/topology.ts';
 import { textAt } from '../yamlTree.ts';
 import { appliedLines } from './appliedSettings.ts';
@@ -88,7 +88,7 @@ export const redisCluster = (objects: KubernetesObjects, manifest: Manifest): Op
     }));
   });
   const parts: readonly ClusterPart[] = [
-    ...clusterParts(leaders, 0),
+    ...assignClusterRoles(leaders, 0),
     ...Array.from({ length: followers }, (_, index): ClusterPart => ({ kind: 'replica', primary: index % leaders })),
   ];
   return {

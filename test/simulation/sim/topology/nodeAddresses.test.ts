@@ -9,7 +9,7 @@ import { runScenario } from '../../../../sim/run/run.ts';
 import type { RunReport } from '../../../../sim/report.ts';
 import type { PlanEntry } from '../../../../sim/scenario.ts';
 import { importDeployment, noOtherFiles } from '../../../../sim/importers/deployment/importDeployment.ts';
-import { type Container, prepareNodes, rememberNodes } from '../../../../sim/topology/nodeAddresses.ts';
+import { type EntrypointContainer, prepareNodes, rememberNodes } from '../../../../sim/topology/nodeAddresses.ts';
 import type { NodeNames } from '../../../../sim/topology/topology.ts';
 import { SECOND, makeWorld } from '../../../unit/sim/echo.ts';
 import { clientsFor, zonesOf } from '../../../../sim/client/usualClients.ts';
@@ -17,19 +17,19 @@ import { clientsFor, zonesOf } from '../../../../sim/client/usualClients.ts';
 const NODES: NodeNames = { names: ['a', 'b', 'c'], tries: 3, pauseMs: 5000, whileRunning: true };
 
 /** Returns a mock container with the given files, which resolves names through the mutable map `addresses`. */
-const containerWith = (addresses: Map<string, string>, files: Map<string, Bytes>): Container => ({
+const containerWith = (addresses: Map<string, string>, files: Map<string, Bytes>): EntrypointContainer => ({
   address: bytes('10.0.0.1'),
   read: (file) => files.get(file) ?? null,
   write: (file, text) => {
     files.set(file, text);
   },
   sentinelConf: () => null,
-  served: (places) => places,
+  routedEndpoints: (places) => places,
   addressOf: (name) => (addresses.has(name) ? bytes(addresses.get(name) ?? '') : null),
 });
 
 /** Returns the seconds until the server would start, or null if its container exits instead. */
-const startOf = (container: Container, changes: Readonly<Record<number, () => void>> = {}): number | null => {
+const startOf = (container: EntrypointContainer, changes: Readonly<Record<number, () => void>> = {}): number | null => {
   const world = makeWorld(1);
   let startedAt: number | null = null;
   const process = world.process('a', (host) =>

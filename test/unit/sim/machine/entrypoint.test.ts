@@ -5,7 +5,7 @@ import { ReplyDecoder, encodeReply } from '../../../../engine/index.ts';
 import type { ProcessEnd, Program } from '../../../../sim/machine/simProcess.ts';
 import { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import { runEntrypoint } from '../../../../sim/machine/entrypoint.ts';
-import type { Container } from '../../../../sim/topology/nodeAddresses.ts';
+import type { EntrypointContainer } from '../../../../sim/topology/nodeAddresses.ts';
 import type { AskSentinels, ProcessSpec } from '../../../../sim/topology/topology.ts';
 import { SECOND, type World, makeWorld } from '../echo.ts';
 
@@ -77,13 +77,13 @@ const node: ProcessSpec = {
 };
 
 /** Returns a container that has no files and cannot resolve any name. */
-const containerOn = (address: Bytes): Container => ({
+const containerOn = (address: Bytes): EntrypointContainer => ({
   address,
   read: () => null,
   write: () => undefined,
   addressOf: () => null,
   sentinelConf: () => null,
-  served: (places) => places,
+  routedEndpoints: (places) => places,
 });
 
 interface Outcome {

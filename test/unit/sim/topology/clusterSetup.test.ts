@@ -5,11 +5,11 @@
 import { describe, expect, test } from 'vitest';
 import { bytes, keySlot } from '../../../../engine/index.ts';
 import { clusterTopology } from '../../../../scenarios/authoring/topologies.ts';
-import { clusterParts, clusterPlaces, rangeKeys } from '../../../../sim/topology/clusterSetup.ts';
+import { assignClusterRoles, clusterEndpoints, shardHashTags } from '../../../../sim/topology/clusterSetup.ts';
 import { validateTopology } from '../../../../sim/topology/validateTopology.ts';
 
 const ranges = (nodes: number, replicas: number): string[] =>
-  clusterParts(nodes, replicas).flatMap((part) =>
+  assignClusterRoles(nodes, replicas).flatMap((part) =>
     part.kind === 'primary' ? part.slots.map(({ first, last }) => `${first}-${last}`) : [],
   );
 
@@ -35,7 +35,7 @@ describe('a new cluster', () => {
     'a cluster of %i nodes with %i replicas per primary assigns replicas as redis-cli does',
     (nodes, replicas, expected) => {
       expect(
-        clusterParts(nodes, replicas)
+        assignClusterRoles(nodes, replicas)
           .slice(3)
           .map((part) => (part.kind === 'replica' ? part.primary : part.kind)),
       ).toEqual(expected);
@@ -43,7 +43,7 @@ describe('a new cluster', () => {
   );
 
   test('a cluster with too few nodes for one primary is rejected', () => {
-    expect(() => clusterParts(1, 1)).toThrow(/would have no primary/);
+    expect(() => assignClusterRoles(1, 1)).toThrow(/would have no primary/);
   });
 });
 
@@ -67,8 +67,8 @@ describe('a topology from clusterTopology', () => {
   });
 
   test("rangeKeys gives one hash tag for each primary's slot range", () => {
-    expect(clusterPlaces(topology)).toEqual(['n1:6379', 'n2:6379', 'n3:6379', 'n4:6379', 'n5:6379', 'n6:6379']);
-    const slots = rangeKeys(topology).map((tag) => keySlot(bytes(`probe:${tag}:x`)));
+    expect(clusterEndpoints(topology)).toEqual(['n1:6379', 'n2:6379', 'n3:6379', 'n4:6379', 'n5:6379', 'n6:6379']);
+    const slots = shardHashTags(topology).map((tag) => keySlot(bytes(`probe:${tag}:x`)));
     expect(slots.map((slot) => (slot <= 5460 ? 0 : slot <= 10922 ? 1 : 2))).toEqual([0, 1, 2]);
   });
 });

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
-import { partsOf, rangeKeys } from '../../../../../sim/topology/clusterSetup.ts';
+import { clusterRolesOf, shardHashTags } from '../../../../../sim/topology/clusterSetup.ts';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../../../sim/topology/topology.ts';
 import { validateTopology } from '../../../../../sim/topology/validateTopology.ts';
@@ -38,7 +38,7 @@ describe('a nodes.conf', () => {
       'localhost-7005 localhost 7005',
     ]);
     expect(topology.cluster?.replicas).toBe(2);
-    expect(partsOf(topology)).toEqual([
+    expect(clusterRolesOf(topology)).toEqual([
       {
         kind: 'primary',
         slots: [
@@ -51,7 +51,7 @@ describe('a nodes.conf', () => {
       { kind: 'replica', primary: 1 },
       { kind: 'replica', primary: 1 },
     ]);
-    expect(rangeKeys(topology)).toHaveLength(3);
+    expect(shardHashTags(topology)).toHaveLength(3);
     expect(topology.warnings).toEqual([
       `nodes.conf:3: cccccccccccc: slot [10002->-${id('a')}] was being migrated; the migration is ignored`,
       'nodes.conf:5: eeeeeeeeeeee: was down (slave,fail?), but is running in the simulation',

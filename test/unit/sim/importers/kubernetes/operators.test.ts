@@ -1,7 +1,7 @@
 /** Tests the import of custom resources of the spotahome and OT-CONTAINER-KIT Redis operators. */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
-import { serviceWay } from '../../../../../sim/topology/serviceWay.ts';
+import { serviceLocator } from '../../../../../sim/topology/serviceWay.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../../../../../sim/topology/topology.ts';
 import { validateTopology } from '../../../../../sim/topology/validateTopology.ts';
 import { refusalOf } from '../../topology/refusalOf.ts';
@@ -105,7 +105,7 @@ describe("OT-CONTAINER-KIT's operator", () => {
       [['10.0.0.1', '6379'], null],
       [['10.0.0.1', '6379'], null],
     ]);
-    expect(serviceWay(topology)).toEqual({ server: 'jobs-master:6379' });
+    expect(serviceLocator(topology)).toEqual({ server: 'jobs-master:6379' });
     expect(of(topology, 'jobs-0')).toMatchObject({ persistentData: true, configFile: 'rewritten' });
     expect(of(topology, 'jobs-0').preStop).toBeUndefined();
   });
