@@ -4,7 +4,7 @@ const CHARACTER =
   /[\u00C2-\u00DF][\u0080-\u00BF]|[\u00E0-\u00EF][\u0080-\u00BF]{2}|[\u00F0-\u00F4][\u0080-\u00BF]{3}|[\u0080-\u00FF]/g;
 
 /** Decodes bytes as UTF-8. Invalid sequences become U+FFFD. */
-export const decoded = (word: string): string =>
+export const decodeUtf8Lossy = (word: string): string =>
   word.replaceAll(CHARACTER, (bytes) => {
     try {
       return decodeURIComponent(bytes.replaceAll(/./gs, (byte) => `%${byte.charCodeAt(0).toString(16)}`));
@@ -20,4 +20,4 @@ const quoted = (word: string): string => (/^[^\s"'\\\p{C}]+$/u.test(word) ? word
 
 /** Formats a command as a user would type it. */
 export const commandText = (argv: readonly string[]): string =>
-  argv.map((word) => (PLAIN.test(word) ? word : quoted(decoded(word)))).join(' ');
+  argv.map((word) => (PLAIN.test(word) ? word : quoted(decodeUtf8Lossy(word)))).join(' ');

@@ -10,7 +10,7 @@ import type { Bytes } from '../../engine/core/bytes.ts';
 import { SENTINEL_COMMAND, busText, splitBusMessages } from '../../engine/index.ts';
 import { isPasswordParameter, mapCommand } from '../secrets/passwordPlaces.ts';
 import { Redactor } from '../secrets/redactor.ts';
-import { commandText, decoded } from './commandText.ts';
+import { commandText, decodeUtf8Lossy } from './commandText.ts';
 import { type Frame, FrameReader, NIL } from './frameReader.ts';
 import type { TraceDetail } from '../time/traceEvent.ts';
 
@@ -93,7 +93,7 @@ export class MessageDecoder {
     if (type === 'snapshot') return SNAPSHOT_TEXT;
     if (type === ':') return `(integer) ${first}`;
     if (type === '+' || type === '-')
-      return (type === '-' ? '-' : '') + decoded(shortened(this.redacted(first), LINE_LENGTH_MAX));
+      return (type === '-' ? '-' : '') + decodeUtf8Lossy(shortened(this.redacted(first), LINE_LENGTH_MAX));
     if (second === HELLO_CHANNEL && third.includes(',')) return helloText(third);
     if (isRequest) return this.requestText(words, connection);
     const fields = /^(?:txt:)?(?:# |cluster_state:)/.test(first) ? first.match(INFO_FIELDS) : null;

@@ -3,7 +3,7 @@
  * not all fit, the least important are omitted.
  */
 import type { KeyPreview } from '../../engine/keyspace/preview.ts';
-import { decoded } from '../../sim/trace/commandText.ts';
+import { decodeUtf8Lossy } from '../../sim/trace/commandText.ts';
 import { type Card, type Datum, isKey } from '../model/mechanism/cards.ts';
 import { number, text } from '../texts/text.ts';
 import { set, setText, svg } from '../ui/svg.ts';
@@ -15,7 +15,7 @@ const DISK_WIDTH = 13;
 const DISK = 'M0 -7a4.5 1.8 0 1 0 9 0a4.5 1.8 0 1 0-9 0v6a4.5 1.8 0 0 0 9 0v-6';
 
 /** Decodes a key or value and replaces its control characters, which would be invisible. */
-export const printable = (word: string): string => decoded(word).replaceAll(/\p{C}/gu, '·');
+export const printable = (word: string): string => decodeUtf8Lossy(word).replaceAll(/\p{C}/gu, '·');
 
 /** Returns the alternative texts for a key and its value, longest first. */
 export const keyWordings = ({ database, key, type, size, items }: KeyPreview): readonly string[] => {
