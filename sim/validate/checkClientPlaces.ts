@@ -10,14 +10,14 @@ import { isAddress } from '../topology/addresses.ts';
 import type { ProcessSpec } from '../topology/topology.ts';
 
 /** Checks the zones and hosts of a scenario's clients. Throws a `ScenarioError` that lists every problem. */
-export const checkClientPlaces = (scenario: ResolvedScenario): void => {
+export const checkClientLocations = (scenario: ResolvedScenario): void => {
   const problems = new Problems();
-  findClientPlaces(scenario, problems);
+  findClientLocationProblems(scenario, problems);
   problems.throwAll();
 };
 
 /** Checks the zones and hosts of a scenario's clients, and adds any errors to `problems`. */
-export const findClientPlaces = (
+export const findClientLocationProblems = (
   {
     topology: { machines, processes, proxies = [], distances = [], managed },
     workload,
@@ -28,7 +28,7 @@ export const findClientPlaces = (
   // A zone without machines is valid if it has an availability probe.
   const zones = [...new Set([...machines, ...workload.probes].map(({ zone }) => zone))];
   // Plan steps may create DNS names during the run.
-  const given = Array.isArray(plan)
+  const namesFromPlan = Array.isArray(plan)
     ? plan.flatMap((entry) => (typeof entry.with?.['name'] === 'string' ? [entry.with['name']] : []))
     : [];
   const hosts = [
@@ -36,7 +36,7 @@ export const findClientPlaces = (
       ...[...processes, ...proxies].flatMap(({ name, aliases }) => [name, ...aliases]),
       ...machines.map(({ name }) => name),
       ...(managed === undefined ? [] : [managed.endpoint]),
-      ...given,
+      ...namesFromPlan,
     ]),
   ];
   for (const [index, distance] of distances.entries()) {
@@ -54,7 +54,7 @@ export const findClientPlaces = (
     for (const [index, spec] of workload[section].entries()) {
       const path = `workload.${section}[${index}]`;
       if (!zones.includes(spec.zone)) problems.add(`${path}.zone`, unknownName(said`zone`, spec.zone, zones));
-      const unknown = placesOf(spec)
+      const unknown = endpointsOf(spec)
         .map((place) => place.replace(/:\d+$/, ''))
         .find((host) => !isAddress(host) && !hosts.includes(host));
       if (unknown !== undefined) problems.add(path, unknownName(said`host`, unknown, hosts));
@@ -85,7 +85,7 @@ const primariesAskedFor = (
 };
 
 /** Returns every `host:port` in a client's connection settings. */
-const placesOf = ({ server, sentinel, sentinelOnce, cluster }: ClientSpec | ProbeSpec): readonly string[] => [
+const endpointsOf = ({ server, sentinel, sentinelOnce, cluster }: ClientSpec | ProbeSpec): readonly string[] => [
   ...(server === undefined ? [] : [server]),
   ...((sentinel ?? sentinelOnce)?.sentinels ?? []),
   ...(cluster?.nodes ?? []),

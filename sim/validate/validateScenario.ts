@@ -6,7 +6,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { allOf, said } from '../../engine/core/said.ts';
-import { findClientPlaces } from './checkClientPlaces.ts';
+import { findClientLocationProblems } from './checkClientPlaces.ts';
 import { type WrittenLines, checkDirectives } from './checkDirectives.ts';
 import { checkExpected } from '../run/checkExpected.ts';
 import { operationsIn } from '../client/rates.ts';
@@ -16,7 +16,7 @@ import { ENTRY } from './planFields.ts';
 import { Problems, readingFile } from '../schema/problems.ts';
 import { type ReadContext, readField, readFields } from '../schema/readField.ts';
 import { SCENARIO, type WrittenScenario } from './scenarioFields.ts';
-import { WAYS, type Written, type WrittenWay, type WrittenWorkload } from './workFields.ts';
+import { LOCATOR_FIELDS, type WrittenClientSpec, type WrittenLocator, type WrittenWorkload } from './workFields.ts';
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ClientSpec, PlanEntry, ProbeSpec, ResolvedScenario, Scenario, WorkloadSpec } from '../scenario.ts';
 import { withDns } from '../topology/dns.ts';
@@ -57,12 +57,12 @@ export const validateWritten = (
     if (topology !== null && deployed === null)
       checkDirectives((value as { topology: { processes: WrittenLines[] } }).topology.processes, problems);
     if (topology !== null && workload !== undefined) {
-      findClientPlaces({ topology, workload, plan: scenario.plan ?? [] }, problems);
+      findClientLocationProblems({ topology, workload, plan: scenario.plan ?? [] }, problems);
       const { expects } = scenario;
       if (expects !== undefined) problems.during(() => checkExpected({ expects, workload, topology }));
       // If there are no other problems, invalid targets are reported later, when the run is set up.
       if (problems.count > 0 && isAlone)
-        findTargets({ ...scenario, topology, workload, plan: [], expects: { verdicts: {} } }, value, problems);
+        checkTargets({ ...scenario, topology, workload, plan: [], expects: { verdicts: {} } }, value, problems);
     }
     return { ...scenario, topology: topology as Topology };
   });
@@ -75,13 +75,13 @@ const inOrigin = <Kind>(origin: string, check: (problems: Problems) => Kind): Ki
     return result;
   });
 
-interface Read {
+interface ReadScenario {
   /** The scenario that was read. Fields may be missing if problems were reported. */
   readonly scenario: Scenario;
   readonly topology: Topology | null;
 }
 
-const read = (value: unknown, reading: ReadContext, deployed: Topology | null = null): Read => {
+const read = (value: unknown, reading: ReadContext, deployed: Topology | null = null): ReadScenario => {
   const { problems } = reading;
   const { $schema: _, ...written } = readFields(SCENARIO, value, '', reading) as unknown as WrittenScenario;
   const given = written.topology;
@@ -92,7 +92,8 @@ const read = (value: unknown, reading: ReadContext, deployed: Topology | null = 
     written[name] === undefined && (name === 'topology' || hasField(value, name));
   const workload =
     isUnread('topology') || isUnread('workload') ? undefined : workloadOf(written.workload ?? {}, topology, problems);
-  if (workload !== undefined && written.durationMs !== undefined) checkAmount(workload, written.durationMs, problems);
+  if (workload !== undefined && written.durationMs !== undefined)
+    checkWorkloadLimits(workload, written.durationMs, problems);
   return { scenario: { ...written, workload } as Scenario, topology };
 };
 
@@ -105,13 +106,13 @@ const workloadOf = (
   problems: Problems,
 ): WorkloadSpec | undefined => {
   const before = problems.count;
-  const usual =
+  const defaults =
     clients !== undefined && probes !== undefined
       ? null
-      : usualOf(topology, clients === undefined ? 'workload.clients' : 'workload.probes', problems);
+      : defaultWorkload(topology, clients === undefined ? 'workload.clients' : 'workload.probes', problems);
   const zone = topology?.machines[0]?.zone ?? CLIENT_DEFAULTS.zone;
   const whole = <Spec extends ClientSpec | ProbeSpec>(
-    specs: readonly Written<Spec>[],
+    specs: readonly WrittenClientSpec<Spec>[],
     part: 'clients' | 'probes',
   ): readonly Spec[] =>
     specs.map(
@@ -119,38 +120,43 @@ const workloadOf = (
         ({
           ...spec,
           zone: spec.zone ?? zone,
-          ...wayOf(spec, topology, `workload.${part}[${index}]`, problems),
+          ...defaultLocator(spec, topology, `workload.${part}[${index}]`, problems),
         }) as unknown as Spec,
     );
   const workload: WorkloadSpec = {
-    clients: clients === undefined ? (usual?.clients ?? []) : whole<ClientSpec>(clients, 'clients'),
-    probes: probes === undefined ? (usual?.probes ?? []) : whole<ProbeSpec>(probes, 'probes'),
+    clients: clients === undefined ? (defaults?.clients ?? []) : whole<ClientSpec>(clients, 'clients'),
+    probes: probes === undefined ? (defaults?.probes ?? []) : whole<ProbeSpec>(probes, 'probes'),
     ...(apps.length === 0 ? {} : { apps }),
     ...(outside === undefined ? {} : { outside }),
   };
   return problems.count > before ? undefined : workload;
 };
 
-const usualOf = (topology: Topology | null, part: string, problems: Problems): WorkloadSpec | null => {
-  let usual: WorkloadSpec | null = null;
+const defaultWorkload = (topology: Topology | null, part: string, problems: Problems): WorkloadSpec | null => {
+  let defaults: WorkloadSpec | null = null;
   if (topology === null)
     problems.add('workload', said`must specify clients and probes if the deployment file has not been loaded`);
   else {
     try {
-      usual = clientsFor(topology, zonesOf(topology));
+      defaults = clientsFor(topology, zonesOf(topology));
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       problems.add(part, said`is missing and cannot be inferred from the deployment: ${error.said}`);
     }
   }
-  return usual;
+  return defaults;
 };
 
 /** Returns default connection settings for a client that specifies none: those of the deployment's only service. */
-const wayOf = (client: WrittenWay, topology: Topology | null, path: string, problems: Problems): WrittenWay => {
-  if (WAYS.some((way) => client[way] !== undefined)) return {};
+const defaultLocator = (
+  client: WrittenLocator,
+  topology: Topology | null,
+  path: string,
+  problems: Problems,
+): WrittenLocator => {
+  if (LOCATOR_FIELDS.some((way) => client[way] !== undefined)) return {};
   const way = topology === null ? null : serviceLocator(topology);
-  if (way === null) problems.add(`${path}.server`, said`is missing, and so are ${allOf(WAYS.slice(1))}`);
+  if (way === null) problems.add(`${path}.server`, said`is missing, and so are ${allOf(LOCATOR_FIELDS.slice(1))}`);
   else if (way instanceof ScenarioError)
     problems.add(`${path}.server`, said`is missing and cannot be inferred from the deployment: ${way.said}`);
   else if ('readsFrom' in client && way.sentinel === undefined)
@@ -162,7 +168,7 @@ const wayOf = (client: WrittenWay, topology: Topology | null, path: string, prob
 };
 
 /** Checks the clients' start and rate-change times, and the limits on total operations and bytes written. */
-const checkAmount = ({ clients, outside }: WorkloadSpec, durationMs: number, problems: Problems): void => {
+const checkWorkloadLimits = ({ clients, outside }: WorkloadSpec, durationMs: number, problems: Problems): void => {
   for (const [index, { fromMs = 0, rates = [] }] of clients.entries()) {
     const times = [
       ['fromMs', fromMs] as const,
@@ -188,7 +194,7 @@ const checkAmount = ({ clients, outside }: WorkloadSpec, durationMs: number, pro
 };
 
 /** Reports targets that cannot match anything in the deployment, in plan steps that are otherwise valid. */
-const findTargets = (scenario: ResolvedScenario, value: unknown, problems: Problems): void => {
+const checkTargets = (scenario: ResolvedScenario, value: unknown, problems: Problems): void => {
   const { plan } = value as { readonly plan?: unknown };
   if (!Array.isArray(plan)) return;
   problems.during(() => {

@@ -98,7 +98,7 @@ const WORK_FIELDS: readonly (keyof ClientWork)[] = [
   ...new Set(Object.values(WORKLOADS).flatMap(({ fields }) => fields)),
 ];
 
-const checkTwice = (field: string, names: readonly string[], { reject }: ValidationContext): void => {
+const checkDuplicates = (field: string, names: readonly string[], { reject }: ValidationContext): void => {
   const twice = names.findIndex((one, index) => names.indexOf(one) !== index);
   if (twice >= 0) reject(`${field}[${twice}]`, said`'${names[twice] ?? ''}' is specified twice`);
 };
@@ -119,7 +119,7 @@ const SENTINEL: ObjectField = object<FollowedService>(
     listens: or(false, flag('also subscribe to one sentinel, and switch as soon as it announces a new primary')),
   },
   (service, at) => {
-    checkTwice('sentinels', service.sentinels, at);
+    checkDuplicates('sentinels', service.sentinels, at);
     return service;
   },
 );
@@ -129,7 +129,7 @@ const SENTINEL_ONCE: ObjectField = object<SentinelService>(
   'a deliberate client bug: asks the sentinels once at startup and keeps that address forever',
   SERVICE,
   (service, at) => {
-    checkTwice('sentinels', service.sentinels, at);
+    checkDuplicates('sentinels', service.sentinels, at);
     return service;
   },
 );
@@ -139,12 +139,12 @@ const CLUSTER: ObjectField = object<ClusterService>(
   'fetches the slot map from any node and follows redirections',
   { nodes: needed(list('the startup nodes', CLUSTER_NODES_MAX, hostPort('a node'), 1)) },
   (service, at) => {
-    checkTwice('nodes', service.nodes, at);
+    checkDuplicates('nodes', service.nodes, at);
     return service;
   },
 );
 
-export const WAYS: readonly (keyof ServerChoice)[] = ['server', 'sentinel', 'sentinelOnce', 'cluster'];
+export const LOCATOR_FIELDS: readonly (keyof ServerChoice)[] = ['server', 'sentinel', 'sentinelOnce', 'cluster'];
 
 const LOCATOR: FieldDescriptions<Locator> = {
   server: hostPort('the server to connect to; its name is resolved on each connection'),
@@ -155,20 +155,20 @@ const LOCATOR: FieldDescriptions<Locator> = {
 };
 
 /** A client's connection settings as written. All are optional, since they can be inferred from the deployment. */
-export type WrittenWay = { readonly [Name in keyof Locator]?: Locator[Name] };
+export type WrittenLocator = { readonly [Name in keyof Locator]?: Locator[Name] };
 
 /** A client or availability probe as written, where the zone and connection settings are optional. */
-export type Written<Spec extends ClientSpec | ProbeSpec> = Omit<Spec, keyof Locator | 'zone'> &
+export type WrittenClientSpec<Spec extends ClientSpec | ProbeSpec> = Omit<Spec, keyof Locator | 'zone'> &
   Partial<Pick<Spec, 'zone'>> &
-  WrittenWay;
+  WrittenLocator;
 
 export interface WrittenWorkload extends Omit<WorkloadSpec, 'clients' | 'probes'> {
-  readonly clients?: readonly Written<ClientSpec>[];
-  readonly probes?: readonly Written<ProbeSpec>[];
+  readonly clients?: readonly WrittenClientSpec<ClientSpec>[];
+  readonly probes?: readonly WrittenClientSpec<ProbeSpec>[];
 }
 
-const checkWay = (client: WrittenWay, { reject }: ValidationContext): void => {
-  const [first, second] = WAYS.filter((way) => client[way] !== undefined);
+const checkLocator = (client: WrittenLocator, { reject }: ValidationContext): void => {
+  const [first, second] = LOCATOR_FIELDS.filter((way) => client[way] !== undefined);
   if (first !== undefined && second !== undefined)
     reject(second, said`conflicts with ${first}: specify only one way to connect`);
 };
@@ -215,7 +215,7 @@ export const COMMANDS: Field = list(
   1,
 );
 
-const CLIENT: ObjectField = object<Written<ClientSpec>>(
+const CLIENT: ObjectField = object<WrittenClientSpec<ClientSpec>>(
   'Client',
   'a client that sends requests to the servers',
   {
@@ -284,7 +284,7 @@ const CLIENT: ObjectField = object<Written<ClientSpec>>(
   },
 );
 
-const checkClient = (client: Written<ClientSpec>, at: ValidationContext): void => {
+const checkClient = (client: WrittenClientSpec<ClientSpec>, at: ValidationContext): void => {
   const { kind, like, loop, thinkMs, servers, readsFrom, fromMs, untilMs } = client;
   const { reject } = at;
   for (const field of WORK_FIELDS) {
@@ -296,8 +296,8 @@ const checkClient = (client: Written<ClientSpec>, at: ValidationContext): void =
   if (fromMs !== undefined && untilMs !== undefined && fromMs >= untilMs)
     reject('untilMs', said`must be later than fromMs`);
   checkRates(client, at);
-  checkWay(client, at);
-  const way = WAYS.find((one) => client[one] !== undefined);
+  checkLocator(client, at);
+  const way = LOCATOR_FIELDS.find((one) => client[one] !== undefined);
   if (like !== undefined && (way === 'cluster' || way === 'sentinelOnce'))
     reject('like', said`applies only to clients that use server or sentinel, not ${way}`);
   if (servers !== undefined && way !== undefined && way !== 'server')
@@ -308,7 +308,7 @@ const checkClient = (client: Written<ClientSpec>, at: ValidationContext): void =
 
 /** Checks that each rate change starts after the previous change has finished and before the client stops. */
 const checkRates = (
-  { rates = [], thinkMs, untilMs = Infinity }: Written<ClientSpec>,
+  { rates = [], thinkMs, untilMs = Infinity }: WrittenClientSpec<ClientSpec>,
   { reject }: ValidationContext,
 ): void => {
   if (rates.length > 0 && thinkMs !== undefined)
@@ -322,7 +322,7 @@ const checkRates = (
   }
 };
 
-const PROBE: ObjectField = object<Written<ProbeSpec>>(
+const PROBE: ObjectField = object<WrittenClientSpec<ProbeSpec>>(
   'Probe',
   'an availability probe: writes and reads every 100 ms to measure the downtime in its zone',
   {
@@ -333,7 +333,7 @@ const PROBE: ObjectField = object<Written<ProbeSpec>>(
     leavesNoKey: flag('write with `SET … XX`, which stores nothing'),
   },
   (probe, at) => {
-    checkWay(probe, at);
+    checkLocator(probe, at);
     return probe;
   },
 );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkClientPlaces } from '../../../../sim/validate/checkClientPlaces.ts';
+import { checkClientLocations } from '../../../../sim/validate/checkClientPlaces.ts';
 import type { ResolvedScenario } from '../../../../sim/index.ts';
 import { scenarios } from '../../../../scenarios/index.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
@@ -19,17 +19,17 @@ test.each<[object, string]>([
     "workload.clients[0]: no host named 'redis-man'; did you mean redis-main? Available: redis-main, redis-replica-1, redis-replica, redis-replica-2",
   ],
 ])('a client with an unknown zone or host is rejected with a suggestion: %j', (change, message) =>
-  expect(refusalOf(() => checkClientPlaces(withClient(change)))).toBe(message),
+  expect(refusalOf(() => checkClientLocations(withClient(change)))).toBe(message),
 );
 
 test('a client may use an IP address, or a host name that a plan step creates', () => {
-  checkClientPlaces(withClient({ server: '10.9.9.9:6379' }));
-  checkClientPlaces({
+  checkClientLocations(withClient({ server: '10.9.9.9:6379' }));
+  checkClientLocations({
     ...withClient({ server: 'later:6379' }),
     plan: [{ when: { atMs: 1 }, do: 'point', with: { name: 'later', to: 'redis-main' } }],
   });
 });
 
 test('the clients of every built-in scenario use known zones and hosts', () => {
-  for (const { name } of scenarios) checkClientPlaces(resolvedScenario(name));
+  for (const { name } of scenarios) checkClientLocations(resolvedScenario(name));
 });
