@@ -6,9 +6,9 @@ import { duration, listPhrase } from '../text/wording.ts';
 import type { Change } from './change.ts';
 import { amountOf } from './observation.ts';
 import type { Harm, RunObservation } from '../results/experiments.ts';
-import type { Finding } from './search.ts';
+import type { CauseFinding } from './search.ts';
 
-const PLACES_MAX = 2;
+const LOCATIONS_MAX = 2;
 
 const downtimeEffect = (before: number, after: number, isOneOutage: boolean): Phrase => {
   if (before === Infinity && after > 0 && !isOneOutage)
@@ -50,7 +50,7 @@ const effectOn = (harm: Harm, before: RunObservation, after: RunObservation): Ph
   }
 };
 
-const together = (parts: readonly Wording[]): Wording =>
+const joinWithAnd = (parts: readonly Wording[]): Wording =>
   parts.length < 2 ? (parts[0] ?? '') : said`${joinMessages(parts.slice(0, -1), 'list')}, and ${parts.at(-1) ?? ''}`;
 
 /** Describes an experiment: `Without X on n2 (redis.conf:14), writes return after 4.2 s instead of never.` */
@@ -64,14 +64,14 @@ export const describeExperiment = (
   const labels = changes.map(({ label, fallback }, index): Wording => {
     const { places = [] } = located[index] ?? {};
     const notes = [
-      ...(places.length === 0 ? [] : [listPhrase(places, PLACES_MAX)]),
+      ...(places.length === 0 ? [] : [listPhrase(places, LOCATIONS_MAX)]),
       ...(fallback === undefined ? [] : [said`default: ${fallback}`]),
     ];
     return notes.length === 0 ? label : said`${label} (${joinMessages(notes)})`;
   });
   const conditions = labels.reduce((others, label) => said`${others} and also ${label}`);
   const { text, phrase } = statement(
-    said`${conditions}, ${together(harms.map((harm) => effectOn(harm, before, after)))}.`,
+    said`${conditions}, ${joinWithAnd(harms.map((harm) => effectOn(harm, before, after)))}.`,
   );
   return { text: capitalised(text), phrase };
 };
@@ -81,7 +81,7 @@ export const capitalised = (text: string): string => text.charAt(0).toUpperCase(
 /**
  * Describes the downsides of an experiment's changes, or returns null. `worse` lists the worsened results to mention.
  */
-export const describePrice = (
+export const describeCost = (
   changes: readonly Change[],
   before: RunObservation,
   after: RunObservation,
@@ -89,7 +89,7 @@ export const describePrice = (
 ): Phrase | null => {
   const measured = worse.map((harm) => effectOn(harm, before, after));
   const parts: readonly Wording[] = [
-    ...(measured.length === 0 ? [] : [said`In this run, ${together(measured)}.`]),
+    ...(measured.length === 0 ? [] : [said`In this run, ${joinWithAnd(measured)}.`]),
     ...(before.hasFailover === true && after.hasFailover === false && changes.every(({ kind }) => kind !== 'step')
       ? [said`No failover happens in this run.`]
       : []),
@@ -107,8 +107,8 @@ const nameOf = (harm: Harm): Phrase =>
     : { loss: said`the data loss`, downtime: said`the downtime`, redundancy: said`the lost redundancy` }[harm.kind];
 
 /** Explains why no cause was found for a harm, such as data loss or downtime. */
-export const describeNothing = (
-  { harm, isSteady, seeds, harmed, unconfirmed }: Finding,
+export const describeUndetermined = (
+  { harm, isSteady, seeds, harmed, unconfirmed }: CauseFinding,
   hasTried: boolean,
   original: RunObservation,
 ): Statement => {

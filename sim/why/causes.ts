@@ -10,14 +10,14 @@ import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { quoteArgument } from '../text/command.ts';
 import { renderMessage } from '../text/phrase.ts';
-import { describeExperiment, describeNothing, describePrice } from './causeWords.ts';
-import type { Change, Evidence } from './change.ts';
+import { describeCost, describeExperiment, describeUndetermined } from './causeWords.ts';
+import type { Change, RunEvidence } from './change.ts';
 import { changesOf } from './changes.ts';
-import { Lab, type Trials } from './lab.ts';
+import { ExperimentRunner, type Trials } from './lab.ts';
 import { amountOf, harmsIn, isClearlyLess, observe, worsened } from './observation.ts';
 import type { Causes, ChangeReport, Experiment, RunObservation } from '../results/experiments.ts';
-import { type Finding, Search } from './search.ts';
-import { placesOf } from './settingPlaces.ts';
+import { type CauseFinding, Search } from './search.ts';
+import { locateSettings } from './settingPlaces.ts';
 
 export interface CauseOptions {
   /** The deployment files behind the scenario, used to locate settings. */
@@ -47,10 +47,10 @@ export function* searchCauses(
   const { files = [], replay = report.replay, only, untried = [] } = options;
   const original = observe(report);
   const harms = harmsIn(original);
-  const evidence: Evidence = {
+  const evidence: RunEvidence = {
     report,
     has: (...kinds) => harms.some(({ kind }) => kinds.includes(kind)),
-    tells: (code) => report.explanation?.steps.some((step) => code.test(step.code)) === true,
+    hasStep: (code) => report.explanation?.steps.some((step) => code.test(step.code)) === true,
   };
   const all = changesOf(scenario).filter(({ id }) => !untried.includes(id));
   const fitting = all.filter(
@@ -60,7 +60,7 @@ export function* searchCauses(
   const changes = (['fix', 'step', 'setting'] as const).flatMap((kind) => fitting.filter((one) => one.kind === kind));
   const runsMax = options.runsMax ?? (changes.length <= SMALL_CHANGES_MAX ? RUNS.small : RUNS.large);
   options.onBudget?.(runsMax);
-  const lab = new Lab(scenario, all, report.seed, original, runsMax);
+  const lab = new ExperimentRunner(scenario, all, report.seed, original, runsMax);
   const findings = yield* new Search(lab, report.seed).find(harms, changes, only === undefined);
   const resultOf = (set: readonly Change[]): RunObservation | null | undefined =>
     lab.result({ changes: set, seed: report.seed });
@@ -68,15 +68,15 @@ export function* searchCauses(
     const { id, kind, label, short = label, lines = [], planIndexes } = change;
     const result = resultOf([change]);
     const known = { ...(planIndexes && { planIndexes }), ...(result && { result }) };
-    return { id, kind, text: renderMessage(label), places: placesOf(lines, files), label: short, ...known };
+    return { id, kind, text: renderMessage(label), places: locateSettings(lines, files), label: short, ...known };
   };
-  const confirmed = ranked(findings, original, (set) => resultOf(set) as RunObservation);
+  const confirmed = rankExperiments(findings, original, (set) => resultOf(set) as RunObservation);
   const experiments = confirmed.map(({ set, result, helped }): Experiment => {
     const reduces = helped.map(({ harm }) => harm);
     const reports = set.map(reportOf);
     const worse = worsened(original, result);
-    const cost = describePrice(set, original, result, worse);
-    const price = describePrice(
+    const cost = describeCost(set, original, result, worse);
+    const price = describeCost(
       set,
       original,
       result,
@@ -99,7 +99,7 @@ export function* searchCauses(
   const rest = changes.filter((change) => confirmed.every(({ set }) => !set.includes(change)));
   const isUndecided = (change: Change): boolean => {
     const result = resultOf([change]) ?? null;
-    const mayHelp = ({ harm, isSteady, unconfirmed }: Finding): boolean =>
+    const mayHelp = ({ harm, isSteady, unconfirmed }: CauseFinding): boolean =>
       isSteady
         ? unconfirmed.flat().includes(change)
         : isClearlyLess(harm, amountOf(original, harm), amountOf(result ?? original, harm));
@@ -114,7 +114,7 @@ export function* searchCauses(
       experiments: confirmed.flatMap(({ helped }, index) => (helped.includes(finding) ? [index] : [])),
       ...(finding.causes.length > 0
         ? {}
-        : { note: describeNothing(finding, rest.length === 0 || !rest.every(isUndecided), original) }),
+        : { note: describeUndetermined(finding, rest.length === 0 || !rest.every(isUndecided), original) }),
     })),
     experiments,
     tried: rest.filter((change) => !isUndecided(change)).map(reportOf),
@@ -124,33 +124,33 @@ export function* searchCauses(
   };
 }
 
-interface Confirmed {
+interface ConfirmedExperiment {
   readonly set: readonly Change[];
   readonly result: RunObservation;
-  readonly helped: readonly Finding[];
+  readonly helped: readonly CauseFinding[];
 }
 
 /**
  * Sorts confirmed experiments: specific settings first, then broad settings, then plan steps. Within each group it
  * prefers those that reduce the most serious harm, make nothing worse, and remove that harm entirely.
  */
-const ranked = (
-  findings: readonly Finding[],
+const rankExperiments = (
+  findings: readonly CauseFinding[],
   original: RunObservation,
   resultOf: (set: readonly Change[]) => RunObservation,
-): readonly Confirmed[] => {
+): readonly ConfirmedExperiment[] => {
   const pairs = findings.flatMap((finding) => finding.causes.map((set) => ({ finding, set })));
-  const keysOf = ({ set, result, helped }: Confirmed): readonly number[] => [
+  const keysOf = ({ set, result, helped }: ConfirmedExperiment): readonly number[] => [
     Number(set.some(({ kind }) => kind === 'step')),
     set.filter(({ isBlunt, isProtective }) => isBlunt === true || isProtective === true).length,
-    findings.indexOf(helped[0] as Finding),
+    findings.indexOf(helped[0] as CauseFinding),
     worsened(original, result).length,
     -helped.length,
-    Math.sign(amountOf(result, (helped[0] as Finding).harm)),
+    Math.sign(amountOf(result, (helped[0] as CauseFinding).harm)),
     set.filter(({ kind }) => kind === 'fix').length,
   ];
   return groupBy(pairs, ({ set }) => set.map(({ id }) => id).join())
-    .map((same): Confirmed => ({
+    .map((same): ConfirmedExperiment => ({
       set: same[0].set,
       result: resultOf(same[0].set),
       helped: same.map(({ finding }) => finding),

@@ -9,7 +9,7 @@ import type { ChangeKind, Harm } from '../results/experiments.ts';
 import type { DirectiveArgs } from '../topology/editProcess.ts';
 
 /** A directive that is set on all data nodes or all sentinels. `directive` is its line without the value. */
-export interface Setting {
+export interface DirectiveSetting {
   readonly process: 'data' | 'sentinels';
   readonly directive: string;
   readonly value: string;
@@ -32,22 +32,22 @@ export interface Change {
   /** The trade-off of a fix, regardless of what the run shows. */
   readonly cost?: Sentence;
   /** The directive that the change sets, if it does nothing else. */
-  readonly setting?: Setting;
+  readonly setting?: DirectiveSetting;
   /** Whether the change removes a safeguard. It is then tried only alone, as the damage would mask other changes. */
   readonly isProtective?: boolean;
   /** Whether the change helps in many runs, whatever went wrong. If so, it ranks below more specific changes. */
   readonly isBlunt?: boolean;
   /** Whether the change is worth trying, given what happened in the original run. Default: always. */
-  readonly fits?: (evidence: Evidence) => boolean;
+  readonly fits?: (evidence: RunEvidence) => boolean;
   readonly apply: (scenario: ExpandedScenario) => ExpandedScenario;
 }
 
 /** Facts about the original run that select which fixes to try. Only running a fix shows whether it helps. */
-export interface Evidence {
+export interface RunEvidence {
   readonly report: RunReport;
   has(...harms: readonly Harm['kind'][]): boolean;
   /** Whether the explanation has a step whose code matches. */
-  tells(code: RegExp): boolean;
+  hasStep(code: RegExp): boolean;
 }
 
 export const namesOf = (processes: readonly ProcessSpec[]): Wording => listPhrase(processes.map(({ name }) => name));
@@ -58,10 +58,10 @@ export const editTopology =
 
 /** Returns an edit that applies to the given servers and proxies. It matches by name, so earlier changes are kept. */
 export const editProcesses = (
-  meant: readonly ProcessSpec[],
+  targets: readonly ProcessSpec[],
   edit: (process: ProcessSpec) => ProcessSpec,
 ): Change['apply'] => {
-  const names = new Set(meant.map(({ name }) => name));
+  const names = new Set(targets.map(({ name }) => name));
   const all = (processes: readonly ProcessSpec[]): readonly ProcessSpec[] =>
     processes.map((process) => (names.has(process.name) ? edit(process) : process));
   return editTopology((topology) => ({

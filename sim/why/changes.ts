@@ -46,7 +46,7 @@ export const withChanges = (scenario: ExpandedScenario, changes: readonly Change
 };
 
 /** Returns the changes with the given IDs. Throws `ConfigError` for an ID that this scenario does not have. */
-export const changesCalled = (scenario: ExpandedScenario, ids: readonly string[]): readonly Change[] => {
+export const changesById = (scenario: ExpandedScenario, ids: readonly string[]): readonly Change[] => {
   const all = changesOf(scenario);
   const known = all.map(({ id }) => id);
   const unknown = ids.find((id) => !known.includes(id));

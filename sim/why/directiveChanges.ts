@@ -48,7 +48,7 @@ const keyOf = ([first = '', second = '']: DirectiveArgs): string => {
 };
 
 /** Returns the part of a directive that precedes its first secret. */
-const publicWords = (words: DirectiveArgs): DirectiveArgs => {
+const withoutSecrets = (words: DirectiveArgs): DirectiveArgs => {
   const mapped = mapDirective(words, (password) => `${password}?`);
   const secrets = [
     mapped.findIndex((word, index) => word !== words[index]),
@@ -57,10 +57,10 @@ const publicWords = (words: DirectiveArgs): DirectiveArgs => {
   return words.slice(0, Math.min(words.length, ...secrets));
 };
 
-export const quoted = (lines: readonly DirectiveArgs[]): string =>
+export const quoteDirectives = (lines: readonly DirectiveArgs[]): string =>
   [...new Set(lines.map((words) => `\`${words.map((word) => (word === '' ? '""' : word)).join(' ')}\``))].join(', ');
 
-interface Holder {
+interface ProcessLines {
   readonly process: ProcessSpec;
   readonly lines: readonly DirectiveArgs[];
 }
@@ -101,32 +101,33 @@ const idOf = (prefix: string, key: string): string => `${prefix}-${key.toLowerCa
 
 const removals = (key: string, processes: readonly ProcessSpec[]): readonly Change[] => {
   const holders = processes
-    .map((process): Holder => ({ process, lines: linesWith(key, process) }))
+    .map((process): ProcessLines => ({ process, lines: linesWith(key, process) }))
     .filter((holder) => holder.lines.length > 0 && !isDefault(key, holder));
   const variants = groupBy(holders, ({ lines }) => JSON.stringify(lines));
   const isMixed = variants.length > VARIANTS_MAX;
   return (isMixed ? [holders] : variants).map((same) => {
-    const meant = same.map(({ process }) => process);
-    const lines = isMixed ? [key.split(' ')] : (same[0]?.lines ?? []).map(publicWords);
+    const targets = same.map(({ process }) => process);
+    const lines = isMixed ? [key.split(' ')] : (same[0]?.lines ?? []).map(withoutSecrets);
     const isSecret = JSON.stringify(lines) !== JSON.stringify(same[0]?.lines);
-    const usual = same[0] === undefined || isSecret ? '' : (defaultOf(key, same[0].process) ?? '');
+    const defaultValue = same[0] === undefined || isSecret ? '' : (defaultOf(key, same[0].process) ?? '');
     const [word, option] = key.split(' ');
     const name = word === 'sentinel' ? option : key;
-    const short = usual === '' ? said`without ${quoted(lines)}` : said`${name ?? key} ${usual} (default)`;
+    const short =
+      defaultValue === '' ? said`without ${quoteDirectives(lines)}` : said`${name ?? key} ${defaultValue} (default)`;
     return {
       id: idOf('no', key),
       kind: 'setting',
-      label: said`without ${quoted(lines)} on ${namesOf(meant)}`,
+      label: said`without ${quoteDirectives(lines)} on ${namesOf(targets)}`,
       short:
-        same.length === processes.filter(({ kind }) => kind === meant[0]?.kind).length
+        same.length === processes.filter(({ kind }) => kind === targets[0]?.kind).length
           ? short
-          : said`${short} on ${namesOf(meant)}`,
-      ...(usual === '' ? {} : { fallback: quoted([usual.split(' ')]) }),
+          : said`${short} on ${namesOf(targets)}`,
+      ...(defaultValue === '' ? {} : { fallback: quoteDirectives([defaultValue.split(' ')]) }),
       // With the secret hidden, the other variant's lines look the same, so these lines cannot be located.
       lines: isSecret && variants.length === VARIANTS_MAX ? [] : lines,
       isProtective: PROTECTIVE.test(key),
       ...costOf(key, lines),
-      apply: editProcesses(meant, (one) => editLines(one, (all) => all.filter((words) => keyOf(words) !== key))),
+      apply: editProcesses(targets, (one) => editLines(one, (all) => all.filter((words) => keyOf(words) !== key))),
     };
   });
 };
@@ -142,7 +143,7 @@ const defaultsOf = ({ kind, version }: ProcessSpec): Config =>
   kind === 'sentinel' ? sentinelConfig([], version) : new Config(undefined, versionOf(version));
 
 /** Whether the lines only repeat the default of the process's version. */
-const isDefault = (key: string, { process, lines }: Holder): boolean => {
+const isDefault = (key: string, { process, lines }: ProcessLines): boolean => {
   if (key.startsWith('sentinel ')) return lines.every((words) => words.at(-1) === SENTINEL_DEFAULTS[key]);
   const config = defaultsOf(process);
   const [name] = key.split(' ');
@@ -166,16 +167,16 @@ const revisionChanges = (processes: readonly ProcessSpec[]): readonly Change[] =
   });
   return groupBy(differences, ({ key, lines }) => JSON.stringify([key, lines])).map((same) => {
     const [{ key, old, lines }] = same;
-    const meant = same.map(({ process }) => process);
+    const targets = same.map(({ process }) => process);
     return {
       id: idOf('no-new', key),
       kind: 'setting',
       label:
         lines.length > 0
-          ? said`without the new ${quoted(lines.map(publicWords))} on ${namesOf(meant)}`
-          : said`with ${quoted(old.map(publicWords))} kept on ${namesOf(meant)}`,
-      lines: lines.map(publicWords),
-      apply: editProcesses(meant, (one) => {
+          ? said`without the new ${quoteDirectives(lines.map(withoutSecrets))} on ${namesOf(targets)}`
+          : said`with ${quoteDirectives(old.map(withoutSecrets))} kept on ${namesOf(targets)}`,
+      lines: lines.map(withoutSecrets),
+      apply: editProcesses(targets, (one) => {
         if (one.next === undefined) return one;
         const others = one.next.directives.filter((words) => keyOf(words) !== key);
         return { ...one, next: { ...one.next, directives: [...others, ...linesWith(key, one)] } };

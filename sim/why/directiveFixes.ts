@@ -7,12 +7,12 @@ import { duration } from '../text/wording.ts';
 import { renamesUnknownToSentinels } from '../topology/renamedCommands.ts';
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../topology/sentinelDirectives.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf, sentinelTimeoutOf } from '../topology/topology.ts';
-import { type Change, type Evidence, editProcesses, namesOf } from './change.ts';
-import { quoted } from './directiveChanges.ts';
+import { type Change, type RunEvidence, editProcesses, namesOf } from './change.ts';
+import { quoteDirectives } from './directiveChanges.ts';
 import { dataNodesOf, sentinelsOf } from '../importers/roles.ts';
 import { type DirectiveArgs, lineOf, withDirective } from '../topology/editProcess.ts';
 
-type Fits = (evidence: Evidence) => boolean;
+type FixCondition = (evidence: RunEvidence) => boolean;
 
 /** The shortest timeout to propose. With less, a healthy primary is replaced whenever it is briefly busy. */
 const TIMEOUT_MS_MIN = 1000;
@@ -24,11 +24,11 @@ const BLUNT: readonly string[] = ['down-after-milliseconds', 'cluster-node-timeo
 const shorter = (ms: number): number =>
   Math.min(ms, TIMEOUT_MS_USUAL, Math.max(TIMEOUT_MS_MIN, Math.floor(ms / 1500 + 0.5) * 500));
 
-const losesData: Fits = ({ has }) => has('loss', 'invariant');
-const losesUnsaved: Fits = ({ has, tells }) =>
-  has('loss', 'invariant') && tells(/^(?:back|destroyed|discarded\.later)/);
-const syncsBadly: Fits = ({ has, tells, report }) =>
-  report.outcome?.size === undefined ? has('redundancy') && tells(/^unsynced/) : report.outcome.size.fullSyncs > 0;
+const losesData: FixCondition = ({ has }) => has('loss', 'invariant');
+const losesUnsaved: FixCondition = ({ has, hasStep }) =>
+  has('loss', 'invariant') && hasStep(/^(?:back|destroyed|discarded\.later)/);
+const syncsBadly: FixCondition = ({ has, hasStep, report }) =>
+  report.outcome?.size === undefined ? has('redundancy') && hasStep(/^unsynced/) : report.outcome.size.fullSyncs > 0;
 
 export const directiveFixes = (topology: Topology): readonly Change[] => [
   ...passwordFixes(topology),
@@ -41,23 +41,23 @@ export const directiveFixes = (topology: Topology): readonly Change[] => [
 /**
  * Returns a fix that sets a directive, or none if all processes have that value already. `otherwise` is the default.
  */
-const setTo = (
+const setDirectiveFix = (
   processes: readonly ProcessSpec[],
   start: DirectiveArgs,
   { value, otherwise, cost }: { readonly value: string; readonly otherwise: string; readonly cost?: Sentence },
-  fits: Fits,
+  fits: FixCondition,
 ): readonly Change[] => {
   const values = value.split(' ');
   const valueOf = (process: ProcessSpec): string => lineOf(process, start)?.slice(start.length).join(' ') ?? otherwise;
   const others = [...new Set(processes.map(valueOf))].filter((now) => now !== value);
   if (others.length === 0) return [];
   const isSentinel = start[0] === 'sentinel';
-  const line = quoted([[...start, ...values]]);
+  const line = quoteDirectives([[...start, ...values]]);
   return [
     {
       id: `${start[Number(isSentinel)]}=${values.join('-')}`,
       kind: 'fix',
-      label: said`with ${line} in place of ${quoted((others.length > 1 ? others.filter((now) => now !== otherwise) : others).map((now) => [now]))}`,
+      label: said`with ${line} in place of ${quoteDirectives((others.length > 1 ? others.filter((now) => now !== otherwise) : others).map((now) => [now]))}`,
       short: [...(isSentinel ? start.slice(1, 2) : start), ...values].join(' '),
       lines: processes.flatMap((process) => (valueOf(process) === value ? [] : [lineOf(process, start) ?? []])),
       cost: cost ?? costOfFix({ kind: 'directive', words: [...start, ...values] }),
@@ -73,8 +73,13 @@ const dataFixes = (topology: Topology): readonly Change[] => {
   const nodes = dataNodesOf(topology);
   const [first = { directives: [] }] = nodes;
   const numberOf = (name: string, otherwise: number): number => Number(directiveOf(first, name)?.[0] ?? otherwise);
-  const set = (name: string, value: string | number, otherwise: string | number, fits: Fits, cost?: Sentence) =>
-    setTo(nodes, name.split(' '), { value: String(value), otherwise: String(otherwise), ...(cost && { cost }) }, fits);
+  const set = (name: string, value: string | number, otherwise: string | number, fits: FixCondition, cost?: Sentence) =>
+    setDirectiveFix(
+      nodes,
+      name.split(' '),
+      { value: String(value), otherwise: String(otherwise), ...(cost && { cost }) },
+      fits,
+    );
   const replicas = topology.cluster?.replicas ?? nodes.length - 1;
   const needed = numberOf('min-replicas-to-write', 0);
   const hasAof = nodes.some((node) => directiveOf(node, 'appendonly')?.[0] === 'yes');
@@ -93,7 +98,7 @@ const dataFixes = (topology: Topology): readonly Change[] => {
       ),
     ),
     ...(needed > 0 && numberOf('min-replicas-max-lag', 10) > 2 ? set('min-replicas-max-lag', 2, 10, losesData) : []),
-    ...set('stop-writes-on-bgsave-error', 'no', 'yes', ({ tells }) => tells(/^rejects\.MISCONF/), UNSAVED),
+    ...set('stop-writes-on-bgsave-error', 'no', 'yes', ({ hasStep }) => hasStep(/^rejects\.MISCONF/), UNSAVED),
     ...(replicas === 0
       ? []
       : [
@@ -108,7 +113,7 @@ const dataFixes = (topology: Topology): readonly Change[] => {
             'repl-diskless-sync-delay',
             0,
             5,
-            ({ tells }) => (tells(/^rejects\.NOREPLICAS/) && tells(/^fullSync/)) || tells(/^promoted\.moved/),
+            ({ hasStep }) => (hasStep(/^rejects\.NOREPLICAS/) && hasStep(/^fullSync/)) || hasStep(/^promoted\.moved/),
             APART,
           ),
           ...set('repl-timeout', Math.max(600, numberOf('repl-timeout', 60)), 60, syncsBadly),
@@ -120,20 +125,20 @@ const dataFixes = (topology: Topology): readonly Change[] => {
             'cluster-node-timeout',
             shorter(numberOf('cluster-node-timeout', NODE_TIMEOUT_MS_DEFAULT)),
             NODE_TIMEOUT_MS_DEFAULT,
-            ({ tells }) => tells(/^(?:failed|suspected)/),
+            ({ hasStep }) => hasStep(/^(?:failed|suspected)/),
           ),
           ...set(
             'cluster-require-full-coverage',
             'no',
             'yes',
-            ({ tells }) => tells(/^noReplica/),
+            ({ hasStep }) => hasStep(/^noReplica/),
             said`Clients find only part of the data while a shard is down.`,
           ),
           ...set(
             'cluster-replica-validity-factor',
             0,
             10,
-            ({ tells }) => tells(/^tooOld/),
+            ({ hasStep }) => hasStep(/^tooOld/),
             said`A replica takes over however old its data is.`,
           ),
         ]),
@@ -148,9 +153,14 @@ const sentinelFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => 
   const [first] = sentinels;
   const [, , name = '', host = '', port = '', quorum = ''] = first?.directives.find(isMonitor) ?? [];
   if (first === undefined || name === '') return [];
-  const set = (option: string, ms: number, otherwise: number, cost: Sentence, fits: Fits): readonly Change[] =>
-    setTo(sentinels, ['sentinel', option, name], { value: String(ms), otherwise: String(otherwise), cost }, fits);
-  const downAfter = (ms: number, fits: Fits): readonly Change[] =>
+  const set = (option: string, ms: number, otherwise: number, cost: Sentence, fits: FixCondition): readonly Change[] =>
+    setDirectiveFix(
+      sentinels,
+      ['sentinel', option, name],
+      { value: String(ms), otherwise: String(otherwise), cost },
+      fits,
+    );
+  const downAfter = (ms: number, fits: FixCondition): readonly Change[] =>
     set(
       'down-after-milliseconds',
       ms,
@@ -166,8 +176,11 @@ const sentinelFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => 
   const monitor = ['sentinel', 'monitor', name, host, port];
   const quorumCost = costOfFix({ kind: 'quorum', quorum: lower });
   return [
-    ...setTo(sentinels, monitor, { value: String(lower), otherwise: String(lower), cost: quorumCost }, ({ tells }) =>
-      tells(/^(?:noQuorum|notElected)/),
+    ...setDirectiveFix(
+      sentinels,
+      monitor,
+      { value: String(lower), otherwise: String(lower), cost: quorumCost },
+      ({ hasStep }) => hasStep(/^(?:noQuorum|notElected)/),
     ).map((change) => ({
       ...change,
       id: `quorum=${lower}`,
@@ -178,14 +191,14 @@ const sentinelFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => 
     ...downAfter(shorter(downAfterMs), ({ has }) => has('downtime') && !has('invariant')),
     ...downAfter(
       Math.max(downAfterMs * 5, DOWN_AFTER_MS_DEFAULT),
-      (evidence) => losesData(evidence) && evidence.tells(/^promoted\.(?:rival|paused)/) && evidence.tells(STALLS),
+      (evidence) => losesData(evidence) && evidence.hasStep(/^promoted\.(?:rival|paused)/) && evidence.hasStep(STALLS),
     ),
     ...set(
       'failover-timeout',
       retryMs,
       FAILOVER_TIMEOUT_MS_DEFAULT,
       costOfFix({ kind: 'failoverTimeout', ms: retryMs }),
-      ({ tells }) => tells(/^(?:leaderLost|notElected|timedOut|delayed|noGoodReplica)/),
+      ({ hasStep }) => hasStep(/^(?:leaderLost|notElected|timedOut|delayed|noGoodReplica)/),
     ),
     ...(versionOf(first.version).name.startsWith('redis-6')
       ? []
@@ -194,7 +207,7 @@ const sentinelFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => 
           TIMEOUT_MS_USUAL,
           0,
           said`A primary that has restarted and loads for longer is replaced.`,
-          ({ tells }) => tells(/^rejects\.LOADING/),
+          ({ hasStep }) => hasStep(/^rejects\.LOADING/),
         )),
   ];
 };
@@ -214,16 +227,16 @@ const passwordFixes = (topology: Topology): readonly Change[] => {
     all: readonly ProcessSpec[],
     startOf: (one: ProcessSpec) => DirectiveArgs,
   ): readonly Change[] => {
-    const meant = all.filter((one) => lineOf(one, startOf(one))?.at(-1) !== password);
-    const [first] = meant;
+    const targets = all.filter((one) => lineOf(one, startOf(one))?.at(-1) !== password);
+    const [first] = targets;
     if (first === undefined) return [];
     return [
       {
         id,
         kind: 'fix',
-        label: said`with the password of the data nodes as ${quoted([startOf(first).slice(0, 2)])} on ${namesOf(meant)}`,
+        label: said`with the password of the data nodes as ${quoteDirectives([startOf(first).slice(0, 2)])} on ${namesOf(targets)}`,
         cost: costOfFix({ kind: 'masterauth' }),
-        apply: editProcesses(meant, (one) => withDirective(one, startOf(one), [password])),
+        apply: editProcesses(targets, (one) => withDirective(one, startOf(one), [password])),
       },
     ];
   };
@@ -245,15 +258,17 @@ const passwordFixes = (topology: Topology): readonly Change[] => {
 const peerPasswordFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => {
   const [password = null, ...others] = new Set(sentinels.map(passwordOf));
   const start = ['sentinel', 'sentinel-pass'];
-  const meant = sentinels.filter((one) => (lineOf(one, start) ?? directiveOf(one, 'requirepass'))?.at(-1) !== password);
-  if (password === null || others.length > 0 || meant.length === 0) return [];
+  const targets = sentinels.filter(
+    (one) => (lineOf(one, start) ?? directiveOf(one, 'requirepass'))?.at(-1) !== password,
+  );
+  if (password === null || others.length > 0 || targets.length === 0) return [];
   return [
     {
       id: 'sentinel-pass',
       kind: 'fix',
-      label: said`with the password of the sentinels as ${quoted([start])} on ${namesOf(meant)}`,
+      label: said`with the password of the sentinels as ${quoteDirectives([start])} on ${namesOf(targets)}`,
       cost: costOfFix({ kind: 'masterauth' }),
-      apply: editProcesses(meant, (one) => withDirective(one, start, [password])),
+      apply: editProcesses(targets, (one) => withDirective(one, start, [password])),
     },
   ];
 };

@@ -8,7 +8,7 @@ import type { Change } from './change.ts';
 import { withChanges } from './changes.ts';
 import type { RunObservation } from '../results/experiments.ts';
 
-export interface Trial {
+export interface ExperimentRun {
   readonly scenario: ExpandedScenario;
   readonly seed: number;
 }
@@ -17,14 +17,14 @@ export interface Trial {
  * A generator that yields batches of runs, which may execute in parallel, and is resumed with their results. A result
  * is `null` if the scenario could not be run.
  */
-export type Trials<Result> = Generator<readonly Trial[], Result, readonly (RunObservation | null)[]>;
+export type Trials<Result> = Generator<readonly ExperimentRun[], Result, readonly (RunObservation | null)[]>;
 
-export interface Wanted {
+export interface ExperimentRequest {
   readonly changes: readonly Change[];
   readonly seed: number;
 }
 
-export class Lab {
+export class ExperimentRunner {
   runs = 0;
   readonly runsMax: number;
   private readonly scenario: ExpandedScenario;
@@ -50,13 +50,13 @@ export class Lab {
   }
 
   /** Returns a cached result: undefined if the run has not been tried, and null if it could not be run. */
-  result(wanted: Wanted): RunObservation | null | undefined {
-    return this.results.get(this.keyOf(wanted));
+  result(requested: ExperimentRequest): RunObservation | null | undefined {
+    return this.results.get(this.keyOf(requested));
   }
 
   /** Runs the requested experiments that are not cached, in order, leaving `reserve` runs of the budget unused. */
-  *run(wanted: readonly Wanted[], reserve: number = 0): Trials<void> {
-    const fresh = [...new Map(wanted.map((one) => [this.keyOf(one), one]))]
+  *run(requested: readonly ExperimentRequest[], reserve: number = 0): Trials<void> {
+    const fresh = [...new Map(requested.map((one) => [this.keyOf(one), one]))]
       .filter(([key]) => !this.results.has(key))
       .slice(0, Math.max(0, this.runsLeft - reserve));
     if (fresh.length === 0) return;
@@ -72,7 +72,7 @@ export class Lab {
     return this.order.filter((change) => changes.includes(change));
   }
 
-  private keyOf({ changes, seed }: Wanted): string {
+  private keyOf({ changes, seed }: ExperimentRequest): string {
     return [seed, ...this.sorted(changes).map(({ id }) => id)].join(' ');
   }
 }

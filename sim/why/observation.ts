@@ -13,7 +13,7 @@ import { isOneOf } from '../story/course.ts';
 import type { Harm, RunObservation } from '../results/experiments.ts';
 
 /** The largest fraction of the data loss or downtime that may remain for a change to count as an improvement. */
-const LEFT_MAX = 2 / 3;
+const REMAINING_FRACTION_MAX = 2 / 3;
 /** The fewest saved writes that count as an improvement, unless the loss vanishes. Timing alone can save a few. */
 const WRITES_MIN = 10;
 
@@ -83,8 +83,8 @@ export const harmsIn = (run: RunObservation): readonly Harm[] => {
 /** Whether `after` is smaller than `before` by more than timing differences could explain. */
 export const isClearlyLess = ({ kind }: Harm, before: number, after: number): boolean => {
   if (after >= before) return false;
-  if (kind === 'downtime') return after <= before * LEFT_MAX && before - after >= LATE_MS;
-  return kind !== 'loss' || after === 0 || (after <= before * LEFT_MAX && before - after >= WRITES_MIN);
+  if (kind === 'downtime') return after <= before * REMAINING_FRACTION_MAX && before - after >= LATE_MS;
+  return kind !== 'loss' || after === 0 || (after <= before * REMAINING_FRACTION_MAX && before - after >= WRITES_MIN);
 };
 
 /** Returns the harms, such as data loss or downtime, that are clearly larger in `after` than in `before`. */

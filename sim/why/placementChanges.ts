@@ -19,8 +19,8 @@ export const placementChanges = ({ topology, plan }: ExpandedScenario): readonly
   const mayAddMachines =
     plan.every((step) => step.do !== 'partition') && topology.machines.every(({ pod }) => pod === undefined);
   return [
-    ...(mayAddMachines ? [...apart(topology), ...moreSentinels(topology)] : []),
-    ...(plan.some(({ target }) => target?.startsWith('zone ') === true) ? zones(topology) : []),
+    ...(mayAddMachines ? [...separateMachinesFix(topology), ...addSentinelsFix(topology)] : []),
+    ...(plan.some(({ target }) => target?.startsWith('zone ') === true) ? spreadZonesFix(topology) : []),
   ];
 };
 
@@ -32,7 +32,7 @@ const withMachine = (machines: readonly MachineSpec[], name: string, beside: str
 /**
  * Returns a fix that gives co-located processes their own machines. A primary stays, as others refer to its address.
  */
-const apart = (topology: Topology): readonly Change[] => {
+const separateMachinesFix = (topology: Topology): readonly Change[] => {
   const rankOf = (process: ProcessSpec): number =>
     process.kind === 'sentinel' ? 2 : Number(directiveOf(process, 'replicaof') !== null);
   const moved = groupBy(topology.processes, ({ machine }) => machine).flatMap((same) =>
@@ -53,26 +53,26 @@ const apart = (topology: Topology): readonly Change[] => {
 /** Moves a process to a new machine, and makes clients address it by its process name. */
 const moveOut = (scenario: ExpandedScenario, { name, machine, port }: ProcessSpec): ExpandedScenario => {
   const { topology, workload } = scenario;
-  const own = `${name}-machine`;
+  const newMachine = `${name}-machine`;
   const address = topology.machines.find((one) => one.name === machine)?.address ?? machine;
   const neighbours = topology.processes.filter((one) => one.machine === machine);
-  const places = [machine, address, ...neighbours.map((one) => one.name)].map((host) => `${host}:${port}`);
+  const endpoints = [machine, address, ...neighbours.map((one) => one.name)].map((host) => `${host}:${port}`);
   const redirect = (_: string, value: unknown): unknown =>
-    typeof value === 'string' && places.includes(value) ? `${name}:${port}` : value;
+    typeof value === 'string' && endpoints.includes(value) ? `${name}:${port}` : value;
   const redirected = <Clients>(clients: Clients): Clients => JSON.parse(JSON.stringify(clients), redirect) as Clients;
   return {
     ...scenario,
     topology: {
       ...topology,
-      machines: withMachine(topology.machines, own, machine),
-      processes: topology.processes.map((one) => (one.name === name ? { ...one, machine: own } : one)),
+      machines: withMachine(topology.machines, newMachine, machine),
+      processes: topology.processes.map((one) => (one.name === name ? { ...one, machine: newMachine } : one)),
     },
     workload: { ...workload, clients: redirected(workload.clients), probes: redirected(workload.probes) },
   };
 };
 
 /** Returns a fix that adds sentinels up to three: copies of the last sentinel, without its identifying directives. */
-const moreSentinels = (topology: Topology): readonly Change[] => {
+const addSentinelsFix = (topology: Topology): readonly Change[] => {
   const sentinels = sentinelsOf(topology);
   const model = sentinels.at(-1);
   if (model === undefined || sentinels.length >= SENTINELS) return [];
@@ -102,7 +102,7 @@ const moreSentinels = (topology: Topology): readonly Change[] => {
       kind: 'fix',
       label: said`with ${SENTINELS} sentinels in place of ${sentinels.length}`,
       cost: costOfFix({ kind: 'sentinels', count: SENTINELS, quorum: 2 }),
-      fits: ({ tells }) => tells(/^(?:noQuorum|notElected|noSentinel|leaderLost)/),
+      fits: ({ hasStep }) => hasStep(/^(?:noQuorum|notElected|noSentinel|leaderLost)/),
       apply: ({ workload, ...scenario }) =>
         add({
           ...scenario,
@@ -116,7 +116,7 @@ const moreSentinels = (topology: Topology): readonly Change[] => {
  * Returns a fix that spreads data nodes, and separately sentinels, over the zones in turn. Each round is shifted by one
  * zone, to separate a cluster's replicas from their primaries.
  */
-const zones = (topology: Topology): readonly Change[] => {
+const spreadZonesFix = (topology: Topology): readonly Change[] => {
   const names = [...new Set([...topology.machines.map(({ zone }) => zone), 'added-zone-1', 'added-zone-2'])];
   const zoneOf = new Map<string, string>();
   for (const same of groupBy(topology.processes, ({ kind }) => kind))

@@ -11,7 +11,7 @@ import { dataNodesOf, sentinelsOf } from '../importers/roles.ts';
 import { without } from '../topology/editProcess.ts';
 
 /** A rule for a change that applies `edit` to every process for which `has` is true. */
-interface OfProcesses extends Pick<Change, 'id' | 'kind' | 'cost' | 'isProtective' | 'fits'> {
+interface ProcessChangeRule extends Pick<Change, 'id' | 'kind' | 'cost' | 'isProtective' | 'fits'> {
   readonly has: (process: ProcessSpec) => boolean;
   readonly label: (names: Wording) => Wording;
   readonly edit: (process: ProcessSpec) => ProcessSpec;
@@ -20,9 +20,9 @@ interface OfProcesses extends Pick<Change, 'id' | 'kind' | 'cost' | 'isProtectiv
 const GRACE_SECONDS = 600;
 const GRACE_MS = GRACE_SECONDS * MS_PER_SECOND;
 
-const restarts: NonNullable<Change['fits']> = ({ tells }) => tells(/^(?:back|exited|ended|loop)/);
+const restarts: NonNullable<Change['fits']> = ({ hasStep }) => hasStep(/^(?:back|exited|ended|loop)/);
 
-const PROBES: readonly OfProcesses[] = (['liveness', 'startup', 'readiness'] as const).map((probe) => ({
+const PROBES: readonly ProcessChangeRule[] = (['liveness', 'startup', 'readiness'] as const).map((probe) => ({
   id: `no-${probe}-probe`,
   kind: 'setting',
   has: ({ probes }) => probes?.[probe] !== undefined,
@@ -31,7 +31,7 @@ const PROBES: readonly OfProcesses[] = (['liveness', 'startup', 'readiness'] as 
   edit: (process) => ({ ...process, probes: without(process.probes ?? {}, probe) }),
 }));
 
-const OF_PROCESSES: readonly OfProcesses[] = [
+const PROCESS_CHANGE_RULES: readonly ProcessChangeRule[] = [
   ...PROBES,
   {
     id: 'no-memory-limit',
@@ -86,7 +86,8 @@ const OF_PROCESSES: readonly OfProcesses[] = [
     has: ({ entrypoint }) => entrypoint !== undefined,
     label: (names) => said`without what the start script of ${names} does at a restart`,
     isProtective: true,
-    fits: ({ tells }) => tells(/^(?:kill|power|recreate|terminate|upgrade|deletePod|rollingUpdate|drain|start|ended)/),
+    fits: ({ hasStep }) =>
+      hasStep(/^(?:kill|power|recreate|terminate|upgrade|deletePod|rollingUpdate|drain|start|ended)/),
     edit: (process) => without(process, 'entrypoint'),
   },
   {
@@ -96,8 +97,8 @@ const OF_PROCESSES: readonly OfProcesses[] = [
       kind === 'redis' && (!persistentData || next?.persistentData === false || next?.startsEmpty === true),
     label: (names) => said`with the data directory of ${names} on a volume that is kept`,
     cost: costOfFix({ kind: 'volume' }),
-    fits: ({ tells, report }) =>
-      tells(/^(?:recreate|upgrade|deletePod|rollingUpdate|drain|scale|operated)/) ||
+    fits: ({ hasStep, report }) =>
+      hasStep(/^(?:recreate|upgrade|deletePod|rollingUpdate|drain|scale|operated)/) ||
       report.ledger.lostWrites.some(({ chain }) => chain.some(({ ruleId }) => ruleId === 'rule.containerReplaced')),
     edit: ({ next, ...process }) => ({
       ...process,
@@ -111,7 +112,7 @@ const OF_PROCESSES: readonly OfProcesses[] = [
     has: (process) => process.entrypoint === undefined && ['rewritten', 'set'].includes(configFileOf(process)),
     label: (names) => said`with the configuration file of ${names} kept across restarts`,
     cost: said`Later changes of the deployment's settings no longer reach that file.`,
-    fits: ({ tells }) => tells(/^(?:kill|power|terminate|start|ended)/),
+    fits: ({ hasStep }) => hasStep(/^(?:kill|power|terminate|start|ended)/),
     edit: (process) => ({ ...process, configFile: 'kept' }),
   },
   {
@@ -120,7 +121,7 @@ const OF_PROCESSES: readonly OfProcesses[] = [
     has: (process) => process.entrypoint === undefined && configFileOf(process) === 'none',
     label: (names) => said`with the configuration file of ${names} kept across restarts`,
     cost: said`Later changes of the deployment's settings no longer reach that file.`,
-    fits: ({ tells }) => tells(/^suspected\.unfit/) && tells(/^back/),
+    fits: ({ hasStep }) => hasStep(/^suspected\.unfit/) && hasStep(/^back/),
     edit: (process) => ({ ...process, configFile: 'kept' }),
   },
   {
@@ -129,13 +130,13 @@ const OF_PROCESSES: readonly OfProcesses[] = [
     has: ({ restart }) => restart === 'no' || restart === 'on-failure',
     label: (names) => said`with the restart policy unless-stopped for ${names}`,
     cost: costOfFix({ kind: 'restart' }),
-    fits: ({ tells }) => tells(/^(?:kill|exited|ended)/),
+    fits: ({ hasStep }) => hasStep(/^(?:kill|exited|ended)/),
     edit: (process) => ({ ...process, restart: 'unless-stopped' }),
   },
 ];
 
 export const platformChanges = (topology: Topology): readonly Change[] => [
-  ...OF_PROCESSES.flatMap(({ has, label, edit, ...rest }): readonly Change[] => {
+  ...PROCESS_CHANGE_RULES.flatMap(({ has, label, edit, ...rest }): readonly Change[] => {
     const meant = allProcesses(topology).filter(has);
     return meant.length === 0 ? [] : [{ ...rest, label: label(namesOf(meant)), apply: editProcesses(meant, edit) }];
   }),
@@ -168,7 +169,7 @@ const graceFix = (topology: Topology): readonly Change[] => {
       kind: 'fix',
       label: said`with a grace period of ${GRACE_SECONDS} s between SIGTERM and SIGKILL`,
       cost: costOfFix({ kind: 'grace', seconds: GRACE_SECONDS }),
-      fits: ({ tells }) => tells(/^(?:recreate|terminate|upgrade|deletePod|rollingUpdate|drain|ended)/),
+      fits: ({ hasStep }) => hasStep(/^(?:recreate|terminate|upgrade|deletePod|rollingUpdate|drain|ended)/),
       apply: (scenario) => ofContainers(ofPods(scenario)),
     },
   ];

@@ -10,7 +10,7 @@ import { writeBackendsOf } from '../topology/proxies.ts';
 import { type ProcessSpec, type Topology, passwordOf } from '../topology/topology.ts';
 import { roleCheck } from '../topology/writtenProxies.ts';
 import { type Change, editProcesses, namesOf } from './change.ts';
-import { quoted } from './directiveChanges.ts';
+import { quoteDirectives } from './directiveChanges.ts';
 import { dataNodesOf } from '../importers/roles.ts';
 import type { DirectiveArgs } from '../topology/editProcess.ts';
 
@@ -30,7 +30,7 @@ export const proxyChanges = (topology: Topology): readonly Change[] => {
   const removal = (words: DirectiveArgs, edit: (line: DirectiveArgs) => readonly DirectiveArgs[]): Change => ({
     id: `no-proxy-${words.slice(0, words.length > 2 ? 2 : 1).join('-')}`,
     kind: 'setting',
-    label: said`without ${quoted([words])} on ${namesOf(proxies)}`,
+    label: said`without ${quoteDirectives([words])} on ${namesOf(proxies)}`,
     lines: [words],
     apply: edited(({ directives }) => directives.flatMap(edit)),
   });
@@ -57,7 +57,7 @@ export const proxyChanges = (topology: Topology): readonly Change[] => {
       : [
           fix(
             'shutdown-sessions',
-            said`with ${quoted([CLOSING])} on ${names}`,
+            said`with ${quoteDirectives([CLOSING])} on ${names}`,
             said`A failed health check closes all connections to its server.`,
             (proxy) => withServerOptions(proxy, CLOSING),
           ),
@@ -95,9 +95,9 @@ const resolverFix = (proxies: readonly ProcessSpec[]): readonly Change[] => {
     {
       id: 'resolvers',
       kind: 'fix',
-      label: said`with ${quoted([['resolvers']])} on ${namesOf(proxies)}`,
+      label: said`with ${quoteDirectives([['resolvers']])} on ${namesOf(proxies)}`,
       cost: said`The proxy depends on DNS while it runs.`,
-      fits: ({ tells }) => tells(/^(?:newAddress|recreate|deletePod|rollingUpdate|drain|point)/),
+      fits: ({ hasStep }) => hasStep(/^(?:newAddress|recreate|deletePod|rollingUpdate|drain|point)/),
       apply: editProcesses(proxies, (proxy) => ({
         ...proxy,
         directives: [...withServerOptions(proxy, option), option],

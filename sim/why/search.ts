@@ -8,7 +8,7 @@
 import { LATE_MS } from '../outcome/spans.ts';
 import { minimise } from '../explore/minimise.ts';
 import type { Change } from './change.ts';
-import type { Lab, Trials } from './lab.ts';
+import type { ExperimentRunner, Trials } from './lab.ts';
 import { amountOf, isAffordable, isClearlyLess, isComparable } from './observation.ts';
 import type { Harm, RunObservation } from '../results/experiments.ts';
 
@@ -28,7 +28,7 @@ const SIMILAR = 1 / 4;
 const RESERVE = { singles: 12, groups: 6 } as const;
 const GROUP_MAX = 4;
 
-export interface Finding {
+export interface CauseFinding {
   readonly harm: Harm;
   /** The seeds that were run without changes. `harmed` lists the seeds in which `harm` occurred. */
   readonly seeds: readonly number[];
@@ -39,15 +39,15 @@ export interface Finding {
   readonly unconfirmed: readonly (readonly Change[])[];
 }
 
-interface Open extends Pick<Finding, 'harm' | 'seeds' | 'harmed' | 'isSteady'> {
+interface HarmInvestigation extends Pick<CauseFinding, 'harm' | 'seeds' | 'harmed' | 'isSteady'> {
   candidates: readonly (readonly Change[])[];
 }
 
 export class Search {
-  private readonly lab: Lab;
+  private readonly lab: ExperimentRunner;
   private readonly seed: number;
 
-  constructor(lab: Lab, seed: number) {
+  constructor(lab: ExperimentRunner, seed: number) {
     this.lab = lab;
     this.seed = seed;
   }
@@ -55,11 +55,11 @@ export class Search {
   /**
    * Finds the causes of each harm by trying `changes`, the most promising first. `triesGroups` also tries combinations.
    */
-  *find(harms: readonly Harm[], changes: readonly Change[], triesGroups: boolean): Trials<readonly Finding[]> {
+  *find(harms: readonly Harm[], changes: readonly Change[], triesGroups: boolean): Trials<readonly CauseFinding[]> {
     const { lab, seed } = this;
     if (harms.length === 0 || changes.length === 0) return [];
-    const open: Open[] = [];
-    for (const harm of harms) open.push(yield* this.repeat(harm));
+    const open: HarmInvestigation[] = [];
+    for (const harm of harms) open.push(yield* this.repeatOnSeeds(harm));
     const steady = open.filter(({ isSteady }) => isSteady);
     if (steady.length > 0)
       yield* lab.run(
@@ -69,7 +69,7 @@ export class Search {
     for (const one of steady)
       one.candidates = changes.map((change) => [change]).filter((set) => this.helps(one, set, seed));
     for (const one of triesGroups ? steady : [])
-      one.candidates = [...one.candidates, ...(yield* this.groups(one, changes))];
+      one.candidates = [...one.candidates, ...(yield* this.findGroups(one, changes))];
     yield* this.confirm(steady);
     return open.map(({ candidates, ...one }) => {
       const isRun = (set: readonly Change[]): boolean =>
@@ -83,7 +83,7 @@ export class Search {
   }
 
   /** Runs further seeds, two at a time, until it is clear whether the harm depends on the seed. */
-  private *repeat(harm: Harm): Trials<Open> {
+  private *repeatOnSeeds(harm: Harm): Trials<HarmInvestigation> {
     const amountIn = (seed: number): number => {
       const run = this.unchanged(seed);
       return run === null ? 0 : amountOf(run, harm);
@@ -103,7 +103,7 @@ export class Search {
   }
 
   /** Whether the run with these changes is comparable, and has clearly less of `harm` than every unchanged run. */
-  private helps({ harm, harmed }: Open, changes: readonly Change[], seed: number): boolean {
+  private helps({ harm, harmed }: HarmInvestigation, changes: readonly Change[], seed: number): boolean {
     const [before, after] = [this.unchanged(seed), this.lab.result({ changes, seed }) ?? null];
     if (before === null || after === null || !this.isEvidence(changes, before, after)) return false;
     // A total loss is no improvement: the count is lower only because fewer writes were made.
@@ -130,7 +130,7 @@ export class Search {
   }
 
   /** Tries combinations of the changes that did not help alone, because two sufficient causes mask each other. */
-  private *groups(open: Open, changes: readonly Change[]): Trials<readonly (readonly Change[])[]> {
+  private *findGroups(open: HarmInvestigation, changes: readonly Change[]): Trials<readonly (readonly Change[])[]> {
     const before = this.unchanged(this.seed) as RunObservation;
     const neutral = changes.filter((change) => {
       const after = this.lab.result({ changes: [change], seed: this.seed });
@@ -144,14 +144,14 @@ export class Search {
       const isOfKind = ({ kind }: Change): boolean => kinds.includes(kind);
       const pool = neutral.filter(isOfKind);
       if (pool.length < 2 || [...open.candidates, ...found].some((set) => set.every(isOfKind))) continue;
-      const group = yield* this.smallest(pool, (set) => this.tries(open, set));
+      const group = yield* this.findMinimalGroup(pool, (set) => this.tryChanges(open, set));
       if (group !== null) found.push(group);
     }
     return found;
   }
 
   /** Runs the changes with the original seed and returns whether they help, or null if the budget has run out. */
-  private *tries(open: Open, changes: readonly Change[]): Trials<boolean | null> {
+  private *tryChanges(open: HarmInvestigation, changes: readonly Change[]): Trials<boolean | null> {
     const wanted = { changes, seed: this.seed };
     yield* this.lab.run([wanted], RESERVE.groups);
     return this.lab.result(wanted) === undefined ? null : this.helps(open, changes, this.seed);
@@ -161,7 +161,7 @@ export class Search {
    * Returns a minimal subset of `pool` that helps, or null if there is none or the budget runs out. Bisection finds
    * each member in a logarithmic number of runs, and delta debugging then shows that each is needed.
    */
-  private *smallest(
+  private *findMinimalGroup(
     pool: readonly Change[],
     tries: (changes: readonly Change[]) => Trials<boolean | null>,
   ): Trials<readonly Change[] | null> {
@@ -190,7 +190,7 @@ export class Search {
    * Drops the candidates that fail with another seed. Each round takes the next candidate of each harm and kind, so that a
    * budget that ends early has covered them evenly.
    */
-  private *confirm(all: readonly Open[]): Trials<void> {
+  private *confirm(all: readonly HarmInvestigation[]): Trials<void> {
     const queues = all.flatMap((open) =>
       [false, true].map((isStep) => ({
         open,
@@ -214,7 +214,7 @@ export class Search {
       );
   }
 
-  private amountWith({ harm }: Open, changes: readonly Change[]): number {
+  private amountWith({ harm }: HarmInvestigation, changes: readonly Change[]): number {
     return amountOf(this.lab.result({ changes, seed: this.seed }) as RunObservation, harm);
   }
 }

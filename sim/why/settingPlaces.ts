@@ -4,19 +4,22 @@ import type { DeploymentFile } from '../importers/deployment/importDeployment.ts
 import type { DirectiveArgs } from '../topology/editProcess.ts';
 
 /** Matches the separators between two arguments: spaces, quotes, and the commas and dashes of lists. */
-const BETWEEN = `(?:[ \\t"',]+|["']?,?[ \\t]*\\r?\\n[ \\t]*(?:-[ \\t]+["']?|["']))`;
+const SEPARATOR = `(?:[ \\t"',]+|["']?,?[ \\t]*\\r?\\n[ \\t]*(?:-[ \\t]+["']?|["']))`;
 
 const escaped = (word: string): string => word.replace(/[^\w\s]/g, '\\$&');
 
 const patternOf = ([first = '', ...values]: DirectiveArgs): RegExp => {
   const name = configName(first.toLowerCase());
   const names = [first, name, configAlias(name) ?? name].map(escaped).join('|');
-  const rest = values.map((word) => (word === '' ? `[ \\t"',]{0,4}(?:""|'')` : BETWEEN + escaped(word))).join('');
+  const rest = values.map((word) => (word === '' ? `[ \\t"',]{0,4}(?:""|'')` : SEPARATOR + escaped(word))).join('');
   return new RegExp(`(?<![\\w-])(?:--)?(?:${names})${rest}(?![\\w.-])`, 'gi');
 };
 
 /** Returns the `file:line` of each occurrence of the directives in `files`, ignoring comments. */
-export const placesOf = (lines: readonly DirectiveArgs[], files: readonly DeploymentFile[]): readonly string[] => [
+export const locateSettings = (
+  lines: readonly DirectiveArgs[],
+  files: readonly DeploymentFile[],
+): readonly string[] => [
   ...new Set(
     lines
       .filter((words) => words.length > 0)

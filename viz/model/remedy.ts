@@ -13,7 +13,7 @@ import { searchCauses } from '../../sim/why/causes.ts';
 import type { ChangeReport, RunObservation } from '../../sim/results/experiments.ts';
 import type { Change } from '../../sim/why/change.ts';
 import { changesOf } from '../../sim/why/changes.ts';
-import type { Trial } from '../../sim/why/lab.ts';
+import type { ExperimentRun } from '../../sim/why/lab.ts';
 import { observe } from '../../sim/why/observation.ts';
 import { type DowntimePair, compareDowntime } from './comparison.ts';
 import type { ForkChange } from './runStore.ts';
@@ -78,7 +78,7 @@ const candidateOf = ({ id, setting }: Change): Candidate | null => {
   return { code, directive: id.split('=')[0] ?? id, value: setting.value, change: { kind: 'setting', ...setting } };
 };
 
-function* reportOf({ scenario, seed }: Trial): Generator<number, RunReport | null> {
+function* reportOf({ scenario, seed }: ExperimentRun): Generator<number, RunReport | null> {
   try {
     return yield* runInSteps(scenario, seed);
   } catch (error) {

@@ -245,9 +245,9 @@ const changedInput = async (
   { changes: ids }: RunOptions,
 ): Promise<{ readonly input: Input; readonly changes: readonly Wording[] }> => {
   if (ids.length === 0) return { input, changes: [] };
-  const { changesCalled, withChanges } = await import('../../../sim/why/changes.ts');
+  const { changesById, withChanges } = await import('../../../sim/why/changes.ts');
   const scenario = expandScenario(input.scenario, seed);
-  const changes = changesCalled(scenario, ids);
+  const changes = changesById(scenario, ids);
   return {
     input: { ...input, scenario: withChanges(scenario, changes), test: undefined },
     changes: changes.map(({ label }) => label),

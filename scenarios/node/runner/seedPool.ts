@@ -2,7 +2,7 @@
 import type { RunGate } from '../../check/runRequirements.ts';
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import type { Trial } from '../../../sim/why/lab.ts';
+import type { ExperimentRun } from '../../../sim/why/lab.ts';
 import type { RunObservation } from '../../../sim/results/experiments.ts';
 import type { CaseOutcome } from '../../check/caseRun.ts';
 import type { CheckJob } from '../../check/runs.ts';
@@ -30,7 +30,7 @@ export interface SeedTasks {
   };
   readonly report: { readonly job: OfSeed & { readonly kind: 'report' }; readonly result: SeedResult };
   readonly check: { readonly job: CheckJob & { readonly kind: 'check' }; readonly result: CaseOutcome };
-  readonly trial: { readonly job: Trial & { readonly kind: 'trial' }; readonly result: RunObservation | null };
+  readonly trial: { readonly job: ExperimentRun & { readonly kind: 'trial' }; readonly result: RunObservation | null };
   readonly explore: { readonly job: ExploreJob; readonly result: ExploreResult };
 }
 

@@ -2,7 +2,7 @@
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import type { AsyncRun } from '../../../sim/explore/shrink.ts';
-import type { Trial, Trials } from '../../../sim/why/lab.ts';
+import type { ExperimentRun, Trials } from '../../../sim/why/lab.ts';
 import { observe } from '../../../sim/why/observation.ts';
 import type { RunObservation } from '../../../sim/results/experiments.ts';
 import { runAll } from '../io/workerPool.ts';
@@ -16,7 +16,10 @@ interface TrialOptions extends ScenarioPoolOptions {
 }
 
 /** Runs a trial and returns its observation, or null if the modified scenario cannot be set up. */
-export const observeTrial = async (run: AsyncRun, { scenario, seed }: Trial): Promise<RunObservation | null> => {
+export const observeTrial = async (
+  run: AsyncRun,
+  { scenario, seed }: ExperimentRun,
+): Promise<RunObservation | null> => {
   try {
     return observe(await run(scenario, seed));
   } catch (error) {

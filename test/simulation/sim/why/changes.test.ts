@@ -4,8 +4,8 @@ import { scenarios } from '../../../../scenarios/index.ts';
 import { expandScenario } from '../../../../sim/index.ts';
 import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { checkScenario } from '../../../../sim/validate/checkScenario.ts';
-import { changesCalled, changesOf, withChanges } from '../../../../sim/why/changes.ts';
-import { placesOf } from '../../../../sim/why/settingPlaces.ts';
+import { changesById, changesOf, withChanges } from '../../../../sim/why/changes.ts';
+import { locateSettings } from '../../../../sim/why/settingPlaces.ts';
 import { healthy, set } from '../../../gate/causes/healthy.ts';
 import { loaded } from '../../../gate/causes/search.ts';
 import { resolvedScenario } from '../../resolved.ts';
@@ -46,7 +46,7 @@ test('--why skips directives that repeat the default, and --change rejects an un
     'no-appendonly',
     'no-timeout',
   ]);
-  expect(() => changesCalled(scenario, ['no-timeuot'])).toThrow(/--change: no change named 'no-timeuot'.*no-timeout/);
+  expect(() => changesById(scenario, ['no-timeuot'])).toThrow(/--change: no change named 'no-timeuot'.*no-timeout/);
 });
 
 test.each([
@@ -56,5 +56,5 @@ test.each([
   ['[\n  [\n    "replica-priority",\n    "0"\n  ]\n]', ['f:3']],
   ['my-replica-priority 0\nreplica-priority\n0 is another line', []],
 ])('only the lines that set replica-priority 0 are found in %j', (text, places) => {
-  expect(placesOf([['replica-priority', '0']], [{ file: 'f', text }])).toEqual(places);
+  expect(locateSettings([['replica-priority', '0']], [{ file: 'f', text }])).toEqual(places);
 });

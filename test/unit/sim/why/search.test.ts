@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ExpandedScenario } from '../../../../sim/scenario.ts';
 import type { Change } from '../../../../sim/why/change.ts';
-import { Lab } from '../../../../sim/why/lab.ts';
+import { ExperimentRunner } from '../../../../sim/why/lab.ts';
 import { harmsIn } from '../../../../sim/why/observation.ts';
 import type { RunObservation } from '../../../../sim/results/experiments.ts';
 import { Search } from '../../../../sim/why/search.ts';
@@ -39,7 +39,13 @@ const search = (
   runsMax = 39,
 ) => {
   const original = run([], 1) as RunObservation;
-  const lab = new Lab({ name: '', expects: { verdicts: {} } } as ExpandedScenario, changes, 1, original, runsMax);
+  const lab = new ExperimentRunner(
+    { name: '', expects: { verdicts: {} } } as ExpandedScenario,
+    changes,
+    1,
+    original,
+    runsMax,
+  );
   const trials = new Search(lab, 1).find(harmsIn(original), changes, true);
   let step = trials.next();
   while (step.done !== true)
