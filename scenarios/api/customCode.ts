@@ -61,7 +61,7 @@ export const CUSTOM_CODE: FieldDescriptions<CustomCode> = {
 };
 
 /** Custom code that is ready to run. */
-export interface Loaded {
+export interface LoadedCode {
   /** The custom code options as the test passed them. */
   readonly given: CustomCode;
   /** The custom code that is in files, which worker threads and replay commands can load too. */
@@ -71,18 +71,18 @@ export interface Loaded {
 }
 
 /** Returns the file URLs of the items that are module paths. */
-export const addressesOf = (parts: readonly unknown[]): readonly string[] =>
+export const moduleUrlsOf = (parts: readonly unknown[]): readonly string[] =>
   parts.filter(isPath).map((part) => urlOf(part).href);
 
 /** Loads a test's custom code. Rejects with `ScenarioError` if a file cannot be used. */
-export const loadCode = async (given: CustomCode): Promise<Loaded> => {
+export const loadCode = async (given: CustomCode): Promise<LoadedCode> => {
   const { checks = [], workloads = [] } = given;
   const apps = await Promise.all(
     workloads.filter((part) => part instanceof App).map(({ file, options }) => loadApp(fileURLToPath(file), options)),
   );
   const modules = {
-    checks: addressesOf(checks),
-    workloads: addressesOf(workloads),
+    checks: moduleUrlsOf(checks),
+    workloads: moduleUrlsOf(workloads),
     property: null,
     apps,
     ...binariesIn(given),
@@ -99,7 +99,7 @@ export const loadCode = async (given: CustomCode): Promise<Loaded> => {
 /**
  * A synchronous `loadCode` for custom code that consists only of functions. Returns null if there are files to load.
  */
-export const inlineCode = (given: CustomCode): Loaded | null => {
+export const inlineCode = (given: CustomCode): LoadedCode | null => {
   const { checks = [], workloads = [] } = given;
   if (!checks.every(isFunction) || !workloads.every(isFunction)) return null;
   const modules = { ...NOTHING_OWN, ...binariesIn(given) };

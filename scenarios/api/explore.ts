@@ -36,10 +36,10 @@ import { withOrigin } from '../node/runner/reproducible.ts';
 import { appFlags } from '../node/runner/savedOwn.ts';
 import { seedPool } from '../node/runner/seedPool.ts';
 import { type SeedResult, runSeed } from '../node/runner/seedResult.ts';
-import { CODE, CUSTOM_CODE, type CustomCode, type Loaded, isFunction, loadCode } from './customCode.ts';
+import { CODE, CUSTOM_CODE, type CustomCode, type LoadedCode, isFunction, loadCode } from './customCode.ts';
 import { deployment } from './deployment.ts';
 import { type FailedRun, failureText } from './libraryFailure.ts';
-import { SAVED_IN, type Setup, canBeSaved, commandFor, saveSeed } from './librarySave.ts';
+import { type ReplaySetup, SAVE_DIRECTORY_DEFAULT, canBeSaved, commandFor, saveSeed } from './librarySave.ts';
 import { type FilePath, PATH, isPath, pathOf, urlOf } from './paths.ts';
 import { SCENARIO, type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
@@ -114,7 +114,7 @@ const OPTIONS: FieldDescriptions<ExploreOptions> = {
  */
 export const explore = async (options: ExploreOptions): Promise<Exploration> => {
   checkOptions('explore', options, OPTIONS);
-  const { checks = [], workloads = [], saveTo = SAVED_IN } = options;
+  const { checks = [], workloads = [], saveTo = SAVE_DIRECTORY_DEFAULT } = options;
   const chosen = chosenScenario(options);
   const seeds = seedsOf(options.seeds);
   // The plan may refer to a custom workload by name, so it can be checked now only if there is none.
@@ -208,7 +208,7 @@ const seedsOf = (seeds: number | readonly number[]): readonly number[] => {
 const runAll = async (
   scenario: ResolvedScenario,
   seeds: readonly number[],
-  { given: { bugs = [] }, modules, parts }: Loaded,
+  { given: { bugs = [] }, modules, parts }: LoadedCode,
   workers: number,
   onProgress: (done: number) => void = (): void => {},
 ): Promise<readonly SeedResult[]> => {
@@ -243,7 +243,7 @@ const withVerdict = async (
   return { result: { ...result, report }, cause };
 };
 
-const failedRun = ({ scenario, code, saveTo }: Setup, result: SeedResult, property: unknown): FailedRun => {
+const failedRun = ({ scenario, code, saveTo }: ReplaySetup, result: SeedResult, property: unknown): FailedRun => {
   const { checks = [], workloads = [] } = code.given;
   const { seed } = result;
   const expanded = expandScenario(scenario, seed);

@@ -10,7 +10,7 @@ import { FUNCTION, checkArgument, checkOptions, integer } from '../authoring/che
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { runTrials } from '../node/runner/trials.ts';
 import { CUSTOM_CODE, type CustomCode, isFunction, loadCode } from './customCode.ts';
-import { SAVED_IN, commandFor } from './librarySave.ts';
+import { SAVE_DIRECTORY_DEFAULT, commandFor } from './librarySave.ts';
 import { type FilePath, PATH, pathOf } from './paths.ts';
 import { type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
 
@@ -50,7 +50,7 @@ export const findCauses = async (
 ): Promise<Causes> => {
   checkArgument('findCauses', 'seed', seed, integer(0));
   checkOptions('findCauses', options, OPTIONS);
-  const { workers = availableParallelism(), runsMax, saveTo = SAVED_IN, onProgress, ...given } = options;
+  const { workers = availableParallelism(), runsMax, saveTo = SAVE_DIRECTORY_DEFAULT, onProgress, ...given } = options;
   const { checks = [], workloads = [], bugs = [] } = given;
   const chosen = redactSecrets(scenarioOf('findCauses', source, workloads.length === 0));
   const code = await loadCode(given);

@@ -15,8 +15,8 @@ import type { CheckJob, CheckRunner } from '../check/runs.ts';
 import { readTextFile, readerBeside } from '../node/io/files.ts';
 import { CheckRuns } from '../node/runner/checkRuns.ts';
 import { type Origin, withOrigin } from '../node/runner/reproducible.ts';
-import { BINARY_OPTIONS, type BinaryOptions, type Loaded, loadCode } from './customCode.ts';
-import { SAVED_IN, commandFor } from './librarySave.ts';
+import { BINARY_OPTIONS, type BinaryOptions, type LoadedCode, loadCode } from './customCode.ts';
+import { SAVE_DIRECTORY_DEFAULT, commandFor } from './librarySave.ts';
 import { type FilePath, isPath, pathOf } from './paths.ts';
 
 /** Options for `checkDeployment` on Node.js. */
@@ -69,7 +69,7 @@ export const checkDeployment = async (
   const texts = all.map(withText);
   const placed = place === undefined ? {} : { place: withText(place) };
   const runs = new CheckRuns({ workers, budgetMs, own: code.modules });
-  const { runner, origin } = remembering(others.runner ?? runs.runner, code);
+  const { runner, origin } = trackOrigins(others.runner ?? runs.runner, code);
   const result = await check(texts, {
     read: readerBeside('.'),
     ...others,
@@ -87,21 +87,26 @@ const withText = (file: FilePath | DeploymentFile): DeploymentFile =>
  * Wraps a runner to record which run produced each measurement. A fault's worst loss and worst downtime may come from
  * different seeds.
  */
-const remembering = (inner: CheckRunner, code: Loaded): { readonly runner: CheckRunner; readonly origin: Origin } => {
-  const made = new WeakMap<Measurement<unknown>, CheckJob>();
+const trackOrigins = (
+  inner: CheckRunner,
+  code: LoadedCode,
+): { readonly runner: CheckRunner; readonly origin: Origin } => {
+  const jobsByMeasurement = new WeakMap<Measurement<unknown>, CheckJob>();
   return {
     runner: (jobs, phase, done) =>
       inner(jobs, phase, (index, result) => {
         for (const measurement of [result.outcome.data, result.outcome.downtime])
-          made.set(measurement, jobs[index] as CheckJob);
+          jobsByMeasurement.set(measurement, jobs[index] as CheckJob);
         done(index, result);
       }),
     origin: {
-      seedOf: (measurement) => made.get(measurement)?.seed,
+      seedOf: (measurement) => jobsByMeasurement.get(measurement)?.seed,
       reproduce: (seed, measurement) => {
-        const job = measurement === undefined ? undefined : made.get(measurement);
+        const job = measurement === undefined ? undefined : jobsByMeasurement.get(measurement);
         if (job === undefined) return [];
-        return [`reproduce: ${commandFor({ scenario: job.scenario, builtIn: null, code, saveTo: SAVED_IN }, seed)}`];
+        return [
+          `reproduce: ${commandFor({ scenario: job.scenario, builtIn: null, code, saveTo: SAVE_DIRECTORY_DEFAULT }, seed)}`,
+        ];
       },
     },
   };

@@ -33,7 +33,7 @@ export interface FailedRun {
   readonly appFlags?: readonly string[];
 }
 
-interface Told {
+interface FailureSummary {
   readonly scenario: string;
   readonly runs: number;
   readonly failed: readonly FailedRun[];
@@ -42,14 +42,14 @@ interface Told {
 }
 
 /** The number of failed runs described in full. Further runs are listed only by seed. */
-const TOLD_MAX = 3;
+const DETAILED_RUNS_MAX = 3;
 
-export const failureText = ({ scenario, runs, failed, notes, never: { sometimes = [] } }: Told): string => {
-  const rest = failed.slice(TOLD_MAX).map(({ seed }) => seed);
+export const failureText = ({ scenario, runs, failed, notes, never: { sometimes = [] } }: FailureSummary): string => {
+  const rest = failed.slice(DETAILED_RUNS_MAX).map(({ seed }) => seed);
   return [
     ...(failed.length === 0 ? [] : [`${scenario}: ${failed.length} of ${runs} runs failed`]),
     ...sometimes.map((name) => `${scenario}: never true in ${runs} runs: ${name}`),
-    ...failed.slice(0, TOLD_MAX).flatMap(runLines),
+    ...failed.slice(0, DETAILED_RUNS_MAX).flatMap(runLines),
     ...(rest.length === 0 ? [] : ['', `other failing seeds: ${rest.join(', ')}`]),
     ...notes.map((note) => `(${note})`),
   ].join('\n');

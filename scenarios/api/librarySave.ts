@@ -10,23 +10,23 @@ import { replayLine } from '../node/io/replayLine.ts';
 import { replayFile, saveUnderFreeName } from '../node/runner/failureFiles.ts';
 import { type SeedResult, runSeed } from '../node/runner/seedResult.ts';
 import { tapedWith } from '../node/runner/taped.ts';
-import { type Loaded, addressesOf, isFunction } from './customCode.ts';
+import { type LoadedCode, isFunction, moduleUrlsOf } from './customCode.ts';
 import { isPath, pathOf } from './paths.ts';
 import { savedBinaries } from '../node/binary/binaries.ts';
 import { ownFlags } from '../node/runner/savedOwn.ts';
 
 /** Where runs are saved by default. */
-export const SAVED_IN = 'faultline-failures';
+export const SAVE_DIRECTORY_DEFAULT = 'faultline-failures';
 
 /** Whether a run can be saved. A workload passed as a function cannot be, and the replay would differ without it. */
-export const canBeSaved = ({ given: { workloads = [] } }: Loaded): boolean => !workloads.some(isFunction);
+export const canBeSaved = ({ given: { workloads = [] } }: LoadedCode): boolean => !workloads.some(isFunction);
 
 /** Writes the run into `directory`, which it creates, and returns the replay command. `result` includes the property's verdict. */
 export const saveSeed = (
   directory: string,
   scenario: ExpandedScenario,
   result: SeedResult,
-  { given: { checks = [], workloads = [], bugs: planted = [] }, modules, parts }: Loaded,
+  { given: { checks = [], workloads = [], bugs: planted = [] }, modules, parts }: LoadedCode,
   property?: unknown,
 ): string => {
   const { seed } = result;
@@ -46,15 +46,15 @@ export const saveSeed = (
     directory,
     saveRun(recorded, seed, hash, { planted, own, ...(failure === undefined ? {} : { failure }) }),
   );
-  return replayFile(file, { ...modules, property: addressesOf([property])[0] ?? null });
+  return replayFile(file, { ...modules, property: moduleUrlsOf([property])[0] ?? null });
 };
 
 /** The inputs needed to repeat and save a run. */
-export interface Setup {
+export interface ReplaySetup {
   readonly scenario: ResolvedScenario;
   /** The scenario's name if it is built in, or null. */
   readonly builtIn: string | null;
-  readonly code: Loaded;
+  readonly code: LoadedCode;
   readonly saveTo: string | null;
 }
 
@@ -62,7 +62,7 @@ export interface Setup {
  * Returns the command that reproduces an unsaved run, first repeating and saving the run if necessary. Returns null if
  * no command can reproduce it.
  */
-export const commandFor = ({ scenario, builtIn, code, saveTo }: Setup, seed: number): string | null => {
+export const commandFor = ({ scenario, builtIn, code, saveTo }: ReplaySetup, seed: number): string | null => {
   const { checks = [], workloads = [], bugs = [] } = code.given;
   if (builtIn !== null && checks.length + workloads.length + bugs.length === 0)
     return [replayLine(builtIn, seed), ...ownFlags(code.modules)].join(' ');

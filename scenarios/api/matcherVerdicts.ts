@@ -13,7 +13,7 @@ import { originOf } from '../node/runner/reproducible.ts';
 import type { Exploration } from './explore.ts';
 import { failureText } from './libraryFailure.ts';
 
-export type Result = RunReport | Exploration | DeploymentCheck;
+export type MatchableResult = RunReport | Exploration | DeploymentCheck;
 
 export interface Verdict {
   /** Whether the assertion is met, or null if there is no evidence either way. */
@@ -53,9 +53,9 @@ const RESULT = fitting(said`the result of runScenario, explore or checkDeploymen
 );
 
 /** Checks that a matcher received a run report, an exploration or a deployment check. Throws `ScenarioError` if not. */
-export const resultOf = (matcher: string, received: unknown): Result => {
+export const resultOf = (matcher: string, received: unknown): MatchableResult => {
   checkArgument(matcher, 'received', received, RESULT);
-  return received as Result;
+  return received as MatchableResult;
 };
 
 const unknown = (why: string): Verdict => ({ isMet: null, lines: () => [`not measured: ${why}`] });
@@ -63,7 +63,7 @@ const unknown = (why: string): Verdict => ({ isMet: null, lines: () => [`not mea
 const quantitiesOf = (outcome: RunOutcome | null | undefined, apps?: RunReport['apps']): Quantities | null =>
   outcome === null || outcome === undefined ? null : { data: outcome.data, downtime: testedDowntime(outcome, apps) };
 
-const casesOf = (result: Result, quantity: Bound<unknown>['quantity']): readonly Case[] => {
+const casesOf = (result: MatchableResult, quantity: Bound<unknown>['quantity']): readonly Case[] => {
   if ('traceHash' in result)
     return [{ name: result.scenario, seed: result.seed, quantities: quantitiesOf(result.outcome, result.apps) }];
   if ('failed' in result)
@@ -101,14 +101,14 @@ const omittedIn = (check: DeploymentCheck, quantity: Bound<unknown>['quantity'])
 };
 
 /** Returns the account of what happened in a run. Explorations keep this only for failed runs, and checks never do. */
-const accountIn = (result: Result, seed: number): RunAccount | undefined => {
+const accountIn = (result: MatchableResult, seed: number): RunAccount | undefined => {
   if ('traceHash' in result) return result.explanation?.account;
   return 'failed' in result ? result.failed.find((run) => run.seed === seed)?.account : undefined;
 };
 
 /** Returns the lines that describe one run: its seed, what happened, and the replay command. */
 const caseLines = (
-  result: Result,
+  result: MatchableResult,
   { name, seed: shown }: Case,
   what: string,
   measurement?: Measurement<unknown>,
@@ -125,7 +125,7 @@ const caseLines = (
 };
 
 /** Judges whether every run is within the bound. The explanation describes the worst run. */
-export const isWithin = <Value>(result: Result, bound: Bound<Value>): Verdict => {
+export const isWithin = <Value>(result: MatchableResult, bound: Bound<Value>): Verdict => {
   const gap = 'findings' in result ? (gapIn(result) ?? omittedIn(result, bound.quantity)) : null;
   if (gap !== null) return unknown(gap);
   const known: { readonly one: Case; readonly measurement: Measurement<Value>; readonly value: Value }[] = [];
@@ -153,12 +153,12 @@ export const isWithin = <Value>(result: Result, bound: Bound<Value>): Verdict =>
   };
 };
 
-const errorIn = (result: Result, seed: number): string =>
+const errorIn = (result: MatchableResult, seed: number): string =>
   ('failed' in result ? result.failed.find((run) => run.seed === seed)?.failures[0] : undefined) ??
   'the run has no outcome';
 
 /** Whether the result is a pass by its own criteria. */
-export const holds = (result: Result): Verdict => {
+export const holds = (result: MatchableResult): Verdict => {
   if ('findings' in result) return checkHolds(result);
   if ('traceHash' in result) {
     const one = { name: result.scenario, seed: result.seed, quantities: null };

@@ -44,11 +44,11 @@ import {
   type BinaryOptions,
   CUSTOM_CODE,
   type CustomCode,
-  type Loaded,
+  type LoadedCode,
   inlineCode,
   loadCode,
 } from './customCode.ts';
-import { SAVED_IN, commandFor } from './librarySave.ts';
+import { SAVE_DIRECTORY_DEFAULT, commandFor } from './librarySave.ts';
 import { isPath, pathOf } from './paths.ts';
 import { type ScenarioSource, builtInName, scenarioOf } from './scenarioOf.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
@@ -88,7 +88,7 @@ export function runScenario(
   checkOptions('runScenario', options, OPTIONS);
   const given = scenarioOf('runScenario', source, (options.workloads ?? []).length === 0);
   const builtIn = builtInName(source);
-  const run = (code: Loaded): RunReport => {
+  const run = (code: LoadedCode): RunReport => {
     const scenario = withFittedPlan(given, code.modules);
     if (code.modules.binaries !== undefined) checkBinaryNames(code.modules.binaries, scenario);
     const apps = withSecretNames(code.modules.apps ?? [], [scenario.topology]);
@@ -97,7 +97,7 @@ export function runScenario(
     const report = runResolved(scenario, seed, { ...options, ...code.parts, replay });
     return withOrigin(report, {
       reproduce: () => {
-        const command = options.replay ?? commandFor({ scenario, builtIn, code, saveTo: SAVED_IN }, seed);
+        const command = options.replay ?? commandFor({ scenario, builtIn, code, saveTo: SAVE_DIRECTORY_DEFAULT }, seed);
         return command === null ? [] : [`reproduce: ${command}`];
       },
     });

@@ -19,8 +19,8 @@ import { interceptNode } from '../node/script/intercept/interceptNode.ts';
 import { runScript } from '../node/script/runScript.ts';
 import type { Simulation } from '../node/script/simulation.ts';
 import { BODY_MACHINE } from '../node/script/tasks.ts';
-import { BINARY_OPTIONS, type BinaryOptions, CUSTOM_CODE, type Loaded, inlineCode } from './customCode.ts';
-import { SAVED_IN } from './librarySave.ts';
+import { BINARY_OPTIONS, type BinaryOptions, CUSTOM_CODE, type LoadedCode, inlineCode } from './customCode.ts';
+import { SAVE_DIRECTORY_DEFAULT } from './librarySave.ts';
 import { type FilePath, isPath, pathOf } from './paths.ts';
 import { type UpTarget, scenarioAt } from './up.ts';
 import { PATTERNS } from './app.ts';
@@ -105,10 +105,10 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
     settings = {},
     machines = [],
     limitMs = LIMIT_MS,
-    saveTo = SAVED_IN,
+    saveTo = SAVE_DIRECTORY_DEFAULT,
     bugs = [],
   } = options;
-  const { modules, parts } = inlineCode(options) as Loaded;
+  const { modules, parts } = inlineCode(options) as LoadedCode;
   const version = options.version ?? modules.binaries?.servers.find(({ name }) => name === '')?.version;
   const given = scenarioAt('simulate', deployment, (topology) =>
     withSettings(version === undefined ? topology : withVersions(topology, version), settings),
