@@ -6,7 +6,7 @@ import { type Field, generated } from '../../sim/schema/field.ts';
 import { readAs } from '../../sim/schema/readField.ts';
 import { FREE_TEXT } from '../../sim/schema/stored.ts';
 import { RESTART_POLICIES } from '../../sim/topology/topology.ts';
-import { VARIABLES, checkArgument, checkOptions, integer, named } from '../authoring/checkOptions.ts';
+import { VARIABLES, checkArgument, checkOptions, integer, oneOfNames } from '../authoring/checkOptions.ts';
 import type { AppOptions } from '../node/app/js/loadApp.ts';
 import { type FilePath, PATH, urlOf } from './paths.ts';
 
@@ -24,7 +24,7 @@ const OPTIONS: Readonly<Record<keyof TestAppOptions, Field>> = {
   instances: integer(1),
   env: VARIABLES,
   zone: FREE_TEXT,
-  restart: named(said`restart policy`, RESTART_POLICIES),
+  restart: oneOfNames(said`restart policy`, RESTART_POLICIES),
   progress: PATTERNS,
   mocks: PATH,
   standIns: PATH,

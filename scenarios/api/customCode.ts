@@ -5,7 +5,7 @@ import type { CheckFactory, WorkloadFactory } from '../../sim/index.ts';
 import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
 import type { Field, FieldDescriptions } from '../../sim/schema/field.ts';
 import { FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
-import { fitting, named } from '../authoring/checkOptions.ts';
+import { oneOfNames, predicateField } from '../authoring/checkOptions.ts';
 import { loadApp } from '../node/app/js/loadApp.ts';
 import { NOTHING_OWN, type LoadedOwn, type OwnModules, loadOwn } from '../node/runner/ownModules.ts';
 import { App } from './app.ts';
@@ -34,13 +34,15 @@ export interface CustomCode extends BinaryOptions {
 export const isFunction = <Part>(part: Part): part is Extract<Part, (...given: never) => unknown> =>
   typeof part === 'function';
 
-export const CODE: Field = fitting(
+export const CODE: Field = predicateField(
   said`a function or the path of a module`,
   (part) => isFunction(part) || isPath(part),
 );
 
 export const BINARY_OPTIONS: FieldDescriptions<BinaryOptions> = {
-  binary: fitting(said`a path or a list of paths`, (value) => [value].flat().every((one) => typeof one === 'string')),
+  binary: predicateField(said`a path or a list of paths`, (value) =>
+    [value].flat().every((one) => typeof one === 'string'),
+  ),
   binaryModules: listOf(FREE_TEXT),
 };
 
@@ -51,13 +53,13 @@ const binariesIn = ({ binary = [], binaryModules = [] }: BinaryOptions): Pick<Ow
 export const CUSTOM_CODE: FieldDescriptions<CustomCode> = {
   ...BINARY_OPTIONS,
   workloads: listOf(
-    fitting(
+    predicateField(
       said`the result of app(), a function or the path of a module`,
       (part) => part instanceof App || isFunction(part) || isPath(part),
     ),
   ),
   checks: listOf(CODE),
-  bugs: listOf(named(said`bug`, Object.keys(NO_ENGINE_BUGS))),
+  bugs: listOf(oneOfNames(said`bug`, Object.keys(NO_ENGINE_BUGS))),
 };
 
 /** Custom code that is ready to run. */

@@ -6,7 +6,7 @@ import { type Field, type FieldDescriptions, needed } from '../../sim/schema/fie
 import { text } from '../../sim/schema/parameters.ts';
 import { FREE_TEXT, count as between, entries, listOf } from '../../sim/schema/stored.ts';
 import { RESTART_POLICIES, TOPOLOGY_MACHINES_MAX } from '../../sim/topology/topology.ts';
-import { checkArgument, checkOptions, integer, named } from '../authoring/checkOptions.ts';
+import { checkArgument, checkOptions, integer, oneOfNames } from '../authoring/checkOptions.ts';
 import {
   type ClusterPlan,
   type SentinelPlan,
@@ -45,7 +45,7 @@ const COMMON: FieldDescriptions<
   directives: DIRECTIVES,
   directivesOf: entries(Infinity, DIRECTIVES),
   zones: listOf(FREE_TEXT),
-  restart: named(said`restart policy`, RESTART_POLICIES),
+  restart: oneOfNames(said`restart policy`, RESTART_POLICIES),
   version: VERSION_FIELD,
 };
 

@@ -27,7 +27,7 @@ import { type FieldDescriptions, hasField, orNull } from '../../sim/schema/field
 import { ANYTHING } from '../../sim/schema/stored.ts';
 import { checkScenario } from '../../sim/validate/checkScenario.ts';
 import { chaosOn } from '../authoring/chaosOn.ts';
-import { FUNCTION, checkArgument, checkOptions, fitting, integer } from '../authoring/checkOptions.ts';
+import { FUNCTION, checkArgument, checkOptions, integer, predicateField } from '../authoring/checkOptions.ts';
 import { withSecretNames } from '../node/app/js/appSecrets.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { judged } from '../node/runner/judged.ts';
@@ -94,7 +94,7 @@ export class FoundFailure extends Error {
 
 const OPTIONS: FieldDescriptions<ExploreOptions> = {
   scenario: SCENARIO,
-  topology: fitting(
+  topology: predicateField(
     said`a topology or the path of a deployment file`,
     (value) => isPath(value) || (hasField(value, 'processes') && hasField(value, 'machines')),
   ),
@@ -170,7 +170,7 @@ export const explore = async (options: ExploreOptions): Promise<Exploration> => 
 const ONE_THREAD =
   'invariants and workloads passed as functions cannot be sent to worker threads, so all runs used one thread';
 
-const EXPLORATION = fitting(
+const EXPLORATION = predicateField(
   said`the result of explore`,
   (value) => hasField(value, 'failed') && hasField(value, 'never'),
 );

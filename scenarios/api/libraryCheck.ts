@@ -4,7 +4,7 @@ import { said } from '../../engine/core/said.ts';
 import type { DeploymentFile, Measurement } from '../../sim/index.ts';
 import { type FieldDescriptions, orNull } from '../../sim/schema/field.ts';
 import { listOf } from '../../sim/schema/stored.ts';
-import { fitting, integer } from '../authoring/checkOptions.ts';
+import { integer, predicateField } from '../authoring/checkOptions.ts';
 import { DEPLOYMENT_OPTIONS, checkDeploymentArguments, isDeploymentText } from '../check/deploymentOptions.ts';
 import {
   type CheckDeploymentOptions,
@@ -32,7 +32,7 @@ export interface NodeCheckOptions
   readonly budgetMs?: number;
 }
 
-const FILE = fitting(said`a path or ${'{ file, text }'}`, (value) => isPath(value) || isDeploymentText(value));
+const FILE = predicateField(said`a path or ${'{ file, text }'}`, (value) => isPath(value) || isDeploymentText(value));
 
 const OPTIONS: FieldDescriptions<NodeCheckOptions> = {
   ...DEPLOYMENT_OPTIONS,

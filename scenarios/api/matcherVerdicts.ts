@@ -5,7 +5,7 @@ import { type Severity, worstOf } from '../../sim/outcome/severity.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { hasField } from '../../sim/schema/field.ts';
 import type { RunAccount } from '../../sim/results/explanation.ts';
-import { checkArgument, fitting } from '../authoring/checkOptions.ts';
+import { checkArgument, predicateField } from '../authoring/checkOptions.ts';
 import type { DeploymentCheck } from '../check/checkDeployment.ts';
 import { testedDowntime } from '../check/runRequirements.ts';
 import { quotedAccount } from '../node/io/accountText.ts';
@@ -44,7 +44,7 @@ interface Case {
   readonly quantities: Quantities | null;
 }
 
-const RESULT = fitting(said`the result of runScenario, explore or checkDeployment`, (value) =>
+const RESULT = predicateField(said`the result of runScenario, explore or checkDeployment`, (value) =>
   [
     ['traceHash', 'failures'],
     ['failed', 'never'],

@@ -13,7 +13,7 @@ import { downtimeSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
 import { type DataLoss, measured } from '../../sim/results/outcome.ts';
 import { renderMessage } from '../../sim/text/phrase.ts';
 import { downtimePhrase, extentPhrase } from '../../sim/results/outcomeText.ts';
-import { shownArgument } from '../authoring/checkOptions.ts';
+import { formatArgument } from '../authoring/checkOptions.ts';
 import { rtoBreach } from '../check/requirements.ts';
 import { type Bound, type Verdict, holds, isWithin, resultOf } from './matcherVerdicts.ts';
 
@@ -57,7 +57,7 @@ const msOf = (matcher: string, duration: unknown): number => {
   const [, amount, unit = ''] = (typeof duration === 'string' && /^(\d+(?:\.\d+)?)\s*(ms|s|m)$/.exec(duration)) || [];
   if (amount === undefined)
     throw new ScenarioError(
-      said`${matcher}: expected a time with its unit, such as '500ms', '10s' or '2m', not ${shownArgument(duration)}`,
+      said`${matcher}: expected a time with its unit, such as '500ms', '10s' or '2m', not ${formatArgument(duration)}`,
     );
   return Number(amount) * (MS_PER[unit] ?? 1);
 };

@@ -29,10 +29,10 @@ import {
   FUNCTION,
   checkArgument,
   checkOptions,
-  fitting,
   integer,
   isObject,
-  named,
+  oneOfNames,
+  predicateField,
 } from '../authoring/checkOptions.ts';
 import { withSecretNames } from '../node/app/js/appSecrets.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
@@ -56,7 +56,7 @@ import { checkBinaryNames } from '../node/binary/binaries.ts';
 /** Options for `runScenario` that may name applications and modules. */
 export interface SingleRunOptions extends Omit<RunOptions, keyof CustomCode | 'realServers'>, CustomCode {}
 
-const OBJECT = fitting(said`an object`, isObject);
+const OBJECT = predicateField(said`an object`, isObject);
 const SEED = integer(0);
 
 const OPTIONS: FieldDescriptions<SingleRunOptions> = {
@@ -132,7 +132,7 @@ export const expandScenario = (scenario: ScenarioSource, seed: number): Expanded
 };
 
 const SHRINK_OPTIONS: FieldDescriptions<ShrinkOptions> = {
-  keeps: listOf(named(said`part of a run`, SHRINK_PARTS)),
+  keeps: listOf(oneOfNames(said`part of a run`, SHRINK_PARTS)),
   runsMax: integer(0),
   isOver: FUNCTION,
   onProgress: FUNCTION,

@@ -5,7 +5,7 @@ import { said } from '../../engine/core/said.ts';
 import type { ResolvedScenario, Scenario } from '../../sim/index.ts';
 import { type Field, hasField } from '../../sim/schema/field.ts';
 import { unknownName } from '../../sim/text/nearest.ts';
-import { checkArgument, fitting, isObject } from '../authoring/checkOptions.ts';
+import { checkArgument, isObject, predicateField } from '../authoring/checkOptions.ts';
 import { findScenario, readScenario, resolve, scenarios } from '../index.ts';
 import { readTextFile, readerIn } from '../node/io/files.ts';
 import { parseJson } from '../node/io/parseJson.ts';
@@ -18,7 +18,7 @@ import { isThenable } from '../../sim/client/synchronous.ts';
  */
 export type ScenarioSource = string | URL | Scenario;
 
-export const SCENARIO: Field = fitting(
+export const SCENARIO: Field = predicateField(
   said`the name of a scenario, the path of a JSON file or a scenario`,
   (value) => isPath(value) || (isObject(value) && !isThenable(value) && hasField(value, 'topology')),
 );

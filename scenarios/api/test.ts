@@ -9,7 +9,7 @@ import { openScenario, redactSecrets } from '../../sim/index.ts';
 import type { FieldDescriptions } from '../../sim/schema/field.ts';
 import { FREE_TEXT, entries, listOf } from '../../sim/schema/stored.ts';
 import { VERSION_FIELD } from '../../sim/topology/topologyFields.ts';
-import { FUNCTION, checkArgument, checkOptions, fitting, integer, isObject } from '../authoring/checkOptions.ts';
+import { FUNCTION, checkArgument, checkOptions, integer, isObject, predicateField } from '../authoring/checkOptions.ts';
 import { type Settings, withSettings } from '../authoring/settings.ts';
 import { withVersions } from '../authoring/topologies.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
@@ -69,19 +69,21 @@ const isSeed = (value: unknown): boolean => Number.isSafeInteger(value) && (valu
 
 const OPTIONS: FieldDescriptions<SimulateOptions> = {
   ...BINARY_OPTIONS,
-  deployment: fitting('a name, a path, a topology or a scenario', (value) => isPath(value) || isObject(value)),
+  deployment: predicateField('a name, a path, a topology or a scenario', (value) => isPath(value) || isObject(value)),
   version: VERSION_FIELD,
   settings: entries(
     Infinity,
-    fitting('a string, a number or a boolean', (value) => ['string', 'number', 'boolean'].includes(typeof value)),
+    predicateField('a string, a number or a boolean', (value) =>
+      ['string', 'number', 'boolean'].includes(typeof value),
+    ),
   ),
-  seeds: fitting('a positive integer or a list of seeds', (value) =>
+  seeds: predicateField('a positive integer or a list of seeds', (value) =>
     Array.isArray(value) ? value.length > 0 && value.every(isSeed) : isSeed(value) && value !== 0,
   ),
   machines: listOf(FREE_TEXT),
   limitMs: integer(1),
   progress: PATTERNS,
-  saveTo: fitting('a path or null', (value) => value === null || isPath(value)),
+  saveTo: predicateField('a path or null', (value) => value === null || isPath(value)),
   bugs: CUSTOM_CODE.bugs,
 };
 

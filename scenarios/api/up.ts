@@ -11,7 +11,7 @@ import {
 } from '../../sim/index.ts';
 import { type FieldDescriptions, hasField, needed } from '../../sim/schema/field.ts';
 import { FREE_TEXT, count, listOf, record } from '../../sim/schema/stored.ts';
-import { FLAG, checkOptions, integer, isObject, named } from '../authoring/checkOptions.ts';
+import { FLAG, checkOptions, integer, isObject, oneOfNames } from '../authoring/checkOptions.ts';
 import { SHAPES, type Shape, isShape, shapeTopology } from '../authoring/shapes.ts';
 import { largestService } from '../check/importedScenario.ts';
 import { isDeploymentFile } from '../node/io/files.ts';
@@ -41,7 +41,7 @@ const OPTIONS: FieldDescriptions<UpOptions> = {
   tls: record({}, { cert: needed(FREE_TEXT), key: needed(FREE_TEXT), ca: FREE_TEXT }),
   progress: PATTERNS,
   require: FREE_TEXT,
-  accept: listOf(named(said`omission`, OMISSION_NAMES)),
+  accept: listOf(oneOfNames(said`omission`, OMISSION_NAMES)),
   recordingBytesMax: integer(1),
   holdsPlan: FLAG,
 };

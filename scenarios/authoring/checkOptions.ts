@@ -18,20 +18,20 @@ export const isObject = (value: unknown): value is Readonly<Record<string, unkno
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Formats an argument for an error message. */
-export const shownArgument = (value: unknown): Sentence => {
+export const formatArgument = (value: unknown): Sentence => {
   if (isThenable(value)) return said`a promise (is an await missing?)`;
   return typeof value === 'function' ? said`a function` : formatValue(value);
 };
 
 /** Returns a field that accepts the values for which `fits` is true. Its error reads "must be", followed by `what`. */
-export const fitting = (what: Sentence, fits: (value: unknown) => boolean): Field =>
+export const predicateField = (what: Sentence, fits: (value: unknown) => boolean): Field =>
   generated('', (value, path) => {
     if (fits(value)) return value;
-    throw new ScenarioError(said`${path}: ${said`must be ${what}, not ${shownArgument(value)}`}`);
+    throw new ScenarioError(said`${path}: ${said`must be ${what}, not ${formatArgument(value)}`}`);
   });
 
 /** Returns a field that accepts one of `names`. Its error message suggests the most similar names. */
-export const named = (what: Sentence, names: readonly string[]): Field =>
+export const oneOfNames = (what: Sentence, names: readonly string[]): Field =>
   generated('', (value, path) => {
     const name = readAs<string>(FREE_TEXT, value, path);
     if (names.includes(name)) return name;
@@ -45,7 +45,7 @@ export const integer = (min: number): Field =>
   });
 
 export const FLAG: Parameter = flag('');
-export const FUNCTION: Field = fitting(said`a function`, (value) => typeof value === 'function');
+export const FUNCTION: Field = predicateField(said`a function`, (value) => typeof value === 'function');
 
 /** Environment variables. Their values may be secrets, so messages do not quote them. */
 export const VARIABLES: Field = generated('', (value, path) => {
@@ -62,7 +62,7 @@ export const VARIABLES: Field = generated('', (value, path) => {
 export const checkOptions = (caller: string, options: unknown, fields: SchemaFields): void =>
   readingFile(caller, () => {
     readAs(
-      fitting(said`an object`, (value) => isObject(value) && !isThenable(value)),
+      predicateField(said`an object`, (value) => isObject(value) && !isThenable(value)),
       options,
       'options',
     );

@@ -44,7 +44,7 @@ export const sentinelsHold: Readonly<Record<string, Verdict>> = {
 };
 
 /** Like `sentinelsHold`, for a scenario in which no leader finds a replica that it may promote. */
-export const nobodyChosen: Readonly<Record<string, Verdict>> = {
+export const noReplicaChosen: Readonly<Record<string, Verdict>> = {
   ...sentinelsHold,
   'priority-zero-never-promoted': 'not exercised',
   'only-listed-replicas-promoted': 'not exercised',
@@ -56,13 +56,13 @@ const noElections = {
   'failover-needs-quorum-and-majority': 'not exercised',
 } as const;
 
-export const nobodyElected: Readonly<Record<string, Verdict>> = { ...nobodyChosen, ...noElections };
+export const noLeaderElected: Readonly<Record<string, Verdict>> = { ...noReplicaChosen, ...noElections };
 
 export const failoverForced: Readonly<Record<string, Verdict>> = { ...sentinelsHold, ...noElections };
 
 /** Like `sentinelsHold`, for a scenario in which no sentinel even requests a vote. */
-export const nothingNoticed: Readonly<Record<string, Verdict>> = {
-  ...nobodyElected,
+export const noVotesRequested: Readonly<Record<string, Verdict>> = {
+  ...noLeaderElected,
   'one-vote-per-epoch': 'not exercised',
 };
 
@@ -90,7 +90,7 @@ export const clusterUnelected: Readonly<Record<string, Verdict>> = {
 };
 
 /** Like `clusterHolds`, for a scenario in which slots change owner by resharding or takeover, without an election. */
-export const slotsChangeHands: Readonly<Record<string, Verdict>> = {
+export const slotsReassigned: Readonly<Record<string, Verdict>> = {
   ...clusterUnelected,
   'slot-epochs-never-go-back': 'holds',
 };

@@ -138,25 +138,25 @@ const isLastingKill = ({ do: name, forMs, mayMiss }: PlanEntry): boolean =>
 
 /** Serialises a saved run for writing to a file. The JSON is indented, except for recordings. */
 export const savedRunText = (saved: SavedRun): string => {
-  const tapes: string[] = [];
+  const recordings: string[] = [];
   const json = JSON.stringify(
     saved,
     (name, value: unknown) => {
       if (!RECORDINGS.includes(name) || !Array.isArray(value)) return value;
-      tapes.push(JSON.stringify(value));
-      return TAPE;
+      recordings.push(JSON.stringify(value));
+      return RECORDING_PLACEHOLDER;
     },
     2,
   );
   return json
-    .split(JSON.stringify(TAPE))
-    .reduce((before, after, index) => `${before}${tapes[index - 1] ?? ''}${after}`);
+    .split(JSON.stringify(RECORDING_PLACEHOLDER))
+    .reduce((before, after, index) => `${before}${recordings[index - 1] ?? ''}${after}`);
 };
 
 const RECORDINGS: readonly string[] = ['starts', 'arrivals', 'heard'];
 
 /** A placeholder for a recording during serialisation. It is unambiguous: scenario text has no control characters. */
-const TAPE = '\u0001';
+const RECORDING_PLACEHOLDER = '\u0001';
 
 /** Returns whether a JSON value identifies itself as a saved run. */
 export const isSavedRun = (value: unknown): boolean =>
@@ -212,9 +212,12 @@ export const readSavedRun = (value: unknown, origin: string): SavedRun =>
       throw new ScenarioError(said`scenario.topology: must be inline in a saved run, not a file reference`);
     const killsLast = saved.killsLast !== undefined;
     if (killsLast && saved.killsLast !== true) throw new ScenarioError(said`killsLast: must be true or omitted`);
-    const heard = (entry: PlanEntry): PlanEntry => {
+    const withoutIgnoredFields = (entry: PlanEntry): PlanEntry => {
       const { forMs, ...rest } = withoutUnusedParameters(entry);
       return forMs === undefined || (!killsLast && isLastingKill(entry)) ? rest : { ...rest, forMs };
     };
-    return { ...saved, scenario: { ...scenario, topology, plan: Array.isArray(plan) ? plan.map(heard) : plan } };
+    return {
+      ...saved,
+      scenario: { ...scenario, topology, plan: Array.isArray(plan) ? plan.map(withoutIgnoredFields) : plan },
+    };
   });

@@ -10,7 +10,7 @@ import { editLines, withDirective } from '../../sim/topology/editProcess.ts';
  */
 export type Settings = Readonly<Record<string, string | number | boolean>>;
 
-const OF_SENTINELS: readonly string[] = [
+const SENTINEL_SETTINGS: readonly string[] = [
   'quorum',
   'down-after-milliseconds',
   'failover-timeout',
@@ -40,7 +40,7 @@ const withSetting = (process: ProcessSpec, name: string, value: string): Process
 export const withSettings = (topology: Topology, settings: Settings): Topology => {
   let { processes } = topology;
   for (const [name, value] of Object.entries(settings)) {
-    const kind = OF_SENTINELS.includes(name) ? 'sentinel' : 'redis';
+    const kind = SENTINEL_SETTINGS.includes(name) ? 'sentinel' : 'redis';
     const text = typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value);
     if (!processes.some((process) => process.kind === kind))
       throw new ScenarioError(`settings.${name}: the deployment has no sentinels`);

@@ -188,10 +188,10 @@ const checkDirectivesOf = (
     throw new ScenarioError(said`${name}: directivesOf refers to unknown process '${unknown}'`);
 };
 
-/** Creates a machine. `place` is its index among the data nodes or the sentinels, and `index` among all machines. */
-const machineOf = ({ zones }: SentinelPlan, name: string, place: number, index: number): MachineSpec => ({
+/** Creates a machine. `indexInKind` is its index among the data nodes or the sentinels, and `index` among all machines. */
+const machineOf = ({ zones }: SentinelPlan, name: string, indexInKind: number, index: number): MachineSpec => ({
   name,
-  zone: zones?.[place % zones.length] ?? ZONE,
+  zone: zones?.[indexInKind % zones.length] ?? ZONE,
   address: addressAt(index),
 });
 

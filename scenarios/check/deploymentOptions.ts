@@ -12,15 +12,15 @@ import {
   VARIABLES,
   checkArgument,
   checkOptions,
-  fitting,
   integer,
   isObject,
+  predicateField,
 } from '../authoring/checkOptions.ts';
 
 export const isDeploymentText = (value: unknown): boolean =>
   isObject(value) && typeof value['file'] === 'string' && typeof value['text'] === 'string';
 
-export const DEPLOYMENT_TEXT: Field = fitting('{ file, text }', isDeploymentText);
+export const DEPLOYMENT_TEXT: Field = predicateField('{ file, text }', isDeploymentText);
 
 export const DEPLOYMENT_OPTIONS: FieldDescriptions<Omit<CheckDeploymentOptions, 'apps' | 'services'>> = {
   accept: listOf(FREE_TEXT),

@@ -5,7 +5,7 @@
  * lost: unlike a manual failover, a takeover does not wait for them.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
-import { slotsChangeHands } from '../../authoring/expectations.ts';
+import { slotsReassigned } from '../../authoring/expectations.ts';
 import { at, command, partition } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';
 
@@ -32,5 +32,5 @@ export const epochCollision: Scenario = {
   durationMs: 40_000,
   settlingMs: 20_000,
   // Measured over 20 seeds: at most one write lost, and no outage that an availability probe detects.
-  expects: { verdicts: slotsChangeHands, lost: { max: 6 }, unavailableMs: { max: 1000 } },
+  expects: { verdicts: slotsReassigned, lost: { max: 6 }, unavailableMs: { max: 1000 } },
 };

@@ -5,7 +5,7 @@
  * One of the slots holds all the keys of two clients, and those keys are migrated one at a time.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
-import { slotsChangeHands } from '../../authoring/expectations.ts';
+import { slotsReassigned } from '../../authoring/expectations.ts';
 import { at, moveSlots } from '../../authoring/plan.ts';
 import { movesHold, slotClients, threeAndThree } from './deployment.ts';
 
@@ -21,5 +21,5 @@ export const resharding: Scenario = {
   durationMs: 35_000,
   settlingMs: 15_000,
   // Measured over 50 seeds: no availability probe detected an outage.
-  expects: { verdicts: { ...slotsChangeHands, ...movesHold }, lost: { max: 0 }, unavailableMs: { max: 500 } },
+  expects: { verdicts: { ...slotsReassigned, ...movesHold }, lost: { max: 0 }, unavailableMs: { max: 500 } },
 };

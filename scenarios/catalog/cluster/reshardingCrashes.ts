@@ -6,7 +6,7 @@
  * The slot holds all the keys of two clients, so moving it takes several MIGRATEs. Other clients write to all shards.
  */
 import type { Bounds, Expectations, PlanEntry, Scenario } from '../../../sim/scenario.ts';
-import { clusterHolds, slotsChangeHands } from '../../authoring/expectations.ts';
+import { clusterHolds, slotsReassigned } from '../../authoring/expectations.ts';
 import { afterStep, at, fixSlots, kill, moveSlots, start } from '../../authoring/plan.ts';
 import { MOVED_SLOT, movesHold, slotClients, threeAndThree } from './deployment.ts';
 
@@ -238,7 +238,7 @@ export const reshardingCrashes: readonly Scenario[] = CRASHES.map((crash): Scena
   durationMs: 60_000,
   settlingMs: 20_000,
   expects: {
-    verdicts: { ...(crash.victim === 'mover' ? slotsChangeHands : clusterHolds), ...(crash.verdicts ?? movesHold) },
+    verdicts: { ...(crash.victim === 'mover' ? slotsReassigned : clusterHolds), ...(crash.verdicts ?? movesHold) },
     lost: crash.lost,
     unavailableMs: crash.unavailableMs,
     ...(crash.downtimeMs === undefined ? {} : { downtimeMs: crash.downtimeMs }),

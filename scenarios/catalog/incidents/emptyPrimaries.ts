@@ -9,7 +9,7 @@
  */
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
-import { everythingHolds, nothingNoticed } from '../../authoring/expectations.ts';
+import { everythingHolds, noVotesRequested } from '../../authoring/expectations.ts';
 import { UNPERSISTED, primaryWithReplicas } from '../persistence/deployment.ts';
 import { at, kill, recreate, start, threeClients } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
@@ -82,7 +82,7 @@ const podReplaced: Pick<Scenario, 'plan' | 'durationMs' | 'settlingMs' | 'expect
   plan: [recreate(at(25_000), 'n1', 2000)] satisfies readonly PlanEntry[],
   durationMs: 45_000,
   settlingMs: 30_000,
-  expects: { verdicts: nothingNoticed, failovers: { max: 0 }, lost: { min: 450 } },
+  expects: { verdicts: noVotesRequested, failovers: { max: 0 }, lost: { min: 450 } },
 };
 
 export const fasterThanDetection: Incident = {

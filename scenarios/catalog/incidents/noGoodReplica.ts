@@ -4,7 +4,7 @@
  * ten times down-after-milliseconds longer than the primary has been SDOWN. Both times grow together, so an ineligible
  * replica stays ineligible.
  */
-import { nobodyElected, sentinelsHold } from '../../authoring/expectations.ts';
+import { noLeaderElected, sentinelsHold } from '../../authoring/expectations.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
@@ -46,7 +46,7 @@ export const noGoodReplica: Incident = {
     expects: {
       verdicts: {
         'service-restored': 'holds',
-        'priority-zero-never-promoted': nobodyElected['priority-zero-never-promoted'] ?? 'not exercised',
+        'priority-zero-never-promoted': noLeaderElected['priority-zero-never-promoted'] ?? 'not exercised',
       },
       failovers: { max: 0 },
       lost: { max: 0 },

@@ -8,7 +8,7 @@
  */
 import { SENTINEL_DIRECTIVE } from '../../../sim/wireWords.ts';
 import type { Scenario } from '../../../sim/scenario.ts';
-import { nothingNoticed, sentinelsHold } from '../../authoring/expectations.ts';
+import { noVotesRequested, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, client, kill, slow, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, sentinelsOf, watched } from '../sentinel/deployment.ts';
 import { PRIMARY_NAME, type SentinelPlan } from '../../authoring/topologies.ts';
@@ -59,7 +59,7 @@ export const rebootWhileLoading: Incident = {
     'Sentinel treats a primary that replies LOADING as healthy: while it loads, no client is served and no failover starts.',
     [],
     {
-      verdicts: { ...nothingNoticed, 'loads-own-prefix': 'holds' },
+      verdicts: { ...noVotesRequested, 'loads-own-prefix': 'holds' },
       failovers: { max: 0 },
       lost: { max: 0 },
       unavailableMs: { min: 11_000 },

@@ -2,7 +2,7 @@
  * Lessons on the limits of an acknowledgement: WAIT counts replicas but does not decide which is promoted, and a
  * primary that restarts without persistence wipes its replicas.
  */
-import { everythingHolds, nothingNoticed } from '../../authoring/expectations.ts';
+import { everythingHolds, noVotesRequested } from '../../authoring/expectations.ts';
 import { at, boot, client, follow, heal, kill, partition, point, power, promote } from '../../authoring/plan.ts';
 import { clientsOf, watched } from '../sentinel/deployment.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
@@ -92,7 +92,7 @@ export const unpersistedPrimary: Lesson = {
     settlingMs: 15_000,
     expects: {
       // The run is shorter than the period of agreement that `sentinels-agree` needs.
-      verdicts: { ...nothingNoticed, 'sentinels-agree': 'not exercised' },
+      verdicts: { ...noVotesRequested, 'sentinels-agree': 'not exercised' },
       failovers: { max: 0 },
       // All writes of the first twelve seconds are lost.
       lost: { min: 340, max: 370 },

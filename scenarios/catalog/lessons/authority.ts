@@ -2,7 +2,7 @@
  * Lessons on how many sentinels a failover needs: the quorum must agree that the primary is down, and a majority of all
  * known sentinels must elect a leader. Both are required.
  */
-import { nothingNoticed, nobodyElected } from '../../authoring/expectations.ts';
+import { noLeaderElected, noVotesRequested } from '../../authoring/expectations.ts';
 import { at, boot, kill, power, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onDown, onNote, onStep, withQuorum } from './lesson.ts';
@@ -23,7 +23,7 @@ export const quorumAndMajority: Lesson = {
     durationMs: 34_000,
     settlingMs: 15_000,
     expects: {
-      verdicts: nothingNoticed,
+      verdicts: noVotesRequested,
       failovers: { max: 0 },
       lost: { max: 0 },
       // The outage lasts from the primary's kill until its restart.
@@ -72,7 +72,7 @@ export const twoSentinels: Lesson = {
     settlingMs: 20_000,
     expects: {
       // The run is shorter than the period of agreement that `sentinels-agree` needs.
-      verdicts: { ...nobodyElected, 'sentinels-agree': 'not exercised' },
+      verdicts: { ...noLeaderElected, 'sentinels-agree': 'not exercised' },
       failovers: { max: 0 },
       lost: { max: 70 },
       unavailableMs: { min: 19_000, max: 25_000 },

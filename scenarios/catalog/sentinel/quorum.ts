@@ -5,7 +5,7 @@
  * reaches ODOWN, but elects no leader.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
-import { nobodyElected, sentinelsHold } from '../../authoring/expectations.ts';
+import { noLeaderElected, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, boot, kill, power, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, watched } from './deployment.ts';
 
@@ -21,7 +21,7 @@ export const twoSentinels: Scenario = {
   durationMs: 70_000,
   settlingMs: 45_000,
   expects: {
-    verdicts: nobodyElected,
+    verdicts: noLeaderElected,
     failovers: { max: 0 },
     // Measured: 1 to 30 writes. The primary restarts from its AOF (everysec), and the replica discards any later
     // writes.
@@ -69,7 +69,7 @@ export const quorumAgainstMajority: Scenario = {
   durationMs: 65_000,
   settlingMs: 50_000,
   expects: {
-    verdicts: nobodyElected,
+    verdicts: noLeaderElected,
     failovers: { max: 0 },
     lost: { max: 0 },
     // The outage lasts from the kill until the same primary restarts.

@@ -4,7 +4,7 @@
  * causes an outage without a failover.
  */
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
-import { nothingNoticed } from '../../authoring/expectations.ts';
+import { noVotesRequested } from '../../authoring/expectations.ts';
 import { at, kill, pause } from '../../authoring/plan.ts';
 import { COMPOSE, clientsOf, composeClients, watched } from './deployment.ts';
 
@@ -20,7 +20,7 @@ export const unpersistedPrimaryReborn: Scenario = {
   durationMs: 35_000,
   settlingMs: 45_000,
   expects: {
-    verdicts: nothingNoticed,
+    verdicts: noVotesRequested,
     failovers: { max: 0 },
     // All writes of the first 20 s are lost: 599 or 600, from three clients at ten a second each.
     lost: { min: 590, max: 610 },
@@ -47,7 +47,7 @@ export const flappingPrimary: Scenario = {
   durationMs: 60_000,
   settlingMs: 40_000,
   expects: {
-    verdicts: nothingNoticed,
+    verdicts: noVotesRequested,
     failovers: { max: 0 },
     lost: { max: 0 },
     // Eight pauses of 2.5 s, each followed by the time until the next attempt.

@@ -4,7 +4,7 @@
  * primary's time in SDOWN, preferring downtime to very stale data.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
-import { nobodyChosen, sentinelsHold } from '../../authoring/expectations.ts';
+import { noReplicaChosen, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, partition, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, watched } from './deployment.ts';
 
@@ -65,7 +65,7 @@ export const staleReplicaRefused: Scenario = {
   durationMs: 75_000,
   settlingMs: 45_000,
   expects: {
-    verdicts: nobodyChosen,
+    verdicts: noReplicaChosen,
     failovers: { max: 0 },
     lost: { max: 0 },
     // The outage lasts 17 s, from the primary's kill until its restart.

@@ -1,7 +1,7 @@
 /** Deployments that mix server versions, as they do for days during a gradual upgrade. */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { slotClients, threeAndThree } from '../cluster/deployment.ts';
-import { sentinelsHold, slotsChangeHands } from '../../authoring/expectations.ts';
+import { sentinelsHold, slotsReassigned } from '../../authoring/expectations.ts';
 import { at, kill, moveSlots, start } from '../../authoring/plan.ts';
 import { clientsOf, watched } from '../sentinel/deployment.ts';
 import { withVersions } from '../../authoring/topologies.ts';
@@ -38,5 +38,5 @@ export const slotsToOlderNode: Scenario = {
   ],
   durationMs: 35_000,
   settlingMs: 20_000,
-  expects: { verdicts: slotsChangeHands, lost: { max: 0 } },
+  expects: { verdicts: slotsReassigned, lost: { max: 0 } },
 };

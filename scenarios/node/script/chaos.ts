@@ -19,7 +19,7 @@ import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
 import type { PlanEntry, StrikeReport } from '../../../sim/index.ts';
 import { mapTargets } from '../../../sim/live/steps.ts';
 import { count as between, listOf } from '../../../sim/schema/stored.ts';
-import { FLAG, checkArgument, checkOptions, named } from '../../authoring/checkOptions.ts';
+import { FLAG, checkArgument, checkOptions, oneOfNames } from '../../authoring/checkOptions.ts';
 import type { EventLoop } from './eventLoop.ts';
 import type { ChaosKind, ChaosOptions } from './simulation.ts';
 
@@ -63,7 +63,7 @@ export class Chaos {
     const { streams } = world.kernel;
     const base = planContextOf(world.scenario, streams.named('chaos/damage'));
     const fitting = ROWS.filter((row) => row.fits(base));
-    const kind = named(
+    const kind = oneOfNames(
       said`fault or action`,
       fitting.map(({ name }) => name),
     );

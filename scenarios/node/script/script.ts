@@ -5,7 +5,7 @@ import { CLUSTER_KINDS } from '../../../sim/fault/clusterKinds.ts';
 import type { InteractiveRun, RunReport, Step, StrikeReport } from '../../../sim/index.ts';
 import { SETTLED_MICROS, isHealthy } from '../../../sim/live/liveState.ts';
 import { FREE_TEXT } from '../../../sim/schema/stored.ts';
-import { FUNCTION, checkArgument, checkOptions, fitting, integer } from '../../authoring/checkOptions.ts';
+import { FUNCTION, checkArgument, checkOptions, integer, predicateField } from '../../authoring/checkOptions.ts';
 import { Faults, withCurrentPrimary } from '../live/faults.ts';
 import { WAIT_OPTIONS } from '../live/routes.ts';
 import { Waits } from '../live/waits.ts';
@@ -25,8 +25,11 @@ const TIMEOUT_MS = 60_000;
 /** The actions that report when they are complete. */
 const AWAITED_ACTIONS = new Set(['command', 'promote', 'follow', ...CLUSTER_KINDS.map(({ name }) => name)]);
 
-const BOOLEAN = fitting('true or false', (value) => typeof value === 'boolean');
-const DURATION = fitting('a number of milliseconds', (value) => Number.isFinite(value) && (value as number) >= 0);
+const BOOLEAN = predicateField('true or false', (value) => typeof value === 'boolean');
+const DURATION = predicateField(
+  'a number of milliseconds',
+  (value) => Number.isFinite(value) && (value as number) >= 0,
+);
 
 /** Returns a label for a plan step, which may not have been validated yet. */
 const stepText = (step: Step | undefined): string => [step?.do, step?.target].join(' ').trim();
