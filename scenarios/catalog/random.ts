@@ -9,7 +9,7 @@ import type { Topology } from '../../sim/topology/topology.ts';
 import { CHAOS } from '../authoring/chaos.ts';
 import { threeAndThree } from './cluster/deployment.ts';
 import { UNPERSISTED, appendOnly, primaryWithReplicas } from './persistence/deployment.ts';
-import { watched } from './sentinel/deployment.ts';
+import { sentinelDeployment } from './sentinel/deployment.ts';
 
 const random = (name: string, teaches: string, topology: Topology): Scenario => ({
   ...CHAOS,
@@ -44,7 +44,7 @@ export const randomScenarios: readonly Scenario[] = [
   random(
     'sentinel/random',
     'Whatever the settings, names and operator actions, sentinels restore a primary in time and agree on the replicas.',
-    watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' }),
+    sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' }),
   ),
   random(
     'cluster/random',

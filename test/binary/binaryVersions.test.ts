@@ -20,7 +20,7 @@ import {
 } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
-import { watched } from '../../scenarios/catalog/sentinel/deployment.ts';
+import { sentinelDeployment } from '../../scenarios/catalog/sentinel/deployment.ts';
 import { expandScenario } from '../../sim/index.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
@@ -388,7 +388,13 @@ const differences = (): void => {
   });
 
   test('sentinels that reconnect announce their own address', () => {
-    const topology = watched({ replicas: 1, sentinels: 3, quorum: 2, placement: 'apart', downAfterMs: 8000 });
+    const topology = sentinelDeployment({
+      replicas: 1,
+      sentinels: 3,
+      quorum: 2,
+      placement: 'apart',
+      downAfterMs: 8000,
+    });
     const plan = [5000, 9000, 13_000].flatMap((ms) => [kill(at(ms), 'n1'), start(at(ms + 1500), 'n1')]);
     expect(onBoth(topology, ['redis-7.0'], plan, (_, log) => log.includes('ip 0.0.0.0'))).toEqual([false, false]);
   });

@@ -39,7 +39,7 @@ import {
   threeClients,
 } from '../../scenarios/authoring/plan.ts';
 import { clusterClients, threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
-import { clientsOf, watched } from '../../scenarios/catalog/sentinel/deployment.ts';
+import { clientsOf, sentinelDeployment } from '../../scenarios/catalog/sentinel/deployment.ts';
 import type { PlanEntry, Scenario } from '../../sim/scenario.ts';
 import type { ProcessSpec } from '../../sim/topology/topology.ts';
 import { COMMAND } from '../support/programs.ts';
@@ -124,7 +124,7 @@ const scenario = (
   ...parts,
 });
 
-const sentinels = watched({
+const sentinels = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,

@@ -3,7 +3,7 @@
  * variant with one change to the plan or deployment must give the opposite result.
  */
 import { describe, expect, test } from 'vitest';
-import { clientsOf, watched } from '../../scenarios/catalog/sentinel/deployment.ts';
+import { clientsOf, sentinelDeployment } from '../../scenarios/catalog/sentinel/deployment.ts';
 import type {
   ExpandedScenario,
   FailoverReport,
@@ -151,7 +151,7 @@ describe('the number of sentinels that a failover needs', () => {
       expect(failovers(report).map(({ outcome }) => outcome)).toContain('-failover-abort-not-elected');
       expect(roleOf(report, 'n1')).toBe('primary');
     }
-    const three = watched({ replicas: 2, sentinels: 3, quorum: 1, placement: 'beside' });
+    const three = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 1, placement: 'beside' });
     for (const report of changed('sentinel/two-sentinels', onTopology(three))) expect(switched(report).length).toBe(1);
   });
 

@@ -12,7 +12,7 @@ import type { ClusterCell } from '../quorum/clusterCells.ts';
 import type { ClusterRow } from '../quorum/clusterTable.ts';
 import type { QuorumCell } from '../quorum/cells.ts';
 import type { QuorumRow } from '../quorum/table.ts';
-import type { SeenRun } from './seen.ts';
+import type { ObservedRun } from './seen.ts';
 
 /** The seed of a case's first run. */
 export const CLAIM_SEED = 1;
@@ -31,7 +31,7 @@ export type ClaimGroup = (typeof CLAIM_GROUPS)[number];
 export type ClaimVerdict = 'holds' | 'holds if' | 'refuted';
 
 /** The result of one test case of a claim: whether the statement was true, and the evidence. */
-export interface Observation {
+export interface ClaimObservation {
   readonly holds: boolean;
   readonly evidence: Sentence;
 }
@@ -53,7 +53,7 @@ export interface ScenarioCase extends CaseCommon {
   /**
    * Evaluates the runs. `first` is the run with seed 1. `other` is the run of `against`, or `first` if that is absent.
    */
-  observe(first: SeenRun, runs: readonly SeenRun[], other: SeenRun): Observation;
+  observe(first: ObservedRun, runs: readonly ObservedRun[], other: ObservedRun): ClaimObservation;
 }
 
 /** A test case of a claim that runs cells of the Sentinel availability table. */
@@ -61,7 +61,7 @@ export interface SentinelCellsCase extends CaseCommon {
   readonly sentinelCells: readonly QuorumCell[];
   readonly scenario?: never;
   readonly clusterCells?: never;
-  observe(rows: readonly QuorumRow[]): Observation;
+  observe(rows: readonly QuorumRow[]): ClaimObservation;
 }
 
 /** A test case of a claim that runs cells of the Cluster availability table. */
@@ -69,7 +69,7 @@ export interface ClusterCellsCase extends CaseCommon {
   readonly clusterCells: readonly ClusterCell[];
   readonly scenario?: never;
   readonly sentinelCells?: never;
-  observe(rows: readonly ClusterRow[]): Observation;
+  observe(rows: readonly ClusterRow[]): ClaimObservation;
 }
 
 export type ClaimCase = ScenarioCase | SentinelCellsCase | ClusterCellsCase;
@@ -86,7 +86,7 @@ export interface Claim {
 }
 
 /** The result of one case of a claim, in English. */
-export interface CaseResult extends Observation {
+export interface CaseResult extends ClaimObservation {
   readonly evidence: string;
   readonly condition?: 'met' | 'not met';
   /** The command that reruns the case. */

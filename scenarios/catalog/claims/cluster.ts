@@ -14,15 +14,15 @@ import {
   primaryComesBackSoon,
 } from './clusterRuns.ts';
 import {
-  type SeenRun,
-  answer,
-  counted,
-  field,
-  inSeries,
-  inTurn,
+  type ObservedRun,
+  infoField,
+  joinSentences,
+  joinValues,
   nodeOf,
   notesOf,
   outageOf,
+  pluralise,
+  replyTo,
   roleOf,
   seconds,
 } from './seen.ts';
@@ -55,12 +55,12 @@ const served = (row: ClusterRow): Said =>
   said`after ${row.failed} of ${row.primaries} primaries failed ${ORDERS[row.order]}, ${SERVED[row.state]}`;
 
 /** Returns the downtime of the dead primary's slot range, and the longest downtime of the other ranges. */
-const outages = (run: SeenRun): { readonly own: number; readonly others: number } => ({
+const outages = (run: ObservedRun): { readonly own: number; readonly others: number } => ({
   own: outageOf(run, 'range-1'),
   others: Math.max(outageOf(run, 'range-2'), outageOf(run, 'range-3')),
 });
 
-const whileDying = (run: SeenRun): Said => {
+const whileDying = (run: ObservedRun): Said => {
   const { own, others } = outages(run);
   return said`${SECOND} took over after ${seconds(own)} of downtime for the affected slots; the other slots were down for ${seconds(others)}`;
 };
@@ -89,7 +89,7 @@ const linesOf = (info: string): readonly string[] =>
     .filter((line) => line !== '')
     .map((line) => line.split(':')[0] ?? '');
 
-const asksInfo = (run: SeenRun, nth: number): string => answer(run, 'n2', 'CLUSTER INFO', nth);
+const asksInfo = (run: ObservedRun, nth: number): string => replyTo(run, 'n2', 'CLUSTER INFO', nth);
 
 export const clusterClaims: readonly Claim[] = [
   {
@@ -123,12 +123,12 @@ export const clusterClaims: readonly Claim[] = [
       {
         scenario: clusterInfo,
         observe: (run) => {
-          const places = answer(run, 'n2', 'CLUSTER NODES')
+          const places = replyTo(run, 'n2', 'CLUSTER NODES')
             .split('\n')
             .map((line) => line.split(' ')[1] ?? '')
             .filter((place) => place !== '');
           const second = places.filter((place) => place.endsWith(':6379@16379')).length;
-          const pings = Number(field(asksInfo(run, 0), 'cluster_stats_messages_ping_sent'));
+          const pings = Number(infoField(asksInfo(run, 0), 'cluster_stats_messages_ping_sent'));
           return {
             holds: second === places.length && second === run.topology.processes.length && pings > 0,
             evidence: said`${second} of ${places.length} nodes listen on port 6379 for clients and on 16379 for the bus; one of them sent ${pings} PINGs over the bus in 25 s`,
@@ -175,7 +175,7 @@ export const clusterClaims: readonly Claim[] = [
       ] as const
     ).map(([what, scenario]) => ({
       scenario,
-      observe: ({ report: { unavailableMs, ledger } }: SeenRun) => ({
+      observe: ({ report: { unavailableMs, ledger } }: ObservedRun) => ({
         holds: unavailableMs === 0 && ledger.lost === 0,
         evidence: said`${what} caused ${seconds(unavailableMs)} of downtime, and lost ${ledger.lost} of ${ledger.acknowledged} writes`,
       }),
@@ -193,7 +193,7 @@ export const clusterClaims: readonly Claim[] = [
         clusterCells: [cell(3, 2, 'at once'), cell(4, 2, 'at once')],
         observe: (rows) => ({
           holds: rows.every(({ state }) => state === 'nothing'),
-          evidence: inSeries(rows.map(served)),
+          evidence: joinSentences(rows.map(served)),
         }),
       },
       {
@@ -201,7 +201,7 @@ export const clusterClaims: readonly Claim[] = [
         clusterCells: [cell(3, 2, 'one by one')],
         observe: (rows) => ({
           holds: rows.every(({ state }) => state === 'nothing'),
-          evidence: inSeries(rows.map(served)),
+          evidence: joinSentences(rows.map(served)),
         }),
       },
     ],
@@ -234,7 +234,7 @@ export const clusterClaims: readonly Claim[] = [
       {
         scenario: clusterInfo,
         observe: (run) => {
-          const [moved, there] = [answer(run, FIRST, 'GET foo'), answer(run, 'n3', 'GET foo')];
+          const [moved, there] = [replyTo(run, FIRST, 'GET foo'), replyTo(run, 'n3', 'GET foo')];
           return {
             holds: moved === 'MOVED 12182 10.0.0.3:6379' && there === 'bar',
             evidence: said`GET foo on ${FIRST} returned ${moved ?? ''}; on 10.0.0.3, it returned ${there ?? ''}`,
@@ -248,7 +248,7 @@ export const clusterClaims: readonly Claim[] = [
           const hops = redirects.reduce((most, { note }) => Math.max(most, note.hops), 0);
           return {
             holds: redirects.length > 0 && run.report.ledger.lost === 0,
-            evidence: said`during slot migration, ${counted(redirects.length, said`1 request`, said`${redirects.length} requests`)} had to be redirected to another node, with at most ${counted(hops, said`1 redirection`, said`${hops} redirections`)} each`,
+            evidence: said`during slot migration, ${pluralise(redirects.length, said`1 request`, said`${redirects.length} requests`)} had to be redirected to another node, with at most ${pluralise(hops, said`1 redirection`, said`${hops} redirections`)} each`,
           };
         },
       },
@@ -270,21 +270,21 @@ export const clusterClaims: readonly Claim[] = [
           const kinds = [...new Set(others.map((line) => KIND_LINE.exec(line)?.[1] ?? line))].sort();
           const missing = INFO_LINES.filter((line) => !linesOf(well).includes(line));
           const counts = (info: string): readonly number[] =>
-            ['ok', 'pfail', 'fail'].map((name) => Number(field(info, `cluster_slots_${name}`)));
+            ['ok', 'pfail', 'fail'].map((name) => Number(infoField(info, `cluster_slots_${name}`)));
           const whole = [well, ill].every(
             (info) =>
               counts(info).reduce((sum, count) => sum + count, 0) === SLOTS &&
-              field(info, 'cluster_slots_assigned') === String(SLOTS),
+              infoField(info, 'cluster_slots_assigned') === String(SLOTS),
           );
           return {
             holds:
               missing.length === 0 &&
               whole &&
               others.every((line) => KIND_LINE.test(line)) &&
-              field(well, 'cluster_state') === 'ok' &&
-              field(ill, 'cluster_state') === 'fail' &&
-              answer(run, 'n2', 'CLUSTER KEYSLOT foo') === '12182',
-            evidence: said`all ${INFO_LINES.length} lines are present, with message types ${kinds.join(', ')}; the key foo hashes to slot ${answer(run, 'n2', 'CLUSTER KEYSLOT foo')}; slots ok, pfail and fail are ${inTurn(counts(well))}, and the state is ${field(well, 'cluster_state')}; with a primary and its replica dead they are ${inTurn(counts(ill))}, and the state is ${field(ill, 'cluster_state')}`,
+              infoField(well, 'cluster_state') === 'ok' &&
+              infoField(ill, 'cluster_state') === 'fail' &&
+              replyTo(run, 'n2', 'CLUSTER KEYSLOT foo') === '12182',
+            evidence: said`all ${INFO_LINES.length} lines are present, with message types ${kinds.join(', ')}; the key foo hashes to slot ${replyTo(run, 'n2', 'CLUSTER KEYSLOT foo')}; slots ok, pfail and fail are ${joinValues(counts(well))}, and the state is ${infoField(well, 'cluster_state')}; with a primary and its replica dead they are ${joinValues(counts(ill))}, and the state is ${infoField(ill, 'cluster_state')}`,
           };
         },
       },

@@ -3,7 +3,7 @@ import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
 import type { ProcessSpec } from '../../../sim/topology/topology.ts';
 import { helmThreePods } from '../sentinel/helmPods.ts';
 import type { Claim } from './claim.ts';
-import { inSeries, notesOf, injectedMs } from './seen.ts';
+import { injectedMs, joinSentences, notesOf } from './seen.ts';
 
 const WORDS: Readonly<Record<ProcessSpec['kind'], Sentence>> = {
   redis: 'Redis',
@@ -38,7 +38,7 @@ export const kubernetesClaims: readonly Claim[] = [
           return {
             holds:
               pods.length === 3 && pods.every((pod) => pod.join(' ') === BOTH) && primaries === 1 && roles.length === 3,
-            evidence: said`there were ${pods.length} pods (${inSeries(kinds)}), with ${primaries} primary and ${roles.length - primaries} replicas`,
+            evidence: said`there were ${pods.length} pods (${joinSentences(kinds)}), with ${primaries} primary and ${roles.length - primaries} replicas`,
           };
         },
       },

@@ -5,23 +5,23 @@ import { powerLossSnapshots } from '../persistence/powerLoss.ts';
 import { unpersistedPrimaryReborn } from '../sentinel/unseen.ts';
 import type { Claim } from './claim.ts';
 import { loadsLog, loadsSnapshot, logAndSnapshot } from './persistenceRuns.ts';
-import { type SeenRun, answer, field, seconds, switches } from './seen.ts';
+import { type ObservedRun, countSwitches, infoField, replyTo, seconds } from './seen.ts';
 
 const BYTES_PER_KB = 1000;
 const LOADED = /^DB loaded from (?:disk|append only file): ([0-9.]+) seconds$/;
 
 /** Returns the duration of the last data load in the server log, in simulated ms, or null if nothing was loaded. */
-const loadedMs = ({ log }: SeenRun): number | null => {
+const loadedMs = ({ log }: ObservedRun): number | null => {
   const last = log.map(({ message }) => LOADED.exec(message)?.[1]).findLast((found) => found !== undefined);
   return last === undefined ? null : Number(last) * 1000;
 };
 
-const sizes = (run: SeenRun, nth: number): { readonly base: number; readonly whole: number } => {
-  const info = answer(run, 'redis-main', 'INFO persistence', nth);
-  return { base: Number(field(info, 'aof_base_size')), whole: Number(field(info, 'aof_current_size')) };
+const sizes = (run: ObservedRun, nth: number): { readonly base: number; readonly whole: number } => {
+  const info = replyTo(run, 'redis-main', 'INFO persistence', nth);
+  return { base: Number(infoField(info, 'aof_base_size')), whole: Number(infoField(info, 'aof_current_size')) };
 };
 
-const outage = ({ report: { unavailableMs } }: SeenRun): Said =>
+const outage = ({ report: { unavailableMs } }: ObservedRun): Said =>
   unavailableMs === 0 ? said`no outage` : said`${seconds(unavailableMs)} of downtime`;
 
 const kilobytes = (count: number): number => Math.floor(count / BYTES_PER_KB);
@@ -100,7 +100,7 @@ export const persistenceClaims: readonly Claim[] = [
         scenario: unpersistedPrimaryReborn,
         observe: (run) => ({
           holds: run.report.ledger.lost === 0,
-          evidence: said`the primary restarted empty before it was marked down; with ${switches(run)} {0|failover|failovers} and ${outage(run)}, ${run.report.ledger.lost} of ${run.report.ledger.acknowledged} acknowledged writes were lost on every node`,
+          evidence: said`the primary restarted empty before it was marked down; with ${countSwitches(run)} {0|failover|failovers} and ${outage(run)}, ${run.report.ledger.lost} of ${run.report.ledger.acknowledged} acknowledged writes were lost on every node`,
         }),
       },
     ],

@@ -11,13 +11,23 @@ import { replicaPowerLoss } from '../replication/replicaPowerLoss.ts';
 import { slowReplicaDropped } from '../replication/slowReplica.ts';
 import type { Claim } from './claim.ts';
 import { nobodyPromotes, offsetMoves, readFromReplicas } from './replicationRuns.ts';
-import { type SeenRun, answer, counted, field, inTurn, notesOf, promotions, seconds, injectedMs } from './seen.ts';
+import {
+  type ObservedRun,
+  infoField,
+  injectedMs,
+  joinValues,
+  notesOf,
+  pluralise,
+  promotions,
+  replyTo,
+  seconds,
+} from './seen.ts';
 
 const MAIN = 'redis-main';
 const REPLICAS = ['redis-replica-1', 'redis-replica-2'] as const;
 
 /** Returns the distinct replication IDs that a node had, in order. */
-const idsOf = (run: SeenRun, node: string): readonly string[] => [
+const idsOf = (run: ObservedRun, node: string): readonly string[] => [
   ...new Set<string>(
     notesOf(run, 'history')
       .filter((seen) => seen.node === node)
@@ -27,9 +37,9 @@ const idsOf = (run: SeenRun, node: string): readonly string[] => [
 
 const shortId = (id: string | undefined): string => `${(id ?? 'none').slice(0, 8)}…`;
 
-const snapshots = (count: number): Said => counted(count, said`1 full sync`, said`${count} full syncs`);
+const snapshots = (count: number): Said => pluralise(count, said`1 full sync`, said`${count} full syncs`);
 
-const resumed = (run: SeenRun): number => notesOf(run, 'replica', ({ event }) => event === 'partial-sync').length;
+const resumed = (run: ObservedRun): number => notesOf(run, 'replica', ({ event }) => event === 'partial-sync').length;
 
 export const replicationClaims: readonly Claim[] = [
   {
@@ -43,10 +53,10 @@ export const replicationClaims: readonly Claim[] = [
         condition: 'met',
         scenario: readFromReplicas,
         observe: (run) => {
-          const read = REPLICAS.map((replica) => answer(run, replica, 'GET greeting', 0));
+          const read = REPLICAS.map((replica) => replyTo(run, replica, 'GET greeting', 0));
           return {
             holds: read.every((value) => value === 'hello'),
-            evidence: said`0.5 s after SET greeting hello on the primary, GET greeting on the two replicas returned ${inTurn(read)}`,
+            evidence: said`0.5 s after SET greeting hello on the primary, GET greeting on the two replicas returned ${joinValues(read)}`,
           };
         },
       },
@@ -54,7 +64,7 @@ export const replicationClaims: readonly Claim[] = [
         condition: 'not met',
         scenario: readFromReplicas,
         observe: (run) => {
-          const [cut, linked] = REPLICAS.map((replica) => answer(run, replica, 'GET greeting', 1));
+          const [cut, linked] = REPLICAS.map((replica) => replyTo(run, replica, 'GET greeting', 1));
           return {
             holds: cut === 'goodbye',
             evidence: said`after SET greeting goodbye, a replica that was partitioned from the primary returned ${cut ?? ''}, and the other returned ${linked ?? ''}`,
@@ -83,7 +93,7 @@ export const replicationClaims: readonly Claim[] = [
           const lost = runs.map(({ report }) => report.ledger.lost);
           return {
             holds: lost.every((count) => count === 0),
-            evidence: said`when the primary lost power, three runs lost ${inTurn(lost)} acknowledged writes`,
+            evidence: said`when the primary lost power, three runs lost ${joinValues(lost)} acknowledged writes`,
           };
         },
       },
@@ -177,13 +187,13 @@ export const replicationClaims: readonly Claim[] = [
       {
         scenario: offsetMoves,
         observe: (run) => {
-          const infos = [0, 1, 2].map((nth) => answer(run, MAIN, 'INFO replication', nth));
+          const infos = [0, 1, 2].map((nth) => replyTo(run, MAIN, 'INFO replication', nth));
           const [before, after, restarted] = infos.map((info) =>
-            Number(field(info, INFO_REPLICATION.replicationOffset)),
+            Number(infoField(info, INFO_REPLICATION.replicationOffset)),
           );
-          const [id, , newId] = infos.map((info) => field(info, INFO_REPLICATION.replicationId));
+          const [id, , newId] = infos.map((info) => infoField(info, INFO_REPLICATION.replicationId));
           const replica = Number(
-            field(answer(run, REPLICAS[0], 'INFO replication'), INFO_REPLICATION.replicaReplOffset),
+            infoField(replyTo(run, REPLICAS[0], 'INFO replication'), INFO_REPLICATION.replicaReplOffset),
           );
           const advanced = before !== undefined && after !== undefined && after > before && replica === after;
           return {
@@ -211,7 +221,7 @@ export const replicationClaims: readonly Claim[] = [
         scenario: slowReplicaDropped,
         observe: ({ report: { syncs } }) => ({
           holds: syncs.full > REPLICAS.length - 1 && syncs.partialRefused > 0,
-          evidence: said`when a replica fell further behind than the backlog covers, the primary refused ${counted(syncs.partialRefused, said`1 request`, said`${syncs.partialRefused} requests`)} for a partial resync; the run had ${snapshots(syncs.full)} in all`,
+          evidence: said`when a replica fell further behind than the backlog covers, the primary refused ${pluralise(syncs.partialRefused, said`1 request`, said`${syncs.partialRefused} requests`)} for a partial resync; the run had ${snapshots(syncs.full)} in all`,
         }),
       },
       {

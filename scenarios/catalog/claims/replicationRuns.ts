@@ -4,7 +4,7 @@ import { at, client, command, kill, partition, point, promote, start, threeClien
 
 const REPLICATION = { file: 'replication.compose.yaml' } as const;
 /** A workload without clients, so that the plan makes the only writes. */
-const SILENT = { clients: [], probes: [] } as const;
+const NO_CLIENTS = { clients: [], probes: [] } as const;
 
 /** Kills the only node of a Compose deployment that has no restart policy. */
 export const oneNodeDies: Scenario = {
@@ -64,7 +64,7 @@ export const offsetMoves: Scenario = {
   teaches:
     'The offset counts the bytes of the replication stream: a write advances it, and restarting the primary resets it.',
   topology: REPLICATION,
-  workload: SILENT,
+  workload: NO_CLIENTS,
   plan: [
     command(at(11_000), 'redis-main', 'INFO', 'replication'),
     command(at(12_000), 'redis-main', 'SET', 'k', 'v'),

@@ -14,11 +14,11 @@ import {
   type CaseResult,
   type Claim,
   type ClaimCase,
+  type ClaimObservation,
   type ClaimResult,
-  type Observation,
   judge,
 } from './claim.ts';
-import { type SeenRun, see } from './seen.ts';
+import { type ObservedRun, observeRun } from './seen.ts';
 
 /** The number of seeds for each Sentinel table cell that a claim uses. `faultline quorum` runs the whole table. */
 const CELL_SEEDS = 3;
@@ -57,10 +57,10 @@ export const runClaim = (claim: Claim, readText: ReadText, onProgress?: (fractio
     done++;
     return run;
   };
-  const seen = new Map<string, SeenRun>();
-  const runOf = (scenario: Scenario, seed: number): SeenRun => {
+  const seen = new Map<string, ObservedRun>();
+  const runOf = (scenario: Scenario, seed: number): ObservedRun => {
     const key = keyOf(scenario, seed);
-    const run = seen.get(key) ?? finished(see(resolve(scenario, readText), seed, advance));
+    const run = seen.get(key) ?? finished(observeRun(resolve(scenario, readText), seed, advance));
     seen.set(key, run);
     return run;
   };
@@ -97,9 +97,9 @@ export const runClaim = (claim: Claim, readText: ReadText, onProgress?: (fractio
 
 const observe = (
   one: ClaimCase,
-  runOf: (scenario: Scenario, seed: number) => SeenRun,
+  runOf: (scenario: Scenario, seed: number) => ObservedRun,
   finished: <Run>(run: Run) => Run,
-): Observation => {
+): ClaimObservation => {
   if (one.sentinelCells !== undefined) {
     return one.observe(
       one.sentinelCells.map((cell) =>

@@ -10,20 +10,20 @@ import { besideEachRedis, twoSentinels } from '../sentinel/quorum.ts';
 import { replicaPriorities } from '../sentinel/whoIsPromoted.ts';
 import type { Claim } from './claim.ts';
 import {
-  type SeenRun,
-  answer,
-  counted,
-  inTurn,
-  listed,
+  type ObservedRun,
+  countSwitches,
+  injectedMs,
+  joinValues,
+  listField,
   nodeOf,
   notesOf,
+  pluralise,
   primaryEvents,
   processAt,
   promotions,
+  replyTo,
   seconds,
   sentinelEvents,
-  injectedMs,
-  switches,
 } from './seen.ts';
 import {
   ASK_ADDRESS,
@@ -43,18 +43,18 @@ const WHERE = ASK_ADDRESS.join(' ');
 const WATCHED = ASK_PRIMARY.join(' ');
 
 /** Returns the name of the replica promoted by the run's last completed failover. */
-const promoted = (run: SeenRun): string => {
+const promoted = (run: ObservedRun): string => {
   const last = (run.report.failovers ?? []).findLast(({ switchedMs }) => switchedMs !== null);
   return last !== undefined && 'sentinel' in last ? processAt(run, last.chosen) : 'nobody';
 };
 
-const failedOver = (run: SeenRun): boolean => switches(run) > 0;
+const failedOver = (run: ObservedRun): boolean => countSwitches(run) > 0;
 
-const outcome = (run: SeenRun): Said =>
+const outcome = (run: ObservedRun): Said =>
   failedOver(run) ? said`${promoted(run)} was promoted` : said`no replica was promoted`;
 
-const known = (run: SeenRun): readonly string[] =>
-  ['s1', 's2', 's3'].map((sentinel) => listed(answer(run, sentinel, WATCHED), 'num-other-sentinels'));
+const known = (run: ObservedRun): readonly string[] =>
+  ['s1', 's2', 's3'].map((sentinel) => listField(replyTo(run, sentinel, WATCHED), 'num-other-sentinels'));
 
 export const sentinelClaims: readonly Claim[] = [
   {
@@ -69,7 +69,7 @@ export const sentinelClaims: readonly Claim[] = [
           const killedMs = injectedMs(run, 1);
           const downMs = (primaryEvents(run, '+sdown')[0]?.atMs ?? killedMs) - killedMs;
           const published = sentinelEvents(run, SENTINEL_EVENT.switchPrimary).length;
-          const [before, after] = [0, 1].map((nth) => answer(run, 'redis-sentinel-3', WHERE, nth));
+          const [before, after] = [0, 1].map((nth) => replyTo(run, 'redis-sentinel-3', WHERE, nth));
           return {
             holds:
               downMs > 0 && published === 3 && failedOver(run) && before !== after && run.report.unavailableMs < 10_000,
@@ -196,7 +196,7 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: sentinelsMeet,
         observe: (run) => ({
           holds: known(run).every((count) => count === '2'),
-          evidence: said`partitioned from each other from the start, the sentinels discovered ${inTurn(known(run))} peers`,
+          evidence: said`partitioned from each other from the start, the sentinels discovered ${joinValues(known(run))} peers`,
         }),
       },
       {
@@ -204,7 +204,7 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: sentinelsWithoutPubSub,
         observe: (run) => ({
           holds: known(run).every((count) => count === '0'),
-          evidence: said`with PUBLISH disabled on the data nodes, the sentinels discovered ${inTurn(known(run))} peers`,
+          evidence: said`with PUBLISH disabled on the data nodes, the sentinels discovered ${joinValues(known(run))} peers`,
         }),
       },
       {
@@ -216,7 +216,7 @@ export const sentinelClaims: readonly Claim[] = [
           const holders = new Set(primaryEvents(run, '+sdown').map(({ node }) => node));
           return {
             holds: alone.length > 0,
-            evidence: said`with Pub/Sub alone, ${counted(holders.size, said`1 sentinel`, said`${holders.size} sentinels`)} marked a dead primary down, but it was not replaced for ${seconds(healMs - injectedMs(run, 4))}, until the sentinels could reach each other again`,
+            evidence: said`with Pub/Sub alone, ${pluralise(holders.size, said`1 sentinel`, said`${holders.size} sentinels`)} marked a dead primary down, but it was not replaced for ${seconds(healMs - injectedMs(run, 4))}, until the sentinels could reach each other again`,
           };
         },
       },
@@ -235,7 +235,7 @@ export const sentinelClaims: readonly Claim[] = [
           const lost = runs.map(({ report }) => report.ledger.lost);
           return {
             holds: lost.some((count) => count > 0),
-            evidence: said`when the primary lost power on a lossy network, three runs lost ${inTurn(lost)} acknowledged writes`,
+            evidence: said`when the primary lost power on a lossy network, three runs lost ${joinValues(lost)} acknowledged writes`,
           };
         },
       },
@@ -300,7 +300,7 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: infoUnanswered,
         observe: (run) => {
           const down = primaryEvents(run, '+sdown').length;
-          const refreshed = listed(answer(run, 's1', WATCHED), SENTINEL_FIELD.replicaCount);
+          const refreshed = listField(replyTo(run, 's1', WATCHED), SENTINEL_FIELD.replicaCount);
           return {
             holds: down > 0,
             evidence: said`with every INFO rejected for a minute, the sentinels discovered ${refreshed} replicas, and reported SDOWN ${down} times`,

@@ -5,12 +5,12 @@ import { type QuorumRow, quorumReport } from '../quorum/table.ts';
 import { primaryKilled } from '../sentinel/primaryDies.ts';
 import { helmFivePods } from '../sentinel/helmPods.ts';
 import type { Claim } from './claim.ts';
-import { counted, inSeries, nodeOf, promotions, seconds, injectedMs, switches } from './seen.ts';
+import { countSwitches, injectedMs, joinSentences, nodeOf, pluralise, promotions, seconds } from './seen.ts';
 
 const cell = (sentinels: number, quorum: number, failed: number): QuorumCell => ({ sentinels, quorum, failed });
 
 /** Describes how far the failover got in one row of the quorum table. */
-const told = (row: QuorumRow): Said => {
+const describeRow = (row: QuorumRow): Said => {
   const odown = row.odown ? said`ODOWN was reached` : said`ODOWN was not reached`;
   const primary = row.failover
     ? said`a new primary after ${seconds(row.failoverMs?.median ?? 0)}`
@@ -18,10 +18,13 @@ const told = (row: QuorumRow): Said => {
   return said`with quorum ${row.quorum} of ${row.sentinels} sentinels and ${row.failed} of them dead, ${odown}, and there was ${primary}`;
 };
 
-const tell = (rows: readonly QuorumRow[]): Sentence => inSeries(rows.map(told));
+const describeRows = (rows: readonly QuorumRow[]): Sentence => joinSentences(rows.map(describeRow));
 
 /** Cases for five sentinels: each quorum with two dead sentinels, which leaves a majority, and with three. */
-const OF_FIVE: readonly QuorumCell[] = [1, 2, 3, 4, 5].flatMap((quorum) => [cell(5, quorum, 2), cell(5, quorum, 3)]);
+const FIVE_SENTINEL_CELLS: readonly QuorumCell[] = [1, 2, 3, 4, 5].flatMap((quorum) => [
+  cell(5, quorum, 2),
+  cell(5, quorum, 3),
+]);
 
 const everyFailure = ({
   servers,
@@ -50,7 +53,7 @@ export const countingClaims: readonly Claim[] = [
               node === 'redis-main' && atMs > backMs && note.kind === 'role' && note.role === 'replica',
           );
           return {
-            holds: switches(run) === 1 && nodeOf(run, 'redis-main')?.role === 'replica',
+            holds: countSwitches(run) === 1 && nodeOf(run, 'redis-main')?.role === 'replica',
             evidence: said`${first?.node ?? ''} was promoted ${seconds((first?.atMs ?? 0) - injectedMs(run, 0))} after the kill; the old primary restarted as a primary and was demoted ${seconds((demoted?.atMs ?? 0) - backMs)} later`,
           };
         },
@@ -58,7 +61,7 @@ export const countingClaims: readonly Claim[] = [
       {
         condition: 'not met',
         sentinelCells: [cell(5, 4, 2)],
-        observe: (rows) => ({ holds: rows.every(({ failover }) => failover), evidence: tell(rows) }),
+        observe: (rows) => ({ holds: rows.every(({ failover }) => failover), evidence: describeRows(rows) }),
       },
     ],
   },
@@ -69,7 +72,7 @@ export const countingClaims: readonly Claim[] = [
     statement: said`Quorum is the number of sentinels that must agree that the primary is down; set it to a majority.`,
     cases: [
       {
-        sentinelCells: OF_FIVE,
+        sentinelCells: FIVE_SENTINEL_CELLS,
         observe: (rows) => {
           const agreed = rows.every(({ odown, sentinels, failed, quorum }) => odown === sentinels - failed >= quorum);
           const survives = (quorum: number): boolean =>
@@ -97,12 +100,18 @@ export const countingClaims: readonly Claim[] = [
       {
         condition: 'met',
         sentinelCells: [cell(3, 2, 1)],
-        observe: (rows) => ({ holds: rows.every(({ odown, failover }) => odown && failover), evidence: tell(rows) }),
+        observe: (rows) => ({
+          holds: rows.every(({ odown, failover }) => odown && failover),
+          evidence: describeRows(rows),
+        }),
       },
       {
         condition: 'not met',
         sentinelCells: [cell(5, 2, 3), cell(2, 1, 1)],
-        observe: (rows) => ({ holds: !rows.every(({ odown, failover }) => odown && !failover), evidence: tell(rows) }),
+        observe: (rows) => ({
+          holds: !rows.every(({ odown, failover }) => odown && !failover),
+          evidence: describeRows(rows),
+        }),
       },
     ],
   },
@@ -126,7 +135,7 @@ export const countingClaims: readonly Claim[] = [
         sentinelCells: [cell(5, 2, 3), cell(5, 4, 2)],
         observe: ([low, high]) => ({
           holds: low !== undefined && high !== undefined && low.odown && !low.failover && !high.odown && !high.failover,
-          evidence: said`the table does not apply where quorum and majority differ; ${tell([low, high].filter((row) => row !== undefined))}`,
+          evidence: said`the table does not apply where quorum and majority differ; ${describeRows([low, high].filter((row) => row !== undefined))}`,
         }),
       },
     ],
@@ -142,19 +151,19 @@ export const countingClaims: readonly Claim[] = [
         condition: 'met',
         scenario: helmFivePods,
         observe: (run) => ({
-          holds: switches(run) === 1,
-          evidence: said`five pods with quorum 3 lost two pods, including the primary's; with ${counted(switches(run), said`1 failover`, said`${switches(run)} failovers`)}, writes resumed after ${seconds(run.report.unavailableMs)}`,
+          holds: countSwitches(run) === 1,
+          evidence: said`five pods with quorum 3 lost two pods, including the primary's; with ${pluralise(countSwitches(run), said`1 failover`, said`${countSwitches(run)} failovers`)}, writes resumed after ${seconds(run.report.unavailableMs)}`,
         }),
       },
       {
         condition: 'met',
         sentinelCells: [cell(3, 2, 2), cell(4, 3, 2), cell(5, 4, 2)],
-        observe: (rows) => ({ holds: rows.every(({ failover }) => !failover), evidence: tell(rows) }),
+        observe: (rows) => ({ holds: rows.every(({ failover }) => !failover), evidence: describeRows(rows) }),
       },
       {
         condition: 'not met',
         sentinelCells: [cell(5, 2, 2)],
-        observe: (rows) => ({ holds: rows.every(({ failover }) => !failover), evidence: tell(rows) }),
+        observe: (rows) => ({ holds: rows.every(({ failover }) => !failover), evidence: describeRows(rows) }),
       },
     ],
   },

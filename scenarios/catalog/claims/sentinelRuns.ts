@@ -4,7 +4,7 @@ import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { SENTINEL_PORT } from '../../../sim/topology/sentinelDirectives.ts';
 import { at, boot, command, follow, kill, partition, power } from '../../authoring/plan.ts';
-import { COMPOSE, PERSISTED, clientsOf, composeClients, watched } from '../sentinel/deployment.ts';
+import { COMPOSE, PERSISTED, clientsOf, composeClients, sentinelDeployment } from '../sentinel/deployment.ts';
 import { PRIMARY_NAME } from '../../authoring/topologies.ts';
 
 /** The command with which clients ask a sentinel for the primary's address. */
@@ -34,7 +34,7 @@ export const sentinelDuties: Scenario = {
 };
 
 /** A deployment in which n2 must not be promoted. The scenarios below chain n3 behind n2. */
-const twoLevels = watched({
+const twoLevels = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,
@@ -77,7 +77,7 @@ export const secondLevelKnown: Scenario = {
   plan: [follow(at(22_000), SECOND_LEVEL, 'n2'), kill(at(25_000), 'n1')],
 };
 
-const apart = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
+const apart = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
 
 /** A deployment with all sentinels on the primary's machine, each on its own port. */
 const together = withProcesses(apart, (process) => {
@@ -119,7 +119,7 @@ export const sentinelsMeet: Scenario = {
   expects: { verdicts: { 'clients-served': 'violated' } },
 };
 
-const speechless = watched({
+const withoutPublish = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,
@@ -131,8 +131,8 @@ export const sentinelsWithoutPubSub: Scenario = {
   name: 'claims/sentinels-without-pubsub',
   teaches:
     'If PUBLISH is disabled on the data nodes, sentinels never discover each other, and no leader can be elected.',
-  topology: speechless,
-  workload: clientsOf(speechless),
+  topology: withoutPublish,
+  workload: clientsOf(withoutPublish),
   plan: [...askKnown, kill(at(25_000), 'n1')],
   durationMs: 60_000,
   settlingMs: 10_000,
@@ -156,7 +156,7 @@ export const sdownAlone: Scenario = {
   },
 };
 
-const infoRefused = watched({
+const infoRefused = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,

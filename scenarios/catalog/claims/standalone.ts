@@ -3,7 +3,7 @@ import { said } from '../../../engine/core/said.ts';
 import { INFO_REPLICATION } from '../../../sim/wireWords.ts';
 import type { Claim } from './claim.ts';
 import { oneNodeDies } from './replicationRuns.ts';
-import { answer, field, promotions, seconds, injectedMs } from './seen.ts';
+import { infoField, injectedMs, promotions, replyTo, seconds } from './seen.ts';
 
 export const standaloneClaims: readonly Claim[] = [
   {
@@ -15,7 +15,9 @@ export const standaloneClaims: readonly Claim[] = [
       {
         scenario: oneNodeDies,
         observe: (run) => {
-          const copies = Number(field(answer(run, 'redis', 'INFO replication'), INFO_REPLICATION.connectedReplicas));
+          const copies = Number(
+            infoField(replyTo(run, 'redis', 'INFO replication'), INFO_REPLICATION.connectedReplicas),
+          );
           const taken = promotions(run, injectedMs(run, 1)).length;
           const { unavailableMs, virtualMs } = run.report;
           const untilTheEnd = unavailableMs > virtualMs - injectedMs(run, 1) - 15_000;

@@ -13,7 +13,7 @@ export { clusterClients, clusterLocator } from '../../../sim/client/usualClients
 export const NODE_TIMEOUT_MS = 5000;
 
 /** Starts full syncs without the default 5 s wait for more replicas, which is irrelevant to these scenarios. */
-const PROMPT: readonly (readonly string[])[] = [['repl-diskless-sync-delay', '0']];
+const NO_SYNC_DELAY: readonly (readonly string[])[] = [['repl-diskless-sync-delay', '0']];
 
 /** Builds a cluster with the primaries `n1`, `n2` and `n3`, whose replicas are `n5`, `n6` and `n4` respectively. */
 export const threeAndThree = (plan: Partial<ClusterPlan> = {}): Topology =>
@@ -22,7 +22,7 @@ export const threeAndThree = (plan: Partial<ClusterPlan> = {}): Topology =>
     replicasEach: 1,
     nodeTimeoutMs: NODE_TIMEOUT_MS,
     ...plan,
-    directives: [...PROMPT, ...(plan.directives ?? [])],
+    directives: [...NO_SYNC_DELAY, ...(plan.directives ?? [])],
   });
 
 /** A hash tag that maps to `MOVED_SLOT`, a slot of the first primary. */

@@ -47,7 +47,7 @@ const ELECTION: Bounds = { min: 5500, max: 11_500 };
 const MOMENT: Bounds = { max: 2000 };
 const UNNOTICED: Bounds = { max: 500 };
 /** An outage that lasts until the dead node is restarted. */
-const UNTIL_THE_START: Bounds = { min: 17_000, max: 26_000 };
+const UNTIL_RESTART: Bounds = { min: 17_000, max: 26_000 };
 
 /** The expected verdicts when no key was migrated, so no client was redirected to find one. */
 const NO_KEY_MOVED: Expectations['verdicts'] = {
@@ -55,7 +55,7 @@ const NO_KEY_MOVED: Expectations['verdicts'] = {
   'redirects-bounded': 'not exercised',
 };
 /** The expected verdicts when the source and another node redirect clients to each other until the slot is fixed. */
-const IN_A_CIRCLE: Expectations['verdicts'] = { 'no-key-lost-or-doubled': 'holds', 'redirects-bounded': 'violated' };
+const REDIRECT_LOOP: Expectations['verdicts'] = { 'no-key-lost-or-doubled': 'holds', 'redirects-bounded': 'violated' };
 
 /** The crash cases. Their bounds and verdicts were measured over 50 seeds each, and `downtimeMs` over 8. */
 const CRASHES: readonly Crash[] = [
@@ -63,7 +63,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'source',
     step: 'importing',
     lost: NOTHING,
-    unavailableMs: UNTIL_THE_START,
+    unavailableMs: UNTIL_RESTART,
     downtimeMs: { min: 20_000 },
     verdicts: NO_KEY_MOVED,
     teaches:
@@ -73,7 +73,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'source',
     step: 'migrating',
     lost: NOTHING,
-    unavailableMs: UNTIL_THE_START,
+    unavailableMs: UNTIL_RESTART,
     downtimeMs: { min: 20_000 },
     verdicts: NO_KEY_MOVED,
     teaches:
@@ -85,7 +85,7 @@ const CRASHES: readonly Crash[] = [
     victim: 'source',
     step: 'keys',
     lost: { min: 60, max: 200 },
-    unavailableMs: UNTIL_THE_START,
+    unavailableMs: UNTIL_RESTART,
     downtimeMs: { min: 20_000 },
     teaches:
       'The source dies between two MIGRATEs: its replica serves the slot without the keys that had moved, and --cluster fix gives up.',
@@ -142,7 +142,7 @@ const CRASHES: readonly Crash[] = [
     lost: { max: 80 },
     unavailableMs: ELECTION,
     downtimeMs: { min: 10_000 },
-    verdicts: IN_A_CIRCLE,
+    verdicts: REDIRECT_LOOP,
     teaches:
       'ASK keeps pointing to the dead target: once it rejoins as a replica, it redirects clients back to the source, in a loop, until --cluster fix.',
   },
@@ -151,7 +151,7 @@ const CRASHES: readonly Crash[] = [
     step: 'empty',
     lost: NOTHING,
     unavailableMs: { min: 20_000, max: 30_000 },
-    verdicts: IN_A_CIRCLE,
+    verdicts: REDIRECT_LOOP,
     teaches:
       "All keys are on the target's promoted replica, but the source redirects clients to the dead node: the slot is unavailable until --cluster fix.",
   },

@@ -12,7 +12,7 @@ import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { everythingHolds, noVotesRequested } from '../../authoring/expectations.ts';
 import { UNPERSISTED, primaryWithReplicas } from '../persistence/deployment.ts';
 import { at, kill, recreate, start, threeClients } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import type { Incident } from './incident.ts';
 
 const MEMORY_ONLY = primaryWithReplicas(UNPERSISTED);
@@ -63,7 +63,7 @@ export const snapshotOfSynchronisation: Incident = {
   },
 };
 
-const watchedInMemory = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' });
+const watchedInMemory = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' });
 
 /** Returns the topology with data nodes that lose their data when their container is replaced. */
 const withoutVolumes = (topology: Topology): Topology => ({
@@ -74,7 +74,7 @@ const withoutVolumes = (topology: Topology): Topology => ({
 });
 
 const volumeLost = withoutVolumes(
-  watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED }),
+  sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED }),
 );
 
 const podReplaced: Pick<Scenario, 'plan' | 'durationMs' | 'settlingMs' | 'expects'> = {

@@ -4,11 +4,11 @@
  * remains a second primary until it gets more memory. Fixed in Redis 7.4 and Valkey 8.
  */
 import { at, client, command, partition } from '../../authoring/plan.ts';
-import { clientsOf, sentinelsOf, watched } from '../sentinel/deployment.ts';
+import { clientsOf, sentinelDeployment, sentinelsOf } from '../sentinel/deployment.ts';
 import { PRIMARY_NAME } from '../../authoring/topologies.ts';
 import type { Incident } from './incident.ts';
 
-const topology = watched({
+const topology = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,

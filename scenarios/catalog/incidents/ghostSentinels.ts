@@ -10,13 +10,13 @@ import type { PlanEntry } from '../../../sim/scenario.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, boot, command, kill, newAddress, power, recreate, start } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import { PRIMARY_NAME } from '../../authoring/topologies.ts';
 import type { Incident } from './incident.ts';
 
 /** Builds a deployment whose sentinel containers have no volume. */
 const fileless = (placement: 'apart' | 'beside'): Topology => {
-  const kept = watched({ replicas: 2, sentinels: 3, quorum: 2, placement, directives: PERSISTED });
+  const kept = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement, directives: PERSISTED });
   return {
     ...kept,
     processes: kept.processes.map((process): ProcessSpec =>

@@ -8,11 +8,11 @@
 import type { ClientSpec } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, client, partition } from '../../authoring/plan.ts';
-import { sentinelsOf, watched } from '../sentinel/deployment.ts';
+import { sentinelDeployment, sentinelsOf } from '../sentinel/deployment.ts';
 import { PRIMARY_NAME } from '../../authoring/topologies.ts';
 import type { Incident } from './incident.ts';
 
-const five = watched({ replicas: 4, sentinels: 5, quorum: 3, placement: 'beside' });
+const five = sentinelDeployment({ replicas: 4, sentinels: 5, quorum: 3, placement: 'beside' });
 const locator = { sentinel: { name: PRIMARY_NAME, sentinels: sentinelsOf(five), listens: false } };
 
 export const jepsen2013: Incident = {

@@ -5,11 +5,11 @@
  */
 import { failoverForced, noLedger } from '../../authoring/expectations.ts';
 import { at, client, command } from '../../authoring/plan.ts';
-import { clientsOf, sentinelsOf, watched } from '../sentinel/deployment.ts';
+import { clientsOf, sentinelDeployment, sentinelsOf } from '../sentinel/deployment.ts';
 import { PRIMARY_NAME } from '../../authoring/topologies.ts';
 import type { Incident } from './incident.ts';
 
-const topology = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' });
+const topology = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' });
 const locator = { sentinel: { name: PRIMARY_NAME, sentinels: sentinelsOf(topology), listens: false } };
 
 export const manualFailoverRollback: Incident = {

@@ -7,12 +7,18 @@
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, recreate, start } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import type { Incident } from './incident.ts';
 
 /** Redis's default: a full sync waits 5 s for further replicas. */
 const DELAY = ['repl-diskless-sync-delay', '5'] as const;
-const pair = watched({ replicas: 1, sentinels: 3, quorum: 2, placement: 'apart', directives: [...PERSISTED, DELAY] });
+const pair = sentinelDeployment({
+  replicas: 1,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: [...PERSISTED, DELAY],
+});
 const withoutVolume: Topology = {
   ...pair,
   processes: pair.processes.map((process): ProcessSpec =>

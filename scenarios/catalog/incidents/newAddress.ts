@@ -8,23 +8,23 @@
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, client, newAddress } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import { helmFivePods } from '../sentinel/helmPods.ts';
 import type { Incident } from './incident.ts';
 
 const NEW_ADDRESS = '10.0.0.101';
 
-const static3 = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
+const static3 = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
 
 /** A deployment in which n1's start script rewrites its original configuration at every start. */
-const writtenAnew: Topology = {
+const configRewritten: Topology = {
   ...static3,
   processes: static3.processes.map((process): ProcessSpec =>
     process.name === 'n1' ? { ...process, configFile: 'rewritten', restart: 'always' } : process,
   ),
 };
 
-const { clients, probes } = clientsOf(writtenAnew);
+const { clients, probes } = clientsOf(configRewritten);
 
 export const twoPrimariesAfterNewAddress: Incident = {
   reports: ['https://github.com/bitnami/charts/issues/5418'],
@@ -34,7 +34,7 @@ export const twoPrimariesAfterNewAddress: Incident = {
     name: 'incidents/charts-5418',
     teaches:
       "A pod that restarts with a new address and a primary's configuration becomes a second primary, and no sentinel ever demotes it.",
-    topology: writtenAnew,
+    topology: configRewritten,
     // C4 connects by pod name, so it never learns that n1 has been replaced as the primary.
     workload: { clients: [...clients, client('C4', 'setAdd', { server: 'n1:6379', zone: 'zone-a' })], probes },
     plan: [newAddress(at(20_000), 'n1', NEW_ADDRESS, 15_000)],

@@ -7,10 +7,10 @@
 import { noLeaderElected, sentinelsHold } from '../../authoring/expectations.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import type { Incident } from './incident.ts';
 
-const topology = watched({
+const topology = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,

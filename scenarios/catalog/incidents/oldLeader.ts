@@ -9,14 +9,14 @@ import type { PlanEntry } from '../../../sim/scenario.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 import { everythingHolds, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, partition, start } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import type { Incident } from './incident.ts';
 
 const REPORTS: readonly string[] = ['https://github.com/redis/redis/issues/7145'];
 const SENTINELS: readonly string[] = ['s1', 's2', 's3'];
 
 const deployed = (lines: readonly (readonly string[])[]) =>
-  watched({
+  sentinelDeployment({
     replicas: 2,
     sentinels: 3,
     quorum: 2,

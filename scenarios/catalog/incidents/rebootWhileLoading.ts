@@ -10,7 +10,7 @@ import { SENTINEL_DIRECTIVE } from '../../../sim/wireWords.ts';
 import type { Scenario } from '../../../sim/scenario.ts';
 import { noVotesRequested, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, client, kill, slow, start } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, sentinelsOf, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment, sentinelsOf } from '../sentinel/deployment.ts';
 import { PRIMARY_NAME, type SentinelPlan } from '../../authoring/topologies.ts';
 import type { Incident } from './incident.ts';
 
@@ -25,7 +25,7 @@ const loading = (
   const directivesOf: NonNullable<SentinelPlan['directivesOf']> = Object.fromEntries(
     ['s1', 's2', 's3'].map((sentinel) => [sentinel, sentinelLines]),
   );
-  const topology = watched({
+  const topology = sentinelDeployment({
     replicas: 1,
     sentinels: 3,
     quorum: 2,

@@ -6,11 +6,11 @@
  */
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { at, client, newAddress } from '../../authoring/plan.ts';
-import { PERSISTED, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, sentinelDeployment } from '../sentinel/deployment.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
 import type { Incident } from './incident.ts';
 
-const ours = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
+const ours = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
 const STRANGER = 'stranger';
 const other = topologyOf('another deployment', [{ name: STRANGER, directives: PERSISTED }]);
 

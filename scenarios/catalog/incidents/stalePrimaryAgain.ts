@@ -5,10 +5,10 @@
  */
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import type { Incident } from './incident.ts';
 
-const pair = watched({
+const pair = sentinelDeployment({
   replicas: 1,
   sentinels: 3,
   quorum: 2,

@@ -4,7 +4,7 @@
  */
 import { everythingHolds, noVotesRequested } from '../../authoring/expectations.ts';
 import { at, boot, client, follow, heal, kill, partition, point, power, promote } from '../../authoring/plan.ts';
-import { clientsOf, watched } from '../sentinel/deployment.ts';
+import { clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
 import { LESSON_SEED, type Lesson, onNote, onStep } from './lesson.ts';
 
@@ -75,7 +75,7 @@ export const waitIsNotConsensus: Lesson = {
   ],
 };
 
-const reborn = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', restart: 'always' });
+const reborn = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', restart: 'always' });
 
 /** The primary restarts empty before any sentinel marks it as down. */
 export const unpersistedPrimary: Lesson = {

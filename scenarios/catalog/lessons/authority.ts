@@ -4,10 +4,10 @@
  */
 import { noLeaderElected, noVotesRequested } from '../../authoring/expectations.ts';
 import { at, boot, kill, power, start } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onDown, onNote, onStep, withQuorum } from './lesson.ts';
 
-const five = watched({ replicas: 2, sentinels: 5, quorum: 4, placement: 'apart', directives: PERSISTED });
+const five = sentinelDeployment({ replicas: 2, sentinels: 5, quorum: 4, placement: 'apart', directives: PERSISTED });
 
 /** With quorum 4 of 5 and two sentinels dead, the three survivors are a majority but cannot start a failover. */
 export const quorumAndMajority: Lesson = {
@@ -56,7 +56,7 @@ export const quorumAndMajority: Lesson = {
   ],
 };
 
-const two = watched({ replicas: 1, sentinels: 2, quorum: 1, placement: 'beside', directives: PERSISTED });
+const two = sentinelDeployment({ replicas: 1, sentinels: 2, quorum: 1, placement: 'beside', directives: PERSISTED });
 
 /** The surviving sentinel reaches ODOWN alone with quorum 1, but one vote is not a majority of two. */
 export const twoSentinels: Lesson = {

@@ -3,7 +3,7 @@ import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, client, command, kill, partition, start } from '../../authoring/plan.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { clientsOf, watched } from '../sentinel/deployment.ts';
+import { clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import {
   LESSON_SEED,
   type Lesson,
@@ -141,7 +141,7 @@ export const oneReplica: Lesson = {
   ],
 };
 
-const guarded = watched({ replicas: 1, sentinels: 3, quorum: 2, placement: 'apart' });
+const guarded = sentinelDeployment({ replicas: 1, sentinels: 3, quorum: 2, placement: 'apart' });
 const { clients, probes } = clientsOf(guarded);
 
 const oneFailoverScenario: Lesson['scenario'] = {

@@ -1,10 +1,16 @@
 /** How sentinels find each other, and how a client finds the primary. */
 import { at, kill, start } from '../../authoring/plan.ts';
-import { PERSISTED, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, sentinelDeployment } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onArrival, onFlight, onNote, scriptedApp } from './lesson.ts';
 import { SENTINEL_COMMAND, SENTINEL_EVENT } from '../../../sim/wireWords.ts';
 
-const topology = watched({ replicas: 1, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
+const topology = sentinelDeployment({
+  replicas: 1,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: PERSISTED,
+});
 
 export const discovery: Lesson = {
   name: 'discovery',

@@ -1,11 +1,11 @@
 /** A lesson on sentinels as sidecars: losing a pod takes down both its Redis and its sentinel. */
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { at, boot, power } from '../../authoring/plan.ts';
-import { PERSISTED, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, sentinelDeployment } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onNote, onStep, scriptedApp } from './lesson.ts';
 import { SENTINEL_EVENT } from '../../../sim/wireWords.ts';
 
-const beside = watched({
+const beside = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,

@@ -4,10 +4,10 @@
  */
 import { failoverForced, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, command, kill, partition, start } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onNote, onStep } from './lesson.ts';
 
-const ranked = watched({
+const ranked = sentinelDeployment({
   replicas: 3,
   sentinels: 3,
   quorum: 2,
@@ -59,7 +59,7 @@ export const whichReplica: Lesson = {
   ],
 };
 
-const served = watched({
+const served = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,

@@ -3,10 +3,10 @@
  */
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, partition } from '../../authoring/plan.ts';
-import { clientsOf, fiveClients, watched } from '../sentinel/deployment.ts';
+import { clientsOf, fiveClients, sentinelDeployment } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onDown, onNote, onStep } from './lesson.ts';
 
-const topology = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' });
+const topology = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' });
 
 /** C1 is partitioned together with the old primary, and does not subscribe to the sentinels' announcements. */
 export const splitBrain: Lesson = {
@@ -69,7 +69,7 @@ export const splitBrain: Lesson = {
 
 const MAX_LAG_S = 5;
 
-const five = watched({
+const five = sentinelDeployment({
   replicas: 4,
   sentinels: 5,
   quorum: 3,

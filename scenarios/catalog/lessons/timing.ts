@@ -4,10 +4,10 @@
  */
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, command, kill, start } from '../../authoring/plan.ts';
-import { clientsOf, watched } from '../sentinel/deployment.ts';
+import { clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onDown, onNote, onStep } from './lesson.ts';
 
-const sleepers = watched({
+const sleepers = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,
@@ -61,7 +61,13 @@ export const slowCommand: Lesson = {
   ],
 };
 
-const crowd = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', failoverTimeoutMs: 12_000 });
+const crowd = sentinelDeployment({
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  failoverTimeoutMs: 12_000,
+});
 
 /** The elected leader dies. The other two sentinels are a majority, but wait twice `failover-timeout` to retry. */
 export const failoverTimeout: Lesson = {

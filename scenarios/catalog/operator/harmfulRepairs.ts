@@ -4,11 +4,11 @@ import { KUBE_OPERATOR_NAME, type OperatedResource, withOperatedPods } from '../
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { serviceHolds } from '../../authoring/expectations.ts';
 import { at, kill, power } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 
 /** Three servers and three sentinels, with the timeouts that both operators set by default. */
 const operated = (resource: OperatedResource, directives: ProcessSpec['directives'] = []): Topology => {
-  const { processes, ...rest } = watched({
+  const { processes, ...rest } = sentinelDeployment({
     name: resource,
     replicas: 2,
     sentinels: 3,

@@ -12,7 +12,7 @@ const REPLICAS_MAX = 1;
 export type FailureOrder = 'at once' | 'one by one';
 
 /** How many of the slots are served at the end. */
-export type Served = 'all' | 'part' | 'nothing';
+export type SlotsServed = 'all' | 'part' | 'nothing';
 
 export interface ClusterCell {
   readonly primaries: number;
@@ -47,7 +47,7 @@ export const clusterCells = (
 const majorityOf = (primaries: number): number => Math.floor(primaries / 2) + 1;
 
 /** Predicts from the majority and coverage rules how many slots are served after the failures. */
-export const expectedService = ({ primaries, replicas, failed, order, fullCoverage }: ClusterCell): Served => {
+export const expectedService = ({ primaries, replicas, failed, order, fullCoverage }: ClusterCell): SlotsServed => {
   if (order === 'at once' || replicas === 0) {
     if (primaries - failed < majorityOf(primaries)) return 'nothing';
     if (replicas > 0) return 'all';

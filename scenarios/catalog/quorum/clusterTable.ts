@@ -2,14 +2,14 @@
  * Builds the rows of the Cluster availability table from the runs of its cells, and compares them with the prediction.
  */
 import type { ClusterCellRun } from './clusterCellRun.ts';
-import { type ClusterCell, type Served, expectedService } from './clusterCells.ts';
+import { type ClusterCell, type SlotsServed, expectedService } from './clusterCells.ts';
 
 /** The result of one case in the Cluster availability table. */
 export interface ClusterRow extends ClusterCell {
   /** How many slots were served at the end of every run, or `mixed` if the runs differ. */
-  readonly state: Served | 'mixed';
+  readonly state: SlotsServed | 'mixed';
   /** The result that the majority and coverage rules predict. */
-  readonly expected: Served;
+  readonly expected: SlotsServed;
   /** The time from the last failure until all slots were served, or `null` if they never were. */
   readonly recoveredMs: { readonly median: number; readonly max: number } | null;
   readonly seeds: number;

@@ -7,10 +7,10 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { withProxy } from '../../../sim/topology/writtenProxies.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, start, threeClientsAt } from '../../authoring/plan.ts';
-import { PERSISTED, watched } from './deployment.ts';
+import { PERSISTED, sentinelDeployment } from './deployment.ts';
 
 const topology: Topology = withProxy(
-  watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'beside', directives: PERSISTED }),
+  sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'beside', directives: PERSISTED }),
   'haproxy',
 );
 const workload = threeClientsAt({ server: 'haproxy:6379' }, 'zone-a');

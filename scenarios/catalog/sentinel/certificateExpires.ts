@@ -3,9 +3,9 @@ import type { Scenario } from '../../../sim/scenario.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { withTls } from '../../../sim/importers/tlsLines.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
-import { clientsOf, watched } from './deployment.ts';
+import { clientsOf, sentinelDeployment } from './deployment.ts';
 
-const plain = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' });
+const plain = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' });
 const topology: Topology = { ...plain, processes: plain.processes.map(withTls), tlsExpiresMs: 25_000 };
 
 export const certificateExpires: Scenario = {

@@ -16,19 +16,20 @@ import { PRIMARY_NAME, type SentinelPlan, sentinelTopology } from '../../authori
 export const COMPOSE = { file: 'sentinel.compose.yaml' } as const;
 
 /** The Sentinel timeouts of the Compose file, which built topologies use too. */
-const TIMES = { downAfterMs: 3000, failoverTimeoutMs: 18_000 } as const;
+const COMPOSE_TIMEOUTS = { downAfterMs: 3000, failoverTimeoutMs: 18_000 } as const;
 
 /** Enables the AOF, as the Compose file's images do by default, so that a primary restarts with its data. */
 export const PERSISTED: readonly (readonly string[])[] = [['appendonly', 'yes']];
 
 /** Starts full syncs without the default 5 s wait for more replicas, which is irrelevant to these scenarios. */
-const PROMPT: readonly (readonly string[])[] = [['repl-diskless-sync-delay', '0']];
+const NO_SYNC_DELAY: readonly (readonly string[])[] = [['repl-diskless-sync-delay', '0']];
 
-export type WatchedPlan = Pick<SentinelPlan, 'replicas' | 'sentinels' | 'quorum' | 'placement'> & Partial<SentinelPlan>;
+export type SentinelDeploymentOptions = Pick<SentinelPlan, 'replicas' | 'sentinels' | 'quorum' | 'placement'> &
+  Partial<SentinelPlan>;
 
 /** Builds a Sentinel topology with the Compose file's timeouts and no delay before full syncs. */
-export const watched = (plan: WatchedPlan): Topology =>
-  sentinelTopology({ ...TIMES, ...plan, directives: [...PROMPT, ...(plan.directives ?? [])] });
+export const sentinelDeployment = (plan: SentinelDeploymentOptions): Topology =>
+  sentinelTopology({ ...COMPOSE_TIMEOUTS, ...plan, directives: [...NO_SYNC_DELAY, ...(plan.directives ?? [])] });
 
 /** Returns the `host:port` of every sentinel in a topology. */
 export const sentinelsOf = (topology: Topology): readonly string[] =>

@@ -16,15 +16,18 @@ const { probes } = composeClients();
 const [{ sentinel } = { sentinel: undefined }] = probes;
 const locator: Locator = sentinel === undefined ? { server: 'redis-main:6379' } : { sentinel };
 
-const asking = (name: string, kind: WorkloadKind, options: Omit<ClientOptions, keyof Locator> = {}): ClientSpec =>
-  client(name, kind, { ...locator, ...options });
+const sentinelClient = (
+  name: string,
+  kind: WorkloadKind,
+  options: Omit<ClientOptions, keyof Locator> = {},
+): ClientSpec => client(name, kind, { ...locator, ...options });
 
 const POWER_AT_MS = 20_000;
 /** The added replication latency. It is longer than a failover, so writes in transit arrive too late. */
 const BEHIND_MS = 15_000;
 
 /** Returns a plan in which the replicas receive no new writes from `fromMs` on, and the primary loses power at 20 s. */
-const behindAndGone = (fromMs: number): Scenario['plan'] => [
+const lagThenPowerLoss = (fromMs: number): Scenario['plan'] => [
   clog(at(fromMs), 'redis-main', 'redis-replica-1', BEHIND_MS, POWER_AT_MS),
   clog(at(fromMs), 'redis-main', 'redis-replica-2', BEHIND_MS, POWER_AT_MS),
   power(at(POWER_AT_MS), 'redis-main'),
@@ -33,7 +36,7 @@ const behindAndGone = (fromMs: number): Scenario['plan'] => [
 
 const common = { topology: COMPOSE, durationMs: 60_000, settlingMs: 45_000 } as const;
 
-const judged = (verdicts: Readonly<Record<string, Verdict>>): Scenario['expects'] => ({
+const expecting = (verdicts: Readonly<Record<string, Verdict>>): Scenario['expects'] => ({
   verdicts: { ...sentinelsHold, ...noLedger, ...verdicts },
   failovers: { min: 1, max: 1 },
 });
@@ -49,10 +52,14 @@ export const lockHeldTwice: Scenario = {
   name: 'sentinel/lock-held-twice',
   teaches:
     'A SET NX PX lock is lost if the primary fails before replicating it: two clients hold the lock at the same time.',
-  workload: { clients: ['C1', 'C2', 'C3'].map((name) => asking(name, 'lock', { lock })), probes },
-  plan: behindAndGone(14_500),
+  workload: { clients: ['C1', 'C2', 'C3'].map((name) => sentinelClient(name, 'lock', { lock })), probes },
+  plan: lagThenPowerLoss(14_500),
   // A lock leaves nothing behind that could be read back.
-  expects: judged({ 'lock-mutual-exclusion': 'violated', linearizable: 'violated', 'model-agrees': 'not exercised' }),
+  expects: expecting({
+    'lock-mutual-exclusion': 'violated',
+    linearizable: 'violated',
+    'model-agrees': 'not exercised',
+  }),
 };
 
 export const queueLosesJobs: Scenario = {
@@ -62,24 +69,24 @@ export const queueLosesJobs: Scenario = {
     'A failover loses jobs that were just queued and restores jobs that were just taken: some never run, and some run twice.',
   workload: {
     clients: [
-      asking('C1', 'queue', { queue: { side: 'producer' } }),
-      asking('C2', 'queue', { queue: { side: 'producer' } }),
-      asking('C3', 'queue', { queue: { side: 'consumer' }, operationsPerSecond: 8 }),
-      asking('C4', 'queue', { queue: { side: 'consumer' }, operationsPerSecond: 8 }),
+      sentinelClient('C1', 'queue', { queue: { side: 'producer' } }),
+      sentinelClient('C2', 'queue', { queue: { side: 'producer' } }),
+      sentinelClient('C3', 'queue', { queue: { side: 'consumer' }, operationsPerSecond: 8 }),
+      sentinelClient('C4', 'queue', { queue: { side: 'consumer' }, operationsPerSecond: 8 }),
     ],
     probes,
   },
-  plan: behindAndGone(15_000),
-  expects: judged({ 'queue-no-loss': 'violated', 'queue-no-duplicates': 'violated', linearizable: 'violated' }),
+  plan: lagThenPowerLoss(15_000),
+  expects: expecting({ 'queue-no-loss': 'violated', 'queue-no-duplicates': 'violated', linearizable: 'violated' }),
 };
 
 export const counterGoesBack: Scenario = {
   ...common,
   name: 'sentinel/counter-goes-back',
   teaches: 'A counter goes backwards in a failover, even for clients that had already seen the higher value.',
-  workload: { clients: ['C1', 'C2', 'C3'].map((name) => asking(name, 'counter')), probes },
-  plan: behindAndGone(15_000),
-  expects: judged({
+  workload: { clients: ['C1', 'C2', 'C3'].map((name) => sentinelClient(name, 'counter')), probes },
+  plan: lagThenPowerLoss(15_000),
+  expects: expecting({
     'counter-exact': 'violated',
     'read-your-writes': 'violated',
     'monotonic-reads': 'violated',
@@ -94,7 +101,7 @@ export const registerNotLinearizable: Scenario = {
   teaches:
     'During a partition, two primaries serve one register: each client sees its own writes, and the history is not linearizable.',
   workload: {
-    clients: ['C1', 'C2'].map((name) => asking(name, 'sharedRegister', { loop: 'closed', thinkMs: 50 })),
+    clients: ['C1', 'C2'].map((name) => sentinelClient(name, 'sharedRegister', { loop: 'closed', thinkMs: 50 })),
     probes,
   },
   plan: [
@@ -107,5 +114,5 @@ export const registerNotLinearizable: Scenario = {
       20_000,
     ),
   ],
-  expects: judged({ linearizable: 'violated' }),
+  expects: expecting({ linearizable: 'violated' }),
 };

@@ -9,7 +9,7 @@ import type { Scenario } from '../../../sim/scenario.ts';
 import { failoverForced, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, command } from '../../authoring/plan.ts';
 import { withVersions } from '../../authoring/topologies.ts';
-import { COMPOSE, clientsOf, composeClients, watched } from './deployment.ts';
+import { COMPOSE, clientsOf, composeClients, sentinelDeployment } from './deployment.ts';
 
 export const manualFailoverUnderLoad: Scenario = {
   name: 'sentinel/manual-failover-under-load',
@@ -32,7 +32,10 @@ export const manualFailoverUnderLoad: Scenario = {
   },
 };
 
-const ofValkey = withVersions(watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' }), 'valkey-9');
+const ofValkey = withVersions(
+  sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' }),
+  'valkey-9',
+);
 
 export const coordinatedFailover: Scenario = {
   name: 'sentinel/coordinated-failover',

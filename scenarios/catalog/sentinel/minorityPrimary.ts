@@ -16,13 +16,13 @@
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, partition } from '../../authoring/plan.ts';
-import { type WatchedPlan, fiveClients, watched } from './deployment.ts';
+import { type SentinelDeploymentOptions, fiveClients, sentinelDeployment } from './deployment.ts';
 
 const PARTITION_AT_MS = 15_000;
 const PARTITION_MS = 60_000;
 
-const five = { replicas: 4, sentinels: 5, quorum: 3, placement: 'beside' } as const satisfies WatchedPlan;
-const topology = watched(five);
+const five = { replicas: 4, sentinels: 5, quorum: 3, placement: 'beside' } as const satisfies SentinelDeploymentOptions;
+const topology = sentinelDeployment(five);
 
 export const minorityPrimary: Scenario = {
   name: 'sentinel/minority-primary',
@@ -59,7 +59,7 @@ export const minorityPrimaryMinReplicas: Scenario = {
   name: 'sentinel/minority-primary-min-replicas',
   teaches:
     'min-replicas-to-write 2 stops the minority primary after max-lag; 1 would not, because the replica on its side satisfies it.',
-  topology: watched({
+  topology: sentinelDeployment({
     ...five,
     directives: [
       ['min-replicas-to-write', '2'],

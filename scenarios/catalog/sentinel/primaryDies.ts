@@ -9,7 +9,7 @@
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, boot, command, kill, lossy, partition, power, start } from '../../authoring/plan.ts';
-import { COMPOSE, clientsOf, composeClients, watched } from './deployment.ts';
+import { COMPOSE, clientsOf, composeClients, sentinelDeployment } from './deployment.ts';
 
 /**
  * The expected outage of a failover. Detection takes at least 3 s, and the longest of 200 runs took 6.3 s. The upper
@@ -59,7 +59,7 @@ export const primaryPowerLoss: Scenario = {
   },
 };
 
-const sleepers = watched({
+const sleepers = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,

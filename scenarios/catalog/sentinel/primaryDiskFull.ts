@@ -5,9 +5,9 @@
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, fullDisk } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from './deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from './deployment.ts';
 
-const topology = watched({
+const topology = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,

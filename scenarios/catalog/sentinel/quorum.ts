@@ -7,9 +7,9 @@
 import type { Scenario } from '../../../sim/scenario.ts';
 import { noLeaderElected, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, boot, kill, power, start } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from './deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from './deployment.ts';
 
-const two = watched({ replicas: 1, sentinels: 2, quorum: 1, placement: 'beside', directives: PERSISTED });
+const two = sentinelDeployment({ replicas: 1, sentinels: 2, quorum: 1, placement: 'beside', directives: PERSISTED });
 
 export const twoSentinels: Scenario = {
   name: 'sentinel/two-sentinels',
@@ -31,7 +31,7 @@ export const twoSentinels: Scenario = {
   },
 };
 
-const three = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'beside', directives: PERSISTED });
+const three = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'beside', directives: PERSISTED });
 
 export const besideEachRedis: Scenario = {
   name: 'sentinel/beside-each-redis',
@@ -52,7 +52,13 @@ export const besideEachRedis: Scenario = {
   },
 };
 
-const quorumTwoOfFive = watched({ replicas: 2, sentinels: 5, quorum: 2, placement: 'apart', directives: PERSISTED });
+const quorumTwoOfFive = sentinelDeployment({
+  replicas: 2,
+  sentinels: 5,
+  quorum: 2,
+  placement: 'apart',
+  directives: PERSISTED,
+});
 
 export const quorumAgainstMajority: Scenario = {
   name: 'sentinel/quorum-against-majority',

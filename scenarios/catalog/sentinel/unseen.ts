@@ -6,9 +6,9 @@
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import { noVotesRequested } from '../../authoring/expectations.ts';
 import { at, kill, pause } from '../../authoring/plan.ts';
-import { COMPOSE, clientsOf, composeClients, watched } from './deployment.ts';
+import { COMPOSE, clientsOf, composeClients, sentinelDeployment } from './deployment.ts';
 
-const reborn = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', restart: 'always' });
+const reborn = sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', restart: 'always' });
 
 export const unpersistedPrimaryReborn: Scenario = {
   name: 'sentinel/unpersisted-primary-reborn',
@@ -29,12 +29,12 @@ export const unpersistedPrimaryReborn: Scenario = {
   },
 };
 
-const STANDS_STILL_MS = 2500;
+const PAUSE_MS = 2500;
 const EVERY_MS = 4000;
 const TIMES = 8;
 
 const flaps: readonly PlanEntry[] = Array.from({ length: TIMES }, (_, index) =>
-  pause(at(20_000 + index * EVERY_MS), 'redis-main', STANDS_STILL_MS),
+  pause(at(20_000 + index * EVERY_MS), 'redis-main', PAUSE_MS),
 );
 
 export const flappingPrimary: Scenario = {

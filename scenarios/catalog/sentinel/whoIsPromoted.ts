@@ -6,9 +6,9 @@
 import type { Scenario } from '../../../sim/scenario.ts';
 import { noReplicaChosen, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, partition, start } from '../../authoring/plan.ts';
-import { PERSISTED, clientsOf, watched } from './deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from './deployment.ts';
 
-const ranked = watched({
+const ranked = sentinelDeployment({
   replicas: 3,
   sentinels: 3,
   quorum: 2,
@@ -44,7 +44,7 @@ export const replicaPriorities: Scenario = {
   },
 };
 
-const lone = watched({
+const lone = sentinelDeployment({
   replicas: 1,
   sentinels: 3,
   quorum: 2,

@@ -3,7 +3,7 @@ import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
 import type { Scenario } from '../../../sim/scenario.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { at, command, kill, partition, recreate } from '../../authoring/plan.ts';
-import { clientsOf, watched } from '../sentinel/deployment.ts';
+import { clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 
 const GIB = 1024 * BYTES_PER_MIB;
 
@@ -13,7 +13,14 @@ const sized = (
   directives: ProcessSpec['directives'],
   node: Partial<ProcessSpec> = {},
 ): Pick<Scenario, 'topology' | 'workload'> => {
-  const plain = watched({ replicas: 1, sentinels: 3, quorum: 2, placement: 'apart', restart: 'always', directives });
+  const plain = sentinelDeployment({
+    replicas: 1,
+    sentinels: 3,
+    quorum: 2,
+    placement: 'apart',
+    restart: 'always',
+    directives,
+  });
   const topology: Topology = {
     ...plain,
     size: { data: gibibytes * GIB, writeRate: 30 * BYTES_PER_MIB },

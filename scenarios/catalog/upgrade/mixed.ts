@@ -3,10 +3,10 @@ import type { Scenario } from '../../../sim/scenario.ts';
 import { slotClients, threeAndThree } from '../cluster/deployment.ts';
 import { sentinelsHold, slotsReassigned } from '../../authoring/expectations.ts';
 import { at, kill, moveSlots, start } from '../../authoring/plan.ts';
-import { clientsOf, watched } from '../sentinel/deployment.ts';
+import { clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import { withVersions } from '../../authoring/topologies.ts';
 
-const sentinels = withVersions(watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' }), {
+const sentinels = withVersions(sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' }), {
   s2: 'redis-8.2',
   s3: 'valkey-9',
 });

@@ -5,7 +5,7 @@
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold, serviceHolds } from '../../authoring/expectations.ts';
 import { at, command, kill, start, threeClients, upgrade } from '../../authoring/plan.ts';
-import { clientsOf, watched } from '../sentinel/deployment.ts';
+import { clientsOf, sentinelDeployment } from '../sentinel/deployment.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
 
 const NEWER = 'redis-8.2';
@@ -15,9 +15,15 @@ const NEWER = 'redis-8.2';
  */
 const USUAL_DELAY: readonly string[] = ['repl-diskless-sync-delay', '5'];
 
-const topology = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: [USUAL_DELAY] });
+const topology = sentinelDeployment({
+  replicas: 2,
+  sentinels: 3,
+  quorum: 2,
+  placement: 'apart',
+  directives: [USUAL_DELAY],
+});
 /** The expected verdicts for a manual failover, which needs no election. */
-const nobodyVotes = {
+const noElection = {
   'one-leader-per-epoch': 'not exercised',
   'failover-needs-quorum-and-majority': 'not exercised',
 } as const;
@@ -35,7 +41,7 @@ export const replicasFirst: Scenario = {
     command(at(40_000), 's1', 'SENTINEL', 'FAILOVER', 'mymain'),
     upgrade(at(55_000), 'n1', NEWER),
   ],
-  expects: { verdicts: { ...sentinelsHold, ...nobodyVotes }, failovers: { min: 1, max: 1 } },
+  expects: { verdicts: { ...sentinelsHold, ...noElection }, failovers: { min: 1, max: 1 } },
 };
 
 /** Makes the sentinels prefer the upgraded replica n2. Otherwise they would pick whichever replica has more data. */

@@ -5,7 +5,7 @@ import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import { at, command, kill, partition, pause, start, terminate } from '../../../scenarios/authoring/plan.ts';
 import { withVersions } from '../../../scenarios/authoring/topologies.ts';
 import { clusterClients, threeAndThree } from '../../../scenarios/catalog/cluster/deployment.ts';
-import { PERSISTED, clientsOf, watched } from '../../../scenarios/catalog/sentinel/deployment.ts';
+import { PERSISTED, clientsOf, sentinelDeployment } from '../../../scenarios/catalog/sentinel/deployment.ts';
 
 const FIRST_FAULT_MS = 10_000;
 /** The time between faults: long enough for a failover to finish, but within the timers that the failover starts. */
@@ -34,7 +34,7 @@ export const generatedPlan = (version: VersionName, seed: number): Scenario => {
   const isCluster = seed % 2 === 1;
   const topology = isCluster
     ? threeAndThree({ nodeTimeoutMs: TIMEOUT_MS, directives: PERSISTED })
-    : watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
+    : sentinelDeployment({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
   const count = 1 + stream.below(FAULTS_MAX);
   // The first fault hits a primary, so that most plans cause a failover.
   const nodes = ['n1', stream.pick(isCluster ? ['n2', 'n5', 'n6'] : ['n2', 'n3'])];

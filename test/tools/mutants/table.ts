@@ -8,7 +8,7 @@ import { scenarios } from '../../../scenarios/index.ts';
 import { appendOnly, loneNode, primaryWithReplicas } from '../../../scenarios/catalog/persistence/deployment.ts';
 import { clusterClients, threeAndThree } from '../../../scenarios/catalog/cluster/deployment.ts';
 import { client, threeClients } from '../../../scenarios/authoring/plan.ts';
-import { clientsOf, watched } from '../../../scenarios/catalog/sentinel/deployment.ts';
+import { clientsOf, sentinelDeployment } from '../../../scenarios/catalog/sentinel/deployment.ts';
 import { clusterTopology } from '../../../scenarios/authoring/topologies.ts';
 import type { ResolvedScenario, WorkloadSpec } from '../../../sim/index.ts';
 import type { Bugs } from '../../../sim/machine/serverProgram.ts';
@@ -53,7 +53,7 @@ const waiting: WorkloadSpec = {
 
 const zones = ['zone-a', 'zone-b', 'zone-c'];
 /** A Sentinel deployment with a replica of priority 0, which must never be promoted. */
-const priorities = watched({
+const priorities = sentinelDeployment({
   replicas: 2,
   sentinels: 3,
   quorum: 2,
@@ -64,7 +64,7 @@ const priorities = watched({
   directivesOf: { n2: [['replica-priority', '0']] },
 });
 /** A deployment with five sentinels, which gives them more opportunities to disagree. */
-const fiveSentinels = watched({
+const fiveSentinels = sentinelDeployment({
   replicas: 2,
   sentinels: 5,
   quorum: 2,

@@ -4,7 +4,7 @@ import { ErrorReply } from '../../../../engine/index.ts';
 import { threeAndThree } from '../../../../scenarios/catalog/cluster/deployment.ts';
 import { kill, pause, power } from '../../../../scenarios/authoring/plan.ts';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
-import { watched } from '../../../../scenarios/catalog/sentinel/deployment.ts';
+import { sentinelDeployment } from '../../../../scenarios/catalog/sentinel/deployment.ts';
 import {
   type OwnAnswer,
   type OwnClient,
@@ -71,7 +71,7 @@ const outcomes = (heard: readonly Heard[]): ReadonlySet<string> => new Set(heard
 
 describe("a custom workload's client with the deployment's default discovery", () => {
   test('a custom client finds the new primary through sentinels, and the ledger tracks its writes', () => {
-    const topology = watched({
+    const topology = sentinelDeployment({
       replicas: 2,
       sentinels: 3,
       quorum: 2,

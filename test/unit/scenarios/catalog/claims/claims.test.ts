@@ -8,7 +8,7 @@ import { type CaseResult, type Claim, type ClaimResult, judge } from '../../../.
 import { claims, findClaim } from '../../../../../scenarios/catalog/claims/index.ts';
 import { claimScenarios } from '../../../../../scenarios/catalog/claims/claimScenarios.ts';
 import { runClaim } from '../../../../../scenarios/catalog/claims/runClaim.ts';
-import { answer, field, inTurn, listed } from '../../../../../scenarios/catalog/claims/seen.ts';
+import { infoField, joinValues, listField, replyTo } from '../../../../../scenarios/catalog/claims/seen.ts';
 import { claimsPage, firstDifference } from '../../../../../scenarios/cli/catalog/claimsPage.ts';
 import { claimsText } from '../../../../../scenarios/cli/catalog/claimsText.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
@@ -133,15 +133,15 @@ describe('the manual page of claims', () => {
 
 describe('helpers that read replies for claims', () => {
   test('the claim helpers parse INFO fields and name-value lists, and join lists with "and"', () => {
-    expect(field('role:master\r\nmaster_repl_offset:64\r\n', 'master_repl_offset')).toBe('64');
-    expect(field('role:master\r\n', 'nothing')).toBe('');
-    expect(listed('name mymain num-other-sentinels 2 quorum 2', 'num-other-sentinels')).toBe('2');
-    expect(String(inTurn([3, 0, 12]))).toBe('3, 0 and 12');
-    expect(inTurn([])).toBe('');
-    expect(String(inTurn(['a', 'b']))).toBe('a and b');
+    expect(infoField('role:master\r\nmaster_repl_offset:64\r\n', 'master_repl_offset')).toBe('64');
+    expect(infoField('role:master\r\n', 'nothing')).toBe('');
+    expect(listField('name mymain num-other-sentinels 2 quorum 2', 'num-other-sentinels')).toBe('2');
+    expect(String(joinValues([3, 0, 12]))).toBe('3, 0 and 12');
+    expect(joinValues([])).toBe('');
+    expect(String(joinValues(['a', 'b']))).toBe('a and b');
   });
 
   test('the reply to a command that was never executed is an empty string', () => {
-    expect(answer({ report: { strikes: [] } } as unknown as Parameters<typeof answer>[0], 'n1', 'GET k')).toBe('');
+    expect(replyTo({ report: { strikes: [] } } as unknown as Parameters<typeof replyTo>[0], 'n1', 'GET k')).toBe('');
   });
 });
