@@ -298,14 +298,14 @@ const isOpen = (step: RunReport['strikes'][number]): boolean =>
 const leftBehindIn = ({ verdicts, nodes }: RunReport): readonly string[] => [
   ...new Set([
     ...nodes.filter(({ state }) => state === 'dead').map(({ name }) => name),
-    ...verdicts.flatMap(({ excusePhrase }) => (excusePhrase === undefined ? [] : strangersIn(excusePhrase))),
+    ...verdicts.flatMap(({ excusePhrase }) => (excusePhrase === undefined ? [] : incompatibleNodesIn(excusePhrase))),
   ]),
 ];
 
-const strangersIn = ({ code, values }: Phrase): readonly string[] =>
+const incompatibleNodesIn = ({ code, values }: Phrase): readonly string[] =>
   code === 'stall.newerSnapshots'
     ? [String(values['node'])]
-    : Object.values(values).flatMap((value) => (typeof value === 'object' ? strangersIn(value) : []));
+    : Object.values(values).flatMap((value) => (typeof value === 'object' ? incompatibleNodesIn(value) : []));
 
 const unservedIn = (report: RunReport): Unserved | null => {
   const found = report.verdicts.find(

@@ -11,7 +11,7 @@ import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { RECONCILE_EVERY_MS } from '../../sim/topology/kubeOperator.ts';
 import { evictedAfterMs, leavesLostNode, probeFailureDelayMs } from '../../sim/topology/platform.ts';
 import { type ProcessSpec, type Topology, directiveOf, downAfterMsOf } from '../../sim/topology/topology.ts';
-import { type FaultCase, type PlacedApp, faultCaseNamed, isUpkeep, planOf } from './failures.ts';
+import { type FaultCase, type PlacedApp, faultCaseNamed, isMaintenance, planOf } from './failures.ts';
 import { parseVariedName, varied, variantsOf, variedName } from './variants.ts';
 import { onEveryShard } from './largeClusters.ts';
 import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
@@ -24,11 +24,11 @@ export const SETTLING_MS = 70_000;
 /** The name of the client in a rollout run that has no request timeout. */
 export const WAITING_CLIENT = 'no-timeout';
 /** The time allowed for clients and availability probes to find a new primary. */
-const NEWS_MS = 15_000;
+const CLIENT_SWITCH_MS = 15_000;
 const WITHIN_MS_MIN = 30_000;
 const WITHIN_MS_MAX = 600_000;
 /** The longest time simulated for an update or drain. With hundreds of pods, the run ends before all are replaced. */
-const UPKEEP_MS_MAX = 1_800_000;
+const MAINTENANCE_MS_MAX = 1_800_000;
 /**
  * The time allowed from SDOWN to the switch of primary. A failed election is retried only after twice
  * `failover-timeout`.
@@ -90,7 +90,7 @@ const evictedWithinMs = (topology: Topology, processes: readonly ProcessSpec[]):
   );
 
 /** Returns how long a fault lasts: the time that this deployment needs to recover automatically, if it can. */
-export const withinOf = (topology: Topology): number => {
+export const recoveryWindowMs = (topology: Topology): number => {
   const downAfter = downAfterMsOf(topology);
   const needed =
     topology.cluster !== undefined
@@ -104,22 +104,22 @@ export const withinOf = (topology: Topology): number => {
   const longest =
     Math.max(Math.max(needed, ofProxy) + proxiesNoticeWithinMs(topology), probedWithinMs(topology)) +
     reconciledWithinMs(topology);
-  return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, longest + NEWS_MS));
+  return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, longest + CLIENT_SWITCH_MS));
 };
 
 /** Returns how long a fault case runs after the fault. Updates and drains may need longer than `withinMs`. */
 const lastingMs = (topology: Topology, { failures }: FaultCase, withinMs: number): number => {
-  const upkeep = failures.filter(isUpkeep).flatMap(({ component }) => component.machines);
+  const upkeep = failures.filter(isMaintenance).flatMap(({ component }) => component.machines);
   const updated = failures.flatMap(({ component, fault }) => (fault === 'rolling update' ? component.machines : []));
   const pausesMs = topology.machines
     .filter(({ name }) => updated.includes(name))
     .reduce((sum, { pod }) => sum + (pod?.update?.minReadyMs ?? 0) + reconciledWithinMs(topology), 0);
   return Math.min(
-    UPKEEP_MS_MAX,
+    MAINTENANCE_MS_MAX,
     Math.max(
       withinMs,
       upkeep.reduce((sum, name) => sum + replacedWithinMs(topology, name), pausesMs) +
-        (upkeep.length === 0 ? 0 : NEWS_MS),
+        (upkeep.length === 0 ? 0 : CLIENT_SWITCH_MS),
     ),
   );
 };
@@ -134,17 +134,18 @@ export const caseScenario = (
   withinMs: number,
   apps: readonly PlacedApp[] = [],
 ): ResolvedScenario => {
-  const { workload } = whole(topology);
-  const everybody = [...workload.clients, ...workload.probes];
+  const { workload } = baselineFields(topology);
+  const clientsAndProbes = [...workload.clients, ...workload.probes];
   const [first] = workload.clients;
   const bystanders = {
-    inZone: (zone: string): readonly string[] => everybody.filter((spec) => spec.zone === zone).map(({ name }) => name),
+    inZone: (zone: string): readonly string[] =>
+      clientsAndProbes.filter((spec) => spec.zone === zone).map(({ name }) => name),
     beside: first === undefined ? [] : [first.name],
-    all: everybody.map(({ name }) => name),
+    all: clientsAndProbes.map(({ name }) => name),
     apps,
   };
   return {
-    ...whole(topology),
+    ...baselineFields(topology),
     name: `${topology.name}: ${faultCase.name}`,
     plan: planOf(faultCase, FAULT_MS, bystanders, topology),
     durationMs: FAULT_MS + lastingMs(topology, faultCase, withinMs),
@@ -159,7 +160,7 @@ export const caseScenario = (
 };
 
 /** Returns the scenario of a fault, given the name that `--show` takes. Throws `ScenarioError` for an unknown fault. */
-export const scenarioCalled = (
+export const scenarioByFaultName = (
   topology: Topology,
   text: string,
   withinMs: number,
@@ -173,15 +174,15 @@ export const scenarioCalled = (
 };
 
 /** Returns the baseline scenario: the deployment and its clients, without faults. Throws like `caseScenario`. */
-export const wholeScenario = (topology: Topology): ResolvedScenario => ({
-  ...whole(topology),
+export const baselineScenario = (topology: Topology): ResolvedScenario => ({
+  ...baselineFields(topology),
   plan: [],
   durationMs: FAULT_MS,
-  settlingMs: NEWS_MS,
+  settlingMs: CLIENT_SWITCH_MS,
   expects: { verdicts: {} },
 });
 
-const whole = (topology: Topology): Pick<ResolvedScenario, 'name' | 'teaches' | 'topology' | 'workload'> => ({
+const baselineFields = (topology: Topology): Pick<ResolvedScenario, 'name' | 'teaches' | 'topology' | 'workload'> => ({
   name: `${topology.name}: nothing broken`,
   teaches: '',
   topology,

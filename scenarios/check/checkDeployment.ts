@@ -17,11 +17,11 @@ import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import { redactTopology } from '../../sim/secrets/placeholders.ts';
 import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
 import { decideFixes } from './findings/decisions.ts';
-import { formedInTime } from './largeClusters.ts';
+import { withFastClusterFormation } from './largeClusters.ts';
 import { type Dns, withDns } from '../../sim/topology/dns.ts';
 import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/topology/topology.ts';
 import type { PlacedApp } from './failures.ts';
-import { type FindingsTools, type Found, findFindings } from './findings/findFindings.ts';
+import { type FindingsResult, type FindingsTools, findFindings } from './findings/findFindings.ts';
 import type { Finding, Rollout } from './findings/finding.ts';
 import { type Judgement, judgeRequirements, needsPairs, parseRequirements, type Requirements } from './requirements.ts';
 import { findHeadroom } from './headroom.ts';
@@ -187,7 +187,7 @@ export const checkDeployment = async (
       .map(({ row }) => [lossHarm(row), downtimeHarm(row)])
       .join();
   const rounds = wantsFindings ? SEARCHES_MAX : 0;
-  let found: Found | undefined;
+  let found: FindingsResult | undefined;
   // Search again if the extra seeds of a search revealed new loss or downtime. Earlier runs are reused.
   for (let round = 0, known = ''; round < rounds && (round === 0 || known !== levels()); round++) {
     known = levels();
@@ -259,8 +259,11 @@ export const loadDeployment = ({ files, place, variables }: DeploymentSources, o
   const given = withWarningsOnError(skipped, () =>
     redactTopology(importDeployment(files, reading, options.services, choice)),
   );
-  const told = withWarnings(given, skipped());
-  const imported = applySize(formedInTime(withSupervisor(told, options.supervised === true)), options);
+  const withSkippedWarnings = withWarnings(given, skipped());
+  const imported = applySize(
+    withFastClusterFormation(withSupervisor(withSkippedWarnings, options.supervised === true)),
+    options,
+  );
   const placed = place === null ? imported : applyPlacement(imported, place, options.place?.file ?? 'placement');
   const { unplaced: _unplaced, ...spread } = placed;
   return withDns(options.spread === true ? spread : placed, options.dns);

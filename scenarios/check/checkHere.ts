@@ -16,7 +16,7 @@ const OPTIONS: FieldDescriptions<CheckDeploymentOptions> = {
   services: listOf(FREE_TEXT),
 };
 
-const runHere: CheckRunner = (jobs, _phase, done) => {
+const runOnThisThread: CheckRunner = (jobs, _phase, done) => {
   for (const [index, { scenario, seed, endsEarly, sendsAll }] of jobs.entries())
     done(index, runFaultCase(scenario, seed, {}, endsEarly, !sendsAll));
   return Promise.resolve();
@@ -33,5 +33,5 @@ export const checkDeployment = async (
   options: CheckDeploymentOptions = {},
 ): Promise<DeploymentCheck> => {
   checkDeploymentArguments(files, DEPLOYMENT_TEXT, options, OPTIONS);
-  return check(files, { ...options, runner: options.runner ?? runHere });
+  return check(files, { ...options, runner: options.runner ?? runOnThisThread });
 };

@@ -42,7 +42,7 @@ export interface FaultCase {
 }
 
 /** The clients that a fault can affect. A zone is partitioned with all its clients, and a machine with one client. */
-export interface Bystanders {
+export interface AffectedClients {
   /** Returns the names of the clients and availability probes in a zone. */
   readonly inZone: (zone: string) => readonly string[];
   /** The clients that stay on a machine's side in a `partition with clients` fault. */
@@ -70,7 +70,7 @@ const FAULTS_OF: Readonly<Record<Component['kind'], readonly FailureFault[]>> = 
   links: ['partition'],
 };
 
-const cellOf = (failures: readonly Failure[]): FaultCase => ({
+const faultCaseOf = (failures: readonly Failure[]): FaultCase => ({
   name: failures.map(({ component, fault }) => `${component.name}/${fault.replaceAll(' ', '-')}`).join(' + '),
   failures,
 });
@@ -80,7 +80,7 @@ const cellOf = (failures: readonly Failure[]): FaultCase => ({
  */
 export const singleFailures = (topology: Topology): readonly FaultCase[] =>
   componentsOf(topology).flatMap((component) =>
-    faultsOf(component, topology).map((fault) => cellOf([{ component, fault }])),
+    faultsOf(component, topology).map((fault) => faultCaseOf([{ component, fault }])),
   );
 
 /** Returns the fault cases in which the Kubernetes operator is down: alone, and while the first primary fails. */
@@ -100,7 +100,7 @@ export const operatorFailures = (topology: Topology): readonly FaultCase[] => {
       ({ component: { kind, processes: hit }, fault }) =>
         kind !== 'zone' && hit.includes(primary ?? '') && ['kill', 'replace', 'power'].includes(fault),
     );
-  return [cellOf([down]), ...others.map((other) => cellOf([down, other]))];
+  return [faultCaseOf([down]), ...others.map((other) => faultCaseOf([down, other]))];
 };
 
 const faultsOf = (component: Component, topology: Topology): readonly FailureFault[] =>
@@ -148,7 +148,7 @@ const isPaired = ({ component, fault }: Failure): boolean =>
   component.isSharedHost !== true && ['kill', 'pause', 'power', 'partition', 'partition with clients'].includes(fault);
 
 /** Whether a fault is planned maintenance, after which the platform restores the servers automatically. */
-export const isUpkeep = ({ fault }: Failure): boolean =>
+export const isMaintenance = ({ fault }: Failure): boolean =>
   fault === 'rolling update' || fault === 'drain' || fault === 'replace';
 
 /** Returns every pair of faults that can occur simultaneously and do not overlap. */
@@ -159,7 +159,7 @@ export const pairedFailures = (topology: Topology): readonly FaultCase[] =>
       .filter(isPaired),
   )
     .filter(([left, right]) => !overlap(left, right))
-    .map((failures) => cellOf(failures));
+    .map((failures) => faultCaseOf(failures));
 
 const overlap = (left: Failure, right: Failure): boolean => {
   const shares = left.component.machines.some((machine) => right.component.machines.includes(machine));
@@ -198,7 +198,7 @@ export const faultCaseNamed = (topology: Topology, name: string): FaultCase => {
     });
   if (failures.length > FAILURES_MAX)
     throw new ScenarioError(said`'${name}': at most ${FAILURES_MAX} faults can be combined`);
-  return cellOf(failures);
+  return faultCaseOf(failures);
 };
 
 const FAILURES_MAX = 2;
@@ -207,7 +207,7 @@ const FAILURES_MAX = 2;
 export const planOf = (
   { failures }: FaultCase,
   atMs: number,
-  bystanders: Bystanders,
+  bystanders: AffectedClients,
   topology: Topology,
 ): readonly PlanEntry[] =>
   failures.flatMap(({ component, fault }) => [
@@ -217,15 +217,15 @@ export const planOf = (
       with: { from: primary.machine, to: replica.machine, percent: 100 },
       forMs: LAG_MS,
     })),
-    ...entriesOf(component, fault, bystanders, topology).map((entry) => ({ when: at(atMs), ...entry })),
+    ...stepsOf(component, fault, bystanders, topology).map((entry) => ({ when: at(atMs), ...entry })),
   ]);
 
 type Strike = Pick<PlanEntry, 'do' | 'target' | 'with' | 'forMs'>;
 
-const entriesOf = (
+const stepsOf = (
   component: Component,
   fault: FailureFault,
-  bystanders: Bystanders,
+  bystanders: AffectedClients,
   topology: Topology,
 ): readonly Strike[] => {
   const { machines, others, name } = component;

@@ -9,7 +9,7 @@ import { said } from '../../engine/core/said.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import type { CaseApp, CaseOutcome, Unserved } from './caseRun.ts';
-import { caseScenario, nodeTimeoutMsOf, wholeScenario, withinOf } from './caseScenario.ts';
+import { baselineScenario, caseScenario, nodeTimeoutMsOf, recoveryWindowMs } from './caseScenario.ts';
 import { checkOutcomeOf } from './summary/checkOutcome.ts';
 import { COMPONENT_KINDS } from './components.ts';
 import {
@@ -20,7 +20,7 @@ import {
   singleFailures,
   type FailureFault,
 } from './failures.ts';
-import type { Found } from './findings/findFindings.ts';
+import type { FindingsResult } from './findings/findFindings.ts';
 import { type Twin, twinsOf } from './interchangeable.ts';
 import { findMarginal } from './marginal.ts';
 import { type Requirements, appliesTo } from './requirements.ts';
@@ -64,13 +64,13 @@ export interface TablePlan {
 }
 
 /** A fault case with its table row and the runs behind that row. */
-export interface Measured {
+export interface MeasuredFault {
   readonly faultCase: FaultCase;
   readonly row: CheckRow;
   readonly runs: readonly VariedOutcome[];
 }
 
-const measuredOf = (faultCase: FaultCase, sample: RaceSample): Measured => ({
+const measuredOf = (faultCase: FaultCase, sample: RaceSample): MeasuredFault => ({
   faultCase,
   row: rowOf(faultCase, sample.outcomes, sample.race),
   runs: lossRunsOf(sample),
@@ -80,19 +80,19 @@ const measuredOf = (faultCase: FaultCase, sample: RaceSample): Measured => ({
 const RARE = 1 / 3;
 
 /** Ranks a fault case by rarity, lowest for the most likely: updates, then processes, then machines. Pairs add up. */
-const likeliness = ({ failures }: FaultCase): number =>
+const rarityRank = ({ failures }: FaultCase): number =>
   failures.reduce((sum, { component: { kind } }) => sum + COMPONENT_KINDS.indexOf(kind), 0);
 
 /** The faults of a primary that most often lose data. */
-const LOSING: readonly FailureFault[] = ['lag then crash', 'partition with clients', 'replace', 'restart'];
+const DATA_LOSING_FAULTS: readonly FailureFault[] = ['lag then crash', 'partition with clients', 'replace', 'restart'];
 
 /**
  * Returns a fault's run priority, in case time runs out: a primary's data-losing faults first, then its other faults.
  */
-const urgency = ({ failures }: FaultCase, primaries: readonly string[]): number => {
+const runPriority = ({ failures }: FaultCase, primaries: readonly string[]): number => {
   const [only, other] = failures;
   if (other !== undefined || only?.component.processes.some((name) => primaries.includes(name)) !== true) return 2;
-  return LOSING.includes(only.fault) && only.component.kind !== 'zone' ? 0 : 1;
+  return DATA_LOSING_FAULTS.includes(only.fault) && only.component.kind !== 'zone' ? 0 : 1;
 };
 
 /**
@@ -132,7 +132,7 @@ export class FaultTable {
     this.topology = topology;
     this.plan = plan;
     this.all = all.length;
-    this.withinMs = plan.withinMs ?? withinOf(topology);
+    this.withinMs = plan.withinMs ?? recoveryWindowMs(topology);
     this.cells = all.filter((faultCase) => isSelected(faultCase, plan));
     if (this.cells.length === 0) throw new ConfigError(said`--only: no fault name contains '${plan.only ?? ''}'`);
     // An application may prefer some nodes, so with applications no faults are treated as interchangeable.
@@ -147,8 +147,11 @@ export class FaultTable {
   async run(): Promise<CheckReport> {
     const { topology, plan, cells, twins } = this;
     this.notify('baseline');
-    const [whole] = await plan.runs.sample([{ scenario: wholeScenario(topology), seeds: () => 1 }], 'baseline');
-    const baseline = whole?.outcomes[0];
+    const [baselineSample] = await plan.runs.sample(
+      [{ scenario: baselineScenario(topology), seeds: () => 1 }],
+      'baseline',
+    );
+    const baseline = baselineSample?.outcomes[0];
     this.unserved = baseline?.unserved ?? baseline?.unformed ?? null;
     this.primaries = baseline?.primaries ?? [];
     if (baseline === undefined || this.unserved !== null) return this.report();
@@ -167,7 +170,7 @@ export class FaultTable {
   }
 
   /** Runs each fault with at least as many seeds as it has in `rows`, so that the two tables are comparable. */
-  async match(rows: readonly CheckRow[]): Promise<void> {
+  async matchSeedCounts(rows: readonly CheckRow[]): Promise<void> {
     const wanted = new Map(
       rows.flatMap(({ cell: name, runs }) =>
         this.cells
@@ -183,20 +186,20 @@ export class FaultTable {
   }
 
   /** Returns the results of the faults that have been run. */
-  measured(): readonly Measured[] {
+  measured(): readonly MeasuredFault[] {
     return [...this.samples].flatMap(([one, sample]) => (sample.outcomes.length === 0 ? [] : measuredOf(one, sample)));
   }
 
   /** Runs faults outside the table, on any topology. With a `race`, their variants are run too. */
   async repeat(
     wanted: readonly { topology: Topology; cell: string; seeds: number; race?: CheckRow['race'] }[],
-  ): Promise<readonly (Measured | 'absent' | 'unfinished')[]> {
+  ): Promise<readonly (MeasuredFault | 'absent' | 'unfinished')[]> {
     const { plan } = this;
     const lists = new Map([...new Set(wanted.map((one) => one.topology))].map((one) => [one, allFaults(one, plan)]));
     const jobs = wanted.map(({ topology, cell, seeds, race }) => {
       const faultCase = lists.get(topology)?.find(({ name }) => name === cell);
       if (faultCase === undefined) return null;
-      const scenario = caseScenario(topology, faultCase, plan.withinMs ?? withinOf(topology), plan.apps);
+      const scenario = caseScenario(topology, faultCase, plan.withinMs ?? recoveryWindowMs(topology), plan.apps);
       return { faultCase, scenario, seeds: () => seeds, isExact: true, isDecided: () => race === undefined };
     });
     const present = jobs.filter((job) => job !== null);
@@ -209,11 +212,11 @@ export class FaultTable {
   }
 
   /** Adds the extra seeds that were run for findings to each row whose result they change, and returns the report. */
-  adopt(): CheckReport {
+  adoptExtraSeeds(): CheckReport {
     const kindOf = ({ verdict, availability, outcome: { data } }: CheckRow): string =>
       JSON.stringify([verdict, availability, data.measured && data.value.extent]);
     for (const [faultCase, sample] of this.samples) {
-      const made = this.plan.runs.made(this.scenarioOf(faultCase), 'faults');
+      const made = this.plan.runs.completedRuns(this.scenarioOf(faultCase), 'faults');
       if (sample.outcomes.length === 0 || made.length <= sample.outcomes.length) continue;
       if (kindOf(rowOf(faultCase, made, sample.race)) !== kindOf(rowOf(faultCase, sample.outcomes, sample.race)))
         this.samples.set(faultCase, { ...sample, outcomes: made });
@@ -236,7 +239,7 @@ export class FaultTable {
   }
 
   report(
-    { findings = [], unfinished = [], untested = [], inherent }: Partial<Found> = {},
+    { findings = [], unfinished = [], untested = [], inherent }: Partial<FindingsResult> = {},
     headroom?: CheckReport['headroom'],
   ): CheckReport {
     const { topology, plan, cells, withinMs, unserved } = this;
@@ -291,7 +294,7 @@ export class FaultTable {
     const { plan, samples } = this;
     const ordered = [...faultCases].sort(
       (left, right) =>
-        urgency(left, this.primaries) - urgency(right, this.primaries) || likeliness(left) - likeliness(right),
+        runPriority(left, this.primaries) - runPriority(right, this.primaries) || rarityRank(left) - rarityRank(right),
     );
     for (const faultCase of ordered) samples.set(faultCase, { outcomes: [], planned: seeds(faultCase, []) });
     const done = await sampleRaces(

@@ -76,7 +76,7 @@ class Search {
     return value === null ? null : [value, this.sizeAt(value)];
   }
 
-  take(value: number, cause: BreakCause | null): void {
+  record(value: number, cause: BreakCause | null): void {
     if (cause === null) this.works = value;
     else this.breaks = { at: value, cause };
   }
@@ -122,7 +122,7 @@ const step = async (
     const [value, size] = search.next() ?? [];
     if (value === undefined || size === undefined) continue;
     const sized = { ...topology, size };
-    if (sizeProblem(sized) !== null) search.take(value, 'capacity');
+    if (sizeProblem(sized) !== null) search.record(value, 'capacity');
     else tries.push({ search, value, proof: (test === 'sync' ? fullSync(sized) : null) ?? backgroundSave(sized) });
   }
   const wanted = tries.flatMap(({ proof }) => (proof === null ? [] : [{ scenario: proof.scenario, seeds: () => 1 }]));
@@ -132,7 +132,7 @@ const step = async (
     const size = samples[index]?.outcomes[0]?.outcome.size;
     if (size === undefined) return phrase('headroom.outOfTime');
     const cause = size.unfilled === undefined ? size.interruptions[0]?.cause : 'capacity';
-    search.take(value, cause ?? (size.unfinished.length > 0 ? 'capacity' : null));
+    search.record(value, cause ?? (size.unfinished.length > 0 ? 'capacity' : null));
   }
   return null;
 };
@@ -142,7 +142,7 @@ export const headroomPhrases = (headroom: Measurement<Headroom>): readonly Phras
   if (!headroom.measured) return [phrase('headroom.unknown', { why: headroom.reason.phrase })];
   const { test, position, boundary, writeRate } = headroom.value;
   const what = phrase(`headroom.${test}`);
-  const told = (limit: Limit, unit: (value: number) => string, at: string): Phrase => {
+  const describeLimit = (limit: Limit, unit: (value: number) => string, at: string): Phrase => {
     const { worksUpTo, breaks } = limit;
     if (breaks === null) return phrase('headroom.none', { at, limit: unit(worksUpTo ?? 0) });
     const cause = phrase(`size.${breaks.cause}`);
@@ -152,7 +152,7 @@ export const headroomPhrases = (headroom: Measurement<Headroom>): readonly Phras
   };
   const own = boundary[RATE_FACTORS.indexOf(1)];
   return [
-    ...(own === undefined ? [] : [told(own.data, amountText, rateText(own.writeRate))]),
-    ...(position === null || writeRate === null ? [] : [told(writeRate, rateText, amountText(position.data))]),
+    ...(own === undefined ? [] : [describeLimit(own.data, amountText, rateText(own.writeRate))]),
+    ...(position === null || writeRate === null ? [] : [describeLimit(writeRate, rateText, amountText(position.data))]),
   ];
 };

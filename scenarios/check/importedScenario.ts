@@ -32,7 +32,9 @@ export const scenarioFor = (deployment: Topology): ResolvedScenario => {
   );
   if (primary === undefined) throw new ScenarioError(said`${topology.name}: no primary for clients to connect to`);
   // Containers on one host lose power together.
-  const dark = machines.filter(({ name, host = name }) => host === hostOf(topology, primary)).map(({ name }) => name);
+  const poweredOff = machines
+    .filter(({ name, host = name }) => host === hostOf(topology, primary))
+    .map(({ name }) => name);
   const zone = machines.find(({ name }) => name === primary.machine)?.zone ?? 'zone-a';
   return {
     name: topology.name,
@@ -40,16 +42,16 @@ export const scenarioFor = (deployment: Topology): ResolvedScenario => {
     workload:
       cluster === undefined ? threeClientsAt(locatorOf(topology), zone) : clusterClients(topology, zonesOf(topology)),
     ...(cluster?.replicas === 0 ||
-    nodes.every(({ machine }) => dark.includes(machine)) ||
+    nodes.every(({ machine }) => poweredOff.includes(machine)) ||
     isRepairedByPlatform(topology)
-      ? withoutHeirs(topology, dark)
+      ? planWithoutFailover(topology, poweredOff)
       : cluster === undefined && nodes.length === processes.length
-        ? promotedByHand(topology, primary, dark)
-        : elected(topology, dark)),
+        ? planWithManualPromotion(topology, primary, poweredOff)
+        : planWithElection(topology, poweredOff)),
   };
 };
 
-type Job = Pick<ResolvedScenario, 'teaches' | 'plan' | 'durationMs' | 'settlingMs' | 'expects'>;
+type DefaultPlan = Pick<ResolvedScenario, 'teaches' | 'plan' | 'durationMs' | 'settlingMs' | 'expects'>;
 
 /** Returns the independent service with the most processes (the first if tied), with a warning about any others. */
 export const largestService = (deployment: Topology): Topology => {
@@ -91,7 +93,7 @@ const isRepairedByPlatform = ({ cluster, machines, processes }: Topology): boole
  * Builds the plan for a deployment without failover: the host reboots, and an operator starts any server that has no
  * restart policy.
  */
-const withoutHeirs = (topology: Topology, dark: readonly string[]): Job => {
+const planWithoutFailover = (topology: Topology, poweredOff: readonly string[]): DefaultPlan => {
   const { processes, cluster } = topology;
   const nodes = processes.filter(({ kind }) => kind === 'redis');
   const why =
@@ -99,53 +101,57 @@ const withoutHeirs = (topology: Topology, dark: readonly string[]): Job => {
       ? 'No replica can replace this server'
       : isRepairedByPlatform(topology)
         ? 'No replica is promoted to replace this pod'
-        : cluster === undefined || nodes.every(({ machine }) => dark.includes(machine))
+        : cluster === undefined || nodes.every(({ machine }) => poweredOff.includes(machine))
           ? 'All servers run on one machine'
           : 'No replica takes over the slots of this primary';
-  const left = processes.filter(({ machine, restart }) => dark.includes(machine) && restart === 'no');
+  const left = processes.filter(({ machine, restart }) => poweredOff.includes(machine) && restart === 'no');
   return {
     teaches: `${why}: the service is down until it restarts with the data on its disk.`,
     plan: [
-      ...dark.map((machine) => power(at(FAULT_MS), machine, DARK_MS)),
-      ...left.map(({ name }) => start(at(FAULT_MS + DARK_MS + HAND_MS), name)),
+      ...poweredOff.map((machine) => power(at(FAULT_MS), machine, POWER_OFF_MS)),
+      ...left.map(({ name }) => start(at(FAULT_MS + POWER_OFF_MS + MANUAL_START_MS), name)),
     ],
-    durationMs: FAULT_MS + DARK_MS + HAND_MS + AFTERWARDS_MS,
+    durationMs: FAULT_MS + POWER_OFF_MS + MANUAL_START_MS + AFTERWARDS_MS,
     settlingMs: SETTLING_MS,
     expects,
   };
 };
 
-const DARK_MS = 20_000;
+const POWER_OFF_MS = 20_000;
 /** The time until an operator notices that a server did not restart with its host. */
-const HAND_MS = 10_000;
+const MANUAL_START_MS = 10_000;
 
 /** Builds the plan in which sentinels or a cluster elect a replica, and the old primary later rejoins as a replica. */
-const elected = (topology: Topology, dark: readonly string[]): Job => {
+const planWithElection = (topology: Topology, poweredOff: readonly string[]): DefaultPlan => {
   const isCluster = topology.cluster !== undefined;
   // The power stays off for longer than a failover takes: three node timeouts or `down-after`, plus a margin.
-  const darkMs = isCluster
-    ? Math.max(DARK_CLUSTER_MS, 3 * nodeTimeoutMsOf(topology) + 5000)
-    : Math.max(DARK_SENTINEL_MS, downAfterMsOf(topology) + 20_000);
+  const powerOffMs = isCluster
+    ? Math.max(POWER_OFF_CLUSTER_MS, 3 * nodeTimeoutMsOf(topology) + 5000)
+    : Math.max(POWER_OFF_SENTINEL_MS, downAfterMsOf(topology) + 20_000);
   return {
     teaches: `How this ${isCluster ? 'cluster' : 'deployment'} responds, with no operator action, when the machine of ${isCluster ? 'a' : 'its'} primary loses power and reboots.`,
     plan: [
-      ...dark.map((machine) => power(at(FAULT_MS), machine)),
-      ...dark.map((machine) => boot(at(FAULT_MS + darkMs), machine)),
+      ...poweredOff.map((machine) => power(at(FAULT_MS), machine)),
+      ...poweredOff.map((machine) => boot(at(FAULT_MS + powerOffMs), machine)),
     ],
-    durationMs: FAULT_MS + darkMs + AFTERWARDS_MS,
+    durationMs: FAULT_MS + powerOffMs + AFTERWARDS_MS,
     settlingMs: SETTLING_MS,
     expects: { ...expects, failovers: { min: 1 } },
   };
 };
 
 /** The minimum power-off times, enough for Redis's default timeouts and for images whose sentinels wait 60 s. */
-const DARK_CLUSTER_MS = 50_000;
-const DARK_SENTINEL_MS = 80_000;
+const POWER_OFF_CLUSTER_MS = 50_000;
+const POWER_OFF_SENTINEL_MS = 80_000;
 
-const promotedByHand = ({ processes }: Topology, primary: ProcessSpec, dark: readonly string[]): Job => {
+const planWithManualPromotion = (
+  { processes }: Topology,
+  primary: ProcessSpec,
+  poweredOff: readonly string[],
+): DefaultPlan => {
   const { teaches, durationMs, settlingMs } = primaryPowerLoss;
   const host = primary.aliases[0] ?? primary.name;
-  const beside = dark.filter((machine) => machine !== primary.machine);
+  const beside = poweredOff.filter((machine) => machine !== primary.machine);
   const plan = primaryPowerLossPlan(primary.name).flatMap((entry): readonly PlanEntry[] => {
     // With a single replica there is no second one to lag, and no other one to re-point.
     if (processes.length === 2 && (entry.target === 'a replica' || entry.with?.['to'] === 'replica 2')) return [];

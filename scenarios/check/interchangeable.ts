@@ -8,7 +8,7 @@
 import { finalReadSlots } from '../../sim/client/work/keys.ts';
 import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
 import { type ProcessSpec, type Topology, hostOf } from '../../sim/topology/topology.ts';
-import { wholeScenario } from './caseScenario.ts';
+import { baselineScenario } from './caseScenario.ts';
 import type { FaultCase } from './failures.ts';
 import { replicationsOf } from './replications.ts';
 import { allProcesses } from '../../sim/topology/proxies.ts';
@@ -121,7 +121,7 @@ class Colouring {
 
 /** Returns each cluster node's role. A primary that receives no writes cannot lose any, so it has a distinct role. */
 const clusterRoles = (topology: Topology): ReadonlyMap<string, string> => {
-  const slots = finalReadSlots(wholeScenario(topology).workload.clients);
+  const slots = finalReadSlots(baselineScenario(topology).workload.clients);
   return new Map(
     clusterRolesOf(topology).map((part, index) => [
       topology.cluster?.create[index] ?? '',
@@ -164,7 +164,7 @@ const definitionOf = (
   } = machines.find(({ name }) => name === own) ?? {};
   const ports = new RegExp(`(?<!\\d)(?:${[port, ...processes.map((other) => other.port)].join('|')})(?!\\d)`, 'g');
   const references = new Map<string, string[]>();
-  const anonymous = (value: unknown, place: string): string => {
+  const anonymise = (value: unknown, place: string): string => {
     const named: string[] = [];
     const text = JSON.stringify(value).replace(WORD, (word) => {
       const owner = owners.get(word);
@@ -179,10 +179,10 @@ const definitionOf = (
   };
   const { directives, ...rest } = process;
   const lines = directives.map(([directive = '', ...values]) => {
-    const text = anonymous(values, placeIn(directive, values));
-    return `${directive} ${NAMING.test(`${directive} ${values[0]}`) ? text.replace(ports, 'PORT') : text}`;
+    const text = anonymise(values, referenceContext(directive, values));
+    return `${directive} ${PORT_BEARING_DIRECTIVES.test(`${directive} ${values[0]}`) ? text.replace(ports, 'PORT') : text}`;
   });
-  const fields = Object.entries(rest).map(([field, value]) => `${field} ${anonymous(value, field)}`);
+  const fields = Object.entries(rest).map(([field, value]) => `${field} ${anonymise(value, field)}`);
   return { text: JSON.stringify([lines, fields, machine, unplaced.includes(own)]), references };
 };
 
@@ -190,10 +190,10 @@ const definitionOf = (
  * Labels the context in which a directive names a machine. Proxy servers with equal options get the same label, except
  * backup servers, of which only the first is used.
  */
-const placeIn = (directive: string, values: readonly string[]): string => {
+const referenceContext = (directive: string, values: readonly string[]): string => {
   if (directive === 'server') return `server ${values.slice(values.includes('backup') ? 0 : 2).join(' ')}`;
   return directive === 'sentinel' ? `sentinel ${values[0]}` : directive;
 };
 
 /** Directives whose values may contain the server's own port, as a number or in a file name. */
-const NAMING = /^(?:sentinel announce-port|\S*(?:port|file|filename|dir|dirname|socket)) /;
+const PORT_BEARING_DIRECTIVES = /^(?:sentinel announce-port|\S*(?:port|file|filename|dir|dirname|socket)) /;

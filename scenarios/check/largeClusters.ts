@@ -12,7 +12,7 @@ const KEYS_PER_SHARD_MAX = 16;
 /**
  * Makes all nodes of a large cluster meet directly. With gossip alone, replicas would not be in sync before the fault.
  */
-export const formedInTime = (topology: Topology): Topology =>
+export const withFastClusterFormation = (topology: Topology): Topology =>
   topology.cluster === undefined || topology.cluster.create.length <= SMALL.nodes
     ? topology
     : { ...topology, cluster: { ...topology.cluster, meetsAll: true } };

@@ -7,7 +7,7 @@
  */
 import { type Severity, compareSeverity, downtimeSeverity, lossSeverity, worstOf } from '../../sim/outcome/severity.ts';
 import type { CaseOutcome } from './caseRun.ts';
-import { type CheckPhase, type Runs, type Sample, type Wanted, isComplete } from './runs.ts';
+import { type CheckPhase, type Runs, type Sample, type SampleRequest, isComplete } from './runs.ts';
 import { type Variant, varied, variantsOf } from './variants.ts';
 
 /** The maximum number of seeds for a race. They are run in batches of `BATCH_SEEDS`. */
@@ -15,7 +15,7 @@ const RACE_SEEDS = 30;
 const BATCH_SEEDS = 6;
 const SEEDS_PER_VARIANT = 2;
 /** The margin by which a variant's downtime must exceed that of every seed to count as worse. */
-const ALIKE_MS = 2000;
+const DOWNTIME_MARGIN_MS = 2000;
 
 export interface VariedOutcome extends CaseOutcome {
   readonly variant?: Variant;
@@ -47,17 +47,17 @@ export const countsForDowntime = ({ variant = 'refused' }: VariedOutcome): boole
 export const isEmptying = ({ outcome: { data } }: Pick<CaseOutcome, 'outcome'>): boolean =>
   data.measured && ['shard', 'dataset'].includes(data.value.extent);
 
-export interface RaceWanted extends Wanted {
+export interface RaceSampleRequest extends SampleRequest {
   /** Whether the user specified the number of seeds, so that a race adds none. */
   readonly isExact?: boolean;
   /** Whether these outcomes are already conclusive, so that races need no further runs. */
   readonly isDecided?: (outcomes: readonly CaseOutcome[]) => boolean;
 }
 
-const mayLoseAll = ({ isDecided }: RaceWanted, outcomes: readonly CaseOutcome[]): boolean =>
+const mayLoseAll = ({ isDecided }: RaceSampleRequest, outcomes: readonly CaseOutcome[]): boolean =>
   outcomes.some(({ race }) => race === 'data') && !outcomes.some(isEmptying) && isDecided?.(outcomes) !== true;
 
-const variantsFor = (wanted: RaceWanted, { outcomes }: Sample): readonly Variant[] => {
+const variantsFor = (wanted: RaceSampleRequest, { outcomes }: Sample): readonly Variant[] => {
   if (outcomes.every(({ race }) => race === undefined) || wanted.isDecided?.(outcomes) === true) return [];
   return variantsOf(wanted.scenario).filter((variant) => variant === 'refused' || mayLoseAll(wanted, outcomes));
 };
@@ -65,11 +65,11 @@ const variantsFor = (wanted: RaceWanted, { outcomes }: Sample): readonly Variant
 /** Like `Runs.sample`, with further runs for the scenarios that have a race. */
 export const sampleRaces = async (
   runs: Runs,
-  wanted: readonly RaceWanted[],
+  wanted: readonly RaceSampleRequest[],
   phase: CheckPhase,
   changed?: (index: number, sample: RaceSample) => void,
 ): Promise<readonly RaceSample[]> => {
-  const at = (index: number): RaceWanted => wanted[index] as RaceWanted;
+  const at = (index: number): RaceSampleRequest => wanted[index] as RaceSampleRequest;
   const samples = await runs.sample(
     wanted.map((one) => ({
       scenario: one.scenario,
@@ -118,6 +118,9 @@ const worseOf = (others: readonly VariedOutcome[], outcomes: readonly CaseOutcom
     return worst !== undefined && outcomes.every((one) => isWorse(worst, of(one))) ? [worst] : [];
   };
   return [
-    ...new Set([...beyond(others, lossOf, 0), ...beyond(others.filter(countsForDowntime), downtimeOf, ALIKE_MS)]),
+    ...new Set([
+      ...beyond(others, lossOf, 0),
+      ...beyond(others.filter(countsForDowntime), downtimeOf, DOWNTIME_MARGIN_MS),
+    ]),
   ];
 };

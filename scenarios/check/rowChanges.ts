@@ -47,13 +47,13 @@ const signOf = ([kindThen, then]: Severity, [kindNow, now]: Severity, toleranceM
   return Math.abs(now - then) > toleranceMs + TOLERANCE.share * Math.min(then, now) ? Math.sign(now - then) : 0;
 };
 
-const downtimeWords = (row: CheckRow): Wording => {
+const downtimeText = (row: CheckRow): Wording => {
   const [kind, ms] = downtimeRank(row);
   if (kind === 0) return ms === 0 ? said`none` : duration(ms);
   return kind === OUTLASTS ? said`the whole length of the fault` : said`an outage that does not end`;
 };
 
-const lossWords = ({ outcome: { data }, verdict }: CheckRow): Wording => {
+const lossText = ({ outcome: { data }, verdict }: CheckRow): Wording => {
   if (data.measured && data.value.extent !== 'none') return extentPhrase(data.value);
   return verdict === 'loses data' ? said`some acknowledged writes` : said`none`;
 };
@@ -61,7 +61,7 @@ const lossWords = ({ outcome: { data }, verdict }: CheckRow): Wording => {
 const downtimeChange = (then: CheckRow, now: CheckRow, name: Wording): Change | null => {
   const [before, after] = [downtimeRank(then), downtimeRank(now)];
   const [wasUnknown, isUnknown] = [before[0] === 1, after[0] === 1];
-  const [from, to] = [downtimeWords(then), downtimeWords(now)];
+  const [from, to] = [downtimeText(then), downtimeText(now)];
   if (isUnknown)
     return wasUnknown
       ? null
@@ -83,7 +83,7 @@ const percentOf = (row: CheckRow): string => (lostOf(row) * PER_CENT).toFixed(2)
 const lossChange = (then: CheckRow, now: CheckRow, name: Wording): Change | null => {
   const [before, after] = [then.outcome.data, now.outcome.data];
   const [lost, loses] = [then.verdict === 'loses data', now.verdict === 'loses data'];
-  const [from, to] = [lossWords(then), lossWords(now)];
+  const [from, to] = [lossText(then), lossText(now)];
   if (before.measured && !after.measured)
     return { direction: 'worse', says: said`makes the data loss of ${name} unknown (before: ${from})` };
   if (!before.measured && loses) {

@@ -137,7 +137,7 @@ export interface RunGate {
 }
 
 /** Adds the verdict on the requirements to a report. Each reason why they are not met becomes a failure of the run. */
-export const gated = (report: RunReport, gate: RunGate | null): RunReport => {
+export const applyGate = (report: RunReport, gate: RunGate | null): RunReport => {
   if (gate === null) return report;
   const { requirements, accepted } = gate;
   const {

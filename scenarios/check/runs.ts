@@ -38,7 +38,7 @@ export type CheckRunner = (
 ) => Promise<void>;
 
 /** A scenario, and the number of seeds that it needs, given the outcomes of its first seeds. */
-export interface Wanted {
+export interface SampleRequest {
   readonly scenario: ResolvedScenario;
   readonly seeds: (outcomes: readonly CaseOutcome[]) => number;
 }
@@ -78,7 +78,7 @@ export class Runs {
    * `changed` is called with the index of a scenario after each of its runs.
    */
   async sample(
-    wanted: readonly Wanted[],
+    wanted: readonly SampleRequest[],
     phase: CheckPhase,
     changed?: (index: number, sample: Sample) => void,
   ): Promise<readonly Sample[]> {
@@ -95,7 +95,7 @@ export class Runs {
     };
     for (;;) {
       // Scenarios that are equal share their runs.
-      const planned = new Map<(typeof entries)[number]['runs'], Wanted & { readonly count: number }>();
+      const planned = new Map<(typeof entries)[number]['runs'], SampleRequest & { readonly count: number }>();
       for (const entry of entries)
         planned.set(entry.runs, {
           ...entry,
@@ -134,7 +134,7 @@ export class Runs {
   }
 
   /** The runs of a scenario that have been made so far, for any purpose, in the order of their seeds. */
-  made(scenario: ResolvedScenario, phase: CheckPhase): readonly CaseOutcome[] {
+  completedRuns(scenario: ResolvedScenario, phase: CheckPhase): readonly CaseOutcome[] {
     return [...this.runsOf(scenario, this.hasAppsIn(phase)).values()].sort((left, right) => left.seed - right.seed);
   }
 

@@ -20,7 +20,7 @@ const DISCONNECTED_MS_MIN = 5000;
 const AFTERWARDS_MS = 45_000;
 
 /** The size model and time estimates of a deployment with a declared size, based on its first primary. */
-export interface Sized {
+export interface SizedDeployment {
   readonly model: SizeModel;
   readonly primary: ProcessSpec;
   /** The estimated times when one replica syncs. `timesOfAll` is for all replicas syncing simultaneously. */
@@ -30,7 +30,7 @@ export interface Sized {
 }
 
 /** Returns a deployment's size estimates, or null if no size is declared or the primary is unclear. */
-export const sizedOf = (topology: Topology): Sized | null => {
+export const sizedOf = (topology: Topology): SizedDeployment | null => {
   const model = sizeModelIn(topology);
   const primary = primaryOf(topology) ?? clusterPrimariesOf(topology)[0];
   if (model === null || primary === undefined) return null;

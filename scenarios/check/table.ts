@@ -35,7 +35,7 @@ import type { CannotStart } from '../../sim/importers/cannotStart.ts';
 
 export type CheckVerdict = 'serves on' | 'recovers' | 'needs a hand' | 'loses data';
 
-export interface Spread {
+export interface SeedDistribution {
   readonly median: number;
   readonly p99: number;
   readonly max: number;
@@ -62,15 +62,15 @@ export interface CheckRow {
   readonly runs: number;
   readonly recovered: number;
   /** Fraction of acknowledged writes that were lost, from 0 to 1. */
-  readonly lostShare: Spread;
+  readonly lostShare: SeedDistribution;
   /** Number of writes in the worst run that could not be verified because no server serves them. */
   readonly unknownMax: number;
   /**
    * Write downtime while the fault is active, in simulated ms. `readOutageMs` is the same for reads. See
    * `outcome.downtime` for whether the downtime ended.
    */
-  readonly outageMs: Spread;
-  readonly readOutageMs: Spread;
+  readonly outageMs: SeedDistribution;
+  readonly readOutageMs: SeedDistribution;
   /** Results for the applications. Absent if no application ran. */
   readonly app?: AppSpread;
   /** The seed of the worst run. */
@@ -117,11 +117,11 @@ export interface AppSpread {
   /** Downtime of the most affected instance in the worst run. */
   readonly downtime: Measurement<Downtime>;
   /** Downtime of the most affected instance, in simulated ms. */
-  readonly outageMs: Spread;
+  readonly outageMs: SeedDistribution;
   /** Fraction of acknowledged writes that were lost, across all instances, from 0 to 1. */
-  readonly lostShare: Spread;
+  readonly lostShare: SeedDistribution;
   /** Number of commands executed twice because the client library retried them, as far as it is known: see `harms`. */
-  readonly executedTwice: Spread;
+  readonly executedTwice: SeedDistribution;
   /**
    * The worst count of each application problem, such as lost jobs, in any run. Absent in reports from earlier
    * versions.
@@ -305,7 +305,7 @@ const byHarm = (left: CaseOutcome, right: CaseOutcome): number =>
 const appOutageOf = ({ apps = [] }: CaseOutcome): number => Math.max(0, ...apps.map(({ outageMs }) => outageMs));
 
 /** Returns the median, 99th percentile and maximum, using the nearest-rank method. */
-const spreadOf = (values: readonly number[]): Spread => {
+const spreadOf = (values: readonly number[]): SeedDistribution => {
   const sorted = [...values].sort((left, right) => left - right);
   const at = (percent: number): number => sorted[Math.max(0, Math.ceil((sorted.length * percent) / PER_CENT) - 1)] ?? 0;
   return { median: at(50), p99: at(99), max: at(100) };

@@ -9,7 +9,7 @@ import { clusterRolesOf } from '../../sim/topology/clusterSetup.ts';
 import { type ProcessSpec, type Topology, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
 import { at, boot, command, power, upgrade } from '../authoring/plan.ts';
 import type { CaseOutcome } from './caseRun.ts';
-import { FAULT_MS, replacedWithinMs, wholeScenario } from './caseScenario.ts';
+import { FAULT_MS, baselineScenario, replacedWithinMs } from './caseScenario.ts';
 import { type CheckRow, rowOf } from './table.ts';
 
 export type VersionName = NonNullable<ProcessSpec['version']>;
@@ -20,7 +20,7 @@ const STEP_MS = 20_000;
 const SETTLING_MS = 70_000;
 
 /** One upgrade scenario: without faults, with a primary failure after one step, or with a rollback. */
-export interface UpgradeCourse {
+export interface UpgradeCase {
   /** The case's name. In `then/redis-replica-1`, the primary fails after that replica has been upgraded. */
   readonly name: string;
   readonly says: Said;
@@ -39,12 +39,12 @@ export interface UpgradeRow extends Pick<
 }
 
 /** Builds the scenarios for an upgrade to version `to`. `primaries` names the primaries before the upgrade. */
-export const upgradeCourses = (
+export const upgradeCases = (
   topology: Topology,
   to: VersionName,
   primaries: readonly string[],
   withinMs: number,
-): readonly UpgradeCourse[] => {
+): readonly UpgradeCase[] => {
   const steps = stepsOf(topology, primaries);
   const stepMs =
     STEP_MS +
@@ -59,11 +59,11 @@ export const upgradeCourses = (
       .map((step, index) =>
         typeof step === 'string' ? upgrade(at(timeOf(index)), step, to) : { when: at(timeOf(index)), ...step },
       );
-  const course = (name: string, says: Said, plan: readonly PlanEntry[], durationMs: number): UpgradeCourse => ({
+  const upgradeCase = (name: string, says: Said, plan: readonly PlanEntry[], durationMs: number): UpgradeCase => ({
     name,
     says,
     scenario: {
-      ...wholeScenario(topology),
+      ...baselineScenario(topology),
       name: `${topology.name}: ${name}`,
       plan,
       durationMs,
@@ -77,11 +77,11 @@ export const upgradeCourses = (
   const [first] = upgraded;
   const old = topology.processes.find(({ name }) => name === first?.step)?.version ?? VERSION_DEFAULT;
   return [
-    course('upgrade', said`no faults`, planTo(steps.length), all),
+    upgradeCase('upgrade', said`no faults`, planTo(steps.length), all),
     ...upgraded
       .slice(0, -1)
       .map(({ step, count }) =>
-        course(
+        upgradeCase(
           `then/${step}`,
           said`${step} is upgraded, then the primary fails`,
           [
@@ -95,7 +95,7 @@ export const upgradeCourses = (
     ...(first === undefined || topology.processes.filter(({ kind }) => kind === 'redis').length <= primaries.length
       ? []
       : [
-          course(
+          upgradeCase(
             'back',
             said`all nodes are upgraded, then a replica is rolled back to ${old}`,
             [...planTo(steps.length), upgrade(at(all), 'a replica', old)],
@@ -111,14 +111,14 @@ const stepsOf = (topology: Topology, primaries: readonly string[]): readonly (st
   const nodes = processes.filter(({ kind }) => kind === 'redis').map(({ name }) => name);
   if (machines.some(({ pod }) => pod !== undefined)) return [...nodes].reverse();
   const replicas = nodes.filter((name) => !primaries.includes(name));
-  return [...replicas, ...handOver(topology, cluster?.create ?? []), ...primaries];
+  return [...replicas, ...failoverSteps(topology, cluster?.create ?? []), ...primaries];
 };
 
 /**
  * Returns the steps that fail over to replicas. Without sentinels or a cluster, clients could not follow, so there are
  * none.
  */
-const handOver = (topology: Topology, create: readonly string[]): readonly Omit<PlanEntry, 'when'>[] => {
+const failoverSteps = (topology: Topology, create: readonly string[]): readonly Omit<PlanEntry, 'when'>[] => {
   const when = at(0);
   const parts = clusterRolesOf(topology);
   const followers = create.flatMap((name, index) => {
@@ -139,7 +139,7 @@ const handOver = (topology: Topology, create: readonly string[]): readonly Omit<
   ].map(({ when: _when, ...entry }) => entry);
 };
 
-export const upgradeRow = ({ name, says }: UpgradeCourse, outcomes: readonly CaseOutcome[]): UpgradeRow => {
+export const upgradeRow = ({ name, says }: UpgradeCase, outcomes: readonly CaseOutcome[]): UpgradeRow => {
   const { outcome, verdict, availability, runs, lostShare, outageMs, seed, problems, problemPhrases } = rowOf(
     { name, failures: [] },
     outcomes,
@@ -164,7 +164,11 @@ export const upgradeRow = ({ name, says }: UpgradeCourse, outcomes: readonly Cas
 /**
  * Summarises the results: whether old nodes can replicate from an upgraded node, and whether a rollback is possible.
  */
-export const upgradeGist = (rows: readonly UpgradeRow[], to: VersionName, topology?: Topology): readonly Sentence[] => {
+export const upgradeSummary = (
+  rows: readonly UpgradeRow[],
+  to: VersionName,
+  topology?: Topology,
+): readonly Sentence[] => {
   if (topology?.processes.every(({ version = VERSION_DEFAULT }) => version === to) === true)
     return [
       said`The deployment is already simulated as ${to}, so these runs do not show whether two versions are compatible.`,

@@ -8,7 +8,7 @@ import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import type { FaultTable } from '../../scenarios/check/faultTable.ts';
 import { decideFixes } from '../../scenarios/check/findings/decisions.ts';
 import { findingOf, suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
-import { briefFixWords } from '../../scenarios/check/findings/fixWords.ts';
+import { briefFixText } from '../../scenarios/check/findings/fixWords.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import type { CheckRow } from '../../scenarios/check/table.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
@@ -71,7 +71,7 @@ const holds = async (settings: Settings): Promise<void> => {
   const usable = findings.filter(({ mend }) => mend?.decision !== undefined && mend.decision.kind !== 'rejected');
   for (const [id, says] of plantedIn(settings))
     expect(
-      renderMessage(briefFixWords(findings.find((one) => one.id === id) ?? expect.fail(`no finding ${id}`))),
+      renderMessage(briefFixText(findings.find((one) => one.id === id) ?? expect.fail(`no finding ${id}`))),
     ).toMatch(says);
   for (const { mend } of findings) expect(mend === null || mend.decision !== undefined).toBe(true);
 
@@ -115,7 +115,7 @@ test(
     const file = { file: 'compose.yaml', text: stringify(compose) };
     const { findings } = await checkDeployment([file], { only: 'docker-host' });
     const finding = findings.find(({ id }) => id === 'no-restart-policy') ?? expect.fail('no finding');
-    expect(renderMessage(briefFixWords(finding))).toMatch(/^Fix: set restart: unless-stopped/);
+    expect(renderMessage(briefFixText(finding))).toMatch(/^Fix: set restart: unless-stopped/);
   },
 );
 
@@ -128,9 +128,7 @@ test('an unfinished check ranks no untested fix first, and a suggestion names th
   const suspect = suspectsOf(topology).find(({ id }) => id === 'min-replicas-unset') ?? expect.fail('no suspect');
   const proof = await runFaultCase(suspect.proof.scenario, 1);
   const finding = { ...(findingOf(suspect, [proof]) ?? expect.fail('no finding')), mend: null };
-  expect(renderMessage(briefFixWords(finding))).toMatch(
-    /^Suggestion: set min-replicas-to-write 1; also run 2 replicas/,
-  );
+  expect(renderMessage(briefFixText(finding))).toMatch(/^Suggestion: set min-replicas-to-write 1; also run 2 replicas/);
   const tools = {
     table: { report: () => report, cells: [] } as unknown as FaultTable,
     tableOf: async () => null,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
-import { caseScenario, withinOf } from '../../scenarios/check/caseScenario.ts';
+import { caseScenario, recoveryWindowMs } from '../../scenarios/check/caseScenario.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { faultCaseNamed, singleFailures } from '../../scenarios/check/failures.ts';
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
@@ -19,7 +19,7 @@ test.each(['node-0', 'node-8'])('a cluster of 30 nodes fails over from %s, and l
   const topology = clusterOf(30);
   const faultCase = faultCaseNamed(topology, `${primary}/lag-then-crash`);
   const { availability, lost, switches } = runFaultCase(
-    caseScenario(topology, faultCase, withinOf(topology)),
+    caseScenario(topology, faultCase, recoveryWindowMs(topology)),
     1,
     {},
     true,

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
-import { scenarioCalled } from '../../scenarios/check/caseScenario.ts';
+import { scenarioByFaultName } from '../../scenarios/check/caseScenario.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { isEmptying } from '../../scenarios/check/races.ts';
 import { shownNameOf } from '../../scenarios/check/table.ts';
@@ -18,7 +18,7 @@ describe('a primary that returns empty at about the time of its failover', () =>
   test('a race fails a requirement even though the first three seeds meet it', async () => {
     const options = { only: 'rolling', findings: false, require: 'rpo<=2s' };
     const { topology, report, required } = await checkDeployment([{ file: 'pods.yaml', text: ORDINAL }], options);
-    const scenario = scenarioCalled(topology, 'mem/rolling-update', report.withinMs);
+    const scenario = scenarioByFaultName(topology, 'mem/rolling-update', report.withinMs);
     expect([1, 2, 3].map((seed) => runFaultCase(scenario, seed, {}, true).lost)).toEqual([0, 0, 0]);
     expect(required?.ok).toBe(false);
     expect(report.faults.map(isEmptying)).toEqual([true]);
@@ -31,7 +31,7 @@ describe('a primary that returns empty at about the time of its failover', () =>
     const [row = expect.fail('no row')] = result.report.faults;
     expect(row).toMatchObject({ verdict: 'loses data', race: { variant: expect.any(String) } });
     expect(openingOf(result)[2]?.text).toMatch(/whole dataset, after main\/replace, if a server takes /);
-    const again = scenarioCalled(result.topology, shownNameOf(row), result.report.withinMs);
+    const again = scenarioByFaultName(result.topology, shownNameOf(row), result.report.withinMs);
     expect(runFaultCase(again, row.seed, {}, true).outcome.data).toEqual(row.outcome.data);
   });
 

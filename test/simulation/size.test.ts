@@ -4,7 +4,7 @@ import type { VersionName } from '../../engine/index.ts';
 import { atSize } from '../../scenarios/api/atSize.ts';
 import { at, command, fullDisk, kill, terminate } from '../../scenarios/authoring/plan.ts';
 import { clusterTopology, sentinelTopology } from '../../scenarios/authoring/topologies.ts';
-import { wholeScenario } from '../../scenarios/check/caseScenario.ts';
+import { baselineScenario } from '../../scenarios/check/caseScenario.ts';
 import { disconnected } from '../../scenarios/check/sizeScenarios.ts';
 import { runScenario } from '../../sim/index.ts';
 import { SteppedRun, queryServer } from '../../sim/run/visit.ts';
@@ -46,7 +46,7 @@ const deployment = ({ directives = [], speeds, version = 'redis-7.0', replicas =
 };
 
 const planned = (topology: Topology, ...plan: PlanEntry[]): ResolvedScenario => ({
-  ...wholeScenario(topology),
+  ...baselineScenario(topology),
   plan,
   durationMs: 30_000,
   settlingMs: 10_000,

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { withOrder } from '../../sim/importers/podUpdate.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
-import { caseScenario, wholeScenario } from '../../scenarios/check/caseScenario.ts';
+import { baselineScenario, caseScenario } from '../../scenarios/check/caseScenario.ts';
 import { faultCaseNamed } from '../../scenarios/check/failures.ts';
 import { changeOf } from '../../scenarios/check/findings/change.ts';
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
@@ -45,7 +45,7 @@ const step = (
 });
 
 const scenarioOf = (topology: Topology, seconds: number, plan: readonly PlanEntry[]): ResolvedScenario => ({
-  ...wholeScenario(topology),
+  ...baselineScenario(topology),
   plan,
   durationMs: seconds * 1000,
   settlingMs: 3000,

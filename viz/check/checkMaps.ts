@@ -12,7 +12,7 @@ import {
   verdictLabel,
 } from '../../scenarios/check/rowLabels.ts';
 import { failCell, lostCell } from '../../scenarios/check/summary/faultLines.ts';
-import { outageWords } from '../../scenarios/check/summary/rowWords.ts';
+import { outageText } from '../../scenarios/check/summary/rowWords.ts';
 import type { CheckReport, CheckRow } from '../../scenarios/check/table.ts';
 import { describeMeasurement, extentPhrase } from '../../sim/results/outcomeText.ts';
 import type { Localize } from '../texts/spoken.ts';
@@ -61,7 +61,7 @@ export const checkMaps = (
 ): HTMLElement => {
   const harms: Harms = (row) => {
     const { data, downtime } = row.outcome;
-    const isServed = downtime.measured && outageWords(row, topology) === null;
+    const isServed = downtime.measured && outageText(row, topology) === null;
     return [
       ...(data.measured && data.value.extent === 'none'
         ? []

@@ -4,7 +4,7 @@
  * its worst run.
  */
 import type { Sentence } from '../../engine/core/said.ts';
-import { scenarioCalled } from '../../scenarios/check/caseScenario.ts';
+import { scenarioByFaultName } from '../../scenarios/check/caseScenario.ts';
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
 import type { FaultCase } from '../../scenarios/check/failures.ts';
 import { varied } from '../../scenarios/check/variants.ts';
@@ -22,7 +22,7 @@ import { faultList } from './faultList.ts';
 import { headroomView } from './headroomView.ts';
 import { summaryView } from '../panels/summary.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
-import { type FixWords, fixWords, rolloutWords, severityLabel } from '../../scenarios/check/findings/fixWords.ts';
+import { type FixText, fixWords, rolloutText, severityLabel } from '../../scenarios/check/findings/fixWords.ts';
 import { caseProof } from '../../scenarios/check/findings/proofs.ts';
 
 /** Opens the run of a fault case, given its scenario as JSON. */
@@ -44,7 +44,7 @@ export const checkView = (
   const watch = (row: CheckRow): void =>
     open(
       `${shownNameOf(row)}.json`,
-      JSON.stringify(scenarioCalled(topology, shownNameOf(row), report.withinMs)),
+      JSON.stringify(scenarioByFaultName(topology, shownNameOf(row), report.withinMs)),
       row.seed,
     );
   const ordered = inReadingOrder(findings);
@@ -74,7 +74,7 @@ export const checkView = (
     title,
     // Hide the verdict while results are partial, since it could change while the user reads it.
     ...(isPartial ? [] : [answers]),
-    ...(rollout === null ? [] : [element('h3', {}, text('test.rollout')), ...fixView(rolloutWords(rollout), localize)]),
+    ...(rollout === null ? [] : [element('h3', {}, text('test.rollout')), ...fixView(rolloutText(rollout), localize)]),
     ...(isRunning ? [] : [...faultList(document, watch, localize), checkMaps(document, watch, localize)]),
     ...(report.headroom?.measured === true
       ? [element('h3', {}, text('headroom.title')), headroomView(report.headroom.value)]
@@ -122,7 +122,7 @@ const evidenceLink = (
   return made;
 };
 
-const fixView = ({ paragraphs, steps }: FixWords, localize: Localize): readonly HTMLElement[] => [
+const fixView = ({ paragraphs, steps }: FixText, localize: Localize): readonly HTMLElement[] => [
   ...paragraphs.map((paragraph) => element('p', {}, localize(paragraph))),
   ...(steps.length === 0 ? [] : [element('ol', {}, ...steps.map((step) => element('li', {}, localize(step))))]),
 ];

@@ -1,10 +1,10 @@
 /** Lists the faults of a check, as on the terminal. Clicking a fault opens its worst run. */
 import {
   type FaultLine,
-  type HarmWords,
+  type HarmCell,
   bySubject,
+  closingSentences,
   faultLines,
-  closingWords,
   withoutLine,
 } from '../../scenarios/check/summary/faultLines.ts';
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
@@ -16,7 +16,7 @@ import { element } from '../ui/dom.ts';
 const CLASS = { neutral: '', warning: 'warn', bad: 'bad' } as const;
 
 /** Renders a labelled impact of a fault, such as `Data lost: the last 0.2 s`. */
-export const harmView = (label: string, { words, tone }: HarmWords, localize: Localize): HTMLElement =>
+export const harmView = (label: string, { words, tone }: HarmCell, localize: Localize): HTMLElement =>
   element(
     'span',
     { class: 'harm' },
@@ -48,7 +48,7 @@ export const faultList = (
     made.addEventListener('click', () => watch(worst));
     return element('li', {}, made);
   };
-  const closing = closingWords(withoutLine(report.faults, lines), report, topology);
+  const closing = closingSentences(withoutLine(report.faults, lines), report, topology);
   return [
     ...bySubject(lines).flatMap((own) => [
       element('h3', {}, localize(own[0].subject)),

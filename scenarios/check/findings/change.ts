@@ -14,7 +14,7 @@ import {
 } from '../../../sim/topology/topology.ts';
 import { isPod } from '../../../sim/importers/roles.ts';
 
-export interface Change {
+export interface DeploymentChange {
   readonly before: Topology;
   readonly after: Topology;
   /**
@@ -29,13 +29,13 @@ export interface Change {
   readonly removed: readonly ProcessSpec[];
 }
 
-export const changeOf = (before: Topology, given: Topology): Change => {
-  const after = aligned(given, before);
+export const changeOf = (before: Topology, given: Topology): DeploymentChange => {
+  const after = alignWithPrevious(given, before);
   const named = ({ processes }: Topology, { name }: ProcessSpec): ProcessSpec | undefined =>
     processes.find((process) => process.name === name);
   const moved = before.processes.filter((old) => {
     const fresh = named(after, old);
-    return fresh !== undefined && placeOf(before, old) !== placeOf(after, fresh);
+    return fresh !== undefined && placementOf(before, old) !== placementOf(after, fresh);
   });
   const revisions = new Map(
     before.processes.flatMap((old) => {
@@ -82,7 +82,7 @@ const updatedInFull = (machine: MachineSpec): MachineSpec => {
 const asSpare = (machine: MachineSpec): MachineSpec =>
   machine.pod === undefined ? machine : { ...machine, pod: { ...machine.pod, isSpare: true } };
 
-const placeOf = (topology: Topology, process: ProcessSpec): string =>
+const placementOf = (topology: Topology, process: ProcessSpec): string =>
   `${hostOf(topology, process)} ${topology.machines.find(({ name }) => name === process.machine)?.zone}`;
 
 /**
@@ -97,7 +97,7 @@ const definitionOf = (topology: Topology, process: ProcessSpec): string => {
     ...own
   } = operator === undefined ? process : withoutOperatorSettings(operator, process);
   const pod = topology.machines.find(({ name }) => name === process.machine)?.pod;
-  return JSON.stringify([own, placeOf(topology, process), pod?.mayShare]);
+  return JSON.stringify([own, placementOf(topology, process), pod?.mayShare]);
 };
 
 /**
@@ -121,19 +121,22 @@ const revisionOf = (old: ProcessSpec, fresh: ProcessSpec, isMoved: boolean): Rev
  * Gives the new topology's servers the names and addresses that they have in the old one. A Compose service that is
  * scaled up keeps its container, although the importer then adds a number to its name.
  */
-export const aligned = (after: Topology, before: Topology): Topology => {
+export const alignWithPrevious = (after: Topology, before: Topology): Topology => {
   const has = ({ machines }: Topology, wanted: string): boolean => machines.some(({ name }) => name === wanted);
   const taken = new Set(before.machines.map(({ address }) => address));
-  const words = new Map<string, string>();
+  const replacements = new Map<string, string>();
   for (const { name, address } of after.machines) {
     const stem = name.replace(/-1$/, '');
     const old = before.machines.find((one) => one.name === (has(before, name) || has(after, stem) ? name : stem));
     const given = old?.address ?? freeAddress(address, taken);
     taken.add(given);
-    words.set(name, old?.name ?? name).set(address, given);
+    replacements.set(name, old?.name ?? name).set(address, given);
   }
   const { machines, processes, unplaced } = after;
-  const text = JSON.stringify({ machines, processes, unplaced }).replace(/[\w.-]+/g, (word) => words.get(word) ?? word);
+  const text = JSON.stringify({ machines, processes, unplaced }).replace(
+    /[\w.-]+/g,
+    (word) => replacements.get(word) ?? word,
+  );
   return { ...after, ...(JSON.parse(text) as Pick<Topology, 'machines' | 'processes'>) };
 };
 

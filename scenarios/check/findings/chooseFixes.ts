@@ -5,20 +5,25 @@ import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
 import { FaultTable, type TablePlan } from '../faultTable.ts';
 import { breachesOf } from '../requirements.ts';
 import type { CheckReport } from '../table.ts';
-import type { Found, FindingsTools, CombinedFix } from './findFindings.ts';
+import type { CombinedFix, FindingsResult, FindingsTools } from './findFindings.ts';
 import type { Rollout } from './finding.ts';
-import { type Checked, type RequirementSearch, type SearchTools, meetRequirements } from './meetRequirements.ts';
+import {
+  type CheckedDeployment,
+  type RequirementSearch,
+  type SearchTools,
+  meetRequirements,
+} from './meetRequirements.ts';
 import { findRollouts } from './rollout.ts';
 import { type LoadedDeployment, withFixes } from '../../../sim/importers/fix/withFix.ts';
 
-interface Chosen extends LoadedDeployment {
+interface ChosenFixes extends LoadedDeployment {
   readonly fixes: readonly CombinedFix[];
   readonly rollout: Rollout;
 }
 
-export interface Fixing {
+export interface FixSelection {
   /** The fixed deployment and its report. Null if no fix applies, or if time ran out before its rollout was known. */
-  readonly fixed: (Chosen & Checked) | null;
+  readonly fixed: (ChosenFixes & CheckedDeployment) | null;
   /** The search for settings that meet the requirements, or null if the findings' fixes already meet them. */
   readonly search: RequirementSearch | null;
 }
@@ -27,16 +32,16 @@ export interface Fixing {
  * Chooses the fixes that are safe together, plus settings that the requirements need. `migrate` allows unsafe fixes.
  */
 export const chooseFixes = async (
-  given: Checked,
-  { fixes, shown }: Found,
+  given: CheckedDeployment,
+  { fixes, shown }: FindingsResult,
   migrate: boolean,
   plan: TablePlan,
   tools: FindingsTools,
-): Promise<Fixing> => {
+): Promise<FixSelection> => {
   const { load } = tools;
   const isAllowed = (rollout: Rollout | null = null): rollout is Rollout =>
     rollout !== null && (migrate || rollout.safety !== 'migration');
-  const together = async (some: readonly CombinedFix[], more: readonly Fix[] = []): Promise<Chosen | null> => {
+  const together = async (some: readonly CombinedFix[], more: readonly Fix[] = []): Promise<ChosenFixes | null> => {
     const all = distinctFixes([...some.flatMap((fix) => fix.fixes), ...more]);
     const loaded = withFixes(given, all, load);
     if (loaded === null || loaded.isManual) return null;
@@ -72,11 +77,11 @@ export const chooseFixes = async (
 /** Returns all the fixes if they can be rolled out together, or else adds them in order, skipping those that cannot. */
 const compatible = async (
   fixes: readonly CombinedFix[],
-  together: (some: readonly CombinedFix[]) => Promise<Chosen | null>,
-): Promise<Chosen | null> => {
+  together: (some: readonly CombinedFix[]) => Promise<ChosenFixes | null>,
+): Promise<ChosenFixes | null> => {
   const all = fixes.length === 0 ? null : await together(fixes);
   if (all !== null) return all;
-  let chosen: Chosen | null = null;
+  let chosen: ChosenFixes | null = null;
   for (const fix of fixes) {
     const earlier: readonly CombinedFix[] = chosen?.fixes ?? [];
     chosen = (await together([...earlier, fix])) ?? chosen;

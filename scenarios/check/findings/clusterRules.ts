@@ -8,9 +8,9 @@ import {
   caseProof,
   caseProofOf,
   originsOf,
-  placed,
-  placedApart,
+  placementFix,
   primaryOff,
+  separateHostsFix,
   zoneOf,
 } from './proofs.ts';
 import { clusterPrimariesOf } from '../../../sim/importers/roles.ts';
@@ -21,14 +21,14 @@ import { nodeTimeoutMsOf } from '../caseScenario.ts';
 const PRIMARIES_WANTED = 3;
 
 /** Returns the host or zone with the most primaries, and those primaries. */
-const crowded = (
+const mostCrowdedLocation = (
   topology: Topology,
-  placeOf: (process: ProcessSpec) => string,
+  locationOf: (process: ProcessSpec) => string,
 ): { readonly place: string; readonly there: readonly ProcessSpec[] } => {
   const primaries = clusterPrimariesOf(topology);
-  const places = [...new Set(primaries.map(placeOf))].map((place) => ({
+  const places = [...new Set(primaries.map(locationOf))].map((place) => ({
     place,
-    there: primaries.filter((process) => placeOf(process) === place),
+    there: primaries.filter((process) => locationOf(process) === place),
   }));
   return places.sort((left, right) => right.there.length - left.there.length)[0] ?? { place: '', there: [] };
 };
@@ -83,13 +83,13 @@ const crowdedMachine: FindingRule = {
   fix: 'Put the primaries on separate machines.',
   suspect: (topology) => {
     const primaries = clusterPrimariesOf(topology);
-    const { place, there } = crowded(topology, (process) => hostOf(topology, process));
+    const { place, there } = mostCrowdedLocation(topology, (process) => hostOf(topology, process));
     if (primaries.length < PRIMARIES_WANTED || !isHalf(there.length, primaries.length)) return null;
     return {
       says: said`${there.length} of ${primaries.length} primaries are on machine ${place}: if it fails, the remaining primaries are not a majority`,
       where: originsOf(there),
       control: caseProof(`${there[0]?.name}/pause`),
-      mend: placedApart(topology, there),
+      mend: separateHostsFix(topology, there),
       // Power off whichever host has the first of these primaries, since the fix may have moved it.
       proof: caseProofOf((one) =>
         one.processes.filter(({ name }) => name === there[0]?.name).map((process) => `${hostOf(one, process)}/power`),
@@ -106,7 +106,7 @@ const crowdedZone: FindingRule = {
   suspect: (topology) => {
     const primaries = clusterPrimariesOf(topology);
     const zones = [...new Set(topology.machines.map(({ zone }) => zone))];
-    const { place, there } = crowded(topology, (process) => zoneOf(topology, process));
+    const { place, there } = mostCrowdedLocation(topology, (process) => zoneOf(topology, process));
     if (
       primaries.length < PRIMARIES_WANTED ||
       zones.length < PRIMARIES_WANTED ||
@@ -129,7 +129,7 @@ const spread = (topology: Topology, zones: readonly string[]): Fix => {
     topology.processes.filter((process) => process.name === name),
   );
   const hosts = [...new Set(created.map((process) => hostOf(topology, process)))];
-  return placed(topology, (process) => {
+  return placementFix(topology, (process) => {
     const host = hostOf(topology, process);
     return { host, zone: zones[Math.max(0, hosts.indexOf(host)) % zones.length] ?? '' };
   });

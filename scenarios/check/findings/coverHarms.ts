@@ -14,18 +14,18 @@ import { rankedRows } from '../summary/harms.ts';
 import type { CheckReport } from '../table.ts';
 import { findCauses } from './causes.ts';
 import { type Proposal, type Suspect, fixesOf, proposalsOf } from './findingRules.ts';
-import { type Harm, harmsOf, inherentWords } from './harm.ts';
+import { type Harm, describeInherentHarm, harmsOf } from './harm.ts';
 import { UNEXPLAINED } from './unexplained.ts';
 
 /** A loss or downtime with the proposals whose fixes together reduce it. `faults` includes interchangeable faults. */
-export interface Covered extends Harm {
+export interface CoveredHarm extends Harm {
   readonly causes: readonly Proposal[];
   readonly faults: readonly string[];
 }
 
 export interface Coverage extends Required<Pick<CheckReport, 'inherent'>> {
   /** The losses and downtimes that findings account for, in report order. */
-  readonly covered: readonly Covered[];
+  readonly covered: readonly CoveredHarm[];
   /** Whether every loss and downtime was examined before time ran out. */
   readonly isCovered: boolean;
 }
@@ -40,7 +40,7 @@ export const coverHarms = async (
   others: readonly string[],
   fixed: (fixes: readonly Fix[]) => Topology,
 ): Promise<Coverage> => {
-  const [topology, report] = [table.topology, table.adopt()];
+  const [topology, report] = [table.topology, table.adoptExtraSeeds()];
   const order = [...new Set([...rankedRows(report), ...report.faults].map(({ cell }) => cell))];
   const unselected = [...new Set(others)].filter((cell) => !order.includes(cell));
   const harms = [
@@ -58,7 +58,7 @@ export const coverHarms = async (
       proofOf(one)?.row === harm.row ? -1 : specific.includes(one) ? 0 : fixesOf([one]).length;
     return testable.filter(({ suspicion }) => suspicion.mayCause(harm)).sort((left, right) => rank(left) - rank(right));
   };
-  const open = harms.filter((harm) => inherentWords(harm, false) === null);
+  const open = harms.filter((harm) => describeInherentHarm(harm, false) === null);
   const found = await findCauses(new Map(open.map((harm) => [harm, candidatesFor(harm)])), table, fixed);
   const faultsOf = ({ row: { cell } }: Harm): readonly string[] => [
     cell,
@@ -73,7 +73,9 @@ export const coverHarms = async (
       (one) => !testable.includes(one) && proofOf(one) && one.suspicion.mayCause(harm),
     );
     if (untested !== undefined && harm.hitsPrimary) return [untested];
-    return inherentWords(harm, true) === null ? proposals.filter(({ id }) => id === UNEXPLAINED[harm.kind].id) : [];
+    return describeInherentHarm(harm, true) === null
+      ? proposals.filter(({ id }) => id === UNEXPLAINED[harm.kind].id)
+      : [];
   };
   const all = harms
     .filter((harm) => !open.includes(harm) || found.has(harm))
@@ -83,7 +85,7 @@ export const coverHarms = async (
       causes: open.includes(harm) ? causesOf(harm, found.get(harm) ?? []) : [],
     }));
   const inherent = all.flatMap((harm) => {
-    const words = harm.causes.length === 0 && order.includes(harm.row.cell) ? inherentWords(harm, true) : null;
+    const words = harm.causes.length === 0 && order.includes(harm.row.cell) ? describeInherentHarm(harm, true) : null;
     return words === null ? [] : [{ ...statement(words), faults: harm.faults }];
   });
   return {

@@ -5,7 +5,15 @@ import type { CaseOutcome } from '../caseRun.ts';
 import { FAULT_MS } from '../caseScenario.ts';
 import { sharedHosts } from '../components.ts';
 import type { FindingRule } from './finding.ts';
-import { WITHOUT_FAILOVER, caseProof, caseProofOf, directiveFix, originsOf, planProof, showsLoss } from './proofs.ts';
+import {
+  WITHOUT_FAILOVER,
+  caseProof,
+  caseProofOf,
+  describeLoss,
+  directiveFix,
+  originsOf,
+  planProof,
+} from './proofs.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { replicationsOf } from '../replications.ts';
 import {
@@ -26,7 +34,7 @@ import { HARM, downtimeHarm, lossHarm } from '../summary/harms.ts';
 import { isLostAtRestart, isSplitBrain } from './harm.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';
 import { listPhrase } from '../../../sim/text/wording.ts';
-import { isUpkeep } from '../failures.ts';
+import { isMaintenance } from '../failures.ts';
 import { joinMessages } from '../../../sim/text/phrase.ts';
 
 const losesMuch = (run: CaseOutcome): boolean => lossHarm(run) > HARM.small;
@@ -122,7 +130,7 @@ const minReplicasUnset: FindingRule = {
       where: originsOf(dataNodesOf(topology)),
       proof: caseProof(`${hostOf(topology, primary)}/partition-with-clients`),
       isBad: (outcome) => lossHarm(outcome) >= HARM.wide,
-      shows: showsLoss,
+      shows: describeLoss,
       mayCause: isSplitBrain,
       mend: directiveFix(topology, 'min-replicas-to-write', '1'),
       alongWith: [
@@ -273,14 +281,14 @@ const noExec: FindingRule = {
       says: said`the server is not process 1 of its container: ${joinMessages(effects)}`,
       where: originsOf(nodes),
       mayCause: ({ row, faultCase }) =>
-        row.fault === 'kill' ? isUnnoticed : onStop !== 'forwards' && faultCase.failures.some(isUpkeep),
+        row.fault === 'kill' ? isUnnoticed : onStop !== 'forwards' && faultCase.failures.some(isMaintenance),
       mend: { kind: 'exec' },
     };
   },
 };
 
 /** The command that an unauthenticated client sends. It is harmless, but proves full control of the server. */
-const STRANGER = ['CONFIG', 'SET', 'maxclients', '10000'] as const;
+const UNAUTHENTICATED_COMMAND = ['CONFIG', 'SET', 'maxclients', '10000'] as const;
 
 const emptyPassword: FindingRule = {
   id: 'empty-password',
@@ -300,9 +308,12 @@ const emptyPassword: FindingRule = {
           ? said`port ${topology.published?.find(({ process }) => open.some(({ name }) => name === process))?.port ?? first.port} is published beyond this host without a password`
           : said`without a password, anyone who reaches the port can read or delete all`,
       where: originsOf(open),
-      proof: planProof(said`an unauthenticated client sends ${STRANGER.join(' ')} to ${first.name}`, () => [
-        { do: 'command', target: first.name, with: { argv: STRANGER, stranger: true }, mayMiss: true },
-      ]),
+      proof: planProof(
+        said`an unauthenticated client sends ${UNAUTHENTICATED_COMMAND.join(' ')} to ${first.name}`,
+        () => [
+          { do: 'command', target: first.name, with: { argv: UNAUTHENTICATED_COMMAND, stranger: true }, mayMiss: true },
+        ],
+      ),
       isBad: (outcome) => answer(outcome) === 'OK',
       shows: (outcome) => said`an unauthenticated client got the reply '${answer(outcome)}'`,
       mend: { kind: 'password', password: 'change-me' },

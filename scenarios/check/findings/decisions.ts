@@ -12,9 +12,9 @@ import { listPhrase } from '../../../sim/text/wording.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { rankedRows } from '../summary/harms.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
-import type { Found } from './findFindings.ts';
+import type { FindingsResult } from './findFindings.ts';
 import type { Finding, FixDecision } from './finding.ts';
-import { wordsIn, isUsable } from './fixWords.ts';
+import { isUsable, phraseLookup } from './fixWords.ts';
 import { type SideEffect, sideEffectsOf } from './sideEffects.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { severityOf } from './harm.ts';
@@ -29,12 +29,12 @@ export interface DecisionTools {
   readonly accepted: readonly string[];
 }
 
-type Mend = NonNullable<Finding['mend']>;
+type FindingFix = NonNullable<Finding['mend']>;
 
 const NAMED_MAX = 6;
 
 /** Returns the findings with a decision on each fix, and the fixes that `--fix` may write. */
-export const decideFixes = async (found: Found, tools: DecisionTools): Promise<Found> => {
+export const decideFixes = async (found: FindingsResult, tools: DecisionTools): Promise<FindingsResult> => {
   const decided = new Map(found.findings.map((finding) => [finding.id, withDecision(finding)]));
   const compare = async ({ id }: Finding): Promise<Finding> => {
     const finding = decided.get(id) as Finding;
@@ -78,18 +78,18 @@ export const decideFixes = async (found: Found, tools: DecisionTools): Promise<F
   };
 };
 
-const helping = (harms: Found['covered']): readonly Required<Pick<Finding, 'id' | 'first'>>[] =>
+const helping = (harms: FindingsResult['covered']): readonly Required<Pick<Finding, 'id' | 'first'>>[] =>
   harms.flatMap(({ causes, row }) => causes.map(({ id }) => ({ id, first: { helps: row.cell } })));
 
 const decision = (kind: FixDecision['kind'], reason: Said): FixDecision => ({ kind, ...statement(reason) });
 
-const deciding = (finding: Finding, mend: Mend): Finding => ({ ...finding, mend });
+const withFix = (finding: Finding, mend: FindingFix): Finding => ({ ...finding, mend });
 
 /** Decides on a finding's fix from the runs of its proof, and from any new problems that the fix causes. */
 const withDecision = (finding: Finding): Finding => {
   const { mend, phrases = {} } = finding;
   if (mend === null) return finding;
-  const words = wordsIn(phrases);
+  const words = phraseLookup(phrases);
   const [worse] = mend.worse ?? [];
   const grave = mend.folded?.find(
     ({ isFixed, severity }) => !isFixed && (severity === 'high' || severity === 'critical'),
@@ -104,14 +104,19 @@ const withDecision = (finding: Finding): Finding => {
       : worse === undefined
         ? decision('recommended', said`it removes the problem from the run that showed it`)
         : decision('trade-off', said`it ${worse.phrase}`);
-  return deciding(finding, { ...mend, decision: own });
+  return withFix(finding, { ...mend, decision: own });
 };
 
 /** Revises the decision on a fix using the fixed files' fault table. A fix with a grave side effect is rejected. */
-const withTable = async (finding: Finding, mend: Mend, after: CheckReport, table: FaultTable): Promise<Finding> => {
+const withTable = async (
+  finding: Finding,
+  mend: FindingFix,
+  after: CheckReport,
+  table: FaultTable,
+): Promise<Finding> => {
   if (after.unserved !== undefined) {
-    const why = wordsIn(after.phrases ?? {})(after.unserved);
-    return deciding(finding, {
+    const why = phraseLookup(after.phrases ?? {})(after.unserved);
+    return withFix(finding, {
       ...mend,
       decision: decision('rejected', said`the deployment does not work with it: ${why}`),
     });
@@ -134,5 +139,5 @@ const withTable = async (finding: Finding, mend: Mend, after: CheckReport, table
   };
   const reason = left === 0 ? said`${result()}` : said`${result()}; time ran out before ${left} more were run with it`;
   const kind = grave !== undefined ? 'rejected' : worst !== undefined || left > 0 ? 'trade-off' : 'recommended';
-  return deciding(finding, { ...mend, worse, compared: count, decision: decision(kind, reason) });
+  return withFix(finding, { ...mend, worse, compared: count, decision: decision(kind, reason) });
 };

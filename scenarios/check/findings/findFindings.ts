@@ -26,10 +26,10 @@ import { type RolloutTools, type ShownLoss, findRollouts } from './rollout.ts';
 import { renderMessage } from '../../../sim/text/phrase.ts';
 import { type Load, type LoadedDeployment, withFixes } from '../../../sim/importers/fix/withFix.ts';
 import type { FaultTable } from '../faultTable.ts';
-import { aligned } from './change.ts';
+import { alignWithPrevious } from './change.ts';
 import { type Coverage, coverHarms } from './coverHarms.ts';
 import { isDown } from './proofs.ts';
-import { type Problem, isFixed, problemOf, reported } from './problem.ts';
+import { type Problem, isFixed, problemOf, toFinding } from './problem.ts';
 
 export interface FindingsTools extends Omit<RolloutTools, 'shown'> {
   readonly isCache: boolean;
@@ -50,7 +50,7 @@ export interface CombinedFix {
   readonly rollout: Rollout | null;
 }
 
-export interface Found extends Pick<Coverage, 'covered' | 'inherent'> {
+export interface FindingsResult extends Pick<Coverage, 'covered' | 'inherent'> {
   /** The findings, the most severe first. */
   readonly findings: readonly Finding[];
   readonly fixes: readonly CombinedFix[];
@@ -69,7 +69,7 @@ const PROOF_SEEDS = 5;
 /** The maximum number of rounds of follow-up fixes. For example, added sentinels may need fixes of their own. */
 const ROUNDS_MAX = 2;
 
-export const findFindings = (given: LoadedDeployment, tools: FindingsTools): Promise<Found> =>
+export const findFindings = (given: LoadedDeployment, tools: FindingsTools): Promise<FindingsResult> =>
   new Search(given, tools).run();
 
 const lossIn = (fault: string, { outcome: { data } }: Pick<CaseOutcome, 'outcome'>): readonly ShownLoss[] =>
@@ -86,7 +86,7 @@ class Search {
     this.tools = tools;
   }
 
-  async run(): Promise<Found> {
+  async run(): Promise<FindingsResult> {
     const { given, tools } = this;
     const suspects = suspectsOf(given.topology, tools.isCache);
     const masked = await this.masked(suspects, given);
@@ -95,7 +95,7 @@ class Search {
       tools.table,
       proved.map(({ suspect }) => suspect),
       [...proved.map(({ finding }) => finding.proof.failure), ...masked.values()],
-      (fixes) => aligned((this.withFixes(fixes) ?? given).topology, given.topology),
+      (fixes) => alignWithPrevious((this.withFixes(fixes) ?? given).topology, given.topology),
     );
     const problems = rulesFor(false).flatMap(({ id }) => problemOf(id, proved, coverage.covered, given.topology) ?? []);
     const absent = rulesFor(tools.isCache).flatMap(({ id }) =>
@@ -106,7 +106,7 @@ class Search {
     await this.verify(problems, given);
     for (let round = 0; round < ROUNDS_MAX && (await this.fold(problems, [...masked.keys()]));) round++;
     const good = problems.filter(isFixed);
-    const { faults, outcome } = tools.table.adopt();
+    const { faults, outcome } = tools.table.adoptExtraSeeds();
     const shown = [
       ...faults.flatMap((row) => lossIn(row.cell, row)),
       ...problems.flatMap(({ finding, runs }) => runs.flatMap((run) => lossIn(finding.proof.failure, run))),
@@ -132,7 +132,7 @@ class Search {
       findings: [...problems]
         .sort((left, right) => rank(left) - rank(right) || problems.indexOf(left) - problems.indexOf(right))
         .map((problem) =>
-          reported(problem, fixes.find(({ id }) => id === problem.finding.id)?.rollout ?? null, given, tools),
+          toFinding(problem, fixes.find(({ id }) => id === problem.finding.id)?.rollout ?? null, given, tools),
         ),
       fixes,
       unfinished: [...this.unfinished],
@@ -188,7 +188,9 @@ class Search {
    * Runs each suspect's proof. One bad run confirms a problem; dismissing it takes all seeds, including the table's.
    */
   private async reproduce(suspects: readonly Suspect[]): Promise<readonly Problem[]> {
-    const made = new Map(suspects.map((one) => [one, this.tools.runs.made(one.proof.scenario, 'findings').length]));
+    const made = new Map(
+      suspects.map((one) => [one, this.tools.runs.completedRuns(one.proof.scenario, 'findings').length]),
+    );
     const samples = await this.sample(suspects, (suspect, outcomes) =>
       outcomes.length === 0 || badRuns(suspect, outcomes).length > 0
         ? 1

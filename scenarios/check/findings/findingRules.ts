@@ -14,7 +14,7 @@ import type { Finding, FindingRule, Proof, Suspicion } from './finding.ts';
 import { MEMORY_RULES } from './memoryRules.ts';
 import { overtakenFailover } from './overtakenFailover.ts';
 import { POD_RULES } from './podRules.ts';
-import { caseProof, isDown, showsLoss, showsOutage } from './proofs.ts';
+import { caseProof, describeLoss, describeOutage, isDown } from './proofs.ts';
 import { SENTINEL_RULES } from './sentinelRules.ts';
 import { SIZE_RULES } from './sizeRules.ts';
 import { topologyAtSpeed } from '../marginal.ts';
@@ -23,7 +23,7 @@ import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
 import { type Harm, isLessened } from './harm.ts';
 import { HARM } from '../summary/harms.ts';
 import { type Fix, distinctFixes } from '../../../sim/importers/fix/fix.ts';
-import { UNEXPLAINED, unexplainedWords } from './unexplained.ts';
+import { UNEXPLAINED, describeUnexplained } from './unexplained.ts';
 
 export const FINDING_RULES: readonly FindingRule[] = [
   ...SENTINEL_RULES,
@@ -68,7 +68,7 @@ const proposalOf = (rule: FindingRule, topology: Topology): Proposal | null => {
   const own = topology.leftOut?.some(({ kind }) => kind === rule.lacks) === true ? null : rule.suspect(topology);
   if (own === null) return null;
   const mayCause = ({ kind, level }: Harm): boolean => !own.isBad && kind === 'downtime' && level >= HARM.outage;
-  const suspicion = { proof: () => null, isBad: isDown, shows: showsOutage, mayCause, ...own };
+  const suspicion = { proof: () => null, isBad: isDown, shows: describeOutage, mayCause, ...own };
   return { ...rule, severity: own.severity ?? rule.severity, isAdvisory: isAdvisory(rule.id, topology), suspicion };
 };
 
@@ -104,10 +104,10 @@ const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): 
 export const suspectOfHarm = (proposal: Proposal, harm: Harm, topology: Topology): Suspect => {
   const suspicion = {
     ...proposal.suspicion,
-    ...(UNEXPLAINED[harm.kind].id === proposal.id && unexplainedWords(harm, topology)),
+    ...(UNEXPLAINED[harm.kind].id === proposal.id && describeUnexplained(harm, topology)),
     proof: caseProof(...harm.row.cell.split(' + ')),
     isBad: (run: CaseOutcome) => !isLessened(harm, rowOf(harm.faultCase, [run])),
-    shows: harm.kind === 'loss' ? showsLoss : showsOutage,
+    shows: harm.kind === 'loss' ? describeLoss : describeOutage,
   };
   return { ...proposal, suspicion, proof: suspicion.proof(topology) as Proof };
 };

@@ -5,13 +5,13 @@ import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
 import type { Finding, Rollout, FindingSeverity, FixDecision } from './finding.ts';
 
 /** The description of a fix: paragraphs, followed by numbered steps. */
-export interface FixWords {
+export interface FixText {
   readonly paragraphs: readonly Said[];
   readonly steps: readonly Wording[];
 }
 
 /** Finds the localisable form of a stored text. */
-export const wordsIn =
+export const phraseLookup =
   (phrases: Readonly<Record<string, Phrase>>) =>
   (english: string): Wording =>
     Object.hasOwn(phrases, english) ? (phrases[english] as Phrase) : english;
@@ -20,8 +20,8 @@ export const wordsIn =
 export const isUsable = (mend: Finding['mend']): mend is NonNullable<Finding['mend']> & { readonly verified: true } =>
   mend !== null && mend.verified && mend.decision?.kind !== 'rejected';
 
-export const fixWords = (finding: Finding): FixWords => {
-  const { paragraphs, steps } = remedyWords(finding);
+export const fixWords = (finding: Finding): FixText => {
+  const { paragraphs, steps } = remedyText(finding);
   const margins = {
     faster: said`Marginal: this does not occur at twice the assumed speeds.`,
     slower: said`Marginal: this occurs only at half the assumed speeds, which the figures above are for.`,
@@ -38,40 +38,40 @@ const DECIDED: Readonly<Record<FixDecision['kind'], (reason: Phrase) => Said>> =
   rejected: (reason) => said`Rejected: ${reason}.`,
 };
 
-const remedyWords = ({ mend, advice, phrases = {} }: Finding): FixWords => {
-  const words = wordsIn(phrases);
-  const only = (paragraph: Said): FixWords => ({ paragraphs: [paragraph], steps: [] });
+const remedyText = ({ mend, advice, phrases = {} }: Finding): FixText => {
+  const phraseFor = phraseLookup(phrases);
+  const only = (paragraph: Said): FixText => ({ paragraphs: [paragraph], steps: [] });
   if (mend === null)
     return only(
       advice === undefined
         ? said`Fix: none verified for these files`
-        : said`Fix: none verified for these files. Suggestion: ${words(advice)}`,
+        : said`Fix: none verified for these files. Suggestion: ${phraseFor(advice)}`,
     );
   const { change, evidence, cost, folded = [], rollout, worse = [] } = mend;
   if (!mend.verified) {
-    const attempt = said`Attempted fix (not effective): ${words(change)}. Result: ${words(evidence)}`;
-    return { paragraphs: [attempt, ...worseWords(worse)], steps: [] };
+    const attempt = said`Attempted fix (not effective): ${phraseFor(change)}. Result: ${phraseFor(evidence)}`;
+    return { paragraphs: [attempt, ...sideEffectsText(worse)], steps: [] };
   }
   const decided = mend.decision === undefined ? [] : [DECIDED[mend.decision.kind](mend.decision.phrase)];
   const applying = !isUsable(mend)
     ? { paragraphs: [], steps: [] }
     : rollout === undefined
       ? only(said`Rollout: not simulated, so deploying this fix may lose data.`)
-      : rolloutWords(rollout);
+      : rolloutText(rollout);
   return {
     paragraphs: [
-      said`Fix: ${words(change)}. Result: ${words(evidence)}`,
+      said`Fix: ${phraseFor(change)}. Result: ${phraseFor(evidence)}`,
       ...decided,
       ...(mend.isManual
-        ? [said`--fix cannot write this, so change it by hand: ${words(mend.instruction ?? change)}.`]
+        ? [said`--fix cannot write this, so change it by hand: ${phraseFor(mend.instruction ?? change)}.`]
         : []),
       ...folded.map(({ id, says, isFixed, advice: more }) => {
-        if (isFixed) return said`Included, because the fix would otherwise cause ${id}: ${words(says)}`;
-        const remains = said`This fix brings up ${id}: ${words(says)}`;
-        return more === undefined ? remains : said`${remains}. Suggestion: ${words(more)}`;
+        if (isFixed) return said`Included, because the fix would otherwise cause ${id}: ${phraseFor(says)}`;
+        const remains = said`This fix brings up ${id}: ${phraseFor(says)}`;
+        return more === undefined ? remains : said`${remains}. Suggestion: ${phraseFor(more)}`;
       }),
-      ...(cost === undefined ? [] : [said`Cost: ${words(cost)}`]),
-      ...worseWords(worse.length > 1 || mend.decision === undefined ? worse : []),
+      ...(cost === undefined ? [] : [said`Cost: ${phraseFor(cost)}`]),
+      ...sideEffectsText(worse.length > 1 || mend.decision === undefined ? worse : []),
       ...applying.paragraphs,
     ],
     steps: applying.steps,
@@ -79,21 +79,21 @@ const remedyWords = ({ mend, advice, phrases = {} }: Finding): FixWords => {
 };
 
 /** Describes what a change makes worse. `compared` is the number of faults rerun with it, if the table was rerun. */
-export const worseWords = (worse: readonly Statement[], compared?: number): readonly Said[] =>
+export const sideEffectsText = (worse: readonly Statement[], compared?: number): readonly Said[] =>
   worse.length === 0 && compared !== undefined
     ? [said`Worse: nothing, in ${compared} {0|fault|faults} with the change.`]
     : worse.map(({ phrase }) => said`Worse: this change ${phrase}.`);
 
 /** Returns the instruction for a finding's fix, or its advice if it has no fix. */
-export const instructionWords = ({ mend, advice, phrases = {} }: Finding): Wording => {
-  const words = wordsIn(phrases);
-  if (mend === null) return advice === undefined ? said`none is known for these files` : words(advice);
-  const instruction = words(mend.instruction ?? mend.change);
+export const instructionText = ({ mend, advice, phrases = {} }: Finding): Wording => {
+  const phraseFor = phraseLookup(phrases);
+  if (mend === null) return advice === undefined ? said`none is known for these files` : phraseFor(advice);
+  const instruction = phraseFor(mend.instruction ?? mend.change);
   return mend.isManual === true && isUsable(mend) ? said`${instruction} (by hand)` : instruction;
 };
 
 /** Returns the decision on a fix as a remark in brackets, or null if the fix is simply recommended. */
-export const decisionWords = ({ mend, advice }: Finding): Said | null => {
+export const decisionText = ({ mend, advice }: Finding): Said | null => {
   if (mend === null) return advice === undefined ? null : said`(not simulated)`;
   const { kind = mend.verified ? 'recommended' : 'rejected', phrase = mend.evidence } = mend.decision ?? {};
   if (kind === 'recommended') return null;
@@ -101,53 +101,53 @@ export const decisionWords = ({ mend, advice }: Finding): Said | null => {
 };
 
 /** Describes a fix in one line, with its decision, and with a caution unless it can be deployed directly. */
-export const briefFixWords = (finding: Finding): Said => {
+export const briefFixText = (finding: Finding): Said => {
   const { mend } = finding;
-  const [instruction, decision] = [instructionWords(finding), decisionWords(finding)];
+  const [instruction, decision] = [instructionText(finding), decisionText(finding)];
   const whole = decision === null ? instruction : said`${instruction} ${decision}`;
   if (!isUsable(mend)) return mend !== null ? said`Tried: ${whole}.` : said`Suggestion: ${whole}.`;
-  const caution = cautionWords(mend.rollout);
+  const caution = cautionText(mend.rollout);
   return caution === null ? said`Fix: ${whole}.` : said`Fix: ${whole}. CAUTION: ${caution}`;
 };
 
 /** Returns a warning about deploying a change, or null if it can be deployed directly. */
-export const cautionWords = (rollout: Rollout | undefined): Said | null => {
+export const cautionText = (rollout: Rollout | undefined): Said | null => {
   if (rollout?.safety === 'direct') return null;
   if (rollout === undefined || (rollout.isSimulated === false && rollout.hazard === null))
     return said`the rollout was not simulated, so deploying it may lose data.`;
   const { safety, hazard, phrases } = rollout;
   if (hazard === null && safety === 'steps')
-    return said`do this before you deploy it. ${wordsIn(phrases)(rollout.steps[0] ?? '')}`;
-  return said`a plain deployment replaces the servers, and ${wordsIn(phrases)(hazard ?? rollout.evidence)}. Follow the rollout instead.`;
+    return said`do this before you deploy it. ${phraseLookup(phrases)(rollout.steps[0] ?? '')}`;
+  return said`a plain deployment replaces the servers, and ${phraseLookup(phrases)(hazard ?? rollout.evidence)}. Follow the rollout instead.`;
 };
 
-export const rolloutWords = (rollout: Rollout): FixWords => {
-  const { paragraphs, steps } = procedureWords(rollout);
-  const conditions = (rollout.conditions ?? []).map((text) => said`${wordsIn(rollout.phrases)(text)}`);
+export const rolloutText = (rollout: Rollout): FixText => {
+  const { paragraphs, steps } = procedureText(rollout);
+  const conditions = (rollout.conditions ?? []).map((text) => said`${phraseLookup(rollout.phrases)(text)}`);
   return { paragraphs: [...paragraphs, ...conditions], steps };
 };
 
-const procedureWords = ({ safety, isSimulated, hazard, steps, evidence, runs, phrases }: Rollout): FixWords => {
-  const words = wordsIn(phrases);
+const procedureText = ({ safety, isSimulated, hazard, steps, evidence, runs, phrases }: Rollout): FixText => {
+  const phraseFor = phraseLookup(phrases);
   if (isSimulated === false) {
-    const lead = said`Rollout: NOT SIMULATED, because ${words(evidence)}. These steps are advice:`;
-    const shown = hazard === null ? [] : [said`If these containers are replaced, ${words(hazard)}.`];
-    return { paragraphs: [...shown, lead], steps: steps.map(words) };
+    const lead = said`Rollout: NOT SIMULATED, because ${phraseFor(evidence)}. These steps are advice:`;
+    const shown = hazard === null ? [] : [said`If these containers are replaced, ${phraseFor(hazard)}.`];
+    return { paragraphs: [...shown, lead], steps: steps.map(phraseFor) };
   }
   const result =
     runs === 0
-      ? said`Result: ${words(evidence)}.`
-      : said`Result of ${runs} simulated {0|rollout|rollouts}: ${words(evidence)}.`;
-  if (safety === 'direct') return { paragraphs: [said`Rollout: ${words(steps[0] ?? '')}`, result], steps: [] };
+      ? said`Result: ${phraseFor(evidence)}.`
+      : said`Result of ${runs} simulated {0|rollout|rollouts}: ${phraseFor(evidence)}.`;
+  if (safety === 'direct') return { paragraphs: [said`Rollout: ${phraseFor(steps[0] ?? '')}`, result], steps: [] };
   if (safety === 'migration') {
-    const lead = said`Rollout: A MIGRATION IS NEEDED. If this is deployed directly, ${words(hazard ?? evidence)}. These steps are advice and were not simulated:`;
-    return { paragraphs: [lead], steps: steps.map(words) };
+    const lead = said`Rollout: A MIGRATION IS NEEDED. If this is deployed directly, ${phraseFor(hazard ?? evidence)}. These steps are advice and were not simulated:`;
+    return { paragraphs: [lead], steps: steps.map(phraseFor) };
   }
   const lead =
     hazard === null
       ? said`Rollout: follow the steps below.`
-      : said`Rollout: DO NOT DEPLOY THIS DIRECTLY, or ${words(hazard)}. Follow the steps below instead.`;
-  return { paragraphs: [lead, result], steps: steps.map(words) };
+      : said`Rollout: DO NOT DEPLOY THIS DIRECTLY, or ${phraseFor(hazard)}. Follow the steps below instead.`;
+  return { paragraphs: [lead, result], steps: steps.map(phraseFor) };
 };
 
 export const severityLabel = (severity: FindingSeverity): Said =>

@@ -6,14 +6,14 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { failsOver, primariesOf } from '../../../sim/importers/roles.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import type { Measured } from '../faultTable.ts';
+import type { MeasuredFault } from '../faultTable.ts';
 import { rowChanges } from '../rowChanges.ts';
 import { HARM, downtimeHarm, isLikely, isUnmeasured, lossHarm } from '../summary/harms.ts';
 import type { CheckRow } from '../table.ts';
 import type { FindingSeverity } from './finding.ts';
 
 /** The data loss or the downtime of one fault. */
-export interface Harm extends Measured {
+export interface Harm extends MeasuredFault {
   readonly kind: 'loss' | 'downtime';
   /** How serious the loss or downtime is, as a value of `HARM`. */
   readonly level: number;
@@ -34,7 +34,7 @@ export const levelOf = (row: CheckRow, kind: Harm['kind']): number => {
 };
 
 /** Returns the data loss and the downtime of a fault, in that order, omitting those that did not occur. */
-export const harmsOf = (measured: Measured, topology: Topology, isCache: boolean): readonly Harm[] => {
+export const harmsOf = (measured: MeasuredFault, topology: Topology, isCache: boolean): readonly Harm[] => {
   const hit = measured.faultCase.failures.flatMap(({ component }) => component.processes);
   const ends = measured.faultCase.failures.flatMap(({ component }) => [...component.machines, ...component.others]);
   const hitsPrimary = primariesOf(topology).some(({ name }) => hit.includes(name));
@@ -66,7 +66,7 @@ export const isLessened = ({ row, kind, level }: Harm, after: CheckRow): boolean
  * Describes a loss or downtime that is inherent in this kind of deployment, or returns null. `isUnexplained` means that
  * no finding covers it.
  */
-export const inherentWords = (harm: Harm, isUnexplained: boolean): Said | null => {
+export const describeInherentHarm = (harm: Harm, isUnexplained: boolean): Said | null => {
   const { row, kind, level, isByDesign } = harm;
   if (level === HARM.small) return kind === 'loss' ? said`small losses` : said`brief downtime`;
   const ends = kind === 'downtime' && level < HARM.endless;

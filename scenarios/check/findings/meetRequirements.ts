@@ -25,7 +25,7 @@ export interface RequirementSearch {
 }
 
 /** A loaded deployment with its check report. */
-export interface Checked extends LoadedDeployment {
+export interface CheckedDeployment extends LoadedDeployment {
   readonly report: CheckReport;
 }
 
@@ -50,10 +50,10 @@ const describe = (remedy: Remedy): Said => said`${joinMessages(remedy.map(descri
 
 /** Returns the files with the settings that help, these settings, and what to report. */
 export const meetRequirements = async (
-  start: Checked,
+  start: CheckedDeployment,
   requirements: Requirements,
   tools: SearchTools,
-): Promise<Checked & { readonly fixes: readonly Fix[]; readonly search: RequirementSearch }> => {
+): Promise<CheckedDeployment & { readonly fixes: readonly Fix[]; readonly search: RequirementSearch }> => {
   const breachesIn = ({ faults }: CheckReport): readonly RowBreach[] =>
     faults.flatMap((row) => breachesOf(requirements, row).map((breach) => ({ ...breach, row })));
   const remediesOf = (breach: RowBreach, { topology }: LoadedDeployment): readonly Remedy[] =>

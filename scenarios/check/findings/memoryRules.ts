@@ -6,7 +6,7 @@ import { maxmemoryOf } from '../../../sim/topology/memorySizes.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { sizeModelIn } from '../../../sim/topology/size.ts';
 import type { CaseOutcome } from '../caseRun.ts';
-import { wholeScenario } from '../caseScenario.ts';
+import { baselineScenario } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
 import { originsOf } from './proofs.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND, msAsSeconds } from '../../../engine/core/units.ts';
@@ -53,7 +53,7 @@ const memoryLimitKills: FindingRule = {
           ? said`the container is limited to ${allowed} MB and maxmemory is not set: when the dataset reaches the limit, every node is OOM-killed, and killed again after it reloads the data`
           : said`the container is limited to ${allowed} MB and maxmemory is ${Math.floor(maxmemory / BYTES_PER_MIB)} MB: that leaves too little for buffers and copy-on-write after a fork, so the server is OOM-killed`,
       where: originsOf(dataNodesOf(topology)),
-      proof: filled,
+      proof: fillMemoryProof,
       isBad: isDead,
       shows: showsReads,
       // A maxmemory below the declared data would be no fix.
@@ -65,12 +65,12 @@ const memoryLimitKills: FindingRule = {
   },
 };
 
-const filled = (topology: Topology): Proof | null => {
+const fillMemoryProof = (topology: Topology): Proof | null => {
   const limit = primaryOf(topology)?.memoryBytesMax;
   if (limit === undefined) return null;
   const share = Math.min(1, PROOF_BYTES / limit);
   const { size: _size, ...unsized } = topology;
-  const scenario = wholeScenario({
+  const scenario = baselineScenario({
     ...unsized,
     processes: topology.processes.map((process) => scaled(process, share)),
   });

@@ -13,7 +13,7 @@ import {
   sentinelTimeoutOf,
 } from '../../../sim/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
-import { FAULT_MS, wholeScenario } from '../caseScenario.ts';
+import { FAULT_MS, baselineScenario } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
 import { originsOf, primaryOff } from './proofs.ts';
 import { dataNodesOf, primaryOf, replicasOf, sentinelsOf } from '../../../sim/importers/roles.ts';
@@ -70,7 +70,7 @@ const proof = (topology: Topology): Proof | null => {
       forMs: downMs,
     })),
   ];
-  const scenario = wholeScenario(topology);
+  const scenario = baselineScenario(topology);
   const name = said`two primaries fail in succession, and ${kept.map((replica) => replica.name).join(', ')} cannot replicate from the first new primary`;
   return {
     name,

@@ -29,7 +29,7 @@ export interface Platform {
 }
 
 /** The inputs of the check other than the deployment files. */
-export interface Invocation extends DeploymentChoice {
+export interface CheckInvocation extends DeploymentChoice {
   /** The names of the `variables` that come from the environment. Their values are never printed. */
   readonly inherited?: readonly string[];
   readonly unreadOverride?: string | undefined;
@@ -39,11 +39,11 @@ export interface Invocation extends DeploymentChoice {
 export const platformOf = (
   files: readonly DeploymentFile[],
   topology: Topology,
-  invocation: Invocation,
+  invocation: CheckInvocation,
   redactor: Redactor,
 ): Platform => {
   const { processes } = topology;
-  if (processes.some((process) => isPod(topology, process))) return ofKubernetes(files, topology);
+  if (processes.some((process) => isPod(topology, process))) return kubernetesPlatform(files, topology);
   if (!files.some((file) => deploymentKind(file) === 'yaml')) return { kind: 'manual', deploy: restart };
   // Only Docker Swarm sets custom restart delays.
   const isSwarm = processes.some(({ restartDelays }) => restartDelays !== undefined);
@@ -61,10 +61,10 @@ export const platformOf = (
         [
           ...variablesIn(own, isSwarm ? withEnvFile(own, invocation) : invocation, redactor),
           ...(isSwarm
-            ? ['docker stack deploy', ...flagged('-c', own), 'STACK']
+            ? ['docker stack deploy', ...fileFlags('-c', own), 'STACK']
             : [
                 'docker compose',
-                ...flagged('-f', own),
+                ...fileFlags('-f', own),
                 ...(invocation.profiles ?? []).map((name) => `--profile ${quoteArgument(name)}`),
                 isBuilt(own, services) ? 'up -d --build' : 'up -d',
                 ...(isPart ? ['--no-deps', ...new Set(services.map(serviceOf))] : []),
@@ -97,11 +97,11 @@ const restart = (processes: readonly ProcessSpec[]): Sentence => {
 };
 
 /** Returns `flag FILE` for each file. Standard input, whose name is in angle brackets, becomes `-`. */
-const flagged = (flag: string, files: readonly DeploymentFile[]): readonly string[] =>
+const fileFlags = (flag: string, files: readonly DeploymentFile[]): readonly string[] =>
   files.map(({ file }) => `${flag} ${/^<.*>$/.test(file) ? '-' : quoteArgument(file)}`);
 
 /** `docker stack deploy` does not read `.env`, so its variables must come from the environment. */
-const withEnvFile = (files: readonly DeploymentFile[], invocation: Invocation): Invocation => {
+const withEnvFile = (files: readonly DeploymentFile[], invocation: CheckInvocation): CheckInvocation => {
   const { variables = {}, inherited = [], read = noOtherFiles } = invocation;
   const ofFile = new ComposeReader([files[0]?.file ?? ''], read, {}).valueOf;
   const names = files
@@ -114,19 +114,19 @@ const withEnvFile = (files: readonly DeploymentFile[], invocation: Invocation): 
 };
 
 /** Environment variables that every shell sets, which printed commands therefore omit. */
-const OF_SHELL: readonly string[] = ['PWD', 'HOME', 'USER', 'PATH', 'SHELL'];
+const SHELL_VARIABLES: readonly string[] = ['PWD', 'HOME', 'USER', 'PATH', 'SHELL'];
 
 /**
  * Returns a command's variable assignments. Hidden values use `${NAME:?}`, so the command fails early if one is unset.
  */
 const variablesIn = (
   files: readonly DeploymentFile[],
-  { variables = {}, inherited = [] }: Invocation,
+  { variables = {}, inherited = [] }: CheckInvocation,
   redactor: Redactor,
 ): readonly string[] => {
   const words = new Set(files.flatMap(({ text }) => text.match(/\w+/g) ?? []));
   const isUsed = (name: string): boolean =>
-    !inherited.includes(name) || name.startsWith('COMPOSE_') || (words.has(name) && !OF_SHELL.includes(name));
+    !inherited.includes(name) || name.startsWith('COMPOSE_') || (words.has(name) && !SHELL_VARIABLES.includes(name));
   return Object.entries(variables)
     .filter(([name]) => /^[A-Za-z_]\w*$/.test(name) && isUsed(name))
     .sort(([left], [right]) => (left < right ? -1 : 1))
@@ -136,7 +136,7 @@ const variablesIn = (
     });
 };
 
-const ofKubernetes = (files: readonly DeploymentFile[], topology: Topology): Platform => {
+const kubernetesPlatform = (files: readonly DeploymentFile[], topology: Topology): Platform => {
   const manifests = readManifests(files.filter((file) => !isKustomization(file)));
   const flux = manifests.find(({ kind }) => kind === 'HelmRelease');
   const argo = manifests.find(({ group, kind }) => group === 'argoproj.io' && kind.startsWith('Application'));
@@ -154,7 +154,7 @@ const ofKubernetes = (files: readonly DeploymentFile[], topology: Topology): Pla
     const command = [
       'helm upgrade RELEASE CHART -n NAMESPACE --version',
       version ?? 'VERSION',
-      ...flagged('-f', files),
+      ...fileFlags('-f', files),
     ].join(' ');
     return helm(
       said`Check that helm get values RELEASE -n NAMESPACE shows nothing but your files, since an upgrade drops any other values, such as those of --set. Run ${command}, with what helm list -A shows for your release: another version changes more.`,
@@ -165,7 +165,7 @@ const ofKubernetes = (files: readonly DeploymentFile[], topology: Topology): Pla
     ...own
       .filter(isKustomization)
       .map(({ file }) => `kubectl apply -k ${quoteArgument(file.replace(/[/\\]?[^/\\]*$/, '') || '.')}`),
-    ...(plain.length === 0 ? [] : [['kubectl apply', ...flagged('-f', plain)].join(' ')]),
+    ...(plain.length === 0 ? [] : [['kubectl apply', ...fileFlags('-f', plain)].join(' ')]),
   ]);
   const deploy: Platform['deploy'] = (processes) => {
     const sets = topology.machines.filter(({ name }) => processes.some(({ machine }) => machine === name));

@@ -5,16 +5,16 @@ import { probeFailureDelayMs } from '../../../sim/topology/platform.ts';
 import { withSparePods } from '../../../sim/topology/sparePods.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
-import { FAULT_MS, replacedWithinMs, wholeScenario, withinOf } from '../caseScenario.ts';
+import { FAULT_MS, baselineScenario, recoveryWindowMs, replacedWithinMs } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
-import { caseProof, originsOf, planProof, primaryOff, showsSwitches } from './proofs.ts';
+import { caseProof, describeFailovers, originsOf, planProof, primaryOff } from './proofs.ts';
 import { downAfterMsOf, hostOf } from '../../../sim/topology/topology.ts';
 import { primaryOf, runningNodesOf, sentinelsOf, surges } from '../../../sim/importers/roles.ts';
 
 /** The number of pods that the scaling run adds and then removes. */
-const ADDED = 2;
+const ADDED_PODS = 2;
 /** The time allowed for the new pods' sentinels to be discovered, and again for them to terminate. */
-const KNOWN_MS = 10_000;
+const DISCOVERY_MS = 10_000;
 
 /** Returns the StatefulSet or Deployment of the named pod. */
 const setOf = (topology: Topology, name: string | undefined): string | undefined =>
@@ -38,11 +38,11 @@ const forgottenSentinels: FindingRule = {
   lacks: 'sentinel',
   suspect: (topology) => {
     const count = sentinelsOf(topology).length;
-    const majority = Math.floor((count + ADDED) / 2) + 1;
+    const majority = Math.floor((count + ADDED_PODS) / 2) + 1;
     // Losing the primary's pod also loses one sentinel.
     if (count < 2 || sentinelSetOf(topology) === null || count - 1 >= majority) return null;
     return {
-      says: said`after scaling from ${count} to ${count + ADDED} pods and back, the sentinels still count the removed pods: a failover needs ${majority} of ${count + ADDED} votes, but without the primary's pod only ${count - 1} {4|remains|remain}`,
+      says: said`after scaling from ${count} to ${count + ADDED_PODS} pods and back, the sentinels still count the removed pods: a failover needs ${majority} of ${count + ADDED_PODS} votes, but without the primary's pod only ${count - 1} {4|remains|remain}`,
       where: originsOf(sentinelsOf(topology)),
       proof: scaledAndBack,
       control: primaryOff,
@@ -57,18 +57,18 @@ const scaledAndBack = (topology: Topology): Proof | null => {
   const primary = primaryOf(topology);
   if (set === null || primary === null) return null;
   const count = sentinelsOf(topology).length;
-  const scaled = withSparePods(topology, set, ADDED);
-  const downMs = FAULT_MS + ADDED * replacedWithinMs(topology, primary.machine) + KNOWN_MS;
-  const lostMs = downMs + KNOWN_MS;
+  const scaled = withSparePods(topology, set, ADDED_PODS);
+  const downMs = FAULT_MS + ADDED_PODS * replacedWithinMs(topology, primary.machine) + DISCOVERY_MS;
+  const lostMs = downMs + DISCOVERY_MS;
   const target = primary.machine;
   return {
-    name: said`${set} is scaled to ${count + ADDED} pods and back with kubectl scale, then ${target} loses power`,
+    name: said`${set} is scaled to ${count + ADDED_PODS} pods and back with kubectl scale, then ${target} loses power`,
     scenario: {
-      ...wholeScenario(scaled),
+      ...baselineScenario(scaled),
       name: `${topology.name}: scaled and back`,
-      durationMs: lostMs + withinOf(topology),
+      durationMs: lostMs + recoveryWindowMs(topology),
       plan: [
-        { when: at(FAULT_MS), do: 'scale', target, with: { pods: count + ADDED } },
+        { when: at(FAULT_MS), do: 'scale', target, with: { pods: count + ADDED_PODS } },
         { when: at(downMs), do: 'scale', target, with: { pods: count } },
         { when: at(lostMs), do: 'power', target },
       ],
@@ -122,7 +122,7 @@ const sharingWithPrimary = (topology: Topology): readonly string[] => {
 };
 
 /** The time for which an evicted pod cannot be scheduled, until an administrator or autoscaler adds a node. */
-const NO_ROOM_MS = 60_000;
+const UNSCHEDULABLE_MS = 60_000;
 const OUTAGE_MS_LONG = 30_000;
 
 /** A disruption budget that lets several nodes drain simultaneously can evict a majority of the sentinels. */
@@ -146,7 +146,7 @@ const budgetTooWide: FindingRule = {
       control: caseProof(`${hostOf(topology, primary)}/drain`),
       mend: { kind: 'budget', away: spared },
       proof: planProof(
-        said`${spared + 1} nodes are drained at the same time, and new pods cannot be scheduled for ${NO_ROOM_MS / 1000} s`,
+        said`${spared + 1} nodes are drained at the same time, and new pods cannot be scheduled for ${UNSCHEDULABLE_MS / 1000} s`,
         (one) => {
           const machine = primaryOf(one)?.machine;
           const others = one.machines
@@ -155,7 +155,7 @@ const budgetTooWide: FindingRule = {
             .reverse();
           return [machine ?? '', ...others]
             .slice(0, spared + 1)
-            .map((target) => ({ do: 'drain', target, with: { startMs: NO_ROOM_MS } }));
+            .map((target) => ({ do: 'drain', target, with: { startMs: UNSCHEDULABLE_MS } }));
         },
       ),
     };
@@ -165,7 +165,7 @@ const budgetTooWide: FindingRule = {
 /** How long a slow command, a fork or a full disk may block a healthy server. */
 const HICCUP_MS = 15_000;
 /** How long a liveness probe should tolerate an unresponsive server. */
-const PATIENCE_MS = 30_000;
+const LIVENESS_TOLERANCE_MS = 30_000;
 
 /**
  * A strict liveness probe terminates a slow primary and causes a failover, although it would have recovered before
@@ -187,11 +187,14 @@ const probeEndsSlowNodes: FindingRule = {
       says: said`the liveness probe kills a server that is unresponsive for ${patience / 1000} s: one slow command can trigger a failover`,
       where: originsOf([primary]),
       isBad: ({ switches }) => switches > 0,
-      shows: showsSwitches,
+      shows: describeFailovers,
       proof: planProof(said`${primary.name} is paused for ${HICCUP_MS / 1000} s`, () => [
         { do: 'pause', target: primary.name, forMs: HICCUP_MS },
       ]),
-      mend: { kind: 'liveness', failures: Math.ceil(PATIENCE_MS / Math.max(liveness.everyMs, liveness.timeoutMs)) + 1 },
+      mend: {
+        kind: 'liveness',
+        failures: Math.ceil(LIVENESS_TOLERANCE_MS / Math.max(liveness.everyMs, liveness.timeoutMs)) + 1,
+      },
     };
   },
 };

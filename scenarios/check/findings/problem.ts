@@ -11,7 +11,7 @@ import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
 import { type LoadedDeployment, changedFiles } from '../../../sim/importers/fix/withFix.ts';
 import { assert } from '../../../engine/core/errors.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import type { Covered } from './coverHarms.ts';
+import type { CoveredHarm } from './coverHarms.ts';
 import { severityOf } from './harm.ts';
 import type { FindingsTools } from './findFindings.ts';
 
@@ -41,7 +41,7 @@ export const isFixed = (problem: Problem): problem is Problem & { fixed: LoadedD
 export const problemOf = (
   id: string,
   proved: readonly Problem[],
-  all: readonly Covered[],
+  all: readonly CoveredHarm[],
   topology: Topology,
 ): Problem | null => {
   const own = proved.find(({ finding }) => finding.id === id) ?? null;
@@ -67,7 +67,7 @@ export const problemOf = (
 };
 
 /** Converts a problem into the finding that reports contain, including its fix. */
-export const reported = (
+export const toFinding = (
   { finding, fixes, folded, fixed }: Problem,
   rollout: Rollout | null,
   given: LoadedDeployment,
@@ -75,11 +75,11 @@ export const reported = (
 ): Finding => {
   if (fixed === null) return { ...finding, mend: null };
   const files = fixed.isManual ? [] : changedFiles(given.deployment, fixed.deployment, placeFile);
-  const hidden = (text: string): string => redactor.text(text).replace(/^\uFEFF|\r$/gm, '');
+  const redact = (text: string): string => redactor.text(text).replace(/^\uFEFF|\r$/gm, '');
   const shown = files.map(({ file, before, after }) => ({
     file,
-    before: before === null ? null : hidden(before),
-    after: hidden(after),
+    before: before === null ? null : redact(before),
+    after: redact(after),
   }));
   const change: Sentence = fixes.map(describeFix).reduce((all, one) => said`${all}; ${one}`);
   const instruction = instructionOfFixes(fixes, files.length > 0);

@@ -2,7 +2,7 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Fix, isSetAtRuntime } from '../../../sim/importers/fix/fix.ts';
 import { type ProcessSpec, type Topology, configFileOf, directiveOf } from '../../../sim/topology/topology.ts';
-import type { Change } from './change.ts';
+import type { DeploymentChange } from './change.ts';
 import type { Procedure, Recipients, Step } from './steps.ts';
 import { dataNodesOf, hasAof, isPod, primaryOf, runningNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 
@@ -31,14 +31,18 @@ const isFence = (fix: Fix): fix is DirectiveFix =>
   fix.kind === 'directive' && fix.words[0]?.startsWith('min-') === true;
 
 /** Whether the rollout needs a SAVE first, because a server behind a shell may be killed without a final save. */
-export const savesFirst = ({ changed }: Change): boolean =>
+export const savesFirst = ({ changed }: DeploymentChange): boolean =>
   changed.some((one) => one.kind === 'redis' && one.wrapper && !hasAof(one));
 
 /**
  * Returns the procedures to try if a direct deployment is not enough, the simplest first. `hazard` is the damage that a
  * direct deployment of `fixes` does, or null if it is harmless.
  */
-export const proceduresOf = (change: Change, fixes: readonly Fix[], hazard: Sentence | null): readonly Procedure[] => {
+export const proceduresOf = (
+  change: DeploymentChange,
+  fixes: readonly Fix[],
+  hazard: Sentence | null,
+): readonly Procedure[] => {
   const first = preparations(change, fixes);
   const later =
     hazard === null
@@ -62,7 +66,7 @@ export const proceduresOf = (change: Change, fixes: readonly Fix[], hazard: Sent
 };
 
 /** Returns the preparatory steps that a change needs however it is deployed. */
-export const preparations = ({ before, changed }: Change, fixes: readonly Fix[]): Procedure => {
+export const preparations = ({ before, changed }: DeploymentChange, fixes: readonly Fix[]): Procedure => {
   const has = (kind: Fix['kind']): boolean => fixes.some((fix) => fix.kind === kind);
   const enableAof: Step = {
     kind: 'send',
@@ -116,7 +120,7 @@ const PRIORITY_DEFAULT = '100';
  * Returns staged procedures: update the replicas, fail over, then update the old primary, with and without failing
  * back. Returns none without sentinels to redirect clients.
  */
-const inStages = ({ before, after, changed, added }: Change): readonly Procedure[] => {
+const inStages = ({ before, after, changed, added }: DeploymentChange): readonly Procedure[] => {
   const primary = primaryOf(before);
   const [sentinel] = sentinelsOf(before);
   const [name] = monitoredBy(sentinelsOf(before));

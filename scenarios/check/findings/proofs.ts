@@ -7,8 +7,8 @@ import { type ProcessSpec, type Topology, hostOf } from '../../../sim/topology/t
 import { describeMeasurement, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { at } from '../../authoring/plan.ts';
 import type { CaseOutcome } from '../caseRun.ts';
-import { FAULT_MS, caseScenario, withinOf } from '../caseScenario.ts';
-import { isUpkeep, operatorFailures, pairedFailures, singleFailures } from '../failures.ts';
+import { FAULT_MS, caseScenario, recoveryWindowMs } from '../caseScenario.ts';
+import { isMaintenance, operatorFailures, pairedFailures, singleFailures } from '../failures.ts';
 import type { Proof, Prover, Suspicion } from './finding.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { directiveName } from '../../../sim/importers/versionNotes.ts';
@@ -30,7 +30,7 @@ export const caseProof =
     );
     return faultCase === undefined
       ? null
-      : { name: faultCase.name, scenario: caseScenario(topology, faultCase, withinOf(topology)) };
+      : { name: faultCase.name, scenario: caseScenario(topology, faultCase, recoveryWindowMs(topology)) };
   };
 
 /** Like `caseProof`, but derives the fault names from the topology, since scaling a service renames its containers. */
@@ -52,9 +52,9 @@ export const primaryOff: Prover = caseProofOf((topology) =>
 export const planProof =
   (name: Sentence, entries: (topology: Topology) => readonly Omit<PlanEntry, 'when'>[]) =>
   (topology: Topology): Proof | null => {
-    const faultCase = singleFailures(topology).find(({ failures }) => !failures.some(isUpkeep));
+    const faultCase = singleFailures(topology).find(({ failures }) => !failures.some(isMaintenance));
     if (faultCase === undefined) return null;
-    const scenario = caseScenario(topology, faultCase, withinOf(topology));
+    const scenario = caseScenario(topology, faultCase, recoveryWindowMs(topology));
     return {
       name,
       scenario: {
@@ -75,46 +75,46 @@ export const WITHOUT_FAILOVER: Pick<Suspicion, 'proof' | 'isBad' | 'mayCause'> =
   mayCause: ({ kind, level }) => kind === 'downtime' && level < HARM.endless,
 };
 
-const AVAILABILITY_WORDS: Readonly<Record<Exclude<CaseOutcome['availability'], 'recovers'>, Said>> = {
+const AVAILABILITY_MESSAGES: Readonly<Record<Exclude<CaseOutcome['availability'], 'recovers'>, Said>> = {
   'serves on': said`writes continue`,
   'when repaired': said`writes fail until the fault is cleared`,
   'not even repaired': said`writes still fail after the fault is cleared`,
 };
 
 /** Describes a run's write downtime, and the number of lost writes if there are any. */
-export const showsOutage = ({ availability, writeOutageMs, lost }: CaseOutcome): Said => {
+export const describeOutage = ({ availability, writeOutageMs, lost }: CaseOutcome): Said => {
   const outage =
     availability === 'recovers'
       ? said`writes recover automatically after ${msAsSeconds(writeOutageMs, 1)} s`
-      : AVAILABILITY_WORDS[availability];
+      : AVAILABILITY_MESSAGES[availability];
   return lost === 0 ? outage : said`${outage}, and ${lost} acknowledged {1|write is|writes are} lost`;
 };
 
 /** Describes a run's data loss. */
-export const showsLoss = ({ lost, outcome: { data } }: CaseOutcome): Said =>
+export const describeLoss = ({ lost, outcome: { data } }: CaseOutcome): Said =>
   lost === 0 && data.measured
     ? said`no data is lost`
     : said`${lost} acknowledged {0|write|writes} lost: ${describeMeasurement(data, extentPhrase)}`;
 
-export const showsSwitches = ({ switches, lost, writeOutageMs }: CaseOutcome): Said =>
+export const describeFailovers = ({ switches, lost, writeOutageMs }: CaseOutcome): Said =>
   said`${switches === 0 ? said`no failover` : switches === 1 ? said`1 failover` : said`${switches} failovers`}, ${msAsSeconds(writeOutageMs, 1)} s of write downtime, ${lost} {2|write|writes} lost`;
 
 /** Returns a placement fix that gives each process in `moved` its own host, and moves no other process. */
-export const placedApart = (topology: Topology, moved: readonly ProcessSpec[]): Fix =>
-  placed(topology, (process) => ({
+export const separateHostsFix = (topology: Topology, moved: readonly ProcessSpec[]): Fix =>
+  placementFix(topology, (process) => ({
     host: moved.includes(process) ? process.name : hostOf(topology, process),
     zone: zoneOf(topology, process),
   }));
 
 /** Returns a placement fix that assigns every process to a host and zone. */
-export const placed = (
+export const placementFix = (
   { processes }: Topology,
-  placeOf: (process: ProcessSpec) => { readonly host: string; readonly zone: string },
+  locationOf: (process: ProcessSpec) => { readonly host: string; readonly zone: string },
 ): Fix => {
   const machines: Record<string, string[]> = {};
   const zones: Record<string, string[]> = {};
   for (const process of processes) {
-    const { host, zone } = placeOf(process);
+    const { host, zone } = locationOf(process);
     (machines[host] ??= []).push(process.name);
     const hosts = (zones[zone] ??= []);
     if (!hosts.includes(host)) hosts.push(host);

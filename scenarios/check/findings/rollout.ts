@@ -16,13 +16,13 @@ import { duration, listPhrase } from '../../../sim/text/wording.ts';
 import { extentPhrase } from '../../../sim/results/outcomeText.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
-import { isUpkeep, singleFailures } from '../failures.ts';
+import { isMaintenance, singleFailures } from '../failures.ts';
 import type { Seeds } from '../faultTable.ts';
 import { type RaceSample, type VariedOutcome, countsForDowntime, lossRunsOf, sampleRaces } from '../races.ts';
 import { assuming } from '../variants.ts';
 import { type Runs, isComplete } from '../runs.ts';
 import { seedsNeeded } from '../seedsNeeded.ts';
-import { type Change, changeOf } from './change.ts';
+import { type DeploymentChange, changeOf } from './change.ts';
 import type { Rollout } from './finding.ts';
 import { type Platform, namesOf } from './platform.ts';
 import { DIRECTLY, preparations, proceduresOf, savesFirst } from './procedures.ts';
@@ -55,7 +55,7 @@ export interface RolloutTools {
 
 interface Attempt {
   readonly release: Release;
-  readonly change: Change;
+  readonly change: DeploymentChange;
   readonly platform: Platform;
   /** The losses that the report shows when the changed servers are replaced, the worst first. */
   readonly shown: readonly DataLoss[];
@@ -108,7 +108,7 @@ const attemptOf = (release: Release, { platform, shown: all }: RolloutTools): At
   const replacing = singleFailures(release.before)
     .filter(({ failures }) =>
       failures.every(
-        (one) => isUpkeep(one) && change.changed.some(({ name }) => one.component.processes.includes(name)),
+        (one) => isMaintenance(one) && change.changed.some(({ name }) => one.component.processes.includes(name)),
       ),
     )
     .map(({ name }) => name);
@@ -204,7 +204,7 @@ const harmOf = (run: VariedOutcome): Sentence | null => {
  * Summarises a safe rollout's runs. It mentions a change of primary, as the files and other runs assume the initial
  * roles.
  */
-const evidenceOf = ({ before }: Change, procedure: Procedure, outcomes: readonly CaseOutcome[]): Sentence => {
+const evidenceOf = ({ before }: DeploymentChange, procedure: Procedure, outcomes: readonly CaseOutcome[]): Sentence => {
   const longest = (of: (run: CaseOutcome) => number): number => Math.max(...outcomes.map(of));
   const [usualMs, waitingMs] = [longest((run) => run.writeOutageMs), longest((run) => run.waitingOutageMs ?? 0)];
   const usual = said`no write lost, ${duration(usualMs)} of downtime`;
@@ -235,7 +235,7 @@ const rolloutOf = (
   phrases: phrasesOf([...steps, hazard ?? '', evidence]),
 });
 
-const withConditions = (rollout: Rollout, { before, changed }: Change): Rollout => {
+const withConditions = (rollout: Rollout, { before, changed }: DeploymentChange): Rollout => {
   const primary = primaryOf(before);
   const resetsRoles =
     primary !== null && sentinelsOf(before).length > 0 && !isPod(before, primary) && changed.includes(primary);
@@ -267,7 +267,8 @@ const needsNewClients = ({ release, change }: Attempt): boolean => setsPassword(
 /** Returns the steps of a migration. They are advice and are not simulated. */
 const migrationOf = (attempt: Attempt): readonly Sentence[] => {
   const { release, change, platform } = attempt;
-  const dataOf = (processes: Change['added']): string => namesOf(processes.filter(({ kind }) => kind === 'redis'));
+  const dataOf = (processes: DeploymentChange['added']): string =>
+    namesOf(processes.filter(({ kind }) => kind === 'redis'));
   const places = passwordlessClients(release.files, release.before);
   const password = [
     {

@@ -7,11 +7,11 @@ import {
   WITHOUT_FAILOVER,
   caseProof,
   caseProofOf,
+  describeFailovers,
   originsOf,
-  placedApart,
   planProof,
   primaryOff,
-  showsSwitches,
+  separateHostsFix,
 } from './proofs.ts';
 import { primaryOf, quorumOf, replicasOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 import { HARM, downtimeHarm } from '../summary/harms.ts';
@@ -102,7 +102,7 @@ const quorumTooLow: FindingRule = {
         { do: 'partition', with: { groups: [[outside.machine], [primary.machine]] } },
       ]),
       isBad: ({ switches }) => switches > 0,
-      shows: showsSwitches,
+      shows: describeFailovers,
       mend: { kind: 'quorum', quorum: majorityOf(sentinels.length) },
     };
   },
@@ -125,7 +125,7 @@ const sentinelsShareMachine: FindingRule = {
       says: said`${beside.length} of ${sentinels.length} sentinels are on the primary's machine: if it fails, the remaining sentinels are not a majority`,
       where: originsOf(beside),
       ...withSentinelDown(primary, true),
-      mend: placedApart(topology, beside),
+      mend: separateHostsFix(topology, beside),
     };
   },
 };
@@ -150,7 +150,7 @@ const downAfterTooShort: FindingRule = {
         { do: 'pause', target: primary.name, forMs: HICCUP_MS },
       ]),
       isBad: ({ switches }) => switches > 0,
-      shows: showsSwitches,
+      shows: describeFailovers,
       mend: { kind: 'downAfter', ms: DOWN_AFTER_MS_WANTED },
     };
   },

@@ -18,7 +18,7 @@ export interface SideEffect extends Statement {
  */
 export const sideEffectsOf = async (before: FaultTable, after: CheckReport): Promise<readonly SideEffect[]> => {
   const suspected = worsened(before.report().faults, after);
-  await before.match(after.faults.filter((row) => suspected.some(({ cell }) => cell === row.cell)));
+  await before.matchSeedCounts(after.faults.filter((row) => suspected.some(({ cell }) => cell === row.cell)));
   return worsened(before.report().faults, after);
 };
 

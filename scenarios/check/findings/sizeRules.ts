@@ -15,9 +15,9 @@ import { replicasPerShard } from '../../../sim/topology/sizeProblem.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { RESTART_MS } from '../failures.ts';
-import { type Sized, backgroundSave, disconnected, fullSync, sizedOf } from '../sizeScenarios.ts';
+import { type SizedDeployment, backgroundSave, disconnected, fullSync, sizedOf } from '../sizeScenarios.ts';
 import type { FindingRule, Prover, Suspicion } from './finding.ts';
-import { caseProof, originsOf, planProof, showsOutage } from './proofs.ts';
+import { caseProof, describeOutage, originsOf, planProof } from './proofs.ts';
 import { dataNodesOf, hasAof, hasSavePoints } from '../../../sim/importers/roles.ts';
 import type { Harm } from './harm.ts';
 
@@ -32,7 +32,7 @@ const BACKLOG_SECONDS = 60;
 
 const rule = (
   description: Pick<FindingRule, 'id' | 'severity' | 'meaning' | 'fix' | 'isAboutLoss'>,
-  suspect: (sized: Sized, topology: Topology) => Omit<Suspicion, 'where' | 'shows'> | null,
+  suspect: (sized: SizedDeployment, topology: Topology) => Omit<Suspicion, 'where' | 'shows'> | null,
 ): FindingRule => ({
   ...description,
   dependsOnSpeeds: true,
@@ -45,7 +45,7 @@ const rule = (
 });
 
 const showsSize = (run: CaseOutcome): Said =>
-  run.outcome.size === undefined ? showsOutage(run) : said`${sizeFacts(run.outcome.size)}; ${showsOutage(run)}`;
+  run.outcome.size === undefined ? describeOutage(run) : said`${sizeFacts(run.outcome.size)}; ${describeOutage(run)}`;
 
 const isInterrupted =
   (cause: SizeCause, during?: Interruption['during'], node?: string) =>
@@ -64,7 +64,7 @@ const asDirective = (size: number): string =>
 const secondsFor = (ms: number): number => Math.ceil((ms * MARGIN) / MS_PER_SECOND);
 
 /** Returns the bytes written while all replicas sync simultaneously, as they do after their primary restarts. */
-const bufferedBytes = ({ model, timesOfAll }: Sized): number =>
+const bufferedBytes = ({ model, timesOfAll }: SizedDeployment): number =>
   (model.writeBytesPerSecond * timesOfAll.syncMs) / MS_PER_SECOND;
 
 /** Returns the hard limit, soft limit and soft seconds of `client-output-buffer-limit replica`, as written. */
@@ -78,7 +78,7 @@ const replicaLimitOf = ({ directives }: ProcessSpec): readonly string[] => {
 
 const hardLimitOf = (primary: ProcessSpec): number => directiveBytes(replicaLimitOf(primary)[0]) || Infinity;
 
-const largerBuffer = (sized: Sized): Fix => {
+const largerBuffer = (sized: SizedDeployment): Fix => {
   const hard = hardLimitOf(sized.primary);
   const limit = hard === Infinity ? '0' : asDirective(Math.max(hard, bufferedBytes(sized) * MARGIN));
   return { kind: 'directive', words: ['client-output-buffer-limit', 'replica', limit, '0', '0'] };
@@ -141,7 +141,7 @@ const replTimeoutTooShort = rule(
 );
 
 /** Builds a rule for a Kubernetes probe that restarts a server while it is loading or syncing. */
-const probeRule = (id: string, during: 'load' | 'sync', proofOf: (sized: Sized) => Prover): FindingRule =>
+const probeRule = (id: string, during: 'load' | 'sync', proofOf: (sized: SizedDeployment) => Prover): FindingRule =>
   rule(
     {
       id,

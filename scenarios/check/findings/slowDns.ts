@@ -12,7 +12,7 @@ import { resolverOf, withDns } from '../../../sim/topology/dns.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import type { FindingRule } from './finding.ts';
-import { isDown, originsOf, planProof, showsOutage } from './proofs.ts';
+import { describeOutage, isDown, originsOf, planProof } from './proofs.ts';
 import { isOlderThan } from '../../../sim/importers/versionNotes.ts';
 import { dataNodeAt } from '../../../sim/importers/services.ts';
 import { dataNodesOf, sentinelsOf, serviceOf } from '../../../sim/importers/roles.ts';
@@ -93,7 +93,7 @@ export const slowDns: FindingRule = {
       proof: (one) => proof(withDns(one, { unknownNameMs })),
       control: (one) => proof(withDns(one, { unknownNameMs: 0 })),
       isBad,
-      shows: (run) => (isBad(run) ? said`sentinels enter TILT mode, and writes do not recover` : showsOutage(run)),
+      shows: (run) => (isBad(run) ? said`sentinels enter TILT mode, and writes do not recover` : describeOutage(run)),
       mayCause: ({ runs }) => topology.dns?.unknownNameMs !== undefined && runs.some(({ hasTilted }) => hasTilted),
       mend: !isFixable ? null : { kind: 'resolver', services: [...new Set([...sentinels, ...nodes].map(serviceOf))] },
       advice: said`give the servers fixed IP addresses, and use these in place of the names or list them in extra_hosts`,

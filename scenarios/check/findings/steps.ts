@@ -9,10 +9,17 @@ import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../../sim/scena
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { SENTINEL_EVENT } from '../../../sim/wireWords.ts';
 import { at } from '../../authoring/plan.ts';
-import { SETTLING_MS, FAULT_MS, WAITING_CLIENT, replacedWithinMs, wholeScenario, withinOf } from '../caseScenario.ts';
+import {
+  FAULT_MS,
+  SETTLING_MS,
+  WAITING_CLIENT,
+  baselineScenario,
+  recoveryWindowMs,
+  replacedWithinMs,
+} from '../caseScenario.ts';
 import { RESTART_MS } from '../failures.ts';
 import { sizedOf } from '../sizeScenarios.ts';
-import { type Change, isHeldBack } from './change.ts';
+import { type DeploymentChange, isHeldBack } from './change.ts';
 import { type Platform, namesOf } from './platform.ts';
 import { isPod } from '../../../sim/importers/roles.ts';
 
@@ -55,34 +62,41 @@ const RELEASE = [
   ['CLIENT', 'UNPAUSE'],
 ] as const;
 
-const typed = (argv: readonly string[]): string => argv.map((word) => (/\s/.test(word) ? `"${word}"` : word)).join(' ');
+const formatCommand = (argv: readonly string[]): string =>
+  argv.map((word) => (/\s/.test(word) ? `"${word}"` : word)).join(' ');
 
-const deployed = ({ changed, added, removed }: Change, only?: readonly ProcessSpec[]): readonly ProcessSpec[] =>
-  only ?? [...changed, ...added, ...removed];
+const deployed = (
+  { changed, added, removed }: DeploymentChange,
+  only?: readonly ProcessSpec[],
+): readonly ProcessSpec[] => only ?? [...changed, ...added, ...removed];
 
 /** Whether deploying the change replaces, adds or removes a server. */
-export const touchesServers = (change: Change): boolean => deployEntries(change, deployed(change)).length > 0;
+export const touchesServers = (change: DeploymentChange): boolean => deployEntries(change, deployed(change)).length > 0;
 
-export const instructionOf = (step: Step, change: Change, platform: Platform): Sentence => {
+export const instructionOf = (step: Step, change: DeploymentChange, platform: Platform): Sentence => {
   const followed = (text: Sentence, wait: Sentence | undefined): Sentence =>
     wait === undefined ? text : said`${text} ${wait}`;
   switch (step.kind) {
     case 'note':
       return step.text;
     case 'send':
-      return followed(said`Run ${typed(step.argv)} on ${step.to.called}.`, step.wait);
+      return followed(said`Run ${formatCommand(step.argv)} on ${step.to.called}.`, step.wait);
     case 'deploy':
       return followed(deployText(change, platform, step.only), step.wait);
     case 'failOver':
-      return said`Run ${typed(PAUSE)} on ${step.from.called}. Writes now wait until the end of the next step, so use a script. Wait until its INFO replication shows master_repl_offset as the offset of every replica. Run SENTINEL FAILOVER ${step.name} on ${step.sentinel.name}.`;
+      return said`Run ${formatCommand(PAUSE)} on ${step.from.called}. Writes now wait until the end of the next step, so use a script. Wait until its INFO replication shows master_repl_offset as the offset of every replica. Run SENTINEL FAILOVER ${step.name} on ${step.sentinel.name}.`;
     case 'demote':
-      return said`As soon as SENTINEL GET-MASTER-ADDR-BY-NAME ${step.name} on ${step.sentinel.name} returns another address, run REPLICAOF with that address, ${RELEASE.map(typed).join(', ')} on ${step.old.called}. Repeat a command if a sentinel disconnects you. Wait until every replica shows master_link_status:up.`;
+      return said`As soon as SENTINEL GET-MASTER-ADDR-BY-NAME ${step.name} on ${step.sentinel.name} returns another address, run REPLICAOF with that address, ${RELEASE.map(formatCommand).join(', ')} on ${step.old.called}. Repeat a command if a sentinel disconnects you. Wait until every replica shows master_link_status:up.`;
     case 'stopWriters':
       return said`Stop all clients that write.`;
   }
 };
 
-const deployText = (change: Change, platform: Platform, only: readonly ProcessSpec[] | undefined): Sentence => {
+const deployText = (
+  change: DeploymentChange,
+  platform: Platform,
+  only: readonly ProcessSpec[] | undefined,
+): Sentence => {
   const processes = deployed(change, only);
   const moving = processes.filter((process) => change.moved.includes(process));
   const command = platform.deploy(processes, only !== undefined);
@@ -97,7 +111,12 @@ type Entry = Omit<PlanEntry, 'when'>;
 const command = (target: string, argv: readonly string[]): Entry => ({ do: 'command', target, with: { argv } });
 
 /** Converts a rollout step to plan steps. `failovers` is the number of failovers requested so far. */
-const entriesOf = (step: Step, change: Change, beginMs: number, failovers: number): readonly PlanEntry[] => {
+const planStepsOf = (
+  step: Step,
+  change: DeploymentChange,
+  beginMs: number,
+  failovers: number,
+): readonly PlanEntry[] => {
   const inTurn = (entries: readonly Entry[]): readonly PlanEntry[] =>
     entries.map((entry, ordinal) => ({ when: at(beginMs + ordinal * COMMAND_GAP_MS), ...entry }));
   switch (step.kind) {
@@ -128,7 +147,7 @@ const entriesOf = (step: Step, change: Change, beginMs: number, failovers: numbe
   }
 };
 
-const deployEntries = (change: Change, processes: readonly ProcessSpec[]): readonly Entry[] =>
+const deployEntries = (change: DeploymentChange, processes: readonly ProcessSpec[]): readonly Entry[] =>
   processes.some((process) => isPod(change.both, process))
     ? updatePods(change)
     : processes.map((process) => {
@@ -140,7 +159,7 @@ const deployEntries = (change: Change, processes: readonly ProcessSpec[]): reado
       });
 
 /** Returns the plan steps that update and scale all sets of pods simultaneously, as their controllers do. */
-const updatePods = ({ before, after, both, changed, added, removed }: Change): readonly Entry[] => {
+const updatePods = ({ before, after, both, changed, added, removed }: DeploymentChange): readonly Entry[] => {
   const setOf = ({ machine }: ProcessSpec): string | undefined =>
     both.machines.find(({ name }) => name === machine)?.pod?.set;
   const podsIn = ({ machines }: Topology, set: string | undefined): number =>
@@ -161,7 +180,7 @@ const updatePods = ({ before, after, both, changed, added, removed }: Change): r
 };
 
 /** Returns the time until the next step. At a declared size, this includes the step's restarts, syncs or rewrites. */
-const lengthOf = (step: Step, { before, both }: Change, isLast: boolean): number => {
+const lengthOf = (step: Step, { before, both }: DeploymentChange, isLast: boolean): number => {
   if (step.kind === 'note' || step.kind === 'failOver') return 0;
   const isSlow =
     step.kind === 'deploy' || step.kind === 'demote' || (step.kind === 'send' && step.argv.includes('appendonly'));
@@ -192,9 +211,9 @@ const waitingClients = (clients: readonly ClientSpec[]): readonly ClientSpec[] =
     }));
 
 /** Builds the scenario in which a procedure is applied to the old deployment while its clients write. */
-export const rolloutScenario = (change: Change, procedure: Procedure): ResolvedScenario => {
+export const rolloutScenario = (change: DeploymentChange, procedure: Procedure): ResolvedScenario => {
   const { before, after, both, added } = change;
-  const scenario = wholeScenario(before);
+  const scenario = baselineScenario(before);
   const earlier = (index: number): Procedure => procedure.slice(0, index);
   const beginOf = (index: number): number =>
     earlier(index).reduce((sum, step) => sum + lengthOf(step, change, step === procedure.at(-1)), FAULT_MS);
@@ -211,10 +230,10 @@ export const rolloutScenario = (change: Change, procedure: Procedure): ResolvedS
     plan: [
       ...added.flatMap((process) => (isPod(both, process) ? [] : [{ when: at(0), do: 'stop', target: process.name }])),
       ...procedure.flatMap((step, index) =>
-        entriesOf(step, change, beginOf(index), earlier(index).filter(({ kind }) => kind === 'failOver').length),
+        planStepsOf(step, change, beginOf(index), earlier(index).filter(({ kind }) => kind === 'failOver').length),
       ),
     ],
-    durationMs: beginOf(procedure.length) + Math.max(withinOf(before), withinOf(after)),
+    durationMs: beginOf(procedure.length) + Math.max(recoveryWindowMs(before), recoveryWindowMs(after)),
     settlingMs: SETTLING_MS,
     expects: { verdicts: { [SERVICE_CHECK]: 'any' }, failovers: { min: 0 } },
   };

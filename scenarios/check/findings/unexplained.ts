@@ -1,7 +1,7 @@
 /** Catch-all findings for data loss or downtime that no other rule explains, so that a missing rule hides nothing. */
 import { said } from '../../../engine/core/said.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { faultClause, failingWords, lossClause } from '../summary/rowWords.ts';
+import { downtimeClause, faultClause, lossClause } from '../summary/rowWords.ts';
 import type { FindingRule, Suspicion } from './finding.ts';
 import type { Harm } from './harm.ts';
 import { originsOf } from './proofs.ts';
@@ -21,16 +21,16 @@ export const UNEXPLAINED: Readonly<Record<Harm['kind'], FindingRule>> = {
   downtime: rule('unexplained-outage', 'downtime'),
 };
 
-export const unexplainedWords = ({ row, kind, level, faultCase }: Harm, topology: Topology): Partial<Suspicion> => {
+export const describeUnexplained = ({ row, kind, level, faultCase }: Harm, topology: Topology): Partial<Suspicion> => {
   const { data, downtime, lossCause, downtimeCause } = row.outcome;
   const measurement = kind === 'loss' ? data : downtime;
   const cause = kind === 'loss' ? lossCause : level === HARM.endless ? downtimeCause : undefined;
-  const known = kind === 'loss' && data.measured ? lossClause(data.value) : (failingWords(row, topology) ?? '');
+  const known = kind === 'loss' && data.measured ? lossClause(data.value) : (downtimeClause(row, topology) ?? '');
   const harm = measurement.measured ? known : said`the harm could not be measured: ${measurement.reason.phrase}`;
-  const told = said`if ${faultClause(row)}, ${harm}`;
+  const description = said`if ${faultClause(row)}, ${harm}`;
   const hit = faultCase.failures.flatMap(({ component }) => component.machines);
   return {
-    says: cause === undefined || !measurement.measured ? told : said`${told}: ${cause.phrase}`,
+    says: cause === undefined || !measurement.measured ? description : said`${description}: ${cause.phrase}`,
     where: originsOf(allProcesses(topology).filter(({ machine }) => hit.includes(machine))),
   };
 };

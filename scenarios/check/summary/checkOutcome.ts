@@ -36,7 +36,7 @@ import {
 } from '../../../sim/results/outcomeText.ts';
 import { type Phrase, type Wording, joinMessages, phrase } from '../../../sim/text/phrase.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { wholeScenario } from '../caseScenario.ts';
+import { baselineScenario } from '../caseScenario.ts';
 import { sharedHosts } from '../components.ts';
 import { dnsScopePhrases, slowDnsPhrases } from './dnsSummary.ts';
 import { LAG_MS } from '../failures.ts';
@@ -107,7 +107,7 @@ const namesOf = (rows: readonly CheckRow[]): Wording => listPhrase(rows.map(({ c
 export const checkOutcomeOf = (facts: CheckFacts): CheckOutcome => {
   const { topology, rows, coverage, unserved } = facts;
   const hosts = sharedHosts(topology);
-  const { containers: _containers, ...separate } = withRunOmissions(scopeOf(wholeScenario(topology)), rows);
+  const { containers: _containers, ...separate } = withRunOmissions(scopeOf(baselineScenario(topology)), rows);
   const real = [...new Set(rows.flatMap(({ realVersions = [] }) => realVersions))];
   const scope = {
     ...separate,

@@ -8,10 +8,10 @@ import { type Wording, joinMessages } from '../../../sim/text/phrase.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { HARM, downtimeHarm, isUnmeasured, lossHarm, rankedRows } from './harms.ts';
-import { eventsOf, faultClause, lostWords, outageWords } from './rowWords.ts';
+import { eventsOf, faultClause, lostText, outageText } from './rowWords.ts';
 
 /** A cell of the column "data lost" or "writes fail". */
-export interface HarmWords {
+export interface HarmCell {
   readonly words: Sentence;
   readonly tone: 'neutral' | 'warning' | 'bad';
 }
@@ -24,8 +24,8 @@ export interface FaultLine {
   readonly events: Wording;
   readonly marks: readonly Sentence[];
   readonly rows: readonly [CheckRow, ...CheckRow[]];
-  readonly lost: HarmWords;
-  readonly fail: HarmWords;
+  readonly lost: HarmCell;
+  readonly fail: HarmCell;
 }
 
 /** Returns the report lines of a check's faults. Faults without data loss or downtime get no line. */
@@ -66,7 +66,11 @@ export const withoutLine = (faults: readonly CheckRow[], lines: readonly FaultLi
 /**
  * Returns the closing sentences, about faults that writes survive and about loss or downtime inherent in the design.
  */
-export const closingWords = (quiet: readonly CheckRow[], report: CheckReport, topology: Topology): readonly Said[] => {
+export const closingSentences = (
+  quiet: readonly CheckRow[],
+  report: CheckReport,
+  topology: Topology,
+): readonly Said[] => {
   const missing = quiet.flatMap(({ fault, outcome: { redundancy } }) =>
     redundancy.measured && redundancy.value.state === 'degraded' ? [{ fault, names: redundancy.value.missing }] : [],
   );
@@ -119,16 +123,16 @@ const eventsIn = (rows: FaultLine['rows']): Wording => {
   );
 };
 
-export const lostCell = (row: CheckRow, { outcome }: CheckReport): HarmWords => {
+export const lostCell = (row: CheckRow, { outcome }: CheckReport): HarmCell => {
   const { data } = row.outcome;
   if (!data.measured) return { words: said`not measured`, tone: 'warning' };
   if (data.value.extent === 'none' && outcome.coverage.partlyRun.includes(row.cell))
     return { words: said`none so far`, tone: 'neutral' };
-  return { words: lostWords(data.value), tone: data.value.extent === 'none' ? 'neutral' : 'bad' };
+  return { words: lostText(data.value), tone: data.value.extent === 'none' ? 'neutral' : 'bad' };
 };
 
-export const failCell = (row: CheckRow, topology: Topology): HarmWords => {
-  const words = outageWords(row, topology);
+export const failCell = (row: CheckRow, topology: Topology): HarmCell => {
+  const words = outageText(row, topology);
   if (words === null)
     return row.outcome.downtime.measured
       ? { words: said`no`, tone: 'neutral' }

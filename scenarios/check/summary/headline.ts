@@ -10,7 +10,7 @@ import type { Finding } from '../findings/finding.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { assuming } from '../variants.ts';
 import { HARM, downtimeHarm, harmOf, isLikely, isUnmeasured, lossHarm, rankedRows } from './harms.ts';
-import { failingWords, faultClause, lossClause, mayBeSupervised, needsOperator, roughly } from './rowWords.ts';
+import { downtimeClause, faultClause, lossClause, mayBeSupervised, needsOperator, roughDuration } from './rowWords.ts';
 
 const join = (first: Said, second: Said): Said => said`${first} ${second}`;
 
@@ -65,7 +65,7 @@ const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology)
   const loss = isCache !== true && data.measured && data.value.extent !== 'none' ? lossClause(data.value) : null;
   // A serious loss is reported without its downtime, which includes the period of the lost writes.
   const isBrief = downtimeHarm(row) < HARM.endless && lossHarm(row) > HARM.small && loss !== null;
-  const during = isBrief ? null : failingWords(row, topology);
+  const during = isBrief ? null : downtimeClause(row, topology);
   const fails =
     during &&
     (downtime.measured && downtime.value.recovery === 'afterRepair'
@@ -73,17 +73,19 @@ const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology)
       : during);
   const both = loss !== null && fails !== null ? said`${loss}, and ${fails}` : (loss ?? fails ?? said`writes are lost`);
   const harm = mayBeSupervised(row, topology) ? said`${both}, assuming that nothing restarts it` : both;
-  const told = assuming(said`If ${faultClause(row)}, ${harm}`, row.race?.variant ?? row.race?.downtimeVariant);
+  const sentence = assuming(said`If ${faultClause(row)}, ${harm}`, row.race?.variant ?? row.race?.downtimeVariant);
   if (
     downtimeHarm(row) === HARM.endless &&
     !needsOperator(row, topology) &&
     loss === null &&
     downtimeCause !== undefined
   )
-    return said`${told}. ${downtimeCause.phrase}`;
+    return said`${sentence}. ${downtimeCause.phrase}`;
   // Omit the cause for a lost dataset or a missing AOF, since their findings explain it.
-  const isTold = lossHarm(row) === HARM.emptied || (data.measured && data.value.extent === 'snapshot');
-  return isBrief && !isTold && lossCause !== undefined ? said`${told}: ${lossCause.phrase}.` : said`${told}.`;
+  const hasOwnFinding = lossHarm(row) === HARM.emptied || (data.measured && data.value.extent === 'snapshot');
+  return isBrief && !hasOwnFinding && lossCause !== undefined
+    ? said`${sentence}: ${lossCause.phrase}.`
+    : said`${sentence}.`;
 };
 
 /** States the upper bounds of loss and downtime, for a report whose rows are all measured and none is serious. */
@@ -97,13 +99,13 @@ const boundsOf = ({ faults, isCache, outcome: { coverage } }: CheckReport): Said
     (one) => one,
   ) ?? [0, 0];
   const which = coverage.only === null ? said`After each fault of the table` : said`After the selected faults`;
-  const outage = downMs === 0 ? said`writes continue` : said`the downtime is at most ${roughly(downMs)}`;
+  const outage = downMs === 0 ? said`writes continue` : said`the downtime is at most ${roughDuration(downMs)}`;
   if (isCache === true) return said`${which}, ${outage}.`;
   const loses = faults.some(({ verdict }) => verdict === 'loses data');
   const loss = !loses
     ? said`no data is lost`
     : lossMs === 0
       ? said`some writes are lost`
-      : said`at most ${roughly(lossMs)} of writes are lost`;
+      : said`at most ${roughDuration(lossMs)} of writes are lost`;
   return said`${which}, ${outage}, and ${loss}.`;
 };

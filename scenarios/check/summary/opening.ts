@@ -12,12 +12,12 @@ import { amountText, duration, listPhrase } from '../../../sim/text/wording.ts';
 import { chartPhrases, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
-import { instructionWords, isUsable } from '../findings/fixWords.ts';
+import { instructionText, isUsable } from '../findings/fixWords.ts';
 import { assuming } from '../variants.ts';
 import { type CheckReport, type CheckRow, isSurvived } from '../table.ts';
 import { HARM, harmOf, isUnmeasured, rankedRows } from './harms.ts';
 import { headlineOf } from './headline.ts';
-import { faultClause, outageWords, mayBeSupervised } from './rowWords.ts';
+import { faultClause, mayBeSupervised, outageText } from './rowWords.ts';
 import { clusterPrimariesOf, dataNodesOf, hasAof, hasSavePoints, isSpare } from '../../../sim/importers/roles.ts';
 
 export type OpeningLine = SummaryLine<'verdict' | 'read' | 'loss' | 'downtime' | 'change' | 'limits'>;
@@ -141,7 +141,7 @@ const lossLine = ({ report, findings }: OpeningFacts): OpeningLine => {
       : [],
   );
   const worst = worstOf(losses, ({ row }) => lossSeverity(row.outcome.data));
-  const told = worst && because(lossAfter(worst.row, briefExtent(worst.loss)), worst.row.outcome.lossCause);
+  const description = worst && because(lossAfter(worst.row, briefExtent(worst.loss)), worst.row.outcome.lossCause);
   // A finding's own run may show a loss from a fault that the table lacks.
   const beyond = findings.find(
     ({ harm, isAdvisory }) =>
@@ -150,7 +150,7 @@ const lossLine = ({ report, findings }: OpeningFacts): OpeningLine => {
         ? harm?.losesData === true
         : harm?.losesAll === true && !['shard', 'dataset'].includes(worst.loss.extent)),
   );
-  const inTable = withUnknown(told ?? null, report, 'data');
+  const inTable = withUnknown(description ?? null, report, 'data');
   const all =
     beyond === undefined
       ? inTable
@@ -196,18 +196,19 @@ const downtimeLine = ({ report, topology }: OpeningFacts): OpeningLine => {
         ? said`${duration(downtime.value.totalMs)}, after ${cell}`
         : downtime.measured && downtime.value.recovery === 'never'
           ? mayBeSupervised(row, topology)
-            ? said`${outageWords(row, topology) ?? ''}, after ${cell}, assuming that nothing restarts it`
-            : said`${outageWords(row, topology) ?? ''}, after ${cell}`
+            ? said`${outageText(row, topology) ?? ''}, after ${cell}, assuming that nothing restarts it`
+            : said`${outageText(row, topology) ?? ''}, after ${cell}`
           : said`as long as ${cell} lasts (over ${duration(report.withinMs)})`;
     return assuming(application === null ? harm : said`${harm}, for ${application}`, race?.downtimeVariant);
   };
   const worst = worstIn(ownRows(report));
   const isAssumed = worst !== undefined && mayBeSupervised(worst, topology);
   const cause = isAssumed ? undefined : worst?.outcome.downtimeCause;
-  const told = worst && (cause === undefined && !isAssumed ? because(lengthOf(worst), undefined) : lengthOf(worst));
+  const description =
+    worst && (cause === undefined && !isAssumed ? because(lengthOf(worst), undefined) : lengthOf(worst));
   const isKnown = report.outcome.downtime.measured;
   const tone = worst !== undefined && !isSurvived(worst) ? 'bad' : worst === undefined && isKnown ? 'good' : 'warning';
-  const sentence = said`Worst downtime: ${withUnknown(told ?? null, report, 'downtime')}.`;
+  const sentence = said`Worst downtime: ${withUnknown(description ?? null, report, 'downtime')}.`;
   return line('downtime', tone, cause === undefined ? sentence : said`${sentence} ${cause.phrase}`);
 };
 
@@ -232,10 +233,12 @@ const changeLines = ({
       harmOf(lead, report) > HARM.outage &&
       first.first?.helps !== lead.cell;
     const change = changeOf(first, report);
-    const told = isUnhelped ? said`${change} It was not seen to help if ${faultClause(lead)}.` : change;
+    const description = isUnhelped ? said`${change} It was not seen to help if ${faultClause(lead)}.` : change;
     const mayBeCache = !report.isCache && dataNodesOf(topology).every((node) => !hasAof(node) && !hasSavePoints(node));
     const offer = said`Persistence is switched off: if this is a cache, pass --cache.`;
-    return [line('change', 'neutral', mayBeCache && first.harm?.losesData ? said`${told} ${offer}` : told)];
+    return [
+      line('change', 'neutral', mayBeCache && first.harm?.losesData ? said`${description} ${offer}` : description),
+    ];
   }
   const { unfinishedFindings, notRun, partlyRun, only } = report.outcome.coverage;
   if (!wasSearched || unfinishedFindings.length + notRun.length > 0) return [];
@@ -251,7 +254,7 @@ const changeLines = ({
 
 const changeOf = (finding: Finding, { faults }: CheckReport): Said => {
   const { id, mend, first } = finding;
-  const instruction = instructionWords(finding);
+  const instruction = instructionText(finding);
   const { kind, phrase = '' } = mend?.decision ?? {};
   const row = faults.find(({ cell }) => cell === first?.helps);
   const change =

@@ -15,7 +15,7 @@ const WHOLE_SECONDS_FROM = 10;
 const MINUTES_FROM_SECONDS = 180;
 
 /** Formats a rounded duration, such as `0.6 s`, `24 s` or `5 minutes`. */
-export const roughly = (ms: number): Wording => {
+export const roughDuration = (ms: number): Wording => {
   const seconds = ms / MS_PER_SECOND;
   if (seconds < WHOLE_SECONDS_FROM) return duration(ms);
   return seconds < MINUTES_FROM_SECONDS
@@ -80,25 +80,25 @@ export const mayBeSupervised = (row: CheckRow, topology: Topology): boolean =>
   downtimeHarm(row) === HARM.endless && dataNodesOf(topology).some(isAssumedUnsupervised);
 
 /** Returns the duration that completes "writes fail …", or null if writes do not fail or that is unknown. */
-export const outageWords = (row: CheckRow, topology: Topology): Said | null => {
+export const outageText = (row: CheckRow, topology: Topology): Said | null => {
   const { downtime, discardedMs = 0 } = row.outcome;
   if (!downtime.measured) return row.availability === 'when repaired' ? said`while that lasts` : null;
   const { value } = downtime;
   if ('totalMs' in value)
-    return value.totalMs <= discardedMs ? null : said`for ${roughly(value.totalMs - discardedMs)}`;
+    return value.totalMs <= discardedMs ? null : said`for ${roughDuration(value.totalMs - discardedMs)}`;
   if (value.recovery === 'afterRepair') return said`while that lasts`;
   return needsOperator(row, topology) ? said`until someone steps in` : said`to the end of the run`;
 };
 
 /** Describes a row's downtime as a clause, such as `writes fail for 24 s`, or returns null. */
-export const failingWords = (row: CheckRow, topology: Topology): Said | null => {
-  const [outage, app] = [outageWords(row, topology), row.outcome.application];
+export const downtimeClause = (row: CheckRow, topology: Topology): Said | null => {
+  const [outage, app] = [outageText(row, topology), row.outcome.application];
   return outage && (app === null ? said`writes fail ${outage}` : said`the writes of ${app} fail ${outage}`);
 };
 
 /** Returns the short description of a loss for the "data lost" column. */
-export const lostWords = ({ extent, rpoMs, spanMs }: DataLoss): Said => {
-  const time = roughly(rpoMs ?? spanMs);
+export const lostText = ({ extent, rpoMs, spanMs }: DataLoss): Said => {
+  const time = roughDuration(rpoMs ?? spanMs);
   return {
     none: said`none`,
     recent: said`the last ${time}`,
@@ -116,10 +116,11 @@ export const lossClause = (loss: DataLoss): Said => {
   const { extent, rpoMs, atSize } = loss;
   if (atSize === undefined && extent === 'dataset') return said`all data is lost`;
   if (atSize === undefined && extent === 'shard') return said`all data of its shard is lost`;
-  if (atSize === undefined && rpoMs !== null && extent === 'recent') return said`${roughly(rpoMs)} of writes are lost`;
+  if (atSize === undefined && rpoMs !== null && extent === 'recent')
+    return said`${roughDuration(rpoMs)} of writes are lost`;
   if (atSize === undefined && rpoMs !== null && extent === 'snapshot')
-    return said`the writes since the last snapshot are lost (up to ${roughly(rpoMs)} at the simulated rate)`;
+    return said`the writes since the last snapshot are lost (up to ${roughDuration(rpoMs)} at the simulated rate)`;
   if (atSize === undefined && extent === 'isolated')
-    return rpoMs === null ? said`all their writes are lost` : said`${roughly(rpoMs)} of their writes are lost`;
+    return rpoMs === null ? said`all their writes are lost` : said`${roughDuration(rpoMs)} of their writes are lost`;
   return said`you lose ${extentPhrase(loss)}`;
 };

@@ -7,7 +7,7 @@ import { said } from '../../../engine/core/said.ts';
 import { SourceTexts } from '../../../sim/importers/secrets/sourceTexts.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { scenarioCalled, withinOf } from '../../check/caseScenario.ts';
+import { recoveryWindowMs, scenarioByFaultName } from '../../check/caseScenario.ts';
 import {
   type DeploymentCheck,
   type LoadOptions,
@@ -89,8 +89,8 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   if (options.html !== null && flags.show === undefined) refusePage(own);
   if (flags.upgradeTo !== undefined) return upgradeCommand(topology, flags, options, again, own);
   if (flags.show !== undefined) {
-    const withinMs = options.asked.withinMs ?? withinOf(topology);
-    const scenario = scenarioCalled(topology, flags.show, withinMs, placesOf(apps));
+    const withinMs = options.asked.withinMs ?? recoveryWindowMs(topology);
+    const scenario = scenarioByFaultName(topology, flags.show, withinMs, placesOf(apps));
     return showRun(scenario, flags.show, again, flags, own, [...files, ...found]);
   }
   if (options.asked.require !== undefined && options.asked.accept?.includes('service') !== true)

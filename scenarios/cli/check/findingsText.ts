@@ -1,6 +1,6 @@
 /** Formats findings for the terminal, each with its severity, its evidence, and its fix as a diff. */
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
-import { type FixWords, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
+import { type FixText, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
 import { inTheirWords, localize, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
 import type { Location } from '../ci/locations.ts';
@@ -55,7 +55,7 @@ export const findingText = (style: Style, finding: Finding, locate: Locate): str
 };
 
 /** Formats the paragraphs and numbered steps of a fix, indented by `columns` spaces. */
-export const fixText = (style: Style, { paragraphs, steps }: FixWords, columns: number): string =>
+export const fixText = (style: Style, { paragraphs, steps }: FixText, columns: number): string =>
   [
     ...paragraphs.map((paragraph) => indented(style, localize(paragraph), columns)),
     ...steps.map((step, index) => indented(style, `${index + 1}. ${localize(step)}`, columns + 2, 3)),

@@ -5,7 +5,7 @@ import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type ChangedFile, unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
-import { rolloutWords, isUsable } from '../../check/findings/fixWords.ts';
+import { isUsable, rolloutText } from '../../check/findings/fixWords.ts';
 import { pathFrom } from '../../node/io/files.ts';
 import { translate } from '../../node/io/language.ts';
 import { checkOutput, writeTextFiles } from '../../node/io/outputs.ts';
@@ -81,7 +81,7 @@ export const writeFixed = (before: DeploymentSources, result: DeploymentCheck, t
     CONTEXT,
   );
   // Git skips this preamble. Its indentation keeps users' names from looking like a part of the diff.
-  const preamble = `Fixes: ${[...fixed.included, ...(result.requirementSearch?.added.length ? ['--require'] : [])].join(', ')}\n${fixText(styleFor({}), rolloutWords(fixed.rollout), 2)}`;
+  const preamble = `Fixes: ${[...fixed.included, ...(result.requirementSearch?.added.length ? ['--require'] : [])].join(', ')}\n${fixText(styleFor({}), rolloutText(fixed.rollout), 2)}`;
   const patch = { path: targets.patch, text: `${preamble}\n\n${diff.replace(/\n$/, '')}` };
   writeTextFiles(patched.length === 0 ? copies : [...copies, patch]);
   const command =

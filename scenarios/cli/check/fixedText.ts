@@ -1,5 +1,5 @@
 /** Formats the output of `check --fix`: the changes written, how to apply them, and which results they change. */
-import { rolloutWords, worseWords, isUsable } from '../../check/findings/fixWords.ts';
+import { isUsable, rolloutText, sideEffectsText } from '../../check/findings/fixWords.ts';
 import { NOTHING, SHOWN_VERDICTS, shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckRow } from '../../check/table.ts';
 import { localize, translate } from '../../node/io/language.ts';
@@ -27,7 +27,7 @@ export const fixedText = (style: Style, result: Printed): string => {
       .filter(({ topic }) => topic === 'coverage')
       .map(({ phrase }) => toned(style, 'warning', line(localize(phrase)))),
     ...changesText(style, result, fixed),
-    ...worseWords(worse, report.faults.length).map((words) =>
+    ...sideEffectsText(worse, report.faults.length).map((words) =>
       toned(style, worse.length === 0 ? 'neutral' : 'warning', line(localize(words))),
     ),
     ...(required === null
@@ -101,6 +101,6 @@ const appliedText = (
   return [
     ...lines.map((line) => indent(wrap(style, line, 2))),
     ...(patch === null ? [] : [indent(translate`Apply to your files: ${patch.command}`)]),
-    fixText(style, rolloutWords(rollout), 2),
+    fixText(style, rolloutText(rollout), 2),
   ];
 };

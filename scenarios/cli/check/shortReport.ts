@@ -7,7 +7,7 @@ import { groupBy } from '../../../sim/groupBy.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { unmodelledPhrases } from '../../../sim/results/outcomeText.ts';
 import { type Finding, inReadingOrder } from '../../check/findings/finding.ts';
-import { cautionWords, decisionWords, instructionWords, isUsable } from '../../check/findings/fixWords.ts';
+import { cautionText, decisionText, instructionText, isUsable } from '../../check/findings/fixWords.ts';
 import { rankedRows } from '../../check/summary/harms.ts';
 import { type CheckReport, shownNameOf } from '../../check/table.ts';
 import { inTheirWords, localize, translate } from '../../node/io/language.ts';
@@ -67,9 +67,9 @@ const findingText = (style: Style, finding: Finding, { locate, findings }: Print
   const { id, says, severity = 'medium', isAdvisory, mend, phrases = {} } = finding;
   const label = `${severityText(style.colours, severity)}${isAdvisory === true ? ` ${translate`(advisory)`}` : ''}`;
   const places = placesText(locate(finding), PLACES_MAX);
-  const reason = finding.first === undefined ? decisionWords(finding) : null;
+  const reason = finding.first === undefined ? decisionText(finding) : null;
   const same = inReadingOrder(findings).find((other) => mend !== null && other.mend?.change === mend.change) ?? finding;
-  const own = [localize(instructionWords(finding)), ...(reason === null ? [] : [localize(reason)])].join(' ');
+  const own = [localize(instructionText(finding)), ...(reason === null ? [] : [localize(reason)])].join(' ');
   const fix = same === finding ? own : translate`the same as for ${same.id}`;
   const title = isUsable(mend)
     ? translate`fix: ${fix}`
@@ -88,7 +88,7 @@ const findingText = (style: Style, finding: Finding, { locate, findings }: Print
 const cautionLines = (style: Style, findings: readonly Finding[]): readonly string[] => {
   const usable = findings.filter(({ mend }) => isUsable(mend));
   const cautions = usable.flatMap(({ id, mend }) => {
-    const caution = cautionWords(mend?.rollout);
+    const caution = cautionText(mend?.rollout);
     return caution === null ? [] : [{ id, text: localize(caution) }];
   });
   return groupBy(cautions, ({ text }) => text).map((same) => {

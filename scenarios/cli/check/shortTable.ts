@@ -1,7 +1,7 @@
 /** The table of faults in the default report of a check. */
 import stringWidth from 'string-width';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { type HarmWords, bySubject, faultLines, closingWords, withoutLine } from '../../check/summary/faultLines.ts';
+import { type HarmCell, bySubject, closingSentences, faultLines, withoutLine } from '../../check/summary/faultLines.ts';
 import { type CheckReport, runsIn } from '../../check/table.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, table, wrap } from '../../node/io/tables.ts';
@@ -17,7 +17,7 @@ export const shortTable = (style: Style, report: CheckReport, topology: Topology
   if (faults.length === 0) return '';
   const lines = faultLines(report, topology);
   const unshown = faults.length - withoutLine(faults, lines.slice(ROWS_MAX)).length;
-  const closing = closingWords(withoutLine(faults, lines), report, topology);
+  const closing = closingSentences(withoutLine(faults, lines), report, topology);
   const rest = [
     translate`${faults.length} {0|fault|faults} in ${runsIn(faults)} {1|run|runs}.`,
     ...(unshown === 0 ? [] : [translate`--verbose shows ${unshown} more that do harm.`]),
@@ -41,5 +41,5 @@ export const harmTable = (style: Style, report: CheckReport, topology: Topology)
   return head === undefined ? '' : table(style, [head[0] ?? '', 'data lost', 'writes fail'], body, eventsWidth);
 };
 
-const harmText = ({ colours }: Style, { words, tone }: HarmWords): string =>
+const harmText = ({ colours }: Style, { words, tone }: HarmCell): string =>
   tone === 'neutral' ? localize(words) : colours[tone === 'bad' ? 'red' : 'yellow'](localize(words));

@@ -3,14 +3,14 @@ import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { wholeScenario, withinOf } from '../../check/caseScenario.ts';
+import { baselineScenario, recoveryWindowMs } from '../../check/caseScenario.ts';
 import {
-  type UpgradeCourse,
+  type UpgradeCase,
   type UpgradeRow,
   type VersionName,
-  upgradeCourses,
-  upgradeGist,
+  upgradeCases,
   upgradeRow,
+  upgradeSummary,
 } from '../../check/upgrade.ts';
 import type { CheckFlags, CheckOptions } from '../options/checkOptions.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';
@@ -36,17 +36,17 @@ export const upgradeCommand = async (
   own: OwnModules,
 ): Promise<number> => {
   const to = versionNamed('--upgrade-to', flags.upgradeTo ?? '');
-  const withinMs = options.asked.withinMs ?? withinOf(topology);
+  const withinMs = options.asked.withinMs ?? recoveryWindowMs(topology);
   const runs = new CheckRuns({ ...options, progress: new CheckDisplay(topology, options), budgetMs: null, own });
   const made = new Runs({ runner: runs.runner, firstSeed: options.asked.firstSeed });
   try {
-    const [baseline] = await made.sample([{ scenario: wholeScenario(topology), seeds: () => 1 }], 'baseline');
+    const [baseline] = await made.sample([{ scenario: baselineScenario(topology), seeds: () => 1 }], 'baseline');
     const whole = baseline?.outcomes[0];
     if (whole === undefined || whole.unserved !== null)
       throw new ScenarioError(
         said`${topology.name}: serves no clients, even with no faults injected: ${whole?.unserved?.text ?? ''}`,
       );
-    const courses = upgradeCourses(topology, to, whole.primaries, withinMs);
+    const courses = upgradeCases(topology, to, whole.primaries, withinMs);
     const repeat = `${again} --upgrade-to ${to}`;
     if (flags.show !== undefined) {
       await runs.close();
@@ -70,7 +70,7 @@ export const upgradeCommand = async (
                 topology: topology.name,
                 to,
                 seeds,
-                gist: upgradeGist(rows, to, topology).map(String),
+                gist: upgradeSummary(rows, to, topology).map(String),
                 steps: rows.map(({ phrase: _phrase, ...row }) => ({ ...row, replay: replay(row) })),
                 ok,
               } satisfies JsonDocuments['check --upgrade-to'],
@@ -86,12 +86,7 @@ export const upgradeCommand = async (
   }
 };
 
-const show = (
-  courses: readonly UpgradeCourse[],
-  flags: CheckFlags,
-  again: string,
-  own: OwnModules,
-): Promise<number> => {
+const show = (courses: readonly UpgradeCase[], flags: CheckFlags, again: string, own: OwnModules): Promise<number> => {
   const name = flags.show ?? '';
   const course = courses.find((one) => one.name === name);
   if (course === undefined)
@@ -120,7 +115,7 @@ const upgradeText = (
     .sort((left, right) => right.lostShare.max - left.lostShare.max);
   return [
     colours.bold(translate`${name}, upgraded to ${to}`),
-    ...upgradeGist(rows, to, topology).map((sentence) =>
+    ...upgradeSummary(rows, to, topology).map((sentence) =>
       wrap(style, localize(typeof sentence === 'string' ? undefined : sentence, String(sentence))),
     ),
     ...warnings.map((warning) => indent(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2))),

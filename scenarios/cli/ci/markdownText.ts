@@ -5,7 +5,7 @@
  * Source: "GitHub Flavored Markdown Spec".
  */
 import { renderMessage } from '../../../sim/text/phrase.ts';
-import { briefFixWords } from '../../check/findings/fixWords.ts';
+import { briefFixText } from '../../check/findings/fixWords.ts';
 import { downtimeLabel, lossLabel, shownVerdict, verdictLabel } from '../../check/rowLabels.ts';
 import { escapeControls } from '../../node/io/language.ts';
 import type { Printed } from './printed.ts';
@@ -100,7 +100,7 @@ const findingBlocks = ({ judged, locations }: Diagnostic): readonly string[] => 
     bullets([
       ...(accepted === null ? [] : [`Accepted: ${accepted}`]),
       `Location: ${locations.map(({ file, line }) => `${file}:${line}`).join(', ')}`,
-      renderMessage(briefFixWords(finding)),
+      renderMessage(briefFixText(finding)),
     ]),
     ...folded('Evidence, fix and rollout', [
       bullets(findingDetails(finding)),

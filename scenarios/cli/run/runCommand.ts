@@ -16,7 +16,7 @@ import { SHOWN_EVENTS_MAX } from '../../../sim/time/traceEvent.ts';
 import { failureClasses } from '../../../sim/explore/failureClass.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.ts';
-import { gated } from '../../check/runRequirements.ts';
+import { applyGate } from '../../check/runRequirements.ts';
 import { optimiseLate } from './optimiseLate.ts';
 import { openAppLog } from './appLog.ts';
 import { campaignSeeds, runCampaign } from './campaign.ts';
@@ -181,7 +181,7 @@ export const runOnce = async (
   const report = await judged(own.property, timedRun(input, seed, options, own, { tapes, trace, outputs }));
   const differs = options.verify ? verifyFailures(input, seed, report.traceHash, own) : [];
   const others = [...differs, ...(input.unjudged === undefined || input.unjudged === null ? [] : [input.unjudged])];
-  const required = gated(report, options.gate);
+  const required = applyGate(report, options.gate);
   const failures = [...required.failures, ...others.map(String)];
   const ok = report.ok && failures.length === 0;
   const judgedReport: RunReport = {

@@ -10,7 +10,7 @@ import { METRICS } from '../../../sim/outcome/figures.ts';
 import { worstDowntime } from '../../../sim/outcome/availability.ts';
 import type { Downtime, Measurement, RunOutcome } from '../../../sim/results/outcome.ts';
 import { compareSeverity, downtimeSeverity } from '../../../sim/outcome/severity.ts';
-import { type RunGate, gated } from '../../check/runRequirements.ts';
+import { type RunGate, applyGate } from '../../check/runRequirements.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import { REDACTED } from '../../../sim/secrets/secretNames.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
@@ -103,7 +103,7 @@ const vary = async (
     const scenario = apply?.(input, value) ?? input.scenario;
     const reports: RunReport[] = [];
     for (const seed of seeds) {
-      reports.push(gated(runScenario(scenario, seed, { ...parts, workloads, bugs: input.planted }), gate));
+      reports.push(applyGate(runScenario(scenario, seed, { ...parts, workloads, bugs: input.planted }), gate));
       progress.update(rows.length * seeds.length + reports.length);
     }
     rows.push({

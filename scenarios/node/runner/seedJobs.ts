@@ -2,7 +2,7 @@
 import { verifyScenario } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { runFaultCase } from '../../check/caseRun.ts';
-import { gated } from '../../check/runRequirements.ts';
+import { applyGate } from '../../check/runRequirements.ts';
 import { campaignRun } from './campaignRun.ts';
 import { runExploreJob } from './exploreJob.ts';
 import type { LoadedOwn } from './ownModules.ts';
@@ -38,7 +38,7 @@ export const runSeedJob = (
     case 'campaign':
       return campaignRun(
         job.seed,
-        async () => gated(await runner.run(scenario, job.seed), job.gate ?? null),
+        async () => applyGate(await runner.run(scenario, job.seed), job.gate ?? null),
         () => {
           const verified = job.verify ? verifyScenario(scenario, job.seed, planted, parts) : null;
           return verified === null || verified.equal ? [] : [describeDifference(verified, modules.apps)];

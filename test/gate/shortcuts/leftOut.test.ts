@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type CaseOutcome, runFaultCase } from '../../../scenarios/check/caseRun.ts';
-import { scenarioCalled } from '../../../scenarios/check/caseScenario.ts';
+import { scenarioByFaultName } from '../../../scenarios/check/caseScenario.ts';
 import { checkDeployment, loadDeployment } from '../../../scenarios/check/checkDeployment.ts';
 import { TOLERANCE } from '../../../scenarios/check/rowChanges.ts';
 import type { CheckJob, CheckRunner } from '../../../scenarios/check/runs.ts';
@@ -110,7 +110,7 @@ describe('a primary whose shutdown waits a second for its replica with some seed
   const files = [{ file: 'compose.yaml', text }];
 
   test('skipping requests does not change the downtime of a shutdown for any tested seed', () => {
-    const scenario = scenarioCalled(loadDeployment({ files, place: null }, {}), 'db/replace', 30_000);
+    const scenario = scenarioByFaultName(loadDeployment({ files, place: null }, {}), 'db/replace', 30_000);
     const times = (isThinned: boolean) =>
       [1, 2, 3, 17].map((seed) => runFaultCase(scenario, seed, {}, true, isThinned).writeOutageMs);
     expect(times(true)).toEqual(times(false));
@@ -136,7 +136,7 @@ describe('the fraction of writes that a shortened run skips', () => {
     const settings = { kind: 'replication', persistence: 'everysec', hasVolumes: true, restart: 'always' } as const;
     const { file, text } = composeFile({ ...settings, ...more });
     const files = [{ file, text: text.replaceAll('--appendonly', `${flags} --appendonly`) }];
-    const scenario = scenarioCalled(loadDeployment({ files, place: null }, {}), fault, 40_000);
+    const scenario = scenarioByFaultName(loadDeployment({ files, place: null }, {}), fault, 40_000);
     const run = runShort({ ...scenario, plan: [...steps, ...(scenario.plan as PlanEntry[])] }, 1, {});
     const count = run.leftOut?.(Infinity) ?? 0;
     return count / (count + run.report.ledger.acknowledged);

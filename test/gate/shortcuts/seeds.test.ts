@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runFaultCase } from '../../../scenarios/check/caseRun.ts';
-import { caseScenario, withinOf } from '../../../scenarios/check/caseScenario.ts';
+import { caseScenario, recoveryWindowMs } from '../../../scenarios/check/caseScenario.ts';
 import { loadDeployment } from '../../../scenarios/check/checkDeployment.ts';
 import { singleFailures } from '../../../scenarios/check/failures.ts';
 import { twinsOf } from '../../../scenarios/check/interchangeable.ts';
@@ -69,7 +69,7 @@ describe('a run that ends early', () => {
       const faultCases = singleFailures(topology);
       const twins = twinsOf(topology, faultCases);
       for (const faultCase of faultCases.filter((one) => !twins.has(one))) {
-        const scenario = caseScenario(topology, faultCase, withinOf(topology));
+        const scenario = caseScenario(topology, faultCase, recoveryWindowMs(topology));
         const full = runFaultCase(scenario, 7);
         // The number of writes matters only as the denominator of a loss.
         const acknowledged = full.lost === 0 ? expect.any(Number) : full.acknowledged;

@@ -1,6 +1,6 @@
 /** Tests that a restarted server has exactly the files that Kubernetes would keep. */
 import { describe, expect, test } from 'vitest';
-import { wholeScenario } from '../../../scenarios/check/caseScenario.ts';
+import { baselineScenario } from '../../../scenarios/check/caseScenario.ts';
 import { type PlanEntry, type RunReport, type Topology, runScenario } from '../../../sim/index.ts';
 import { SAFETY_ONLY } from '../../../sim/run/judge.ts';
 import { validateTopology } from '../../../sim/topology/validateTopology.ts';
@@ -10,7 +10,7 @@ import { load, step } from '../../unit/sim/operators/operatedRun.ts';
 import { FAULTS, type Fault, PLACES, manifestsOf, survives } from './manifests.ts';
 
 const run = (imported: Topology, plan: readonly PlanEntry[]): RunReport => {
-  const whole = wholeScenario(validateTopology(JSON.parse(JSON.stringify(imported)), 'topology'));
+  const whole = baselineScenario(validateTopology(JSON.parse(JSON.stringify(imported)), 'topology'));
   const clients = whole.workload.clients.slice(0, 1).map((client) => ({ ...client, operationsPerSecond: 5 }));
   const workload = { clients, probes: whole.workload.probes.slice(0, 1) };
   const expects = { ...SAFETY_ONLY, failovers: { min: 0 } };

@@ -4,7 +4,7 @@
  * outcome.
  */
 import { type CaseOutcome, runFaultCase } from '../../../scenarios/check/caseRun.ts';
-import { scenarioCalled } from '../../../scenarios/check/caseScenario.ts';
+import { scenarioByFaultName } from '../../../scenarios/check/caseScenario.ts';
 import { checkDeployment } from '../../../scenarios/check/checkDeployment.ts';
 import { faultCaseNamed } from '../../../scenarios/check/failures.ts';
 import { isEmptying } from '../../../scenarios/check/races.ts';
@@ -66,7 +66,7 @@ export const answersFor = async (
     bySeeds: await answerOf(check, { seeds: SEEDS }),
   });
   const { topology, report } = await checkDeployment([file], options);
-  const scenario = scenarioCalled(topology, fault, report.withinMs);
+  const scenario = scenarioByFaultName(topology, fault, report.withinMs);
   const outcomes = Array.from({ length: SEEDS }, (_, index) => run({ scenario, seed: index + 1 }));
   const row = rowOf(faultCaseNamed(topology, fault), outcomes);
   return {

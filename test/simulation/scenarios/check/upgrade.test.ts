@@ -1,7 +1,7 @@
 /** Tests the upgrade plans of `check`: their steps, and which nodes can no longer sync if an upgrade goes wrong. */
 import { expect, test } from 'vitest';
 import { runFaultCase } from '../../../../scenarios/check/caseRun.ts';
-import { upgradeCourses, upgradeGist, upgradeRow } from '../../../../scenarios/check/upgrade.ts';
+import { upgradeCases, upgradeRow, upgradeSummary } from '../../../../scenarios/check/upgrade.ts';
 import { clusterTopology, sentinelTopology } from '../../../../scenarios/authoring/topologies.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
 
@@ -16,7 +16,7 @@ const topology = sentinelTopology({
 });
 
 const planOf = (given: Topology, primaries: readonly string[], name: string): readonly string[] =>
-  upgradeCourses(given, 'redis-8.2', primaries, 30_000).find((course) => course.name === name)?.scenario.plan as never;
+  upgradeCases(given, 'redis-8.2', primaries, 30_000).find((course) => course.name === name)?.scenario.plan as never;
 
 test('an upgrade plan upgrades the replicas, fails over, and upgrades the old primary last', () => {
   expect(planOf(topology, ['n1'], 'upgrade')).toMatchObject([
@@ -35,7 +35,7 @@ test('an upgrade plan upgrades the replicas, fails over, and upgrades the old pr
 });
 
 test('the upgrade report names the nodes that cannot sync from a newer primary', () => {
-  const rows = upgradeCourses(topology, 'redis-8.2', ['n1'], 30_000).map((course) =>
+  const rows = upgradeCases(topology, 'redis-8.2', ['n1'], 30_000).map((course) =>
     upgradeRow(course, [runFaultCase(course.scenario, 1)]),
   );
   expect(rows.map(({ name, leftBehind }) => [name, leftBehind])).toEqual([
@@ -46,8 +46,8 @@ test('the upgrade report names the nodes that cannot sync from a newer primary',
   ]);
   expect(rows.flatMap(({ problems }) => problems)).toEqual([]);
   const broken = rows.map((row) => ({ ...row, leftBehind: ['n2'] }));
-  expect(upgradeGist(broken, 'valkey-9').map(String)).toEqual([expect.stringMatching(/^This upgrade fails .* n2 /)]);
-  expect(upgradeGist(rows, 'redis-8.2').map(String)).toEqual([
+  expect(upgradeSummary(broken, 'valkey-9').map(String)).toEqual([expect.stringMatching(/^This upgrade fails .* n2 /)]);
+  expect(upgradeSummary(rows, 'redis-8.2').map(String)).toEqual([
     'Avoid a failover to an upgraded node while old-version nodes remain: they cannot read redis-8.2 snapshots and end up with no data.',
     'A node cannot be rolled back: the old version cannot read the snapshots that redis-8.2 writes.',
   ]);

@@ -1,11 +1,11 @@
 /** Tests that the command to deploy a fix suits the user's platform and repeats the inputs given to `check`. */
 import { describe, expect, test } from 'vitest';
 import { loadDeployment } from '../../../../scenarios/check/checkDeployment.ts';
-import { type Invocation, platformOf } from '../../../../scenarios/check/findings/platform.ts';
+import { type CheckInvocation, platformOf } from '../../../../scenarios/check/findings/platform.ts';
 import { SourceTexts } from '../../../../sim/importers/secrets/sourceTexts.ts';
 import type { DeploymentFile } from '../../../../sim/index.ts';
 
-const commandFor = (files: readonly DeploymentFile[], invocation: Invocation = {}, isPart = false): string => {
+const commandFor = (files: readonly DeploymentFile[], invocation: CheckInvocation = {}, isPart = false): string => {
   const topology = loadDeployment({ files, place: null }, invocation);
   const redactor = new SourceTexts(files, () => '', invocation.variables).redactor(topology);
   return String(platformOf(files, topology, invocation, redactor).deploy(topology.processes, isPart));

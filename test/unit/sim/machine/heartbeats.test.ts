@@ -1,6 +1,6 @@
 /** Tests how Kubernetes handles the pods of an unreachable node. */
 import { describe, expect, test } from 'vitest';
-import { withinOf } from '../../../../scenarios/check/caseScenario.ts';
+import { recoveryWindowMs } from '../../../../scenarios/check/caseScenario.ts';
 import type { PlanEntry, RunReport } from '../../../../sim/index.ts';
 import { did, load, opstree, run, step } from '../operators/operatedRun.ts';
 
@@ -48,7 +48,7 @@ describe('a Deployment', () => {
 
   test('check observes a Deployment for long enough to see its pod replaced', () => {
     const seconds = [manifests('Deployment'), manifests('Deployment', IMPATIENT), manifests('StatefulSet')].map(
-      (text) => withinOf(load(text)) / 1000,
+      (text) => recoveryWindowMs(load(text)) / 1000,
     );
     expect(seconds).toEqual([397, 107, 30]);
   });

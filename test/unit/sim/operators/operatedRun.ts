@@ -1,5 +1,5 @@
 /** Helpers that import manifests and run them with the clients that `check` uses. */
-import { wholeScenario } from '../../../../scenarios/check/caseScenario.ts';
+import { baselineScenario } from '../../../../scenarios/check/caseScenario.ts';
 import { importDeployment, noOtherFiles } from '../../../../sim/importers/deployment/importDeployment.ts';
 import { type PlanEntry, type RunReport, type Topology, runScenario } from '../../../../sim/index.ts';
 import { SAFETY_ONLY } from '../../../../sim/run/judge.ts';
@@ -24,7 +24,7 @@ export const step = (seconds: number, what: string, target: string, more: Partia
  * violated.
  */
 export const run = (text: string, plan: readonly PlanEntry[], seconds: number, settlingMs: number = 0): RunReport => {
-  const scenario = wholeScenario(load(text));
+  const scenario = baselineScenario(load(text));
   const clients = scenario.workload.clients.slice(0, 1).map((client) => ({ ...client, operationsPerSecond: 2 }));
   const workload = { clients, probes: scenario.workload.probes.slice(0, 1) };
   const expects = { ...SAFETY_ONLY, failovers: { min: 0 } };

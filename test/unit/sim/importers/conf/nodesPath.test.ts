@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wholeScenario } from '../../../../../scenarios/check/caseScenario.ts';
+import { baselineScenario } from '../../../../../scenarios/check/caseScenario.ts';
 import { importDeployment, noOtherFiles, runScenario } from '../../../../../sim/index.ts';
 
 test.each([
@@ -12,5 +12,5 @@ test.each([
   const text = JSON.stringify({ services: { one: node, two: node, three: node } });
   const topology = importDeployment([{ file: 'compose.yaml', text }], noOtherFiles);
   expect((topology.omissions ?? []).map(({ name }) => name)).toEqual(omissions);
-  expect(runScenario(wholeScenario(topology), 1).ledger.acknowledged).toBeGreaterThan(0);
+  expect(runScenario(baselineScenario(topology), 1).ledger.acknowledged).toBeGreaterThan(0);
 });
