@@ -15,7 +15,7 @@ const SERVER_HELP: readonly string[] = ['-h', '--help'];
 
 const oneLine = (text: string): string => text.replace(/^error: /, '').replace(/\s*\n\s*/g, ' ');
 
-const statusOf = async (error: unknown, argv: readonly string[]): Promise<number> => {
+const reportError = async (error: unknown, argv: readonly string[]): Promise<number> => {
   const { localize } = await import('../node/io/language.ts');
   const fail = (message: Sentence, status: number): number => {
     process.stderr.write(`faultline: ${oneLine(withoutCredentials(localize(message), argv))}\n`);
@@ -71,4 +71,4 @@ const command = async (given: readonly string[]): Promise<number> => {
 
 /** Runs the command line, prints any error, and resolves with the exit status. */
 export const runCommandLine = (argv: readonly string[]): Promise<number> =>
-  command(argv).catch((error: unknown) => statusOf(error, argv));
+  command(argv).catch((error: unknown) => reportError(error, argv));

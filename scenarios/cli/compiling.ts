@@ -20,7 +20,7 @@ const NODE_MAX = 22;
  * Sets the V8 flags for this process and all its workers. The library must not call this, because it runs in the user's
  * process. A campaign of 24 runs uses a fifth less CPU time, and a long one is no slower (measured).
  */
-export const compileLightly = (hasFewRuns: boolean = false): void => {
+export const tuneCompiler = (hasFewRuns: boolean = false): void => {
   if (Number.parseInt(process.versions.node, 10) > NODE_MAX) return;
   for (const flag of [...FLAGS, ...(hasFewRuns ? FEW_RUNS_FLAGS : [])]) setFlagsFromString(flag);
 };

@@ -13,7 +13,7 @@ import type { ExploreFlags } from './options/exploreOptions.ts';
 import type { CheckFlags } from './options/checkOptions.ts';
 import type { ClaimsFlags } from './catalog/claimsCommand.ts';
 import type { CompareFlags } from './compare/compareCommand.ts';
-import { compileLightly } from './compiling.ts';
+import { tuneCompiler } from './compiling.ts';
 import { addSizeOptions } from './sizeOptions.ts';
 import { FAULTLINE } from '../../sim/text/command.ts';
 import { nearest } from '../../sim/text/nearest.ts';
@@ -63,7 +63,7 @@ import {
   NO_EXCUSES,
 } from './sharedFlags.ts';
 
-const BUILT: readonly string[] = [
+const COMMAND_NAMES: readonly string[] = [
   'run',
   'list',
   'new',
@@ -95,9 +95,9 @@ const WITH_EXCUSES: readonly string[] = ['run', 'explore', 'shrink'];
  */
 export const runProgram = async (argv: readonly string[]): Promise<number> => {
   const [first] = argv;
-  if (first !== undefined && !first.startsWith('-') && !BUILT.includes(first)) throw unknownCommand(first);
+  if (first !== undefined && !first.startsWith('-') && !COMMAND_NAMES.includes(first)) throw unknownCommand(first);
   // `run` sets the V8 flags after its modules load, because changed flags invalidate Node.js's built-in code cache.
-  if (first !== 'run') compileLightly(first === 'check' && !argv.some((word) => /^--(?:seeds|pair)/.test(word)));
+  if (first !== 'run') tuneCompiler(first === 'check' && !argv.some((word) => /^--(?:seeds|pair)/.test(word)));
   let status = 0;
   const program = buildProgram((result) => {
     status = result;
@@ -107,7 +107,7 @@ export const runProgram = async (argv: readonly string[]): Promise<number> => {
 };
 
 const unknownCommand = (name: string): ConfigError => {
-  const names = nearest(name, BUILT);
+  const names = nearest(name, COMMAND_NAMES);
   return new ConfigError(
     names.length === 0
       ? said`unknown command '${name}'; run '${FAULTLINE} --help' to see all commands`

@@ -2,7 +2,7 @@
 import { type Sentence, said } from '../../engine/core/said.ts';
 
 /** Patterns of commander's errors, each with a function that builds the translatable message from the captures. */
-const COMPLAINTS: readonly (readonly [RegExp, (...found: readonly string[]) => Sentence])[] = [
+const USAGE_ERRORS: readonly (readonly [RegExp, (...found: readonly string[]) => Sentence])[] = [
   [
     /^(.+) \(Did you mean (.+)\?\)$/,
     (complaint = '', hint = '') => said`${usageSentence(complaint)} (Did you mean ${hint}?)`,
@@ -18,7 +18,7 @@ const COMPLAINTS: readonly (readonly [RegExp, (...found: readonly string[]) => S
 
 /** Returns the translatable form of a commander error, or the message unchanged if no pattern matches. */
 export const usageSentence = (message: string): Sentence => {
-  for (const [pattern, sentence] of COMPLAINTS) {
+  for (const [pattern, sentence] of USAGE_ERRORS) {
     const found = pattern.exec(message);
     if (found !== null) return sentence(...found.slice(1));
   }

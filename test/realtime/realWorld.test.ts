@@ -20,7 +20,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { PRIMARY_NAME, topologyOf } from '../../scenarios/authoring/topologies.ts';
-import type { Comparison } from '../../scenarios/cli/documents/compareDocument.ts';
+import type { EnvironmentComparison } from '../../scenarios/cli/documents/compareDocument.ts';
 import type { RealReport } from '../../scenarios/node/real/realReport.ts';
 import type { NetworkKind } from '../../scenarios/node/real/net/worldNetwork.ts';
 import { ownerOf, runNames } from '../../scenarios/node/real/names.ts';
@@ -319,7 +319,7 @@ const namespaceTests = (): unknown =>
         ]);
         expectHere(complaint).toBe('');
         expectHere(status).toBeLessThanOrEqual(1);
-        const comparisons = JSON.parse(output) as readonly Comparison[];
+        const comparisons = JSON.parse(output) as readonly EnvironmentComparison[];
         expectHere(comparisons.map((one) => one.scenario)).toEqual(scenarios.map(({ name }) => name));
         for (const { scenario: name, verdicts, figures, notDone } of comparisons) {
           expectHere(
@@ -401,7 +401,9 @@ const proxyTests = (): unknown =>
           '--quiet',
         ]);
         expectHere(complaint).toBe('');
-        const { network, verdicts, figures, notDone } = JSON.parse(output) as Comparison & { readonly network: string };
+        const { network, verdicts, figures, notDone } = JSON.parse(output) as EnvironmentComparison & {
+          readonly network: string;
+        };
         expectHere({ network, notDone, differs: verdicts.filter(({ differs }) => differs) }).toEqual({
           network: 'proxies',
           notDone: [],

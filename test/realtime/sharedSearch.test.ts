@@ -16,11 +16,11 @@ import { NOTHING_OWN } from '../../scenarios/node/runner/ownModules.ts';
 import { connectTo, parseRedisAddress } from '../../scenarios/cli/explore/queue/redisConnection.ts';
 import {
   PREFIX,
-  ableWith,
   announce,
+  capabilitiesOf,
   queueName,
-  refuse,
-  refusedBy,
+  recordRejection,
+  takeRejections,
 } from '../../scenarios/cli/explore/queue/sharedSearch.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { COMMAND, type Said } from '../support/programs.ts';
@@ -91,7 +91,7 @@ describe('a search on several machines', () =>
         const alone = await start(...words).ended;
         expect(alone.status).toBe(1);
         const own = { ...NOTHING_OWN, property: pathToFileURL(join(directory, 'own.mjs')).href };
-        const events = new QueueEvents(queueName(ableWith(own)), {
+        const events = new QueueEvents(queueName(capabilitiesOf(own)), {
           connection: { host: '127.0.0.1', port: redis.port },
           prefix: PREFIX,
         });
@@ -150,7 +150,7 @@ describe('a search on several machines', () =>
         start('worker', target, '--workers', '1');
         const shared = start(...words, '--queue', target);
         await eventually(
-          () => Number(server.cli('XLEN', `${PREFIX}:${queueName(ableWith(NOTHING_OWN))}:events`)),
+          () => Number(server.cli('XLEN', `${PREFIX}:${queueName(capabilitiesOf(NOTHING_OWN))}:events`)),
           (length) => length > 60,
           60_000,
         );
@@ -241,10 +241,13 @@ describe('a search on several machines', () =>
     test('rejected workers are reported exactly once, even if the queue server is demoted meanwhile', async () => {
       const client = await connectTo(parseRedisAddress(address, '--queue'));
       onTestFinished(() => client.disconnect());
-      await refuse(client, 'queue', 'a worker');
+      await recordRejection(client, 'queue', 'a worker');
       redis.cli('REPLICAOF', '127.0.0.1', String(await freePort()));
       client.once('close', () => redis.cli('REPLICAOF', 'NO', 'ONE'));
-      expect([await refusedBy(client, 'queue'), await refusedBy(client, 'queue')]).toEqual([['a worker'], []]);
+      expect([await takeRejections(client, 'queue'), await takeRejections(client, 'queue')]).toEqual([
+        ['a worker'],
+        [],
+      ]);
     });
 
     test('a worker with another build or custom code is rejected, and the search reports the reason', async () => {

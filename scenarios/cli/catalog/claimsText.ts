@@ -44,8 +44,8 @@ const block = (style: Style, result: ClaimResult): string => {
 const summary = (results: readonly ClaimResult[]): string => {
   const count = (verdict: ClaimVerdict): number => results.filter((result) => result.verdict === verdict).length;
   const wrong = results.filter(({ verdict, expected }) => verdict !== expected).map(({ n }) => n);
-  const told = translate`${plural(results.length, 'claim')}: ${count('holds')} {1|holds|hold}, ${count('holds if')} {2|holds|hold} conditionally, ${count('refuted')} refuted`;
+  const counts = translate`${plural(results.length, 'claim')}: ${count('holds')} {1|holds|hold}, ${count('holds if')} {2|holds|hold} conditionally, ${count('refuted')} refuted`;
   return wrong.length === 0
-    ? translate`OK: ${told}`
-    : translate`FAILED: ${told}; unexpected verdicts: ${wrong.join(', ')}`;
+    ? translate`OK: ${counts}`
+    : translate`FAILED: ${counts}; unexpected verdicts: ${wrong.join(', ')}`;
 };

@@ -22,14 +22,14 @@ export interface ListFlags {
 }
 
 /** The lists other than that of scenarios, keyed by the flag that selects each. */
-const PARTS = { faults: faultList, targets: targetList, checks: checkList } as const;
+const LISTS = { faults: faultList, targets: targetList, checks: checkList } as const;
 
 /** Prints the selected list. Throws `ConfigError` if several lists are requested. */
 export const listCommand = ({ json = false, ...flags }: ListFlags): number => {
-  const [part, second] = (Object.keys(PARTS) as readonly (keyof typeof PARTS)[]).filter((one) => flags[one] === true);
+  const [part, second] = (Object.keys(LISTS) as readonly (keyof typeof LISTS)[]).filter((one) => flags[one] === true);
   if (second !== undefined) throw new ConfigError(said`--${second}: only one list can be shown at a time`);
   if (part !== undefined) {
-    process.stdout.write(`${PARTS[part](json)}\n`);
+    process.stdout.write(`${LISTS[part](json)}\n`);
     return 0;
   }
   const rows: JsonDocuments['list'] = scenarios.map(({ name, teaches, durationMs, settlingMs }) => ({

@@ -16,32 +16,32 @@ import {
 } from '../../check/checkDeployment.ts';
 import { checkDocument } from '../../check/checkDocument.ts';
 import type { PlacedApp } from '../../check/failures.ts';
-import { appsOf, placedIn, servicesIn } from '../options/appFlags.ts';
+import { appsOf, assignAppZones, servicesIn } from '../options/appFlags.ts';
 import { type AppSpec, instanceNames } from '../../node/app/appSpec.ts';
 import { type CheckFlags, type CheckOptions, parseCheckFlags } from '../options/checkOptions.ts';
-import { dnsOf, dnsWords } from '../options/dnsFlags.ts';
+import { dnsArguments, dnsOf } from '../options/dnsFlags.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';
 import { showRun } from './checkShow.ts';
 import { type Detail, checkJson, checkText } from './checkText.ts';
-import type { Printed } from '../ci/printed.ts';
+import type { PrintableCheck } from '../ci/printed.ts';
 import { readBaseline } from '../ci/baselineFile.ts';
 import { checkReportPaths, writeReports } from '../ci/checkReports.ts';
 import {
   type CheckSettings,
   checkSettings,
-  configWords,
+  configArguments,
   readDeployment,
   readPlacement,
   sizeIn,
 } from '../ci/checkSettings.ts';
-import { type Gate, gateJson, judgeCheck } from '../ci/gate.ts';
+import { type GateDecision, gateJson, judgeCheck } from '../ci/gate.ts';
 import { gateOpening } from '../ci/gateOpening.ts';
 import { shownNameOf } from '../../check/table.ts';
 import { gateText } from '../ci/gateText.ts';
 import { Locator } from '../ci/locations.ts';
 import { repositoryRoot } from '../ci/repository.ts';
-import { choiceOf, deploymentWords, inheritedNames } from '../options/deploymentFlags.ts';
-import { sizeWords } from '../options/sizeFlags.ts';
+import { choiceOf, deploymentArguments, inheritedNames } from '../options/deploymentFlags.ts';
+import { sizeArguments } from '../options/sizeFlags.ts';
 import { readerBeside, remembering, shownPath } from '../../node/io/files.ts';
 import { Outputs } from '../../node/io/outputs.ts';
 import { ownFlags } from '../../node/runner/savedOwn.ts';
@@ -82,19 +82,19 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
     ...(place === null ? {} : { place }),
   };
   const { topology, unstarted } = load(deployment, loading, flags);
-  const apps = unstarted === null ? placedIn(topology, programs) : [];
+  const apps = unstarted === null ? assignAppZones(topology, programs) : [];
   const own = { ...NOTHING_OWN, apps, ...binariesOf(flags) };
   if (own.binaries !== undefined && unstarted === null) checkBinaryNames(own.binaries, { topology });
   const again = commandLine(settings, given, own, topology);
-  if (options.html !== null && flags.show === undefined) refusePage(own);
+  if (options.html !== null && flags.show === undefined) rejectUnsupportedHtml(own);
   if (flags.upgradeTo !== undefined) return upgradeCommand(topology, flags, options, again, own);
   if (flags.show !== undefined) {
     const withinMs = options.asked.withinMs ?? recoveryWindowMs(topology);
-    const scenario = scenarioByFaultName(topology, flags.show, withinMs, placesOf(apps));
+    const scenario = scenarioByFaultName(topology, flags.show, withinMs, placedAppsOf(apps));
     return showRun(scenario, flags.show, again, flags, own, [...files, ...found]);
   }
   if (options.asked.require !== undefined && options.asked.accept?.includes('service') !== true)
-    refuseUnknown(topology);
+    rejectUnknownSentinel(topology);
   // Check the output paths before the runs, so that the user does not wait only to find that they are unwritable.
   const targets = flags.fix === true ? fixTargets(paths, options.place) : null;
   checkReportPaths(options, [
@@ -109,7 +109,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const asked = {
     ...loading,
     ...options.asked,
-    apps: placesOf(apps),
+    apps: placedAppsOf(apps),
     inherited: inheritedNames(flags),
     acceptedFindings: accepted.map(({ id }) => id),
   };
@@ -123,7 +123,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const gate = judgeCheck(result, asked, { failOn: options.failOn, acceptances, baseline });
   const { report, findings, fixed } = result;
   const locator = new Locator(files, read);
-  const printed: Printed = {
+  const printed: PrintableCheck = {
     ...result,
     again,
     isGated: asked.require !== undefined || gate.failOn !== null || gate.comparison !== null || !gate.ok,
@@ -189,7 +189,12 @@ const detailOf = ({ quiet, verbose, asked: { finding } }: CheckOptions): Detail 
   return quiet ? 'quiet' : verbose ? 'verbose' : 'brief';
 };
 
-const print = (printed: Printed, gate: Gate, options: CheckOptions, annotations: readonly string[]): void => {
+const print = (
+  printed: PrintableCheck,
+  gate: GateDecision,
+  options: CheckOptions,
+  annotations: readonly string[],
+): void => {
   const { json, quiet } = options;
   const style = styleFor(process.stdout);
   const parts = json
@@ -207,23 +212,23 @@ const print = (printed: Printed, gate: Gate, options: CheckOptions, annotations:
 const commandLine = (settings: CheckSettings, given: CheckFlags, own: OwnModules, topology: Topology): string =>
   [
     `${FAULTLINE} check`,
-    ...deploymentWords(
+    ...deploymentArguments(
       settings.paths.files,
       { ...given, file: settings.paths.overrides },
       (own.apps ?? []).length > 0,
       topology,
     ),
-    ...sizeWords(given),
-    ...configWords(settings),
+    ...sizeArguments(given),
+    ...configArguments(settings),
     ...(given.place === undefined ? [] : [`--place ${quoteArgument(given.place)}`]),
     ...(given.spread === undefined ? [] : [given.spread ? '--spread' : '--no-spread']),
     ...(given.supervised === true ? ['--supervised'] : []),
     ...(given.within === undefined ? [] : [`--within ${given.within}`]),
-    ...dnsWords(given),
+    ...dnsArguments(given),
     ...ownFlags(own),
   ].join(' ');
 
-const refusePage = ({ apps = [], binaries }: OwnModules): void => {
+const rejectUnsupportedHtml = ({ apps = [], binaries }: OwnModules): void => {
   if (apps.length > 0)
     throw new ConfigError(
       said`--html: the HTML report reruns each fault in the browser, where your application cannot run; use --show 'NODE/FAULT' --html FILE to export one run with it`,
@@ -237,7 +242,7 @@ const refusePage = ({ apps = [], binaries }: OwnModules): void => {
 /**
  * Rejects `--require` if an ignored service may be a sentinel, since the runs would then show nothing about failovers.
  */
-const refuseUnknown = ({ name, leftOut = [] }: Topology): void => {
+const rejectUnknownSentinel = ({ name, leftOut = [] }: Topology): void => {
   const sentinel = leftOut.find(({ kind }) => kind === 'sentinel');
   if (sentinel === undefined) return;
   throw new ConfigError(
@@ -245,7 +250,7 @@ const refuseUnknown = ({ name, leftOut = [] }: Topology): void => {
   );
 };
 
-const placesOf = (apps: readonly AppSpec[]): readonly PlacedApp[] =>
+const placedAppsOf = (apps: readonly AppSpec[]): readonly PlacedApp[] =>
   apps.flatMap((app) =>
     instanceNames(app).map((name) => ({
       name,

@@ -10,7 +10,7 @@ import { runInputs } from '../run/runCommand.ts';
 export const showRun = (
   scenario: ResolvedScenario,
   name: string,
-  again: string,
+  repeatCommand: string,
   { seed, html, save, appLog, serverLogs, json, quiet, verbose, why, change, workers, fresh }: CheckFlags,
   own: OwnModules,
   files: readonly DeploymentFile[] = [],
@@ -23,7 +23,7 @@ export const showRun = (
         seed: null,
         planted: [],
         failure: null,
-        again: `${again} --show '${name}'`,
+        again: `${repeatCommand} --show '${name}'`,
         files,
         own,
       },

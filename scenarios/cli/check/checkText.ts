@@ -15,14 +15,14 @@ import type { CheckResults } from '../documents/jsonDocuments.ts';
 import { shortReport } from './shortReport.ts';
 import { listPhrase } from '../../../sim/text/wording.ts';
 import { byHarm } from '../../check/summary/harms.ts';
-import type { Printed } from '../ci/printed.ts';
+import type { PrintableCheck } from '../ci/printed.ts';
 
 /** The level of detail of the output. `{ finding }` prints only the finding with that ID. */
 export type Detail = 'quiet' | 'brief' | 'verbose' | { readonly finding: string };
 
 /** Returns the output of `check --json`, with the fields of `more` appended. */
 export const checkJson = (
-  { report, opening, findings, fixed, written, required, requirementSearch, ok, show }: Printed,
+  { report, opening, findings, fixed, written, required, requirementSearch, ok, show }: PrintableCheck,
   more: object = {},
 ): string => {
   const faults = report.faults.map((row) => ({ ...row, replay: `${show(row.cell)} --seed ${row.seed}` }));
@@ -51,18 +51,18 @@ export const checkJson = (
           }),
       ok,
       ...more,
-    } satisfies CheckResults & Pick<Printed, 'findings' | 'ok'>,
+    } satisfies CheckResults & Pick<PrintableCheck, 'findings' | 'ok'>,
     null,
     2,
   );
 };
 
-export const checkText = (style: Style, result: Printed, detail: Detail): string =>
-  partsOf(style, result, detail)
+export const checkText = (style: Style, result: PrintableCheck, detail: Detail): string =>
+  sectionsOf(style, result, detail)
     .filter((part) => part !== '')
     .join(detail === 'quiet' ? '\n' : '\n\n');
 
-const partsOf = (style: Style, result: Printed, detail: Detail): readonly string[] => {
+const sectionsOf = (style: Style, result: PrintableCheck, detail: Detail): readonly string[] => {
   const { report, findings, show } = result;
   const { faults, unserved } = report;
   const opening = result.opening
@@ -86,7 +86,7 @@ const partsOf = (style: Style, result: Printed, detail: Detail): readonly string
         unserved === undefined ? summaryText(style, report, () => true) : '',
         assumptions(style, report),
         ...faultsText(style, report, true),
-        worst(style, faults, show),
+        worstRunsText(style, faults, show),
         notRunText(style, report),
         inherentText(style, report),
         findings.length === 0 ? '' : findingsText(style, findings, result.locate),
@@ -119,7 +119,7 @@ const summaryText = (style: Style, { outcome }: CheckReport, isWanted: (topic: C
     .map(({ tone, phrase }) => toned(style, tone, wrap(style, localize(phrase), 2)))
     .join('\n');
 
-const oneFinding = (style: Style, { findings, report, locate }: Printed, id: string): string => {
+const oneFinding = (style: Style, { findings, report, locate }: PrintableCheck, id: string): string => {
   const finding = findings.find((one) => one.id === id);
   if (finding !== undefined) return findingText(style, finding, locate);
   const others = findings.map((one) => one.id).join(', ');
@@ -146,7 +146,7 @@ const notRunText = (style: Style, { leftOut = [] }: CheckReport): string =>
         ),
       );
 
-const totalLines = ({ report: { faults }, findings }: Printed): readonly string[] => [
+const totalLines = ({ report: { faults }, findings }: PrintableCheck): readonly string[] => [
   ...(faults.length === 0 ? [] : [countsText(faults)]),
   ...(findings.length === 0
     ? []
@@ -154,7 +154,7 @@ const totalLines = ({ report: { faults }, findings }: Printed): readonly string[
 ];
 
 /** Returns the lines that report the result of the requirements and any violated invariants. */
-const reasonLines = (style: Style, { report: { faults }, required }: Printed): readonly string[] => [
+const reasonLines = (style: Style, { report: { faults }, required }: PrintableCheck): readonly string[] => [
   ...(required === null
     ? []
     : [
@@ -169,7 +169,7 @@ const reasonLines = (style: Style, { report: { faults }, required }: Printed): r
 ];
 
 /** Returns the commands that replay the worst run for each harmful or unmeasured verdict. */
-const worst = (style: Style, rows: readonly CheckRow[], show: (cell: string) => string): string => {
+const worstRunsText = (style: Style, rows: readonly CheckRow[], show: (cell: string) => string): string => {
   const shown = (['loses data', 'needs a hand', 'down meanwhile', 'not measured'] as const).flatMap((verdict) =>
     rows
       .filter((row) => shownVerdict(row) === verdict && row.sameAs === undefined)

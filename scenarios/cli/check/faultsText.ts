@@ -67,7 +67,9 @@ export const faultsText = (style: Style, report: CheckReport, hasLegend: boolean
   ].filter((text) => text !== '');
   if (hasLegend) return [...tables, faults.length === 0 ? '' : legend(style, report)];
   return [
-    [tables.join('\n\n'), ...signs(faults).map((sign) => indent(style.colours.dim(wrap(style, sign, 2))))].join('\n'),
+    [tables.join('\n\n'), ...symbolNotes(faults).map((sign) => indent(style.colours.dim(wrap(style, sign, 2))))].join(
+      '\n',
+    ),
   ];
 };
 
@@ -160,7 +162,7 @@ const faultText = (fault: string): string =>
     .map((one) => localize(undefined, one))
     .join(' + ');
 
-const signs = (rows: readonly CheckRow[]): readonly string[] => [
+const symbolNotes = (rows: readonly CheckRow[]): readonly string[] => [
   ...(rows.some(({ isMarginal }) => isMarginal === true)
     ? [translate`~: marginal; the result changes at half or twice the assumed speeds.`]
     : []),
@@ -179,7 +181,7 @@ const legend = (style: Style, { faults }: CheckReport): string =>
       [
         translate`Each column shows its worst run. recovered: runs in which writes continued or recovered during the fault. downtime: time during which writes failed or were later discarded. in sync: time until all replicas are in sync again. seed: the seed of the worst run.`,
         translate`available: no write got an error reply, and writes never failed for more than a second.`,
-        ...signs(faults),
+        ...symbolNotes(faults),
         ...(faults.some(({ outcome: { downtime } }) => downtime.measured && downtime.value.recovery === 'afterRepair')
           ? [translate`while that lasts: writes recovered by themselves, but only after the fault had ended.`]
           : []),

@@ -5,11 +5,11 @@ import { inTheirWords, localize, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
 import type { Location } from '../ci/locations.ts';
 import { listPhrase } from '../../../sim/text/wording.ts';
-import type { Locate } from '../ci/printed.ts';
+import type { FindingLocator } from '../ci/printed.ts';
 
 const FAULTS_MAX = 8;
 
-export const findingsText = (style: Style, findings: readonly Finding[], locate: Locate): string =>
+export const findingsText = (style: Style, findings: readonly Finding[], locate: FindingLocator): string =>
   `${style.colours.bold(translate`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding, locate)).join('\n\n')}`;
 
 /** Returns a line for each fix that `--fix` does not write because it is rejected or must be made manually. */
@@ -23,7 +23,7 @@ export const unwrittenLines = (findings: readonly Finding[]): readonly string[] 
   );
 
 /** Formats up to `max` distinct locations without repeating the file name, as in `compose.yaml:3, :13`. */
-export const placesText = (places: readonly Location[], max: number = Infinity): string => {
+export const locationsText = (places: readonly Location[], max: number = Infinity): string => {
   const distinct = [...new Map(places.map((place) => [`${place.file}:${place.line}`, place])).values()];
   return [
     ...distinct
@@ -36,7 +36,7 @@ export const placesText = (places: readonly Location[], max: number = Infinity):
 const titleText = ({ colours }: Style, { id, severity, isAdvisory }: Finding): string =>
   `  ${colours.bold(id)}${severity === undefined ? '' : `  ${severityText(colours, severity)}`}${isAdvisory === true ? `  ${translate`(advisory: fails no check)`}` : ''}`;
 
-export const findingText = (style: Style, finding: Finding, locate: Locate): string => {
+export const findingText = (style: Style, finding: Finding, locate: FindingLocator): string => {
   const { says, proof, mend, phrases = {} } = finding;
   const { colours } = style;
   const words = (line: string): string => inTheirWords(line, phrases);
@@ -45,7 +45,7 @@ export const findingText = (style: Style, finding: Finding, locate: Locate): str
     titleText(style, finding),
     ...[
       words(says),
-      translate`Location: ${placesText(locate(finding))}`,
+      translate`Location: ${locationsText(locate(finding))}`,
       translate`Evidence: ${words(proof.failure)}, seed ${proof.seed}: ${words(proof.evidence)} (${proof.bad} of ${proof.runs} {4|run|runs})`,
       ...(finding.covers === undefined ? [] : [translate`Faults: ${localize(listPhrase(finding.covers, FAULTS_MAX))}`]),
     ].map((line) => indented(style, line, 4)),

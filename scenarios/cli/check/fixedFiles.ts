@@ -13,7 +13,7 @@ import { quoteArgument } from '../../../sim/text/command.ts';
 import { styleFor } from '../../node/io/tables.ts';
 import { fixText, unwrittenLines } from './findingsText.ts';
 import { type DeploymentSources, changedFiles, newPlaceFile } from '../../../sim/importers/fix/withFix.ts';
-import type { Written } from '../ci/printed.ts';
+import type { WrittenFixFiles } from '../ci/printed.ts';
 
 /** The paths that `--fix` needs in order to write its results. */
 export interface FixTargets {
@@ -22,18 +22,18 @@ export interface FixTargets {
   readonly patch: string;
 }
 
-export const NOTHING_WRITTEN: Written = { copies: [], patch: null };
+export const NOTHING_WRITTEN: WrittenFixFiles = { copies: [], patch: null };
 
 const CONTEXT = 3;
 
-const copyOf = (file: string, extension = extname(file)): string =>
+const fixedCopyPath = (file: string, extension = extname(file)): string =>
   join(dirname(file), `${basename(file, extname(file))}.mended${extension}`);
 
 /** Returns the paths for `--fix`. Throws `ConfigError` if an output file already exists or cannot be written. */
 export const fixTargets = (files: readonly string[], place: string | null): FixTargets => {
   const [first = ''] = files;
-  const patch = copyOf(first, '.patch');
-  const there = [...[...files, place ?? newPlaceFile(first)].map((file) => copyOf(file)), patch].find((name) =>
+  const patch = fixedCopyPath(first, '.patch');
+  const there = [...[...files, place ?? newPlaceFile(first)].map((file) => fixedCopyPath(file)), patch].find((name) =>
     existsSync(name),
   );
   if (there !== undefined) throw new ConfigError(said`--fix: ${there} already exists; move or delete it first`);
@@ -42,7 +42,11 @@ export const fixTargets = (files: readonly string[], place: string | null): FixT
 };
 
 /** Writes the fixed copies and the patch, either all or none. Prints a warning if there is no fix to write. */
-export const writeFixed = (before: DeploymentSources, result: DeploymentCheck, targets: FixTargets): Written => {
+export const writeFixed = (
+  before: DeploymentSources,
+  result: DeploymentCheck,
+  targets: FixTargets,
+): WrittenFixFiles => {
   const { fixed, report } = result;
   const findings = result.findings.filter(({ mend }) => isUsable(mend) && !mend.isManual);
   // Warnings go to stderr, so that with `--json` stdout contains only the JSON document.
@@ -69,13 +73,14 @@ export const writeFixed = (before: DeploymentSources, result: DeploymentCheck, t
     return NOTHING_WRITTEN;
   }
   const changed = changedFiles(before, fixed.deployment, targets.place);
-  const copies = changed.map(({ file, after }) => ({ path: copyOf(file), text: after.replace(/\n$/, '') }));
+  const copies = changed.map(({ file, after }) => ({ path: fixedCopyPath(file), text: after.replace(/\n$/, '') }));
   const foreign = changed.filter((one) => !isOnDisk(one));
-  for (const { file } of foreign) warn(translate`--fix: a patch cannot change ${file}; use ${copyOf(file)} instead`);
+  for (const { file } of foreign)
+    warn(translate`--fix: a patch cannot change ${file}; use ${fixedCopyPath(file)} instead`);
   for (const { file } of changed.filter((one) => one.before === null))
     warn(translate`--fix: check reads the new ${file} only with --place, or with placement in faultline.yaml`);
   const patched = changed.filter(isOnDisk).map((one) => ({ ...one, file: realPath(one.file) }));
-  const base = baseOf(patched.map(({ file }) => file));
+  const base = patchBaseDirectory(patched.map(({ file }) => file));
   const diff = unifiedDiff(
     patched.map((one) => ({ ...one, file: pathFrom(base, one.file) })),
     CONTEXT,
@@ -106,7 +111,7 @@ const realPath = (path: string): string =>
  * Returns the directory for `git apply`, which rejects paths outside it: the current directory if it contains all the
  * files, otherwise their closest common ancestor.
  */
-const baseOf = (files: readonly string[]): string => {
+const patchBaseDirectory = (files: readonly string[]): string => {
   const hasAll = (directory: string): boolean =>
     files.map((file) => relative(directory, file)).every((path) => !isAbsolute(path) && !path.startsWith(`..${sep}`));
   let base = hasAll(realPath('.')) ? realPath('.') : dirname(files[0] ?? '');

@@ -4,14 +4,14 @@ import { NOTHING, SHOWN_VERDICTS, shownVerdict } from '../../check/rowLabels.ts'
 import type { CheckRow } from '../../check/table.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, table, toned, wrap } from '../../node/io/tables.ts';
-import type { Printed } from '../ci/printed.ts';
+import type { PrintableCheck } from '../ci/printed.ts';
 import { countsText, downtimeText, lossText, verdictText } from './faultsText.ts';
 import { fixText, unwrittenLines } from './findingsText.ts';
 
-type Fixed = NonNullable<Printed['fixed']>;
+type Fixed = NonNullable<PrintableCheck['fixed']>;
 
 /** Returns the `--fix` section of the report. It is empty if there is nothing to report, as without `--fix`. */
-export const fixedText = (style: Style, result: Printed): string => {
+export const fixedText = (style: Style, result: PrintableCheck): string => {
   const { fixed, written, requirementSearch } = result;
   const line = (text: string): string => indent(wrap(style, text, 2));
   const remaining = (requirementSearch?.remaining ?? []).map(({ phrase }) => line(localize(phrase)));
@@ -44,7 +44,7 @@ export const fixedText = (style: Style, result: Printed): string => {
  * Shows the results before and after the fixes side by side, for changed and new rows only. Fault pairs are only
  * counted, because there are many.
  */
-const changesText = (style: Style, { report: before }: Printed, { report }: Fixed): readonly string[] => {
+const changesText = (style: Style, { report: before }: PrintableCheck, { report }: Fixed): readonly string[] => {
   const words = (row: CheckRow | undefined): readonly string[] =>
     row === undefined ? [NOTHING, '', ''] : [verdictText(style.colours, row), lossText(row), downtimeText(row)];
   const oldOf = ({ cell }: CheckRow): CheckRow | undefined => before.faults.find((row) => row.cell === cell);
@@ -84,7 +84,7 @@ const changesText = (style: Style, { report: before }: Printed, { report }: Fixe
 /** Returns the lines that list which fixes were written and how to apply them. */
 const appliedText = (
   style: Style,
-  { findings, written: { patch }, requirementSearch }: Printed,
+  { findings, written: { patch }, requirementSearch }: PrintableCheck,
   { included, rollout }: Fixed,
 ): readonly string[] => {
   const others = findings.filter(({ id, mend }) => isUsable(mend) && !mend.isManual && !included.includes(id));

@@ -12,9 +12,9 @@ import { rankedRows } from '../../check/summary/harms.ts';
 import { type CheckReport, shownNameOf } from '../../check/table.ts';
 import { inTheirWords, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
-import type { Printed } from '../ci/printed.ts';
+import type { PrintableCheck } from '../ci/printed.ts';
 import { faultsText } from './faultsText.ts';
-import { severityText, placesText } from './findingsText.ts';
+import { locationsText, severityText } from './findingsText.ts';
 import { shortTable } from './shortTable.ts';
 
 const WIDTH = 100;
@@ -22,13 +22,13 @@ const WIDTH = 100;
 const LINES_MAX = 40;
 /** The maximum number of warnings shown; the rest are counted. Warnings of unmodelled parts are always shown. */
 const WARNINGS_MAX = 3;
-const PLACES_MAX = 4;
+const LOCATIONS_MAX = 4;
 
 /**
  * Returns the sections of the default report. `more` holds extra sections, such as the requirements, which do not count
  * towards `LINES_MAX`.
  */
-export const shortReport = (given: Style, result: Printed, more: readonly string[]): readonly string[] => {
+export const shortReport = (given: Style, result: PrintableCheck, more: readonly string[]): readonly string[] => {
   const style = { ...given, width: Math.min(given.width, WIDTH) };
   const { report, findings, opening, topology } = result;
   const hasApps = report.faults.some(({ app }) => app !== undefined);
@@ -63,10 +63,15 @@ export const shortReport = (given: Style, result: Printed, more: readonly string
   return [...parts, ...more, last.join('\n')];
 };
 
-const findingText = (style: Style, finding: Finding, { locate, findings }: Printed, isWhole: boolean): string => {
+const findingText = (
+  style: Style,
+  finding: Finding,
+  { locate, findings }: PrintableCheck,
+  isWhole: boolean,
+): string => {
   const { id, says, severity = 'medium', isAdvisory, mend, phrases = {} } = finding;
   const label = `${severityText(style.colours, severity)}${isAdvisory === true ? ` ${translate`(advisory)`}` : ''}`;
-  const places = placesText(locate(finding), PLACES_MAX);
+  const places = locationsText(locate(finding), LOCATIONS_MAX);
   const reason = finding.first === undefined ? decisionText(finding) : null;
   const same = inReadingOrder(findings).find((other) => mend !== null && other.mend?.change === mend.change) ?? finding;
   const own = [localize(instructionText(finding)), ...(reason === null ? [] : [localize(reason)])].join(' ');
@@ -120,7 +125,7 @@ const warningLines = (style: Style, { warnings, outcome: { scope }, phrases = {}
   ].map((line) => wrap(style, `! ${line}`, 2));
 };
 
-const nextLines = (style: Style, { report, findings, again }: Printed): readonly string[] => {
+const nextLines = (style: Style, { report, findings, again }: PrintableCheck): readonly string[] => {
   const first =
     findings.find(({ first: own, mend }) => own !== undefined && isUsable(mend)) ??
     findings.find(({ mend }) => isUsable(mend));

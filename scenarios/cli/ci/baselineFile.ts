@@ -70,7 +70,7 @@ const fingerprintOf = (topology: Topology, ignored: readonly string[] = []): str
  * Whether the baseline's fingerprint differs only because this release models more of the same deployment. The baseline
  * may list the newly modelled parts as omissions.
  */
-const isRemodelled = ({ inputs, outcome }: Document, topology: Topology): boolean => {
+const isRemodelled = ({ inputs, outcome }: BaselineDocument, topology: Topology): boolean => {
   if (inputs === undefined || !isOfEarlierRules(inputs) || inputs.fingerprint === fingerprintOf(topology)) return false;
   const { omissions } = outcome.scope;
   const earlier = omissions.length === 0 ? without(topology, 'omissions') : { ...topology, omissions };
@@ -174,7 +174,7 @@ const documentOf = (isOlder: boolean): Field => {
   );
 };
 
-type Document = CheckReport &
+type BaselineDocument = CheckReport &
   Partial<Pick<Baseline, 'required' | 'inputs'>> & { readonly findings: readonly Finding[] };
 
 /** Reads the baseline file for `topology`, the deployment being checked. Throws `ConfigError` or `ScenarioError`. */
@@ -199,14 +199,14 @@ export const parseBaseline = (file: string, json: string, topology: Topology): B
   if (!hasField(value, 'faults') || !hasField(value, 'findings'))
     throw new ConfigError(said`baseline: ${file} is not a report of check --json`);
   const isOlder = !hasField(value, 'outcome');
-  const document = readingFile(file, () => readAs<Document>(documentOf(isOlder), value, ''));
+  const document = readingFile(file, () => readAs<BaselineDocument>(documentOf(isOlder), value, ''));
   const report = withOutcomes(document, topology, []);
   const rules = [...FIRST_RULES, ...(hasField(value, 'gist') ? SECOND_RULES : [])].filter(
     (id) => !report.outcome.coverage.unfinishedFindings.includes(id),
   );
   return {
     file,
-    report: { ...report, faults: report.faults.map(withOwnReasons) },
+    report: { ...report, faults: report.faults.map(withoutStoredMessages) },
     isOlder,
     isRemodelled: !isOlder && isRemodelled(document, topology),
     findings: document.findings.filter(({ afterMends }) => afterMends !== true).map(({ id }) => id),
@@ -219,7 +219,7 @@ export const parseBaseline = (file: string, json: string, topology: Topology): B
 };
 
 /** Drops the messages stored in a row's outcome, which are not validated. Unmeasured values get a fixed reason. */
-const withOwnReasons = (row: CheckRow): CheckRow => {
+const withoutStoredMessages = (row: CheckRow): CheckRow => {
   const { data, downtime } = row.outcome;
   const unknown = notMeasured(phrase('unmeasured.older'));
   return {

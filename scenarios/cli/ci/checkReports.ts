@@ -6,12 +6,12 @@ import { phrase, renderMessage } from '../../../sim/text/phrase.ts';
 import { describeMeasurement, downtimePhrase, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { escapeControls } from '../../node/io/language.ts';
 import { type Outputs, checkOutput } from '../../node/io/outputs.ts';
-import type { Printed } from './printed.ts';
+import type { PrintableCheck } from './printed.ts';
 import type { CheckOptions } from '../options/checkOptions.ts';
 import { annotation, failWith, junitBuilder, withOutput } from '../output/ciReports.ts';
 import { packageVersion } from '../output/packageVersion.ts';
-import { type Diagnostic, type Sources, diagnosticsOf } from './diagnostics.ts';
-import type { Gate } from './gate.ts';
+import { type Diagnostic, type DiagnosticSources, diagnosticsOf } from './diagnostics.ts';
+import type { GateDecision } from './gate.ts';
 import { markdownText } from './markdownText.ts';
 import { sarifText } from './sarifText.ts';
 import { STDIN_NAME } from './standardInput.ts';
@@ -31,9 +31,9 @@ export const checkReportPaths = (options: CheckOptions, inputs: readonly string[
 
 /** Writes the files that `options` ask for, and returns the annotations to print. */
 export const writeReports = (
-  printed: Printed,
-  gate: Gate,
-  sources: Sources,
+  printed: PrintableCheck,
+  gate: GateDecision,
+  sources: DiagnosticSources,
   { junit, sarif, markdown, github }: CheckOptions,
   outputs: Outputs,
 ): readonly string[] => {
@@ -64,8 +64,8 @@ export const annotationsOf = (diagnostics: readonly Diagnostic[]): readonly stri
  * findings and faults that were not run are skipped. A case fails only if it fails the check.
  */
 export const checkJunitText = (
-  { report: { topology, outcome, faults, leftOut = [], unserved }, required, show }: Printed,
-  { comparison, failsRequirements, failingFaults, missing }: Gate,
+  { report: { topology, outcome, faults, leftOut = [], unserved }, required, show }: PrintableCheck,
+  { comparison, failsRequirements, failingFaults, missing }: GateDecision,
   diagnostics: readonly Diagnostic[],
 ): string => {
   const builder = junitBuilder();

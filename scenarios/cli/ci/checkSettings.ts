@@ -14,8 +14,8 @@ import type { CheckFlags } from '../options/checkOptions.ts';
 import { deploymentFiles } from '../options/deploymentFlags.ts';
 import { sizeChoiceOf } from '../options/sizeFlags.ts';
 import type { SizeChoice } from '../../../sim/importers/deployment/applySize.ts';
-import { type ConfigFile, configHere, pathIn, readConfig } from './configFile.ts';
-import { type DeploymentPaths, findDeployment, pathWords, unreadOverride } from './findDeployment.ts';
+import { type ConfigFile, findConfigFile, pathIn, readConfig } from './configFile.ts';
+import { type DeploymentPaths, findDeployment, pathArguments, unreadOverride } from './findDeployment.ts';
 import { STDIN_ARGUMENT, STDIN_NAME, readStandardInput } from './standardInput.ts';
 import type { LoadOptions } from '../../check/checkDeployment.ts';
 
@@ -31,7 +31,7 @@ export interface CheckSettings {
 
 /** Merges the command line with `faultline.yaml` and finds the deployment. Throws `ConfigError` or `ScenarioError`. */
 export const checkSettings = (named: readonly string[], given: CheckFlags): CheckSettings => {
-  const file = given.config === false ? null : (given.config ?? configHere());
+  const file = given.config === false ? null : (given.config ?? findConfigFile());
   const config = file === null ? null : readConfig(file);
   const typed = { files: named, overrides: given.file ?? [] };
   const paths = withFoldersSearched(named.length + typed.overrides.length > 0 ? typed : pathsOf(config));
@@ -39,11 +39,11 @@ export const checkSettings = (named: readonly string[], given: CheckFlags): Chec
   const env = [...Object.entries(config?.values.env ?? {}).map((pair) => pair.join('=')), ...(given.env ?? [])];
   if (flags.fix === true && [...paths.files, ...paths.overrides].includes(STDIN_ARGUMENT))
     throw new ConfigError(said`--fix: cannot change standard input; check the files that it was made from`);
-  const words = pathWords(paths);
+  const words = pathArguments(paths);
   const chosen =
     file !== null
       ? translate`checking ${words} with the settings in ${file}`
-      : words === pathWords(typed)
+      : words === pathArguments(typed)
         ? null
         : translate`checking ${words}`;
   const unread = unreadOverride(paths);
@@ -62,7 +62,7 @@ export const withFoldersSearched = ({ files, overrides }: DeploymentPaths): Depl
   const early = found.slice(0, -1).find((one) => one.overrides.length > 0);
   // Overrides apply to the last project only.
   if (early !== undefined)
-    throw new ConfigError(said`${pathWords(early)}: a folder with an override file must be the last argument`);
+    throw new ConfigError(said`${pathArguments(early)}: a folder with an override file must be the last argument`);
   return {
     files: found.flatMap((one) => one.files),
     overrides: [...found.flatMap((one) => one.overrides), ...overrides],
@@ -73,7 +73,7 @@ export const withFoldersSearched = ({ files, overrides }: DeploymentPaths): Depl
 const isFolder = (path: string): boolean => path !== STDIN_ARGUMENT && existsSync(path) && statSync(path).isDirectory();
 
 /** Resolves a path given in the configuration file. Throws `ConfigError` if the path does not exist. */
-const existing = (config: ConfigFile, key: string, path: string): string => {
+const existingPath = (config: ConfigFile, key: string, path: string): string => {
   const found = pathIn(config, path);
   if (existsSync(found)) return found;
   throw new ConfigError(said`${config.file}:${config.lineOf(key)}: ${key}: ${found}: no such file or directory`);
@@ -83,7 +83,7 @@ const pathsOf = (config: ConfigFile | null): DeploymentPaths => {
   if (config === null) return { files: ['.'], overrides: [] };
   const listed = (key: 'files' | 'overrides'): readonly string[] | undefined =>
     config.values[key]?.map((path, index) =>
-      path === STDIN_ARGUMENT ? path : existing(config, `${key}[${index}]`, path),
+      path === STDIN_ARGUMENT ? path : existingPath(config, `${key}[${index}]`, path),
     );
   return { files: listed('files') ?? [dirname(config.file)], overrides: listed('overrides') ?? [] };
 };
@@ -92,8 +92,10 @@ const flagsOf = (config: ConfigFile, given: CheckFlags): CheckFlags => {
   const { profiles, chart, as, placement, spread, require, failOn, accept, baseline, seeds, pairs, within, budget } =
     config.values;
   const place =
-    typeof placement === 'string' && given.place === undefined ? existing(config, 'placement', placement) : undefined;
-  const info = given.info ?? config.values.info?.map((path, index) => existing(config, `info[${index}]`, path));
+    typeof placement === 'string' && given.place === undefined
+      ? existingPath(config, 'placement', placement)
+      : undefined;
+  const info = given.info ?? config.values.info?.map((path, index) => existingPath(config, `info[${index}]`, path));
   const { slowDns, dnsTtl, cache, supervised } = config.values;
   // Ignore `progress` without `--app`, so that the same file also works for a check with no application.
   const progress = given.app === undefined ? undefined : [config.values.progress ?? []].flat();
@@ -144,7 +146,7 @@ export const sizeIn = ({ config, flags }: CheckSettings): SizeChoice => {
 };
 
 /** Returns the `--config` or `--no-config` argument that gives another command the same configuration. */
-export const configWords = ({ config, flags }: CheckSettings): readonly string[] => {
+export const configArguments = ({ config, flags }: CheckSettings): readonly string[] => {
   if (config !== null) return [`--config ${quoteArgument(config.file)}`];
   return flags.config === false ? ['--no-config'] : [];
 };

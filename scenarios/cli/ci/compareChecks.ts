@@ -14,13 +14,13 @@ import type { Finding } from '../../check/findings/finding.ts';
 import { type Requirements, judgeRequirements, parseRequirements } from '../../check/requirements.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import type { Baseline } from './baselineFile.ts';
-import type { Change, CheckInputs, Comparison, Gap } from '../documents/baselineDocument.ts';
+import type { BaselineChange, BaselineComparison, CheckInputs, ComparisonGap } from '../documents/baselineDocument.ts';
 import { type EarlierRows, TOLERANCE, faultKindOf, rowChanges, worstRows } from '../../check/rowChanges.ts';
 import { isOfEarlierRules, violatesOnlyUnknown } from './knownChecks.ts';
 import { byHarm } from '../../check/summary/harms.ts';
 
 /** The current check, which is compared with the baseline. */
-export interface Present extends Pick<DeploymentCheck, 'report' | 'required'> {
+export interface CurrentCheck extends Pick<DeploymentCheck, 'report' | 'required'> {
   /** The findings in the user's files. */
   readonly findings: readonly Finding[];
   /** The ids of the accepted findings. */
@@ -29,15 +29,19 @@ export interface Present extends Pick<DeploymentCheck, 'report' | 'required'> {
   readonly inputs: CheckInputs;
 }
 
-type Part = Pick<Comparison, 'regressions' | 'improvements' | 'gaps'>;
+type PartialComparison = Pick<BaselineComparison, 'regressions' | 'improvements' | 'gaps'>;
 
-const change = (kind: Change['kind'], subject: string, says: Said): Change => ({ kind, subject, ...statement(says) });
+const change = (kind: BaselineChange['kind'], subject: string, says: Said): BaselineChange => ({
+  kind,
+  subject,
+  ...statement(says),
+});
 
-const gap = (kind: Gap['kind'], names: readonly string[], why: Said): readonly Gap[] =>
+const gap = (kind: ComparisonGap['kind'], names: readonly string[], why: Said): readonly ComparisonGap[] =>
   names.length === 0 ? [] : [{ kind, names, ...statement(said`${why}: ${listPhrase(names)}`) }];
 
 /** Compares the present check with the baseline. */
-export const compareChecks = (baseline: Baseline, present: Present): Comparison => {
+export const compareChecks = (baseline: Baseline, present: CurrentCheck): BaselineComparison => {
   const cells = present.report.faults
     .filter((row) => violatesOnlyUnknown(row, baseline.inputs.known))
     .map(({ cell }) => cell);
@@ -53,7 +57,7 @@ export const compareChecks = (baseline: Baseline, present: Present): Comparison 
   return { ...comparison, gaps: [...comparison.gaps, ...gap('invariants', cells, why)] };
 };
 
-const compareKnown = (baseline: Baseline, present: Present): Comparison => {
+const compareKnown = (baseline: Baseline, present: CurrentCheck): BaselineComparison => {
   const header = { file: baseline.file, tolerance: TOLERANCE };
   const [wasServed, isServed] = [baseline.report.unserved === undefined, present.report.unserved === undefined];
   if (!wasServed || !isServed) {
@@ -87,7 +91,7 @@ const compareKnown = (baseline: Baseline, present: Present): Comparison => {
 };
 
 /** Whether the same deployment was run with other seeds, or with faults of another length. */
-const isResampled = ({ inputs, report }: Baseline, present: Present): boolean => {
+const isResampled = ({ inputs, report }: Baseline, present: CurrentCheck): boolean => {
   const runs = new Map(report.faults.map((row) => [row.cell, row.runs]));
   return (
     inputs.fingerprint !== null &&
@@ -99,24 +103,28 @@ const isResampled = ({ inputs, report }: Baseline, present: Present): boolean =>
 };
 
 /** Returns why a report skipped a fault, or null if the report would include the fault if its deployment had it. */
-const skipOf = ({ outcome, seeds }: CheckReport, { cell, kinds }: CheckRow): 'notRun' | 'notSelected' | null => {
+const skipReasonOf = ({ outcome, seeds }: CheckReport, { cell, kinds }: CheckRow): 'notRun' | 'notSelected' | null => {
   if (outcome.coverage.notRun.includes(cell)) return 'notRun';
   return !cell.includes(outcome.coverage.only ?? '') || (kinds.length > 1 && seeds.pairs === 0) ? 'notSelected' : null;
 };
 
-const compareFaults = ({ report: then, isOlder }: Baseline, now: CheckReport): Part & { readonly compared: number } => {
+const compareFaults = (
+  { report: then, isOlder }: Baseline,
+  now: CheckReport,
+): PartialComparison & { readonly compared: number } => {
   const earlier = new Map(then.faults.map((row) => [row.cell, row]));
   const present = new Set(now.faults.map(({ cell }) => cell));
   const missing = then.faults.filter(({ cell }) => !present.has(cell));
-  const missingFor = (skip: ReturnType<typeof skipOf>): readonly CheckRow[] =>
-    missing.filter((row) => skipOf(now, row) === skip);
+  const missingFor = (skip: ReturnType<typeof skipReasonOf>): readonly CheckRow[] =>
+    missing.filter((row) => skipReasonOf(now, row) === skip);
   const removedKinds = new Set(missingFor(null).map(faultKindOf));
   const worstOfKind = new Map(groupBy(then.faults, faultKindOf).map((same) => [faultKindOf(same[0]), worstRows(same)]));
   const counterpartOf = (row: CheckRow): EarlierRows | null => {
     const same = earlier.get(row.cell);
     if (same !== undefined) return worstRows([same]);
     // An older report may lack a fault that its deployment had, so only a fault that replaces another counts as new.
-    const isNew = skipOf(then, row) === null && (!isOlder || (removedKinds.has(faultKindOf(row)) && !row.isSharedHost));
+    const isNew =
+      skipReasonOf(then, row) === null && (!isOlder || (removedKinds.has(faultKindOf(row)) && !row.isSharedHost));
     return isNew ? (worstOfKind.get(faultKindOf(row)) ?? null) : null;
   };
   const rows = now.faults.toSorted(byHarm).map((row) => ({ row, counterpart: counterpartOf(row) }));
@@ -128,7 +136,7 @@ const compareFaults = ({ report: then, isOlder }: Baseline, now: CheckReport): P
       .filter(({ direction }) => !isNew || direction !== 'better')
       .map((one) => ({ ...one, cell: row.cell }));
   });
-  const going = (direction: 'worse' | 'better'): readonly Change[] =>
+  const going = (direction: 'worse' | 'better'): readonly BaselineChange[] =>
     changes.flatMap((one) => (one.direction === direction ? [change(one.kind, one.cell, one.says)] : []));
   const namesOf = (some: readonly CheckRow[]): readonly string[] => some.map(({ cell }) => cell);
   const added = rows.filter(({ row, counterpart }) => counterpart !== null && !earlier.has(row.cell));
@@ -159,7 +167,7 @@ const compareFaults = ({ report: then, isOlder }: Baseline, now: CheckReport): P
   };
 };
 
-const lengthGap = (then: CheckReport, now: CheckReport): Gap => ({
+const lengthGap = (then: CheckReport, now: CheckReport): ComparisonGap => ({
   kind: 'sampling',
   names: [],
   ...statement(said`Faults last ${duration(now.withinMs)} now, and lasted ${duration(then.withinMs)} in the baseline`),
@@ -171,7 +179,7 @@ const sizeText = (size: Scope['size']): Said =>
     : said`${amountText(size.data)} in ${size.keys} keys at ${rateText(size.writeRate)}`;
 
 /** Reports a difference in dataset size or speeds, which can change results even for an unchanged deployment. */
-const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly Gap[] => {
+const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly ComparisonGap[] => {
   if (then?.data !== now?.data || then?.keys !== now?.keys || then?.writeRate !== now?.writeRate) {
     const why = said`The declared size differs, which can change results: ${sizeText(now)} now, and ${sizeText(then)} in the baseline`;
     return [{ kind: 'size', names: [], ...statement(why) }];
@@ -181,7 +189,11 @@ const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly Gap[] => {
 };
 
 /** Whether the faults that a finding covers were just as harmful in the baseline, so that only the finding is new. */
-const isOldHarm = ({ covers = [] }: Finding, { report, inputs }: Baseline, { regressions }: Part): boolean => {
+const isOldHarm = (
+  { covers = [] }: Finding,
+  { report, inputs }: Baseline,
+  { regressions }: PartialComparison,
+): boolean => {
   // With `--only`, the covered faults may be missing from both reports.
   const mayOverlook = isOfEarlierRules(inputs);
   return (
@@ -190,7 +202,11 @@ const isOldHarm = ({ covers = [] }: Finding, { report, inputs }: Baseline, { reg
   );
 };
 
-const compareFindings = (baseline: Baseline, { findings, accepted, inputs }: Present, faults: Part): Part => {
+const compareFindings = (
+  baseline: Baseline,
+  { findings, accepted, inputs }: CurrentCheck,
+  faults: PartialComparison,
+): PartialComparison => {
   const ids = findings.map(({ id }) => id);
   const counted = findings.filter(({ isAdvisory }) => isAdvisory !== true).map(({ id }) => id);
   const added = counted.filter((id) => !baseline.findings.includes(id) && !accepted.includes(id));
@@ -233,7 +249,7 @@ const breaks = (report: CheckReport, part: string, { survives }: Requirements): 
 };
 
 /** Evaluates each current requirement on both reports, since the baseline may have had other requirements or none. */
-const compareRequirements = (baseline: Baseline, { report, required, require }: Present): Part => {
+const compareRequirements = (baseline: Baseline, { report, required, require }: CurrentCheck): PartialComparison => {
   if (require === null || required === null) return { regressions: [], improvements: [], gaps: [] };
   const all = parseRequirements(require);
   const wasMet = baseline.required?.ok === true && baseline.required.line.startsWith(`met: ${require} (`);
@@ -245,7 +261,7 @@ const compareRequirements = (baseline: Baseline, { report, required, require }: 
   const omitted = required.reasons
     .flatMap(({ phrase: { code, values } }) => (code === 'require.omitted' ? [values['name'] as string] : []))
     .filter((name) => wasMet || !(baseline.isOlder || known.includes(name)));
-  const isComplete = baseline.report.faults.every((row) => skipOf(report, row) === null);
+  const isComplete = baseline.report.faults.every((row) => skipReasonOf(report, row) === null);
   return {
     regressions: [
       ...parts

@@ -23,7 +23,7 @@ export interface ConfigFile {
 }
 
 /** The configuration file in the current folder, or `null`. Throws `ConfigError` if there are two. */
-export const configHere = (): string | null => {
+export const findConfigFile = (): string | null => {
   const [first = null, second] = CONFIG_NAMES.filter((name) => existsSync(name));
   if (first !== null && second !== undefined)
     throw new ConfigError(said`both ${first} and ${second} exist; delete one, or choose one with --config`);
@@ -42,7 +42,7 @@ export const readConfig = (file: string, text: string = readTextFile(file)): Con
     const outer = key.replace(/(?:^|[.[])[^.[]*$/, '');
     return lines.get(key) ?? (key === '' ? tree.line : lineOf(outer));
   };
-  const problems = new PlacedProblems((key) => `${file}:${lineOf(key)}: ${key === '' ? 'file' : key}`);
+  const problems = new LocatedProblems((key) => `${file}:${lineOf(key)}: ${key === '' ? 'file' : key}`);
   checkVariables(tree, problems);
   const values = readField(CONFIG, plain(tree), '', { problems, isSaved: false }) as Config;
   problems.throwAll();
@@ -50,7 +50,7 @@ export const readConfig = (file: string, text: string = readTextFile(file)): Con
   return { file, values, lineOf, placementText: placement?.kind === 'map' ? onSameLines(placement) : null };
 };
 
-class PlacedProblems extends Problems {
+class LocatedProblems extends Problems {
   private readonly placeOf: (key: string) => string;
 
   constructor(placeOf: (key: string) => string) {

@@ -5,9 +5,9 @@
 import { renderMessage } from '../../../sim/text/phrase.ts';
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
 import { pathFrom } from '../../node/io/files.ts';
-import type { Printed } from './printed.ts';
+import type { PrintableCheck } from './printed.ts';
 import type { ConfigFile } from './configFile.ts';
-import type { Gate, JudgedFinding } from './gate.ts';
+import type { GateDecision, JudgedFinding } from './gate.ts';
 import type { Location, Locator } from './locations.ts';
 import { STDIN_NAME } from './standardInput.ts';
 import { fixWords } from '../../check/findings/fixWords.ts';
@@ -39,7 +39,7 @@ export const OTHER_RULES = {
 } as const;
 
 /** The context needed to map the problems of a check to files and lines. */
-export interface Sources {
+export interface DiagnosticSources {
   readonly locator: Locator;
   readonly config: ConfigFile | null;
   /** The root of the repository. */
@@ -47,13 +47,13 @@ export interface Sources {
 }
 
 /** A message of a finding, in English. */
-export const findingWords = ({ phrases = {} }: Finding, line: string): string =>
+export const findingTextInEnglish = ({ phrases = {} }: Finding, line: string): string =>
   renderMessage((Object.hasOwn(phrases, line) ? phrases[line] : undefined) ?? line);
 
 /** Returns the lines that describe a finding's evidence, its fix and the steps to apply the fix. */
 export const findingDetails = (finding: Finding): readonly string[] => {
   const { proof } = finding;
-  const words = (line: string): string => findingWords(finding, line);
+  const words = (line: string): string => findingTextInEnglish(finding, line);
   const { paragraphs, steps } = fixWords(finding);
   return [
     `Evidence: ${words(proof.failure)}, seed ${proof.seed}: ${words(proof.evidence)}`,
@@ -64,9 +64,9 @@ export const findingDetails = (finding: Finding): readonly string[] => {
 
 /** Returns all problems of a check, starting with those that make it fail. */
 export const diagnosticsOf = (
-  printed: Printed,
-  gate: Gate,
-  { locator, config, root }: Sources,
+  printed: PrintableCheck,
+  gate: GateDecision,
+  { locator, config, root }: DiagnosticSources,
 ): readonly Diagnostic[] => {
   const { report, required, topology, show } = printed;
   const inRepository = ({ file, line }: Location): Location => ({
@@ -93,7 +93,7 @@ export const diagnosticsOf = (
     const { finding, severity, fails } = judged;
     const places = finding.where.map((origin) => inRepository(locator.locate(origin, finding.id)));
     const [first = start, ...others] = new Map(places.map((place) => [`${place.line} ${place.file}`, place])).values();
-    const message = [findingWords(finding, finding.says), ...findingDetails(finding)].join('\n');
+    const message = [findingTextInEnglish(finding, finding.says), ...findingDetails(finding)].join('\n');
     return { rule: finding.id, subject: '', severity, message, locations: [first, ...others], fails, judged };
   };
   const ofRequirements = (): readonly Diagnostic[] => {

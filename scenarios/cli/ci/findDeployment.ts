@@ -49,7 +49,7 @@ const CONF_LINE = /^\s*(?:replicaof|slaveof|sentinel monitor|appendonly|cluster-
 const LISTED_MAX = 6;
 
 /** Formats the deployment's paths as quoted command-line arguments. */
-export const pathWords = ({ files, overrides }: DeploymentPaths): string =>
+export const pathArguments = ({ files, overrides }: DeploymentPaths): string =>
   [...files.map(quoteArgument), ...overrides.map((path) => `-f ${quoteArgument(path)}`)].join(' ');
 
 /**
@@ -87,7 +87,7 @@ export const findDeployment = (folder: string): DeploymentPaths => {
       said`no deployment found in ${where}; specify its files or its folder: a Compose file, Helm values, Kubernetes manifests, redis.conf or sentinel.conf`,
     );
   if (found.length === 1) return below.length === 0 ? first : { ...first, below };
-  const listed = [...found.slice(0, LISTED_MAX).map(pathWords), ...(found.length > LISTED_MAX ? ['…'] : [])];
+  const listed = [...found.slice(0, LISTED_MAX).map(pathArguments), ...(found.length > LISTED_MAX ? ['…'] : [])];
   throw new ConfigError(
     said`${found.length} deployments found in ${where} (${listed.join('; ')}); specify one as an argument, or under 'files' in faultline.yaml`,
   );

@@ -12,7 +12,7 @@ import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkD
 import { type Finding, type FindingSeverity, urgencyOf } from '../../check/findings/finding.ts';
 import { FINDING_RULES, isAdvisory } from '../../check/findings/findingRules.ts';
 import { type Baseline, inputsOf } from './baselineFile.ts';
-import type { CheckInputs, Comparison } from '../documents/baselineDocument.ts';
+import type { BaselineComparison, CheckInputs } from '../documents/baselineDocument.ts';
 import { compareChecks } from './compareChecks.ts';
 import type { Acceptance } from './configFields.ts';
 import type { GateResults } from '../documents/jsonDocuments.ts';
@@ -41,12 +41,12 @@ export interface UnusedAcceptance extends Statement {
 }
 
 /** The pass or fail decision for a check, with its reasons. */
-export interface Gate {
+export interface GateDecision {
   readonly ok: boolean;
   readonly failOn: FindingSeverity | null;
   /** The evaluated findings, most severe first. */
   readonly findings: readonly JudgedFinding[];
-  readonly comparison: Comparison | null;
+  readonly comparison: BaselineComparison | null;
   /** Whether unmet requirements fail the check. */
   readonly failsRequirements: boolean;
   /** Whether the requirements are unmet, but are tolerated because the baseline did not meet them either. */
@@ -67,7 +67,7 @@ const reaches = (severity: FindingSeverity, failOn: FindingSeverity | null): boo
   failOn !== null && urgencyOf(severity) <= urgencyOf(failOn);
 
 /** Decides whether a finished check passes. `asked` holds the options that the check ran with. */
-export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOptions, rules: GateRules): Gate => {
+export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOptions, rules: GateRules): GateDecision => {
   const { report, required } = result;
   const { failOn, acceptances, baseline } = rules;
   const inputs = inputsOf(result, asked);
@@ -94,7 +94,7 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
   const isUnmet = required?.ok === false;
   const failsRequirements = isUnmet && (comparison === null || regressed('requirement').length > 0);
   const violating = report.faults
-    .filter(({ problems, cell }) => problems.length > 0 && !isExcused(cell, comparison))
+    .filter(({ problems, cell }) => problems.length > 0 && !wasViolatedInBaseline(cell, comparison))
     .map(({ cell }) => cell);
   const missing = report.unserved === undefined ? missingEvidence(result, asked, rules, comparison) : [];
   const failing = findings.filter(({ fails }) => fails).map(({ finding }) => finding.id);
@@ -129,7 +129,7 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
 };
 
 /** Whether this fault case already violated an invariant in the baseline. */
-const isExcused = (cell: string, comparison: Comparison | null): boolean =>
+const wasViolatedInBaseline = (cell: string, comparison: BaselineComparison | null): boolean =>
   comparison !== null &&
   !comparison.regressions.some(({ kind, subject }) => kind === 'invariant' && subject === cell) &&
   !comparison.gaps.some(({ kind, names }) => kind !== 'added' && kind !== 'invariants' && names.includes(cell));
@@ -138,7 +138,7 @@ const missingEvidence = (
   { topology, report, findings, required }: DeploymentCheck,
   asked: CheckDeploymentOptions,
   { failOn, acceptances, baseline }: GateRules,
-  comparison: Comparison | null,
+  comparison: BaselineComparison | null,
 ): readonly Said[] => {
   const { notRun, unfinishedFindings } = report.outcome.coverage;
   const settled = [...[...acceptances, ...findings].map(({ id }) => id), ...(baseline?.findings ?? [])];
@@ -172,7 +172,7 @@ const missingEvidence = (
 };
 
 /** The fields that the decision adds to the JSON report, or replaces in it. */
-export const gateJson = ({ findings }: DeploymentCheck, gate: Gate): GateResults => ({
+export const gateJson = ({ findings }: DeploymentCheck, gate: GateDecision): GateResults => ({
   findings: findings.map((finding) => {
     const reason = gate.findings.find((one) => one.finding === finding)?.accepted ?? null;
     // `afterMends` is kept for compatibility. Problems that appear only after a fix are listed in `mend.folded`.

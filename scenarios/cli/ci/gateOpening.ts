@@ -3,18 +3,22 @@ import { type Said, said } from '../../../engine/core/said.ts';
 import { joinMessages } from '../../../sim/text/phrase.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type OpeningFacts, type OpeningLine, openingOf } from '../../check/summary/opening.ts';
-import type { Gate } from './gate.ts';
+import type { GateDecision } from './gate.ts';
 
 /** Returns the report's opening lines. `require` is the text of the requirements as the user gave it. */
-export const gateOpening = (result: DeploymentCheck, gate: Gate, require: string | undefined): readonly OpeningLine[] =>
+export const gateOpening = (
+  result: DeploymentCheck,
+  gate: GateDecision,
+  require: string | undefined,
+): readonly OpeningLine[] =>
   openingOf({
     ...result,
     decision: decisionOf(gate, require),
     wasSearched: gate.inputs.rules.length > 0,
-    otherwise: otherwiseOf(result),
+    otherwise: fallbackAdviceOf(result),
   });
 
-const decisionOf = (gate: Gate, require: string | undefined): OpeningFacts['decision'] => {
+const decisionOf = (gate: GateDecision, require: string | undefined): OpeningFacts['decision'] => {
   const { ok, reasons, comparison, failOn, isUnmetAsBefore } = gate;
   if (!ok) return { ok, why: joinMessages(reasons.map(({ phrase }) => phrase)) };
   const passed = [
@@ -27,7 +31,7 @@ const decisionOf = (gate: Gate, require: string | undefined): OpeningFacts['deci
   return passed.length === 0 ? undefined : { ok, why: joinMessages(passed) };
 };
 
-const otherwiseOf = ({ required, requirementSearch, fixed }: DeploymentCheck): Said | undefined => {
+const fallbackAdviceOf = ({ required, requirementSearch, fixed }: DeploymentCheck): Said | undefined => {
   if (fixed !== null) return said`see the fixes below`;
   if ((required?.broken.length ?? 0) === 0) return undefined;
   return requirementSearch === undefined

@@ -6,8 +6,8 @@ import { joinMessages } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
-import type { Comparison } from '../documents/baselineDocument.ts';
-import type { Gate } from './gate.ts';
+import type { BaselineComparison } from '../documents/baselineDocument.ts';
+import type { GateDecision } from './gate.ts';
 
 const CHANGES_MAX = 12;
 
@@ -15,11 +15,11 @@ const CHANGES_MAX = 12;
 export const UNMET_AS_BEFORE: Said = said`The deployment of the baseline does not meet these requirements either`;
 
 /** Describes how many faults were compared with the baseline, and with what tolerance. */
-export const comparedSentence = ({ file, compared, tolerance }: Comparison): Said =>
+export const comparedSentence = ({ file, compared, tolerance }: BaselineComparison): Said =>
   said`${compared} {0|fault|faults} compared with ${file}; tolerance: ${duration(tolerance.downtimeMs)} of downtime or ${duration(tolerance.lossMs)} of lost writes, plus ${tolerance.share * PER_CENT} %`;
 
 /** Returns the sentence that states whether the check passed, and why. */
-const verdictSentence = ({ ok, reasons, comparison, failOn }: Gate): Said => {
+const verdictSentence = ({ ok, reasons, comparison, failOn }: GateDecision): Said => {
   if (!ok) return said`Failed: ${joinMessages(reasons.map(({ phrase }) => phrase))}`;
   if (comparison !== null)
     return comparison.gaps.length === 0
@@ -31,7 +31,7 @@ const verdictSentence = ({ ok, reasons, comparison, failOn }: Gate): Said => {
 /**
  * Formats the pass or fail decision. Returns '' if only the requirements decide, as the report already ends with them.
  */
-export const gateText = (style: Style, gate: Gate): string => {
+export const gateText = (style: Style, gate: GateDecision): string => {
   const { comparison, failOn, findings, unused } = gate;
   // Prevent GitHub workflow commands: wrapping can move `::` to the start of a line, and `##[` works anywhere.
   const line = (text: string): string =>

@@ -12,8 +12,8 @@ import { pathFrom, readTextFile, shownPath } from '../../node/io/files.ts';
 import { escapeControls, translate } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory, writeTextFiles } from '../../node/io/outputs.ts';
 import { withFoldersSearched } from './checkSettings.ts';
-import { CONFIG_NAMES, configHere } from './configFile.ts';
-import { pathWords } from './findDeployment.ts';
+import { CONFIG_NAMES, findConfigFile } from './configFile.ts';
+import { pathArguments } from './findDeployment.ts';
 import { configText, workflowText } from './initTexts.ts';
 import { type InstallSource, installSource } from './installSource.ts';
 import { foldersAbove, repositoryRoot } from './repository.ts';
@@ -43,14 +43,14 @@ export const initCommand = (named: readonly string[], { file = [], workflow, for
   const source = workflow === false ? null : installSource(inRepository);
   const workflowPath = shownPath(join(root, WORKFLOW));
   const written = [
-    { path: configHere() ?? CONFIG_NAMES[0], text: configText(paths, schemaPath()) },
+    { path: findConfigFile() ?? CONFIG_NAMES[0], text: configText(paths, schemaPath()) },
     ...(workflow === false ? [] : [{ path: workflowPath, text: workflowText(pathFrom(root, '.'), source) }]),
   ];
   writeAll(written, force === true);
   const lines = [
     ...written.map(({ path }) => translate`Created ${path}`),
     '',
-    translate`To check ${pathWords(paths)}:`,
+    translate`To check ${pathArguments(paths)}:`,
     `  ${FAULTLINE} check`,
     ...(workflow === false ? [] : ['', ...sourceLines(source, workflowPath)]),
   ];

@@ -1,7 +1,7 @@
 /** The files that `faultline init` writes. */
 import { FAULTLINE } from '../../../sim/text/command.ts';
 import type { DeploymentPaths } from './findDeployment.ts';
-import { type InstallSource, LOCKED } from './installSource.ts';
+import { type InstallSource, LOCK_FILE_KEY } from './installSource.ts';
 
 /**
  * Formats a path as a YAML scalar. Quotes it unless it is clearly a file name, so it is not read as a number or
@@ -55,7 +55,7 @@ const installStep = (source: InstallSource | null): string => {
           npm_config_allow_remote: root`;
   if (source !== null && source.npmFolder !== null)
     return `run: |
-          source=$(node -p "require('./package-lock.json').packages['${LOCKED}'].resolved")
+          source=$(node -p "require('./package-lock.json').packages['${LOCK_FILE_KEY}'].resolved")
           ${install} "$source"${workingIn(source.npmFolder)}
         env:${allowed}`;
   const isUsable = source !== null && source.kind !== 'local' && source.kind !== 'registry';

@@ -27,7 +27,7 @@ export interface InstallSource {
 }
 
 /** The key of Faultline under `packages` in `package-lock.json`. */
-export const LOCKED = 'node_modules/faultline';
+export const LOCK_FILE_KEY = 'node_modules/faultline';
 
 const textIn = (file: string, ...path: readonly string[]): string | undefined => {
   const json = existsSync(file) ? parseJson(readTextFile(file), file) : null;
@@ -42,14 +42,14 @@ const textIn = (file: string, ...path: readonly string[]): string | undefined =>
 export const installSource = (folders: readonly string[]): InstallSource | null => {
   const root = folders.at(-1) ?? '.';
   for (const folder of folders) {
-    const resolved = textIn(join(folder, 'package-lock.json'), 'packages', LOCKED, 'resolved');
-    if (resolved !== undefined) return { ...classified(resolved, folder, root), npmFolder: pathFrom(root, folder) };
+    const resolved = textIn(join(folder, 'package-lock.json'), 'packages', LOCK_FILE_KEY, 'resolved');
+    if (resolved !== undefined) return { ...classifySource(resolved, folder, root), npmFolder: pathFrom(root, folder) };
   }
   for (const folder of folders) {
     const [declared] = ['devDependencies', 'dependencies', 'optionalDependencies'].flatMap(
       (section) => textIn(join(folder, 'package.json'), section, 'faultline') ?? [],
     );
-    if (declared !== undefined) return { ...classified(pinned(declared, folders), folder, root), npmFolder: null };
+    if (declared !== undefined) return { ...classifySource(pinned(declared, folders), folder, root), npmFolder: null };
   }
   return null;
 };
@@ -70,7 +70,7 @@ const pinned = (declared: string, folders: readonly string[]): string => {
   return commit === undefined ? spec : `${spec.replace(/#.*/s, '')}#${commit}`;
 };
 
-const classified = (given: string, folder: string, root: string): Pick<InstallSource, 'kind' | 'spec'> => {
+const classifySource = (given: string, folder: string, root: string): Pick<InstallSource, 'kind' | 'spec'> => {
   const spec = given.replace(/^((?:git\+)?https?:\/\/)[^/]*@/, '$1').replace(/^([^?]*:\/\/[^?]*)\?[^#]*/, '$1');
   if (/^(?:[\d~^<>=*]|npm:|\w*$)|^https?:\/\/registry\.(?:npmjs\.org|yarnpkg\.com)\//.test(spec))
     return { kind: 'registry', spec };

@@ -8,10 +8,10 @@ import { renderMessage } from '../../../sim/text/phrase.ts';
 import { briefFixText } from '../../check/findings/fixWords.ts';
 import { downtimeLabel, lossLabel, shownVerdict, verdictLabel } from '../../check/rowLabels.ts';
 import { escapeControls } from '../../node/io/language.ts';
-import type { Printed } from './printed.ts';
-import type { Comparison } from '../documents/baselineDocument.ts';
-import { type Diagnostic, findingDetails, findingWords } from './diagnostics.ts';
-import type { Gate } from './gate.ts';
+import type { PrintableCheck } from './printed.ts';
+import type { BaselineComparison } from '../documents/baselineDocument.ts';
+import { type Diagnostic, findingDetails, findingTextInEnglish } from './diagnostics.ts';
+import type { GateDecision } from './gate.ts';
 import { UNMET_AS_BEFORE, comparedSentence } from './gateText.ts';
 import { byHarm } from '../../check/summary/harms.ts';
 
@@ -51,7 +51,11 @@ const folded = (title: string, blocks: readonly string[]): readonly string[] => 
 ];
 
 /** Renders the full Markdown summary of a check. */
-export const markdownText = (printed: Printed, gate: Gate, diagnostics: readonly Diagnostic[]): string => {
+export const markdownText = (
+  printed: PrintableCheck,
+  gate: GateDecision,
+  diagnostics: readonly Diagnostic[],
+): string => {
   const { report, required } = printed;
   const [verdict, ...opening] = printed.opening;
   const assumptions = [...report.warnings, ...report.notes, ...gate.unused.map(({ text }) => text)];
@@ -78,8 +82,8 @@ export const markdownText = (printed: Printed, gate: Gate, diagnostics: readonly
     .join('\n\n');
 };
 
-const comparisonBlocks = (comparison: Comparison): readonly string[] => {
-  const changes = (title: string, all: Comparison['regressions']): readonly string[] =>
+const comparisonBlocks = (comparison: BaselineComparison): readonly string[] => {
+  const changes = (title: string, all: BaselineComparison['regressions']): readonly string[] =>
     all.length === 0 ? [] : [`**${title}.** This change:`, bullets(all.map(({ text }) => text))];
   return [
     '### Baseline',
@@ -96,7 +100,7 @@ const findingBlocks = ({ judged, locations }: Diagnostic): readonly string[] => 
   const state = accepted === null ? (fails ? ', fails the check' : '') : ', accepted';
   return [
     `#### ${escaped(finding.id)} (${severity}${state})`,
-    escaped(findingWords(finding, finding.says)),
+    escaped(findingTextInEnglish(finding, finding.says)),
     bullets([
       ...(accepted === null ? [] : [`Accepted: ${accepted}`]),
       `Location: ${locations.map(({ file, line }) => `${file}:${line}`).join(', ')}`,
@@ -111,7 +115,7 @@ const findingBlocks = ({ judged, locations }: Diagnostic): readonly string[] => 
   ];
 };
 
-const faultBlocks = ({ report: { faults }, show }: Printed): readonly string[] => {
+const faultBlocks = ({ report: { faults }, show }: PrintableCheck): readonly string[] => {
   const rows = faults.toSorted(byHarm);
   const [worst] = rows;
   if (worst === undefined) return [];

@@ -4,24 +4,24 @@ import type { OpeningLine } from '../../check/summary/opening.ts';
 import type { Finding } from '../../check/findings/finding.ts';
 import type { Location } from './locations.ts';
 
-export interface Printed extends DeploymentCheck {
+export interface PrintableCheck extends DeploymentCheck {
   readonly opening: readonly OpeningLine[];
   /** The files that `--fix` wrote. */
-  readonly written: Written;
+  readonly written: WrittenFixFiles;
   /** Returns the command that shows a run of a fault case. The caller appends `--seed`. */
   readonly show: (cell: string) => string;
   /** The command that checks the same deployment. */
   readonly again: string;
   /** Whether an option that decides the exit status was given, or the check has failed. */
   readonly isGated: boolean;
-  readonly locate: Locate;
+  readonly locate: FindingLocator;
 }
 
 /** Returns the locations in the user's files that a finding refers to. */
-export type Locate = (finding: Finding) => readonly Location[];
+export type FindingLocator = (finding: Finding) => readonly Location[];
 
 /** The files that `--fix` wrote. */
-export interface Written {
+export interface WrittenFixFiles {
   readonly copies: readonly string[];
   /** The patch file and the command that applies it; null if there is none. */
   readonly patch: { readonly file: string; readonly command: string } | null;

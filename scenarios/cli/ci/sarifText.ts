@@ -6,7 +6,7 @@
  */
 import { createHash } from 'node:crypto';
 import { escapeControls } from '../../node/io/language.ts';
-import { type Diagnostic, OTHER_RULES, findingWords } from './diagnostics.ts';
+import { type Diagnostic, OTHER_RULES, findingTextInEnglish } from './diagnostics.ts';
 import type { Location } from './locations.ts';
 import { STDIN_NAME } from './standardInput.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
@@ -51,7 +51,7 @@ const ruleOf = (diagnostic: Diagnostic): object => {
   const description =
     judged === undefined
       ? OTHER_RULES[id as keyof typeof OTHER_RULES]
-      : findingWords(judged.finding, judged.finding.says);
+      : findingTextInEnglish(judged.finding, judged.finding.says);
   const help =
     judged === undefined
       ? `Run \`${FAULTLINE} check\` for the full report.`

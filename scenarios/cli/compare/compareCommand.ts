@@ -10,8 +10,8 @@ import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import { type Input, loadInputs } from '../options/inputs.ts';
 import { WORKERS_MAX, parseCount, parseSeed } from '../options/options.ts';
 import { progressBar } from '../output/progress.ts';
-import { type Column, type MeasuredRun, compareWorlds } from './comparison.ts';
-import type { Comparison } from '../documents/compareDocument.ts';
+import { type EnvironmentRuns, type MeasuredRun, compareEnvironments } from './comparison.ts';
+import type { EnvironmentComparison } from '../documents/compareDocument.ts';
 import { comparisonText } from './comparisonText.ts';
 import { type Programs, findPrograms } from '../../node/real/programs.ts';
 import type { VirtualJob } from './compareWorker.ts';
@@ -70,7 +70,7 @@ export const compareCommand = async (targets: readonly string[], flags: CompareF
   const seeds = count(flags.seeds, '--seeds', SEEDS_DEFAULT, SEEDS_MAX);
   const firstSeed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
   const worlds = [
-    ...(flags.own === true ? [{ name: 'ours on TCP', programs: ownPrograms() }] : []),
+    ...(flags.own === true ? [{ name: 'ours on TCP', programs: builtInServerPrograms() }] : []),
     { name: 'real', programs: findPrograms(flags.server ?? null, flags.sentinelServer ?? null) },
   ];
   const network = networkKindOf(flags.network);
@@ -100,7 +100,7 @@ export const compareCommand = async (targets: readonly string[], flags: CompareF
 };
 
 /** Returns the programs that run Faultline's own server on real TCP sockets. */
-export const ownPrograms = (): Programs => {
+export const builtInServerPrograms = (): Programs => {
   const main = builtProgram('main');
   return findPrograms(`${process.execPath} ${main} server`, null);
 };
@@ -109,7 +109,10 @@ const lengthSeconds = ({ durationMs, settlingMs }: Input['scenario']): number =>
   Math.ceil((durationMs + settlingMs) / MS_PER_SECOND);
 
 /** One comparison for each input, in their order. */
-const compareInputs = async (inputs: readonly Input[], options: CompareOptions): Promise<readonly Comparison[]> => {
+const compareInputs = async (
+  inputs: readonly Input[],
+  options: CompareOptions,
+): Promise<readonly EnvironmentComparison[]> => {
   // Finish the simulated runs first, because CPU load would disturb the real runs.
   const virtual = await virtualRuns(inputs, options);
   const jobs = inputs.flatMap((input) =>
@@ -117,11 +120,13 @@ const compareInputs = async (inputs: readonly Input[], options: CompareOptions):
   );
   const results = await realRuns(jobs, options);
   return inputs.map((input, place) => {
-    const columns = options.worlds.map((world): Column => ({
+    const columns = options.worlds.map((world): EnvironmentRuns => ({
       world: world.name,
-      runs: results.filter((_, index) => jobs[index]?.input === input && jobs[index].world === world).map(measured),
+      runs: results
+        .filter((_, index) => jobs[index]?.input === input && jobs[index].world === world)
+        .map(measureRealRun),
     }));
-    return compareWorlds(
+    return compareEnvironments(
       input.scenario.name,
       [{ world: 'virtual', runs: virtual[place] ?? [] }, ...columns],
       input.scenario.expects.tolerance,
@@ -177,7 +182,7 @@ const realRuns = async (
 };
 
 /** Extracts the results to compare from the report of a real run. */
-export const measured = ({ verdicts, figures, notDone }: RealReport): MeasuredRun => ({
+export const measureRealRun = ({ verdicts, figures, notDone }: RealReport): MeasuredRun => ({
   verdicts: Object.fromEntries(verdicts.map(({ name, verdict }) => [name, verdict])),
   figures,
   notDone: notDone.map(({ entry, reason }) => `${entry.do}: ${reason}`),

@@ -9,9 +9,15 @@
  */
 import type { Tolerance, Verdict } from '../../../sim/scenario.ts';
 import type { Figures } from '../../node/real/figures.ts';
-import { type PartOrders, partsOf, orderDifferences } from './orders.ts';
+import { type RoleEventOrders, eventOrdersByRole, orderDifferences } from './orders.ts';
 import { slowRunsLine, slowRunsOf } from './slowRuns.ts';
-import type { Comparison, FigureRow, Margins, Spread, VerdictRow } from '../documents/compareDocument.ts';
+import type {
+  EnvironmentComparison,
+  Margins,
+  MetricDistribution,
+  MetricRow,
+  VerdictRow,
+} from '../documents/compareDocument.ts';
 
 /** The results of one run that are compared between environments. */
 export interface MeasuredRun {
@@ -23,7 +29,7 @@ export interface MeasuredRun {
   readonly untested?: readonly string[];
 }
 
-export interface Column {
+export interface EnvironmentRuns {
   /** The name of the environment, such as `virtual` or `real`. */
   readonly world: string;
   readonly runs: readonly MeasuredRun[];
@@ -39,9 +45,9 @@ export const marginsOf = (stated: Tolerance): Margins => {
 
 const hasDowntime = ({ downtimeMs }: Figures): boolean => downtimeMs !== undefined;
 
-const FIGURES: readonly {
+const METRICS: readonly {
   readonly name: string;
-  readonly unit: FigureRow['unit'];
+  readonly unit: MetricRow['unit'];
   readonly of: (figures: Figures) => number | null;
   /** Whether a stored run has this metric. */
   readonly isIn?: (figures: Figures) => boolean;
@@ -59,7 +65,11 @@ const FIGURES: readonly {
 ];
 
 /** Compares the runs of each environment with those of the first environment in `columns`. */
-export const compareWorlds = (scenario: string, columns: readonly Column[], stated: Tolerance = {}): Comparison => {
+export const compareEnvironments = (
+  scenario: string,
+  columns: readonly EnvironmentRuns[],
+  stated: Tolerance = {},
+): EnvironmentComparison => {
   const { slowMs } = stated;
   const tolerance = marginsOf(stated);
   const slowRuns = slowMs === undefined ? undefined : slowRunsOf(columns, slowMs);
@@ -68,11 +78,11 @@ export const compareWorlds = (scenario: string, columns: readonly Column[], stat
     runs: runs.filter(({ figures }) => figures.unavailableMs <= (slowMs ?? Infinity)),
   }));
   const verdicts = verdictRows(columns);
-  const figures = FIGURES.map(({ name, unit, of, isIn }) =>
-    figureRow({ name, unit, tolerance }, having(unit === 'ms' ? fast : columns, isIn), of),
+  const figures = METRICS.map(({ name, unit, of, isIn }) =>
+    metricRow({ name, unit, tolerance }, withMetric(unit === 'ms' ? fast : columns, isIn), of),
   );
   const parts = new Map(
-    columns.map(({ world, runs }) => [world, partsOf(runs.map((run) => run.figures.orders))] as const),
+    columns.map(({ world, runs }) => [world, eventOrdersByRole(runs.map((run) => run.figures.orders))] as const),
   );
   const [first, ...others] = columns;
   const orderLines =
@@ -123,19 +133,22 @@ export const compareWorlds = (scenario: string, columns: readonly Column[], stat
 };
 
 /** Keeps only the runs that have a given metric, and drops columns left empty, except the first. */
-const having = (columns: readonly Column[], isIn?: (figures: Figures) => boolean): readonly Column[] =>
+const withMetric = (
+  columns: readonly EnvironmentRuns[],
+  isIn?: (figures: Figures) => boolean,
+): readonly EnvironmentRuns[] =>
   isIn === undefined
     ? columns
     : columns
         .map(({ world, runs }) => ({ world, runs: runs.filter(({ figures }) => isIn(figures)) }))
         .filter(({ runs }, index) => index === 0 || runs.length > 0);
 
-const shown = (spread: Spread | null, unit: string): string =>
+const shown = (spread: MetricDistribution | null, unit: string): string =>
   spread === null ? 'none' : `${rounded(spread.median)} ${unit}`;
 
 export const rounded = (value: number): number => Math.round(value * 100) / 100;
 
-const verdictRows = (columns: readonly Column[]): readonly VerdictRow[] => {
+const verdictRows = (columns: readonly EnvironmentRuns[]): readonly VerdictRow[] => {
   const names = [...new Set(columns.flatMap(({ runs }) => runs.flatMap(({ verdicts }) => Object.keys(verdicts))))];
   return names.map((name) => {
     const counts: Record<string, Record<string, number>> = {};
@@ -165,15 +178,15 @@ const comparable = (verdict: string): string | null => {
   return verdict === 'not exercised' ? 'holds' : verdict;
 };
 
-const figureRow = (
-  { name, unit, tolerance }: Pick<FigureRow, 'name' | 'unit'> & Pick<Comparison, 'tolerance'>,
-  columns: readonly Column[],
+const metricRow = (
+  { name, unit, tolerance }: Pick<MetricRow, 'name' | 'unit'> & Pick<EnvironmentComparison, 'tolerance'>,
+  columns: readonly EnvironmentRuns[],
   of: (figures: Figures) => number | null,
-): FigureRow => {
+): MetricRow => {
   const values = columns.map(({ runs }) => sorted(runs.flatMap(({ figures }) => of(figures) ?? [])));
   const [first = []] = values;
   const base = spreadOf(first);
-  const spreads: Record<string, Spread | null> = {};
+  const spreads: Record<string, MetricDistribution | null> = {};
   const differences: Record<string, number> = {};
   const ranks: Record<string, number> = {};
   const smallestShown: Record<string, number> = {};
@@ -200,7 +213,7 @@ const figureRow = (
 
 const sorted = (values: readonly number[]): readonly number[] => [...values].sort((left, right) => left - right);
 
-const spreadOf = (values: readonly number[]): Spread | null => {
+const spreadOf = (values: readonly number[]): MetricDistribution | null => {
   const [min] = values;
   const max = values.at(-1);
   return min === undefined || max === undefined ? null : { runs: values.length, min, median: medianOf(values), max };
@@ -215,7 +228,7 @@ export const medianOf = (values: readonly number[]): number => {
 export const isWithin = (
   left: number,
   right: number,
-  unit: FigureRow['unit'],
+  unit: MetricRow['unit'],
   tolerance: Margins = TOLERANCE,
 ): boolean => {
   const apart = Math.abs(left - right);
@@ -238,9 +251,9 @@ const uncertainty = (values: readonly number[]): number => {
 };
 
 const orderRows = (
-  columns: readonly Column[],
-  parts: ReadonlyMap<string, readonly PartOrders[]>,
-): Comparison['orders'] => {
+  columns: readonly EnvironmentRuns[],
+  parts: ReadonlyMap<string, readonly RoleEventOrders[]>,
+): EnvironmentComparison['orders'] => {
   const names = [...new Set([...parts.values()].flat().map(({ part }) => part))].sort();
   return names.map((part) => ({
     part,

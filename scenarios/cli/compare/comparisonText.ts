@@ -2,9 +2,9 @@
 import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { rounded } from './comparison.ts';
-import type { Comparison, FigureRow, Spread } from '../documents/compareDocument.ts';
+import type { EnvironmentComparison, MetricDistribution, MetricRow } from '../documents/compareDocument.ts';
 
-export const comparisonText = (style: Style, comparison: Comparison, isQuiet: boolean): string => {
+export const comparisonText = (style: Style, comparison: EnvironmentComparison, isQuiet: boolean): string => {
   const { colours } = style;
   const { scenario, ok, differences, notDone, untested, worlds } = comparison;
   const outcome = ok
@@ -19,7 +19,7 @@ export const comparisonText = (style: Style, comparison: Comparison, isQuiet: bo
   return [
     head,
     ...notDone.map((line) => indent(colours.yellow(wrap(style, `! ${translate`skipped: ${line}`}`, 2)))),
-    figuresText(style, comparison),
+    metricsText(style, comparison),
     slowRunsText(style, comparison),
     verdictsText(style, comparison),
     ordersText(style, comparison),
@@ -29,14 +29,14 @@ export const comparisonText = (style: Style, comparison: Comparison, isQuiet: bo
     .join('\n');
 };
 
-const spreadText = (spread: Spread | null): string =>
+const spreadText = (spread: MetricDistribution | null): string =>
   spread === null
     ? translate`none`
     : translate`${rounded(spread.median)} (${rounded(spread.min)} to ${rounded(spread.max)}; ${spread.runs})`;
 
-const figuresText = (style: Style, { figures, worlds, tolerance }: Comparison): string => {
+const metricsText = (style: Style, { figures, worlds, tolerance }: EnvironmentComparison): string => {
   const others = worlds.slice(1);
-  const list = (row: FigureRow, of: (world: string) => string): string => others.map(of).join('; ') || row.unit;
+  const list = (row: MetricRow, of: (world: string) => string): string => others.map(of).join('; ') || row.unit;
   return (
     table(
       style,
@@ -53,7 +53,7 @@ const figuresText = (style: Style, { figures, worlds, tolerance }: Comparison): 
   );
 };
 
-const slowRunsText = (style: Style, { slowRuns }: Comparison): string => {
+const slowRunsText = (style: Style, { slowRuns }: EnvironmentComparison): string => {
   if (slowRuns === undefined) return '';
   const counts = Object.entries(slowRuns.counts).map(([world, { slow, runs }]) => `${world} ${slow}/${runs}`);
   return indent(
@@ -64,7 +64,7 @@ const slowRunsText = (style: Style, { slowRuns }: Comparison): string => {
   );
 };
 
-const verdictsText = (style: Style, { verdicts, worlds }: Comparison): string =>
+const verdictsText = (style: Style, { verdicts, worlds }: EnvironmentComparison): string =>
   table(
     style,
     ['invariant', ...worlds],
@@ -79,7 +79,7 @@ const verdictsText = (style: Style, { verdicts, worlds }: Comparison): string =>
     ]),
   );
 
-const ordersText = (style: Style, { orders, worlds }: Comparison): string =>
+const ordersText = (style: Style, { orders, worlds }: EnvironmentComparison): string =>
   orders.length === 0
     ? ''
     : [

@@ -5,7 +5,7 @@
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 
 /** The event sequences of all nodes that had one role, such as the leading sentinel. */
-export interface PartOrders {
+export interface RoleEventOrders {
   readonly part: string;
   /** One sequence of events for each node and run. */
   readonly orders: readonly (readonly string[])[];
@@ -16,26 +16,28 @@ export interface PartOrders {
 }
 
 /** Pairs of an event and the only role that logs it. The first match decides a node's role. */
-const PARTS: readonly (readonly [string, string])[] = [
+const ROLES: readonly (readonly [string, string])[] = [
   [SENTINEL_EVENT.electedLeader, 'leading sentinel'],
   ['election-won', 'elected replica'],
   ['promoted', 'promoted replica'],
 ];
 const SENTINEL = /^[+-]/;
 
-const partOf = (order: readonly string[]): string =>
-  PARTS.find(([event]) => order.includes(event))?.[1] ??
+const roleOf = (order: readonly string[]): string =>
+  ROLES.find(([event]) => order.includes(event))?.[1] ??
   (order.some((event) => SENTINEL.test(event)) ? 'other sentinel' : 'other node');
 
 /** The minimum number of observations needed to draw a conclusion about the order or presence of events. */
 const OBSERVATIONS_MIN = 3;
 
-export const partsOf = (runs: readonly Readonly<Record<string, readonly string[]>>[]): readonly PartOrders[] => {
+export const eventOrdersByRole = (
+  runs: readonly Readonly<Record<string, readonly string[]>>[],
+): readonly RoleEventOrders[] => {
   const orders = new Map<string, (readonly string[])[]>();
   const perRun = new Map<string, Set<string>[]>();
   for (const [place, run] of runs.entries()) {
     for (const order of Object.values(run)) {
-      const part = partOf(order);
+      const part = roleOf(order);
       orders.set(part, [...(orders.get(part) ?? []), order]);
       const sets = perRun.get(part) ?? runs.map(() => new Set<string>());
       perRun.set(part, sets);
@@ -59,13 +61,16 @@ const commonest = (orders: readonly (readonly string[])[]): readonly string[] =>
 };
 
 /** Returns one line for each difference between the event orders of two environments. */
-export const orderDifferences = (left: readonly PartOrders[], right: readonly PartOrders[]): readonly string[] =>
+export const orderDifferences = (
+  left: readonly RoleEventOrders[],
+  right: readonly RoleEventOrders[],
+): readonly string[] =>
   left.flatMap((one) => {
     const other = right.find(({ part }) => part === one.part);
     return other === undefined ? [] : [...contradictions(one, other), ...missing(one, other), ...missing(other, one)];
   });
 
-const contradictions = (left: PartOrders, right: PartOrders): readonly string[] => {
+const contradictions = (left: RoleEventOrders, right: RoleEventOrders): readonly string[] => {
   const events = [...new Set(left.orders.flat())].sort();
   return events.flatMap((first, index) =>
     events.slice(index + 1).flatMap((second) => {
@@ -78,7 +83,7 @@ const contradictions = (left: PartOrders, right: PartOrders): readonly string[] 
 };
 
 /** Returns whether `first` always comes before or after `second`; null if it varies or there are too few samples. */
-const precedence = ({ orders }: PartOrders, first: string, second: string): 'before' | 'after' | null => {
+const precedence = ({ orders }: RoleEventOrders, first: string, second: string): 'before' | 'after' | null => {
   const both = orders.filter((order) => order.includes(first) && order.includes(second));
   const before = both.filter((order) => order.indexOf(first) < order.indexOf(second)).length;
   if (both.length < OBSERVATIONS_MIN || (before > 0 && before < both.length)) return null;
@@ -86,7 +91,7 @@ const precedence = ({ orders }: PartOrders, first: string, second: string): 'bef
 };
 
 /** Reports the events that occur in every run of one environment and in no run of the other. */
-const missing = (having: PartOrders, lacking: PartOrders): readonly string[] => {
+const missing = (having: RoleEventOrders, lacking: RoleEventOrders): readonly string[] => {
   if (having.perRun.length < OBSERVATIONS_MIN || lacking.perRun.length < OBSERVATIONS_MIN) return [];
   const all = [...(having.perRun[0] ?? [])].filter((event) => having.perRun.every((run) => run.has(event)));
   return all

@@ -14,14 +14,14 @@ export interface CheckInputs {
 }
 
 /** A regression or an improvement. Its text continues "This change …". */
-export interface Change extends Statement {
+export interface BaselineChange extends Statement {
   readonly kind: RowChange['kind'] | 'finding' | 'requirement' | 'unserved';
   /** The name of the fault, the id of the finding, or the requirement. */
   readonly subject: string;
 }
 
 /** Faults or findings that could not be compared with their own earlier result. */
-export interface Gap extends Statement {
+export interface ComparisonGap extends Statement {
   readonly kind:
     | 'added'
     | 'removed'
@@ -38,12 +38,12 @@ export interface Gap extends Statement {
 }
 
 /** The result of a comparison with a baseline. */
-export interface Comparison {
+export interface BaselineComparison {
   readonly file: string;
   readonly tolerance: typeof TOLERANCE;
   /** The number of faults that were compared. */
   readonly compared: number;
-  readonly regressions: readonly Change[];
-  readonly improvements: readonly Change[];
-  readonly gaps: readonly Gap[];
+  readonly regressions: readonly BaselineChange[];
+  readonly improvements: readonly BaselineChange[];
+  readonly gaps: readonly ComparisonGap[];
 }

@@ -8,7 +8,7 @@ import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import type { OwnCode } from '../../node/runner/ownCode.ts';
 
 /** The distribution of a metric over the runs that measured it. */
-export interface FigureSpread extends Distribution {
+export interface CampaignMetric extends Distribution {
   readonly runs: number;
   /** The first seed with the greatest value. */
   readonly seed: number;
@@ -47,9 +47,9 @@ export interface CampaignReport {
   /** The seeds of the failed runs. */
   readonly failed: readonly number[];
   /** The distribution of each metric, by its name. */
-  readonly figures: Readonly<Partial<Record<MetricName, FigureSpread>>>;
+  readonly figures: Readonly<Partial<Record<MetricName, CampaignMetric>>>;
   /** The metrics of all applications together; null if some run did not measure one. Absent without applications. */
-  readonly apps?: Readonly<Record<string, FigureSpread | null>>;
+  readonly apps?: Readonly<Record<string, CampaignMetric | null>>;
   /** The violated invariants, most frequent first, including expected violations. */
   readonly violated: readonly ViolatedCheck[];
   /** The `sometimes` assertions. Absent if there are none. */
@@ -110,13 +110,13 @@ export interface ShardRun extends CampaignRun {
   readonly replay?: string;
 }
 
-export interface RunsPart extends ShardHead {
+export interface RunsPart extends ShardHeader {
   readonly wallMs: number;
   readonly runs: readonly ShardRun[];
 }
 
 /** The fields that identify a shard and the search that it belongs to. */
-export interface ShardHead extends Shard {
+export interface ShardHeader extends Shard {
   readonly build: string;
   /** The first seed of the search. `seeds` is the total number of runs across all shards. */
   readonly seed: number;

@@ -1,18 +1,18 @@
 /** The JSON document of `compare`. */
 import type { Tolerance } from '../../../sim/scenario.ts';
 
-export interface Spread {
+export interface MetricDistribution {
   readonly runs: number;
   readonly min: number;
   readonly median: number;
   readonly max: number;
 }
 
-export interface FigureRow {
+export interface MetricRow {
   readonly name: string;
   readonly unit: 'ms' | '%';
   /** The distribution in each environment, or `null` if no run measured the metric. */
-  readonly spreads: Readonly<Record<string, Spread | null>>;
+  readonly spreads: Readonly<Record<string, MetricDistribution | null>>;
   /** The difference between each environment's median and that of the first. */
   readonly differences: Readonly<Record<string, number>>;
   /** The percentage of the first environment's runs that do not exceed each other environment's median. */
@@ -31,7 +31,7 @@ export interface VerdictRow {
 
 export type Margins = Required<Omit<Tolerance, 'slowMs'>>;
 
-export interface Comparison {
+export interface EnvironmentComparison {
   /** The name of the scenario. */
   readonly scenario: string;
   /** The environments, such as `virtual` and `real`. The others are compared with the first. */
@@ -41,7 +41,7 @@ export interface Comparison {
   /** One row for each invariant. */
   readonly verdicts: readonly VerdictRow[];
   /** One row for each metric. */
-  readonly figures: readonly FigureRow[];
+  readonly figures: readonly MetricRow[];
   /** Counts of slow runs, if the scenario sets `slowMs`. The durations in `figures` then exclude those runs. */
   readonly slowRuns?: SlowRuns;
   /** The order of events for each role, by environment. */

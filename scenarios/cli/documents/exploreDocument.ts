@@ -7,7 +7,7 @@ import type { Objective, RunImpact } from '../../../sim/explore/objectives.ts';
 import type { ShrinkStep } from '../../../sim/explore/shrink.ts';
 import type { Consequence } from '../../../sim/explore/consequences.ts';
 import type { CampaignState, ExcuseGroup } from '../../../sim/explore/campaignState.ts';
-import type { ShardHead, SometimesRow } from './campaignDocument.ts';
+import type { ShardHeader, SometimesRow } from './campaignDocument.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import type { SavedRun } from '../../index.ts';
 import type { OwnCode } from '../../node/runner/ownCode.ts';
@@ -111,7 +111,7 @@ export interface ExploreReport extends SearchReach {
   readonly shard?: ShardPart;
 }
 
-export interface ShardPart extends ShardHead {
+export interface ShardPart extends ShardHeader {
   /** The target of the search, as given on the command line. */
   readonly target: string;
   readonly own: readonly OwnCode[];

@@ -24,8 +24,8 @@ import type { DeploymentState } from '../../node/live/liveDeployment.ts';
 import type { LiveResult } from '../../node/live/liveResults.ts';
 import type { NetworkKind } from '../../node/real/net/worldNetwork.ts';
 import type { RealReport } from '../../node/real/realReport.ts';
-import type { CheckInputs, Comparison as BaselineComparison } from './baselineDocument.ts';
-import type { Comparison } from './compareDocument.ts';
+import type { BaselineComparison, CheckInputs } from './baselineDocument.ts';
+import type { EnvironmentComparison } from './compareDocument.ts';
 import type { ExploreReport } from './exploreDocument.ts';
 import type { CampaignReport, VariedRow } from './campaignDocument.ts';
 
@@ -185,7 +185,7 @@ export interface JsonDocuments {
       };
   };
   /** The simulation compared with real servers. */
-  readonly compare: Comparison & {
+  readonly compare: EnvironmentComparison & {
     /** How the real processes were connected. */
     readonly network: NetworkKind;
     /** For each environment with real processes, the versions that its binaries report. */

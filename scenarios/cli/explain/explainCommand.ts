@@ -31,7 +31,7 @@ export interface ExplainFlags {
 }
 
 /** The maximum length of the arguments repeated in the suggested command, so that it fits in a terminal. */
-const WORDS_LENGTH_MAX = 39;
+const ARGUMENTS_LENGTH_MAX = 39;
 
 const windowOf = (flags: ExplainFlags): TimeWindow =>
   Object.fromEntries(
@@ -68,7 +68,7 @@ const nextStep = (
     flags[name] === undefined ? [] : [`--${name}`, flags[name]],
   );
   const given = [...paths, ...window].map(quoteArgument).join(' ');
-  const command = `${FAULTLINE} explain ${given.length > WORDS_LENGTH_MAX ? 'FILES' : given} --scenario outage.json --why`;
+  const command = `${FAULTLINE} explain ${given.length > ARGUMENTS_LENGTH_MAX ? 'FILES' : given} --scenario outage.json --why`;
   return [translate`Test what would have helped:`, `  ${command}`];
 };
 

@@ -32,7 +32,7 @@ export interface TriedScenario {
 }
 
 /** Returns the duration of an incident's outage in milliseconds, or 0 if it had none. */
-const lengthOf = ({ fromMs, toMs, outage }: IncidentFindings): number =>
+const outageDurationOf = ({ fromMs, toMs, outage }: IncidentFindings): number =>
   outage === undefined
     ? 0
     : (outage.ended?.latestMs ?? outage.ended?.earliestMs ?? toMs) - (outage.began.latestMs ?? fromMs);
@@ -42,7 +42,7 @@ const scenarioOf = (analysis: LogAnalysis, name: string): InferredScenario | nul
   const { history, primaries, report } = analysis;
   const [found] = primaries
     .filter((one) => hasScenario(one) && unsupportedFault(one) === null)
-    .sort((a, b) => lengthOf(b.incident) - lengthOf(a.incident));
+    .sort((a, b) => outageDurationOf(b.incident) - outageDurationOf(a.incident));
   if (found !== undefined) return failureScenario(analysis, found, name);
   return report.incidents.flatMap((incident) => overflowScenario(history, incident, name) ?? []).at(-1) ?? null;
 };

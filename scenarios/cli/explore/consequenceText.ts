@@ -9,13 +9,13 @@ export const consequenceLines = (consequences: readonly Consequence[]): readonly
     const target = targetText(entry);
     const what = `${entry.do}${target === '' ? '' : ` ${target}`}`;
     if (first === null && instead === null) return translate`without '${what}', every node logs the same`;
-    return translate`first log difference from '${what}': ${told(first)}; without it, ${told(instead)}`;
+    return translate`first log difference from '${what}': ${logLineText(first)}; without it, ${logLineText(instead)}`;
   });
 
 /** The number of characters at which log messages are truncated. `--json` prints them in full. */
 const MESSAGE_SHOWN_MAX = 120;
 
-const told = (one: NodeLogLine | null): string => {
+const logLineText = (one: NodeLogLine | null): string => {
   if (one === null) return translate`nothing more is logged`;
   const { atMs, node, message } = one;
   return translate`at ${seconds(atMs)} ${node} logs "${message.length > MESSAGE_SHOWN_MAX ? `${message.slice(0, MESSAGE_SHOWN_MAX)}…` : message}"`;

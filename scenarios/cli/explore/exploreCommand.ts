@@ -10,7 +10,7 @@ import { FAULTLINE } from '../../../sim/text/command.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { type ExploreFlags, type Search, parseExploreFlags } from '../options/exploreOptions.ts';
 import { printExplored } from './exploreOutput.ts';
-import { Exploration, type Explored, exploreSetup } from './exploreRun.ts';
+import { CampaignRunner, type FinishedCampaign, exploreSetup } from './exploreRun.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
 import { searchStarts } from './resumeSearch.ts';
 import { loadInputs } from '../options/inputs.ts';
@@ -64,7 +64,7 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
     options.queue === null
       ? null
       : await (await import('./queue/queuePool.ts')).openQueue(options.queue, exploreSetup(starts, search), progress);
-  const exploration = new Exploration(starts, search, progress, queue);
+  const exploration = new CampaignRunner(starts, search, progress, queue);
   const started = performance.now();
   const runsBefore = exploration.runs;
   const explored = await untilInterrupted(exploration);
@@ -86,7 +86,7 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
 };
 
 /** Runs the search. On SIGINT, terminates the workers mid-run and returns null. */
-const untilInterrupted = async (exploration: Exploration): Promise<readonly Explored[] | null> => {
+const untilInterrupted = async (exploration: CampaignRunner): Promise<readonly FinishedCampaign[] | null> => {
   let interrupt: () => void = () => undefined;
   const interrupted = new Promise<null>((resolve) => {
     interrupt = (): void => resolve(null);

@@ -3,7 +3,7 @@ import { githubLines, junitText } from '../output/ciReports.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import { exploreReport } from './exploreReport.ts';
 import type { ExploreReport } from '../documents/exploreDocument.ts';
-import type { Explored } from './exploreRun.ts';
+import type { FinishedCampaign } from './exploreRun.ts';
 import { comparisonText, exploreText } from './exploreText.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
@@ -11,17 +11,17 @@ import type { Outputs } from '../../node/io/outputs.ts';
 import { styleFor } from '../../node/io/tables.ts';
 
 /** The number of runs that this process executed, and their wall time. Runs from before a `--resume` are excluded. */
-export interface Pace {
+export interface SearchThroughput {
   readonly wallMs: number;
   readonly runs: number;
 }
 
 /** Prints the search reports and returns the exit status. `pace` is null if the runs were executed elsewhere. */
 export const printExplored = async (
-  explored: readonly Explored[],
+  explored: readonly FinishedCampaign[],
   options: Search,
   outputs: Outputs,
-  pace: Pace | null,
+  pace: SearchThroughput | null,
 ): Promise<number> => {
   const reports: ExploreReport[] = [];
   for (const one of explored) reports.push(await exploreReport(one, options, outputs));
@@ -49,7 +49,7 @@ export const printExplored = async (
     const style = styleFor(process.stdout);
     print(
       reports
-        .map((one, index) => exploreText(style, one, explored[index] as Explored, pace, options.verbose))
+        .map((one, index) => exploreText(style, one, explored[index] as FinishedCampaign, pace, options.verbose))
         .join('\n\n'),
     );
   }

@@ -17,7 +17,7 @@ import {
   rarityOf,
 } from '../../../sim/explore/objectives.ts';
 import type { Search } from '../options/exploreOptions.ts';
-import type { Explored } from './exploreRun.ts';
+import type { FinishedCampaign } from './exploreRun.ts';
 import { replayFile, writeFailure, writeInteresting } from '../../node/runner/failureFiles.ts';
 import type { Outputs } from '../../node/io/outputs.ts';
 import { UNOBSERVABLE } from '../../../sim/run/realVerdicts.ts';
@@ -28,7 +28,11 @@ import { unmodelledOf } from '../../../sim/outcome/unmodelled.ts';
 import type { ExploreReport, FailedRow, NotExercised, WorstRow } from '../documents/exploreDocument.ts';
 
 /** Builds the report of a search, and writes the saved runs and tests that it refers to. */
-export const exploreReport = async (explored: Explored, options: Search, outputs: Outputs): Promise<ExploreReport> => {
+export const exploreReport = async (
+  explored: FinishedCampaign,
+  options: Search,
+  outputs: Outputs,
+): Promise<ExploreReport> => {
   const {
     input: { scenario },
     state,
@@ -90,7 +94,7 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
   };
 };
 
-interface Writing {
+interface FailureOutputContext {
   readonly options: Search;
   readonly outputs: Outputs;
   /** The number of failure files written so far for each invariant and seed. */
@@ -98,9 +102,9 @@ interface Writing {
 }
 
 const failedRow = async (
-  { input: { scenario } }: Explored,
+  { input: { scenario } }: FinishedCampaign,
   { group, shrunk }: ExploredFailure,
-  { options, outputs, used }: Writing,
+  { options, outputs, used }: FailureOutputContext,
 ): Promise<FailedRow> => {
   const { check, smallest: run } = group;
   const said = pickDetail(run);
@@ -146,7 +150,7 @@ const failedRow = async (
  * reproduce it, as with a plan made by the search, a stored scenario or injected bugs.
  */
 const worstRow = async (
-  { input, state }: Explored,
+  { input, state }: FinishedCampaign,
   objective: Objective,
   options: Search,
   outputs: Outputs,

@@ -23,7 +23,7 @@ import { type SeedSetup, seedPool } from '../../node/runner/seedPool.ts';
 import type { SearchStart } from './resumeSearch.ts';
 
 /** The result of a finished campaign. */
-export interface Explored {
+export interface FinishedCampaign {
   readonly input: Input;
   /** The campaign's setup, or null if the result was merged from shards. */
   readonly setup: CampaignSetup | null;
@@ -40,18 +40,18 @@ export const exploreSetup = (starts: readonly SearchStart[], { planted, own }: S
 });
 
 /** An unfinished round: the campaign state before the round, and the results of its completed runs. */
-interface BegunRound {
+interface UnfinishedRound {
   readonly state: CampaignState;
   readonly results: readonly (RunSummary | null)[];
 }
 
-export class Exploration {
+export class CampaignRunner {
   private readonly starts: readonly SearchStart[];
   private readonly options: Search;
   private readonly progress: ExploreProgress;
   private readonly campaigns: readonly Campaign[];
   /** The unfinished round of each campaign, or null. */
-  private readonly begun: (BegunRound | null)[];
+  private readonly unfinishedRounds: (UnfinishedRound | null)[];
   private readonly pool: JobPool<ExploreJob, ExploreResult>;
 
   /**
@@ -59,19 +59,21 @@ export class Exploration {
    */
   readonly outputs: Outputs = new Outputs();
 
-  /** If `elsewhere` is given, that pool executes the runs instead of local worker threads. */
+  /** If `remotePool` is given, that pool executes the runs instead of local worker threads. */
   constructor(
     starts: readonly SearchStart[],
     options: Search,
     progress: ExploreProgress,
-    elsewhere: JobPool<ExploreJob, ExploreResult> | null = null,
+    remotePool: JobPool<ExploreJob, ExploreResult> | null = null,
   ) {
     this.starts = starts;
     this.options = options;
     this.progress = progress;
     this.campaigns = starts.map(({ setup, saved }) => new Campaign(setup, saved.state));
-    this.begun = starts.map(({ saved: { state, begun } }) => (begun === undefined ? null : { state, results: begun }));
-    this.pool = elsewhere ?? seedPool<'explore'>(exploreSetup(starts, options), options.workers);
+    this.unfinishedRounds = starts.map(({ saved: { state, begun } }) =>
+      begun === undefined ? null : { state, results: begun },
+    );
+    this.pool = remotePool ?? seedPool<'explore'>(exploreSetup(starts, options), options.workers);
   }
 
   /** The number of finished runs across all campaigns. */
@@ -79,13 +81,13 @@ export class Exploration {
     return this.campaigns.reduce((sum, campaign) => sum + campaign.state.runs, 0);
   }
 
-  async run(): Promise<readonly Explored[]> {
+  async run(): Promise<readonly FinishedCampaign[]> {
     // Save now, so that an unwritable state file is detected before the first round.
     this.save();
     const { budgetMs } = this.options;
     const startedAt = performance.now();
     try {
-      const explored: Explored[] = [];
+      const explored: FinishedCampaign[] = [];
       for (const [place, campaign] of this.campaigns.entries()) {
         const leftMs = budgetMs === null ? null : Math.max(0, startedAt + budgetMs - performance.now());
         const budget = new Budget(leftMs === null ? null : leftMs / (this.campaigns.length - place));
@@ -111,18 +113,18 @@ export class Exploration {
     return this.pool.close();
   }
 
-  private async explore(place: number, campaign: Campaign, budget: Budget): Promise<void> {
+  private async explore(campaignIndex: number, campaign: Campaign, budget: Budget): Promise<void> {
     const { options } = this;
     const { index, count } = options.shard;
     // The number of the search's runs that belong to this shard.
     const runsMax = Math.floor((options.seeds - index) / count) + 1;
-    this.progress.start(this.starts[place]?.saved.scenario ?? '', runsMax, budget.ms);
+    this.progress.start(this.starts[campaignIndex]?.saved.scenario ?? '', runsMax, budget.ms);
     let isStopped = false;
     while (!isStopped && !budget.isSearchOver(campaign.state.failedRuns > 0)) {
       const { state } = campaign;
       const round = campaign.nextRound(runsMax);
       if (round.length === 0) break;
-      const results = await this.runRound(place, round, state, budget);
+      const results = await this.runRound(campaignIndex, round, state, budget);
       const done = round.flatMap((candidate, at) => {
         const summary = results[at] ?? null;
         return summary === null ? [] : [{ candidate, summary }];
@@ -132,7 +134,7 @@ export class Exploration {
         done.map(({ candidate }) => candidate),
         done.map(({ summary }) => summary),
       );
-      this.begun[place] = isStopped ? { state, results } : null;
+      this.unfinishedRounds[campaignIndex] = isStopped ? { state, results } : null;
       this.save();
     }
     this.progress.stop();
@@ -140,19 +142,19 @@ export class Exploration {
 
   /** Runs a round until it ends or is stopped. Returns each candidate's result, or null if it did not run. */
   private async runRound(
-    place: number,
+    campaignIndex: number,
     round: readonly Candidate[],
     { runs, failedRuns }: CampaignState,
     budget: Budget,
   ): Promise<readonly (RunSummary | null)[]> {
-    const known = this.begun[place]?.results ?? [];
+    const known = this.unfinishedRounds[campaignIndex]?.results ?? [];
     const results = round.map((_, at) => known[at] ?? null);
     const missing = round.flatMap((_, at) => (results[at] === null ? [at] : []));
     let done = runs + round.length - missing.length;
     let failed = failedRuns + results.filter(hasFailed).length;
     let firstFailure = round.length;
     await this.pool.runSome(
-      missing.map((at): ExploreJob => ({ kind: 'run', scenario: place, candidate: round[at] as Candidate })),
+      missing.map((at): ExploreJob => ({ kind: 'run', scenario: campaignIndex, candidate: round[at] as Candidate })),
       {
         onResult: (result, job) => {
           if (result.kind !== 'run') return;
@@ -179,9 +181,9 @@ export class Exploration {
     if (this.options.resume === null) return;
     const file: CampaignFile = {
       explore: CAMPAIGN_VERSION,
-      campaigns: this.campaigns.map((campaign, place) => {
-        const { state: _state, begun: _begun, ...saved } = (this.starts[place] as SearchStart).saved;
-        const begun = this.begun[place] ?? null;
+      campaigns: this.campaigns.map((campaign, campaignIndex) => {
+        const { state: _state, begun: _begun, ...saved } = (this.starts[campaignIndex] as SearchStart).saved;
+        const begun = this.unfinishedRounds[campaignIndex] ?? null;
         return begun === null
           ? { ...saved, state: campaign.state }
           : { ...saved, state: begun.state, begun: begun.results };

@@ -9,8 +9,8 @@ import { consequenceLines } from './consequenceText.ts';
 import { caveatLines } from '../output/caveatText.ts';
 import { excuseText } from '../output/excuseText.ts';
 import type { ExploreReport, FailedRow, NotExercised, WorstRow } from '../documents/exploreDocument.ts';
-import type { Pace } from './exploreOutput.ts';
-import type { Explored } from './exploreRun.ts';
+import type { SearchThroughput } from './exploreOutput.ts';
+import type { FinishedCampaign } from './exploreRun.ts';
 import { escapeControls, isEnglish, localize, markText, translate } from '../../node/io/language.ts';
 import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
@@ -33,8 +33,8 @@ const TITLES: Readonly<Record<Objective, string>> = {
 export const exploreText = (
   style: Style,
   report: ExploreReport,
-  { state, input: { own } }: Explored,
-  pace: Pace | null,
+  { state, input: { own } }: FinishedCampaign,
+  pace: SearchThroughput | null,
   verbose: boolean,
 ): string => {
   const { colours } = style;

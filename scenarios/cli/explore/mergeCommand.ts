@@ -10,7 +10,7 @@ import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { Budget } from '../../node/io/budget.ts';
 import { type ExploreFlags, type Search, parseExploreFlags } from '../options/exploreOptions.ts';
 import { printExplored } from './exploreOutput.ts';
-import type { Explored } from './exploreRun.ts';
+import type { FinishedCampaign } from './exploreRun.ts';
 import { mergeRuns } from './mergeRuns.ts';
 import { Outputs, checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
 import { type OwnCode, differentBinaries, ownCode, settingsOf } from '../../node/runner/ownCode.ts';
@@ -19,7 +19,7 @@ import { ExploreProgress } from '../output/progress.ts';
 import { hasRuns } from '../run/runsPart.ts';
 import { readShardPart } from './shardPart.ts';
 import type { ShardPart } from '../documents/exploreDocument.ts';
-import { type Told, shardDocuments, shardsOf } from '../run/shardReports.ts';
+import { type LoadedShard, shardDocuments, shardsOf } from '../run/shardReports.ts';
 import { shrinkGroups } from './shrinkGroups.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
@@ -50,7 +50,7 @@ export type MergeFlags = Pick<
   | 'againstModule'
 >;
 
-type Shards = readonly Told<ShardPart>[];
+type Shards = readonly LoadedShard<ShardPart>[];
 
 export const mergeCommand = async (files: readonly string[], flags: MergeFlags): Promise<number> => {
   const options = parseExploreFlags(flags);
@@ -69,7 +69,7 @@ export const mergeCommand = async (files: readonly string[], flags: MergeFlags):
     return mergeRuns(documents, options);
   }
   const searches = shardsOf(documents, readShardPart);
-  const first = searches[0]?.[0] as Told<ShardPart>;
+  const first = searches[0]?.[0] as LoadedShard<ShardPart>;
   const apps = await appsOf(flags, () => deploymentIn([first.target]));
   const own = {
     ...(await ownModules(options.modules, options.property)),
@@ -77,7 +77,7 @@ export const mergeCommand = async (files: readonly string[], flags: MergeFlags):
     ...baseOf(flags),
     apps: apps.length === 0 ? apps : withSecretNames(apps, deployedAt(first.target)),
   };
-  checkOwn(first, [...ownCode(own), ...settingsOf(own)]);
+  checkCustomCode(first, [...ownCode(own), ...settingsOf(own)]);
   const search: Search = { ...options, own, planted: first.run.planted ?? [] };
   return printExplored(await mergeAll(searches, search), search, new Outputs(), null);
 };
@@ -93,7 +93,7 @@ const deployedAt = (target: string): readonly Topology[] => {
 };
 
 /** Checks that `merge` was given the same custom code as the search. A report file never causes code to be loaded. */
-const checkOwn = ({ file, own }: Told<ShardPart>, given: readonly OwnCode[]): void => {
+const checkCustomCode = ({ file, own }: LoadedShard<ShardPart>, given: readonly OwnCode[]): void => {
   const hashes = (code: readonly OwnCode[]): string => code.map(({ hash }) => hash).join();
   if (hashes(own) === hashes(given)) return;
   const binaries = differentBinaries(own, given);
@@ -112,12 +112,12 @@ const checkOwn = ({ file, own }: Told<ShardPart>, given: readonly OwnCode[]): vo
   );
 };
 
-const mergeAll = async (searches: readonly Shards[], search: Search): Promise<readonly Explored[]> => {
+const mergeAll = async (searches: readonly Shards[], search: Search): Promise<readonly FinishedCampaign[]> => {
   const scenarios = searches.map(([first]) => (first as ShardPart).run.scenario);
   const pool = seedPool<'explore'>({ scenarios, planted: search.planted, own: search.own }, search.workers);
   const progress = new ExploreProgress(search.quiet);
   try {
-    const explored: Explored[] = [];
+    const explored: FinishedCampaign[] = [];
     for (const [place, shards] of searches.entries()) {
       const {
         run: { scenario },
@@ -149,8 +149,8 @@ const mergeAll = async (searches: readonly Shards[], search: Search): Promise<re
 /** Returns a shard's shrunk version of the merged group's smallest run, or null if no shard shrank that run. */
 const shrunkIn = (shards: Shards, group: FailureGroup): ShrunkFailure | null => {
   for (const { state, shrunk } of shards) {
-    const place = state.groups.findIndex((one) => sameGroup(one, group) && one.smallest.seed === group.smallest.seed);
-    const found = shrunk[place] ?? null;
+    const index = state.groups.findIndex((one) => sameGroup(one, group) && one.smallest.seed === group.smallest.seed);
+    const found = shrunk[index] ?? null;
     if (found !== null) return found;
   }
   return null;

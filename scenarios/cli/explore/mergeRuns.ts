@@ -4,14 +4,14 @@ import { said } from '../../../engine/core/said.ts';
 import { printCampaign } from '../run/campaignOutput.ts';
 import { campaignReport } from '../run/campaignReport.ts';
 import type { CampaignReport } from '../documents/campaignDocument.ts';
-import type { ExploreOptions } from '../options/exploreOptions.ts';
+import type { ExploreCommandOptions } from '../options/exploreOptions.ts';
 import { readRunsPart } from '../run/runsPart.ts';
 import { type ShardDocument, shardsOf } from '../run/shardReports.ts';
 
 /** Merges the shards' runs, prints the report and returns the exit status. */
 export const mergeRuns = (
   documents: readonly (readonly ShardDocument[])[],
-  { json, quiet, verbose, junit, github }: ExploreOptions,
+  { json, quiet, verbose, junit, github }: ExploreCommandOptions,
 ): number => {
   if (junit !== null || github)
     throw new ConfigError(said`merge: ${junit === null ? '--github' : '--junit'} applies only to explore reports`);

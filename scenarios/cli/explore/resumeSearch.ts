@@ -100,7 +100,7 @@ const startOf = (
   return { input, setup, saved: { scenario: scenario.name, digest, sources, run, ...progress } };
 };
 
-const tell = (line: string): void => void process.stderr.write(`faultline: ${escapeControls(line)}\n`);
+const warn = (line: string): void => void process.stderr.write(`faultline: ${escapeControls(line)}\n`);
 
 /**
  * Returns the starting point of each search. `flags` are those that the inputs were loaded with. Rejects with
@@ -120,13 +120,13 @@ export const searchStarts = async (
     starts.push(
       file === null || campaigns === null
         ? startOf(input, search, sources, { state: NEW_CAMPAIGN })
-        : await resumed(input, search, sources, file, campaigns),
+        : await resumeSearch(input, search, sources, file, campaigns),
     );
   }
   return starts;
 };
 
-const resumed = async (
+const resumeSearch = async (
   given: Input,
   search: Search,
   sources: SearchSources,
@@ -154,26 +154,26 @@ const resumed = async (
       checkSources(before, sources, file, name);
       const stored = readingFile(file, () => readRunInOrder(run, `campaigns[${place}].run`));
       start = startOf(await withStored(input, stored.scenario, file), search, sources, progress);
-      tell(
+      warn(
         translate`--resume: this build reads ${input.argument} differently; continuing with the scenario stored in ${file}`,
       );
     }
   }
   const { unverifiedRuns = 0 } = start.saved;
   if (unverifiedRuns > 0)
-    tell(
+    warn(
       translate`--resume: an earlier release made ${unverifiedRuns} {0|run|runs} in ${file}, with a deployment and flags that could not be verified; the results are kept, but may not replay`,
     );
   return start;
 };
 
-const ofOtherSearch = (file: string, name: string): ConfigError =>
+const differentSearchError = (file: string, name: string): ConfigError =>
   new ConfigError(
     said`--resume: ${file} was saved by a different search of ${name}: --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --binary, --against, --chart, --as or the size has changed`,
   );
 
 const checkSources = (before: SearchSources, now: SearchSources, file: string, name: string): void => {
-  if (before.flags !== now.flags) throw ofOtherSearch(file, name);
+  if (before.flags !== now.flags) throw differentSearchError(file, name);
   const changed = changedSource(before, now);
   if (changed !== null)
     throw new ConfigError(said`--resume: ${file} was saved by a different search of ${name}: ${changed} has changed`);
@@ -207,7 +207,7 @@ const checkUnverified = async (
   ];
   const ordinals = runs.map(({ seed }) => (seed - firstSeed - shard) / shards);
   if (ordinals.some((ordinal) => !Number.isInteger(ordinal) || ordinal < 0 || ordinal >= fresh))
-    throw ofOtherSearch(file, scenario.name);
+    throw differentSearchError(file, scenario.name);
   for (const run of new Map(runs.map((one) => [JSON.stringify(one.plan), one])).values()) {
     try {
       await checkInput({ ...input, scenario: scenarioOf(scenario, run) });

@@ -11,7 +11,7 @@ import { withRecordedTimers } from '../../../sim/machine/timers.ts';
 import { type SavedRun, readSavedRun, saveRun } from '../../index.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import type { Search } from '../options/exploreOptions.ts';
-import type { Explored } from './exploreRun.ts';
+import type { FinishedCampaign } from './exploreRun.ts';
 import { ownCode, settingsOf } from '../../node/runner/ownCode.ts';
 import { readShard } from '../run/shardReports.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
@@ -26,7 +26,7 @@ import type { ShardPart } from '../documents/exploreDocument.ts';
 const OWN_MAX = 1000;
 
 export const shardPart = (
-  { input, state, failures }: Explored,
+  { input, state, failures }: FinishedCampaign,
   setup: CampaignSetup,
   { shard, seed, seeds, planted, own, shrinks }: Search,
 ): ShardPart => {

@@ -21,7 +21,7 @@ import { unknownName } from '../../../sim/text/nearest.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { consequenceLines } from './consequenceText.ts';
 import { excusesIn } from '../options/deploymentFlags.ts';
-import { OUT_DEFAULT, parsePlanted } from '../options/exploreOptions.ts';
+import { OUT_DEFAULT, parseInjectedBugs } from '../options/exploreOptions.ts';
 import { type FailureFiles, writeFailure } from '../../node/runner/failureFiles.ts';
 import { loadInputs } from '../options/inputs.ts';
 import { isEnglish, localize, targetText, translate } from '../../node/io/language.ts';
@@ -58,7 +58,7 @@ export const shrinkCommand = async (target: string, flags: ShrinkFlags): Promise
   const [input] = await loadInputs([target], own, excusesIn(flags));
   if (input === undefined) throw new ConfigError(said`shrink: specify a saved run or a scenario`);
   const runsMax = flags.runs === undefined ? SHRINK_RUNS_MAX : parseCount(flags.runs, '--runs', RUNS_MAX);
-  const planted = flags.plant === undefined ? input.planted : parsePlanted(flags.plant);
+  const planted = flags.plant === undefined ? input.planted : parseInjectedBugs(flags.plant);
   if (flags.seed !== undefined && input.seed !== null)
     throw new ConfigError(said`--seed: ${target} is a saved run and already has seed ${input.seed}`);
   const [tape] = input.scenario.workload.apps ?? [];

@@ -15,7 +15,7 @@ export interface ExploredFailure {
   readonly shrunk: ShrunkFailure | null;
 }
 
-export interface Shrinking {
+export interface ShrinkContext {
   readonly pool: JobPool<ExploreJob, ExploreResult>;
   /** The index of the scenario in the workers' setup. */
   readonly place: number;
@@ -29,7 +29,7 @@ export interface Shrinking {
 export const shrinkGroups = async (
   { groups }: CampaignState,
   shrinks: boolean,
-  { pool, place, budget, progress, known = () => null }: Shrinking,
+  { pool, place, budget, progress, known = () => null }: ShrinkContext,
 ): Promise<readonly ExploredFailure[]> => {
   const found = groups.map((group, index) => (shrinks && index < SHRUNK_GROUPS_MAX ? known(group) : null));
   const missing = shrinks ? groups.slice(0, SHRUNK_GROUPS_MAX).filter((_, index) => found[index] === null) : [];

@@ -64,7 +64,7 @@ export const appsOf = async (
   };
   const apps: AppSpec[] = [];
   for (const text of app) {
-    const { service, file } = partsOf(text);
+    const { service, file } = splitAppArgument(text);
     if (service !== null && apps.some((other) => other.service?.name === service))
       throw new ConfigError(said`--app: service ${service} is specified twice`);
     apps.push(
@@ -102,12 +102,12 @@ const noDeployment = (): never => {
 };
 
 /** Splits an `--app` value of the form `SERVICE=FILE` or `FILE`. The name of an existing file is never split at `=`. */
-const partsOf = (text: string): { readonly service: string | null; readonly file: string } => {
+const splitAppArgument = (text: string): { readonly service: string | null; readonly file: string } => {
   const [, service = null, file = text] = existsSync(text) ? [] : (/^([A-Za-z0-9._-]{1,63})=(.+)$/s.exec(text) ?? []);
   return { service, file };
 };
 
-interface Given extends Pick<AppOptions, 'progress' | 'watchdogMs' | 'watchdogMemoryMb'> {
+interface AppOverrides extends Pick<AppOptions, 'progress' | 'watchdogMs' | 'watchdogMemoryMb'> {
   readonly env: Readonly<Record<string, string>>;
   readonly instances?: number;
   readonly standIns?: string;
@@ -117,7 +117,7 @@ interface Given extends Pick<AppOptions, 'progress' | 'watchdogMs' | 'watchdogMe
 const deployedApp = async (
   service: string,
   file: string,
-  { instances, env, ...given }: Given,
+  { instances, env, ...given }: AppOverrides,
   { files, read, choice }: DeploymentTexts,
 ): Promise<AppSpec> => {
   const { environment, replicas, restart, zone, host, fromSecrets } = importApplication(files, service, read, choice);
@@ -147,7 +147,7 @@ export const servicesIn = (apps: readonly AppSpec[]): readonly string[] =>
  * Assigns each service application that has no zone to its host's zone, or else to the first machine's. Also records
  * which of the applications' variables hold the deployment's passwords.
  */
-export const placedIn = (topology: Topology, apps: readonly AppSpec[]): readonly AppSpec[] =>
+export const assignAppZones = (topology: Topology, apps: readonly AppSpec[]): readonly AppSpec[] =>
   withSecretNames(apps, [topology]).map((app) => {
     const { machines } = topology;
     const { service } = app;

@@ -59,7 +59,7 @@ export const inheritedNames = ({ env = [] }: DeploymentFlags): readonly string[]
  * Formats the deployment flags for a replay command, omitting values that are passwords in `topology`. With `hasApps`,
  * `--env` is left out because the applications' flags include it.
  */
-export const deploymentWords = (
+export const deploymentArguments = (
   files: readonly string[],
   { file = [], profile = [], env = [], as, chart }: DeploymentFlags,
   hasApps: boolean,

@@ -28,7 +28,7 @@ export const dnsOf = ({ slowDns, dnsTtl }: DnsFlags): Dns => ({
 });
 
 /** Formats the DNS flags as arguments for a replay command. */
-export const dnsWords = ({ slowDns, dnsTtl }: DnsFlags): readonly string[] => [
+export const dnsArguments = ({ slowDns, dnsTtl }: DnsFlags): readonly string[] => [
   ...(slowDns === undefined ? [] : [`--slow-dns ${slowDns}`]),
   ...(dnsTtl === undefined ? [] : [`--dns-ttl ${dnsTtl}`]),
 ];

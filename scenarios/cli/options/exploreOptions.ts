@@ -40,7 +40,7 @@ export interface ExploreFlags extends AppFlags, BinaryFlags, AgainstFlags {
   readonly machines?: string;
 }
 
-export interface ExploreOptions {
+export interface ExploreCommandOptions {
   readonly seed: number;
   /** The total number of runs across all shards. */
   readonly seeds: number;
@@ -71,7 +71,7 @@ export interface ExploreOptions {
 }
 
 /** The options of a search, together with its loaded custom code. */
-export interface Search extends ExploreOptions, RunWith {}
+export interface Search extends ExploreCommandOptions, RunWith {}
 
 const SEEDS_DEFAULT = 200;
 const SEEDS_MAX = 10_000_000;
@@ -97,7 +97,7 @@ const parseObjective = (text: string): Objective => {
 };
 
 /** Parses the comma-separated bug names of `--inject-bug`. */
-export const parsePlanted = (text: string | undefined): readonly string[] => {
+export const parseInjectedBugs = (text: string | undefined): readonly string[] => {
   const names = text === undefined ? [] : text.split(',').map((name) => name.trim());
   const unknown = names.find((name) => !Object.hasOwn(NO_ENGINE_BUGS, name));
   if (unknown !== undefined)
@@ -105,7 +105,7 @@ export const parsePlanted = (text: string | undefined): readonly string[] => {
   return names;
 };
 
-export const parseExploreFlags = (flags: ExploreFlags): ExploreOptions => {
+export const parseExploreFlags = (flags: ExploreFlags): ExploreCommandOptions => {
   const seed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
   const budgetMs = flags.budget === undefined ? null : parseBudget(flags.budget);
   const most = budgetMs === null ? SEEDS_DEFAULT : SEEDS_MAX;
@@ -137,7 +137,7 @@ export const parseExploreFlags = (flags: ExploreFlags): ExploreOptions => {
     verbose: flags.verbose === true,
     objective: flags.objective === undefined ? null : parseObjective(flags.objective),
     out: flags.out ?? OUT_DEFAULT,
-    planted: parsePlanted(flags.plant),
+    planted: parseInjectedBugs(flags.plant),
     modules: flags.module ?? [],
     property: flags.property ?? null,
     shrinks: flags.shrink !== false,

@@ -22,16 +22,22 @@ import { readScenario, resolve } from '../../authoring/resolve.ts';
 import { scenarioFor } from '../../check/importedScenario.ts';
 import type { SavedRun } from '../../index.ts';
 import { deploymentFileOf } from '../../authoring/resolve.ts';
-import { placedIn, servicesIn } from './appFlags.ts';
+import { assignAppZones, servicesIn } from './appFlags.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
 import { withoutTapes } from '../../node/runner/taped.ts';
-import { type DeploymentFlags, choiceOf, deploymentFiles, deploymentWords, versionChoice } from './deploymentFlags.ts';
+import {
+  type DeploymentFlags,
+  choiceOf,
+  deploymentArguments,
+  deploymentFiles,
+  versionChoice,
+} from './deploymentFlags.ts';
 import { readerBeside, readerIn, readTextFile, remembering, shownPath } from '../../node/io/files.ts';
 import { NOTHING_OWN, type OwnModules, loadOwn } from '../../node/runner/ownModules.ts';
 import { ownFlags, ownFor, unjudged } from '../../node/runner/savedOwn.ts';
 import { withDelay } from './delayFlag.ts';
-import { type SizeFlags, sizeChoiceOf, sizeWords } from './sizeFlags.ts';
+import { type SizeFlags, sizeArguments, sizeChoiceOf } from './sizeFlags.ts';
 import { applySize } from '../../../sim/importers/deployment/applySize.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { runAs, versionNamed } from './versionFlag.ts';
@@ -99,9 +105,9 @@ export const loadInputs = async (
 ): Promise<readonly Input[]> => {
   const inputs = [
     ...targets.map((target) => loadInput(target, given, flags)),
-    ...(flags.file === undefined ? [] : [loadTogether(flags.file, given, flags)]),
+    ...(flags.file === undefined ? [] : [loadMergedFiles(flags.file, given, flags)]),
   ]
-    .map((input) => unexcused(delayed(sized(input, flags), flags), flags))
+    .map((input) => applyNoExcuses(applyFailoverDelay(applySizeFlags(input, flags), flags), flags))
     .map((input) => {
       // Do not fit the plan to applications for a saved run, or on real processes, where faults cannot target them.
       const own = input.seed === null && world === 'virtual' ? { ...input.own } : { ...input.own, apps: [] };
@@ -111,14 +117,14 @@ export const loadInputs = async (
   return inputs;
 };
 
-const unexcused = (input: Input, { excuses }: DeploymentFlags): Input => {
+const applyNoExcuses = (input: Input, { excuses }: DeploymentFlags): Input => {
   const { scenario, argument, own = NOTHING_OWN } = input;
   if (excuses !== false) return input;
   const again = input.again ?? [`${FAULTLINE} run`, quoteArgument(argument), ...ownFlags(own)].join(' ');
   return { ...input, scenario: { ...scenario, excuses }, again: `${again} --no-excuses` };
 };
 
-const delayed = (input: Input, { failoverDelay }: DeploymentFlags): Input => {
+const applyFailoverDelay = (input: Input, { failoverDelay }: DeploymentFlags): Input => {
   const { scenario, argument, seed, own = NOTHING_OWN } = input;
   if (failoverDelay === undefined) return input;
   if (seed !== null) throw new ConfigError(said`${argument} is a saved run, so its failover delay cannot be changed`);
@@ -130,8 +136,8 @@ const delayed = (input: Input, { failoverDelay }: DeploymentFlags): Input => {
   };
 };
 
-const sized = (input: Input, flags: SizeFlags): Input => {
-  const words = sizeWords(flags);
+const applySizeFlags = (input: Input, flags: SizeFlags): Input => {
+  const words = sizeArguments(flags);
   const { scenario, argument, seed, own = NOTHING_OWN } = input;
   if (words.length === 0) return input;
   if (seed !== null) throw new ConfigError(said`${argument} is a saved run, so its size cannot be changed`);
@@ -161,7 +167,7 @@ export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, fla
   const scenario = findScenario(argument);
   if (flags.chart !== undefined && scenario !== null) throw withoutValues(argument);
   if (scenario !== null)
-    return asWanted(
+    return applyVersionFlags(
       { scenario: resolve(scenario, readerIn(null), versionChoice(flags).as), argument, ...FRESH, own: given },
       flags,
     );
@@ -209,7 +215,7 @@ const loadText = (path: string, text: string, read: ReadText, given: OwnModules,
     );
     return [flags.env, flags.profile, flags.as, flags.chart].every((flag) => flag === undefined)
       ? input
-      : withAgain(input, [path], { ...flags, file: [] });
+      : withReplayCommand(input, [path], { ...flags, file: [] });
   }
   const value = parseJson(text, path);
   const { chart } = flags;
@@ -224,11 +230,11 @@ const loadText = (path: string, text: string, read: ReadText, given: OwnModules,
     readScenario(value, path, read, isAlone, { ...versionChoice(flags), ...(chart === undefined ? {} : { chart }) }),
   );
   const own = given.apps === undefined ? given : { ...given, apps: withSecretNames(given.apps, [scenario.topology]) };
-  return asWanted({ scenario, argument: path, ...FRESH, own }, flags);
+  return applyVersionFlags({ scenario, argument: path, ...FRESH, own }, flags);
 };
 
 /** Applies `--as` to all servers of the scenario, and adds `--as` and `--chart` to the replay command. */
-const asWanted = (input: Input, { as, chart }: DeploymentFlags): Input =>
+const applyVersionFlags = (input: Input, { as, chart }: DeploymentFlags): Input =>
   as === undefined && chart === undefined
     ? input
     : {
@@ -244,11 +250,11 @@ const asWanted = (input: Input, { as, chart }: DeploymentFlags): Input =>
       };
 
 /** Loads the files given with `-f` as one deployment. */
-export const loadTogether = (files: readonly string[], given: OwnModules, flags: DeploymentFlags): Input => {
+export const loadMergedFiles = (files: readonly string[], given: OwnModules, flags: DeploymentFlags): Input => {
   const named = deploymentFiles([], flags);
   const { read, found } = remembering(readerBeside('.'));
   const topology = importDeployment(named, read, servicesIn(given.apps ?? []), choiceOf(flags));
-  return { ...withAgain(deployed(topology, files.join(' '), given), [], flags), files: [...named, ...found] };
+  return { ...withReplayCommand(deployed(topology, files.join(' '), given), [], flags), files: [...named, ...found] };
 };
 
 const deployed = (imported: Topology, argument: string, given: OwnModules): Input => {
@@ -258,11 +264,11 @@ const deployed = (imported: Topology, argument: string, given: OwnModules): Inpu
     scenario: scenarioFor(topology),
     argument,
     ...FRESH,
-    own: apps.length === 0 ? given : { ...given, apps: placedIn(topology, apps) },
+    own: apps.length === 0 ? given : { ...given, apps: assignAppZones(topology, apps) },
   };
 };
 
-const withAgain = (input: Input, files: readonly string[], flags: DeploymentFlags): Input => {
+const withReplayCommand = (input: Input, files: readonly string[], flags: DeploymentFlags): Input => {
   const {
     scenario: { topology },
     own = NOTHING_OWN,
@@ -271,7 +277,7 @@ const withAgain = (input: Input, files: readonly string[], flags: DeploymentFlag
     ...input,
     again: [
       `${FAULTLINE} run`,
-      ...deploymentWords(files, flags, (own.apps ?? []).length > 0, topology),
+      ...deploymentArguments(files, flags, (own.apps ?? []).length > 0, topology),
       ...ownFlags(own),
     ].join(' '),
   };

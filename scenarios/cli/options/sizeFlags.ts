@@ -53,7 +53,7 @@ export const sizeFlagsIn = (flags: SizeFlags): SizeFlags =>
   Object.fromEntries(Object.entries(flags).filter(([name]) => name === 'info' || Object.hasOwn(FLAGS, name)));
 
 /** Formats the size flags as arguments for a replay command. */
-export const sizeWords = (flags: SizeFlags): readonly string[] => [
+export const sizeArguments = (flags: SizeFlags): readonly string[] => [
   ...Object.entries(FLAGS).flatMap(([name, flag]) => {
     const value = flags[name as keyof typeof FLAGS];
     return value === undefined ? [] : [`${flag} ${quoteArgument(value)}`];

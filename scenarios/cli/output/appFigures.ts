@@ -10,13 +10,13 @@ import {
 } from '../../../sim/outcome/appFigures.ts';
 
 /** Returns a row for each metric worth showing: its title, then its value in each column. */
-export const figureRows = (columns: readonly Column[]): readonly (readonly string[])[] =>
+export const metricRows = (columns: readonly Column[]): readonly (readonly string[])[] =>
   visibleAppMetrics(columns).map(({ figure, values }) => [
     localize(figure.title),
-    ...values.map((value) => figureText(figure, value)),
+    ...values.map((value) => metricText(figure, value)),
   ]);
 
-export const figureText = ({ isMs }: AppMetric, value: AppValue): string => {
+export const metricText = ({ isMs }: AppMetric, value: AppValue): string => {
   if (value === null) return '-';
   return value === UNKNOWN ? translate`not measured` : isMs ? seconds(value) : grouped(value);
 };
@@ -25,7 +25,7 @@ export const figureText = ({ isMs }: AppMetric, value: AppValue): string => {
 const COLUMNS_MAX = 5;
 
 /** Splits `count` columns across as many tables as needed, and returns each table's range as `[start, end)`. */
-export const sideBySide = (count: number): readonly (readonly [number, number])[] =>
+export const columnRanges = (count: number): readonly (readonly [number, number])[] =>
   Array.from(
     { length: Math.ceil(count / COLUMNS_MAX) },
     (_, index) => [index * COLUMNS_MAX, (index + 1) * COLUMNS_MAX] as const,

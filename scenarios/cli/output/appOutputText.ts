@@ -13,7 +13,7 @@ const LAST_LINES = 10;
 const MOMENTS_MAX = 12;
 
 /** The start or end of a plan step. */
-interface Moment {
+interface StepBoundary {
   readonly atMs: number;
   readonly label: string;
 }
@@ -65,7 +65,7 @@ export const appLineText = (style: Style, name: string, { atMs, text, skipped = 
 
 const note = (style: Style, text: string): string => indent(style.colours.dim(wrap(style, text, 4)));
 
-const momentsOf = (strikes: readonly StrikeReport[]): readonly Moment[] =>
+const momentsOf = (strikes: readonly StrikeReport[]): readonly StepBoundary[] =>
   strikes
     .flatMap(({ entry, atMs, resolved }) => {
       if (atMs === null || resolved === null) return [];

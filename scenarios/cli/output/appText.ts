@@ -3,7 +3,7 @@ import { downtimePhrase } from '../../../sim/results/outcomeText.ts';
 import type { AppReport, RunReport } from '../../../sim/report.ts';
 import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
 import type { Column } from '../../../sim/outcome/appFigures.ts';
-import { figureRows, sideBySide } from './appFigures.ts';
+import { columnRanges, metricRows } from './appFigures.ts';
 import { appOutputText } from './appOutputText.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
@@ -23,7 +23,7 @@ const workRows = (apps: readonly AppReport[]): readonly (readonly string[])[] =>
 
 export const appsText = (style: Style, { apps = [], outcome, strikes }: RunReport): string => {
   if (apps.length === 0) return '';
-  const tables = sideBySide(apps.length).map(([from, to]) => {
+  const tables = columnRanges(apps.length).map(([from, to]) => {
     const some = apps.slice(from, to);
     const groups = some.map(({ name }) =>
       outcome?.availability.groups.find((group) => group.kind === 'application' && group.name === name),
@@ -31,7 +31,7 @@ export const appsText = (style: Style, { apps = [], outcome, strikes }: RunRepor
     const downtimes = groups.flatMap((group) => (group === undefined ? [] : [downtimeText(group.downtime)]));
     // Reports of real processes have no `outcome`, so they show the application's own outage metric instead.
     const hasOutcome = downtimes.length === some.length;
-    const rows = figureRows(
+    const rows = metricRows(
       some.map(
         (app): Column =>
           (figure) =>

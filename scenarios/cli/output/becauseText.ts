@@ -19,7 +19,7 @@ const chainLines = (style: Style, { steps }: RunExplanation, chain: readonly num
       );
     });
 
-export const becauseLines = (
+export const failoverCauseLines = (
   style: Style,
   { explanation, failovers = [] }: RunReport,
   failover: FailoverReport | ClusterFailoverReport,

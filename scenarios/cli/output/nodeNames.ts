@@ -1,7 +1,7 @@
 /** Replaces node addresses with node names in human-readable reports. */
 import type { RunReport } from '../../../sim/report.ts';
 
-const PLACE = /\b\d{1,3}(?:\.\d{1,3}){3}:\d{1,5}\b/g;
+const ADDRESS_PATTERN = /\b\d{1,3}(?:\.\d{1,3}){3}:\d{1,5}\b/g;
 
 /** Returns the report with node names instead of addresses. Application output and plan steps are unchanged. */
 export const withNodeNames = (report: RunReport): RunReport => {
@@ -18,7 +18,9 @@ export const withNodeNames = (report: RunReport): RunReport => {
   } = report;
   const named = <Value>(value: Value): Value =>
     JSON.parse(
-      JSON.stringify(value).replace(PLACE, (place) => JSON.stringify(addresses[place] ?? place).slice(1, -1)),
+      JSON.stringify(value).replace(ADDRESS_PATTERN, (address) =>
+        JSON.stringify(addresses[address] ?? address).slice(1, -1),
+      ),
     ) as Value;
   return {
     ...report,

@@ -23,7 +23,7 @@ const isTerminal = (): boolean => process.stderr.isTTY === true;
 const LINE_EVERY_MS = 30_000;
 
 /** Prints progress lines when stderr is not a terminal, at most one per `LINE_EVERY_MS`. */
-class Lines {
+class ThrottledLines {
   private nextAt = performance.now() + LINE_EVERY_MS;
 
   say(text: () => string): void {
@@ -38,7 +38,7 @@ class Lines {
 export const progressBar = (total: number | null, quiet: boolean, noun = 'seeds'): Progress => {
   if (quiet) return SILENT;
   if (!isTerminal()) {
-    const lines = new Lines();
+    const lines = new ThrottledLines();
     return {
       update: (done) =>
         lines.say(() =>
@@ -62,9 +62,9 @@ export const progressBar = (total: number | null, quiet: boolean, noun = 'seeds'
 export class ExploreProgress {
   private readonly quiet: boolean;
   private bar: SingleBar | null = null;
-  private readonly lines: Lines | null;
+  private readonly lines: ThrottledLines | null;
   /** The name of the scenario being searched, or null while failures are being shrunk. */
-  private what: string | null = null;
+  private scenarioName: string | null = null;
   private total = 0;
   private startedAt = 0;
   /** The number of runs completed before a resumed search started. They are excluded from the rate. */
@@ -74,12 +74,12 @@ export class ExploreProgress {
 
   constructor(quiet: boolean) {
     this.quiet = quiet;
-    this.lines = quiet || isTerminal() ? null : new Lines();
+    this.lines = quiet || isTerminal() ? null : new ThrottledLines();
   }
 
   /** Starts the progress bar of a search. It counts seconds if there is a time budget, and otherwise runs. */
   start(scenario: string, runs: number, budgetMs: number | null): void {
-    this.what = scenario;
+    this.scenarioName = scenario;
     this.total = budgetMs === null ? runs : Math.ceil(budgetMs / MS_PER_SECOND);
     this.startedAt = performance.now();
     this.runsBefore = null;
@@ -97,7 +97,7 @@ export class ExploreProgress {
 
   startShrinking(failures: number): void {
     if (failures === 0) return;
-    this.what = null;
+    this.scenarioName = null;
     this.total = failures;
     this.budgetMs = null;
     this.show(translate`shrinking {bar} {value}/{total} failures`);
@@ -108,13 +108,13 @@ export class ExploreProgress {
     this.runsBefore ??= runs - 1;
     const rate = (((runs - this.runsBefore) * MS_PER_SECOND) / elapsedMs).toFixed(1);
     const value = this.budgetMs === null ? runs : Math.floor(elapsedMs / MS_PER_SECOND);
-    const { where } = this;
+    const { machinesSuffix: where } = this;
     this.bar?.update(value, { runs, rate, found: failed, where });
     this.lines?.say(() => {
-      if (this.what === null) return translate`shrinking: ${value} of ${this.total} failures`;
+      if (this.scenarioName === null) return translate`shrinking: ${value} of ${this.total} failures`;
       return this.budgetMs === null
-        ? translate`${this.what}: ${value} of ${this.total} runs, ${rate}/s${where}, ${failed} failed`
-        : translate`${this.what}: ${value} of ${this.total} s, ${runs} {3|run|runs}, ${rate}/s${where}, ${failed} failed`;
+        ? translate`${this.scenarioName}: ${value} of ${this.total} runs, ${rate}/s${where}, ${failed} failed`
+        : translate`${this.scenarioName}: ${value} of ${this.total} s, ${runs} {3|run|runs}, ${rate}/s${where}, ${failed} failed`;
     });
   }
 
@@ -124,13 +124,13 @@ export class ExploreProgress {
   }
 
   /** A suffix with the number of worker machines, or '' for a local search. */
-  private get where(): string {
+  private get machinesSuffix(): string {
     return this.machines === null ? '' : `, ${plural(this.machines, 'machine')}`;
   }
 
   private show(format: string): void {
     if (this.quiet || !isTerminal()) return;
     this.bar = newBar(format);
-    this.bar.start(this.total, 0, { runs: 0, rate: '-', found: 0, where: this.where });
+    this.bar.start(this.total, 0, { runs: 0, rate: '-', found: 0, where: this.machinesSuffix });
   }
 }

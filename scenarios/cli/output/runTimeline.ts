@@ -17,9 +17,9 @@ const TICK_COLUMNS_MIN = 10;
 /** The timeline's length as a multiple of the time of the last change, which leaves a margin at the end. */
 const MARGIN = 1.15;
 
-type Sign = NodeState | 'served' | 'discarded';
+type LaneState = NodeState | 'served' | 'discarded';
 
-const SIGNS: Readonly<Record<Sign, string>> = {
+const GLYPHS: Readonly<Record<LaneState, string>> = {
   primary: '█',
   replica: '─',
   stale: '~',
@@ -29,9 +29,9 @@ const SIGNS: Readonly<Record<Sign, string>> = {
   discarded: '!',
 };
 /** The priority of states that share a column. The first is drawn, so that a short failure stays visible. */
-const URGENCY: readonly NodeState[] = ['down', 'paused', 'stale', 'primary', 'replica'];
+const STATE_PRIORITY: readonly NodeState[] = ['down', 'paused', 'stale', 'primary', 'replica'];
 
-const paintOf = (colours: Colours, sign: Sign): ((text: string) => string) =>
+const paintOf = (colours: Colours, sign: LaneState): ((text: string) => string) =>
   ({
     primary: colours.blue,
     replica: colours.cyan,
@@ -89,13 +89,13 @@ export const timelineText = (
   const endMs = outcome !== undefined && outcome.restarted.length > 0 ? outcome.availability.endMs : virtualMs;
   const columnMs =
     (stepTimes.length === 0 ? endMs : Math.min(endMs, Math.max(MS_PER_SECOND, lastMs * MARGIN))) / columns;
-  const used = new Set<Sign>();
-  const lane = (signAt: (fromMs: number, toMs: number) => Sign | null): string =>
+  const used = new Set<LaneState>();
+  const lane = (signAt: (fromMs: number, toMs: number) => LaneState | null): string =>
     Array.from({ length: columns }, (_, column) => {
       const sign = signAt(column * columnMs, (column + 1) * columnMs);
       if (sign === null) return ' ';
       used.add(sign);
-      return paintOf(style.colours, sign)(SIGNS[sign]);
+      return paintOf(style.colours, sign)(GLYPHS[sign]);
     }).join('');
   const lanes = [
     ...nodes.map((node) => lane(stateOf(node))),
@@ -117,17 +117,17 @@ export const timelineText = (
 
 const stateOf =
   ({ states }: NodeHistory) =>
-  (fromMs: number, toMs: number): Sign => {
+  (fromMs: number, toMs: number): LaneState => {
     const inside = states
       .filter((one, index) => (index === 0 || one.fromMs < toMs) && (states[index + 1]?.fromMs ?? Infinity) > fromMs)
       .map(({ state }) => state);
-    return URGENCY.find((state) => inside.includes(state)) ?? 'down';
+    return STATE_PRIORITY.find((state) => inside.includes(state)) ?? 'down';
   };
 
 /** Returns a function that gives a client group's status in a time range, or null while the client is not running. */
 const serviceOf =
   ({ outages, discarded }: ClientGroup, client: ClientSpec | undefined) =>
-  (fromMs: number, toMs: number): Sign | null => {
+  (fromMs: number, toMs: number): LaneState | null => {
     if (toMs <= (client?.fromMs ?? 0) || fromMs >= (client?.untilMs ?? Infinity)) return null;
     const overlaps = (span: Span): boolean => span.fromMs < toMs && endOf(span) > fromMs;
     return discarded.some(overlaps) ? 'discarded' : outages.some(overlaps) ? 'down' : 'served';
@@ -143,7 +143,7 @@ const axis = (columns: number, columnMs: number): string => {
   return text;
 };
 
-const legend = (used: ReadonlySet<Sign>): readonly string[] =>
+const legend = (used: ReadonlySet<LaneState>): readonly string[] =>
   Object.entries({
     primary: translate`primary`,
     replica: translate`replica`,
@@ -153,5 +153,5 @@ const legend = (used: ReadonlySet<Sign>): readonly string[] =>
     served: translate`working`,
     discarded: translate`OK, but lost`,
   })
-    .filter(([sign]) => used.has(sign as Sign))
-    .map(([sign, meaning]) => `${SIGNS[sign as Sign]} ${meaning}`);
+    .filter(([sign]) => used.has(sign as LaneState))
+    .map(([sign, meaning]) => `${GLYPHS[sign as LaneState]} ${meaning}`);

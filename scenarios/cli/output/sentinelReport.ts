@@ -3,7 +3,7 @@
  */
 import type { FailoverReport, RunReport } from '../../../sim/report.ts';
 import type { ProcessSpec } from '../../../sim/topology/topology.ts';
-import { becauseLines } from './becauseText.ts';
+import { failoverCauseLines } from './becauseText.ts';
 import { clusterFailoverText } from './clusterReport.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, seconds, table } from '../../node/io/tables.ts';
@@ -24,7 +24,7 @@ export const failoversText = (style: Style, report: RunReport): string => {
     title,
     ...failovers.flatMap((failover) => [
       'sentinel' in failover ? failoverText(style, failover) : clusterFailoverText(style, failover),
-      ...becauseLines(style, report, failover),
+      ...failoverCauseLines(style, report, failover),
     ]),
   ].join('\n');
 };

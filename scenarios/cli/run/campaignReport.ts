@@ -14,9 +14,9 @@ import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import { caveatLines } from '../output/caveatText.ts';
 import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
 import { APP_METRICS, sum } from '../../../sim/outcome/appFigures.ts';
-import { figureText } from '../output/appFigures.ts';
+import { metricText } from '../output/appFigures.ts';
 import { capitalised } from '../../../sim/why/causeWords.ts';
-import type { CampaignReport, FigureSpread, SometimesRow, ViolatedCheck } from '../documents/campaignDocument.ts';
+import type { CampaignMetric, CampaignReport, SometimesRow, ViolatedCheck } from '../documents/campaignDocument.ts';
 
 /** The maximum number of failed seeds in the text report. The JSON document lists them all. */
 const FAILED_SHOWN_MAX = 10;
@@ -75,14 +75,17 @@ const sometimesRows = (runs: readonly CampaignRun[]): readonly SometimesRow[] =>
 
 const appSpreads = (runs: readonly CampaignRun[]): NonNullable<CampaignReport['apps']> =>
   Object.fromEntries(
-    APP_METRICS.flatMap(({ key }): readonly (readonly [string, FigureSpread | null])[] => {
+    APP_METRICS.flatMap(({ key }): readonly (readonly [string, CampaignMetric | null])[] => {
       if (runs.some(({ apps }) => apps?.[key] === null)) return [[key, null]];
       const spread = spreadOf(runs, ({ apps }) => apps?.[key] ?? undefined);
       return spread === null ? [] : [[key, spread]];
     }),
   );
 
-const spreadOf = (runs: readonly CampaignRun[], of: (run: CampaignRun) => number | undefined): FigureSpread | null => {
+const spreadOf = (
+  runs: readonly CampaignRun[],
+  of: (run: CampaignRun) => number | undefined,
+): CampaignMetric | null => {
   const values: number[] = [];
   let worst: { readonly seed: number; readonly value: number } | null = null;
   for (const run of runs) {
@@ -117,7 +120,7 @@ const ROWS: readonly (readonly [name: MetricName, title: () => string, format: (
 /** The metrics that are shown even if they are 0 in all runs. */
 const SHOWN_ALWAYS: readonly MetricName[] = ['lost', 'downtimeMs'];
 
-const figureRows = ({ figures }: CampaignReport): readonly (readonly string[])[] =>
+const metricRows = ({ figures }: CampaignReport): readonly (readonly string[])[] =>
   ROWS.flatMap(([name, title, format]) => {
     const spread = figures[name];
     if (spread === undefined || (spread.max === 0 && !SHOWN_ALWAYS.includes(name))) return [];
@@ -134,7 +137,7 @@ const appRows = ({ apps = {} }: CampaignReport): readonly (readonly string[])[] 
     if (spread === undefined || spread.max <= figure.usual) return [];
     const { median, p90, max, seed } = spread;
     return [
-      [title, ...[median, p90, max].map((value) => figureText(figure, value)), max === median ? '' : String(seed)],
+      [title, ...[median, p90, max].map((value) => metricText(figure, value)), max === median ? '' : String(seed)],
     ];
   });
 
@@ -195,7 +198,7 @@ export const campaignText = (
   const failed = runs.filter((run) => !run.ok);
   return [
     verdictText(style, report, runs),
-    table(style, ['', 'median', 'p90', 'max', 'seed of max'], figureRows(report)),
+    table(style, ['', 'median', 'p90', 'max', 'seed of max'], metricRows(report)),
     ...(report.apps === undefined
       ? []
       : [

@@ -17,7 +17,7 @@ export const waitForDebugger = (): void => {
     );
 };
 
-export const stopping = (apps: readonly AppSpec[]): readonly AppSpec[] => {
+export const withBreakOnStart = (apps: readonly AppSpec[]): readonly AppSpec[] => {
   if (apps.length === 0) throw new ConfigError('--inspect: requires --app');
   return apps.map((app) => ({ ...app, stopsAtFirstLine: true }));
 };

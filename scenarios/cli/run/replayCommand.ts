@@ -45,7 +45,7 @@ export const replayCommand = async (path: string, flags: RunFlags): Promise<numb
       ? { isFailure: false, text: said`${binaries}; comparing verdicts instead` }
       : hashAsSaved || saved.traceHash === ''
         ? null
-        : await whyOtherEvents(input, saved, report);
+        : await explainTraceMismatch(input, saved, report);
   const broken = other?.isFailure === true ? { ok: false, failures: [...report.failures, String(other.text)] } : {};
   if (flags.json === true)
     print(
@@ -112,7 +112,7 @@ const failureLine = (saved: FailureClass, failures: readonly FailureClass[]): st
  * Explains a trace hash that differs from the saved one, by running once more. If both new runs agree, the build or
  * input has changed. Otherwise the run is not deterministic, which is a failure.
  */
-const whyOtherEvents = async (
+const explainTraceMismatch = async (
   { scenario, planted, own = NOTHING_OWN }: Input,
   { seed, traceHash }: SavedRun,
   report: RunReport,

@@ -30,7 +30,7 @@ import { isDeploymentFile } from '../../node/io/files.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import type { RunFlags, RunOptions } from '../options/options.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
-import { stopping, waitForDebugger } from './inspect.ts';
+import { waitForDebugger, withBreakOnStart } from './inspect.ts';
 import { judged } from '../../node/runner/judged.ts';
 import { withTapes } from '../../node/runner/taped.ts';
 import { type LoadedOwn, NOTHING_OWN, loadOwn, ownModules } from '../../node/runner/ownModules.ts';
@@ -102,7 +102,7 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
     throw new ConfigError(said`--inspect: debugs a single run and cannot be used with --seeds or --vary`);
   if ((options.why || options.changes.length > 0) && (flags.vary !== undefined || flags.inspect === true))
     throw new ConfigError(said`--why and --change cannot be used with --vary or --inspect`);
-  const apps = flags.inspect === true ? stopping(named) : named;
+  const apps = flags.inspect === true ? withBreakOnStart(named) : named;
   const own = { ...(await ownModules(flags.module ?? [], flags.property ?? null)), ...real };
   const variation = flags.vary === undefined ? null : (await import('./vary.ts')).variationFor(flags.vary, options);
   const inputs = await loadInputs(targets, apps.length === 0 ? own : { ...own, apps }, flags);
@@ -230,12 +230,12 @@ export const runOnce = async (
   return { ok, json: final };
 };
 
-const gateWords = ({ gate }: RunOptions): readonly string[] =>
+const requirementArguments = ({ gate }: RunOptions): readonly string[] =>
   gate === null
     ? []
     : [`--require ${quoteArgument(gate.requirements.text)}`, ...gate.accepted.map((name) => `--accept ${name}`)];
 
-const changeWords = ({ changes }: RunOptions): readonly string[] =>
+const changeArguments = ({ changes }: RunOptions): readonly string[] =>
   changes.length === 0 ? [] : ['--change', quoteArgument(changes.join(','))];
 
 /** The input with the changes of `--change`, and their labels. */
@@ -305,7 +305,7 @@ const timedRun = (
     return {
       ...report,
       wallMs,
-      replay: [replayOf(input, seed), ...gateWords(options), ...changeWords(options)].join(' '),
+      replay: [replayOf(input, seed), ...requirementArguments(options), ...changeArguments(options)].join(' '),
     };
   } catch (error) {
     writer?.abandon();
@@ -354,7 +354,7 @@ const runMany = async (
     Math.max(1, Math.round(performance.now() - started)),
     options.shard.count === 1,
   );
-  const replay = (seed: number): string => [replayOf(input, seed), ...gateWords(options)].join(' ');
+  const replay = (seed: number): string => [replayOf(input, seed), ...requirementArguments(options)].join(' ');
   if (!options.json) printCampaign(report, runs, options, replay);
   return {
     ok: report.ok,

@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { makeDirectory } from '../../node/runner/failureFiles.ts';
 import { FileWriter } from '../../node/io/outputs.ts';
 
-export interface ServerLogs {
+export interface ServerLogWriter {
   readonly onServerLine: (server: string, line: string) => void;
   /** Finishes all log files. Throws `ScenarioError` if one could not be written. */
   close(): void;
 }
 
 /** Creates the log directory and returns a writer for it. Throws `ScenarioError` if it cannot be created. */
-export const openServerLogs = (directory: string): ServerLogs => {
+export const openServerLogs = (directory: string): ServerLogWriter => {
   makeDirectory(directory);
   const writers = new Map<string, FileWriter>();
   return {

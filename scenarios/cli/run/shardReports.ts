@@ -9,7 +9,7 @@ import { readAs } from '../../../sim/schema/readField.ts';
 import { ANYTHING, TEXT, count, record } from '../../../sim/schema/stored.ts';
 import type { SchemaFields } from '../../../sim/schema/field.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
-import type { ShardHead } from '../documents/campaignDocument.ts';
+import type { ShardHeader } from '../documents/campaignDocument.ts';
 
 /** The maximum size of a shard report. It is large because the shard of a campaign lists every run. */
 const REPORT_BYTES_MAX = 500 * 1024 * 1024;
@@ -21,7 +21,7 @@ export interface ShardDocument {
   readonly shard: unknown;
 }
 
-export type Told<Part extends ShardHead> = Part & ShardDocument;
+export type LoadedShard<Part extends ShardHeader> = Part & ShardDocument;
 
 /**
  * Reads the report files. Returns a list per file, with one report per scenario. Throws `ScenarioError` or
@@ -55,10 +55,10 @@ export const shardDocuments = (files: readonly string[]): readonly (readonly Sha
 /**
  * Groups the shards by scenario, in order. Throws `ConfigError` if one is missing, duplicated or from another search.
  */
-export const shardsOf = <Part extends ShardHead>(
+export const shardsOf = <Part extends ShardHeader>(
   documents: readonly (readonly ShardDocument[])[],
   read: (shard: unknown, file: string) => Part,
-): readonly (readonly Told<Part>[])[] =>
+): readonly (readonly LoadedShard<Part>[])[] =>
   (documents[0] ?? []).map((_, place) =>
     inOrder(
       documents.map((reports) => {
@@ -68,8 +68,8 @@ export const shardsOf = <Part extends ShardHead>(
     ),
   );
 
-const inOrder = <Part extends ShardHead>(shards: readonly Told<Part>[]): readonly Told<Part>[] => {
-  const first = shards[0] as Told<Part>;
+const inOrder = <Part extends ShardHeader>(shards: readonly LoadedShard<Part>[]): readonly LoadedShard<Part>[] => {
+  const first = shards[0] as LoadedShard<Part>;
   const build = buildName();
   for (const { file, build: other, seed, seeds, count, search, own = [] } of shards) {
     if (other !== build)
@@ -104,9 +104,9 @@ const inOrder = <Part extends ShardHead>(shards: readonly Told<Part>[]): readonl
 const SHARDS_MAX = 99_999;
 
 /**
- * Validates a report's `shard` field: the fields of `ShardHead`, the required fields in `more`, and any in `optional`.
+ * Validates a report's `shard` field: the fields of `ShardHeader`, the required fields in `more`, and any in `optional`.
  */
-export const readShard = <Part extends ShardHead>(
+export const readShard = <Part extends ShardHeader>(
   value: unknown,
   more: SchemaFields,
   optional: SchemaFields = {},

@@ -28,7 +28,7 @@ import { allowingLessHarm, runAs, versionNamed } from '../options/versionFlag.ts
 import { CompiledModules } from '../../node/app/js/modules/compiledModules.ts';
 import { holdsSecret } from '../../node/app/js/appSecrets.ts';
 import { appWorkloads } from '../../node/app/js/appWorkload.ts';
-import { figureRows, sideBySide } from '../output/appFigures.ts';
+import { columnRanges, metricRows } from '../output/appFigures.ts';
 import {
   APP_METRICS,
   type AppMetric,
@@ -108,7 +108,7 @@ const vary = async (
     }
     rows.push({
       ...rowOf(isSecret && value !== '' ? `[value ${rows.length + 1}]` : value, reports),
-      ...(apply !== undefined ? { run: runFigures(reports), ...caveatsOf(scenario, reports) } : {}),
+      ...(apply !== undefined ? { run: aggregateRunMetrics(reports), ...caveatsOf(scenario, reports) } : {}),
     });
   }
   return rows;
@@ -140,7 +140,7 @@ const rowOf = (value: string, reports: readonly RunReport[]): VariedRow => {
   const apps = reports.flatMap((report) => report.apps ?? []);
   const figures = Object.fromEntries(
     APP_METRICS.flatMap((figure) => {
-      const value = over(reports, figure);
+      const value = aggregateAppMetric(reports, figure);
       return value === null ? [] : [[figure.key, value]];
     }),
   );
@@ -187,7 +187,7 @@ const caveatLines = (rows: readonly VariedRow[]): readonly string[] => {
 };
 
 /** Aggregates each run metric over the seeds: the sum for counts, and the median for durations. */
-const runFigures = (reports: readonly RunReport[]): Readonly<Record<string, number>> =>
+const aggregateRunMetrics = (reports: readonly RunReport[]): Readonly<Record<string, number>> =>
   Object.fromEntries(
     METRICS.flatMap((figure) => {
       const values = reports.flatMap((report) => figure.of(report) ?? []).sort((left, right) => left - right);
@@ -211,7 +211,7 @@ const runRows = (rows: readonly VariedRow[]): readonly (readonly string[])[] =>
  * Aggregates an application metric over the seeds: the sum of counts or the median of durations. Returns null if no
  * instance has the metric, or a run did not measure it.
  */
-const over = (reports: readonly RunReport[], { of, isMs }: AppMetric): number | null => {
+const aggregateAppMetric = (reports: readonly RunReport[], { of, isMs }: AppMetric): number | null => {
   const byRun = reports.map(({ apps = [] }) => combineValues(apps.map(of), isMs));
   const known = byRun.filter((value) => typeof value === 'number').sort((left, right) => left - right);
   if (known.length === 0 || byRun.includes(UNKNOWN)) return null;
@@ -227,7 +227,7 @@ const variedText = (
 ): string =>
   [
     `${style.colours.bold(scenario)}  ${translate`${plural(runs, 'run')} per value`}`,
-    ...sideBySide(rows.length).map(([from, to]) => {
+    ...columnRanges(rows.length).map(([from, to]) => {
       const some = rows.slice(from, to);
       return table(
         style,
@@ -242,7 +242,7 @@ const variedText = (
                   ...some.map(({ appDowntime }) => (appDowntime === undefined ? '-' : downtimeText(appDowntime))),
                 ],
               ]),
-          ...figureRows(
+          ...metricRows(
             some.map(
               ({ figures, appDowntime }): Column =>
                 ({ key }) =>

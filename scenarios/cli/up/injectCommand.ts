@@ -27,7 +27,7 @@ const CONTROL_URL = /^http:\/\/(?:127\.0\.0\.1|localhost):\d{1,5}\/\w+\/?$/;
 const CONFLICT = 409;
 
 /** A request that was valid and could not be fulfilled. */
-class Unfulfilled extends ConfigError {}
+class UnfulfilledRequestError extends ConfigError {}
 
 const durationOf = (flag: string, text: string): number => {
   const ms = durationMsOf(text);
@@ -45,14 +45,14 @@ const valueOf = (type: string | undefined, text: string): PlanValue => {
  * Builds a plan step from the arguments of `inject`. `NAME=value` arguments are parameters. The others are the groups
  * of a `partition`, the target and arguments of a `command`, or else the target.
  */
-const stepOf = (kind: string, words: readonly string[], forMs?: number): Step => {
+const stepOf = (kind: string, args: readonly string[], forMs?: number): Step => {
   const takes = findKind(kind)?.takes ?? {};
   const isParameter = (word: string): boolean => kind !== 'command' && /^\w+=/.test(word);
-  const given = words.filter(isParameter).map((word) => {
+  const given = args.filter(isParameter).map((word) => {
     const [name, value] = [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)];
     return [name, valueOf(Object.hasOwn(takes, name) ? takes[name]?.type : undefined, value)] as const;
   });
-  const rest = words.filter((word) => !isParameter(word));
+  const rest = args.filter((word) => !isParameter(word));
   const target = kind === 'partition' ? [] : kind === 'command' ? rest.slice(0, 1) : rest;
   const parameters = {
     ...(kind === 'partition' && rest.length > 0 ? { groups: rest.map((group) => group.split(',')) } : {}),
@@ -97,13 +97,13 @@ const post = async <Reply>(url: string, path: string, body: object): Promise<Rep
   if (status === 200) return reply;
   const { phrase, error = '' } = reply;
   const message = typeof phrase === 'object' ? new Said(phrase.code, phrase.values) : error;
-  throw status === CONFLICT ? new Unfulfilled(message) : new ConfigError(message);
+  throw status === CONFLICT ? new UnfulfilledRequestError(message) : new ConfigError(message);
 };
 
 /** Returns 1 if the target matched nothing, the step was refused, or the wait timed out. */
-export const injectCommand = async (kind: string, words: readonly string[], flags: InjectFlags): Promise<number> => {
+export const injectCommand = async (kind: string, args: readonly string[], flags: InjectFlags): Promise<number> => {
   const { wait, timeout, json = false } = flags;
-  const step = stepOf(kind, words, flags.for === undefined ? undefined : durationOf('--for', flags.for));
+  const step = stepOf(kind, args, flags.for === undefined ? undefined : durationOf('--for', flags.for));
   if (wait !== undefined && !AWAITED.includes(wait))
     throw new ConfigError(said`--wait: ${unknownName(said`event`, wait, AWAITED)}`);
   const limit = timeout === undefined ? {} : { timeoutMs: durationOf('--timeout', timeout) };
@@ -129,7 +129,7 @@ export const injectCommand = async (kind: string, words: readonly string[], flag
       );
     return refused === true ? 1 : 0;
   } catch (error) {
-    if (!(error instanceof Unfulfilled)) throw error;
+    if (!(error instanceof UnfulfilledRequestError)) throw error;
     process.stderr.write(`faultline: ${localize(error.said)}\n`);
     return 1;
   }

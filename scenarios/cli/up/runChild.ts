@@ -9,11 +9,11 @@ import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
 import type { Display } from './upDisplay.ts';
 
 /** The base exit status of a process terminated by a signal. Shells add the signal's number to it. */
-const SIGNALLED = 128;
+const SIGNAL_STATUS_BASE = 128;
 /** The time between forwarding a signal to the command and sending SIGKILL. */
 const GRACE_MS = 5000;
 /** Matches inherited variables that would point the command at a Redis other than the simulated one. */
-const LOCATING = /^REDIS_(?:URL|HOST|PORT|NODES|SENTINELS|SENTINEL_NAME|(?:SENTINEL_)?PASSWORD)$/;
+const CONNECTION_VARIABLES = /^REDIS_(?:URL|HOST|PORT|NODES|SENTINELS|SENTINEL_NAME|(?:SENTINEL_)?PASSWORD)$/;
 
 /**
  * Runs the command, forwards `signals` to it and returns its exit status. Rejects with `ConfigError` if it cannot
@@ -29,7 +29,7 @@ export const runChild = async (
   display: Display,
 ): Promise<number> => {
   const isGroup = !process.stdin.isTTY && process.platform !== 'win32';
-  const inherited = Object.entries(process.env).filter(([name]) => !LOCATING.test(name));
+  const inherited = Object.entries(process.env).filter(([name]) => !CONNECTION_VARIABLES.test(name));
   display.begin();
   const send = (signal: NodeJS.Signals): void => {
     try {
@@ -59,7 +59,7 @@ export const runChild = async (
   void live.ended.then((error) => error === null || interrupt('SIGTERM'));
   try {
     const [status, signal] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
-    return status ?? SIGNALLED + constants.signals[signal];
+    return status ?? SIGNAL_STATUS_BASE + constants.signals[signal];
   } catch (error) {
     const { code = String(error) } = error as NodeJS.ErrnoException;
     throw new ConfigError(

@@ -48,7 +48,7 @@ const jsonDisplay = (live: LiveDeployment, { view }: UpFlags): Display => ({
 const textDisplay = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean): Display => {
   const style = styleFor(process.stdout);
   const tell = (text: string): void => void process.stderr.write(`faultline: ${text}\n`);
-  const board = new Board(live, style);
+  const board = new ServerTable(live, style);
   return {
     ownsStdout: false,
     begin: () => {
@@ -133,7 +133,7 @@ const roleText = ({ kind, state, role, primary, isInSync }: ServerState): string
 };
 
 /** The table of servers below the events. A terminal redraws it; elsewhere it is printed again when a role changes. */
-class Board {
+class ServerTable {
   private readonly live: LiveDeployment;
   private readonly style: Style;
   private timer: NodeJS.Timeout | undefined;

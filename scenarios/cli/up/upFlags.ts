@@ -10,7 +10,7 @@ import { withVersions } from '../../authoring/topologies.ts';
 import type { UpOptions } from '../../node/live/upOptions.ts';
 import { type DeploymentFlags, versionChoice } from '../options/deploymentFlags.ts';
 import { withDelay } from '../options/delayFlag.ts';
-import { loadInput, loadTogether } from '../options/inputs.ts';
+import { loadInput, loadMergedFiles } from '../options/inputs.ts';
 import { parseAccepted, parseSeed } from '../options/options.ts';
 import { parsePort } from '../view/viewCommand.ts';
 import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
@@ -72,7 +72,7 @@ const scenarioAt = (target: string | undefined, flags: UpFlags): ResolvedScenari
     throw new ConfigError(
       said`up: specify one of ${SHAPES.join(', ')}, a scenario or a deployment file, or else use -f`,
     );
-  if (target === undefined) return idleScenario(loadTogether(file ?? [], NOTHING_OWN, flags).scenario.topology);
+  if (target === undefined) return idleScenario(loadMergedFiles(file ?? [], NOTHING_OWN, flags).scenario.topology);
   if (isShape(target)) {
     const { as } = versionChoice(flags);
     return idleScenario(as === undefined ? shapeTopology(target) : withVersions(shapeTopology(target), as));

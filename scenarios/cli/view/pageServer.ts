@@ -23,7 +23,7 @@ const OPENED_PATH = '/opened';
 export const servePage = async (port: number, opened: OpenedFile | null): Promise<PageServer> => {
   const served = pageFiles();
   if (opened !== null) served.set(OPENED_PATH, { type: 'text/plain; charset=utf-8', body: () => opened.text });
-  const server = createServer((request, response) => answer(served, request, response));
+  const server = createServer((request, response) => handleRequest(served, request, response));
   await listen(server, port);
   const { port: got } = server.address() as AddressInfo;
   const asked = opened === null ? '' : `?open=${encodeURIComponent(opened.name)}`;
@@ -37,7 +37,11 @@ export const servePage = async (port: number, opened: OpenedFile | null): Promis
   };
 };
 
-const answer = (served: ReadonlyMap<string, Served>, request: IncomingMessage, response: ServerResponse): void => {
+const handleRequest = (
+  served: ReadonlyMap<string, Served>,
+  request: IncomingMessage,
+  response: ServerResponse,
+): void => {
   const refuse = (status: number): void => void response.writeHead(status, PAGE_HEADERS).end();
   if (!/^(?:127\.0\.0\.1|localhost)(?::\d+)?$/.test(request.headers.host ?? '')) return refuse(403);
   if (request.method !== 'GET' && request.method !== 'HEAD') return refuse(405);

@@ -2,7 +2,7 @@
  * `npm run bench`: measures every performance target of the project, as the median ratio to a baseline measured in the
  * same run. Progress goes to standard error. With `--json`, the output is a single JSON document.
  */
-import { compileLightly } from '../../../scenarios/cli/compiling.ts';
+import { tuneCompiler } from '../../../scenarios/cli/compiling.ts';
 import { styleFor, table } from '../../../scenarios/node/io/tables.ts';
 import { bareHeapRate } from './bareHeap.ts';
 import { busMessageBench, clusterBench, hundredNodesBench } from './cluster.ts';
@@ -50,7 +50,7 @@ const againstBareHeap = (name: string, target: number, rate: (events: number) =>
 
 const main = async (): Promise<void> => {
   // Use the same V8 compiler settings as the CLI.
-  compileLightly();
+  tuneCompiler();
   const scenarios = [
     replicationBench(progress),
     sentinelBench(progress),

@@ -5,7 +5,7 @@
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { findScenario, resolve } from '../../../scenarios/index.ts';
-import { compileLightly } from '../../../scenarios/cli/compiling.ts';
+import { tuneCompiler } from '../../../scenarios/cli/compiling.ts';
 import { readerIn } from '../../../scenarios/node/io/files.ts';
 import { NOTHING_OWN } from '../../../scenarios/node/runner/ownModules.ts';
 import type { WorkerPool } from '../../../scenarios/node/io/workerPool.ts';
@@ -31,7 +31,7 @@ const BARE_PROGRAM = `
 `;
 
 const poolOf = (workers: number): WorkerPool<ExploreJob, ExploreResult> => {
-  compileLightly();
+  tuneCompiler();
   const scenario = findScenario(SCENARIO);
   if (scenario === null) throw new Error(`no scenario is called ${SCENARIO}`);
   return seedPool<'explore'>(

@@ -7,7 +7,7 @@
  */
 import { loadavg } from 'node:os';
 import type { Input } from '../../../scenarios/cli/options/inputs.ts';
-import { measured } from '../../../scenarios/cli/compare/compareCommand.ts';
+import { measureRealRun } from '../../../scenarios/cli/compare/compareCommand.ts';
 import { type FidelityState, type RunKind, digestOf } from './fidelityState.ts';
 import type { Programs } from '../../../scenarios/node/real/programs.ts';
 import type { RealReport } from '../../../scenarios/node/real/realReport.ts';
@@ -125,7 +125,7 @@ const record = async (
       replay: `${FAULTLINE} run ${argument} --world real`,
       onProgress,
     });
-    state.add({ ...common(), stallMs: report.stallMs, run: measured(report), details: detailsOf(report) });
+    state.add({ ...common(), stallMs: report.stallMs, run: measureRealRun(report), details: detailsOf(report) });
   } catch (error) {
     if (error instanceof Interrupted) throw error;
     state.add({

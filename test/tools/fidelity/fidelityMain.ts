@@ -10,14 +10,14 @@ import { Command } from 'commander';
 import { VERSION_NAMES, type VersionName } from '../../../engine/index.ts';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import { ownPrograms, virtualRuns } from '../../../scenarios/cli/compare/compareCommand.ts';
+import { builtInServerPrograms, virtualRuns } from '../../../scenarios/cli/compare/compareCommand.ts';
 import { parseBudget } from '../../../scenarios/cli/options/exploreOptions.ts';
 import { type Input, loadInput } from '../../../scenarios/cli/options/inputs.ts';
 import { WORKERS_MAX, parseCount } from '../../../scenarios/cli/options/options.ts';
 import { progressBar } from '../../../scenarios/cli/output/progress.ts';
 import { runAs, versionNamed } from '../../../scenarios/cli/options/versionFlag.ts';
-import { type Column, compareWorlds } from '../../../scenarios/cli/compare/comparison.ts';
-import type { Comparison } from '../../../scenarios/cli/documents/compareDocument.ts';
+import { type EnvironmentRuns, compareEnvironments } from '../../../scenarios/cli/compare/comparison.ts';
+import type { EnvironmentComparison } from '../../../scenarios/cli/documents/compareDocument.ts';
 import { type FidelityWorld, campaignSeconds, runCampaign } from './fidelity.ts';
 import { FIDELITY_SCENARIOS, VERSION_SCENARIOS } from './fidelityList.ts';
 import { fidelityPage } from './fidelityPage.ts';
@@ -58,7 +58,7 @@ const work = async (targets: readonly string[], flags: Flags): Promise<void> => 
   const inputs = (targets.length === 0 ? FIDELITY_SCENARIOS : targets).map((target) => loadInput(target));
   const own = count(flags.ownRuns, '--own-runs', RUNS_MAX);
   const worlds: readonly FidelityWorld[] = [
-    ...(own === 0 ? [] : [{ name: 'ours on TCP', programs: ownPrograms(), runs: own }]),
+    ...(own === 0 ? [] : [{ name: 'ours on TCP', programs: builtInServerPrograms(), runs: own }]),
     { name: 'real', programs: findPrograms(flags.server ?? null, null), runs: count(flags.runs, '--runs', RUNS_MAX) },
   ];
   const seeds = Array.from({ length: count(flags.seeds, '--seeds', SEEDS_MAX) }, (_, index) => index + 1);
@@ -127,12 +127,12 @@ const pageOf = async (
 ): Promise<string> => {
   const virtual = await virtualRuns(inputs, { seeds, workers });
   const comparisons = inputs.map(({ scenario }, place) =>
-    compareWorlds(
+    compareEnvironments(
       scenario.name,
       [
         { world: 'virtual', runs: virtual[place] ?? [] },
         ...worlds
-          .map(({ name }): Column => ({
+          .map(({ name }): EnvironmentRuns => ({
             world: name,
             runs: state.of(scenario.name, digestOf(scenario), name, 'counted').flatMap(({ run }) => run ?? []),
           }))
@@ -141,14 +141,14 @@ const pageOf = async (
       scenario.expects.tolerance,
     ),
   );
-  const versions: (readonly [string, readonly Comparison[]])[] = [];
+  const versions: (readonly [string, readonly EnvironmentComparison[]])[] = [];
   for (const name of VERSION_NAMES.filter((one) => state.runs.some(({ world }) => world === one))) {
     const own = inputsAs(name);
     const runs = await virtualRuns(own, { seeds, workers });
     versions.push([
       name,
       own.map(({ scenario }, place) =>
-        compareWorlds(
+        compareEnvironments(
           scenario.name,
           [
             { world: 'virtual', runs: runs[place] ?? [] },

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import { VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
-import type { Comparison } from '../../../scenarios/cli/documents/compareDocument.ts';
+import type { EnvironmentComparison } from '../../../scenarios/cli/documents/compareDocument.ts';
 import { LEFT_OUT } from './fidelityList.ts';
 import { LIMITS } from './fidelityRemarks.ts';
 import { type FinishedRun, STALL_MS_MAX, kindOf } from './fidelityState.ts';
@@ -11,14 +11,14 @@ import { differencesOf, fidelityTable, isMeasured } from './fidelityTable.ts';
 const GIGABYTE: number = 1024 ** 3;
 
 /** The rows of one server version. */
-type Series = readonly [version: string, rows: readonly Comparison[]];
+type Series = readonly [version: string, rows: readonly EnvironmentComparison[]];
 
 /**
  * Renders the page. `versions` has the comparisons for other server versions. `runs` has all runs of the campaign,
  * including the excluded ones.
  */
 export const fidelityPage = (
-  comparisons: readonly Comparison[],
+  comparisons: readonly EnvironmentComparison[],
   versions: readonly Series[],
   runs: readonly FinishedRun[],
   ownVersion: string,
@@ -60,14 +60,15 @@ export const fidelityPage = (
   ].join('\n');
 };
 
-const agrees = (row: Comparison): boolean => isMeasured(row) && row.ok;
+const agrees = (row: EnvironmentComparison): boolean => isMeasured(row) && row.ok;
 
-const hasDowntime = ({ figures, worlds }: Comparison): boolean =>
+const hasDowntime = ({ figures, worlds }: EnvironmentComparison): boolean =>
   figures.some(({ name, spreads }) => name === 'downtime' && (spreads[worlds.at(-1) ?? ''] ?? null) !== null);
 
 const summary = (all: readonly Series[]): readonly string[] => {
   const measured = all.flatMap(([, rows]) => rows).filter(isMeasured);
-  const scenarios = (rows: readonly Comparison[]): number => new Set(rows.map(({ scenario }) => scenario)).size;
+  const scenarios = (rows: readonly EnvironmentComparison[]): number =>
+    new Set(rows.map(({ scenario }) => scenario)).size;
   const different = measured.filter((row) => !agrees(row));
   return [
     `The simulation agrees with real servers in **${measured.length - different.length} of ${measured.length}** measured rows, on data loss, failover time, write outage,`,
@@ -110,5 +111,5 @@ const differences = (all: readonly Series[]): readonly string[] => {
     : ['| scenario | version | difference |', '|---|---|---|', ...lines, ''];
 };
 
-const notDone = (comparisons: readonly Comparison[]): readonly string[] =>
+const notDone = (comparisons: readonly EnvironmentComparison[]): readonly string[] =>
   comparisons.flatMap(({ scenario, notDone: entries }) => entries.map((entry) => `- \`${scenario}\`: ${entry}`));

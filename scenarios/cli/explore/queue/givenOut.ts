@@ -7,11 +7,11 @@
 import type { Stop } from '../../../node/io/workerPool.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
 
-export class GivenOut {
+export class JobBatch {
   /** Resolves with the results when the batch ends. Jobs without a result are `undefined`. */
   readonly results: Promise<readonly (ExploreResult | undefined)[]>;
   /** The indexes of the pending jobs, by job ID. Jobs with identical plans share an ID. */
-  readonly open: Map<string, readonly number[]> = new Map();
+  readonly pending: Map<string, readonly number[]> = new Map();
   private readonly known: (ExploreResult | undefined)[];
   private readonly stop: Stop<ExploreResult>;
   private last = -1;
@@ -21,12 +21,12 @@ export class GivenOut {
   constructor(ids: readonly string[], stop: Stop<ExploreResult>) {
     this.stop = stop;
     this.known = ids.map(() => undefined);
-    for (const [place, id] of ids.entries()) this.open.set(id, [...(this.open.get(id) ?? []), place]);
+    for (const [index, id] of ids.entries()) this.pending.set(id, [...(this.pending.get(id) ?? []), index]);
     this.results = new Promise((resolve, reject) => {
       this.resolve = resolve;
       this.reject = reject;
     });
-    this.look();
+    this.resolveIfOver();
   }
 
   /** Whether no result has arrived yet. */
@@ -36,21 +36,21 @@ export class GivenOut {
 
   get isOver(): boolean {
     const { isOver = () => false, endsAt = null, needsOne = false } = this.stop;
-    if (this.open.size === 0) return true;
+    if (this.pending.size === 0) return true;
     if (this.isEmpty && needsOne) return false;
     if (endsAt !== null && performance.now() >= endsAt) return true;
-    return isOver() && [...this.open.values()].every(([place = 0]) => place > this.last);
+    return isOver() && [...this.pending.values()].every(([index = 0]) => index > this.last);
   }
 
-  take(id: string, result: ExploreResult): void {
-    const places = this.open.get(id) ?? [];
-    this.open.delete(id);
-    for (const place of places) {
-      this.known[place] = result;
-      this.last = Math.max(this.last, place);
-      this.stop.onResult?.(result, place);
+  recordResult(id: string, result: ExploreResult): void {
+    const indexes = this.pending.get(id) ?? [];
+    this.pending.delete(id);
+    for (const index of indexes) {
+      this.known[index] = result;
+      this.last = Math.max(this.last, index);
+      this.stop.onResult?.(result, index);
     }
-    this.look();
+    this.resolveIfOver();
   }
 
   fail(error: unknown): void {
@@ -58,7 +58,7 @@ export class GivenOut {
   }
 
   /** Resolves `results` if the batch is over. Called after each result, and periodically. */
-  look(): void {
+  resolveIfOver(): void {
     if (this.isOver) this.resolve(this.known);
   }
 }

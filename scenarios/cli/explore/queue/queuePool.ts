@@ -18,28 +18,35 @@ import { FAULTLINE } from '../../../../sim/text/command.ts';
 import { escapeControls, localize } from '../../../node/io/language.ts';
 import type { ExploreProgress } from '../../output/progress.ts';
 import type { JobPool, Stop } from '../../../node/io/workerPool.ts';
-import { GivenOut } from './givenOut.ts';
-import { Absence, type RedisAddress, connectTo, explained, isAborted, parseRedisAddress } from './redisConnection.ts';
+import { JobBatch } from './givenOut.ts';
 import {
-  type Able,
+  OutageTracker,
+  type RedisAddress,
+  connectTo,
+  isAborted,
+  parseRedisAddress,
+  withServerContext,
+} from './redisConnection.ts';
+import {
+  APPLICATION_ERROR_PREFIX,
   KEPT_SECONDS,
-  OF_APPLICATION,
   PREFIX,
-  ableWith,
+  type WorkerCapabilities,
   announce,
-  machinesOn,
+  capabilitiesOf,
+  countMachines,
   publish,
   queueName,
-  refusedBy,
   setupName,
   setupText,
+  takeRejections,
   withdraw,
 } from './sharedSearch.ts';
 import { type ExploreJob, type ExploreResult } from '../../../node/runner/exploreJob.ts';
 import type { SeedSetup } from '../../../node/runner/seedPool.ts';
 
 /** The search's heartbeat interval, short enough that workers never consider the search dead. */
-const BEAT_MS = 5000;
+const HEARTBEAT_MS = 5000;
 /** The number of attempts per job. A run that crashes this many worker threads fails the search. */
 const ATTEMPTS = 3;
 /** The maximum length of BullMQ's event stream. Results whose events were missed are found by polling. */
@@ -56,15 +63,15 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   private readonly client: Redis;
   private readonly queue: Queue<QueuedJob, ExploreResult>;
   private readonly events: QueueEvents;
-  private readonly able: Able;
+  private readonly capabilities: WorkerCapabilities;
   private readonly setup: string;
   private readonly progress: ExploreProgress;
-  private readonly absence: Absence;
+  private readonly absence: OutageTracker;
   private readonly beat: NodeJS.Timeout;
   /** The messages already printed, so that each is printed only once. */
-  private readonly told: Set<string> = new Set();
+  private readonly printedMessages: Set<string> = new Set();
   private jobs: readonly ExploreJob[] = [];
-  private round: GivenOut | null = null;
+  private round: JobBatch | null = null;
   /** The IDs of completed jobs. These jobs stay in Redis until the search has saved their results. */
   private done: readonly string[] = [];
   private machines = 0;
@@ -74,28 +81,28 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   constructor(address: RedisAddress, client: Redis, setup: SeedSetup, progress: ExploreProgress) {
     this.address = address;
     this.client = client;
-    this.able = ableWith(setup.own);
+    this.capabilities = capabilitiesOf(setup.own);
     this.setup = setupText(setup);
     this.progress = progress;
-    this.absence = new Absence(client, address.shown, (text) => this.say(localize(text)));
+    this.absence = new OutageTracker(client, address.shown, (text) => this.say(localize(text)));
     const options = { connection: client, prefix: PREFIX };
-    this.queue = new Queue(queueName(this.able), { ...options, streams: { events: { maxLen: EVENTS_KEPT } } });
-    this.events = new QueueEvents(queueName(this.able), options);
-    // Ignore connection errors: clients reconnect automatically, and `onBeat` fails the round if they cannot.
+    this.queue = new Queue(queueName(this.capabilities), { ...options, streams: { events: { maxLen: EVENTS_KEPT } } });
+    this.events = new QueueEvents(queueName(this.capabilities), options);
+    // Ignore connection errors: clients reconnect automatically, and `onHeartbeat` fails the round if they cannot.
     this.queue.on('error', () => undefined);
     this.events.on('error', () => undefined);
     this.events.on('completed', ({ jobId, returnvalue }) => {
       this.isQuiet = false;
-      this.round?.take(jobId, returnvalue as unknown as ExploreResult);
+      this.round?.recordResult(jobId, returnvalue as unknown as ExploreResult);
     });
-    this.events.on('failed', ({ jobId, failedReason }) => this.hasFailed(jobId, failedReason));
-    this.beat = setInterval(() => void this.onBeat().catch(() => undefined), BEAT_MS);
+    this.events.on('failed', ({ jobId, failedReason }) => this.onJobFailed(jobId, failedReason));
+    this.beat = setInterval(() => void this.onHeartbeat().catch(() => undefined), HEARTBEAT_MS);
   }
 
   /** Waits for the event stream and announces the search. Must be called before the first run. */
   async begin(): Promise<void> {
     await this.events.waitUntilReady();
-    await this.tell();
+    await this.announceSearch();
   }
 
   async runSome(
@@ -103,40 +110,40 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     stop: Stop<ExploreResult>,
   ): Promise<readonly (ExploreResult | undefined)[]> {
     // The caller has saved the previous results by now, so their jobs can be removed.
-    await this.forget(this.done);
+    await this.removeJobs(this.done);
     const ids = jobs.map((job) => this.idOf(job));
-    const round = new GivenOut(ids, stop);
+    const round = new JobBatch(ids, stop);
     const { endsAt = null } = stop;
     const timer =
-      endsAt === null ? undefined : setTimeout(() => this.onEnd(round), Math.max(0, endsAt - performance.now()));
+      endsAt === null ? undefined : setTimeout(() => this.onDeadline(round), Math.max(0, endsAt - performance.now()));
     this.jobs = jobs;
     this.round = round;
     try {
       if (!round.isOver)
-        this.giveOut(round, jobs).catch((error: unknown) => {
-          // If a lost connection aborted the commands, `onBeat` enqueues the jobs again.
-          if (!isAborted(error)) round.fail(explained(error, this.address));
+        this.enqueue(round, jobs).catch((error: unknown) => {
+          // If a lost connection aborted the commands, `onHeartbeat` enqueues the jobs again.
+          if (!isAborted(error)) round.fail(withServerContext(error, this.address));
         });
       return await round.results;
     } finally {
       clearTimeout(timer);
       this.round = null;
-      this.done = ids.filter((id) => !round.open.has(id));
-      await this.forget([...round.open.keys()]);
+      this.done = ids.filter((id) => !round.pending.has(id));
+      await this.removeJobs([...round.pending.keys()]);
     }
   }
 
   async close(): Promise<void> {
     clearInterval(this.beat);
-    await this.forget([...this.done, ...(this.round?.open.keys() ?? [])]);
-    if (this.isWritable) await withdraw(this.client, this.able).catch(() => undefined);
+    await this.removeJobs([...this.done, ...(this.round?.pending.keys() ?? [])]);
+    if (this.isWritable) await withdraw(this.client, this.capabilities).catch(() => undefined);
     await Promise.allSettled([this.queue.close(), this.events.close()]);
     this.client.disconnect();
   }
 
   /** Whether the server accepts writes. While it does not, any command would block until it is back. */
   private get isWritable(): boolean {
-    return !this.absence.isAway;
+    return !this.absence.isUnavailable;
   }
 
   private idOf(job: ExploreJob): string {
@@ -146,12 +153,12 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   }
 
   /** Enqueues the pending jobs that Redis does not have yet, and collects the results of jobs already finished. */
-  private async giveOut(round: GivenOut, jobs: readonly ExploreJob[]): Promise<void> {
+  private async enqueue(round: JobBatch, jobs: readonly ExploreJob[]): Promise<void> {
     const setup = setupName(this.setup);
     await this.queue.addBulk(
-      [...round.open].map(([id, [place = 0]]) => ({
+      [...round.pending].map(([id, [index = 0]]) => ({
         name: 'run',
-        data: { setup, job: jobs[place] as ExploreJob },
+        data: { setup, job: jobs[index] as ExploreJob },
         opts: {
           jobId: id,
           attempts: ATTEMPTS,
@@ -161,11 +168,11 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
       })),
     );
     await Promise.all(
-      [...round.open.keys()].map(async (id) => {
+      [...round.pending.keys()].map(async (id) => {
         const job = await this.queue.getJob(id);
         if (job?.finishedOn === undefined) return;
-        if (job.returnvalue === null) this.hasFailed(id, job.failedReason);
-        else round.take(id, job.returnvalue);
+        if (job.returnvalue === null) this.onJobFailed(id, job.failedReason);
+        else round.recordResult(id, job.returnvalue);
       }),
     );
   }
@@ -173,54 +180,55 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   /**
    * Called at the deadline. Fails the round if it has no result and no worker is connected, instead of waiting forever.
    */
-  private onEnd(round: GivenOut): void {
+  private onDeadline(round: JobBatch): void {
     if (this.machines === 0 && round.isEmpty)
       round.fail(new ConfigError(said`--budget: time ran out before any worker connected to ${this.address.shown}`));
-    round.look();
+    round.resolveIfOver();
   }
 
-  private hasFailed(id: string, reason: string): void {
-    if (this.round?.open.has(id) !== true) return;
+  private onJobFailed(id: string, reason: string): void {
+    if (this.round?.pending.has(id) !== true) return;
     this.round.fail(
-      reason.startsWith(OF_APPLICATION)
-        ? new ApplicationError(reason.slice(OF_APPLICATION.length))
+      reason.startsWith(APPLICATION_ERROR_PREFIX)
+        ? new ApplicationError(reason.slice(APPLICATION_ERROR_PREFIX.length))
         : new Error(`a run crashed ${ATTEMPTS} workers: ${reason}`),
     );
   }
 
   /** Removes jobs from the queue. Active jobs cannot be removed; their results are ignored when they arrive. */
-  private async forget(ids: readonly string[]): Promise<void> {
+  private async removeJobs(ids: readonly string[]): Promise<void> {
     if (this.isWritable) await Promise.allSettled(ids.map((id) => this.queue.remove(id)));
   }
 
-  private async onBeat(): Promise<void> {
+  private async onHeartbeat(): Promise<void> {
     const { round, jobs } = this;
     const { overdue } = this.absence;
     if (overdue !== null)
       round?.fail(new ConfigError(said`${overdue}; with --resume FILE, a search continues from its last round`));
     if (!this.isWritable) return;
-    await this.tell();
+    await this.announceSearch();
     // Events can be lost, and so can all data in Redis. After a silent interval, re-add the jobs and poll for results.
-    if (round !== null && this.round === round && this.isQuiet) await this.giveOut(round, jobs);
+    if (round !== null && this.round === round && this.isQuiet) await this.enqueue(round, jobs);
     this.isQuiet = true;
-    round?.look();
+    round?.resolveIfOver();
   }
 
-  private async tell(): Promise<void> {
+  private async announceSearch(): Promise<void> {
     await publish(this.client, this.setup);
-    await announce(this.client, this.able);
-    this.machines = await machinesOn(this.client, queueName(this.able));
+    await announce(this.client, this.capabilities);
+    this.machines = await countMachines(this.client, queueName(this.capabilities));
     this.progress.setMachines(this.machines);
     if (this.machines === 0)
       this.say(
         localize(said`waiting for workers: run ${FAULTLINE} worker ${this.address.shown} on one or more machines`),
       );
-    for (const worker of await refusedBy(this.client, queueName(this.able))) this.say(escapeControls(worker));
+    for (const worker of await takeRejections(this.client, queueName(this.capabilities)))
+      this.say(escapeControls(worker));
   }
 
   private say(text: string): void {
-    if (!this.told.has(text)) process.stderr.write(`faultline: ${text}\n`);
-    this.told.add(text);
+    if (!this.printedMessages.has(text)) process.stderr.write(`faultline: ${text}\n`);
+    this.printedMessages.add(text);
   }
 }
 
@@ -232,7 +240,7 @@ export const openQueue = async (target: string, setup: SeedSetup, progress: Expl
     await pool.begin();
   } catch (error) {
     await pool.close();
-    throw explained(error, address);
+    throw withServerContext(error, address);
   }
   return pool;
 };

@@ -24,7 +24,7 @@ const PORT_DEFAULT = 6379;
 const CONNECT_MS_MAX = 10_000;
 const RETRY_MS = 500;
 /** How long to wait for an unavailable server. This exceeds the duration of a failover or a restart. */
-const AWAY_MS_MAX = 120_000;
+const UNAVAILABLE_MS_MAX = 120_000;
 /** The event emitted on a client when its server rejects a write with READONLY. */
 const DEMOTED = 'demoted';
 /** What ioredis's `reconnectOnError` returns to reconnect and retry the command. */
@@ -73,17 +73,17 @@ const decoded = (text: string): string => {
 
 /** Connects to the server and checks that it accepts writes. Rejects with `ConfigError` otherwise. */
 export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis> => {
-  let isThere = false;
+  let hasConnected = false;
   let problem: unknown = null;
   const client: Redis = new Redis({
     ...options,
     lazyConnect: true,
     maxRetriesPerRequest: null,
     connectTimeout: CONNECT_MS_MAX,
-    retryStrategy: () => (isThere ? RETRY_MS : null),
+    retryStrategy: () => (hasConnected ? RETRY_MS : null),
     // After a failover, the name or proxy may lead a new connection to the new primary.
     reconnectOnError: ({ message }) => {
-      if (!isThere || !message.includes('READONLY')) return false;
+      if (!hasConnected || !message.includes('READONLY')) return false;
       client.emit(DEMOTED);
       return RECONNECT_AND_RETRY;
     },
@@ -98,7 +98,7 @@ export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis
     client.disconnect();
     throw new ConfigError(said`${shown}: ${reasonOf(problem)}`);
   }
-  isThere = true;
+  hasConnected = true;
   return client;
 };
 
@@ -109,7 +109,7 @@ const tryWrite = (client: Redis): Promise<number> => client.del(`${PREFIX}:writa
 export const isAborted = (error: unknown): boolean => error instanceof Error && error.name === 'AbortError';
 
 /** Converts a Redis error reply to a `ConfigError` that names the server. Returns other errors unchanged. */
-export const explained = (error: unknown, { shown }: RedisAddress): unknown =>
+export const withServerContext = (error: unknown, { shown }: RedisAddress): unknown =>
   error instanceof Error && error.name === 'ReplyError' ? new ConfigError(said`${shown}: ${reasonOf(error)}`) : error;
 
 const reasonOf = (problem: unknown): Sentence => {
@@ -127,7 +127,7 @@ const reasonOf = (problem: unknown): Sentence => {
 };
 
 /** Tracks for how long the server has been unreachable or has refused writes. */
-export class Absence {
+export class OutageTracker {
   private readonly shown: string;
   private since: number | null = null;
   private isDemoted = false;
@@ -147,14 +147,14 @@ export class Absence {
     client.on('ready', () => void tryWrite(client).then(onWritten, () => undefined));
   }
 
-  get isAway(): boolean {
+  get isUnavailable(): boolean {
     return this.since !== null;
   }
 
-  /** The reason to give up once the server has been unavailable for `AWAY_MS_MAX`, or null until then. */
+  /** The reason to give up once the server has been unavailable for `UNAVAILABLE_MS_MAX`, or null until then. */
   get overdue(): Sentence | null {
-    if (this.since === null || performance.now() - this.since <= AWAY_MS_MAX) return null;
-    const seconds = AWAY_MS_MAX / MS_PER_SECOND;
+    if (this.since === null || performance.now() - this.since <= UNAVAILABLE_MS_MAX) return null;
+    const seconds = UNAVAILABLE_MS_MAX / MS_PER_SECOND;
     return this.isDemoted
       ? said`${this.shown}: a read-only replica for ${seconds} s`
       : said`${this.shown}: unreachable for ${seconds} s`;

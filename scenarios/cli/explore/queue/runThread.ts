@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { ApplicationError } from '../../../../sim/app/applicationError.ts';
 import type { OwnModules } from '../../../node/runner/ownModules.ts';
 import type { QueuedJob } from './queuePool.ts';
-import { OF_APPLICATION, fetchSetup } from './sharedSearch.ts';
+import { APPLICATION_ERROR_PREFIX, fetchSetup } from './sharedSearch.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
 import { type SeedPool, seedPool } from '../../../node/runner/seedPool.ts';
 
@@ -30,7 +30,9 @@ export class RunThread {
     } catch (error) {
       await this.close();
       // Do not retry an application error: it would recur on any other worker.
-      throw error instanceof ApplicationError ? new UnrecoverableError(`${OF_APPLICATION}${error.message}`) : error;
+      throw error instanceof ApplicationError
+        ? new UnrecoverableError(`${APPLICATION_ERROR_PREFIX}${error.message}`)
+        : error;
     } finally {
       this.isFree = true;
     }

@@ -34,16 +34,16 @@ const DIGITS = 16;
 const LIST_MAX = 1000;
 
 /** The Faultline build and custom code that a worker has, or that a search requires. */
-export interface Able {
+export interface WorkerCapabilities {
   readonly build: string;
   readonly own: readonly OwnCode[];
 }
 
-export const ableWith = (own: OwnModules): Able => ({ build: buildName(), own: ownCode(own) });
+export const capabilitiesOf = (own: OwnModules): WorkerCapabilities => ({ build: buildName(), own: ownCode(own) });
 
 const digest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, DIGITS);
 
-export const queueName = ({ build, own }: Able): string =>
+export const queueName = ({ build, own }: WorkerCapabilities): string =>
   `runs-${build}${own.length === 0 ? '' : `-${digest(hashes(own).join())}`}`;
 
 const hashes = (own: readonly OwnCode[]): readonly string[] =>
@@ -52,20 +52,20 @@ const hashes = (own: readonly OwnCode[]): readonly string[] =>
 const nowOf = async (client: Redis): Promise<number> => Number((await client.time())[0]) * 1000;
 
 /** Sends the search's heartbeat, which tells workers that it is active and what it requires. */
-export const announce = async (client: Redis, able: Able): Promise<void> => {
-  await client.hset(SEARCHES, queueName(able), JSON.stringify({ ...able, at: await nowOf(client) }));
+export const announce = async (client: Redis, capabilities: WorkerCapabilities): Promise<void> => {
+  await client.hset(SEARCHES, queueName(capabilities), JSON.stringify({ ...capabilities, at: await nowOf(client) }));
 };
 
 /** Unregisters the search. Any other search on the same queue registers again with its next heartbeat. */
-export const withdraw = async (client: Redis, able: Able): Promise<void> => {
-  await client.hdel(SEARCHES, queueName(able));
+export const withdraw = async (client: Redis, capabilities: WorkerCapabilities): Promise<void> => {
+  await client.hdel(SEARCHES, queueName(capabilities));
 };
 
 /** Returns the requirements of the active searches by queue name, and removes searches whose heartbeat expired. */
-export const searchesOn = async (client: Redis): Promise<ReadonlyMap<string, Able>> => {
+export const activeSearches = async (client: Redis): Promise<ReadonlyMap<string, WorkerCapabilities>> => {
   const now = await nowOf(client);
   const all = Object.entries(await client.hgetall(SEARCHES)).map(
-    ([queue, text]) => [queue, JSON.parse(text) as Able & { readonly at: number }] as const,
+    ([queue, text]) => [queue, JSON.parse(text) as WorkerCapabilities & { readonly at: number }] as const,
   );
   const silent = all.filter(([, { at }]) => now - at > SILENT_MS_MAX).map(([queue]) => queue);
   if (silent.length > 0) await client.hdel(SEARCHES, ...silent);
@@ -75,17 +75,17 @@ export const searchesOn = async (client: Redis): Promise<ReadonlyMap<string, Abl
 const workersKey = (queue: string): string => `${PREFIX}:workers:${queue}`;
 
 /** Sends a worker's heartbeat. CLIENT LIST would show workers too, but managed servers and ACLs often forbid it. */
-export const attend = async (client: Redis, queue: string, machine: string): Promise<void> => {
+export const sendWorkerHeartbeat = async (client: Redis, queue: string, machine: string): Promise<void> => {
   const now = await nowOf(client);
   await client.zadd(workersKey(queue), now, machine);
   await client.expire(workersKey(queue), KEPT_SECONDS);
 };
 
 /** The number of machines with a recent heartbeat. */
-export const machinesOn = async (client: Redis, queue: string): Promise<number> =>
+export const countMachines = async (client: Redis, queue: string): Promise<number> =>
   client.zcount(workersKey(queue), (await nowOf(client)) - SILENT_MS_MAX, '+inf');
 
-export const refuse = async (client: Redis, queue: string, worker: string): Promise<void> => {
+export const recordRejection = async (client: Redis, queue: string, worker: string): Promise<void> => {
   await client
     .multi()
     .rpush(`${PREFIX}:refused:${queue}`, worker)
@@ -94,7 +94,7 @@ export const refuse = async (client: Redis, queue: string, worker: string): Prom
 };
 
 /** Returns and removes the messages about rejected workers. Avoids MULTI, which is not retried after a failover. */
-export const refusedBy = async (client: Redis, queue: string): Promise<readonly string[]> => {
+export const takeRejections = async (client: Redis, queue: string): Promise<readonly string[]> => {
   const key = `${PREFIX}:refused:${queue}`;
   const workers = await client.lrange(key, 0, -1);
   if (workers.length > 0) await client.ltrim(key, workers.length, -1);
@@ -144,4 +144,4 @@ export const fetchSetup = async (client: Redis, name: string, own: OwnModules): 
 const APP = like({ code: '', settings: { name: '', instances: 0, zone: '', env: {}, restart: '' } });
 
 /** The prefix of the failure reason of a job that threw an `ApplicationError`. */
-export const OF_APPLICATION = 'application: ';
+export const APPLICATION_ERROR_PREFIX = 'application: ';

@@ -15,9 +15,23 @@ import { differentBinaries } from '../../../node/runner/ownCode.ts';
 import { ownModules } from '../../../node/runner/ownModules.ts';
 import { plural } from '../../../node/io/tables.ts';
 import type { QueuedJob } from './queuePool.ts';
-import { Absence, type RedisAddress, connectTo, explained, parseRedisAddress } from './redisConnection.ts';
+import {
+  OutageTracker,
+  type RedisAddress,
+  connectTo,
+  parseRedisAddress,
+  withServerContext,
+} from './redisConnection.ts';
 import { RunThread } from './runThread.ts';
-import { type Able, PREFIX, ableWith, attend, queueName, refuse, searchesOn } from './sharedSearch.ts';
+import {
+  PREFIX,
+  type WorkerCapabilities,
+  activeSearches,
+  capabilitiesOf,
+  queueName,
+  recordRejection,
+  sendWorkerHeartbeat,
+} from './sharedSearch.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
 
 export type WorkerFlags = Pick<
@@ -27,23 +41,23 @@ export type WorkerFlags = Pick<
 
 /** The duration of BullMQ's job lock. A dead worker's runs are requeued shortly after the lock expires. */
 const LOCK_MS = 6000;
-const LOOK_FOR_DEAD_MS = 3000;
+const STALLED_CHECK_MS = 3000;
 /** How often a job may stall. This is effectively unlimited, because losing a worker must not fail a run. */
-const DEATHS_MAX = 1_000_000;
-const BEAT_MS = 2000;
+const STALLS_MAX = 1_000_000;
+const HEARTBEAT_MS = 2000;
 
 export const workerCommand = async (target: string, flags: WorkerFlags): Promise<number> => {
   const address = parseRedisAddress(target, 'worker');
   const { workers, modules, property, quiet } = parseExploreFlags(flags);
   const own = { ...(await ownModules(modules, property)), ...binariesOf(flags), apps: await appsOf(flags) };
   const client = await connectTo(address);
-  const tell = (text: string): void => {
+  const log = (text: string): void => {
     if (!quiet) process.stderr.write(`${text}\n`);
   };
   const threads = Array.from({ length: workers }, () => new RunThread(client, own));
-  const able = ableWith(own);
+  const capabilities = capabilitiesOf(own);
   const worker = new Worker<QueuedJob, ExploreResult>(
-    queueName(able),
+    queueName(capabilities),
     ({ data }) => (threads.find(({ isFree }) => isFree) as RunThread).run(data),
     {
       connection: client,
@@ -51,18 +65,18 @@ export const workerCommand = async (target: string, flags: WorkerFlags): Promise
       concurrency: workers,
       name: hostname(),
       lockDuration: LOCK_MS,
-      stalledInterval: LOOK_FOR_DEAD_MS,
-      maxStalledCount: DEATHS_MAX,
+      stalledInterval: STALLED_CHECK_MS,
+      maxStalledCount: STALLS_MAX,
     },
   );
   // Ignore errors: clients reconnect automatically, and a run that was reassigned meanwhile is just executed twice.
   worker.on('error', () => undefined);
-  tell(translate`accepting runs from ${address.shown} with ${plural(workers, 'thread')}`);
+  log(translate`accepting runs from ${address.shown} with ${plural(workers, 'thread')}`);
   try {
     // Wait for the connection, because closing it while it is still opening raises an error too late to handle.
     await worker.waitUntilReady();
-    await untilEnded(client, able, () => threads.every(({ isFree }) => isFree), address);
-    tell(translate`finishing current runs before exiting; interrupt again to exit immediately`);
+    await heartbeatUntilStopped(client, capabilities, () => threads.every(({ isFree }) => isFree), address);
+    log(translate`finishing current runs before exiting; interrupt again to exit immediately`);
     // No handler remains for a second signal, so it terminates the process immediately.
     await worker.close();
     return 0;
@@ -83,18 +97,25 @@ const signalled = (): Promise<void> =>
  * Sends heartbeats until SIGINT or SIGTERM. Rejects with `ConfigError` if this worker matches none of the active
  * searches, or if Redis becomes unusable.
  */
-const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, address: RedisAddress): Promise<void> => {
-  const absence = new Absence(client, address.shown, (text) => process.stderr.write(`faultline: ${localize(text)}\n`));
+const heartbeatUntilStopped = async (
+  client: Redis,
+  capabilities: WorkerCapabilities,
+  isIdle: () => boolean,
+  address: RedisAddress,
+): Promise<void> => {
+  const absence = new OutageTracker(client, address.shown, (text) =>
+    process.stderr.write(`faultline: ${localize(text)}\n`),
+  );
   const look = async (): Promise<void> => {
     if (absence.overdue !== null) throw new ConfigError(absence.overdue);
-    if (absence.isAway) return;
-    await attend(client, queueName(able), hostname());
+    if (absence.isUnavailable) return;
+    await sendWorkerHeartbeat(client, queueName(capabilities), hostname());
     if (!isIdle()) return;
-    const searches = await searchesOn(client);
+    const searches = await activeSearches(client);
     const [other] = searches;
-    if (other === undefined || searches.has(queueName(able))) return;
-    const reason = difference(able, other[1]);
-    await refuse(client, other[0], String(said`worker ${hostname()} was rejected: ${reason}`));
+    if (other === undefined || searches.has(queueName(capabilities))) return;
+    const reason = describeMismatch(capabilities, other[1]);
+    await recordRejection(client, other[0], String(said`worker ${hostname()} was rejected: ${reason}`));
     throw new ConfigError(said`worker: rejected: ${reason}`);
   };
   let beat: NodeJS.Timeout | undefined;
@@ -102,9 +123,9 @@ const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, addr
     const onBeat = (): void =>
       void look().catch((error: unknown) => {
         if (error instanceof ConfigError) reject(error);
-        else if (String(error).includes('NOPERM')) reject(explained(error, address));
+        else if (String(error).includes('NOPERM')) reject(withServerContext(error, address));
       });
-    beat = setInterval(onBeat, BEAT_MS);
+    beat = setInterval(onBeat, HEARTBEAT_MS);
     onBeat();
   });
   try {
@@ -115,13 +136,14 @@ const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, addr
 };
 
 /** Describes how a worker's build, binaries or custom code differ from those that a search requires. */
-const difference = (able: Able, wanted: Able): Sentence => {
-  if (able.build !== wanted.build) return said`it runs build ${able.build}, but the search requires ${wanted.build}`;
-  const binaries = differentBinaries(able.own, wanted.own);
+const describeMismatch = (capabilities: WorkerCapabilities, wanted: WorkerCapabilities): Sentence => {
+  if (capabilities.build !== wanted.build)
+    return said`it runs build ${capabilities.build}, but the search requires ${wanted.build}`;
+  const binaries = differentBinaries(capabilities.own, wanted.own);
   if (binaries !== null) return said`it has ${binaries[0]}, but the search has ${binaries[1]}`;
   const plain = (flag: string): string => flag.replace(/^--app [\w.-]+=(?=.)/, '--app ');
-  const lacking = wanted.own.find(({ hash }) => !able.own.some((own) => own.hash === hash));
-  const surplus = able.own.find(({ hash }) => !wanted.own.some((own) => own.hash === hash));
+  const lacking = wanted.own.find(({ hash }) => !capabilities.own.some((own) => own.hash === hash));
+  const surplus = capabilities.own.find(({ hash }) => !wanted.own.some((own) => own.hash === hash));
   if (lacking === undefined) return said`the search does not use ${plain(surplus?.flag ?? '')}`;
   return surplus === undefined
     ? said`the search requires ${plain(lacking.flag)}`

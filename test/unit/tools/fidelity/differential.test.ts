@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type MeasuredRun, compareWorlds } from '../../../../scenarios/cli/compare/comparison.ts';
+import { type MeasuredRun, compareEnvironments } from '../../../../scenarios/cli/compare/comparison.ts';
 import { fisherP } from '../../../../scenarios/cli/compare/slowRuns.ts';
 import { readScenario } from '../../../../scenarios/index.ts';
 import { readerIn } from '../../../../scenarios/node/io/files.ts';
@@ -65,7 +65,7 @@ describe('the proportion of slow runs', () => {
     expect(fisherP({ slow: 3, runs: 4 }, { slow: 1, runs: 4 })).toBeCloseTo(34 / 70, 10));
 
   const differences = (...slow: readonly number[]): readonly string[] =>
-    compareWorlds(
+    compareEnvironments(
       'scenario',
       slow.map((count, index) => ({
         world: `w${index}`,

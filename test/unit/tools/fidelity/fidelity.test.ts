@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { readerIn } from '../../../../scenarios/node/io/files.ts';
-import { type MeasuredRun, compareWorlds } from '../../../../scenarios/cli/compare/comparison.ts';
+import { type MeasuredRun, compareEnvironments } from '../../../../scenarios/cli/compare/comparison.ts';
 import { FIDELITY_SCENARIOS } from '../../../tools/fidelity/fidelityList.ts';
 import { fidelityPage } from '../../../tools/fidelity/fidelityPage.ts';
 import {
@@ -38,7 +38,7 @@ const finished = (change: Partial<FinishedRun> = {}): FinishedRun => ({
   ...change,
 });
 const compare = (virtual: readonly number[], real: readonly number[]) =>
-  compareWorlds('x/y', [
+  compareEnvironments('x/y', [
     { world: 'virtual', runs: virtual.map(measured) },
     { world: 'real', runs: real.map(measured) },
   ]);

@@ -2,13 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../../../../engine/core/bytes.ts';
 import { NO_CAUSE, micros } from '../../../../../engine/core/units.ts';
-import { type MeasuredRun, compareWorlds, isWithin } from '../../../../../scenarios/cli/compare/comparison.ts';
+import { type MeasuredRun, compareEnvironments, isWithin } from '../../../../../scenarios/cli/compare/comparison.ts';
 import { comparisonText } from '../../../../../scenarios/cli/compare/comparisonText.ts';
 import { eventOf, messageOf, ordersOf } from '../../../../../scenarios/node/real/eventLog.ts';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
 import { figuresOf } from '../../../../../scenarios/node/real/figures.ts';
 import { measureVirtual } from '../../../../../scenarios/cli/compare/measureVirtual.ts';
-import { orderDifferences, partsOf } from '../../../../../scenarios/cli/compare/orders.ts';
+import { eventOrdersByRole, orderDifferences } from '../../../../../scenarios/cli/compare/orders.ts';
 import { type EndOfRun, judgeReal, needsOf } from '../../../../../scenarios/node/real/realChecks.ts';
 import { KUBERNETES_DELAYS } from '../../../../../sim/topology/platform.ts';
 import { claimOf, slotOwners } from '../../../../../scenarios/node/real/clusterRoles.ts';
@@ -438,7 +438,7 @@ const run = (
   },
 });
 const compare = (virtual: readonly MeasuredRun[], real: readonly MeasuredRun[]) =>
-  compareWorlds('x/y', [
+  compareEnvironments('x/y', [
     { world: 'virtual', runs: virtual },
     { world: 'real', runs: real },
   ]);
@@ -533,14 +533,14 @@ describe('the comparison of simulated and real runs', () => {
       { world: 'virtual', runs: five },
       { world: 'real', runs: [run(5000), run(5000, 3), run(5000, 3)] },
     ];
-    expect(compareWorlds('x/y', columns).differences).toEqual([
+    expect(compareEnvironments('x/y', columns).differences).toEqual([
       'acknowledged writes lost: median virtual 0 %, real 3 %',
     ]);
-    expect(compareWorlds('x/y', columns, { points: 3 })).toMatchObject({
+    expect(compareEnvironments('x/y', columns, { points: 3 })).toMatchObject({
       ok: true,
       tolerance: { percent: 20, ms: 500, points: 3 },
     });
-    expect(compareWorlds('x/y', columns, { percent: 0, points: 3 }).differences).toEqual([
+    expect(compareEnvironments('x/y', columns, { percent: 0, points: 3 }).differences).toEqual([
       'failover: median virtual 4200 ms, real 5000 ms',
     ]);
   });
@@ -555,7 +555,7 @@ describe('the comparison of simulated and real runs', () => {
   });
 
   test('event orders count as different only if they differ consistently in at least three runs', () => {
-    const parts = (orders: readonly (readonly string[])[]) => partsOf(orders.map((order) => ({ s1: order })));
+    const parts = (orders: readonly (readonly string[])[]) => eventOrdersByRole(orders.map((order) => ({ s1: order })));
     const abc = parts([
       ['+a', '+b'],
       ['+a', '+b'],

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { CheckDocument } from '../../../../../scenarios/check/checkDocument.ts';
 import { parseBaseline } from '../../../../../scenarios/cli/ci/baselineFile.ts';
-import type { Gate, GateRules } from '../../../../../scenarios/cli/ci/gate.ts';
+import type { GateDecision, GateRules } from '../../../../../scenarios/cli/ci/gate.ts';
 import { gateText } from '../../../../../scenarios/cli/ci/gateText.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { applySize } from '../../../../../sim/importers/deployment/applySize.ts';
@@ -15,9 +15,9 @@ const NO_VOLUME = finding('no-volume', 'critical');
 const NO_SENTINELS = finding('no-sentinels', 'medium');
 
 const texts = (all: readonly { readonly text: string }[] = []): readonly string[] => all.map(({ text }) => text);
-const against = (then: Made, now: Made, rules: Partial<GateRules> = {}): Gate =>
+const against = (then: Made, now: Made, rules: Partial<GateRules> = {}): GateDecision =>
   judged(now, { baseline: baselineOf(then), ...rules }).gate;
-const gapsOf = ({ comparison }: Gate): object =>
+const gapsOf = ({ comparison }: GateDecision): object =>
   Object.fromEntries(comparison?.gaps.map(({ kind, names }) => [kind, names]) ?? []);
 
 describe('--fail-on', () => {
@@ -62,7 +62,7 @@ describe('--fail-on', () => {
 });
 
 describe('comparison of a fault with its baseline', () => {
-  const compare = (then: Harm, now: Harm): Gate =>
+  const compare = (then: Harm, now: Harm): GateDecision =>
     against({ rows: [row('main/power', then)] }, { rows: [row('main/power', now)] });
 
   test.each<readonly [Harm, Harm, string]>([
@@ -218,7 +218,7 @@ describe('the baseline file', () => {
     const { report, findings } = JSON.parse(readFileSync(file, 'utf8')) as CheckDocument;
     const json = JSON.stringify({ ...report, gist: [], findings, required: null, ok: true });
     const baseline = parseBaseline('base.json', json, topologyOf());
-    const gate = (pause: Harm): Gate =>
+    const gate = (pause: Harm): GateDecision =>
       judged(
         {
           rows: [

@@ -7,9 +7,9 @@ import type { Finding, FindingSeverity } from '../../../../../scenarios/check/fi
 import { judgeRequirements, parseRequirements } from '../../../../../scenarios/check/requirements.ts';
 import type { CheckRow } from '../../../../../scenarios/check/table.ts';
 import { checkJson } from '../../../../../scenarios/cli/check/checkText.ts';
-import type { Printed } from '../../../../../scenarios/cli/ci/printed.ts';
+import type { PrintableCheck } from '../../../../../scenarios/cli/ci/printed.ts';
 import { type Baseline, parseBaseline } from '../../../../../scenarios/cli/ci/baselineFile.ts';
-import { type Gate, type GateRules, gateJson, judgeCheck } from '../../../../../scenarios/cli/ci/gate.ts';
+import { type GateDecision, type GateRules, gateJson, judgeCheck } from '../../../../../scenarios/cli/ci/gate.ts';
 import { type LossExtent, measured, notMeasured } from '../../../../../sim/results/outcome.ts';
 import { phrase } from '../../../../../sim/text/phrase.ts';
 import type { Topology } from '../../../../../sim/topology/topology.ts';
@@ -99,7 +99,7 @@ export interface Made {
   readonly topology?: Topology;
 }
 
-const printedOf = (made: Made): Printed => {
+const printedOf = (made: Made): PrintableCheck => {
   const { rows = [row('main/kill')], findings = [], unserved, asked = {}, topology = topologyOf() } = made;
   const counts = { all: rows.length, selected: rows.length };
   const coverage = { only: null, ...counts, notRun: [], partlyRun: [], unfinishedFindings: [], ...made.coverage };
@@ -135,7 +135,7 @@ const printedOf = (made: Made): Printed => {
   };
 };
 
-export const judged = (made: Made, rules: Partial<GateRules> = {}): { printed: Printed; gate: Gate } => {
+export const judged = (made: Made, rules: Partial<GateRules> = {}): { printed: PrintableCheck; gate: GateDecision } => {
   const printed = printedOf(made);
   const gate = judgeCheck(printed, made.asked ?? {}, { failOn: null, acceptances: [], baseline: null, ...rules });
   return { printed: { ...printed, opening: gateOpening(printed, gate, made.asked?.require) }, gate };

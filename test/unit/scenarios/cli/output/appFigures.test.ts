@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { figureRows, sideBySide } from '../../../../../scenarios/cli/output/appFigures.ts';
+import { columnRanges, metricRows } from '../../../../../scenarios/cli/output/appFigures.ts';
 
 test('the metrics table omits all-zero rows, and shows times in seconds and missing values as dashes', () => {
   const columns = [
@@ -10,15 +10,15 @@ test('the metrics table omits all-zero rows, and shows times in seconds and miss
       ({ key }: { readonly key: string }) =>
         figures[key] ?? null,
   );
-  expect(figureRows(columns)).toEqual([
+  expect(metricRows(columns)).toEqual([
     ['app downtime', '1.500 s', '0.000 s'],
     ['commands', '-', '12,000'],
   ]);
 });
 
 test('sideBySide splits columns into groups of at most five', () => {
-  expect(sideBySide(5)).toEqual([[0, 5]]);
-  expect(sideBySide(6)).toEqual([
+  expect(columnRanges(5)).toEqual([[0, 5]]);
+  expect(columnRanges(6)).toEqual([
     [0, 5],
     [5, 10],
   ]);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { becauseLines } from '../../../../../scenarios/cli/output/becauseText.ts';
+import { failoverCauseLines } from '../../../../../scenarios/cli/output/becauseText.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { rememberedRuns } from '../../../../simulation/everyScenario.ts';
 
@@ -7,7 +7,7 @@ const style = { ...styleFor({}), width: 400 };
 const run = rememberedRuns();
 
 const attempts = (name: string): readonly (readonly string[])[] =>
-  run(name, 1).failovers?.map((failover) => becauseLines(style, run(name, 1), failover)) ?? [];
+  run(name, 1).failovers?.map((failover) => failoverCauseLines(style, run(name, 1), failover)) ?? [];
 
 test('the causal chain of a failover ends with the promotion, or with the event that prevented it', () => {
   expect(attempts('lessons/split-brain')[0]?.at(-1)).toContain('is promoted');

@@ -4,7 +4,7 @@ import inspector, { type Debugger } from 'node:inspector';
 import { expect, test } from 'vitest';
 import { loadApp } from '../../../../../scenarios/node/app/js/loadApp.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/js/appWorkload.ts';
-import { stopping } from '../../../../../scenarios/cli/run/inspect.ts';
+import { withBreakOnStart } from '../../../../../scenarios/cli/run/inspect.ts';
 import { runScenario } from '../../../../../sim/index.ts';
 import { linesOf, programs, scenario } from '../../../../support/appRun.ts';
 
@@ -15,7 +15,7 @@ test("--inspect pauses on line 1 of the first start only, with the file's URL an
     'worker.ts',
     'const role: string = "worker";\nconsole.log(role);\nsetTimeout(() => { process.exit(0); }, 100);',
   );
-  const [app] = stopping([await loadApp(file)]);
+  const [app] = withBreakOnStart([await loadApp(file)]);
   const session = new inspector.Session();
   const scripts = new Map<string, Debugger.ScriptParsedEventDataType>();
   const stops: (string | undefined)[][] = [];
@@ -43,5 +43,5 @@ test("--inspect pauses on line 1 of the first start only, with the file's URL an
 });
 
 test('--inspect is rejected without --app', () => {
-  expect(() => stopping([])).toThrow('--inspect: requires --app');
+  expect(() => withBreakOnStart([])).toThrow('--inspect: requires --app');
 });

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../../../engine/core/errors.ts';
-import { GivenOut } from '../../../../../../scenarios/cli/explore/queue/givenOut.ts';
+import { JobBatch } from '../../../../../../scenarios/cli/explore/queue/givenOut.ts';
 import { parseRedisAddress } from '../../../../../../scenarios/cli/explore/queue/redisConnection.ts';
 import { summaryWith } from '../../../../sim/explore/reports.ts';
 import type { ExploreResult } from '../../../../../../scenarios/node/runner/exploreJob.ts';
@@ -51,33 +51,33 @@ describe('a batch of dispatched jobs', () => {
 
   test('a job batch ends once all results arrive in any order, and duplicate jobs share a result', async () => {
     const heard: number[] = [];
-    const round = new GivenOut(['a', 'b', 'a'], { onResult: (_, place) => heard.push(place) });
-    round.take('b', result);
-    round.take('b', result);
+    const round = new JobBatch(['a', 'b', 'a'], { onResult: (_, place) => heard.push(place) });
+    round.recordResult('b', result);
+    round.recordResult('b', result);
     expect(round.isOver).toBe(false);
-    round.take('a', result);
+    round.recordResult('a', result);
     expect(await round.results).toEqual([result, result, result]);
     expect(heard).toEqual([1, 0, 2]);
   });
 
   test('a stopped job batch waits for jobs before a received result, and abandons later jobs', async () => {
     let isStopped = false;
-    const round = new GivenOut(['a', 'b', 'c', 'd'], { isOver: () => isStopped });
+    const round = new JobBatch(['a', 'b', 'c', 'd'], { isOver: () => isStopped });
     isStopped = true;
-    round.take('c', result);
-    round.take('a', result);
+    round.recordResult('c', result);
+    round.recordResult('a', result);
     expect(round.isOver).toBe(false);
-    round.take('b', result);
+    round.recordResult('b', result);
     expect(await round.results).toEqual([result, result, result, undefined]);
-    expect([...round.open.keys()]).toEqual(['d']);
+    expect([...round.pending.keys()]).toEqual(['d']);
   });
 
   test('a job batch waits past its deadline for a first result only if needsOne is set', async () => {
-    const round = new GivenOut(['a', 'b'], { endsAt: 0, needsOne: true });
+    const round = new JobBatch(['a', 'b'], { endsAt: 0, needsOne: true });
     expect(round.isOver).toBe(false);
-    round.take('b', result);
+    round.recordResult('b', result);
     expect(await round.results).toEqual([undefined, result]);
-    expect(await new GivenOut(['a'], { endsAt: 0 }).results).toEqual([undefined]);
-    expect(await new GivenOut([], {}).results).toEqual([]);
+    expect(await new JobBatch(['a'], { endsAt: 0 }).results).toEqual([undefined]);
+    expect(await new JobBatch([], {}).results).toEqual([]);
   });
 });
