@@ -7,7 +7,12 @@ import type { Field, FieldDescriptions } from '../../sim/schema/field.ts';
 import { FREE_TEXT, listOf } from '../../sim/schema/stored.ts';
 import { oneOfNames, predicateField } from '../authoring/checkOptions.ts';
 import { loadApp } from '../node/app/js/loadApp.ts';
-import { NOTHING_OWN, type LoadedOwn, type OwnModules, loadOwn } from '../node/runner/ownModules.ts';
+import {
+  type CustomModules,
+  type LoadedCustomModules,
+  NO_CUSTOM_MODULES,
+  loadCustomModules,
+} from '../node/runner/ownModules.ts';
 import { App } from './app.ts';
 import { type FilePath, isPath, urlOf } from './paths.ts';
 import { realServers } from '../node/binary/realServers.ts';
@@ -47,7 +52,7 @@ export const BINARY_OPTIONS: FieldDescriptions<BinaryOptions> = {
 };
 
 /** Resolves the real server binaries that the options name. Throws `ConfigError` if a binary cannot be used. */
-const binariesIn = ({ binary = [], binaryModules = [] }: BinaryOptions): Pick<OwnModules, 'binaries'> =>
+const binariesIn = ({ binary = [], binaryModules = [] }: BinaryOptions): Pick<CustomModules, 'binaries'> =>
   [binary, binaryModules].flat().length === 0 ? {} : { binaries: testedBinaries([binary].flat(), binaryModules) };
 
 export const CUSTOM_CODE: FieldDescriptions<CustomCode> = {
@@ -67,9 +72,9 @@ export interface LoadedCode {
   /** The custom code options as the test passed them. */
   readonly given: CustomCode;
   /** The custom code that is in files, which worker threads and replay commands can load too. */
-  readonly modules: OwnModules;
+  readonly modules: CustomModules;
   /** All custom code, both files and functions, loaded in this thread. */
-  readonly parts: LoadedOwn['parts'];
+  readonly parts: LoadedCustomModules['parts'];
 }
 
 /** Returns the file URLs of the items that are module paths. */
@@ -89,7 +94,7 @@ export const loadCode = async (given: CustomCode): Promise<LoadedCode> => {
     apps,
     ...binariesIn(given),
   };
-  const { parts: loaded } = await loadOwn(modules);
+  const { parts: loaded } = await loadCustomModules(modules);
   const parts = {
     ...loaded,
     checks: [...loaded.checks, ...checks.filter(isFunction)],
@@ -104,7 +109,7 @@ export const loadCode = async (given: CustomCode): Promise<LoadedCode> => {
 export const inlineCode = (given: CustomCode): LoadedCode | null => {
   const { checks = [], workloads = [] } = given;
   if (!checks.every(isFunction) || !workloads.every(isFunction)) return null;
-  const modules = { ...NOTHING_OWN, ...binariesIn(given) };
+  const modules = { ...NO_CUSTOM_MODULES, ...binariesIn(given) };
   const real = modules.binaries === undefined ? {} : { realServers: realServers(modules.binaries) };
   return { given, modules, parts: { checks, workloads, ...real } };
 };

@@ -30,8 +30,8 @@ import { chaosOn } from '../authoring/chaosOn.ts';
 import { FUNCTION, checkArgument, checkOptions, integer, predicateField } from '../authoring/checkOptions.ts';
 import { withSecretNames } from '../node/app/js/appSecrets.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
-import { judged } from '../node/runner/judged.ts';
-import { NOTHING_OWN, loadOwn } from '../node/runner/ownModules.ts';
+import { evaluateProperty } from '../node/runner/judged.ts';
+import { NO_CUSTOM_MODULES, loadCustomModules } from '../node/runner/ownModules.ts';
 import { withOrigin } from '../node/runner/reproducible.ts';
 import { appFlags } from '../node/runner/savedOwn.ts';
 import { seedPool } from '../node/runner/seedPool.ts';
@@ -195,7 +195,9 @@ const chosenScenario = ({ scenario, topology, workloads = [] }: ExploreOptions):
 };
 
 const propertyOf = async ({ property }: ExploreOptions): Promise<AnyProperty | null> =>
-  isPath(property) ? (await loadOwn({ ...NOTHING_OWN, property: urlOf(property).href })).property : (property ?? null);
+  isPath(property)
+    ? (await loadCustomModules({ ...NO_CUSTOM_MODULES, property: urlOf(property).href })).property
+    : (property ?? null);
 
 const seedsOf = (seeds: number | readonly number[]): readonly number[] => {
   const list = Number.isSafeInteger(seeds) ? Array.from({ length: seeds as number }, (_, index) => index + 1) : seeds;
@@ -236,7 +238,7 @@ const withVerdict = async (
 ): Promise<{ readonly result: SeedResult; readonly cause?: unknown }> => {
   if (!('report' in result)) return { result };
   let cause: unknown;
-  const report = await judged(property, result.report, (error) => {
+  const report = await evaluateProperty(property, result.report, (error) => {
     cause = error;
     return thrownText(error);
   });

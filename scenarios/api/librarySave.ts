@@ -7,13 +7,13 @@ import { type ExpandedScenario, type ResolvedScenario, expandScenario, redactSec
 import { type OwnNames, saveRun } from '../index.ts';
 import { pathFrom } from '../node/io/files.ts';
 import { replayLine } from '../node/io/replayLine.ts';
-import { replayFile, saveUnderFreeName } from '../node/runner/failureFiles.ts';
+import { replayCommandFor, saveUnderFreeName } from '../node/runner/failureFiles.ts';
 import { type SeedResult, runSeed } from '../node/runner/seedResult.ts';
-import { tapedWith } from '../node/runner/taped.ts';
+import { recordLoadedApps } from '../node/runner/taped.ts';
 import { type LoadedCode, isFunction, moduleUrlsOf } from './customCode.ts';
 import { isPath, pathOf } from './paths.ts';
 import { savedBinaries } from '../node/binary/binaries.ts';
-import { ownFlags } from '../node/runner/savedOwn.ts';
+import { customModuleFlags } from '../node/runner/savedOwn.ts';
 
 /** Where runs are saved by default. */
 export const SAVE_DIRECTORY_DEFAULT = 'faultline-failures';
@@ -41,12 +41,12 @@ export const saveSeed = (
     ...(binaries === undefined ? {} : { binaries: savedBinaries(binaries) }),
   };
   const hash = 'report' in result ? result.report.traceHash : '';
-  const recorded = apps.length === 0 ? scenario : tapedWith(scenario, seed, parts, planted);
+  const recorded = apps.length === 0 ? scenario : recordLoadedApps(scenario, seed, parts, planted);
   const file = saveUnderFreeName(
     directory,
     saveRun(recorded, seed, hash, { planted, own, ...(failure === undefined ? {} : { failure }) }),
   );
-  return replayFile(file, { ...modules, property: moduleUrlsOf([property])[0] ?? null });
+  return replayCommandFor(file, { ...modules, property: moduleUrlsOf([property])[0] ?? null });
 };
 
 /** The inputs needed to repeat and save a run. */
@@ -65,7 +65,7 @@ export interface ReplaySetup {
 export const commandFor = ({ scenario, builtIn, code, saveTo }: ReplaySetup, seed: number): string | null => {
   const { checks = [], workloads = [], bugs = [] } = code.given;
   if (builtIn !== null && checks.length + workloads.length + bugs.length === 0)
-    return [replayLine(builtIn, seed), ...ownFlags(code.modules)].join(' ');
+    return [replayLine(builtIn, seed), ...customModuleFlags(code.modules)].join(' ');
   if (saveTo === null || !canBeSaved(code)) return null;
   const expanded = expandScenario(builtIn === null ? redactSecrets(scenario) : scenario, seed);
   return saveSeed(saveTo, expanded, runSeed(expanded, seed, code.parts, bugs), code);

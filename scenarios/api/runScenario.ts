@@ -38,7 +38,7 @@ import { withSecretNames } from '../node/app/js/appSecrets.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { replayLine } from '../node/io/replayLine.ts';
 import { withOrigin } from '../node/runner/reproducible.ts';
-import { ownFlags } from '../node/runner/savedOwn.ts';
+import { customModuleFlags } from '../node/runner/savedOwn.ts';
 import {
   BINARY_OPTIONS,
   type BinaryOptions,
@@ -93,7 +93,8 @@ export function runScenario(
     if (code.modules.binaries !== undefined) checkBinaryNames(code.modules.binaries, scenario);
     const apps = withSecretNames(code.modules.apps ?? [], [scenario.topology]);
     const target = isPath(source) ? pathOf(source) : scenario.name;
-    const replay = options.replay ?? [replayLine(target, seed), ...ownFlags({ ...code.modules, apps })].join(' ');
+    const replay =
+      options.replay ?? [replayLine(target, seed), ...customModuleFlags({ ...code.modules, apps })].join(' ');
     const report = runResolved(scenario, seed, { ...options, ...code.parts, replay });
     return withOrigin(report, {
       reproduce: () => {

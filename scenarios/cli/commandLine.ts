@@ -26,7 +26,7 @@ const reportError = async (error: unknown, argv: readonly string[]): Promise<num
     if (HELP_CODES.includes(error.code)) return error.exitCode === 0 ? 0 : 2;
     return fail((await import('./usageErrors.ts')).usageSentence(oneLine(error.message)), 2);
   }
-  const frames = (await import('../node/app/js/ownErrors.ts')).ownFrames(error);
+  const frames = (await import('../node/app/js/ownErrors.ts')).userFrames(error);
   const place = frames.map((frame) => `    at ${frame}\n`).join('');
   if (error instanceof ConfigError || error instanceof ScenarioError) {
     const problems =
@@ -56,11 +56,13 @@ const reportError = async (error: unknown, argv: readonly string[]): Promise<num
  */
 const command = async (given: readonly string[]): Promise<number> => {
   const argv =
-    given[0] === 'server' ? given : await (await import('../node/io/language.ts')).settleLanguage(given, process.env);
+    given[0] === 'server'
+      ? given
+      : await (await import('../node/io/language.ts')).applyLanguageOption(given, process.env);
   if (argv[0] !== 'server') return (await import('./program.ts')).runProgram(argv);
   if (SERVER_HELP.includes(argv[1] ?? '')) {
-    const { settleLanguage, localize } = await import('../node/io/language.ts');
-    if (argv === given) await settleLanguage(argv, process.env);
+    const { applyLanguageOption, localize } = await import('../node/io/language.ts');
+    if (argv === given) await applyLanguageOption(argv, process.env);
     process.stdout.write((await import('../../engine/node/commandLine.ts')).helpText(localize));
     return 0;
   }

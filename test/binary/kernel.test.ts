@@ -8,7 +8,7 @@ import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { at, command, power } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { CALL } from '../../scenarios/node/binary/kernel/linux.ts';
-import { Frames } from '../../scenarios/node/binary/kernel/wire.ts';
+import { FrameCodec } from '../../scenarios/node/binary/kernel/wire.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { requireTool } from '../support/requireTool.ts';
@@ -83,9 +83,11 @@ const tests = (): void => {
     'in %s, most round trips from the shim to the kernel end in epoll_wait',
     { tags: 'nightly' },
     (name) => {
-      const decode = vi.spyOn(Frames.prototype, 'decode');
+      const decode = vi.spyOn(FrameCodec.prototype, 'decode');
       runScenario(name, 1, { binary });
-      const last = decode.mock.results.map(({ value }) => (value as ReturnType<Frames['decode']>).calls.at(-1)?.number);
+      const last = decode.mock.results.map(
+        ({ value }) => (value as ReturnType<FrameCodec['decode']>).calls.at(-1)?.number,
+      );
       decode.mockRestore();
       expect(last.filter((number) => number === CALL.epollWait).length / last.length).toBeGreaterThan(0.75);
     },

@@ -12,7 +12,7 @@ import { createServer } from 'node:tls';
 import { QueueEvents } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { NOTHING_OWN } from '../../scenarios/node/runner/ownModules.ts';
+import { NO_CUSTOM_MODULES } from '../../scenarios/node/runner/ownModules.ts';
 import { connectTo, parseRedisAddress } from '../../scenarios/cli/explore/queue/redisConnection.ts';
 import {
   PREFIX,
@@ -90,7 +90,7 @@ describe('a search on several machines', () =>
         const words = [...SEARCH, '--seeds', '150', '--machines', '2', '--property', 'own.mjs'];
         const alone = await start(...words).ended;
         expect(alone.status).toBe(1);
-        const own = { ...NOTHING_OWN, property: pathToFileURL(join(directory, 'own.mjs')).href };
+        const own = { ...NO_CUSTOM_MODULES, property: pathToFileURL(join(directory, 'own.mjs')).href };
         const events = new QueueEvents(queueName(capabilitiesOf(own)), {
           connection: { host: '127.0.0.1', port: redis.port },
           prefix: PREFIX,
@@ -150,7 +150,7 @@ describe('a search on several machines', () =>
         start('worker', target, '--workers', '1');
         const shared = start(...words, '--queue', target);
         await eventually(
-          () => Number(server.cli('XLEN', `${PREFIX}:${queueName(capabilitiesOf(NOTHING_OWN))}:events`)),
+          () => Number(server.cli('XLEN', `${PREFIX}:${queueName(capabilitiesOf(NO_CUSTOM_MODULES))}:events`)),
           (length) => length > 60,
           60_000,
         );

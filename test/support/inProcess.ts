@@ -12,7 +12,7 @@ import { checkDeployment as checkOnWorkers } from '../../scenarios/api/libraryCh
 import { runCommandLine } from '../../scenarios/cli/commandLine.ts';
 import { setLanguage } from '../../scenarios/node/io/language.ts';
 import { type PoolOptions, WorkerPool } from '../../scenarios/node/io/workerPool.ts';
-import { loadOwn } from '../../scenarios/node/runner/ownModules.ts';
+import { loadCustomModules } from '../../scenarios/node/runner/ownModules.ts';
 import { type SeedTask, runSeedJob } from '../../scenarios/node/runner/seedJobs.ts';
 import type { SeedSetup } from '../../scenarios/node/runner/seedPool.ts';
 import { COMMAND, type Said } from './programs.ts';
@@ -33,7 +33,7 @@ const outcomes = new Map<string, unknown>();
 
 /** Runs a job. Runs are deterministic, so the results of `check` jobs without custom code are cached across tests. */
 const runShared = async (setup: SeedSetup, job: SeedTask['job']): Promise<unknown> => {
-  const run = async (): Promise<unknown> => runSeedJob(setup, await loadOwn(setup.own), structuredClone(job));
+  const run = async (): Promise<unknown> => runSeedJob(setup, await loadCustomModules(setup.own), structuredClone(job));
   if (job.kind !== 'check' || Object.values(setup.own).flat().some(Boolean)) return run();
   const key = createHash('sha256')
     .update(JSON.stringify([setup, job]))

@@ -1,7 +1,7 @@
 /** Formats claim results for a terminal: the statement, verdict, evidence and the command that reproduces it. */
 import stringWidth from 'string-width';
 import type { ClaimResult, ClaimVerdict } from '../../catalog/claims/claim.ts';
-import { inTheirWords, localize, translate } from '../../node/io/language.ts';
+import { localize, localizeLine, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, wrap } from '../../node/io/tables.ts';
 
 /** The hanging indent of wrapped text. */
@@ -23,7 +23,7 @@ const coloured = ({ colours }: Style, verdict: ClaimVerdict, text: string): stri
 const line = (style: Style, result: ClaimResult): string => {
   const word = localize(undefined, result.verdict);
   const room = Math.max(...VERDICTS.map((verdict) => stringWidth(localize(undefined, verdict)))) - stringWidth(word);
-  return `${String(result.n).padStart(2)}  ${coloured(style, result.verdict, word)}${' '.repeat(room)}  ${inTheirWords(result.statement, result.phrases)}${unexpected(result)}`;
+  return `${String(result.n).padStart(2)}  ${coloured(style, result.verdict, word)}${' '.repeat(room)}  ${localizeLine(result.statement, result.phrases)}${unexpected(result)}`;
 };
 
 const unexpected = ({ verdict, expected }: ClaimResult): string =>
@@ -32,11 +32,11 @@ const unexpected = ({ verdict, expected }: ClaimResult): string =>
 const block = (style: Style, result: ClaimResult): string => {
   const { verdict, condition, phrases } = result;
   const judged =
-    condition === undefined ? localize(undefined, verdict) : translate`holds if ${inTheirWords(condition, phrases)}`;
+    condition === undefined ? localize(undefined, verdict) : translate`holds if ${localizeLine(condition, phrases)}`;
   return [
-    style.colours.bold(wrap(style, `${result.n}. ${inTheirWords(result.statement, phrases)}`, HANGING)),
+    style.colours.bold(wrap(style, `${result.n}. ${localizeLine(result.statement, phrases)}`, HANGING)),
     indent(wrap(style, `${coloured(style, verdict, judged)}${unexpected(result)}`, HANGING)),
-    ...result.cases.map(({ evidence }) => indent(wrap(style, `- ${inTheirWords(evidence, phrases)}`, HANGING))),
+    ...result.cases.map(({ evidence }) => indent(wrap(style, `- ${localizeLine(evidence, phrases)}`, HANGING))),
     indent(style.colours.dim(translate`reproduce: ${result.replay}`)),
   ].join('\n');
 };

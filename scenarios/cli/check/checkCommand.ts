@@ -42,9 +42,9 @@ import { Locator } from '../ci/locations.ts';
 import { repositoryRoot } from '../ci/repository.ts';
 import { choiceOf, deploymentArguments, inheritedNames } from '../options/deploymentFlags.ts';
 import { sizeArguments } from '../options/sizeFlags.ts';
-import { readerBeside, remembering, shownPath } from '../../node/io/files.ts';
+import { readerBeside, recordingReader, shownPath } from '../../node/io/files.ts';
 import { Outputs } from '../../node/io/outputs.ts';
-import { ownFlags } from '../../node/runner/savedOwn.ts';
+import { customModuleFlags } from '../../node/runner/savedOwn.ts';
 import { readSinglePage, withCheck } from '../output/singlePage.ts';
 import { styleFor } from '../../node/io/tables.ts';
 import { upgradeCommand } from './upgradeCommand.ts';
@@ -52,7 +52,7 @@ import { NOTHING_WRITTEN, fixTargets, writeFixed } from './fixedFiles.ts';
 import { unreadOverride } from '../ci/findDeployment.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
-import { NOTHING_OWN, type OwnModules } from '../../node/runner/ownModules.ts';
+import { type CustomModules, NO_CUSTOM_MODULES } from '../../node/runner/ownModules.ts';
 import type { DeploymentSources } from '../../../sim/importers/fix/withFix.ts';
 import { CannotStartError } from '../../../sim/importers/cannotStart.ts';
 import { type Unstarted, unstartedReport } from '../../check/unstartedReport.ts';
@@ -70,7 +70,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const place = readPlacement(settings);
   const deployment: DeploymentSources = { files, place: place?.text ?? null };
   // Files, and the files that they refer to, are identified by the paths that the user typed.
-  const { read, found } = remembering(readerBeside('.'));
+  const { read, found } = recordingReader(readerBeside('.'));
   const choice = choiceOf(flags);
   const programs = await appsOf(flags, () => ({ files, read, choice }), true);
   const loading: LoadOptions = {
@@ -83,7 +83,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   };
   const { topology, unstarted } = load(deployment, loading, flags);
   const apps = unstarted === null ? assignAppZones(topology, programs) : [];
-  const own = { ...NOTHING_OWN, apps, ...binariesOf(flags) };
+  const own = { ...NO_CUSTOM_MODULES, apps, ...binariesOf(flags) };
   if (own.binaries !== undefined && unstarted === null) checkBinaryNames(own.binaries, { topology });
   const again = commandLine(settings, given, own, topology);
   if (options.html !== null && flags.show === undefined) rejectUnsupportedHtml(own);
@@ -209,7 +209,7 @@ const print = (
  * Rebuilds the command line with the files and typed flags that determine a run. The configuration file supplies the
  * rest.
  */
-const commandLine = (settings: CheckSettings, given: CheckFlags, own: OwnModules, topology: Topology): string =>
+const commandLine = (settings: CheckSettings, given: CheckFlags, own: CustomModules, topology: Topology): string =>
   [
     `${FAULTLINE} check`,
     ...deploymentArguments(
@@ -225,10 +225,10 @@ const commandLine = (settings: CheckSettings, given: CheckFlags, own: OwnModules
     ...(given.supervised === true ? ['--supervised'] : []),
     ...(given.within === undefined ? [] : [`--within ${given.within}`]),
     ...dnsArguments(given),
-    ...ownFlags(own),
+    ...customModuleFlags(own),
   ].join(' ');
 
-const rejectUnsupportedHtml = ({ apps = [], binaries }: OwnModules): void => {
+const rejectUnsupportedHtml = ({ apps = [], binaries }: CustomModules): void => {
   if (apps.length > 0)
     throw new ConfigError(
       said`--html: the HTML report reruns each fault in the browser, where your application cannot run; use --show 'NODE/FAULT' --html FILE to export one run with it`,

@@ -6,7 +6,7 @@ import { binaryNote } from '../output/runTables.ts';
 import { type CheckTopic, summaryTexts } from '../../check/summary/checkOutcome.ts';
 import { shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
-import { inTheirWords, localize, translate } from '../../node/io/language.ts';
+import { localize, localizeLine, translate } from '../../node/io/language.ts';
 import { type Style, fitted, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import { countsText, faultsText } from './faultsText.ts';
 import { findingText, findingsText } from './findingsText.ts';
@@ -129,8 +129,8 @@ const oneFinding = (style: Style, { findings, report, locate }: PrintableCheck, 
 
 const assumptions = (style: Style, { warnings, notes, phrases = {}, outcome }: CheckReport): string =>
   [
-    ...warnings.map((warning) => indent(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2))),
-    ...notes.map((note) => indent(style.colours.dim(wrap(style, `- ${inTheirWords(note, phrases)}`, 2)))),
+    ...warnings.map((warning) => indent(wrap(style, `! ${localizeLine(warning, phrases)}`, 2))),
+    ...notes.map((note) => indent(style.colours.dim(wrap(style, `- ${localizeLine(note, phrases)}`, 2)))),
     ...(notes.length > 0 && outcome.scope.hasBinaries === true ? [binaryNote(style)] : []),
   ].join('\n');
 

@@ -1,7 +1,7 @@
 /** Formats findings for the terminal, each with its severity, its evidence, and its fix as a diff. */
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
 import { type FixText, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
-import { inTheirWords, localize, translate } from '../../node/io/language.ts';
+import { localize, localizeLine, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
 import type { Location } from '../ci/locations.ts';
 import { listPhrase } from '../../../sim/text/wording.ts';
@@ -18,7 +18,7 @@ export const unwrittenLines = (findings: readonly Finding[]): readonly string[] 
     mend?.decision?.kind === 'rejected'
       ? [translate`The fix for ${id} is rejected, because ${localize(mend.decision.phrase)}`]
       : mend?.isManual === true
-        ? [translate`The fix for ${id} must be made by hand: ${inTheirWords(mend.instruction ?? mend.change, phrases)}`]
+        ? [translate`The fix for ${id} must be made by hand: ${localizeLine(mend.instruction ?? mend.change, phrases)}`]
         : [],
   );
 
@@ -39,7 +39,7 @@ const titleText = ({ colours }: Style, { id, severity, isAdvisory }: Finding): s
 export const findingText = (style: Style, finding: Finding, locate: FindingLocator): string => {
   const { says, proof, mend, phrases = {} } = finding;
   const { colours } = style;
-  const words = (line: string): string => inTheirWords(line, phrases);
+  const words = (line: string): string => localizeLine(line, phrases);
   const diff = mend?.verified === true && !mend.isManual ? (mend.diff ?? '').replace(/\n$/, '').split('\n') : [];
   return [
     titleText(style, finding),

@@ -10,7 +10,7 @@ import { type Finding, inReadingOrder } from '../../check/findings/finding.ts';
 import { cautionText, decisionText, instructionText, isUsable } from '../../check/findings/fixWords.ts';
 import { rankedRows } from '../../check/summary/harms.ts';
 import { type CheckReport, shownNameOf } from '../../check/table.ts';
-import { inTheirWords, localize, translate } from '../../node/io/language.ts';
+import { localize, localizeLine, translate } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
 import type { PrintableCheck } from '../ci/printed.ts';
 import { faultsText } from './faultsText.ts';
@@ -81,7 +81,7 @@ const findingText = (
     : mend !== null
       ? translate`tried: ${fix}`
       : translate`suggestion: ${fix}`;
-  const problem = `${label}: ${inTheirWords(says, phrases)} ${style.colours.bold(`[${id}]`)}`;
+  const problem = `${label}: ${localizeLine(says, phrases)} ${style.colours.bold(`[${id}]`)}`;
   if (!isWhole) return wrap(style, `${problem} --> ${places}; ${title}`, 2);
   return [
     wrap(style, problem, 2),
@@ -119,7 +119,7 @@ const warningLines = (style: Style, { warnings, outcome: { scope }, phrases = {}
   return [
     // All pods of a set have the same warnings, so show each warning once.
     ...groupBy([...omissions, ...shown], (text) => text.replace(/: pod \S+:/, '')).map(([text]) =>
-      inTheirWords(text, phrases),
+      localizeLine(text, phrases),
     ),
     ...(left > 0 ? [translate`--verbose has ${left} more {0|note|notes} on what is assumed or not modelled`] : []),
   ].map((line) => wrap(style, `! ${line}`, 2));

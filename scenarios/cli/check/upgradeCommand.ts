@@ -16,12 +16,12 @@ import type { CheckFlags, CheckOptions } from '../options/checkOptions.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';
 import { showRun } from './checkShow.ts';
 import { downtimeText, lossText, verdictText } from './faultsText.ts';
-import { inTheirWords, localize, translate } from '../../node/io/language.ts';
+import { localize, localizeLine, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, styleFor, table, wrap } from '../../node/io/tables.ts';
 import { versionNamed } from '../options/versionFlag.ts';
 import { Runs } from '../../check/runs.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
-import type { OwnModules } from '../../node/runner/ownModules.ts';
+import type { CustomModules } from '../../node/runner/ownModules.ts';
 import { CheckDisplay } from './checkDisplay.ts';
 
 /** The default number of seeds per upgrade case. It is low because runs are long and vary little between seeds. */
@@ -33,7 +33,7 @@ export const upgradeCommand = async (
   flags: CheckFlags,
   options: CheckOptions,
   again: string,
-  own: OwnModules,
+  own: CustomModules,
 ): Promise<number> => {
   const to = versionNamed('--upgrade-to', flags.upgradeTo ?? '');
   const withinMs = options.asked.withinMs ?? recoveryWindowMs(topology);
@@ -86,7 +86,12 @@ export const upgradeCommand = async (
   }
 };
 
-const show = (courses: readonly UpgradeCase[], flags: CheckFlags, again: string, own: OwnModules): Promise<number> => {
+const show = (
+  courses: readonly UpgradeCase[],
+  flags: CheckFlags,
+  again: string,
+  own: CustomModules,
+): Promise<number> => {
   const name = flags.show ?? '';
   const course = courses.find((one) => one.name === name);
   if (course === undefined)
@@ -118,7 +123,7 @@ const upgradeText = (
     ...upgradeSummary(rows, to, topology).map((sentence) =>
       wrap(style, localize(typeof sentence === 'string' ? undefined : sentence, String(sentence))),
     ),
-    ...warnings.map((warning) => indent(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2))),
+    ...warnings.map((warning) => indent(wrap(style, `! ${localizeLine(warning, phrases)}`, 2))),
     '',
     colours.bold(translate`Rolling upgrade, ${plural(seeds, 'seed')} per case`),
     table(

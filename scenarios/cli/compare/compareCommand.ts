@@ -16,7 +16,7 @@ import { comparisonText } from './comparisonText.ts';
 import { type Programs, findPrograms } from '../../node/real/programs.ts';
 import type { VirtualJob } from './compareWorker.ts';
 import type { RealReport } from '../../node/real/realReport.ts';
-import { checkGround, runTogether } from '../../node/real/realRunner.ts';
+import { checkPrerequisites, runTogether } from '../../node/real/realRunner.ts';
 import { type NetworkKind, networkKindOf } from '../../node/real/net/worldNetwork.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
 import { styleFor } from '../../node/io/tables.ts';
@@ -74,7 +74,7 @@ export const compareCommand = async (targets: readonly string[], flags: CompareF
     { name: 'real', programs: findPrograms(flags.server ?? null, flags.sentinelServer ?? null) },
   ];
   const network = networkKindOf(flags.network);
-  await checkGround(network);
+  await checkPrerequisites(network);
   const total = inputs.reduce((sum, { scenario }) => sum + lengthSeconds(scenario), 0) * runs * worlds.length;
   const bar = progressBar(total, flags.quiet === true, 'seconds');
   const comparisons = await compareInputs(inputs, {

@@ -8,7 +8,7 @@
  * or if an event occurs in every run of one environment and in no run of the other.
  */
 import type { Tolerance, Verdict } from '../../../sim/scenario.ts';
-import type { Figures } from '../../node/real/figures.ts';
+import type { ComparedMetrics } from '../../node/real/figures.ts';
 import { type RoleEventOrders, eventOrdersByRole, orderDifferences } from './orders.ts';
 import { slowRunsLine, slowRunsOf } from './slowRuns.ts';
 import type {
@@ -22,7 +22,7 @@ import type {
 /** The results of one run that are compared between environments. */
 export interface MeasuredRun {
   readonly verdicts: Readonly<Record<string, Verdict>>;
-  readonly figures: Figures;
+  readonly figures: ComparedMetrics;
   /** The plan steps that this environment could not perform. */
   readonly notDone: readonly string[];
   /** The things that the run should have tested but did not. Only simulated runs report them. */
@@ -43,14 +43,14 @@ export const marginsOf = (stated: Tolerance): Margins => {
   return { percent, ms, points };
 };
 
-const hasDowntime = ({ downtimeMs }: Figures): boolean => downtimeMs !== undefined;
+const hasDowntime = ({ downtimeMs }: ComparedMetrics): boolean => downtimeMs !== undefined;
 
 const METRICS: readonly {
   readonly name: string;
   readonly unit: MetricRow['unit'];
-  readonly of: (figures: Figures) => number | null;
+  readonly of: (figures: ComparedMetrics) => number | null;
   /** Whether a stored run has this metric. */
-  readonly isIn?: (figures: Figures) => boolean;
+  readonly isIn?: (figures: ComparedMetrics) => boolean;
 }[] = [
   { name: 'acknowledged writes lost', unit: '%', of: ({ lostPercent }) => lostPercent },
   { name: 'failover', unit: 'ms', of: ({ failoverMs }) => failoverMs },
@@ -135,7 +135,7 @@ export const compareEnvironments = (
 /** Keeps only the runs that have a given metric, and drops columns left empty, except the first. */
 const withMetric = (
   columns: readonly EnvironmentRuns[],
-  isIn?: (figures: Figures) => boolean,
+  isIn?: (figures: ComparedMetrics) => boolean,
 ): readonly EnvironmentRuns[] =>
   isIn === undefined
     ? columns
@@ -181,7 +181,7 @@ const comparable = (verdict: string): string | null => {
 const metricRow = (
   { name, unit, tolerance }: Pick<MetricRow, 'name' | 'unit'> & Pick<EnvironmentComparison, 'tolerance'>,
   columns: readonly EnvironmentRuns[],
-  of: (figures: Figures) => number | null,
+  of: (figures: ComparedMetrics) => number | null,
 ): MetricRow => {
   const values = columns.map(({ runs }) => sorted(runs.flatMap(({ figures }) => of(figures) ?? [])));
   const [first = []] = values;

@@ -8,7 +8,7 @@ import { untestedOf } from '../../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { MeasuredRun } from './comparison.ts';
 import type { LoggedLine } from '../../node/real/eventLog.ts';
-import { figuresOf } from '../../node/real/figures.ts';
+import { comparedMetricsOf } from '../../node/real/figures.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /** The log levels that a server writes by default. */
@@ -33,7 +33,7 @@ export const measureVirtual = (scenario: ResolvedScenario, seed: number): Measur
   const availability = observedAvailability(scenario, { ...end, ledger, strikes });
   return {
     verdicts: Object.fromEntries(report.verdicts.map(({ name, verdict }) => [name, verdict])),
-    figures: figuresOf({ ledger, unavailableMs, availability, strikes, lines }),
+    figures: comparedMetricsOf({ ledger, unavailableMs, availability, strikes, lines }),
     notDone: [],
     untested: untestedOf(report),
   };

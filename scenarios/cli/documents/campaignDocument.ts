@@ -5,7 +5,7 @@ import type { MetricName } from '../../../sim/results/figureName.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
-import type { OwnCode } from '../../node/runner/ownCode.ts';
+import type { CustomCodeHash } from '../../node/runner/ownCode.ts';
 
 /** The distribution of a metric over the runs that measured it. */
 export interface CampaignMetric extends Distribution {
@@ -124,7 +124,7 @@ export interface ShardHeader extends Shard {
   /** A hash of the other settings that all shards must share. */
   readonly search: string;
   /** The custom code and the binaries, if the report lists them. */
-  readonly own?: readonly OwnCode[];
+  readonly own?: readonly CustomCodeHash[];
 }
 
 export interface Shard {

@@ -10,7 +10,7 @@ import type { CampaignState, ExcuseGroup } from '../../../sim/explore/campaignSt
 import type { ShardHeader, SometimesRow } from './campaignDocument.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import type { SavedRun } from '../../index.ts';
-import type { OwnCode } from '../../node/runner/ownCode.ts';
+import type { CustomCodeHash } from '../../node/runner/ownCode.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
 
 export interface FailedRow extends FailureClass, Detail {
@@ -114,7 +114,7 @@ export interface ExploreReport extends SearchReach {
 export interface ShardPart extends ShardHeader {
   /** The target of the search, as given on the command line. */
   readonly target: string;
-  readonly own: readonly OwnCode[];
+  readonly own: readonly CustomCodeHash[];
   readonly shrinks: boolean;
   /** The scenario, as a saved run. */
   readonly run: SavedRun;

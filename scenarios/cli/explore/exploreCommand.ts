@@ -16,7 +16,7 @@ import { searchStarts } from './resumeSearch.ts';
 import { loadInputs } from '../options/inputs.ts';
 import { translate } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
-import { ownModules } from '../../node/runner/ownModules.ts';
+import { resolveCustomModules } from '../../node/runner/ownModules.ts';
 import { ExploreProgress } from '../output/progress.ts';
 import { baseOf } from '../options/againstFlags.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
@@ -36,7 +36,7 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
   checkOutputDirectory('--out', options.out);
   const chart = flags.chart === undefined ? {} : { chart: flags.chart };
   const own = {
-    ...(await ownModules(options.modules, options.property)),
+    ...(await resolveCustomModules(options.modules, options.property)),
     ...binariesOf(flags),
     ...baseOf(flags),
     apps: await appsOf(flags, () => deploymentIn(targets, chart)),

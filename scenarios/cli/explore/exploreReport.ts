@@ -18,7 +18,7 @@ import {
 } from '../../../sim/explore/objectives.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import type { FinishedCampaign } from './exploreRun.ts';
-import { replayFile, writeFailure, writeInteresting } from '../../node/runner/failureFiles.ts';
+import { replayCommandFor, writeFailure, writeInteresting } from '../../node/runner/failureFiles.ts';
 import type { Outputs } from '../../node/io/outputs.ts';
 import { UNOBSERVABLE } from '../../../sim/run/realVerdicts.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
@@ -167,7 +167,7 @@ const worstRow = async (
     options.own.binaries !== undefined ||
     (options.own.apps ?? []).length > 0;
   const replay = needsFile
-    ? replayFile(
+    ? replayCommandFor(
         await writeInteresting(
           options.out,
           objective,

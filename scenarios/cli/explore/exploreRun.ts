@@ -169,7 +169,7 @@ export class CampaignRunner {
         isOver: () => budget.isSearchOver(failed > 0) || (this.options.stopsAtFirst && firstFailure < round.length),
         // No hard deadline with `--against`: new failures take longest to compare, so they would be abandoned most
         // often.
-        endsAt: this.options.own.base === undefined ? budget.givenUpAt : null,
+        endsAt: this.options.own.base === undefined ? budget.hardDeadline : null,
         needsOne: runs === 0,
       },
     );

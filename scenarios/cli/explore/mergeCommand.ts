@@ -13,8 +13,13 @@ import { printExplored } from './exploreOutput.ts';
 import type { FinishedCampaign } from './exploreRun.ts';
 import { mergeRuns } from './mergeRuns.ts';
 import { Outputs, checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
-import { type OwnCode, differentBinaries, ownCode, settingsOf } from '../../node/runner/ownCode.ts';
-import { ownModules } from '../../node/runner/ownModules.ts';
+import {
+  type CustomCodeHash,
+  appSettingsHashes,
+  customCodeHashes,
+  differentBinaries,
+} from '../../node/runner/ownCode.ts';
+import { resolveCustomModules } from '../../node/runner/ownModules.ts';
 import { ExploreProgress } from '../output/progress.ts';
 import { hasRuns } from '../run/runsPart.ts';
 import { readShardPart } from './shardPart.ts';
@@ -72,12 +77,12 @@ export const mergeCommand = async (files: readonly string[], flags: MergeFlags):
   const first = searches[0]?.[0] as LoadedShard<ShardPart>;
   const apps = await appsOf(flags, () => deploymentIn([first.target]));
   const own = {
-    ...(await ownModules(options.modules, options.property)),
+    ...(await resolveCustomModules(options.modules, options.property)),
     ...binariesOf(flags),
     ...baseOf(flags),
     apps: apps.length === 0 ? apps : withSecretNames(apps, deployedAt(first.target)),
   };
-  checkCustomCode(first, [...ownCode(own), ...settingsOf(own)]);
+  checkCustomCode(first, [...customCodeHashes(own), ...appSettingsHashes(own)]);
   const search: Search = { ...options, own, planted: first.run.planted ?? [] };
   return printExplored(await mergeAll(searches, search), search, new Outputs(), null);
 };
@@ -93,8 +98,8 @@ const deployedAt = (target: string): readonly Topology[] => {
 };
 
 /** Checks that `merge` was given the same custom code as the search. A report file never causes code to be loaded. */
-const checkCustomCode = ({ file, own }: LoadedShard<ShardPart>, given: readonly OwnCode[]): void => {
-  const hashes = (code: readonly OwnCode[]): string => code.map(({ hash }) => hash).join();
+const checkCustomCode = ({ file, own }: LoadedShard<ShardPart>, given: readonly CustomCodeHash[]): void => {
+  const hashes = (code: readonly CustomCodeHash[]): string => code.map(({ hash }) => hash).join();
   if (hashes(own) === hashes(given)) return;
   const binaries = differentBinaries(own, given);
   if (binaries !== null)

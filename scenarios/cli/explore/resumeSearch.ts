@@ -28,7 +28,7 @@ import { type SavedRun, saveRun } from '../../index.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { escapeControls, translate } from '../../node/io/language.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
-import { baseCode } from '../../node/runner/ownCode.ts';
+import { baseHashes } from '../../node/runner/ownCode.ts';
 import { appFlags } from '../../node/runner/savedOwn.ts';
 import { type DeploymentFlags, choiceOf } from '../options/deploymentFlags.ts';
 import type { Search } from '../options/exploreOptions.ts';
@@ -72,7 +72,7 @@ const decisiveFlags = ({
   // Use the old name of `--mocks`, so that the digests in saved states still match.
   ...appFlags(apps).map((flag) => flag.replace(/^--mocks /, '--stand-ins ')),
   ...binaryFlags(binaries).map(({ flag, hash }) => `${flag} ${hash}`),
-  ...baseCode(base).map(({ hash }) => hash),
+  ...baseHashes(base).map(({ hash }) => hash),
 ];
 
 /** Lists all flags that affect a search. Saved states store a hash of the list, so existing items must not change. */

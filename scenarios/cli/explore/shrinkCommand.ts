@@ -27,7 +27,7 @@ import { loadInputs } from '../options/inputs.ts';
 import { isEnglish, localize, targetText, translate } from '../../node/io/language.ts';
 import { parseCount, parseSeed } from '../options/options.ts';
 import { Outputs, checkOutputDirectory } from '../../node/io/outputs.ts';
-import { ownModules } from '../../node/runner/ownModules.ts';
+import { resolveCustomModules } from '../../node/runner/ownModules.ts';
 import { type Runner, runnerFor } from '../../node/runner/runWith.ts';
 import { seconds, styleFor, table } from '../../node/io/tables.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
@@ -51,7 +51,7 @@ const RUNS_MAX = 100_000;
 export const shrinkCommand = async (target: string, flags: ShrinkFlags): Promise<number> => {
   const keeps = (flags.keep ?? []).map(parseKept);
   const own = {
-    ...(await ownModules(flags.module ?? [], flags.property ?? null)),
+    ...(await resolveCustomModules(flags.module ?? [], flags.property ?? null)),
     ...binariesOf(flags),
     apps: await appsOf(flags, () => deploymentIn([target])),
   };

@@ -46,7 +46,7 @@ export const shrinkGroups = async (
   const results = await pool.runSome(jobs, {
     onResult: () => progress.update(++done, 0),
     isOver: () => budget.isOver(),
-    endsAt: budget.givenUpAt,
+    endsAt: budget.hardDeadline,
   });
   progress.stop();
   return groups.map((group, index) => {

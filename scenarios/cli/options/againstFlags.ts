@@ -4,7 +4,7 @@ import { said } from '../../../engine/core/said.ts';
 import { type Binaries, readBinaries } from '../../node/binary/binaries.ts';
 import { testedBinaries } from '../../node/binary/selfTest.ts';
 import { localize } from '../../node/io/language.ts';
-import type { OwnModules } from '../../node/runner/ownModules.ts';
+import type { CustomModules } from '../../node/runner/ownModules.ts';
 import type { BinaryFlags } from './binaryFlags.ts';
 
 export interface AgainstFlags {
@@ -33,7 +33,9 @@ const usageOf = ({ servers }: Binaries): string =>
  * Returns the base binaries, or `{}` without `--against`. Throws `ConfigError` if they cannot be used. The base
  * inherits no server or module from `--binary`, because a new bug in that file would then pass as a known one.
  */
-export const baseOf = (flags: AgainstFlags & BinaryFlags & { readonly queue?: string }): Pick<OwnModules, 'base'> => {
+export const baseOf = (
+  flags: AgainstFlags & BinaryFlags & { readonly queue?: string },
+): Pick<CustomModules, 'base'> => {
   const { against = [], againstModule = [], binary = [] } = flags;
   if (against.length + againstModule.length === 0) return {};
   if (against.length === 0) throw new ConfigError(said`--against-module: requires --against`);

@@ -2,7 +2,7 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { testedBinaries } from '../../node/binary/selfTest.ts';
-import type { OwnModules } from '../../node/runner/ownModules.ts';
+import type { CustomModules } from '../../node/runner/ownModules.ts';
 
 export interface BinaryFlags {
   readonly binary?: readonly string[];
@@ -15,7 +15,7 @@ const EXCLUDED = { plant: '--inject-bug', app: '--app', world: '--world real' } 
 /** Returns the binaries given with `--binary`, or `{}` if there are none. Throws `ConfigError` if one is unusable. */
 export const binariesOf = (
   flags: BinaryFlags & Partial<Record<keyof typeof EXCLUDED, unknown>>,
-): Pick<OwnModules, 'binaries'> => {
+): Pick<CustomModules, 'binaries'> => {
   const { binary = [], binaryModule = [] } = flags;
   if (binary.length + binaryModule.length === 0) return {};
   for (const [name, flag] of Object.entries(EXCLUDED))

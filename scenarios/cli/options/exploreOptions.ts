@@ -9,7 +9,7 @@ import { FAULTLINE } from '../../../sim/text/command.ts';
 import type { AgainstFlags } from './againstFlags.ts';
 import type { AppFlags } from './appFlags.ts';
 import type { BinaryFlags } from './binaryFlags.ts';
-import type { RunWith } from '../../node/runner/runWith.ts';
+import type { RunnerSetup } from '../../node/runner/runWith.ts';
 import { WORKERS_MAX, durationMsOf, parseCount, parseSeed, parseShard } from './options.ts';
 import type { Shard } from '../documents/campaignDocument.ts';
 
@@ -71,7 +71,7 @@ export interface ExploreCommandOptions {
 }
 
 /** The options of a search, together with its loaded custom code. */
-export interface Search extends ExploreCommandOptions, RunWith {}
+export interface Search extends ExploreCommandOptions, RunnerSetup {}
 
 const SEEDS_DEFAULT = 200;
 const SEEDS_MAX = 10_000_000;

@@ -25,7 +25,7 @@ import { deploymentFileOf } from '../../authoring/resolve.ts';
 import { assignAppZones, servicesIn } from './appFlags.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
-import { withoutTapes } from '../../node/runner/taped.ts';
+import { withoutRecordings } from '../../node/runner/taped.ts';
 import {
   type DeploymentFlags,
   choiceOf,
@@ -33,9 +33,9 @@ import {
   deploymentFiles,
   versionChoice,
 } from './deploymentFlags.ts';
-import { readerBeside, readerIn, readTextFile, remembering, shownPath } from '../../node/io/files.ts';
-import { NOTHING_OWN, type OwnModules, loadOwn } from '../../node/runner/ownModules.ts';
-import { ownFlags, ownFor, unjudged } from '../../node/runner/savedOwn.ts';
+import { readTextFile, readerBeside, readerIn, recordingReader, shownPath } from '../../node/io/files.ts';
+import { type CustomModules, NO_CUSTOM_MODULES, loadCustomModules } from '../../node/runner/ownModules.ts';
+import { customModuleFlags, modulesForSavedRun, notEvaluatedWarning } from '../../node/runner/savedOwn.ts';
 import { withDelay } from './delayFlag.ts';
 import { type SizeFlags, sizeArguments, sizeChoiceOf } from './sizeFlags.ts';
 import { applySize } from '../../../sim/importers/deployment/applySize.ts';
@@ -57,7 +57,7 @@ export interface Input {
   /** The command that repeats the run, without `--seed`. Set only if a plain `faultline run TARGET` would not. */
   readonly again?: string;
   /** The custom modules to run the scenario with, if any. */
-  readonly own?: OwnModules;
+  readonly own?: CustomModules;
   /** The paths of the applications that the saved run was recorded with. */
   readonly appFiles?: readonly string[];
   /** The reason why the saved run's result cannot be evaluated with the given modules, if any. */
@@ -79,17 +79,17 @@ const FRESH = { seed: null, planted: [], failure: null } as const;
 export const savedInput = (
   { scenario, seed, planted, failure, test, own = {} }: SavedRun,
   argument: string,
-  given: OwnModules,
+  given: CustomModules,
 ): Input => ({
-  scenario: (given.apps ?? []).length === 0 ? scenario : withoutTapes(scenario),
+  scenario: (given.apps ?? []).length === 0 ? scenario : withoutRecordings(scenario),
   argument,
   seed,
   planted: planted ?? [],
   failure: failure ?? null,
   ...(test === undefined ? {} : { test }),
-  own: ownFor(argument, own, given),
+  own: modulesForSavedRun(argument, own, given),
   appFiles: (own.apps ?? []).map((file) => shownPath(join(dirname(argument), file))),
-  unjudged: unjudged(own, given, seed),
+  unjudged: notEvaluatedWarning(own, given, seed),
   lacksBinary: (own.binaries ?? []).length > 0 && given.binaries === undefined,
 });
 
@@ -99,7 +99,7 @@ export const savedInput = (
  */
 export const loadInputs = async (
   targets: readonly string[],
-  given: OwnModules = NOTHING_OWN,
+  given: CustomModules = NO_CUSTOM_MODULES,
   flags: DeploymentFlags = {},
   world: 'virtual' | 'real' = 'virtual',
 ): Promise<readonly Input[]> => {
@@ -118,17 +118,17 @@ export const loadInputs = async (
 };
 
 const applyNoExcuses = (input: Input, { excuses }: DeploymentFlags): Input => {
-  const { scenario, argument, own = NOTHING_OWN } = input;
+  const { scenario, argument, own = NO_CUSTOM_MODULES } = input;
   if (excuses !== false) return input;
-  const again = input.again ?? [`${FAULTLINE} run`, quoteArgument(argument), ...ownFlags(own)].join(' ');
+  const again = input.again ?? [`${FAULTLINE} run`, quoteArgument(argument), ...customModuleFlags(own)].join(' ');
   return { ...input, scenario: { ...scenario, excuses }, again: `${again} --no-excuses` };
 };
 
 const applyFailoverDelay = (input: Input, { failoverDelay }: DeploymentFlags): Input => {
-  const { scenario, argument, seed, own = NOTHING_OWN } = input;
+  const { scenario, argument, seed, own = NO_CUSTOM_MODULES } = input;
   if (failoverDelay === undefined) return input;
   if (seed !== null) throw new ConfigError(said`${argument} is a saved run, so its failover delay cannot be changed`);
-  const again = input.again ?? [`${FAULTLINE} run`, quoteArgument(argument), ...ownFlags(own)].join(' ');
+  const again = input.again ?? [`${FAULTLINE} run`, quoteArgument(argument), ...customModuleFlags(own)].join(' ');
   return {
     ...input,
     scenario: withDelay(scenario, failoverDelay),
@@ -138,17 +138,17 @@ const applyFailoverDelay = (input: Input, { failoverDelay }: DeploymentFlags): I
 
 const applySizeFlags = (input: Input, flags: SizeFlags): Input => {
   const words = sizeArguments(flags);
-  const { scenario, argument, seed, own = NOTHING_OWN } = input;
+  const { scenario, argument, seed, own = NO_CUSTOM_MODULES } = input;
   if (words.length === 0) return input;
   if (seed !== null) throw new ConfigError(said`${argument} is a saved run, so its size cannot be changed`);
-  const again = input.again ?? [`${FAULTLINE} run`, quoteArgument(argument), ...ownFlags(own)].join(' ');
+  const again = input.again ?? [`${FAULTLINE} run`, quoteArgument(argument), ...customModuleFlags(own)].join(' ');
   const topology = applySize(scenario.topology, sizeChoiceOf(flags));
   return { ...input, scenario: { ...scenario, topology }, again: [again, ...words].join(' ') };
 };
 
 /** Checks that the input's scenario can run. Rejects with a `ScenarioError` that names the file if it cannot. */
-export const checkInput = async ({ scenario, argument, own = NOTHING_OWN }: Input): Promise<void> => {
-  const { parts } = await loadOwn(own);
+export const checkInput = async ({ scenario, argument, own = NO_CUSTOM_MODULES }: Input): Promise<void> => {
+  const { parts } = await loadCustomModules(own);
   named(argument, () => checkScenario(scenario, parts));
   if (own.binaries !== undefined) checkBinaryNames(own.binaries, scenario);
 };
@@ -163,7 +163,11 @@ const named = (argument: string, check: () => void): void => {
 };
 
 /** Loads a scenario by name or path, with the custom modules in `given`. Throws `ScenarioError` or `ConfigError`. */
-export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, flags: DeploymentFlags = {}): Input => {
+export const loadInput = (
+  argument: string,
+  given: CustomModules = NO_CUSTOM_MODULES,
+  flags: DeploymentFlags = {},
+): Input => {
   const scenario = findScenario(argument);
   if (flags.chart !== undefined && scenario !== null) throw withoutValues(argument);
   if (scenario !== null)
@@ -185,7 +189,7 @@ export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, fla
 
 const withoutValues = (argument: string): ConfigError => new ConfigError(said`--chart: ${argument} has no Helm values`);
 
-const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Input => {
+const loadFile = (path: string, given: CustomModules, flags: DeploymentFlags): Input => {
   const text = readTextFile(path);
   const texts = new Map<string, string | null>([[basename(path), text]]);
   const read = /\.json$/i.test(path) ? readerIn(dirname(path)) : readerBeside(dirname(path));
@@ -202,7 +206,7 @@ const loadFile = (path: string, given: OwnModules, flags: DeploymentFlags): Inpu
   return { ...input, texts, files };
 };
 
-const loadText = (path: string, text: string, read: ReadText, given: OwnModules, flags: DeploymentFlags): Input => {
+const loadText = (path: string, text: string, read: ReadText, given: CustomModules, flags: DeploymentFlags): Input => {
   if (/\.[cm]?[jt]s$/i.test(path))
     throw new ScenarioError(
       said`${path}: is code, but a scenario file is JSON; run a script with node or your test runner (docs/guides/scenarios.md), or an application with --app`,
@@ -245,19 +249,19 @@ const applyVersionFlags = (input: Input, { as, chart }: DeploymentFlags): Input 
           quoteArgument(input.argument),
           ...(chart === undefined ? [] : [`--chart ${quoteArgument(chart)}`]),
           ...(as === undefined ? [] : [`--as ${as}`]),
-          ...ownFlags(input.own ?? NOTHING_OWN),
+          ...customModuleFlags(input.own ?? NO_CUSTOM_MODULES),
         ].join(' '),
       };
 
 /** Loads the files given with `-f` as one deployment. */
-export const loadMergedFiles = (files: readonly string[], given: OwnModules, flags: DeploymentFlags): Input => {
+export const loadMergedFiles = (files: readonly string[], given: CustomModules, flags: DeploymentFlags): Input => {
   const named = deploymentFiles([], flags);
-  const { read, found } = remembering(readerBeside('.'));
+  const { read, found } = recordingReader(readerBeside('.'));
   const topology = importDeployment(named, read, servicesIn(given.apps ?? []), choiceOf(flags));
   return { ...withReplayCommand(deployed(topology, files.join(' '), given), [], flags), files: [...named, ...found] };
 };
 
-const deployed = (imported: Topology, argument: string, given: OwnModules): Input => {
+const deployed = (imported: Topology, argument: string, given: CustomModules): Input => {
   const topology = redactTopology(imported);
   const { apps = [] } = given;
   return {
@@ -271,14 +275,14 @@ const deployed = (imported: Topology, argument: string, given: OwnModules): Inpu
 const withReplayCommand = (input: Input, files: readonly string[], flags: DeploymentFlags): Input => {
   const {
     scenario: { topology },
-    own = NOTHING_OWN,
+    own = NO_CUSTOM_MODULES,
   } = input;
   return {
     ...input,
     again: [
       `${FAULTLINE} run`,
       ...deploymentArguments(files, flags, (own.apps ?? []).length > 0, topology),
-      ...ownFlags(own),
+      ...customModuleFlags(own),
     ].join(' '),
   };
 };

@@ -1,8 +1,8 @@
 /** Loads a saved run for a replay, with the modules and binaries that the command line names. */
 import type { Said } from '../../../engine/core/said.ts';
 import type { SavedRun } from '../../index.ts';
-import { type OwnModules, ownModules } from '../../node/runner/ownModules.ts';
-import { otherBinaries } from '../../node/runner/savedOwn.ts';
+import { type CustomModules, resolveCustomModules } from '../../node/runner/ownModules.ts';
+import { binaryMismatchWarning } from '../../node/runner/savedOwn.ts';
 import { type BinaryFlags, binariesOf } from './binaryFlags.ts';
 import { type Input, checkInput, loadSavedRun, savedInput } from './inputs.ts';
 
@@ -13,7 +13,7 @@ export interface ReplayFlags extends BinaryFlags {
 
 interface Replay {
   readonly saved: SavedRun;
-  readonly given: OwnModules;
+  readonly given: CustomModules;
   readonly input: Input;
   /** How the given binaries differ from those of the saved run, or `null`. */
   readonly otherServers: Said | null;
@@ -21,8 +21,8 @@ interface Replay {
 
 export const loadReplay = async (path: string, flags: ReplayFlags): Promise<Replay> => {
   const saved = loadSavedRun(path);
-  const given = { ...(await ownModules(flags.module ?? [], flags.property ?? null)), ...binariesOf(flags) };
-  const otherServers = otherBinaries(path, saved.own ?? {}, given);
+  const given = { ...(await resolveCustomModules(flags.module ?? [], flags.property ?? null)), ...binariesOf(flags) };
+  const otherServers = binaryMismatchWarning(path, saved.own ?? {}, given);
   const input = savedInput(saved, path, given);
   await checkInput(input);
   return { saved, given, input, otherServers };

@@ -13,7 +13,7 @@ import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topolog
 import { harmsIn, observe } from '../../../sim/why/observation.ts';
 import { incidents } from '../../catalog/incidents/index.ts';
 import { findScenario } from '../../catalog/builtIn.ts';
-import { escapeControls, inTheirWords, localize, translate } from '../../node/io/language.ts';
+import { escapeControls, localize, localizeLine, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import type { RunReportOptions } from './runReport.ts';
 
@@ -138,7 +138,7 @@ export const limitsText = (style: Style, scenario: ResolvedScenario, report: Run
       ...(report.requirement?.ok === true ? [colours.green(localize(report.requirement.phrase))] : []),
       `${verdictText(scenario, report)} ${simulatedText(report)}`.trim(),
     ].flatMap((line) => (line === '' ? [] : [wrap(style, line, 2)])),
-    ...warnings.map((warning) => colours.yellow(item(`! ${inTheirWords(warning, phrases)}`))),
+    ...warnings.map((warning) => colours.yellow(item(`! ${localizeLine(warning, phrases)}`))),
     ...(imported.length > WARNINGS_MAX
       ? [colours.dim(item(translate`and ${plural(imported.length - WARNINGS_MAX, 'warning')} more`))]
       : []),

@@ -13,7 +13,7 @@ import { clusterRolesOf } from '../../../sim/topology/clusterSetup.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { appsText } from './appText.ts';
 import { clientsText } from './clientText.ts';
-import { inTheirWords, localize, targetText, translate } from '../../node/io/language.ts';
+import { localize, localizeLine, targetText, translate } from '../../node/io/language.ts';
 import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import { failoversText, sentinelsText, watchText } from './sentinelReport.ts';
 import { allProcesses, serversBehind } from '../../../sim/topology/proxies.ts';
@@ -73,10 +73,10 @@ const topology = (style: Style, scenario: ResolvedScenario, { outcome }: RunRepo
       : translate`availability probe (plus ${others.length} for other slots)`,
   ]);
   return [
-    title(style, translate`Deployment: ${inTheirWords(file, phrases)}`),
+    title(style, translate`Deployment: ${localizeLine(file, phrases)}`),
     table(style, ['node', 'zone', 'address', 'initial role'], [...rows, ...clients, ...probes]),
-    ...warnings.map((warning) => indent(style.colours.yellow(wrap(style, `! ${inTheirWords(warning, phrases)}`, 2)))),
-    ...notes.map((note) => indent(style.colours.dim(wrap(style, `- ${inTheirWords(note, phrases)}`, 2)))),
+    ...warnings.map((warning) => indent(style.colours.yellow(wrap(style, `! ${localizeLine(warning, phrases)}`, 2)))),
+    ...notes.map((note) => indent(style.colours.dim(wrap(style, `- ${localizeLine(note, phrases)}`, 2)))),
     ...(notes.length > 0 && outcome?.scope.hasBinaries === true ? [binaryNote(style)] : []),
   ].join('\n');
 };

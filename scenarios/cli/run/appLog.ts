@@ -5,7 +5,7 @@ import { msAsSeconds } from '../../../engine/core/units.ts';
 import type { AppLine } from '../../../sim/report.ts';
 import { escapeControls } from '../../node/io/language.ts';
 import { FileWriter, checkOutput } from '../../node/io/outputs.ts';
-import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
+import { NO_CUSTOM_MODULES } from '../../node/runner/ownModules.ts';
 import type { Input } from '../options/inputs.ts';
 
 export interface AppLog {
@@ -15,7 +15,7 @@ export interface AppLog {
 }
 
 /** Opens the `--app-log` file. Throws `ConfigError` if the run has no application, or the file cannot be written. */
-export const openAppLog = (path: string, { scenario, own = NOTHING_OWN }: Input): AppLog => {
+export const openAppLog = (path: string, { scenario, own = NO_CUSTOM_MODULES }: Input): AppLog => {
   if ([...(own.apps ?? []), ...own.workloads, ...(scenario.workload.apps ?? [])].length === 0)
     throw new ConfigError(said`--app-log: this run has no application; add one with --app FILE`);
   checkOutput('--app-log', path);

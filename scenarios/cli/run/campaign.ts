@@ -7,12 +7,12 @@
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { RunGate } from '../../check/runRequirements.ts';
 import type { Shard } from '../documents/campaignDocument.ts';
-import type { RunWith } from '../../node/runner/runWith.ts';
+import type { RunnerSetup } from '../../node/runner/runWith.ts';
 import { seedPool } from '../../node/runner/seedPool.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 
 /** The setup that each worker of a campaign receives at start. */
-export interface CampaignSetup extends RunWith {
+export interface CampaignSetup extends RunnerSetup {
   readonly scenario: ResolvedScenario;
   readonly verify: boolean;
 }

@@ -17,8 +17,8 @@ import { loadReplay } from '../options/replayInput.ts';
 import { isEnglish, localize, translate } from '../../node/io/language.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { type RunFlags, parseRunFlags } from '../options/options.ts';
-import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
-import { placedMessage } from '../../node/app/js/ownErrors.ts';
+import { NO_CUSTOM_MODULES } from '../../node/runner/ownModules.ts';
+import { messageWithLocation } from '../../node/app/js/ownErrors.ts';
 import { type Outcome, runInputs, runOnce } from './runCommand.ts';
 import { runnerFor } from '../../node/runner/runWith.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
@@ -77,7 +77,7 @@ const runAgain = async (
     return await runOnce(input, { ...parseRunFlags(flags), seed, usesStore: false }, outputs);
   } catch (error) {
     if (failure === undefined || !sameFailure(errorClass(error), failure)) throw error;
-    const text = placedMessage(error);
+    const text = messageWithLocation(error);
     print(
       flags.json === true
         ? JSON.stringify(
@@ -113,7 +113,7 @@ const failureLine = (saved: FailureClass, failures: readonly FailureClass[]): st
  * input has changed. Otherwise the run is not deterministic, which is a failure.
  */
 const explainTraceMismatch = async (
-  { scenario, planted, own = NOTHING_OWN }: Input,
+  { scenario, planted, own = NO_CUSTOM_MODULES }: Input,
   { seed, traceHash }: SavedRun,
   report: RunReport,
 ): Promise<{ readonly text: Said; readonly isFailure: boolean }> => {

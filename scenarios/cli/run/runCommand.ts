@@ -23,7 +23,7 @@ import { campaignSeeds, runCampaign } from './campaign.ts';
 import { type CampaignRuns, campaignCsv } from './campaignCsv.ts';
 import { printCampaign } from './campaignOutput.ts';
 import { campaignReport } from './campaignReport.ts';
-import { replayFile } from '../../node/runner/failureFiles.ts';
+import { replayCommandFor } from '../../node/runner/failureFiles.ts';
 import type { Input } from '../options/inputs.ts';
 import { loadInputs } from '../options/inputs.ts';
 import { isDeploymentFile } from '../../node/io/files.ts';
@@ -31,9 +31,14 @@ import { localize, translate } from '../../node/io/language.ts';
 import type { RunFlags, RunOptions } from '../options/options.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { waitForDebugger, withBreakOnStart } from './inspect.ts';
-import { judged } from '../../node/runner/judged.ts';
-import { withTapes } from '../../node/runner/taped.ts';
-import { type LoadedOwn, NOTHING_OWN, loadOwn, ownModules } from '../../node/runner/ownModules.ts';
+import { evaluateProperty } from '../../node/runner/judged.ts';
+import { withRecordings } from '../../node/runner/taped.ts';
+import {
+  type LoadedCustomModules,
+  NO_CUSTOM_MODULES,
+  loadCustomModules,
+  resolveCustomModules,
+} from '../../node/runner/ownModules.ts';
 import { parseRunFlags } from '../options/options.ts';
 import { FileWriter, Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { progressBar } from '../output/progress.ts';
@@ -42,7 +47,7 @@ import { harmOf } from '../output/runEnding.ts';
 import { closingText, openingText, reportStyle } from '../output/runReport.ts';
 import { lineCount } from '../../node/io/accountText.ts';
 import { runsPart } from './runsPart.ts';
-import { namesFrom, ownFlags } from '../../node/runner/savedOwn.ts';
+import { customModuleFlags, savedModuleNames } from '../../node/runner/savedOwn.ts';
 import { readSinglePage, withRun, withTrace } from '../output/singlePage.ts';
 import { describeDifference } from '../../node/runner/verify.ts';
 import { runWatched } from './watchedRun.ts';
@@ -103,7 +108,7 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
   if ((options.why || options.changes.length > 0) && (flags.vary !== undefined || flags.inspect === true))
     throw new ConfigError(said`--why and --change cannot be used with --vary or --inspect`);
   const apps = flags.inspect === true ? withBreakOnStart(named) : named;
-  const own = { ...(await ownModules(flags.module ?? [], flags.property ?? null)), ...real };
+  const own = { ...(await resolveCustomModules(flags.module ?? [], flags.property ?? null)), ...real };
   const variation = flags.vary === undefined ? null : (await import('./vary.ts')).variationFor(flags.vary, options);
   const inputs = await loadInputs(targets, apps.length === 0 ? own : { ...own, apps }, flags);
   for (const { argument } of inputs.filter(({ lacksBinary }) => lacksBinary === true))
@@ -151,12 +156,12 @@ const print = (text: string): void => {
 };
 
 /** Returns the command that repeats a run. A saved run needs no `--seed`, because its file has the seed. */
-const replayOf = ({ argument, seed: savedSeed, again, own = NOTHING_OWN }: Input, seed: number): string => {
+const replayOf = ({ argument, seed: savedSeed, again, own = NO_CUSTOM_MODULES }: Input, seed: number): string => {
   if (again !== undefined) return `${again} --seed ${seed}`;
-  if (savedSeed !== null && (own.apps ?? []).length === 0) return replayFile(argument, own);
+  if (savedSeed !== null && (own.apps ?? []).length === 0) return replayCommandFor(argument, own);
   return [
     savedSeed === null ? replayLine(argument, seed) : `${FAULTLINE} run ${quoteArgument(argument)}`,
-    ...ownFlags(own),
+    ...customModuleFlags(own),
   ].join(' ');
 };
 
@@ -173,12 +178,12 @@ export const runOnce = async (
     options,
   );
   const page = options.html === null ? null : readSinglePage();
-  const own = await loadOwn(input.own ?? NOTHING_OWN);
+  const own = await loadCustomModules(input.own ?? NO_CUSTOM_MODULES);
   const tapes = options.save === null && options.html === null ? null : new Tapes();
   const { realServers, workloads = [], checks = [] } = own.parts;
   const needsTrace = realServers !== undefined || workloads.length > 0;
   const trace = page !== null && (needsTrace || checks.length > 0) ? new PageTrace(input.scenario, seed) : null;
-  const report = await judged(own.property, timedRun(input, seed, options, own, { tapes, trace, outputs }));
+  const report = await evaluateProperty(own.property, timedRun(input, seed, options, own, { tapes, trace, outputs }));
   const differs = options.verify ? verifyFailures(input, seed, report.traceHash, own) : [];
   const others = [...differs, ...(input.unjudged === undefined || input.unjudged === null ? [] : [input.unjudged])];
   const required = applyGate(report, options.gate);
@@ -256,17 +261,22 @@ const changedInput = async (
 
 /** Builds the saved run for a file in `directory`. A generated plan is saved as the steps that the seed produced. */
 const savedOf = (
-  { scenario, planted, test, own = NOTHING_OWN }: Input,
+  { scenario, planted, test, own = NO_CUSTOM_MODULES }: Input,
   report: RunReport,
   directory: string,
   tapes: Tapes | null,
 ): SavedRun => {
   const [failure] = failureClasses(report);
   return saveRun(
-    { ...(tapes === null ? scenario : withTapes(scenario, tapes)), plan: report.plan },
+    { ...(tapes === null ? scenario : withRecordings(scenario, tapes)), plan: report.plan },
     report.seed,
     report.traceHash,
-    { planted, own: namesFrom(directory, own), ...(failure === undefined ? {} : { failure }), ...(test && { test }) },
+    {
+      planted,
+      own: savedModuleNames(directory, own),
+      ...(failure === undefined ? {} : { failure }),
+      ...(test && { test }),
+    },
   );
 };
 
@@ -274,7 +284,7 @@ const timedRun = (
   input: Input,
   seed: number,
   options: RunOptions,
-  { parts }: LoadedOwn,
+  { parts }: LoadedCustomModules,
   {
     tapes,
     trace,
@@ -301,7 +311,7 @@ const timedRun = (
       options.quiet,
     );
     const wallMs = Math.max(1, Math.round(performance.now() - started));
-    if (writer !== null) outputs.tried(() => writer.commit());
+    if (writer !== null) outputs.attempt(() => writer.commit());
     return {
       ...report,
       wallMs,
@@ -312,12 +322,17 @@ const timedRun = (
     throw error;
   } finally {
     // Save the logs even if the run threw, since they are most useful then.
-    outputs.tried(() => log?.close());
-    outputs.tried(() => logs?.close());
+    outputs.attempt(() => log?.close());
+    outputs.attempt(() => logs?.close());
   }
 };
 
-const verifyFailures = (input: Input, seed: number, traceHash: string, { parts }: LoadedOwn): readonly Sentence[] => {
+const verifyFailures = (
+  input: Input,
+  seed: number,
+  traceHash: string,
+  { parts }: LoadedCustomModules,
+): readonly Sentence[] => {
   const result = verifyScenario(input.scenario, seed, input.planted, parts);
   if (!result.equal) return [describeDifference(result, input.own?.apps)];
   return result.traceHash === traceHash ? [] : [said`not deterministic: ${traceHash}, then ${result.traceHash}`];
@@ -337,7 +352,7 @@ const runMany = async (
   const setup = {
     scenario: input.scenario,
     planted: input.planted,
-    own: input.own ?? NOTHING_OWN,
+    own: input.own ?? NO_CUSTOM_MODULES,
     verify: options.verify,
   };
   const runs = await runCampaign({

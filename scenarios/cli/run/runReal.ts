@@ -12,16 +12,16 @@ import { OUT_DEFAULT } from '../options/exploreOptions.ts';
 import { safeName } from '../../node/runner/failureFiles.ts';
 import { type AppFlags, appsOf, deploymentIn } from '../options/appFlags.ts';
 import { type Input, loadInputs } from '../options/inputs.ts';
-import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
+import { NO_CUSTOM_MODULES } from '../../node/runner/ownModules.ts';
 import { parseSeed } from '../options/options.ts';
 import { progressBar } from '../output/progress.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
 import { runReportText } from '../output/runReport.ts';
-import { ownFlags } from '../../node/runner/savedOwn.ts';
+import { customModuleFlags } from '../../node/runner/savedOwn.ts';
 import { type Style, indent, styleFor, wrap } from '../../node/io/tables.ts';
 import { findPrograms } from '../../node/real/programs.ts';
 import type { RealReport } from '../../node/real/realReport.ts';
-import { RealRunner, checkGround } from '../../node/real/realRunner.ts';
+import { RealRunner, checkPrerequisites } from '../../node/real/realRunner.ts';
 import { networkKindOf } from '../../node/real/net/worldNetwork.ts';
 import { mapPasswords } from '../../../sim/secrets/passwordPlaces.ts';
 import { Placeholders, revealSecrets } from '../../../sim/secrets/placeholders.ts';
@@ -55,11 +55,11 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
   if (flags.standIns !== undefined)
     throw new ConfigError(said`--mocks: supported only in the simulation; a real process uses the real modules`);
   const apps = await appsOf(flags, () => deploymentIn(targets));
-  const inputs = await loadInputs(targets, { ...NOTHING_OWN, apps }, sizeFlagsIn(flags), 'real');
+  const inputs = await loadInputs(targets, { ...NO_CUSTOM_MODULES, apps }, sizeFlagsIn(flags), 'real');
   const seed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
   const programs = findPrograms(flags.server ?? null, flags.sentinelServer ?? null);
   const network = networkKindOf(flags.network);
-  await checkGround(network);
+  await checkPrerequisites(network);
   const { trace } = flags;
   if (trace !== undefined)
     process.stderr.write(
@@ -72,7 +72,7 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
   const runner = new RealRunner();
   const reports: RealReport[] = [];
   try {
-    for (const { scenario, argument, own = NOTHING_OWN } of inputs) {
+    for (const { scenario, argument, own = NO_CUSTOM_MODULES } of inputs) {
       const lastsMs = scenario.durationMs + scenario.settlingMs;
       const bar = progressBar(Math.ceil(lastsMs / MS_PER_SECOND), flags.quiet === true, 'seconds');
       const report = await withRealPasswords(scenario, own.apps ?? [], (revealed) =>
@@ -129,7 +129,7 @@ const realReplayLine = (
 ): string =>
   [
     replayLine(argument, seed),
-    ...ownFlags(own),
+    ...customModuleFlags(own),
     '--world real',
     ...(server === undefined ? [] : [`--server ${quoteArgument(server)}`]),
     ...(sentinelServer === undefined ? [] : [`--sentinel-server ${quoteArgument(sentinelServer)}`]),

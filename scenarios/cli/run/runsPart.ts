@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { buildName } from '../../node/io/buildName.ts';
 import type { CampaignSetup } from './campaign.ts';
 import type { RunOptions } from '../options/options.ts';
-import { ownCode, settingsOf } from '../../node/runner/ownCode.ts';
+import { appSettingsHashes, customCodeHashes } from '../../node/runner/ownCode.ts';
 import { readShard } from './shardReports.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import { count, like, listOf } from '../../../sim/schema/stored.ts';
@@ -27,7 +27,14 @@ export const runsPart = (
   seed,
   seeds: seeds ?? 1,
   search: createHash('sha256')
-    .update(JSON.stringify([scenario, planted, verify, [...ownCode(own), ...settingsOf(own)].map(({ hash }) => hash)]))
+    .update(
+      JSON.stringify([
+        scenario,
+        planted,
+        verify,
+        [...customCodeHashes(own), ...appSettingsHashes(own)].map(({ hash }) => hash),
+      ]),
+    )
     .digest('hex')
     .slice(0, DIGITS),
   runs: runs.map((run) => (run.ok ? run : { ...run, replay: replay(run.seed) })),

@@ -18,8 +18,8 @@ import { withDelay } from '../options/delayFlag.ts';
 import { parseDnsTime } from '../options/dnsFlags.ts';
 import type { Input } from '../options/inputs.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
-import { inTheirWords, localize, translate } from '../../node/io/language.ts';
-import { NOTHING_OWN, loadOwn } from '../../node/runner/ownModules.ts';
+import { localize, localizeLine, translate } from '../../node/io/language.ts';
+import { NO_CUSTOM_MODULES, loadCustomModules } from '../../node/runner/ownModules.ts';
 import type { RunOptions } from '../options/options.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
 import { type Style, grouped, indent, plural, seconds, styleFor, table, wrap } from '../../node/io/tables.ts';
@@ -88,8 +88,8 @@ const vary = async (
   gate: RunGate | null,
   progress: Progress,
 ): Promise<readonly VariedRow[]> => {
-  const { apps = [], ...modules } = input.own ?? NOTHING_OWN;
-  const { parts } = await loadOwn(modules);
+  const { apps = [], ...modules } = input.own ?? NO_CUSTOM_MODULES;
+  const { parts } = await loadCustomModules(modules);
   const compiled = apps.map(() => new CompiledModules());
   const rows: VariedRow[] = [];
   const isSecret = apply === undefined && values.some((value) => holdsSecret(name, value, [input.scenario.topology]));
@@ -167,7 +167,7 @@ const caveatsOf = (
   { topology: { warnings, phrases = {} } }: Input['scenario'],
   reports: readonly RunReport[],
 ): Pick<VariedRow, 'warnings' | 'unmodelled'> => ({
-  warnings: warnings.map((warning) => inTheirWords(warning, phrases)),
+  warnings: warnings.map((warning) => localizeLine(warning, phrases)),
   unmodelled: [...new Set(reports.flatMap(({ outcome }) => outcome?.scope.unmodelled ?? []))],
 });
 

@@ -2,7 +2,7 @@
 import type { RunReport } from '../../../sim/report.ts';
 import { searchCauses } from '../../../sim/why/causes.ts';
 import type { Causes } from '../../../sim/results/experiments.ts';
-import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
+import { NO_CUSTOM_MODULES } from '../../node/runner/ownModules.ts';
 import { runTrials } from '../../node/runner/trials.ts';
 import type { Input } from '../options/inputs.ts';
 import type { RunOptions } from '../options/options.ts';
@@ -12,7 +12,7 @@ import { type Progress, progressBar } from '../output/progress.ts';
 const WARM_UP_EVENTS = 400_000;
 
 export const causesOf = async (
-  { scenario, planted, own = NOTHING_OWN, files = [] }: Pick<Input, 'scenario' | 'planted' | 'own' | 'files'>,
+  { scenario, planted, own = NO_CUSTOM_MODULES, files = [] }: Pick<Input, 'scenario' | 'planted' | 'own' | 'files'>,
   report: RunReport,
   { workers, isWorkersGiven, quiet, usesStore }: RunOptions,
   untried: readonly string[] = [],

@@ -3,7 +3,7 @@ import type { LiveEvent, ServerState } from '../../../sim/index.ts';
 import { locatorProblem } from '../../../sim/topology/serviceWay.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { escapeControls, inTheirWords, localize, translate } from '../../node/io/language.ts';
+import { escapeControls, localize, localizeLine, translate } from '../../node/io/language.ts';
 import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
 import type { LiveResult } from '../../node/live/liveResults.ts';
 import { runReportText, reportStyle } from '../output/runReport.ts';
@@ -78,7 +78,7 @@ const warningsOf = (live: LiveDeployment): readonly string[] => {
       ? translate`the deployment is not healthy after ${seconds(nowMs)}; run '${FAULTLINE} check' on it to see why`
       : translate`the deployment is not healthy: ${wrong}`;
   return [
-    ...omissions.map(({ text }) => inTheirWords(text, phrases)),
+    ...omissions.map(({ text }) => localizeLine(text, phrases)),
     ...(isHealthy || plan.length > 0 ? [] : [unready]),
   ];
 };

@@ -13,7 +13,7 @@ import { withDelay } from '../options/delayFlag.ts';
 import { loadInput, loadMergedFiles } from '../options/inputs.ts';
 import { parseAccepted, parseSeed } from '../options/options.ts';
 import { parsePort } from '../view/viewCommand.ts';
-import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
+import { NO_CUSTOM_MODULES } from '../../node/runner/ownModules.ts';
 import { existsSync } from 'node:fs';
 
 /** The raw flags of `up`, as parsed by commander. */
@@ -72,13 +72,14 @@ const scenarioAt = (target: string | undefined, flags: UpFlags): ResolvedScenari
     throw new ConfigError(
       said`up: specify one of ${SHAPES.join(', ')}, a scenario or a deployment file, or else use -f`,
     );
-  if (target === undefined) return idleScenario(loadMergedFiles(file ?? [], NOTHING_OWN, flags).scenario.topology);
+  if (target === undefined)
+    return idleScenario(loadMergedFiles(file ?? [], NO_CUSTOM_MODULES, flags).scenario.topology);
   if (isShape(target)) {
     const { as } = versionChoice(flags);
     return idleScenario(as === undefined ? shapeTopology(target) : withVersions(shapeTopology(target), as));
   }
   if (/^\w+$/.test(target) && !existsSync(target) && nearest(target, SHAPES).length > 0)
     throw new ScenarioError(unknownName(said`deployment`, target, SHAPES));
-  const { scenario } = loadInput(target, NOTHING_OWN, flags);
+  const { scenario } = loadInput(target, NO_CUSTOM_MODULES, flags);
   return existsSync(target) && !/\.json$/i.test(target) ? idleScenario(scenario.topology) : scenario;
 };

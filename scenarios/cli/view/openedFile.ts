@@ -12,8 +12,8 @@ import { FAULTLINE } from '../../../sim/text/command.ts';
 import { isSavedRun, readSavedRun, readScenario, scenarioFor } from '../../index.ts';
 import { readTextFile, readerBeside, readerIn } from '../../node/io/files.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
-import { otherBinaries, ownFor } from '../../node/runner/savedOwn.ts';
-import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
+import { binaryMismatchWarning, modulesForSavedRun } from '../../node/runner/savedOwn.ts';
+import { NO_CUSTOM_MODULES } from '../../node/runner/ownModules.ts';
 
 export interface OpenedFile {
   /** The file name without its directory. The extension determines the kind of file. */
@@ -37,8 +37,8 @@ export const readOpened = (path: string): OpenedFile => {
   if (isSavedRun(value)) {
     const { own = {} } = readSavedRun(value, path);
     // These calls throw if the run needs binaries or custom workloads, and name the flags to pass.
-    otherBinaries(path, own, NOTHING_OWN);
-    if ((own.workloads ?? []).length > 0) ownFor(path, own, NOTHING_OWN);
+    binaryMismatchWarning(path, own, NO_CUSTOM_MODULES);
+    if ((own.workloads ?? []).length > 0) modulesForSavedRun(path, own, NO_CUSTOM_MODULES);
     return { name, text };
   }
   if (isReport(value)) return { name, text };

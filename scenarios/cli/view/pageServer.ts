@@ -6,7 +6,7 @@ import { type IncomingMessage, type Server, type ServerResponse, createServer } 
 import type { AddressInfo } from 'node:net';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { PAGE_HEADERS, type Served, pageFiles } from '../../node/io/pageFiles.ts';
+import { PAGE_HEADERS, type ServedFile, pageFiles } from '../../node/io/pageFiles.ts';
 import type { OpenedFile } from './openedFile.ts';
 
 export interface PageServer {
@@ -38,7 +38,7 @@ export const servePage = async (port: number, opened: OpenedFile | null): Promis
 };
 
 const handleRequest = (
-  served: ReadonlyMap<string, Served>,
+  served: ReadonlyMap<string, ServedFile>,
   request: IncomingMessage,
   response: ServerResponse,
 ): void => {

@@ -4,19 +4,19 @@
  */
 import { basename } from 'node:path';
 import { localize, translate } from '../../node/io/language.ts';
-import { loadOwn } from '../../node/runner/ownModules.ts';
+import { loadCustomModules } from '../../node/runner/ownModules.ts';
 import { type ReplayFlags, loadReplay } from '../options/replayInput.ts';
 import { PageTrace } from '../output/pageTrace.ts';
 import { runWatched } from '../run/watchedRun.ts';
 import type { OpenedFile } from './openedFile.ts';
-import { judged } from '../../node/runner/judged.ts';
+import { evaluateProperty } from '../../node/runner/judged.ts';
 
 export const replayOpened = async (path: string, flags: ReplayFlags): Promise<OpenedFile> => {
   const { saved, given, input, otherServers } = await loadReplay(path, flags);
-  const { parts, property } = await loadOwn(input.own ?? given);
+  const { parts, property } = await loadCustomModules(input.own ?? given);
   const trace = new PageTrace(input.scenario, saved.seed);
   const options = { ...parts, bugs: input.planted, sink: trace };
-  const report = await judged(property, runWatched(input.scenario, saved.seed, options, false));
+  const report = await evaluateProperty(property, runWatched(input.scenario, saved.seed, options, false));
   if (report.traceHash !== saved.traceHash)
     process.stderr.write(
       `${otherServers === null ? translate`The replay has other events than the saved run.` : localize(otherServers)}\n`,

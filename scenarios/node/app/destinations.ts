@@ -15,7 +15,7 @@ import { serviceEnv } from './serviceEnv.ts';
 import { portsOf } from '../../../sim/topology/proxies.ts';
 
 /** A name to look up and a port, or why there is nothing to connect to. */
-export type Route =
+export type ConnectionRoute =
   | {
       readonly name: string;
       readonly port: number;
@@ -28,9 +28,9 @@ export type Route =
 type Connector = Pick<AppSpec, 'name' | 'env' | 'service'> & { readonly isScript?: true };
 
 const REDIS_PORT = 6379;
-/** The environment variables for a single server. With Sentinel or Cluster, `OF_SEVERAL` are set instead. */
-const OF_SERVER: readonly string[] = ['REDIS_URL', 'REDIS_HOST', 'REDIS_PORT'];
-const OF_SEVERAL: readonly string[] = ['REDIS_SENTINELS', 'REDIS_NODES'];
+/** The environment variables for a single server. With Sentinel or Cluster, `MULTI_SERVER_VARIABLES` are set instead. */
+const SINGLE_SERVER_VARIABLES: readonly string[] = ['REDIS_URL', 'REDIS_HOST', 'REDIS_PORT'];
+const MULTI_SERVER_VARIABLES: readonly string[] = ['REDIS_SENTINELS', 'REDIS_NODES'];
 /** Matches the errors that applications typically throw when they get no Redis address. */
 const NO_ADDRESS = /Invalid URL|undefined|REDIS_(?:URL|HOST|PORT)/;
 /** The `host` of a service with `network_mode: host`. */
@@ -43,7 +43,7 @@ export class Destinations {
   private readonly topology: Topology;
   /** The listening endpoints: every server, and every port of each proxy, starting with its port for writes. */
   private readonly listeners: readonly ProcessSpec[];
-  private readonly located: Readonly<Record<string, string>>;
+  private readonly connectionEnv: Readonly<Record<string, string>>;
   /** The Redis connection variables that the process has read. */
   private readonly read: Set<string> = new Set();
   private hasConnected = false;
@@ -57,15 +57,17 @@ export class Destinations {
         [...new Set([proxy.port, ...portsOf(proxy)])].map((port) => ({ ...proxy, port })),
       ),
     ];
-    this.located = serviceEnv(topology);
+    this.connectionEnv = serviceEnv(topology);
   }
 
   /** Returns the application's `process.env`. With Sentinel or Cluster, it records reads of connection variables. */
   watchedEnv(env: Record<string, string>): Record<string, string> {
-    if (this.spec.service !== undefined || !OF_SEVERAL.some((name) => name in this.located)) return env;
+    if (this.spec.service !== undefined || !MULTI_SERVER_VARIABLES.some((name) => name in this.connectionEnv))
+      return env;
     return new Proxy(env, {
       get: (_, name: string) => {
-        if (name in env ? OF_SEVERAL.includes(name) : OF_SERVER.includes(name)) this.read.add(name);
+        if (name in env ? MULTI_SERVER_VARIABLES.includes(name) : SINGLE_SERVER_VARIABLES.includes(name))
+          this.read.add(name);
         return env[name];
       },
     });
@@ -73,16 +75,16 @@ export class Destinations {
 
   /** Explains an uncaught error that comes from a variable that is not set. Returns `null` for any other. */
   explain(error: string): Said | null {
-    const isUnaware = !this.hasConnected && !OF_SEVERAL.some((name) => this.read.has(name));
-    const unset = isUnaware && NO_ADDRESS.test(error) ? this.unset() : null;
+    const isUnaware = !this.hasConnected && !MULTI_SERVER_VARIABLES.some((name) => this.read.has(name));
+    const unset = isUnaware && NO_ADDRESS.test(error) ? this.unsetVariableProblem() : null;
     return unset === null ? null : said`${unset} (${this.redacted(error.split('\n')[0] ?? '')})`;
   }
 
-  route(name: string, port: number): Route {
+  route(name: string, port: number): ConnectionRoute {
     this.hasConnected = true;
     const isLocal = isLoopback(name) || name === '0.0.0.0';
     const isDefault = name === 'undefined' || Number.isNaN(port) || (isLocal && port === REDIS_PORT);
-    const unset = isDefault && !this.hasReceived ? this.unset() : null;
+    const unset = isDefault && !this.hasReceived ? this.unsetVariableProblem() : null;
     if (unset !== null) return { problem: unset };
     const server = isLocal ? this.localServer(port) : undefined;
     if (server !== undefined) {
@@ -96,7 +98,7 @@ export class Destinations {
       this.announced().includes(String(port));
     if (!isOfRedis) return { problem: this.nothingAt(name, port) };
     if (!isLocal || (this.hasReceived && this.announced().some(isLoopback))) return { name, port };
-    const [app, place, way] = [this.spec.name, `${name}:${port}`, this.way()];
+    const [app, place, way] = [this.spec.name, `${name}:${port}`, this.connectionAdvice()];
     return {
       problem:
         this.spec.service === undefined
@@ -115,7 +117,7 @@ export class Destinations {
     ];
     const labelOf = (text: string): string | undefined => text.toLowerCase().split('.')[0];
     if (this.hasReceived || names.some((known) => labelOf(known) === labelOf(name))) return null;
-    return said`${this.spec.name}: connects to ${this.redacted(name)}:${port}, but the deployment has no such host; ${this.way()}`;
+    return said`${this.spec.name}: connects to ${this.redacted(name)}:${port}, but the deployment has no such host; ${this.connectionAdvice()}`;
   }
 
   private localServer(port: number): ProcessSpec | undefined {
@@ -142,23 +144,23 @@ export class Destinations {
       .flat();
   }
 
-  private unset(): Said | null {
-    const variable = OF_SERVER.find((name) => this.read.has(name));
+  private unsetVariableProblem(): Said | null {
+    const variable = SINGLE_SERVER_VARIABLES.find((name) => this.read.has(name));
     if (variable === undefined) return null;
     const { name } = this.spec;
-    return 'REDIS_NODES' in this.located
+    return 'REDIS_NODES' in this.connectionEnv
       ? said`${name}: reads ${variable}, which is not set for a cluster; use a cluster client with REDIS_NODES, or set the variable with --env`
       : said`${name}: reads ${variable}, which is not set behind sentinels because the primary changes; use REDIS_SENTINELS and REDIS_SENTINEL_NAME, or set the variable with --env`;
   }
 
   private nothingAt(name: string, port: number): Said {
     if (this.spec.isScript === true)
-      return said`net.connect: nothing is simulated at ${this.redacted(`${name}:${port}`)}; mock that client, or, if it is meant for Redis, ${this.way()}`;
-    return said`${this.spec.name}: connects to ${this.redacted(`${name}:${port}`)}, where nothing is simulated; provide a mock for that client (--mocks FILE, or the standIns option of app()), or, if it is meant for Redis, ${this.way()}`;
+      return said`net.connect: nothing is simulated at ${this.redacted(`${name}:${port}`)}; mock that client, or, if it is meant for Redis, ${this.connectionAdvice()}`;
+    return said`${this.spec.name}: connects to ${this.redacted(`${name}:${port}`)}, where nothing is simulated; provide a mock for that client (--mocks FILE, or the standIns option of app()), or, if it is meant for Redis, ${this.connectionAdvice()}`;
   }
 
-  private way(): Said {
-    const { REDIS_SENTINELS: sentinels, REDIS_NODES: nodes, REDIS_HOST: host, REDIS_PORT: port } = this.located;
+  private connectionAdvice(): Said {
+    const { REDIS_SENTINELS: sentinels, REDIS_NODES: nodes, REDIS_HOST: host, REDIS_PORT: port } = this.connectionEnv;
     if (sentinels !== undefined) return said`use the sentinels at ${sentinels}`;
     if (nodes !== undefined) return said`use the cluster nodes at ${nodes}`;
     const [first] = this.topology.processes;

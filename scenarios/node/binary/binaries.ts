@@ -104,14 +104,14 @@ export const checkBinaryNames = (
 };
 
 /** Formats a server binary as a `--binary` value: `PATH` or `NAME=PATH`. */
-export const binaryWord = ({ name, path }: ServerFile): string => (name === '' ? path : `${name}=${path}`);
+export const binaryArgument = ({ name, path }: ServerFile): string => (name === '' ? path : `${name}=${path}`);
 
 /** Returns the `--binary` and `--binary-module` flags for these binaries, each with its file's hash. */
 export const binaryFlags = (
   binaries: Binaries | undefined,
 ): readonly { readonly flag: string; readonly hash: string }[] => [
   ...(binaries?.servers ?? []).map((file) => ({
-    flag: `--binary ${quoteArgument(binaryWord(file))}`,
+    flag: `--binary ${quoteArgument(binaryArgument(file))}`,
     hash: file.sha256,
   })),
   ...(binaries?.modules ?? []).map(({ path, sha256 }) => ({

@@ -8,7 +8,7 @@ import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync, unlinkSy
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { ConfigError, said } from '../../../engine/index.ts';
-import { type Channel, FRAME_MAX, Frames, int32s } from './kernel/wire.ts';
+import { type Channel, FRAME_MAX, FrameCodec, int32s } from './kernel/wire.ts';
 import { builtTools } from './toolchain.ts';
 
 /**
@@ -41,11 +41,11 @@ const openPipe = (path: string): readonly [number, number] => {
 
 export class Launcher {
   readonly pid: number;
-  private readonly orders: number;
-  private readonly answers: number;
+  private readonly requestFd: number;
+  private readonly responseFd: number;
   /** The frame buffer. All servers share it, because only one runs at a time. */
   private readonly frame = Buffer.alloc(FRAME_MAX + FIRST_FRAME);
-  private readonly frames = new Frames(this.frame);
+  private readonly frames = new FrameCodec(this.frame);
 
   /** Spawns the launcher. Tests can pass a replacement `shim`, to check which guarantees hold without the real one. */
   constructor(shim?: string) {
@@ -62,25 +62,25 @@ export class Launcher {
       child.on('error', () => undefined).unref();
       for (const fd of [input, output]) closeSync(fd);
       this.pid = child.pid ?? 0;
-      this.orders = orders;
-      this.answers = answers;
+      this.requestFd = orders;
+      this.responseFd = answers;
     } finally {
       rmSync(directory, { recursive: true });
     }
   }
 
   /** Starts a server and returns the channel to it. Throws `ConfigError` if it does not start under the shim. */
-  start(path: string, words: readonly string[]): Channel {
+  start(path: string, argv: readonly string[]): Channel {
     const { frame, frames } = this;
-    const order = Buffer.from([path, basename(path), ...words, ''].join('\0'));
+    const order = Buffer.from([path, basename(path), ...argv, ''].join('\0'));
     const whole = Buffer.concat([Buffer.from(int32s(order.length), 'latin1'), order]);
-    if (!send(this.orders, whole, whole.length) || readSync(this.answers, frame, 0, 8, null) !== 8)
+    if (!send(this.requestFd, whole, whole.length) || readSync(this.responseFd, frame, 0, 8, null) !== 8)
       throw new ConfigError(
         said`--binary: the launcher has ended; check that its cache directory allows programs to run`,
       );
     const replies = openSync(`/proc/${this.pid}/fd/${frame.readInt32LE(0)}`, constants.O_WRONLY);
     const calls = openSync(`/proc/${this.pid}/fd/${frame.readInt32LE(4)}`, constants.O_RDONLY);
-    send(this.orders, frame, 1);
+    send(this.requestFd, frame, 1);
     let isOpen = true;
     const close = (): void => {
       if (isOpen) for (const fd of [replies, calls]) closeSync(fd);

@@ -8,7 +8,7 @@ import { VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
 import { ApplicationError } from '../../../sim/app/applicationError.ts';
 import { Guest } from './kernel/guest.ts';
 import type { Channel } from './kernel/wire.ts';
-import type { Witness } from './kernel/witness.ts';
+import type { KernelObserver } from './kernel/witness.ts';
 import { sharedLauncher } from './launcher.ts';
 import { DataNode, settingIn } from './notes/dataNode.ts';
 import { type LogLine, parseLogLine } from '../../../engine/core/logLine.ts';
@@ -20,7 +20,7 @@ import type { Contents } from './notes/storage.ts';
 import { hidesWrites } from './notes/writes.ts';
 
 /** The modules that a server may always load. Valkey can load its Lua engine as a module. */
-export const OWN_MODULES: readonly string[] = ['libvalkeylua.so'];
+export const BUNDLED_MODULES: readonly string[] = ['libvalkeylua.so'];
 const VERSION_LINE = /^(Redis|Valkey) version=([\d.]+)/;
 const STARTUP_LINES_KEPT = 2;
 
@@ -98,14 +98,14 @@ class RealServers implements BinaryRun {
       channel,
       // Use PID 1 in every container, as in production. This matters because old servers seed randomness with the PID.
       pid: process.isContainer ? 1 : host.pid,
-      witness: this.witnessOf(start, output),
+      witness: this.observerFor(start, output),
       isCrashing: () => output.hasCrashReport,
       directory: process.directory,
       disk: process.machine.disk,
       cuts: process.kernel.streams.named(`cuts/${process.name}`),
       address: process.machine.address,
       input: bytes(`${path === null ? text : ''}${Buffer.from(overrides(start, setting, modules)).toString('latin1')}`),
-      modules: [...OWN_MODULES, ...modules],
+      modules: [...BUNDLED_MODULES, ...modules],
       paths: { dir: valueOf('dir'), logFile: valueOf('logfile') },
       work: (nanos) => host.block(ms((nanos * process.slowness) / 1e6)),
       lost: () => {
@@ -148,14 +148,15 @@ class RealServers implements BinaryRun {
     return named(version);
   }
 
-  private witnessOf({ host, spec, process, path, directives }: ServerStart, output: Output): Witness {
+  private observerFor({ host, spec, process, path, directives }: ServerStart, output: Output): KernelObserver {
     const { last } = output;
     const { directory } = process;
     const data =
       spec.kind === 'sentinel'
         ? null
         : new DataNode(host, { directory, contents: this.contents, keys: this.keys, directives });
-    const node: Witness & { logged(line: LogLine): void } = data ?? new Sentinel(host, directory, path ?? bytes(''));
+    const node: KernelObserver & { logged(line: LogLine): void } =
+      data ?? new Sentinel(host, directory, path ?? bytes(''));
     process.server = data;
     node.printed = (text) => {
       const line = parseLogLine(text);

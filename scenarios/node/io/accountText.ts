@@ -31,18 +31,18 @@ export const accountText = (
   const { headline, setup, events, reasons } = account;
   const sentences = headline.map(({ tone, phrase }) => toned(style, tone, localize(phrase)));
   const [first = '', ...others] = headline[0]?.tone === 'good' ? [sentences.join(' ')] : sentences;
-  const told = events.filter(({ rank }) => rank >= 0 || linesMax === Infinity);
-  const ranked = told.toSorted((left, right) => right.rank - left.rank);
+  const candidateEvents = events.filter(({ rank }) => rank >= 0 || linesMax === Infinity);
+  const ranked = candidateEvents.toSorted((left, right) => right.rank - left.rank);
   const textOf = (count: number, picture: string): string => {
     const kept = new Set(ranked.slice(0, count));
-    const folded = told.length - kept.size;
+    const folded = candidateEvents.length - kept.size;
     return paragraphs([
       `${style.colours.bold(wrap(style, first))}\n${wrap(style, others.join(' '))}`.trim(),
       wrap(style, `  ${style.colours.dim(translate`Setup`)}  ${localize(setup.phrase)}`, 4).replace(/^ */, '  '),
       [
         ...eventLines(
           style,
-          told.filter((event) => kept.has(event)),
+          candidateEvents.filter((event) => kept.has(event)),
         ),
         ...(folded === 0
           ? []
@@ -52,10 +52,11 @@ export const accountText = (
       reasons.map(({ phrase }) => wrap(style, localize(phrase))).join('\n'),
     ]);
   };
-  if (lineCount(textOf(told.length, chart)) <= linesMax) return textOf(told.length, chart);
+  if (lineCount(textOf(candidateEvents.length, chart)) <= linesMax) return textOf(candidateEvents.length, chart);
   // Hide events until the text fits, always reserving one line for the count of hidden events.
-  let count = Math.min(told.length, Math.max(EVENTS_MIN, 2 * linesMax));
-  while (count > EVENTS_MIN && lineCount(textOf(count, '')) > linesMax - Number(count === told.length)) count--;
+  let count = Math.min(candidateEvents.length, Math.max(EVENTS_MIN, 2 * linesMax));
+  while (count > EVENTS_MIN && lineCount(textOf(count, '')) > linesMax - Number(count === candidateEvents.length))
+    count--;
   return textOf(count, '');
 };
 

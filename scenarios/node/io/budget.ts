@@ -34,7 +34,7 @@ export class Budget {
   }
 
   /** The `performance.now()` time at which unfinished runs are abandoned, or null if there is no limit. */
-  get givenUpAt(): number | null {
+  get hardDeadline(): number | null {
     return this.endsAt === null ? null : this.endsAt + GRACE_MS;
   }
 

@@ -91,7 +91,7 @@ export const reasonOf = (error: unknown): Sentence => {
 };
 
 /** A reader that adds each file to `found` when it is first read. */
-export const remembering = (
+export const recordingReader = (
   inner: ReadText,
 ): { readonly read: ReadText; readonly found: readonly { readonly file: string; readonly text: string }[] } => {
   const found: { readonly file: string; readonly text: string }[] = [];

@@ -29,7 +29,7 @@ export const setLanguage = async (language: Language): Promise<void> => {
  * Sets the language from `--lang` or FAULTLINE_LANG, and returns the remaining arguments. Arguments after `server` or
  * `--` belong to another program. Rejects with `ConfigError` for an unsupported language.
  */
-export const settleLanguage = async (
+export const applyLanguageOption = async (
   argv: readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
 ): Promise<readonly string[]> => {
@@ -68,18 +68,18 @@ export const localize = (phrase: Wording | undefined, english: string = ''): str
   escapeControls(phrase === undefined ? (table[english] ?? english) : renderMessage(phrase, table));
 
 /** Matches control characters and Unicode bidirectional formatting characters. */
-const OBEYED = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
+const CONTROL_CHARACTERS = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
 
 /**
  * Escapes untrusted text, so that terminals ignore its control characters and CI systems its `::` or `##[` commands.
  */
 export const escapeControls = (text: string): string =>
   text
-    .replace(OBEYED, (character) => `\\u{${character.charCodeAt(0).toString(16)}}`)
+    .replace(CONTROL_CHARACTERS, (character) => `\\u{${character.charCodeAt(0).toString(16)}}`)
     .replace(/^(\s*)(?:::|##(?=\[))/gm, (start) => `${start.slice(0, -1)} ${start.slice(-1)}`);
 
 /** Translates an English line of a report, using its structured message in `phrases` if there is one. */
-export const inTheirWords = (line: string, phrases: Readonly<Record<string, Phrase>>): string =>
+export const localizeLine = (line: string, phrases: Readonly<Record<string, Phrase>>): string =>
   localize(phrases[line], line);
 
 /** Describes the target and parameters of a plan step. */

@@ -36,10 +36,10 @@ interface OutputTarget {
   readonly isStream: boolean;
 }
 
-const placeOf = (given: string): OutputTarget => {
+const outputTargetOf = (given: string): OutputTarget => {
   let path = resolve(given);
   const isOpened = /^\/(?:dev|proc)\//.test(path);
-  if (!isOpened) path = linkEnd(path);
+  if (!isOpened) path = resolveLinks(path);
   try {
     const stats = statSync(path);
     if (stats.isDirectory()) throw new ScenarioError(said`${given}: is a directory`);
@@ -51,9 +51,9 @@ const placeOf = (given: string): OutputTarget => {
 };
 
 /** Follows symbolic links to the final path, even if no file exists there yet. */
-const linkEnd = (path: string, links: number = 0): string => {
+const resolveLinks = (path: string, links: number = 0): string => {
   try {
-    return links === LINKS_MAX ? path : linkEnd(resolve(dirname(path), readlinkSync(path)), links + 1);
+    return links === LINKS_MAX ? path : resolveLinks(resolve(dirname(path), readlinkSync(path)), links + 1);
   } catch {
     return path;
   }
@@ -63,9 +63,9 @@ const linkEnd = (path: string, links: number = 0): string => {
 export const checkOutput = (flag: string, path: string | null | undefined): void => {
   if (path === null || path === undefined) return;
   try {
-    const place = placeOf(path);
-    if (place.mode !== null) accessSync(place.path, constants.W_OK);
-    if (!place.isStream) accessSync(dirname(place.path), constants.W_OK);
+    const target = outputTargetOf(path);
+    if (target.mode !== null) accessSync(target.path, constants.W_OK);
+    if (!target.isStream) accessSync(dirname(target.path), constants.W_OK);
   } catch (error) {
     throw new ConfigError(
       said`${flag}: ${error instanceof ScenarioError ? error.said : said`${path}: ${reasonOf(error)}`}`,
@@ -99,7 +99,7 @@ const isThere = (path: string): boolean => {
 /** Writes an output file line by line. Call exactly one of `commit` and `abandon` to finish. */
 export class FileWriter {
   private readonly given: string;
-  private readonly place: OutputTarget;
+  private readonly target: OutputTarget;
   private readonly descriptor: number;
   private pending: string[] = [];
   private pendingLength = 0;
@@ -110,9 +110,9 @@ export class FileWriter {
   constructor(path: string) {
     this.given = path;
     try {
-      this.place = placeOf(path);
-      this.descriptor = this.place.isStream ? openSync(this.place.path, 'a') : openSync(this.temporary, 'wx+', 0o600);
-      if (!this.place.isStream) rmSync(this.temporary, { force: true });
+      this.target = outputTargetOf(path);
+      this.descriptor = this.target.isStream ? openSync(this.target.path, 'a') : openSync(this.temporary, 'wx+', 0o600);
+      if (!this.target.isStream) rmSync(this.temporary, { force: true });
     } catch (error) {
       throw this.errorOf(error);
     }
@@ -134,7 +134,7 @@ export class FileWriter {
   commit(): void {
     try {
       this.check();
-      if (!this.place.isStream) this.name();
+      if (!this.target.isStream) this.moveIntoPlace();
     } catch (error) {
       throw this.errorOf(error);
     } finally {
@@ -147,7 +147,7 @@ export class FileWriter {
   }
 
   private get temporary(): string {
-    return join(dirname(this.place.path), `.${basename(this.place.path)}.${process.pid}.tmp`);
+    return join(dirname(this.target.path), `.${basename(this.target.path)}.${process.pid}.tmp`);
   }
 
   private errorOf(error: unknown): ScenarioError {
@@ -166,8 +166,8 @@ export class FileWriter {
   }
 
   /** Copies the complete text to a named temporary file, and renames that over the destination. */
-  private name(): void {
-    const { path, mode } = this.place;
+  private moveIntoPlace(): void {
+    const { path, mode } = this.target;
     const named = openSync(this.temporary, 'wx', 0o666);
     try {
       const chunk = Buffer.alloc(CHUNK);
@@ -222,10 +222,10 @@ export class Outputs {
   private readonly problems: Map<string, Sentence> = new Map();
 
   write(path: string, text: () => string): void {
-    this.tried(() => writeTextFile(path, text()));
+    this.attempt(() => writeTextFile(path, text()));
   }
 
-  tried(write: () => void): void {
+  attempt(write: () => void): void {
     try {
       write();
     } catch (error) {

@@ -17,17 +17,17 @@ export const PAGE_HEADERS: Readonly<Record<string, string>> = {
   'x-content-type-options': 'nosniff',
 };
 
-export interface Served {
+export interface ServedFile {
   readonly type: string;
   readonly body: () => Buffer | string;
 }
 
 /** Returns the web UI's files by URL path. Throws `ConfigError` if the web UI is not built. */
-export const pageFiles = (): Map<string, Served> => {
+export const pageFiles = (): Map<string, ServedFile> => {
   const root = join(packageRoot(), 'dist', 'page');
   if (!existsSync(join(root, 'index.html'))) throw new ConfigError(said`${root}: web UI not found; run npm run build`);
   const files = readdirSync(root, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
-  const served = new Map<string, Served>(
+  const served = new Map<string, ServedFile>(
     files.map((entry) => {
       const file = join(entry.parentPath, entry.name);
       return [
@@ -36,6 +36,6 @@ export const pageFiles = (): Map<string, Served> => {
       ];
     }),
   );
-  served.set('/', served.get('/index.html') as Served);
+  served.set('/', served.get('/index.html') as ServedFile);
   return served;
 };

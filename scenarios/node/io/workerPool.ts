@@ -21,9 +21,9 @@ export interface PoolOptions {
 }
 
 /** The conditions under which a pool stops before all jobs are done. Times are on the `performance.now()` clock. */
-export interface Stop<Result> {
+export interface StopConditions<Result> {
   /** Called with each result as it arrives, and the index of its job. */
-  readonly onResult?: (result: Result, place: number) => void;
+  readonly onResult?: (result: Result, index: number) => void;
   /** Checked before each job. Once it returns true, no more jobs start, but running jobs are awaited. */
   readonly isOver?: () => boolean;
   /** The deadline at which running jobs are abandoned, or null for none. */
@@ -35,7 +35,7 @@ export interface Stop<Result> {
 /** A pool that runs jobs, on local threads or on remote machines. */
 export interface JobPool<Job, Result> {
   /** Returns the results in job order, with `undefined` for jobs that did not finish. Calls must not overlap. */
-  runSome(jobs: readonly Job[], stop: Stop<Result>): Promise<readonly (Result | undefined)[]>;
+  runSome(jobs: readonly Job[], stop: StopConditions<Result>): Promise<readonly (Result | undefined)[]>;
   close(): Promise<void>;
 }
 
@@ -70,7 +70,7 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
   /** Like `run`, but may stop early. Jobs that did not finish have an `undefined` result. */
   async runSome(
     jobs: readonly Job[],
-    { onResult, isOver = () => false, endsAt = null, needsOne = false }: Stop<Result>,
+    { onResult, isOver = () => false, endsAt = null, needsOne = false }: StopConditions<Result>,
   ): Promise<readonly (Result | undefined)[]> {
     while (this.workers.length < Math.min(this.options.workers, jobs.length)) this.workers.push(this.start());
     const results = new Array<Result | undefined>(jobs.length).fill(undefined);

@@ -3,7 +3,7 @@
  * keeps its addresses and names, so it behaves as it would in production.
  */
 import { INSTANCE_WORD } from '../../../engine/index.ts';
-import type { Frame } from './frames.ts';
+import type { RespFrame } from './frames.ts';
 import { LOOPBACK } from './realPort.ts';
 
 /** Returns the real port for a simulated address. An empty host means the server that sent the reply. */
@@ -17,26 +17,26 @@ const INFO_REPLICA = new RegExp(String.raw`^(${REPLICA}\d+:ip=)(${HOST})(,port=)
 const INFO_PRIMARY = new RegExp(String.raw`^(${PRIMARY}_host:)(${HOST})(\r\n${PRIMARY}_port:)(\d+)`, 'gm');
 const INFO_WATCHED = new RegExp(String.raw`^(${PRIMARY}\d+:.*?,address=)(${HOST})(:)(\d+)`, 'gm');
 /** Matches `host port` in a Sentinel event. It always follows a name or, in `+switch-master`, the previous address. */
-const EVENT_PLACE = /(?<=\S )([^\s@]+) (\d+)(?= |$)/g;
+const EVENT_ADDRESS = /(?<=\S )([^\s@]+) (\d+)(?= |$)/g;
 
-const isPort = (frame: Frame | undefined): frame is Frame => /^[1-9]\d*$/.test(frame?.text ?? '');
+const isPort = (frame: RespFrame | undefined): frame is RespFrame => /^[1-9]\d*$/.test(frame?.text ?? '');
 
 /** Translates, in place, a host and a port that are separate elements of a reply. */
-const translatePair = (host: Frame | undefined, port: Frame | undefined, portOf: PortOf): void => {
+const translatePair = (host: RespFrame | undefined, port: RespFrame | undefined, portOf: PortOf): void => {
   if (host === undefined || host.items !== undefined || !isPort(port)) return;
   port.text = String(portOf(host.text, Number(port.text)));
   // Leave a null host unchanged: it means the host that the client is already connected to.
   if (host.type === '$') host.text = LOOPBACK;
 };
 
-export const translateRedirection = (frame: Frame, portOf: PortOf): void => {
+export const translateRedirection = (frame: RespFrame, portOf: PortOf): void => {
   frame.text = frame.text.replace(
     REDIRECTION,
     (_, before: string, host: string, port: string) => `${before}${LOOPBACK}:${portOf(host, Number(port))}`,
   );
 };
 
-const translateInfo = (frame: Frame, portOf: PortOf): void => {
+const translateInfo = (frame: RespFrame, portOf: PortOf): void => {
   const place = (_: string, before: string, host: string, between: string, port: string): string =>
     `${before}${LOOPBACK}${between}${portOf(host, Number(port))}`;
   frame.text = [INFO_REPLICA, INFO_PRIMARY, INFO_WATCHED]
@@ -45,7 +45,7 @@ const translateInfo = (frame: Frame, portOf: PortOf): void => {
 };
 
 /** Translates CLUSTER NODES lines. Drops announced host names, which client libraries would prefer to the address. */
-const translateNodes = (frame: Frame, portOf: PortOf): void => {
+const translateNodes = (frame: RespFrame, portOf: PortOf): void => {
   for (const item of frame.items ?? []) translateNodes(item, portOf);
   frame.text = frame.text.replace(
     NODE_LINE,
@@ -54,7 +54,7 @@ const translateNodes = (frame: Frame, portOf: PortOf): void => {
   );
 };
 
-const translateRole = ({ items = [] }: Frame, portOf: PortOf): void => {
+const translateRole = ({ items = [] }: RespFrame, portOf: PortOf): void => {
   const [role, second, third] = items;
   if (role?.text === REPLICA) translatePair(second, third, portOf);
   for (const { items: [host, port] = [] } of role?.text === PRIMARY ? (third?.items ?? []) : [])
@@ -62,19 +62,19 @@ const translateRole = ({ items = [] }: Frame, portOf: PortOf): void => {
 };
 
 /** The names and values of a map, in RESP2 or RESP3. */
-const fieldsOf = ({ items = [] }: Frame): ReadonlyMap<string, Frame> =>
+const fieldsOf = ({ items = [] }: RespFrame): ReadonlyMap<string, RespFrame> =>
   new Map(items.flatMap((name, index) => (index % 2 === 1 ? [] : [[name.text, items[index + 1] ?? name] as const])));
 
-const renameHosts = (fields: ReadonlyMap<string, Frame>): void => {
+const renameHosts = (fields: ReadonlyMap<string, RespFrame>): void => {
   for (const name of ['ip', 'endpoint', 'hostname']) {
     const field = fields.get(name);
     if (field?.type === '$' && field.text !== '') field.text = LOOPBACK;
   }
 };
 
-const translateSlots = ({ items: ranges = [] }: Frame, portOf: PortOf): void => {
+const translateSlots = ({ items: ranges = [] }: RespFrame, portOf: PortOf): void => {
   for (const { items: [host, port, , extra] = [] } of ranges.flatMap(({ items = [] }) => items.slice(2))) {
-    const fields = extra === undefined ? new Map<string, Frame>() : fieldsOf(extra);
+    const fields = extra === undefined ? new Map<string, RespFrame>() : fieldsOf(extra);
     if (isPort(port)) port.text = String(portOf(fields.get('ip')?.text ?? host?.text ?? '', Number(port.text)));
     if (host?.type === '$') host.text = LOOPBACK;
     renameHosts(fields);
@@ -82,7 +82,7 @@ const translateSlots = ({ items: ranges = [] }: Frame, portOf: PortOf): void => 
 };
 
 /** Translates the server descriptions, at any depth, in replies to CLUSTER SHARDS and SENTINEL commands. */
-const translateDescriptions = (frame: Frame, portOf: PortOf): void => {
+const translateDescriptions = (frame: RespFrame, portOf: PortOf): void => {
   for (const item of frame.items ?? []) if (item.items !== undefined) translateDescriptions(item, portOf);
   const fields = fieldsOf(frame);
   const [host, name] = [fields.get('ip')?.text, fields.get('name')];
@@ -97,12 +97,12 @@ const translateDescriptions = (frame: Frame, portOf: PortOf): void => {
 };
 
 /** Translates the addresses in a Pub/Sub event from a sentinel. */
-export const translateEvent = ({ items = [] }: Frame, portOf: PortOf): void => {
+export const translateEvent = ({ items = [] }: RespFrame, portOf: PortOf): void => {
   const [payload, channel] = [items.at(-1), items.at(-2)];
   if (payload === undefined || /^[+-](?:vote-for-leader|new-epoch|set|tilt|script)/.test(channel?.text ?? '')) return;
   const [event = '', quorum] = payload.text.split(/(?= #?quorum )/);
   const names = new Map<string, string>();
-  const translated = event.replace(EVENT_PLACE, (_, host: string, port: string) => {
+  const translated = event.replace(EVENT_ADDRESS, (_, host: string, port: string) => {
     const real = portOf(host, Number(port));
     names.set(`${host}:${port}`, `${LOOPBACK}:${real}`);
     return `${LOOPBACK} ${real}`;
@@ -110,11 +110,11 @@ export const translateEvent = ({ items = [] }: Frame, portOf: PortOf): void => {
   payload.text = translated.replace(/\S+/g, (word) => names.get(word) ?? word) + (quorum ?? '');
 };
 
-export type Translation = (frame: Frame, portOf: PortOf) => void;
+export type Translation = (frame: RespFrame, portOf: PortOf) => void;
 
 const translateAddress: Translation = ({ items: [host, port] = [] }, portOf) => translatePair(host, port, portOf);
 
-const OF_CLUSTER: ReadonlyMap<string, Translation> = new Map([
+const CLUSTER_TRANSLATIONS: ReadonlyMap<string, Translation> = new Map([
   ...['nodes', 'replicas', `${REPLICA}s`].map((name) => [name, translateNodes] as const),
   ['slots', translateSlots],
   ['shards', translateDescriptions],
@@ -124,7 +124,7 @@ const OF_CLUSTER: ReadonlyMap<string, Translation> = new Map([
 export const translationOf = (name: string, subcommand: string): Translation | null => {
   if (name === 'info') return translateInfo;
   if (name === 'role') return translateRole;
-  if (name === 'cluster') return OF_CLUSTER.get(subcommand.toLowerCase()) ?? null;
+  if (name === 'cluster') return CLUSTER_TRANSLATIONS.get(subcommand.toLowerCase()) ?? null;
   if (name !== 'sentinel') return null;
   return /-addr-by-name$/i.test(subcommand) ? translateAddress : translateDescriptions;
 };

@@ -11,12 +11,12 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { record } from '../../../sim/schema/stored.ts';
 import { renderMessage } from '../../../sim/text/phrase.ts';
-import { PAGE_HEADERS, type Served, pageFiles } from '../io/pageFiles.ts';
+import { PAGE_HEADERS, type ServedFile, pageFiles } from '../io/pageFiles.ts';
 import { parseJson } from '../io/parseJson.ts';
 import type { LiveDeployment } from './liveDeployment.ts';
 import { openApi } from './openApi.ts';
 import { LOOPBACK, listenOn } from './realPort.ts';
-import { ROUTES, type Route } from './routes.ts';
+import { type ControlRoute, ROUTES } from './routes.ts';
 import { LiveError } from './waits.ts';
 
 const TOKEN_BYTES = 16;
@@ -24,7 +24,7 @@ const BODY_BYTES_MAX = 64 * 1024;
 /** The files of the web UI are below this path. */
 const VIEW = '/view';
 
-class Refusal extends ScenarioError {
+class HttpError extends ScenarioError {
   readonly status: number;
 
   constructor(status: number, message: Sentence) {
@@ -34,7 +34,7 @@ class Refusal extends ScenarioError {
 }
 
 const statusOf = (error: unknown): number => {
-  if (error instanceof Refusal) return error.status;
+  if (error instanceof HttpError) return error.status;
   if (error instanceof LiveError) return 409;
   return error instanceof ScenarioError || error instanceof ConfigError ? 400 : 500;
 };
@@ -44,14 +44,18 @@ const bodyOf = async (request: IncomingMessage): Promise<unknown> => {
   let length = 0;
   for await (const chunk of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
     length += chunk.length;
-    if (length > BODY_BYTES_MAX) throw new Refusal(413, said`the body is larger than ${BODY_BYTES_MAX} bytes`);
+    if (length > BODY_BYTES_MAX) throw new HttpError(413, said`the body is larger than ${BODY_BYTES_MAX} bytes`);
     chunks.push(chunk);
   }
   const text = Buffer.concat(chunks).toString();
   return text.trim() === '' ? {} : parseJson(text, 'body');
 };
 
-const givenTo = async ({ method, takes }: Route, request: IncomingMessage, query: string): Promise<unknown> => {
+const readParameters = async (
+  { method, takes }: ControlRoute,
+  request: IncomingMessage,
+  query: string,
+): Promise<unknown> => {
   const given =
     method === 'POST'
       ? await bodyOf(request)
@@ -67,7 +71,7 @@ export class ControlServer {
   private readonly server: Server = createServer((request, response) => void this.serve(request, response));
   private port = 0;
   /** The web UI's files by path. Empty until `view` is called. */
-  private files: ReadonlyMap<string, Served> = new Map();
+  private files: ReadonlyMap<string, ServedFile> = new Map();
 
   constructor(live: LiveDeployment) {
     this.live = live;
@@ -108,10 +112,10 @@ export class ControlServer {
       response.end(body);
     };
     try {
-      const { path, query } = this.admit(request);
+      const { path, query } = this.authorize(request);
       const file =
         request.method === 'GET' && path.startsWith(VIEW) ? this.files.get(path.slice(VIEW.length)) : undefined;
-      if (file === undefined) return reply(200, await this.answer(request, path, query));
+      if (file === undefined) return reply(200, await this.dispatch(request, path, query));
       const body = file.body();
       // Disable the Referer header, because the URL contains the token.
       response.writeHead(200, { ...PAGE_HEADERS, 'content-type': file.type, 'referrer-policy': 'no-referrer' });
@@ -126,24 +130,24 @@ export class ControlServer {
   }
 
   /** Checks a request's Host, Origin and token. Returns the path and query after the token. */
-  private admit(request: IncomingMessage): { readonly path: string; readonly query: string } {
+  private authorize(request: IncomingMessage): { readonly path: string; readonly query: string } {
     const { host = '', origin } = request.headers;
     const hosts = [LOOPBACK, 'localhost'].map((name) => `${name}:${this.port}`);
     if (!hosts.includes(host.toLowerCase()) || (origin !== undefined && origin !== `http://${host}`))
-      throw new Refusal(403, said`requests from other hosts or origins are not accepted`);
+      throw new HttpError(403, said`requests from other hosts or origins are not accepted`);
     const [, token = '', path = '', query = ''] = /^\/([^/?]*)([^?]*)\??(.*)$/s.exec(request.url ?? '') ?? [];
     const [given, expected] = [Buffer.from(token), Buffer.from(this.token)];
     if (given.length !== expected.length || !timingSafeEqual(given, expected))
-      throw new Refusal(401, said`the token is missing or wrong; append the path to FAULTLINE_URL`);
+      throw new HttpError(401, said`the token is missing or wrong; append the path to FAULTLINE_URL`);
     return { path, query };
   }
 
-  private async answer(request: IncomingMessage, path: string, query: string): Promise<unknown> {
+  private async dispatch(request: IncomingMessage, path: string, query: string): Promise<unknown> {
     if (path === '/openapi.json' && request.method === 'GET') return openApi();
     const route = ROUTES.find((one) => one.path === (path.replace(/\/$/, '') || '/state'));
     if (route === undefined)
-      throw new Refusal(404, said`unknown path; the paths are ${ROUTES.map((one) => one.path).join(', ')}`);
-    if (route.method !== request.method) throw new Refusal(405, said`${route.path} requires ${route.method}`);
-    return route.handle(this.live, (await givenTo(route, request, query)) as never);
+      throw new HttpError(404, said`unknown path; the paths are ${ROUTES.map((one) => one.path).join(', ')}`);
+    if (route.method !== request.method) throw new HttpError(405, said`${route.path} requires ${route.method}`);
+    return route.handle(this.live, (await readParameters(route, request, query)) as never);
   }
 }

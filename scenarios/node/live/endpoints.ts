@@ -46,29 +46,29 @@ export const endpointsOf = (topology: Topology): readonly Endpoint[] => {
 };
 
 /** Returns the simulated host and port that an endpoint currently leads to. */
-export const placeOf = (world: World, { kind, name, port }: Endpoint): { host: string; port: number } => ({
+export const simulatedAddressOf = (world: World, { kind, name, port }: Endpoint): { host: string; port: number } => ({
   host: kind === 'server' ? (world.process(name)?.machine.address ?? name) : name,
   port,
 });
 
 /**
- * Returns the endpoint for an address that the server `speaker` has announced. A loopback address means that server's
+ * Returns the endpoint for an address that the server `announcer` has announced. A loopback address means that server's
  * machine, or else a published port. It is always translated, because a real Redis may listen there.
  */
 export const endpointAt = (
   world: World,
   endpoints: readonly Endpoint[],
-  speaker: Endpoint | null,
+  announcer: Endpoint | null,
   { host, port }: { readonly host: string; readonly port: number },
 ): Endpoint => {
   const { names } = world.network;
   const addressesOf = (name: string): readonly string[] => names.find(name as Bytes)?.addresses ?? [name];
   const isOwn = host === '' || host === '?' || isLoopback(host);
-  const addresses = addressesOf(isOwn && speaker !== null ? placeOf(world, speaker).host : host);
+  const addresses = addressesOf(isOwn && announcer !== null ? simulatedAddressOf(world, announcer).host : host);
   const servers = endpoints.filter(({ kind }) => kind === 'server');
   const publisher = world.scenario.topology.published?.find((one) => one.port === port)?.process;
   return (
-    servers.find((one) => one.port === port && addresses.includes(placeOf(world, one).host)) ??
+    servers.find((one) => one.port === port && addresses.includes(simulatedAddressOf(world, one).host)) ??
     servers.find(({ name }) => name === publisher && (isOwn || host === 'host.docker.internal')) ??
     NOWHERE
   );

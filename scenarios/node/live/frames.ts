@@ -1,10 +1,10 @@
 /** Parses RESP replies losslessly, so that parts can be changed while the rest stays byte-identical. */
 
 /** A reply or an element of one. Aggregates have `items`; the keys and values of a map alternate. */
-export interface Frame {
+export interface RespFrame {
   readonly type: string;
   text: string;
-  readonly items?: Frame[];
+  readonly items?: RespFrame[];
 }
 
 const CRLF = '\r\n';
@@ -62,9 +62,9 @@ export class FrameScanner {
 }
 
 /** Parses one complete RESP reply. A RESP2 null gets its whole header, such as `$-1`, as its type. */
-export const parseFrame = (text: string): Frame => {
+export const parseFrame = (text: string): RespFrame => {
   let at = 0;
-  const next = (): Frame => {
+  const next = (): RespFrame => {
     const end = text.indexOf(CRLF, at);
     const [type, line] = [text.charAt(at), text.slice(at + 1, end)];
     at = end + CRLF.length;
@@ -79,7 +79,7 @@ export const parseFrame = (text: string): Frame => {
   return next();
 };
 
-export const encodeFrame = ({ type, text, items = [] }: Frame): string =>
+export const encodeFrame = ({ type, text, items = [] }: RespFrame): string =>
   BULKS.includes(type)
     ? `${type}${text.length}${CRLF}${text}${CRLF}`
     : `${type}${text}${CRLF}${items.map(encodeFrame).join('')}`;

@@ -6,11 +6,11 @@ import type { Socket } from 'node:net';
 import { bytes } from '../../../engine/index.ts';
 import { parseServerName } from '../../../sim/client/redisClient.ts';
 import type { InteractiveRun } from '../../../sim/index.ts';
-import { type Endpoint, endpointAt, placeOf } from './endpoints.ts';
+import { type Endpoint, endpointAt, simulatedAddressOf } from './endpoints.ts';
 import { LOOPBACK, RealPort } from './realPort.ts';
 import { Relay } from './relay.ts';
 import type { ServerTls } from './serverTls.ts';
-import { Silence } from './silence.ts';
+import { PortSilencer } from './silence.ts';
 import { Translator } from './translator.ts';
 
 /** The part of a live deployment that the gateway uses. */
@@ -19,18 +19,18 @@ export interface GatewayHost {
   act(change: () => void): void;
 }
 
-export interface Gate {
+export interface GatewayPort {
   readonly client: string;
   readonly endpoint: Endpoint;
   readonly port: RealPort;
 }
 
 export class Gateway {
-  readonly gates: readonly Gate[];
+  readonly ports: readonly GatewayPort[];
   private readonly host: GatewayHost;
   private readonly endpoints: readonly Endpoint[];
   private readonly tls: ServerTls | null;
-  private readonly silence: Silence = new Silence();
+  private readonly silence: PortSilencer = new PortSilencer();
   private readonly relays: Set<Relay> = new Set();
   private isOpen = false;
 
@@ -39,7 +39,7 @@ export class Gateway {
     this.host = host;
     this.endpoints = endpoints;
     this.tls = tls;
-    this.gates = clients.flatMap((client) =>
+    this.ports = clients.flatMap((client) =>
       endpoints.map((endpoint) => ({
         client,
         endpoint,
@@ -50,7 +50,7 @@ export class Gateway {
 
   /** Opens consecutive ports from `firstPort`, or any free ports if it is 0. Rejects with `ConfigError`. */
   async open(firstPort: number): Promise<void> {
-    for (const [index, { port }] of this.gates.entries()) await port.open(firstPort === 0 ? 0 : firstPort + index);
+    for (const [index, { port }] of this.ports.entries()) await port.open(firstPort === 0 ? 0 : firstPort + index);
     this.isOpen = true;
   }
 
@@ -58,19 +58,21 @@ export class Gateway {
    * Makes each port accept, refuse or ignore connections, to match its simulated server. Rejects with `ConfigError` if
    * a port cannot listen again.
    */
-  async follow(): Promise<void> {
+  async syncPorts(): Promise<void> {
     if (!this.isOpen) return;
     const { run } = this.host;
     await Promise.all(
-      this.gates.map(({ client, endpoint, port }) =>
-        port.become(endpoint.kind === 'nowhere' ? 'open' : run.reach(client, placeOf(run.world, endpoint))),
+      this.ports.map(({ client, endpoint, port }) =>
+        port.setReach(
+          endpoint.kind === 'nowhere' ? 'open' : run.reach(client, simulatedAddressOf(run.world, endpoint)),
+        ),
       ),
     );
   }
 
   /** Maps a simulated `host:port` from the clients' configuration to the real address for `client`. */
-  addressOf(client: string, place: string): string {
-    const wanted = parseServerName(bytes(place));
+  addressOf(client: string, address: string): string {
+    const wanted = parseServerName(bytes(address));
     const named = this.endpoints.find(({ kind, name }) => kind === 'name' && name === wanted.host);
     return `${LOOPBACK}:${this.portOf(client, named ?? endpointAt(this.host.run.world, this.endpoints, null, wanted))}`;
   }
@@ -84,12 +86,12 @@ export class Gateway {
   async close(): Promise<void> {
     this.isOpen = false;
     this.disconnect();
-    await Promise.all(this.gates.map(({ port }) => port.close()));
+    await Promise.all(this.ports.map(({ port }) => port.close()));
     await this.silence.close();
   }
 
   private portOf(client: string, endpoint: Endpoint): number {
-    return this.gates.find((gate) => gate.client === client && gate.endpoint === endpoint)?.port.number ?? 0;
+    return this.ports.find((gate) => gate.client === client && gate.endpoint === endpoint)?.port.number ?? 0;
   }
 
   private accept(client: string, endpoint: Endpoint, socket: Socket): void {
@@ -100,8 +102,8 @@ export class Gateway {
       {
         portOf: (name, port) => this.portOf(client, endpointAt(run.world, endpoints, endpoint, { host: name, port })),
         placeAt: (number) => {
-          const gate = this.gates.find(({ port }) => port.number === number);
-          return gate === undefined ? null : placeOf(run.world, gate.endpoint);
+          const gate = this.ports.find(({ port }) => port.number === number);
+          return gate === undefined ? null : simulatedAddressOf(run.world, gate.endpoint);
         },
       },
       endpoint.isSentinel,
@@ -110,7 +112,7 @@ export class Gateway {
       {
         relays,
         act: (change) => host.act(change),
-        connect: (handlers, opened) => run.connect(client, placeOf(run.world, endpoint), handlers, opened),
+        connect: (handlers, opened) => run.connect(client, simulatedAddressOf(run.world, endpoint), handlers, opened),
         secure: (plain, ready) => (endpoint.isTls && tls !== null ? tls.secure(plain, ready) : ready(plain)),
       },
       socket,

@@ -56,13 +56,13 @@ export interface DeploymentState extends LiveState {
 }
 
 /** The minimum simulated time between two updates of the real ports and pending waits. */
-const LOOK_MICROS = 1000;
+const POLL_MICROS = 1000;
 const HEAP_MICROS = 200_000;
 /** The simulated time that passes after an injected step: enough for a command's reply, unless its server is stuck. */
 const REPLY_MICROS = 5000;
 
 /** The current run, with its pacer and pending waits. */
-interface Current {
+interface CurrentRun {
   readonly run: InteractiveRun;
   readonly pacer: Pacer;
   readonly waits: Waits;
@@ -85,7 +85,7 @@ export class LiveDeployment extends Faults {
   private readonly gateway: Gateway;
   private readonly control: ControlServer = new ControlServer(this);
   private readonly results: LiveResults;
-  private current: Current;
+  private current: CurrentRun;
   private end: (error: Error | null) => void = () => undefined;
   private closing: Promise<void> | null = null;
   private stopping: Promise<LiveResult> | null = null;
@@ -118,7 +118,7 @@ export class LiveDeployment extends Faults {
     const live = new LiveDeployment(scenario, options);
     try {
       await live.gateway.open(options.port ?? 0);
-      await live.gateway.follow();
+      await live.gateway.syncPorts();
       await live.control.open();
     } catch (error) {
       await live.close();
@@ -144,7 +144,7 @@ export class LiveDeployment extends Faults {
 
   /** Whether clients must use TLS. */
   get isTls(): boolean {
-    return this.gateway.gates.some(({ endpoint }) => endpoint.isTls);
+    return this.gateway.ports.some(({ endpoint }) => endpoint.isTls);
   }
 
   /**
@@ -160,7 +160,7 @@ export class LiveDeployment extends Faults {
       name,
       env: serviceEnv(deployed, (place) => gateway.addressOf(name, place), isTls),
       addresses: Object.fromEntries(
-        gateway.gates
+        gateway.ports
           .filter(({ client, endpoint }) => client === name && endpoint.kind === 'server')
           .map(({ endpoint, port }) => [endpoint.name, `${LOOPBACK}:${port.number}`] as const)
           // Keep only the first port of a proxy, which is its port for writes.
@@ -191,7 +191,7 @@ export class LiveDeployment extends Faults {
     const index = run.world.plan.length - 1;
     if (resolved === null) throw new LiveError(said`${entry.do}: nothing matches '${entry.target ?? ''}' now`);
     run.advance(run.nowMicros + REPLY_MICROS);
-    await this.gateway.follow();
+    await this.gateway.syncPorts();
     return run.world.plan.reports()[index] as StrikeReport;
   }
 
@@ -203,7 +203,7 @@ export class LiveDeployment extends Faults {
     const { waits } = this.serving();
     this.act(() => undefined);
     const found = await waits.wait(event, options);
-    await this.gateway.follow();
+    await this.gateway.syncPorts();
     return found;
   }
 
@@ -218,10 +218,10 @@ export class LiveDeployment extends Faults {
       leftMicros -= stepMicros;
       run.skip(stepMicros);
       pacer.start();
-      this.look(current);
+      this.poll(current);
       await nextTurn();
     }
-    await this.gateway.follow();
+    await this.gateway.syncPorts();
   }
 
   /**
@@ -241,7 +241,7 @@ export class LiveDeployment extends Faults {
     this.retire(previous);
     this.resets++;
     this.current = this.begin();
-    await Promise.all([this.gateway.follow(), this.results.add(previous.run)]);
+    await Promise.all([this.gateway.syncPorts(), this.results.add(previous.run)]);
   }
 
   /**
@@ -311,37 +311,37 @@ export class LiveDeployment extends Faults {
     throw new LiveError(said`the recording has reached its limit, so there is a report only when the deployment stops`);
   }
 
-  private serving(): Current {
+  private serving(): CurrentRun {
     if (this.closing !== null) throw this.failure ?? new LiveError(said`the deployment has stopped`);
     return this.current;
   }
 
-  private begin(): Current {
+  private begin(): CurrentRun {
     const { seed = 1, holdsPlan = false } = this.options;
     const { run, atMicros } = warmRun(this.scenario, seed, this.options);
-    const pacer = new Pacer(run, { advanced: () => this.look(current), failed: (error) => this.fail(error) });
+    const pacer = new Pacer(run, { advanced: () => this.poll(current), failed: (error) => this.fail(error) });
     // Hold the plan only once writes succeed. During start-up or cluster creation, no client could connect to release
     // it.
     const isHeld = holdsPlan && run.world.plan.length > 0 && run.world.probes.some(({ write }) => write.successes > 0);
-    const current: Current = { run, pacer, waits: new Waits(run), lookedAt: 0, heapCheckedAt: 0, isHeld };
+    const current: CurrentRun = { run, pacer, waits: new Waits(run), lookedAt: 0, heapCheckedAt: 0, isHeld };
     run.events.onEvent = (event) => this.onEvent?.(event);
     if (!isHeld) pacer.start(atMicros);
     return current;
   }
 
-  private retire({ run, pacer, waits }: Current): void {
+  private retire({ run, pacer, waits }: CurrentRun): void {
     pacer.stop();
     waits.cancel();
     run.events.onEvent = null;
     this.gateway.disconnect();
   }
 
-  private look(current: Current): void {
+  private poll(current: CurrentRun): void {
     const { nowMicros } = current.run;
-    if (nowMicros - current.lookedAt < LOOK_MICROS) return;
+    if (nowMicros - current.lookedAt < POLL_MICROS) return;
     current.lookedAt = nowMicros;
-    current.waits.look();
-    this.gateway.follow().catch((error: unknown) => this.fail(error));
+    current.waits.poll();
+    this.gateway.syncPorts().catch((error: unknown) => this.fail(error));
     if (nowMicros - current.heapCheckedAt < HEAP_MICROS) return;
     current.heapCheckedAt = nowMicros;
     const limitMb = fullHeapMb();

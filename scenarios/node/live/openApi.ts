@@ -4,7 +4,7 @@ import type { ObjectField, SchemaFields } from '../../../sim/schema/field.ts';
 import { record } from '../../../sim/schema/stored.ts';
 import { type Schema, schemaOf } from '../../../sim/validate/jsonSchema.ts';
 import { ENTRY } from '../../../sim/validate/planFields.ts';
-import { ROUTES, type Route } from './routes.ts';
+import { type ControlRoute, ROUTES } from './routes.ts';
 
 const ref = (name: string): Schema => ({ $ref: `#/components/schemas/${name}` });
 const typed = (type: string | readonly string[], description: string): Schema => ({ type, description });
@@ -25,7 +25,7 @@ const json = (description: string, schema: Schema): Schema => ({
   content: { 'application/json': { schema } },
 });
 
-const REPLIES: Readonly<Record<Route['returns'] | 'Event' | 'Server' | 'Error', Schema>> = {
+const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'Error', Schema>> = {
   State: having({
     nowMs: typed('integer', 'simulated time since the servers first started'),
     isHealthy: typed('boolean', 'whether all servers run, replicas are in sync, sentinels agree, and writes succeed'),
@@ -113,7 +113,7 @@ const inlined = (field: ObjectField): Schema => {
   return JSON.parse(JSON.stringify(root, resolve)) as Schema;
 };
 
-const requestOf = (method: Route['method'], takes: SchemaFields | 'step'): Schema => {
+const requestOf = (method: ControlRoute['method'], takes: SchemaFields | 'step'): Schema => {
   const schema = inlined(takes === 'step' ? { ...ENTRY, fields: STEP_FIELDS } : record({}, takes));
   const properties = Object.entries(schema['properties'] as Schema);
   if (properties.length === 0) return {};

@@ -9,7 +9,7 @@ import { type AddressInfo, type Server, type Socket, connect, createServer } fro
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { Reach } from '../../../sim/index.ts';
-import type { Silence } from './silence.ts';
+import type { PortSilencer } from './silence.ts';
 
 export const LOOPBACK = '127.0.0.1';
 
@@ -28,7 +28,7 @@ export const listenOn = async (server: Server, port: number): Promise<number> =>
 
 export class RealPort {
   number = 0;
-  private readonly silence: Silence;
+  private readonly silence: PortSilencer;
   private readonly accept: (socket: Socket) => void;
   private readonly anchors: Socket[] = [];
   private server: Server | null = null;
@@ -36,7 +36,7 @@ export class RealPort {
   private changing: Promise<void> = Promise.resolve();
 
   /** `accept` is called with the paused socket of each new connection. */
-  constructor(silence: Silence, accept: (socket: Socket) => void) {
+  constructor(silence: PortSilencer, accept: (socket: Socket) => void) {
     this.silence = silence;
     this.accept = accept;
   }
@@ -64,14 +64,14 @@ export class RealPort {
   /**
    * Switches the port to accept, refuse or ignore connections. Rejects with `ConfigError` if it cannot listen again.
    */
-  become(reach: Reach): Promise<void> {
+  setReach(reach: Reach): Promise<void> {
     if (reach !== this.wanted) this.changing = this.changing.then(() => this.change(reach));
     this.wanted = reach;
     return this.changing;
   }
 
   async close(): Promise<void> {
-    await this.become('refused').catch(() => undefined);
+    await this.setReach('refused').catch(() => undefined);
     this.stopListening();
     for (const anchor of this.anchors) anchor.destroy();
   }

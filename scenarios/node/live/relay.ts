@@ -10,11 +10,11 @@ import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
 import type { Translator } from './translator.ts';
 
 /**
- * The limit on unread replies across all connections. Above it, connections with more than `OWN_BYTES` unread are
+ * The limit on unread replies across all connections. Above it, connections with more than `PER_CONNECTION_BYTES` unread are
  * paused. Libraries write a whole pipeline before they read, so a small limit would deadlock them.
  */
 const UNREAD_BYTES_MAX = 64 * BYTES_PER_MIB;
-const OWN_BYTES = 64 * 1024;
+const PER_CONNECTION_BYTES = 64 * 1024;
 
 export interface RelayHost {
   /** All open relays. */
@@ -41,7 +41,7 @@ export class Relay {
     this.host = host;
     this.socket = socket;
     this.translator = translator;
-    socket.on('error', () => undefined).on('close', (hadError) => this.left(hadError));
+    socket.on('error', () => undefined).on('close', (hadError) => this.onClientClosed(hadError));
     const handlers: ConnectionHandlers = {
       onData: (chunk) => this.send(translator.reply(chunk)),
       onWritable: () => {
@@ -76,7 +76,7 @@ export class Relay {
     this.connection = connection;
     this.host.secure(this.socket, (stream) => {
       this.stream = stream;
-      stream.on('error', () => undefined).on('end', () => this.left(false));
+      stream.on('error', () => undefined).on('end', () => this.onClientClosed(false));
       stream.on('data', (chunk: Buffer) => this.received(chunk)).on('drain', () => this.drained());
       stream.resume();
     });
@@ -96,7 +96,7 @@ export class Relay {
     const { stream } = this;
     if (stream === null || text === '' || !stream.writable) return;
     stream.write(text, 'latin1');
-    if (this.isClientFull || stream.writableLength <= OWN_BYTES) return;
+    if (this.isClientFull || stream.writableLength <= PER_CONNECTION_BYTES) return;
     let unread = 0;
     for (const relay of this.host.relays) unread += relay.stream?.writableLength ?? 0;
     if (unread <= UNREAD_BYTES_MAX) return;
@@ -121,7 +121,7 @@ export class Relay {
    * Closes the simulated connection when the client closes its side, so that later replies do not count as
    * acknowledged.
    */
-  private left(isAbrupt: boolean): void {
+  private onClientClosed(isAbrupt: boolean): void {
     const { attempt, connection } = this;
     [this.attempt, this.connection] = [null, null];
     if (this.socket.destroyed) this.host.relays.delete(this);

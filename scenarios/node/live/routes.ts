@@ -9,7 +9,7 @@ import { quotedAccount } from '../io/accountText.ts';
 import type { LiveDeployment } from './liveDeployment.ts';
 import { AWAITED, type WaitOptions, type WaitedFor } from './waits.ts';
 
-export interface Route {
+export interface ControlRoute {
   readonly method: 'GET' | 'POST';
   readonly path: string;
   readonly summary: string;
@@ -45,7 +45,7 @@ export const PROGRESS_FIELDS: SchemaFields = {
   result: needed(text('how the attempt has ended, or `finished` if there will be no further one', WORK_RESULTS)),
 };
 
-export const ROUTES: readonly Route[] = [
+export const ROUTES: readonly ControlRoute[] = [
   {
     method: 'GET',
     path: '/state',

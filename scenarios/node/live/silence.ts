@@ -6,14 +6,14 @@ import { once } from 'node:events';
 import { type Socket, connect } from 'node:net';
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
-import type { SilenceData, SilenceOrder } from './silenceWorker.ts';
+import type { SilenceData, SilenceRequest } from './silenceWorker.ts';
 
 /** The number of connections that fill the accept queue. Linux queues one more than the backlog of 1. */
 const QUEUE_LENGTH = 2;
 /** How long to wait for the filler connections. One never connects if a client has taken its slot in the queue. */
 const FILL_MS_MAX = 100;
 
-export class Silence {
+export class PortSilencer {
   /**
    * Whether ports can be silenced. On systems other than Linux, a full accept queue refuses connections or is
    * unreliable.
@@ -31,7 +31,7 @@ export class Silence {
 
   /** Starts the thread if necessary. Resolves to whether ports can be silenced. */
   prepare(): Promise<boolean> {
-    if (!Silence.isSupported || this.hasFailed) return Promise.resolve(false);
+    if (!PortSilencer.isSupported || this.hasFailed) return Promise.resolve(false);
     if (this.thread !== null) return this.thread.started;
     const { port1: channel, port2 } = new MessageChannel();
     const workerData: SilenceData = { channel: port2, orders: this.orders };
@@ -49,7 +49,7 @@ export class Silence {
 
   /** Silences a port that has no listener, and resolves to whether that worked. `prepare` must have succeeded. */
   async begin(port: number): Promise<boolean> {
-    if (!(await this.order({ port, listens: true }))) return false;
+    if (!(await this.sendRequest({ port, listens: true }))) return false;
     const fillers = Array.from({ length: QUEUE_LENGTH }, () => connect(port, '127.0.0.1').on('error', () => undefined));
     this.fillers.set(port, fillers);
     const signal = AbortSignal.timeout(FILL_MS_MAX);
@@ -59,7 +59,7 @@ export class Silence {
 
   async end(port: number): Promise<void> {
     for (const filler of this.fillers.get(port) ?? []) filler.destroy();
-    if (this.fillers.delete(port)) await this.order({ port, listens: false });
+    if (this.fillers.delete(port)) await this.sendRequest({ port, listens: false });
   }
 
   async close(): Promise<void> {
@@ -68,7 +68,7 @@ export class Silence {
     await this.thread?.worker.terminate();
   }
 
-  private order(order: SilenceOrder): Promise<boolean> {
+  private sendRequest(order: SilenceRequest): Promise<boolean> {
     if (this.thread === null || this.hasFailed) return Promise.resolve(false);
     this.thread.channel.postMessage(order);
     Atomics.add(this.orders, 0, 1);

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { type Server, createServer } from 'node:net';
 import { type MessagePort, receiveMessageOnPort, workerData } from 'node:worker_threads';
 
-export interface SilenceOrder {
+export interface SilenceRequest {
   readonly port: number;
   readonly listens: boolean;
 }
@@ -25,7 +25,7 @@ const serve = async ({ channel, orders }: SilenceData): Promise<void> => {
   channel.postMessage(true);
   for (let done = 0; ; done++) {
     Atomics.wait(orders, 0, done);
-    const { port, listens } = (receiveMessageOnPort(channel) as { message: SilenceOrder }).message;
+    const { port, listens } = (receiveMessageOnPort(channel) as { message: SilenceRequest }).message;
     servers.get(port)?.close();
     servers.delete(port);
     if (listens) {

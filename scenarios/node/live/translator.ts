@@ -7,7 +7,7 @@
 import { type Bytes, INSTANCE_WORD, bytes } from '../../../engine/index.ts';
 import { requestRewriter } from '../../../sim/app/requestRewriter.ts';
 import { type PortOf, type Translation, translateEvent, translateRedirection, translationOf } from './announcements.ts';
-import { type Frame, FrameScanner, encodeFrame, parseFrame } from './frames.ts';
+import { FrameScanner, type RespFrame, encodeFrame, parseFrame } from './frames.ts';
 import { LOOPBACK } from './realPort.ts';
 
 export interface Addresses {
@@ -103,7 +103,7 @@ export class Translator {
     else queued?.push(translation);
     if (this.replies !== 'on' || (replies === 'skip' && mode !== 'on')) return;
     if (queued === null) this.expected.push(SUBSCRIPTION.test(name) ? name : translation);
-    else this.expected.push(name === 'exec' && queued.some((one) => one !== null) ? each(queued) : null);
+    else this.expected.push(name === 'exec' && queued.some((one) => one !== null) ? execTranslation(queued) : null);
   }
 
   private get next(): Expected {
@@ -125,7 +125,7 @@ export class Translator {
     this.answered = 0;
   }
 
-  private translated(frame: Frame): string {
+  private translated(frame: RespFrame): string {
     const { next, addresses } = this;
     const { type, items = [] } = frame;
     const word = items[0]?.text ?? '';
@@ -148,7 +148,7 @@ export class Translator {
 }
 
 /** Combines the translations of a transaction's commands into one for the reply to EXEC. */
-const each =
+const execTranslation =
   (translations: readonly (Translation | null)[]): Translation =>
   ({ items = [] }, portOf) => {
     for (const [index, item] of items.entries()) translations[index]?.(item, portOf);

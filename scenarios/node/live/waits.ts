@@ -29,11 +29,11 @@ export interface WaitOptions {
 export class LiveError extends ScenarioError {}
 
 const TIMEOUT_MS = 60_000;
-const TOLD_EVENTS = 3;
+const REPORTED_EVENTS = 3;
 
 interface Waiter {
   /** Resolves this wait if its event has happened. */
-  look(): void;
+  poll(): void;
   fail(error: Error): void;
 }
 
@@ -75,7 +75,7 @@ export class Waits {
         this.waiters.delete(waiter);
       };
       const waiter: Waiter = {
-        look: () => {
+        poll: () => {
           const result = found();
           if (result === undefined) return;
           if (result !== null) returned.set(key, result.id);
@@ -88,13 +88,13 @@ export class Waits {
         },
       };
       this.waiters.add(waiter);
-      waiter.look();
+      waiter.poll();
     });
   }
 
   /** Resolves the pending waits whose events have happened. Call it whenever the run has advanced. */
-  look(): void {
-    for (const waiter of this.waiters) waiter.look();
+  poll(): void {
+    for (const waiter of this.waiters) waiter.poll();
   }
 
   cancel(): void {
@@ -102,7 +102,7 @@ export class Waits {
   }
 
   private timeout(event: WaitedFor, timeoutMs: number): LiveError {
-    const latest = this.run.events.all.filter(({ id }) => id > this.since.id).slice(-TOLD_EVENTS);
+    const latest = this.run.events.all.filter(({ id }) => id > this.since.id).slice(-REPORTED_EVENTS);
     const seconds = timeoutMs / MS_PER_SECOND;
     return new LiveError(
       latest.length === 0

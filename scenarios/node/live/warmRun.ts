@@ -15,7 +15,7 @@ export const warmUpLimitMs = (scenario: ResolvedScenario, seed: number): number 
   return Math.max(firstMs / 2, firstMs - LEAD_MS);
 };
 
-export interface Warm {
+export interface WarmRun {
   readonly run: InteractiveRun;
   /** The simulated time at which the servers' wall clocks equal the current real time. */
   readonly atMicros: number;
@@ -25,9 +25,9 @@ export interface Warm {
  * Runs the deployment's start-up at full speed, with clocks set back so that they show the real time once it is ready.
  * Throws `ScenarioError` if it cannot be set up.
  */
-export const warmRun = (scenario: ResolvedScenario, seed: number, options: InteractiveOptions): Warm => {
+export const warmRun = (scenario: ResolvedScenario, seed: number, options: InteractiveOptions): WarmRun => {
   const limitMs = warmUpLimitMs(scenario, seed);
-  const attempt = (readyMs: number): Warm => {
+  const attempt = (readyMs: number): WarmRun => {
     // Subtract one more second, because the simulation adds a random fraction of a second to the start time.
     const startUnixSeconds = Math.floor((Date.now() - readyMs) / MS_PER_SECOND) - 1;
     const run = new InteractiveRun({ ...scenario, startUnixSeconds }, seed, options);

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, readdirSync, readlinkSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isOf, ownerOf } from './names.ts';
+import { belongsToRun, ownerOf } from './names.ts';
 import { run } from './shell.ts';
 
 /** The directory in which `ip netns` keeps named network namespaces. */
@@ -19,37 +19,37 @@ const KILL_PAUSE_MS = 25;
 const entries = (directory: string): readonly string[] => (existsSync(directory) ? readdirSync(directory) : []);
 
 /** Removes all resources of the run `id`. Never rejects; returns a message for each thing that it could not remove. */
-export const clearAway = async (id: string): Promise<readonly string[]> => {
-  const complaints: string[] = [];
+export const cleanUpRun = async (id: string): Promise<readonly string[]> => {
+  const errors: string[] = [];
   const attempt = async (work: () => Promise<unknown>): Promise<void> => {
-    await work().catch((error: unknown) => complaints.push(error instanceof Error ? error.message : String(error)));
+    await work().catch((error: unknown) => errors.push(error instanceof Error ? error.message : String(error)));
   };
   // Repeat, because a command that was still running when the run was stopped may have created another namespace.
   for (let round = 0; round < ROUNDS_MAX; round++) {
     // Reverse order puts the `-w` namespace first, which holds the process that starts all the others.
     const namespaces = entries(NAMESPACES)
-      .filter((name) => isOf(id, name))
+      .filter((name) => belongsToRun(id, name))
       .sort()
       .reverse();
     if (namespaces.length === 0) break;
-    complaints.length = 0;
-    for (const name of namespaces) await attempt(() => endProcesses(name));
+    errors.length = 0;
+    for (const name of namespaces) await attempt(() => killNamespaceProcesses(name));
     for (const name of namespaces) {
       await attempt(() => run('ip', ['netns', 'del', name]));
       rmSync(join(NAMESPACE_FILES, name), { recursive: true, force: true });
     }
   }
-  for (const name of entries(NAMESPACE_FILES).filter((one) => isOf(id, one)))
+  for (const name of entries(NAMESPACE_FILES).filter((one) => belongsToRun(id, one)))
     await attempt(async () => rmSync(join(NAMESPACE_FILES, name), { recursive: true, force: true }));
   const directory = join(tmpdir(), id);
-  await endProcessesBelow(directory);
-  for (const place of mountsBelow(directory)) await attempt(() => run('umount', ['-l', place]));
+  await killProcessesBelow(directory);
+  for (const path of mountsBelow(directory)) await attempt(() => run('umount', ['-l', path]));
   await attempt(async () => rmSync(directory, { recursive: true, force: true, maxRetries: 3 }));
-  return complaints;
+  return errors;
 };
 
 /** Kills every other process whose working directory is in `directory`, as is the case for all processes of a run. */
-const endProcessesBelow = async (directory: string): Promise<void> => {
+const killProcessesBelow = async (directory: string): Promise<void> => {
   for (let round = 0; round < KILL_ROUNDS_MAX; round++) {
     const pids = entries('/proc')
       .map(Number)
@@ -64,8 +64,8 @@ const endProcessesBelow = async (directory: string): Promise<void> => {
 
 const worksIn = (pid: number, directory: string): boolean => {
   try {
-    const place = readlinkSync(`/proc/${pid}/cwd`).replace(/ \(deleted\)$/, '');
-    return place === directory || place.startsWith(`${directory}/`);
+    const path = readlinkSync(`/proc/${pid}/cwd`).replace(/ \(deleted\)$/, '');
+    return path === directory || path.startsWith(`${directory}/`);
   } catch {
     // The process has exited, or belongs to another user.
     return false;
@@ -80,11 +80,11 @@ export const clearLeftovers = async (): Promise<void> => {
     const owner = ownerOf(name);
     if (owner !== null && !isAlive(owner)) ids.add(name.split('-').slice(0, 3).join('-'));
   }
-  for (const id of ids) await clearAway(id);
+  for (const id of ids) await cleanUpRun(id);
 };
 
 /** Kills all processes in a network namespace except this one, repeating until none is left. */
-export const endProcesses = async (namespace: string): Promise<void> => {
+export const killNamespaceProcesses = async (namespace: string): Promise<void> => {
   for (let round = 0; round < KILL_ROUNDS_MAX; round++) {
     const output = await run('ip', ['netns', 'pids', namespace]);
     const pids = output
@@ -120,5 +120,5 @@ const mountsBelow = (directory: string): readonly string[] =>
   readFileSync('/proc/mounts', 'utf8')
     .split('\n')
     .map((line) => line.split(' ')[1]?.replaceAll('\\040', ' ') ?? '')
-    .filter((place) => place.startsWith(`${directory}/`))
+    .filter((path) => path.startsWith(`${directory}/`))
     .reverse();

@@ -14,11 +14,11 @@ export interface SlotClaim {
 }
 
 const RANGE = /^([0-9]+)(?:-([0-9]+))?$/;
-const EPOCH_PLACE = 6;
+const EPOCH_INDEX = 6;
 const SLOTS_FROM = 8;
 
 /** Returns the fields of the `myself` line of a CLUSTER NODES reply. */
-const ownWords = (clusterNodes: string): readonly string[] =>
+const myselfFields = (clusterNodes: string): readonly string[] =>
   clusterNodes
     .split('\n')
     .find((line) => line.includes('myself'))
@@ -26,16 +26,16 @@ const ownWords = (clusterNodes: string): readonly string[] =>
     .split(' ') ?? [];
 
 /** Returns the node's own ID from its CLUSTER NODES reply, or null if there is no `myself` line. */
-export const nodeIdOf = (clusterNodes: string): string | null => ownWords(clusterNodes)[0] ?? null;
+export const nodeIdOf = (clusterNodes: string): string | null => myselfFields(clusterNodes)[0] ?? null;
 
 /** Returns the slots that a node claims in CLUSTER NODES, or null if it has none or there is no `myself` line. */
 export const claimOf = (clusterNodes: string): SlotClaim | null => {
-  const words = ownWords(clusterNodes);
+  const words = myselfFields(clusterNodes);
   const ranges = words.slice(SLOTS_FROM).flatMap((word): (readonly [number, number])[] => {
     const [, first, last = first] = RANGE.exec(word) ?? [];
     return first === undefined ? [] : [[Number(first), Number(last)]];
   });
-  return ranges.length === 0 ? null : { epoch: Number(words[EPOCH_PLACE]), ranges };
+  return ranges.length === 0 ? null : { epoch: Number(words[EPOCH_INDEX]), ranges };
 };
 
 /** Resolves the nodes' claims, keyed by node name, to slot owners. Returns null if no node has claimed a slot. */

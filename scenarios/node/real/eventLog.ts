@@ -22,7 +22,7 @@ export const messageOf = (line: string): string | null => LINE.exec(line)?.[1] ?
 const SENTINEL_EVENT = /^([+-][a-z][a-z-]+)(?: |$)/;
 
 /** Patterns of Cluster and replication log messages, each with the name of its event. */
-const SENTENCES: readonly (readonly [RegExp, string])[] = [
+const EVENT_PATTERNS: readonly (readonly [RegExp, string])[] = [
   [/^Marking node .* as failing \(quorum reached\)/, 'node-failed'],
   [/^FAIL message received from /, 'fail-heard'],
   [/^Clear FAIL state for node /, 'fail-cleared'],
@@ -48,7 +48,7 @@ const SENTENCES: readonly (readonly [RegExp, string])[] = [
 export const eventOf = (message: string): string | null => {
   const sentinel = SENTINEL_EVENT.exec(message);
   if (sentinel !== null) return sentinel[1] ?? null;
-  return SENTENCES.find(([sentence]) => sentence.test(message))?.[1] ?? null;
+  return EVENT_PATTERNS.find(([sentence]) => sentence.test(message))?.[1] ?? null;
 };
 
 /** Returns each node's event names, in order of first occurrence. */
@@ -65,4 +65,4 @@ export const ordersOf = (lines: readonly LoggedLine[]): ReadonlyMap<string, read
 };
 
 /** Returns the space-separated arguments that follow the event name in a log message. */
-export const wordsBehind = (message: string): readonly string[] => message.split(' ').slice(1);
+export const eventArguments = (message: string): readonly string[] => message.split(' ').slice(1);

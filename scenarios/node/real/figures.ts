@@ -7,7 +7,7 @@ import { firstStepMsOf } from '../../../sim/outcome/partitions.ts';
 import { type LoggedLine, eventOf, ordersOf } from './eventLog.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
 
-export interface Figures extends Partial<DowntimeLengths> {
+export interface ComparedMetrics extends Partial<DowntimeLengths> {
   readonly acknowledged: number;
   readonly lost: number;
   /** The percentage of acknowledged writes that were lost. */
@@ -21,19 +21,19 @@ export interface Figures extends Partial<DowntimeLengths> {
 }
 
 /** The log events that announce a new primary, for Sentinel and for Cluster. */
-const CHANGEOVERS: readonly string[] = [SENTINEL_EVENT.switchPrimary, 'election-won'];
+const FAILOVER_EVENTS: readonly string[] = [SENTINEL_EVENT.switchPrimary, 'election-won'];
 
-export const figuresOf = (run: {
+export const comparedMetricsOf = (run: {
   readonly ledger: LedgerReport;
   readonly unavailableMs: number;
   readonly availability: Availability;
   readonly strikes: readonly StrikeReport[];
   readonly lines: readonly LoggedLine[];
-}): Figures => {
+}): ComparedMetrics => {
   const { acknowledged, lost } = run.ledger;
   const injectedAt = firstStepMsOf(run.strikes);
   const after = run.lines.filter(({ atMs }) => atMs >= injectedAt);
-  const changeover = after.find(({ message }) => CHANGEOVERS.includes(eventOf(message) ?? ''));
+  const changeover = after.find(({ message }) => FAILOVER_EVENTS.includes(eventOf(message) ?? ''));
   return {
     acknowledged,
     lost,

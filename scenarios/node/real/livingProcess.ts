@@ -19,14 +19,14 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 export type ProcessState = 'running' | 'paused' | 'dead';
 
 /** The machine and network that a process runs on. */
-export interface ProcessPlace {
+export interface ProcessEnvironment {
   readonly machine: RealMachine;
   readonly network: WorldNetwork;
   /** Whether the machine has power. */
   isUp(): boolean;
 }
 
-export interface Life {
+export interface ProcessLifecycle {
   readonly name: string;
   readonly restart: RestartPolicy;
   readonly restartsMax?: number;
@@ -40,7 +40,7 @@ export interface Life {
 }
 
 /** A process start that is still being prepared. */
-export interface Start {
+export interface PendingStart {
   isCurrent(): boolean;
   /** Reports that the start failed before a process was spawned. */
   failed(): void;
@@ -53,7 +53,7 @@ export interface Command {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-export abstract class LivingProcess {
+export abstract class SupervisedProcess {
   readonly name: string;
   readonly machine: RealMachine;
   readonly keepsData: boolean;
@@ -64,10 +64,10 @@ export abstract class LivingProcess {
   protected isNewPod = true;
   private isReplaced = true;
   /** Whether the process was stopped manually, in which case its restart policy does not apply. */
-  isStoppedByHand = false;
-  protected readonly place: ProcessPlace;
+  isStoppedManually = false;
+  protected readonly place: ProcessEnvironment;
   protected startedAt = 0;
-  private readonly life: Life;
+  private readonly lifecycle: ProcessLifecycle;
   private readonly restarts: RestartBackoff;
   private child: ChildProcess | null = null;
   private isPaused = false;
@@ -77,12 +77,12 @@ export abstract class LivingProcess {
   private isStarting = false;
   private timer: NodeJS.Timeout | null = null;
 
-  constructor(life: Life, place: ProcessPlace) {
+  constructor(life: ProcessLifecycle, place: ProcessEnvironment) {
     this.name = life.name;
     this.keepsData = life.keepsData;
     this.graceMs = life.graceMs ?? null;
     this.machine = place.machine;
-    this.life = life;
+    this.lifecycle = life;
     this.place = place;
     this.restarts = new RestartBackoff(life.restart, life.restartsMax, life.restartDelays);
   }
@@ -99,14 +99,14 @@ export abstract class LivingProcess {
   start(): void {
     if (!this.isIdle || !this.place.isUp()) return;
     this.isStarting = true;
-    this.isStoppedByHand = false;
+    this.isStoppedManually = false;
     const generation = ++this.generation;
     const isCurrent = (): boolean => generation === this.generation;
     this.starts++;
     this.hasEndedWell = false;
     this.isNewPod = this.isReplaced;
     this.isReplaced = false;
-    this.makeReady({
+    this.prepare({
       isCurrent,
       failed: () => {
         if (!isCurrent()) return;
@@ -117,13 +117,13 @@ export abstract class LivingProcess {
   }
 
   kill(): void {
-    this.end(this.life.isContainer);
+    this.end(this.lifecycle.isContainer);
     this.restartLater(true);
   }
 
   /** Kills the process like `docker kill`: it stays down until it is started manually. */
   stop(): void {
-    this.isStoppedByHand = true;
+    this.isStoppedManually = true;
     this.end();
   }
 
@@ -132,7 +132,7 @@ export abstract class LivingProcess {
    * soon as the old process has exited.
    */
   terminate(graceMs: number, ended: (outcome: string) => void): () => void {
-    this.isStoppedByHand = true;
+    this.isStoppedManually = true;
     const { child } = this;
     if (child === null) {
       this.end();
@@ -150,7 +150,7 @@ export abstract class LivingProcess {
       if (last !== null) ended(`exited with status ${last}, ${Math.round(performance.now() - since)} ms after SIGTERM`);
       if (isOver) this.start();
     });
-    const onStop = this.life.wrapper?.onStop;
+    const onStop = this.lifecycle.wrapper?.onStop;
     if (onStop !== 'ignores') child.kill(onStop === 'exits' ? 'SIGKILL' : 'SIGTERM');
     return () => {
       isOver = true;
@@ -176,7 +176,7 @@ export abstract class LivingProcess {
 
   /** Called when the machine has rebooted automatically. Starts the process if its restart policy requires that. */
   booted(): void {
-    const delayMs = this.isStoppedByHand ? null : this.restarts.atBoot(!this.hasEndedWell);
+    const delayMs = this.isStoppedManually ? null : this.restarts.atBoot(!this.hasEndedWell);
     if (delayMs !== null) this.startAfter(delayMs);
   }
 
@@ -193,14 +193,14 @@ export abstract class LivingProcess {
   }
 
   /** Prepares the start and then calls `launch`, unless the start is no longer current. */
-  protected abstract makeReady(start: Start): void;
+  protected abstract prepare(start: PendingStart): void;
   /** Deletes the files that would not survive the replacement of the container. */
   protected abstract loseData(): void;
   protected abstract printed(line: string): void;
   /** Called with the PID when the process starts, and with null when it ends. */
-  protected abstract runsAs(pid: number | null): void;
+  protected abstract onPidChanged(pid: number | null): void;
   /** Called when the process exits, unless this class has already killed it. */
-  protected abstract endedByItself(status: number | null, signal: string | null): void;
+  protected abstract onExited(status: number | null, signal: string | null): void;
 
   protected launch({ words, directory, env }: Command): void {
     this.isStarting = false;
@@ -211,7 +211,7 @@ export abstract class LivingProcess {
       ...(env === undefined ? {} : { env }),
     });
     this.child = child;
-    if (child.pid !== undefined) this.runsAs(child.pid);
+    if (child.pid !== undefined) this.onPidChanged(child.pid);
     this.startedAt = performance.now();
     for (const stream of [child.stdout, child.stderr])
       createInterface({ input: stream }).on('line', (line) => this.printed(line));
@@ -229,22 +229,22 @@ export abstract class LivingProcess {
     const children = withChildren && this.child.pid !== undefined ? childrenOf(this.child.pid) : [];
     this.child.kill('SIGKILL');
     for (const child of children) killNow(child);
-    this.gone();
+    this.clearChild();
   }
 
   /** Clears the state of a process that has ended. */
-  private gone(): void {
+  private clearChild(): void {
     this.child = null;
     this.isPaused = false;
-    this.runsAs(null);
+    this.onPidChanged(null);
   }
 
   private restartLater(hasServerFailed: boolean): void {
-    const onExit = this.life.wrapper?.onServerExit;
+    const onExit = this.lifecycle.wrapper?.onServerExit;
     if (onExit === 'stays') return;
     const failed = hasServerFailed && onExit !== 'succeeds';
     this.hasEndedWell = !failed;
-    const delayMs = this.isStoppedByHand ? null : this.restarts.ended(failed, performance.now() * MICROS_PER_MS);
+    const delayMs = this.isStoppedManually ? null : this.restarts.ended(failed, performance.now() * MICROS_PER_MS);
     if (delayMs !== null) this.startAfter(delayMs);
   }
 
@@ -258,9 +258,9 @@ export abstract class LivingProcess {
 
   private exited(child: ChildProcess, status: number | null, signal: string | null): void {
     if (this.child !== child) return;
-    this.gone();
+    this.clearChild();
     this.generation++;
-    this.endedByItself(status, signal);
+    this.onExited(status, signal);
     this.restartLater(status !== 0);
   }
 }

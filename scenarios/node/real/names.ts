@@ -31,4 +31,4 @@ export const ownerOf = (name: string): number | null => {
 };
 
 /** Whether a namespace or directory name belongs to the run `id`. */
-export const isOf = (id: string, name: string): boolean => name === id || name.startsWith(`${id}-`);
+export const belongsToRun = (id: string, name: string): boolean => name === id || name.startsWith(`${id}-`);

@@ -18,10 +18,10 @@ import { RedisClient } from '../../../sim/client/redisClient.ts';
 import { type SlotClaim, claimOf, nodeIdOf } from './clusterRoles.ts';
 
 /** The timeout of a query. A node that does not reply in time is assumed to be in its last reported state. */
-const ANSWER_MS_MAX = 250;
+const REPLY_MS_MAX = 250;
 
 /** The replication state that a data node reports. */
-export interface NodeAnswer {
+export interface ReportedNodeState {
   readonly role: Role;
   /** The `host:port` of the node's primary, or null if it is a primary itself. */
   readonly primary: string | null;
@@ -60,10 +60,10 @@ export class Observer {
         client.close('seen');
         resolve(result);
       };
-      const timer = setTimeout(() => end(null), ANSWER_MS_MAX);
+      const timer = setTimeout(() => end(null), REPLY_MS_MAX);
       const client: RedisClient = new RedisClient(
         this.host,
-        ANSWER_MS_MAX,
+        REPLY_MS_MAX,
         {
           opened: () => {
             for (const words of requests) {
@@ -85,29 +85,29 @@ export class Observer {
     });
   }
 
-  async node(place: ServerEndpoint): Promise<NodeAnswer | null> {
-    const replies = await this.ask(place, [['ROLE'], ['INFO', 'replication']]);
+  async node(endpoint: ServerEndpoint): Promise<ReportedNodeState | null> {
+    const replies = await this.ask(endpoint, [['ROLE'], ['INFO', 'replication']]);
     return replies === null ? null : readNode(replies[0] as Reply, replies[1] as Reply);
   }
 
   /** Returns the `address:port` that a sentinel reports for the primary `name`, or null. */
-  async belief(place: ServerEndpoint, name: string): Promise<string | null> {
-    const replies = await this.ask(place, [['SENTINEL', SENTINEL_COMMAND.primaryAddress, name]]);
+  async reportedPrimary(endpoint: ServerEndpoint, name: string): Promise<string | null> {
+    const replies = await this.ask(endpoint, [['SENTINEL', SENTINEL_COMMAND.primaryAddress, name]]);
     const reply = replies?.[0];
     return Array.isArray(reply) && reply.length === 2 ? `${String(reply[0])}:${String(reply[1])}` : null;
   }
 
   /** Returns a cluster node's ID and the slots that it claims, or null if it does not reply. */
   async member(
-    place: ServerEndpoint,
+    endpoint: ServerEndpoint,
   ): Promise<{ readonly id: string | null; readonly claim: SlotClaim | null } | null> {
-    const reply = (await this.ask(place, [['CLUSTER', 'NODES']]))?.[0];
+    const reply = (await this.ask(endpoint, [['CLUSTER', 'NODES']]))?.[0];
     return typeof reply === 'string' ? { id: nodeIdOf(reply), claim: claimOf(reply) } : null;
   }
 
   /** Returns the node's view of slot ownership, as sorted `first-last owner` strings. */
-  async slotMap(place: ServerEndpoint): Promise<readonly string[] | null> {
-    const reply = (await this.ask(place, [['CLUSTER', 'SLOTS']]))?.[0];
+  async slotMap(endpoint: ServerEndpoint): Promise<readonly string[] | null> {
+    const reply = (await this.ask(endpoint, [['CLUSTER', 'SLOTS']]))?.[0];
     if (!Array.isArray(reply)) return null;
     return (reply as readonly (readonly Reply[])[])
       .map(([first, last, owner]) => {
@@ -122,7 +122,7 @@ export class Observer {
  * Parses the replies to ROLE and INFO replication. ROLE gives a primary's offset and replicas, or a replica's primary
  * host and port, link state and offset.
  */
-const readNode = (role: Reply, info: Reply): NodeAnswer | null => {
+const readNode = (role: Reply, info: Reply): ReportedNodeState | null => {
   if (!Array.isArray(role) || info instanceof ErrorReply || typeof info !== 'string') return null;
   const words = role as readonly Reply[];
   const kind = roleOfWord(String(words[0]));

@@ -18,13 +18,13 @@ export interface Programs {
 const SERVER_DEFAULT = 'redis-server';
 
 /** Splits a command line at whitespace, without quoting. The path of an existing file is kept whole. */
-const wordsOf = (text: string): readonly string[] =>
+const splitCommand = (text: string): readonly string[] =>
   existsSync(text) ? [text] : text.split(/\s+/).filter((word) => word !== '');
 
 /** Finds the server and sentinel programs. Throws `ConfigError` if one is missing or fails on `--version`. */
 export const findPrograms = (server: string | null, sentinel: string | null): Programs => {
-  const serverWords = wordsOf(server ?? SERVER_DEFAULT);
-  const sentinelWords = sentinel === null ? serverWords : wordsOf(sentinel);
+  const serverWords = splitCommand(server ?? SERVER_DEFAULT);
+  const sentinelWords = sentinel === null ? serverWords : splitCommand(sentinel);
   return {
     server: serverWords,
     sentinel: sentinelWords,

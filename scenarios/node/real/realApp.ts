@@ -13,7 +13,7 @@ import type { AppLine } from '../../../sim/report.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { type AppSpec, instanceNames } from '../app/appSpec.ts';
 import { serviceEnv } from '../app/serviceEnv.ts';
-import { LivingProcess, type ProcessPlace } from './livingProcess.ts';
+import { type ProcessEnvironment, SupervisedProcess } from './livingProcess.ts';
 
 /** An application in a real run. Only its starts and its output are observed. */
 export interface RealAppReport {
@@ -24,7 +24,7 @@ export interface RealAppReport {
   readonly linesLeftOut: number;
 }
 
-export interface RealAppDependencies extends ProcessPlace {
+export interface RealAppDependencies extends ProcessEnvironment {
   /** The run's directory, under which the application works. Files written there are deleted with the run. */
   readonly directory: string;
   readonly env: Readonly<Record<string, string>>;
@@ -44,7 +44,7 @@ export const withAppMachines = (scenario: ExpandedScenario, apps: readonly AppSp
       ({ name }) => name,
     ),
   );
-  const free = addressesBeside(topology.machines.map(({ address }) => address));
+  const free = freeAddresses(topology.machines.map(({ address }) => address));
   const machines = apps
     .flatMap((app) => instanceNames(app).map((name) => ({ name, zone: app.zone })))
     .map(({ name, zone }) => {
@@ -58,7 +58,7 @@ export const withAppMachines = (scenario: ExpandedScenario, apps: readonly AppSp
 };
 
 /** Yields addresses for application machines, skipping those that the deployment already uses. */
-function* addressesBeside(taken: readonly string[]): Generator<string> {
+function* freeAddresses(taken: readonly string[]): Generator<string> {
   for (let place = 0; place < NETWORKS * PER_NETWORK; place++) {
     const address = `${NETWORK}${Math.floor(place / PER_NETWORK)}.${(place % PER_NETWORK) + 1}`;
     if (!taken.includes(address)) yield address;
@@ -93,7 +93,7 @@ const esProgramIn = (directory: string, file: string, bundle: string): string =>
   return place;
 };
 
-export class RealApp extends LivingProcess {
+export class RealApp extends SupervisedProcess {
   private readonly spec: AppSpec;
   private readonly parts: RealAppDependencies;
   private readonly output = new AppOutput();
@@ -108,7 +108,7 @@ export class RealApp extends LivingProcess {
     return { name: this.name, starts: this.starts, ...this.output.report() };
   }
 
-  protected override makeReady(): void {
+  protected override prepare(): void {
     const directory = join(this.parts.directory, this.name);
     mkdirSync(directory, { recursive: true });
     const { network, env } = this.parts;
@@ -127,11 +127,11 @@ export class RealApp extends LivingProcess {
     this.output.add({ atMs: this.parts.nowMs(), text: withoutAnsi(line) });
   }
 
-  protected override runsAs(pid: number | null): void {
-    this.parts.network.callerIs(this.machine, pid);
+  protected override onPidChanged(pid: number | null): void {
+    this.parts.network.setClientPid(this.machine, pid);
   }
 
-  protected override endedByItself(status: number | null, signal: string | null): void {
+  protected override onExited(status: number | null, signal: string | null): void {
     this.printed(`[ended ${signal === null ? `with status ${status ?? 'none'}` : `by ${signal}`}]`);
   }
 

@@ -11,11 +11,11 @@ import { FreshReads } from '../../../sim/verify/consistency/staleReads.ts';
 import type { CheckResult } from '../../../sim/verify/check.ts';
 import type { LedgerReport } from '../../../sim/report.ts';
 import type { Expectations } from '../../../sim/scenario.ts';
-import { type LoggedLine, eventOf, wordsBehind } from './eventLog.ts';
-import type { NodeAnswer } from './observer.ts';
+import { type LoggedLine, eventArguments, eventOf } from './eventLog.ts';
+import type { ReportedNodeState } from './observer.ts';
 
 /** A source of information that an invariant needs. */
-export type Observation = 'history' | 'final read' | 'answers of the nodes' | 'logs' | 'notes';
+export type ObservationSource = 'history' | 'final read' | 'answers of the nodes' | 'logs' | 'notes';
 
 /** A node at the end of the run. */
 export interface EndNode {
@@ -23,7 +23,7 @@ export interface EndNode {
   readonly isAlive: boolean;
   /** The node's endpoints as `host:port`, for its address, its name and each alias. */
   readonly places: readonly string[];
-  readonly answer: NodeAnswer | null;
+  readonly answer: ReportedNodeState | null;
   /** The keys whose values differ from the final read, or null if the node could not be queried. */
   readonly differingKeys: readonly string[] | null;
 }
@@ -47,7 +47,7 @@ export interface EndOfRun {
 export interface RealCheck {
   readonly name: string;
   readonly isSafety: boolean;
-  readonly needs: readonly Observation[];
+  readonly needs: readonly ObservationSource[];
   /** Verifies the invariant. Returns null if it does not apply to this run. */
   judge(end: EndOfRun): CheckResult | null;
 }
@@ -152,7 +152,7 @@ const oneVotePerEpoch: RealCheck['judge'] = ({ lines, hasSentinels }) => {
   const votes = new Map<string, string>();
   for (const { node, message } of lines) {
     if (eventOf(message) !== SENTINEL_EVENT.voteForLeader) continue;
-    const [leader = '', epoch = ''] = wordsBehind(message);
+    const [leader = '', epoch = ''] = eventArguments(message);
     const key = `${node} ${epoch}`;
     const before = votes.get(key);
     if (before !== undefined && before !== leader) return violated(`${node} voted twice in epoch ${epoch}`);
@@ -168,9 +168,9 @@ const oneLeaderPerEpoch: RealCheck['judge'] = ({ lines, hasSentinels }) => {
   const leaders = new Map<string, string>();
   for (const { node, message } of lines) {
     const event = eventOf(message);
-    if (event === SENTINEL_EVENT.newEpoch) epochs.set(node, wordsBehind(message)[0] ?? '');
+    if (event === SENTINEL_EVENT.newEpoch) epochs.set(node, eventArguments(message)[0] ?? '');
     if (event !== SENTINEL_EVENT.electedLeader) continue;
-    const key = `${epochs.get(node) ?? ''} ${wordsBehind(message)[1] ?? ''}`;
+    const key = `${epochs.get(node) ?? ''} ${eventArguments(message)[1] ?? ''}`;
     const other = leaders.get(key);
     if (other !== undefined && other !== node) return violated(`${node} and ${other} were elected in the same epoch`);
     leaders.set(key, node);
@@ -211,7 +211,7 @@ export interface JudgedCheck extends CheckResult {
 /**
  * Returns the sources of information that each invariant needs. Unobservable invariants need instrumentation events.
  */
-export const needsOf = (judged: readonly JudgedCheck[]): Readonly<Record<string, readonly Observation[]>> =>
+export const needsOf = (judged: readonly JudgedCheck[]): Readonly<Record<string, readonly ObservationSource[]>> =>
   Object.fromEntries(
     judged.map(({ name, verdict }) => {
       const known = REAL_CHECKS.find((check) => check.name === name)?.needs;

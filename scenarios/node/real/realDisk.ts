@@ -17,19 +17,19 @@ export class RealDisk {
   /** The parent of the data directories of the machine's processes. */
   readonly directory: string;
   private readonly image: string;
-  private readonly isOwn: boolean;
+  private readonly hasOwnFileSystem: boolean;
   private losses = 0;
 
-  /** Creates a disk that is a separate file system if `isOwn` is true, and a plain directory otherwise. */
-  constructor(parent: string, machine: string, isOwn: boolean) {
+  /** Creates a disk that is a separate file system if `hasOwnFileSystem` is true, and a plain directory otherwise. */
+  constructor(parent: string, machine: string, hasOwnFileSystem: boolean) {
     this.directory = join(parent, `${machine}.disk`);
     this.image = join(parent, `${machine}.image`);
-    this.isOwn = isOwn;
+    this.hasOwnFileSystem = hasOwnFileSystem;
   }
 
   async open(): Promise<void> {
     mkdirSync(this.directory, { recursive: true });
-    if (!this.isOwn) return;
+    if (!this.hasOwnFileSystem) return;
     await run('truncate', ['-s', `${IMAGE_MEGABYTES}M`, this.image]);
     await run('mkfs.ext4', ['-q', '-F', '-m', '0', '-E', 'lazy_itable_init=1,lazy_journal_init=1', this.image]);
     await this.mount();
@@ -37,7 +37,7 @@ export class RealDisk {
 
   /** Discards data that has not reached the disk, and unmounts it until `powerOn`. All processes must be dead. */
   async losePower(): Promise<void> {
-    if (!this.isOwn) return;
+    if (!this.hasOwnFileSystem) return;
     const before = this.image;
     const left = `${before}.${++this.losses}`;
     // Copy the image first, so that data flushed by the unmount goes to the file that is discarded.
@@ -48,7 +48,7 @@ export class RealDisk {
   }
 
   async powerOn(): Promise<void> {
-    if (this.isOwn) await this.mount();
+    if (this.hasOwnFileSystem) await this.mount();
   }
 
   /**

@@ -16,7 +16,7 @@ import type { PlanEntry } from '../../../sim/scenario.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import type { LinkEffect } from './net/linkRules.ts';
 import type { RealMachineState } from './realMachines.ts';
-import type { LivingProcess } from './livingProcess.ts';
+import type { SupervisedProcess } from './livingProcess.ts';
 import type { RealProcess } from './realProcess.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
 import type { StepKindName } from '../../../sim/text/kindName.ts';
@@ -40,7 +40,7 @@ export type InjectionResult = RealInjection | NotDone | 'nobody';
 export interface RealFaultDependencies {
   processes(target: string): readonly RealProcess[] | null;
   /** Resolves a target to processes, including applications as well as servers. */
-  everyProcess(target: string): readonly LivingProcess[] | null;
+  everyProcess(target: string): readonly SupervisedProcess[] | null;
   /** Resolves a target to machine names. A client's machine has only a name, so `machine` does not return it. */
   machineNames(target: string): readonly string[] | null;
   machine(name: string): RealMachineState | undefined;
@@ -59,14 +59,16 @@ export interface RealFaultDependencies {
   readonly clusterPassword: string | undefined;
 }
 
-type Strike = (parts: RealFaultDependencies, entry: PlanEntry, report: OutcomeReporter) => InjectionResult;
+type RealFaultHandler = (parts: RealFaultDependencies, entry: PlanEntry, report: OutcomeReporter) => InjectionResult;
 
 /** Returns a handler that skips a fault that cannot be injected in a real run, with the given reason. */
-const unable =
-  (notDone: string): Strike =>
+const unsupported =
+  (notDone: string): RealFaultHandler =>
   () => ({ notDone });
 
-const simulatedOnly: Strike = (_parts, entry) => ({ notDone: `'${entry.do}' is supported only in the simulation` });
+const simulatedOnly: RealFaultHandler = (_parts, entry) => ({
+  notDone: `'${entry.do}' is supported only in the simulation`,
+});
 
 /** Returns whether the step is an environment fault, which ends when the recovery phase starts. */
 export const endsWithSettling = (entry: PlanEntry): boolean => findKind(entry.do)?.isFault === true;
@@ -79,28 +81,28 @@ const UNKNOWN_ROLE = (target: string): NotDone => ({
 
 const onProcesses =
   (
-    act: (process: LivingProcess, entry: PlanEntry, report: OutcomeReporter) => Omit<RealInjection, 'resolved'>,
-  ): Strike =>
+    act: (process: SupervisedProcess, entry: PlanEntry, report: OutcomeReporter) => Omit<RealInjection, 'resolved'>,
+  ): RealFaultHandler =>
   (parts, entry, report) => {
     const found = parts.everyProcess(entry.target ?? '');
     if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
-    return together(found.map((process) => ({ resolved: process.name, ...act(process, entry, report) })));
+    return combineInjections(found.map((process) => ({ resolved: process.name, ...act(process, entry, report) })));
   };
 
 const onMachines =
-  (act: (machine: RealMachineState, entry: PlanEntry) => Omit<RealInjection, 'resolved'>): Strike =>
+  (act: (machine: RealMachineState, entry: PlanEntry) => Omit<RealInjection, 'resolved'>): RealFaultHandler =>
   (parts, entry) => {
     const names = parts.machineNames(entry.target ?? '');
     if (names === null) return UNKNOWN_ROLE(entry.target ?? '');
     const machines = names.map((name) => parts.machine(name));
     if (machines.some((machine) => machine === undefined))
       return { notDone: "a client's machine cannot be powered on or off in a real run" };
-    return together(
+    return combineInjections(
       (machines as RealMachineState[]).map((machine) => ({ resolved: machine.real.name, ...act(machine, entry) })),
     );
   };
 
-const together = (strikes: readonly RealInjection[]): InjectionResult => {
+const combineInjections = (strikes: readonly RealInjection[]): InjectionResult => {
   if (strikes.length === 0) return 'nobody';
   const undos = strikes.flatMap(({ undo }) => undo ?? []);
   return {
@@ -143,7 +145,7 @@ const groupsOf = (
   return groups.map((group, index) => (words[index]?.includes(THE_OTHERS) === true ? left : group));
 };
 
-const partition: Strike = (parts, entry) => {
+const partition: RealFaultHandler = (parts, entry) => {
   const words = entry.with?.['groups'];
   if (!Array.isArray(words)) throw new ScenarioError(said`plan: 'partition' requires with.groups, as lists of names`);
   const groups = groupsOf(parts, words as readonly (readonly string[])[]);
@@ -171,7 +173,7 @@ const sidesOf = (parts: RealFaultDependencies, entry: PlanEntry): Sides | NotDon
 };
 
 const linkChange =
-  (effectOf: (entry: PlanEntry) => LinkEffect): Strike =>
+  (effectOf: (entry: PlanEntry) => LinkEffect): RealFaultHandler =>
   (parts, entry) => {
     const sides = sidesOf(parts, entry);
     if (sides === 'nobody' || isNotDone(sides)) return sides;
@@ -184,18 +186,18 @@ const linkChange =
     return { resolved: from.join(' '), outcome: 'links changed', undo: () => undos.forEach((undo) => undo()) };
   };
 
-const reset: Strike = (parts, entry) => {
+const reset: RealFaultHandler = (parts, entry) => {
   const sides = sidesOf(parts, entry);
   if (sides === 'nobody' || isNotDone(sides)) return sides;
   return { resolved: sides.from.join(' '), outcome: parts.network.reset(sides.from, sides.to) };
 };
 
 /** Makes a DNS name resolve to the machine `with.to`, or to nothing if `with.to` is absent. */
-const wrongName: Strike = (parts, entry) => {
+const wrongName: RealFaultHandler = (parts, entry) => {
   const name = String(entry.with?.['name'] ?? '');
   const target = entry.with?.['to'];
   if (target === undefined)
-    return { resolved: name, outcome: `${name} does not resolve`, undo: parts.network.names.lie(name, []) };
+    return { resolved: name, outcome: `${name} does not resolve`, undo: parts.network.names.overrideName(name, []) };
   const found = parts.machineNames(String(target));
   if (found === null) return UNKNOWN_ROLE(String(target));
   const machine = found[0] === undefined ? undefined : parts.machine(found[0]);
@@ -204,12 +206,14 @@ const wrongName: Strike = (parts, entry) => {
   return {
     resolved: machine.real.name,
     outcome: `${name} resolves to ${machine.real.name} (${address})`,
-    undo: parts.network.names.lie(name, [address]),
+    undo: parts.network.names.overrideName(name, [address]),
   };
 };
 
-const operated =
-  (wordsOf: (parts: RealFaultDependencies, entry: PlanEntry) => readonly string[] | NotDone | 'nobody'): Strike =>
+const operatorCommand =
+  (
+    wordsOf: (parts: RealFaultDependencies, entry: PlanEntry) => readonly string[] | NotDone | 'nobody',
+  ): RealFaultHandler =>
   (parts, entry, report) => {
     const found = parts.processes(entry.target ?? '');
     if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
@@ -221,7 +225,7 @@ const operated =
     return { resolved: process.name, outcome: `${words.join(' ')}: no reply yet` };
   };
 
-const followWords = (parts: RealFaultDependencies, entry: PlanEntry): readonly string[] | NotDone | 'nobody' => {
+const replicaOfArgv = (parts: RealFaultDependencies, entry: PlanEntry): readonly string[] | NotDone | 'nobody' => {
   const target = String(entry.with?.['primary'] ?? '');
   const found = parts.processes(target);
   if (found === null) return UNKNOWN_ROLE(target);
@@ -229,7 +233,7 @@ const followWords = (parts: RealFaultDependencies, entry: PlanEntry): readonly s
   return primary === undefined ? 'nobody' : ['REPLICAOF', primary.machine.address, String(primary.spec.port)];
 };
 
-const point: Strike = (parts, entry) => {
+const point: RealFaultHandler = (parts, entry) => {
   const name = String(entry.with?.['name'] ?? '');
   const target = String(entry.with?.['to'] ?? '');
   const found = parts.machineNames(target);
@@ -245,7 +249,7 @@ const point: Strike = (parts, entry) => {
 
 const placeOf = ({ machine, spec }: RealProcess): string => `${machine.address}:${spec.port}`;
 
-const clusterAction: Strike = (parts, entry, report) => {
+const clusterAction: RealFaultHandler = (parts, entry, report) => {
   const found = parts.processes(entry.target ?? '');
   if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
   const [process] = found;
@@ -264,12 +268,12 @@ const clusterAction: Strike = (parts, entry, report) => {
   return { resolved: process.name, outcome: `${tool} started` };
 };
 
-const kill: Strike = (parts, entry, report) => {
+const kill: RealFaultHandler = (parts, entry, report) => {
   const target = entry.target ?? '';
   return parts.killTool(target) ? { resolved: target, outcome: 'killed' } : killProcess(parts, entry, report);
 };
 
-const killProcess: Strike = onProcesses((process, { forMs, mayMiss }) => {
+const killProcess: RealFaultHandler = onProcesses((process, { forMs, mayMiss }) => {
   if (forMs === undefined || mayMiss === true) {
     process.kill();
     return { outcome: 'killed' };
@@ -289,14 +293,14 @@ const number = (entry: PlanEntry, name: string): number => {
   return value;
 };
 
-const fullDisk: Strike = onMachines((machine, entry) => {
+const fullDisk: RealFaultHandler = onMachines((machine, entry) => {
   machine.fillDisk(typeof entry.with?.['roomBytes'] === 'number' ? entry.with['roomBytes'] : 0);
   return { outcome: 'disk full', undo: () => machine.emptyDisk() };
 });
 
 const IPV4 = /^[0-9]{1,3}(?:\.[0-9]{1,3}){3}$/;
 
-const FAULTS: Readonly<Record<StepKindName, Strike>> = {
+const FAULTS: Readonly<Record<StepKindName, RealFaultHandler>> = {
   power: onMachines((machine) => {
     machine.losePower();
     return { outcome: 'power lost', undo: () => machine.powerOn('by itself') };
@@ -350,7 +354,7 @@ const FAULTS: Readonly<Record<StepKindName, Strike>> = {
     process.start();
     return { outcome: 'started' };
   }),
-  command: operated((parts, entry) => {
+  command: operatorCommand((parts, entry) => {
     const words = entry.with?.['argv'];
     if (!Array.isArray(words)) return { notDone: "'command' requires with.argv, as a list of strings" };
     const unknown = (words as readonly CommandWord[]).find(
@@ -364,8 +368,8 @@ const FAULTS: Readonly<Record<StepKindName, Strike>> = {
       }) ?? 'nobody'
     );
   }),
-  promote: operated(() => ['REPLICAOF', 'NO', 'ONE']),
-  follow: operated(followWords),
+  promote: operatorCommand(() => ['REPLICAOF', 'NO', 'ONE']),
+  follow: operatorCommand(replicaOfArgv),
   point,
   heal: () => ({ resolved: 'world', outcome: 'partitions and link faults cleared' }),
   moveSlots: clusterAction,
@@ -373,17 +377,17 @@ const FAULTS: Readonly<Record<StepKindName, Strike>> = {
   addNode: clusterAction,
   moveReplica: clusterAction,
   removeNode: clusterAction,
-  clockJump: unable("all processes share the kernel's clock"),
-  drift: unable("all processes share the kernel's clock"),
-  slowNames: unable('lookups in a hosts file cannot be delayed'),
-  slow: unable('a real process cannot be slowed by a fixed factor'),
-  lyingFsync: unable('the disk cannot be made to ignore fsync'),
-  slowDisk: unable('the disk cannot be slowed down'),
-  stuckDisk: unable('the disk cannot be made to hang'),
-  ioError: unable('I/O errors cannot be injected'),
-  tornWrites: unable('disk writes cannot be reordered'),
-  bitRot: unable('disk corruption cannot be injected'),
-  undoneRename: unable('renames cannot be undone'),
+  clockJump: unsupported("all processes share the kernel's clock"),
+  drift: unsupported("all processes share the kernel's clock"),
+  slowNames: unsupported('lookups in a hosts file cannot be delayed'),
+  slow: unsupported('a real process cannot be slowed by a fixed factor'),
+  lyingFsync: unsupported('the disk cannot be made to ignore fsync'),
+  slowDisk: unsupported('the disk cannot be slowed down'),
+  stuckDisk: unsupported('the disk cannot be made to hang'),
+  ioError: unsupported('I/O errors cannot be injected'),
+  tornWrites: unsupported('disk writes cannot be reordered'),
+  bitRot: unsupported('disk corruption cannot be injected'),
+  undoneRename: unsupported('renames cannot be undone'),
   jitter: simulatedOnly,
   upgrade: simulatedOnly,
   deletePod: simulatedOnly,

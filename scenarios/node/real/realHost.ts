@@ -15,13 +15,13 @@ import type {
 } from '../../../engine/index.ts';
 import { bytes } from '../../../engine/core/bytes.ts';
 import { NodeHost } from '../../../engine/node/nodeHost.ts';
-import type { LookedUp } from './net/nameBook.ts';
+import type { DnsLookupResult } from './net/nameBook.ts';
 
 export interface RealHostOptions {
   /** The source address of connections, by which the switch identifies their owner. */
   readonly address: string;
   /** Returns a name's current addresses and the delay of the lookup. An unknown name has no addresses. */
-  lookUp(name: string): LookedUp;
+  lookUp(name: string): DnsLookupResult;
   /** Returns false once the program has been terminated from outside. Its timers then no longer fire. */
   isAlive?(): boolean;
   noted?(note: Note): void;
@@ -32,17 +32,17 @@ export interface RealHostOptions {
 const IPV4 = /^[0-9]{1,3}(?:\.[0-9]{1,3}){3}$/;
 
 export class RealHost extends NodeHost implements Host {
-  private readonly own: RealHostOptions;
+  private readonly hostOptions: RealHostOptions;
   private readonly connections: Set<Connection> = new Set();
   private isDead = false;
 
-  constructor(own: RealHostOptions) {
-    super({ logFile: '/dev/null', endProcess: (status) => own.exited?.(status) });
-    this.own = own;
+  constructor(hostOptions: RealHostOptions) {
+    super({ logFile: '/dev/null', endProcess: (status) => hostOptions.exited?.(status) });
+    this.hostOptions = hostOptions;
   }
 
   override resolve(name: Bytes, done: (addresses: readonly Bytes[]) => void): void {
-    const { addresses, delayMs } = IPV4.test(name) ? { addresses: [name], delayMs: 0 } : this.own.lookUp(name);
+    const { addresses, delayMs } = IPV4.test(name) ? { addresses: [name], delayMs: 0 } : this.hostOptions.lookUp(name);
     const answer = (): void => this.inTurn(() => done(addresses.map((address) => bytes(address))));
     if (delayMs === 0) setImmediate(answer);
     else setTimeout(answer, delayMs);
@@ -55,7 +55,7 @@ export class RealHost extends NodeHost implements Host {
     handlers: ConnectionHandlers,
     opened: (result: Connection | NetError) => void,
   ): { cancel(): void } {
-    return super.connect(address, port, { ...options, bind: bytes(this.own.address) }, handlers, (result) => {
+    return super.connect(address, port, { ...options, bind: bytes(this.hostOptions.address) }, handlers, (result) => {
       if (typeof result === 'string') opened(result);
       else if (this.isDead) result.close();
       else {
@@ -67,7 +67,7 @@ export class RealHost extends NodeHost implements Host {
 
   override setTimer(delay: Ms, callback: () => void): Timer {
     return super.setTimer(delay, () => {
-      if (this.own.isAlive?.() === false) this.kill();
+      if (this.hostOptions.isAlive?.() === false) this.kill();
       if (!this.isDead) callback();
     });
   }
@@ -80,6 +80,6 @@ export class RealHost extends NodeHost implements Host {
   }
 
   override note(note: Note): void {
-    this.own.noted?.(note);
+    this.hostOptions.noted?.(note);
   }
 }

@@ -10,7 +10,7 @@
 import type { LinkRules } from './net/linkRules.ts';
 import type { RealDisk } from './realDisk.ts';
 import type { RealMachine, WorldNetwork } from './net/worldNetwork.ts';
-import type { LivingProcess } from './livingProcess.ts';
+import type { SupervisedProcess } from './livingProcess.ts';
 import { ScriptState } from '../../../sim/startup/scriptState.ts';
 
 export interface RealMachineDependencies {
@@ -26,7 +26,7 @@ export interface RealMachineDependencies {
 export class RealMachineState {
   readonly real: RealMachine;
   readonly disk: RealDisk;
-  readonly processes: LivingProcess[] = [];
+  readonly processes: SupervisedProcess[] = [];
   readonly scripts: ScriptState = new ScriptState();
   private readonly parts: RealMachineDependencies;
   private isOn = true;
@@ -70,7 +70,7 @@ export class RealMachineState {
       if (!this.isOn) {
         this.isOn = true;
         this.parts.network.poweredOn(this.real);
-        this.parts.rules.speak(this.real.name);
+        this.parts.rules.unsilence(this.real.name);
       } else if (how === 'by itself') return;
       for (const process of this.processes) {
         if (how === 'by hand') process.start();

@@ -5,7 +5,7 @@
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { expandScenario } from '../../../sim/index.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { clearAway } from './clearAway.ts';
+import { cleanUpRun } from './clearAway.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import type { RunNames } from './names.ts';
 import type { Programs } from './programs.ts';
@@ -29,7 +29,7 @@ export type RealMessage =
   /** The run failed. `isOurs` is true for an internal error, and false for invalid input. */
   | { readonly kind: 'failed'; readonly message: string; readonly isOurs: boolean };
 
-const tell = (message: RealMessage): Promise<void> =>
+const sendToParent = (message: RealMessage): Promise<void> =>
   new Promise((resolve) => {
     if (process.connected !== true || process.send === undefined) resolve();
     else process.send(message, () => resolve());
@@ -45,15 +45,15 @@ const work = async ({ scenario, apps, seed, programs, names, replay, network }: 
       names,
       replay,
       network,
-      onProgress: (ms) => void tell({ kind: 'progress', ms }),
+      onProgress: (ms) => void sendToParent({ kind: 'progress', ms }),
     });
-    await tell({ kind: 'report', report });
+    await sendToParent({ kind: 'report', report });
   } catch (error) {
     const isOurs = !(error instanceof ConfigError || error instanceof ScenarioError);
     const message = error instanceof Error ? `${isOurs ? `${error.name}: ` : ''}${error.message}` : String(error);
     if (isOurs && process.env['FAULTLINE_DEBUG'] === '1' && error instanceof Error)
       process.stderr.write(`${error.stack ?? ''}\n`);
-    await tell({ kind: 'failed', message, isOurs });
+    await sendToParent({ kind: 'failed', message, isOurs });
   }
 };
 
@@ -67,7 +67,7 @@ process.on('SIGTERM', () => undefined);
 process.on('disconnect', () => {
   if (isOver || names === null) process.exit(0);
   isAbandoned = true;
-  void clearAway(names.id).finally(() => process.exit(0));
+  void cleanUpRun(names.id).finally(() => process.exit(0));
 });
 process.once('message', (task: RealTask) => {
   ({ names } = task);

@@ -14,7 +14,7 @@ import type { RealWorld } from './realWorld.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /** How long before a plan step the nodes are queried for their roles. */
-const LOOK_MS = 40;
+const QUERY_LEAD_MS = 40;
 /** The kind of event pattern that matches a step of a redis-cli operation. */
 const STEP = 'note.step';
 
@@ -47,13 +47,13 @@ export class RealPlan {
   /** Checks the expected order of the events that are observable in a real run. */
   readonly order: EventOrder;
   /** The events of the expected order that are not observable in a real run. */
-  readonly unheard: readonly EventPattern[];
+  readonly unobservable: readonly EventPattern[];
 
   constructor(world: RealWorld) {
     this.world = world;
     const { order = [] } = world.scenario.expects;
-    this.order = new EventOrder(order.filter(isHeard));
-    this.unheard = order.filter((pattern) => !isHeard(pattern));
+    this.order = new EventOrder(order.filter(isObservable));
+    this.unobservable = order.filter((pattern) => !isObservable(pattern));
     this.steps = world.scenario.plan.map((entry) => ({
       entry,
       awaited: 'after' in entry.when ? (entry.when.nth ?? 1) : 0,
@@ -72,11 +72,11 @@ export class RealPlan {
       const { when } = step.entry;
       if ('waitsFor' in when) step.notDone = `the state '${when.waitsFor}' is not observed on real processes`;
       else if ('after' in when) {
-        if (!isHeard(when.after)) step.notDone = `'${when.after.kind}' does not appear in server logs`;
+        if (!isObservable(when.after)) step.notDone = `'${when.after.kind}' does not appear in server logs`;
       } else this.schedule(step, 'atMs' in when ? when.atMs : when.atMicros / MICROS_PER_MS);
     }
-    this.world.heard = (line) => this.heard(line);
-    this.world.stepped = (tool, note) => this.stepped(tool, note);
+    this.world.heard = (line) => this.onLogLine(line);
+    this.world.onToolStep = (tool, note) => this.onToolStep(tool, note);
   }
 
   /** Starts the recovery phase: cancels pending steps and ends the environment faults. */
@@ -98,26 +98,26 @@ export class RealPlan {
     }));
   }
 
-  undone(): UndoneEntry[] {
+  skippedSteps(): UndoneEntry[] {
     return this.steps.flatMap(({ entry, notDone }) => (notDone === null ? [] : [{ entry, reason: notDone }]));
   }
 
-  private heard({ node, message }: LoggedLine): void {
+  private onLogLine({ node, message }: LoggedLine): void {
     const event = eventOf(message);
-    if (event !== null) this.happened(node, (after) => eventFor(after) === event);
+    if (event !== null) this.onEvent(node, (after) => eventFor(after) === event);
   }
 
   /** Called when a redis-cli started by the plan reports one of its steps. */
-  private stepped(tool: string, note: StepNote): void {
+  private onToolStep(tool: string, note: StepNote): void {
     const told: Readonly<Record<string, unknown>> = { ...note };
-    this.happened(
+    this.onEvent(
       tool,
       ({ kind, fields }) =>
         kind === STEP && Object.entries(fields ?? {}).every(([name, value]) => String(told[name]) === value),
     );
   }
 
-  private happened(node: string, isOfThem: (pattern: EventPattern) => boolean): void {
+  private onEvent(node: string, isOfThem: (pattern: EventPattern) => boolean): void {
     const isMeant = (pattern: EventPattern): boolean =>
       isOfThem(pattern) && (pattern.node === undefined || pattern.node === node);
     this.order.happened(this.world.now() / MICROS_PER_MS, isMeant);
@@ -133,7 +133,7 @@ export class RealPlan {
 
   private schedule(step: Step, atMs: number): void {
     const now = this.world.now() / MICROS_PER_MS;
-    this.timer(Math.max(0, atMs - LOOK_MS - now), () => {
+    this.timer(Math.max(0, atMs - QUERY_LEAD_MS - now), () => {
       this.last = this.last
         .then(() => this.prepareAndInject(step, atMs))
         .catch((error: unknown) => this.world.fail(error));
@@ -141,17 +141,17 @@ export class RealPlan {
   }
 
   private async prepareAndInject(step: Step, atMs: number): Promise<void> {
-    await this.world.look();
+    await this.world.refreshNodeStates();
     const wait = atMs - this.world.now() / MICROS_PER_MS;
     if (wait > 0) {
       await new Promise<void>((resolve) => {
         setTimeout(resolve, wait);
       });
     }
-    if (!this.isSettled) this.strike(step);
+    if (!this.isSettled) this.execute(step);
   }
 
-  private strike(step: Step): void {
+  private execute(step: Step): void {
     step.atMs = this.world.now() / MICROS_PER_MS;
     const result = inject(this.world.faultDependencies(), step.entry, (outcome, isRefused = false) => {
       step.outcome = renderMessage(outcome);
@@ -159,10 +159,10 @@ export class RealPlan {
     });
     if (result === 'nobody') step.outcome = 'not exercised: the target matched nothing';
     else if ('notDone' in result) step.notDone = result.notDone;
-    else this.struck(step, result);
+    else this.recordInjection(step, result);
   }
 
-  private struck(step: Step, { resolved, outcome, undo }: RealInjection): void {
+  private recordInjection(step: Step, { resolved, outcome, undo }: RealInjection): void {
     step.resolved = resolved;
     // The reply to an operator's command may already have set the outcome.
     step.outcome ??= outcome;
@@ -188,7 +188,7 @@ export class RealPlan {
 }
 
 /** Returns whether events that match the pattern are observable in a real run. */
-const isHeard = (pattern: EventPattern): boolean => pattern.kind === STEP || eventFor(pattern) !== null;
+const isObservable = (pattern: EventPattern): boolean => pattern.kind === STEP || eventFor(pattern) !== null;
 
 /** Returns the log event that corresponds to an instrumentation event, or null if there is none. */
 const eventFor = ({ kind, fields }: EventPattern): string | null => {

@@ -17,15 +17,15 @@ import { runEntrypoint } from '../../../sim/machine/entrypoint.ts';
 import { lostFiles, withNodesFileInData } from '../../../sim/topology/lostFiles.ts';
 import type { EntrypointContainer } from '../../../sim/topology/nodeAddresses.ts';
 import { type ProcessSpec, configFileOf } from '../../../sim/topology/topology.ts';
-import { LivingProcess, type ProcessPlace, type Start } from './livingProcess.ts';
+import { type PendingStart, type ProcessEnvironment, SupervisedProcess } from './livingProcess.ts';
 import { RealHost } from './realHost.ts';
-import type { LookedUp } from './net/nameBook.ts';
+import type { DnsLookupResult } from './net/nameBook.ts';
 import type { Programs } from './programs.ts';
 import type { ScriptState } from '../../../sim/startup/scriptState.ts';
 import { type ScriptPlatform, ScriptedStart } from '../../../sim/startup/scriptedStart.ts';
 import { isLoopback } from '../../../sim/topology/addresses.ts';
 
-export interface RealProcessDependencies extends ProcessPlace {
+export interface RealProcessDependencies extends ProcessEnvironment {
   /** The directory of the machine's disk. */
   readonly directory: string;
   readonly programs: Programs;
@@ -34,7 +34,7 @@ export interface RealProcessDependencies extends ProcessPlace {
   readonly scripts: ScriptState;
   /** Whether a machine of the run has this address. */
   isOfRun(address: string): boolean;
-  lookUp(name: string): LookedUp;
+  lookUp(name: string): DnsLookupResult;
   readonly addressOf: EntrypointContainer['addressOf'];
   logged(line: string): void;
   /** Called when the process exits without being asked to. */
@@ -42,10 +42,10 @@ export interface RealProcessDependencies extends ProcessPlace {
 }
 
 /** A server that exits within this time of its first start is assumed to be misconfigured. */
-const FIRST_BREATH_MS = 1500;
+const STARTUP_FAILURE_MS = 1500;
 const LINES_KEPT = 20;
 
-export class RealProcess extends LivingProcess {
+export class RealProcess extends SupervisedProcess {
   readonly spec: ProcessSpec;
   /** The server's last log lines, kept to explain why it exited. */
   readonly lastLines: string[] = [];
@@ -60,11 +60,11 @@ export class RealProcess extends LivingProcess {
   }
 
   /** Whether the server has only just been started for the first time, so that an exit is a setup error. */
-  get diedAtBirth(): boolean {
-    return this.starts === 1 && performance.now() - this.startedAt < FIRST_BREATH_MS;
+  get failedAtStartup(): boolean {
+    return this.starts === 1 && performance.now() - this.startedAt < STARTUP_FAILURE_MS;
   }
 
-  protected override makeReady({ isCurrent, failed }: Start): void {
+  protected override prepare({ isCurrent, failed }: PendingStart): void {
     if (this.starts > 1) this.loseFiles('restart');
     const host = new RealHost({
       address: this.parts.entrypointAddress,
@@ -74,7 +74,10 @@ export class RealProcess extends LivingProcess {
     });
     const launch = (directives: ProcessSpec['directives'], keeping: ReturnType<typeof configPolicyAt>): void => {
       if (isCurrent())
-        this.launchWith(this.parts.network.directivesOn(this.machine, this.spec, this.withOwn(directives)), keeping);
+        this.launchWith(
+          this.parts.network.directivesOn(this.machine, this.spec, this.withDefaults(directives)),
+          keeping,
+        );
     };
     const script = this.spec.entrypoint?.script;
     if (script !== undefined) {
@@ -162,11 +165,11 @@ export class RealProcess extends LivingProcess {
     this.parts.logged(line);
   }
 
-  protected override runsAs(pid: number | null): void {
-    this.parts.network.serverIs(this.machine, this.spec, pid);
+  protected override onPidChanged(pid: number | null): void {
+    this.parts.network.setServerPid(this.machine, this.spec, pid);
   }
 
-  protected override endedByItself(status: number | null, signal: string | null): void {
+  protected override onExited(status: number | null, signal: string | null): void {
     this.parts.endedByItself(status, signal);
   }
 
@@ -174,7 +177,7 @@ export class RealProcess extends LivingProcess {
    * Adds defaults to the directives: the topology's port, and `protected-mode no` so that remote clients can connect
    * without a password.
    */
-  private withOwn(given: ProcessSpec['directives']): ProcessSpec['directives'] {
+  private withDefaults(given: ProcessSpec['directives']): ProcessSpec['directives'] {
     const has = (name: string): boolean => given.some(([first]) => first === name);
     return [
       ...(has('port') ? [] : [['port', String(this.spec.port)]]),

@@ -32,7 +32,7 @@ import {
 import { clientReports } from '../../../sim/run/runReport.ts';
 import type { Expectations, ExpandedScenario, LogExpectation } from '../../../sim/scenario.ts';
 import { type LoggedLine, eventOf } from './eventLog.ts';
-import { type Figures, figuresOf } from './figures.ts';
+import { type ComparedMetrics, comparedMetricsOf } from './figures.ts';
 import type { Programs } from './programs.ts';
 import type { RealAppReport } from './realApp.ts';
 import { type EndNode, type EndOfRun, judgeReal, needsOf, servingNodes } from './realChecks.ts';
@@ -50,7 +50,7 @@ export interface RealReport extends RunReport {
   readonly notDone: readonly UndoneEntry[];
   /** A description of which data the disks keep after a power loss. */
   readonly disks: string;
-  readonly figures: Figures;
+  readonly figures: ComparedMetrics;
   /** The downtime, as far as clients and the final read show it. */
   readonly availability: Availability;
   /** The longest time for which machine load stalled the run's network switch and clients. */
@@ -109,13 +109,13 @@ export const realReport = (
   const { expects } = scenario;
   const judged = judgeReal(end, expects.verdicts);
   const strikes = plan.reports();
-  const notDone = plan.undone();
+  const notDone = plan.skippedSteps();
   const done = strikes.filter((step) => notDone.every(({ entry }) => entry !== step.entry));
   const stale = staleness(judgeReads(history));
   const syncs = syncsOf(lines);
   const unavailableMs = unavailableMsOf(zones);
   const availability = observedAvailability(scenario, { ...end, strikes });
-  const figures = figuresOf({ ledger, unavailableMs, availability, strikes, lines });
+  const figures = comparedMetricsOf({ ledger, unavailableMs, availability, strikes, lines });
   const observed = judged.filter(({ verdict }) => verdict !== 'not observable');
   const seen = new Set(observed.map(({ name }) => name));
   const verdicts = judged.map(({ name, verdict, detail, comparisons }): VerdictReport => ({
@@ -176,7 +176,7 @@ export const realReport = (
     failurePhrases: failures,
     warnings: [
       ...scenario.topology.warnings.concat(end.omissions),
-      ...plan.unheard.map(
+      ...plan.unobservable.map(
         ({ kind }) => `expects.order: '${kind}' does not appear in server logs, so it is not checked`,
       ),
     ],
@@ -202,7 +202,7 @@ const endingOf = (
 });
 
 /** The metrics that cannot be measured from outside the servers. */
-const UNSEEN: readonly string[] = ['failovers', 'failoverMs'] satisfies readonly MetricName[];
+const UNOBSERVABLE_METRICS: readonly string[] = ['failovers', 'failoverMs'] satisfies readonly MetricName[];
 const LOSSES: readonly string[] = ['lost', 'waitedLost'] satisfies readonly MetricName[];
 
 /**
@@ -211,7 +211,7 @@ const LOSSES: readonly string[] = ['lost', 'waitedLost'] satisfies readonly Metr
  */
 const boundsOfReal = (run: MetricSource, expects: Expectations): readonly BoundReport[] =>
   boundsOf(run, expects)
-    .filter(({ name }) => !UNSEEN.includes(name))
+    .filter(({ name }) => !UNOBSERVABLE_METRICS.includes(name))
     .map((bound) =>
       !LOSSES.includes(bound.name) || bound.min === null || bound.value >= bound.min
         ? bound

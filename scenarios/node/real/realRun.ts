@@ -23,8 +23,8 @@ import { FrameSwitch } from './net/frameSwitch.ts';
 import { LinkRules } from './net/linkRules.ts';
 import { withAppMachines } from './realApp.ts';
 import type { AppSpec } from '../app/appSpec.ts';
-import { facesOf, withAddresses } from './net/loopbackAddresses.ts';
-import { NameBook } from './net/nameBook.ts';
+import { publicAddressesOf, withAddresses } from './net/loopbackAddresses.ts';
+import { DnsRecords } from './net/nameBook.ts';
 import type { RunNames } from './names.ts';
 import type { Programs } from './programs.ts';
 import { type EndNode, disagreements } from './realChecks.ts';
@@ -70,7 +70,7 @@ export const realRun = async (options: RealRunOptions): Promise<RealReport> => {
   // Prevent an unhandled rejection when nothing is awaiting `failure`.
   failure.catch(() => undefined);
   const failed = (error: unknown): void => fail(error);
-  const { scenario, network, rules, faces } = await groundOf(
+  const { scenario, network, rules, faces } = await createNetwork(
     { ...options, scenario: withAppMachines(options.scenario, apps) },
     failed,
   );
@@ -102,7 +102,7 @@ export const realRun = async (options: RealRunOptions): Promise<RealReport> => {
 };
 
 /** Creates the network, and returns it with the scenario translated to that network's addresses. */
-const groundOf = async (
+const createNetwork = async (
   { scenario, names, network: kind }: RealRunOptions,
   failed: (error: unknown) => void,
 ): Promise<
@@ -112,12 +112,12 @@ const groundOf = async (
   }
 > => {
   const rules = new LinkRules();
-  const book = new NameBook();
+  const book = new DnsRecords();
   if (kind === 'namespaces')
     return { scenario, rules, network: new RealNetwork(book, names, new FrameSwitch(rules)), faces: new Map() };
   const { block, close } = await takeBlock(process.pid);
   const network = new ProxyNetwork(book, rules, { block, release: close, failed });
-  const faces = facesOf(scenario, block);
+  const faces = publicAddressesOf(scenario, block);
   return { scenario: withAddresses(scenario, faces), rules, network, faces };
 };
 
@@ -154,8 +154,12 @@ const endOf = async (world: RealWorld, ranMs: number, stalls: IntervalHistogram)
   };
   const until = performance.now() + AGREEMENT_MS;
   for (;;) {
-    await world.look();
-    const [nodes, beliefs, slotMaps] = await Promise.all([endNodes(world, read), beliefsOf(world), slotMapsOf(world)]);
+    await world.refreshNodeStates();
+    const [nodes, beliefs, slotMaps] = await Promise.all([
+      endNodes(world, read),
+      sentinelViewsOf(world),
+      slotMapsOf(world),
+    ]);
     const end: RealEnd = { ...rest, nodes, beliefs, slotMaps, wallMs: Math.round(performance.now()) };
     if (performance.now() > until || disagreements(end).length === 0) return end;
     await sleep(STEP_MS);
@@ -181,7 +185,7 @@ const readBack = async (world: RealWorld): Promise<FinalReadResult> => {
 const wantedKeys = (world: RealWorld): readonly KeyToRead[] =>
   finalReadKeys(world.scenario.workload.clients.filter(isWriter));
 
-const livingOf = (world: RealWorld, kind: 'redis' | 'sentinel'): readonly RealProcess[] =>
+const runningProcesses = (world: RealWorld, kind: 'redis' | 'sentinel'): readonly RealProcess[] =>
   [...world.processes.values()].filter((process) => process.spec.kind === kind && process.state === 'running');
 
 const endNodes = (world: RealWorld, read: FinalReadResult): Promise<readonly EndNode[]> =>
@@ -209,7 +213,7 @@ const differingKeys = async (
 ): Promise<readonly string[] | null> => {
   const keys = wantedKeys(world).filter(({ key }) => values.has(key));
   const isCluster = world.scenario.topology.cluster !== undefined;
-  const replies = await world.observing.ask(world.placeOf(process), [
+  const replies = await world.observing.ask(world.endpointOf(process), [
     [isCluster ? 'READONLY' : 'PING'],
     ...keys.map((wanted) => readCommandOf(wanted)),
   ]);
@@ -231,20 +235,20 @@ const isSame = (left: Value, right: Value): boolean => {
   return left === right;
 };
 
-const beliefsOf = (world: RealWorld): Promise<RealEnd['beliefs']> =>
+const sentinelViewsOf = (world: RealWorld): Promise<RealEnd['beliefs']> =>
   Promise.all(
-    livingOf(world, 'sentinel').map(async (process) => {
+    runningProcesses(world, 'sentinel').map(async (process) => {
       const name = process.spec.directives.find(([, word]) => word === 'monitor')?.[2] ?? '';
-      return { sentinel: process.name, place: await world.observing.belief(world.placeOf(process), name) };
+      return { sentinel: process.name, place: await world.observing.reportedPrimary(world.endpointOf(process), name) };
     }),
   );
 
 const slotMapsOf = async (world: RealWorld): Promise<RealEnd['slotMaps']> => {
   if (world.scenario.topology.cluster === undefined) return [];
   return Promise.all(
-    livingOf(world, 'redis').map(async (process) => ({
+    runningProcesses(world, 'redis').map(async (process) => ({
       node: process.name,
-      map: await world.observing.slotMap(world.placeOf(process)),
+      map: await world.observing.slotMap(world.endpointOf(process)),
     })),
   );
 };

@@ -10,14 +10,14 @@ import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import { expandScenario } from '../../../sim/index.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { AppSpec } from '../app/appSpec.ts';
-import { clearAway, clearLeftovers } from './clearAway.ts';
+import { cleanUpRun, clearLeftovers } from './clearAway.ts';
 import { runNames } from './names.ts';
 import type { Programs } from './programs.ts';
 import type { RealMessage, RealTask } from './realMain.ts';
 import type { RealReport } from './realReport.ts';
-import { takeLogs } from './serverLogs.ts';
+import { copyLogs } from './serverLogs.ts';
 import { whyNotReal } from './realRun.ts';
-import { makeGround } from './net/realNetwork.ts';
+import { createBaseNamespaces } from './net/realNetwork.ts';
 import type { NetworkKind } from './net/worldNetwork.ts';
 
 /** Thrown when a run is interrupted. The run is cleaned up and produces no report. */
@@ -41,11 +41,11 @@ export interface RealJob {
 }
 
 /** How long to wait for the child process's last messages after it exits. */
-const LAST_WORDS_MS = 2000;
+const LAST_MESSAGE_MS = 2000;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** Throws `ConfigError` if this system cannot execute real runs. Also cleans up the leftovers of earlier runs. */
-export const checkGround = async (network: NetworkKind): Promise<void> => {
+export const checkPrerequisites = async (network: NetworkKind): Promise<void> => {
   if (process.platform !== 'linux')
     throw new ConfigError(said`--world real: requires Linux, for network namespaces or multiple loopback addresses`);
   if (network === 'namespaces' && process.getuid?.() !== 0) {
@@ -100,22 +100,22 @@ export class RealRunner {
     this.open.add(names.id);
     try {
       mkdirSync(names.directory, { mode: 0o700 });
-      if (job.network === 'namespaces') await Promise.race([this.interrupted, makeGround(names)]);
+      if (job.network === 'namespaces') await Promise.race([this.interrupted, createBaseNamespaces(names)]);
       const report = await Promise.race([
         this.interrupted,
-        drive({ ...job, apps: job.apps ?? [], names }, job.onProgress),
+        runInChildProcess({ ...job, apps: job.apps ?? [], names }, job.onProgress),
       ]);
       const logs = job.logsFor?.(report) ?? null;
       if (logs === null) return report;
-      takeLogs(names.directory, logs);
+      copyLogs(names.directory, logs);
       return { ...report, logs };
     } catch (error) {
       const logs = job.logsFor?.(null) ?? null;
-      if (logs !== null) takeLogs(names.directory, logs);
+      if (logs !== null) copyLogs(names.directory, logs);
       throw error;
     } finally {
       this.open.delete(names.id);
-      for (const left of await clearAway(names.id)) process.stderr.write(`faultline: could not clean up: ${left}\n`);
+      for (const left of await cleanUpRun(names.id)) process.stderr.write(`faultline: could not clean up: ${left}\n`);
     }
   }
 
@@ -149,7 +149,7 @@ export const runTogether = async (parallel: number, work: (runner: RealRunner) =
  * Executes the task in a child process inside the run's namespace or directory. Cleaning up that namespace or directory
  * kills the child.
  */
-const drive = (
+const runInChildProcess = (
   { scenario, apps, seed, programs, names, replay, network }: RealTask,
   onProgress: (ms: number) => void,
 ): Promise<RealReport> =>
@@ -171,7 +171,7 @@ const drive = (
       // On a busy machine, the exit event can arrive before the child's last message.
       setTimeout(
         () => reject(new ConfigError(said`the run's process exited (${signal ?? `status ${status ?? 'none'}`})`)),
-        LAST_WORDS_MS,
+        LAST_MESSAGE_MS,
       );
     });
     child.send({ scenario, apps, seed, programs, names, replay, network } satisfies RealTask);

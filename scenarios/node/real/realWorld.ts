@@ -23,7 +23,7 @@ import { type SlotClaim, slotOwners } from './clusterRoles.ts';
 import { type LoggedLine, messageOf } from './eventLog.ts';
 import type { LinkRules } from './net/linkRules.ts';
 import type { RunNames } from './names.ts';
-import { type NodeAnswer, Observer, type ServerEndpoint } from './observer.ts';
+import { Observer, type ReportedNodeState, type ServerEndpoint } from './observer.ts';
 import type { Programs } from './programs.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { instanceNames } from '../app/appSpec.ts';
@@ -33,7 +33,7 @@ import type { RealFaultDependencies } from './realFaults.ts';
 import { RealHost } from './realHost.ts';
 import { RealMachineState } from './realMachines.ts';
 import { RealProcess } from './realProcess.ts';
-import { ServerLogs } from './serverLogs.ts';
+import { ServerLogFiles } from './serverLogs.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
 import { type Roster, machineNames, processNames } from '../../../sim/fault/roles.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -64,14 +64,14 @@ export class RealWorld {
   readonly rules: LinkRules;
   readonly network: WorldNetwork;
   /** Called with every step of a redis-cli. */
-  stepped: (tool: string, note: StepNote) => void = () => undefined;
+  onToolStep: (tool: string, note: StepNote) => void = () => undefined;
   /** Called with every line of a log. */
   heard: (line: LoggedLine) => void = () => undefined;
   private readonly options: RealWorldOptions;
-  private readonly logs: ServerLogs;
-  private readonly beliefs: Map<string, string> = new Map();
+  private readonly logs: ServerLogFiles;
+  private readonly primaryViews: Map<string, string> = new Map();
   private readonly clients: Map<string, RealHost> = new Map();
-  private readonly answers: Map<string, NodeAnswer> = new Map();
+  private readonly answers: Map<string, ReportedNodeState> = new Map();
   private readonly claims: Map<string, SlotClaim> = new Map();
   /** Cluster node IDs by process name. As in nodes.conf, an ID is kept when its node dies. */
   private readonly nodeIds: Map<string, string> = new Map();
@@ -87,7 +87,7 @@ export class RealWorld {
 
   constructor(options: RealWorldOptions) {
     this.options = options;
-    this.logs = new ServerLogs(options.names.directory);
+    this.logs = new ServerLogFiles(options.names.directory);
     this.scenario = options.scenario;
     this.rules = options.rules;
     this.network = options.network;
@@ -111,7 +111,7 @@ export class RealWorld {
     for (const { name, aliases, machine } of topology.processes) {
       for (const alias of [name, ...aliases]) this.network.names.add(alias, machineOf.get(machine)?.address ?? '');
     }
-    const hasOwnDisks = this.network.hasOwnDisks && plan.some((entry) => OF_THE_DISK.includes(entry.do));
+    const hasOwnDisks = this.network.hasOwnDisks && plan.some((entry) => DISK_FAULTS.includes(entry.do));
     for (const real of await this.network.addMachines(topology.machines)) {
       const disk = new RealDisk(this.options.names.directory, real.name, hasOwnDisks);
       await disk.open();
@@ -138,7 +138,7 @@ export class RealWorld {
     for (const process of this.processes.values()) process.start();
     const until = performance.now() + START_MS_MAX;
     for (const process of this.processes.values()) {
-      while ((await this.observing.ask(this.placeOf(process), [['PING']])) === null) {
+      while ((await this.observing.ask(this.endpointOf(process), [['PING']])) === null) {
         if (performance.now() > until)
           throw new ConfigError(
             said`${process.name} did not respond within ${START_MS_MAX / MICROS_PER_MS} s of starting`,
@@ -175,43 +175,44 @@ export class RealWorld {
     return this.observer;
   }
 
-  placeOf(process: RealProcess): ServerEndpoint {
+  endpointOf(process: RealProcess): ServerEndpoint {
     return { address: process.machine.address, port: process.spec.port, password: passwordOf(process.spec) };
   }
 
   /** Queries each running data node for its state, and each running sentinel for its primary. */
-  async look(): Promise<void> {
+  async refreshNodeStates(): Promise<void> {
     await Promise.all(
       [...this.processes.values()].map(async (process) => {
         if (process.state === 'dead') this.answers.delete(process.name);
         if (process.state !== 'running') return;
         if (process.spec.kind === 'sentinel') {
           const name = process.spec.directives.find(([, word]) => word === 'monitor')?.[2];
-          const belief = name === undefined ? null : await this.observing.belief(this.placeOf(process), name);
-          if (belief !== null) this.beliefs.set(process.name, belief);
+          const belief =
+            name === undefined ? null : await this.observing.reportedPrimary(this.endpointOf(process), name);
+          if (belief !== null) this.primaryViews.set(process.name, belief);
           return;
         }
-        const answer = await this.observing.node(this.placeOf(process));
+        const answer = await this.observing.node(this.endpointOf(process));
         if (answer !== null) this.answers.set(process.name, answer);
-        if (this.scenario.topology.cluster !== undefined) await this.lookAtSlots(process);
+        if (this.scenario.topology.cluster !== undefined) await this.refreshSlots(process);
       }),
     );
   }
 
   /** Records a cluster node's ID and slots. The slots of a dead node stay recorded. */
-  private async lookAtSlots(process: RealProcess): Promise<void> {
-    const member = await this.observing.member(this.placeOf(process));
+  private async refreshSlots(process: RealProcess): Promise<void> {
+    const member = await this.observing.member(this.endpointOf(process));
     const claim = member?.claim ?? null;
     if (member !== null && member.id !== null) this.nodeIds.set(process.name, member.id);
     if (claim !== null) this.claims.set(process.name, claim);
     else if (this.answerOf(process)?.role === 'replica') this.claims.delete(process.name);
   }
 
-  answerOf(process: RealProcess): NodeAnswer | null {
+  answerOf(process: RealProcess): ReportedNodeState | null {
     return this.answers.get(process.name) ?? null;
   }
 
-  /** Returns the objects that faults act on, based on the last known node states. `look` refreshes those states. */
+  /** Returns the objects that faults act on, based on the last known node states. `refreshNodeStates` refreshes those states. */
   faultDependencies(): RealFaultDependencies {
     const known = this.roster();
     return {
@@ -261,7 +262,7 @@ export class RealWorld {
         .filter(({ spec }) => spec.kind === 'sentinel')
         .map((process) => ({ name: process.name, machine: process.machine.name, isAlive: process.state !== 'dead' })),
       leader: this.leader,
-      beliefs: this.beliefs,
+      beliefs: this.primaryViews,
       slots: slotOwners(this.claims),
       processes: new Map([
         ...[...this.processes.values(), ...this.apps.values()].map(
@@ -331,14 +332,14 @@ export class RealWorld {
 
   private ended(process: RealProcess, status: number | null, signal: string | null): void {
     this.answers.delete(process.name);
-    if (process.isStoppedByHand) return;
+    if (process.isStoppedManually) return;
     if (signal !== null && !this.mayCrash) {
       this.options.failed(
         new ConfigError(said`${process.name} was terminated by ${signal}, which is not part of the plan`),
       );
       return;
     }
-    if (!process.diedAtBirth && this.startedAt !== null) return;
+    if (!process.failedAtStartup && this.startedAt !== null) return;
     const why = process.lastLines.findLast((line) => line.trim() !== '') ?? 'no output';
     this.options.failed(
       new ConfigError(
@@ -432,8 +433,8 @@ export class RealWorld {
   }
 
   private noted(client: string, note: Note): void {
-    if (note.kind === 'belief') this.beliefs.set(client, note.primary ?? '');
-    else if (note.kind === 'step') this.stepped(client, note);
+    if (note.kind === 'belief') this.primaryViews.set(client, note.primary ?? '');
+    else if (note.kind === 'step') this.onToolStep(client, note);
   }
 
   private startPrograms(): void {
@@ -451,7 +452,7 @@ export class RealWorld {
 }
 
 /** The faults that need a disk that can lose unsynced data or fill up. */
-const OF_THE_DISK: readonly string[] = ['power', 'newAddress', 'fullDisk'];
+const DISK_FAULTS: readonly string[] = ['power', 'newAddress', 'fullDisk'];
 
 /** Returns the name of the nth redis-cli that the plan starts. The names match those in the simulation. */
 const toolName = (ordinal: number): string => (ordinal === 1 ? 'redis-cli' : `redis-cli-${ordinal}`);

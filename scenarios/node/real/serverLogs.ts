@@ -1,6 +1,6 @@
 /**
  * Writes one log file per server into the directory of a real run. That directory is deleted after the run, so
- * `takeLogs` must copy the files first to keep them.
+ * `copyLogs` must copy the files first to keep them.
  */
 import { closeSync, cpSync, existsSync, mkdirSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { said } from '../../../engine/core/said.ts';
 
 const directoryIn = (runDirectory: string): string => join(runDirectory, '.server-logs');
 
-export class ServerLogs {
+export class ServerLogFiles {
   private readonly directory: string;
   private readonly files: Map<string, number> = new Map();
 
@@ -32,7 +32,7 @@ export class ServerLogs {
 }
 
 /** Copies the server logs to the directory `to`. Throws `ConfigError` if they cannot be written. */
-export const takeLogs = (runDirectory: string, to: string): void => {
+export const copyLogs = (runDirectory: string, to: string): void => {
   const from = directoryIn(runDirectory);
   if (!existsSync(from)) return;
   try {

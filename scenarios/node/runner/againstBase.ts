@@ -85,7 +85,7 @@ export const comparedSummary = async (
  * gives `result`, so a new failure never shrinks into a known one. It also counts as passed if time runs out before the
  * comparison ends.
  */
-export const keepingResult = (
+export const shrinkRunAgainstBase = (
   runner: Runner,
   base: Runner,
   failure: FailureClass,

@@ -7,7 +7,7 @@ import type { MetricName } from '../../../sim/results/figureName.ts';
 import { type Caveat, caveatsOf } from '../../../sim/outcome/caveats.ts';
 import { type RunReport, type AppReport } from '../../../sim/report.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
-import { placedMessage } from '../app/js/ownErrors.ts';
+import { messageWithLocation } from '../app/js/ownErrors.ts';
 import { APP_METRICS, UNKNOWN, combineValues } from '../../../sim/outcome/appFigures.ts';
 
 /** One run of a campaign. */
@@ -83,7 +83,7 @@ export const campaignRun = async (
       figures: {},
       violated: [],
       traceHash: '',
-      failures: [placedMessage(error)],
+      failures: [messageWithLocation(error)],
       excuses: [],
     };
   }

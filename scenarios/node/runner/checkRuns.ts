@@ -1,7 +1,7 @@
 /** Executes the runs of `check` on worker threads, within a time budget. */
 import type { CheckPhase, CheckRunner } from '../../check/runs.ts';
 import { Budget } from '../io/budget.ts';
-import { NOTHING_OWN, type OwnModules } from './ownModules.ts';
+import { type CustomModules, NO_CUSTOM_MODULES } from './ownModules.ts';
 import { type ScenarioPool, scenarioPool } from './scenarioPool.ts';
 
 export interface RunsProgress {
@@ -15,7 +15,7 @@ export interface CheckRunsOptions {
   readonly progress?: RunsProgress;
   /** The time budget for all runs together, or null for no limit. */
   readonly budgetMs: number | null;
-  readonly own?: OwnModules;
+  readonly own?: CustomModules;
   readonly usesStore?: boolean;
 }
 
@@ -26,7 +26,7 @@ export class CheckRuns {
   private phase: CheckPhase | null = null;
   private finished = 0;
 
-  constructor({ workers, progress, budgetMs, own = NOTHING_OWN, usesStore = false }: CheckRunsOptions) {
+  constructor({ workers, progress, budgetMs, own = NO_CUSTOM_MODULES, usesStore = false }: CheckRunsOptions) {
     this.pool = scenarioPool<'check'>({ planted: [], own, workers, usesStore });
     this.progress = progress;
     this.budget = new Budget(budgetMs);
@@ -49,7 +49,7 @@ export class CheckRuns {
           progress?.update(this.finished, planned);
         },
         isOver: () => !(needsOne && started++ === 0) && budget.isOver(),
-        endsAt: budget.givenUpAt,
+        endsAt: budget.hardDeadline,
         needsOne,
       },
     );

@@ -9,8 +9,8 @@ import { type RunSummary, summaryOf, summaryOfError } from '../../../sim/explore
 import { type Shrunk, shrink } from '../../../sim/explore/shrink.ts';
 import { isExpanded } from '../../../sim/fault/expandPlan.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { placedMessage } from '../app/js/ownErrors.ts';
-import { comparedSummary, keepingResult } from './againstBase.ts';
+import { messageWithLocation } from '../app/js/ownErrors.ts';
+import { comparedSummary, shrinkRunAgainstBase } from './againstBase.ts';
 import type { Runner } from './runWith.ts';
 
 /** A job for a worker of `explore`. `scenario` is an index into the setup's list of scenarios. */
@@ -70,7 +70,7 @@ const summarise = async (runner: Runner, scenario: ResolvedScenario, candidate: 
     rethrowApplicationError(error);
     return {
       ...summaryOfError(error),
-      detail: placedMessage(error),
+      detail: messageWithLocation(error),
       ...(base && { comparison: comparisonOf('not compared', said`the run ended in an error before it was checked`) }),
     };
   }
@@ -86,7 +86,7 @@ const shrinkFailure = async (
   const run =
     base === null || comparison === undefined
       ? runner.run
-      : keepingResult(runner, base, failure, comparison.result, isOver);
+      : shrinkRunAgainstBase(runner, base, failure, comparison.result, isOver);
   try {
     const shrunk = await shrink(expandedOf(scenario, candidate), candidate.seed, failure, run, { isOver });
     return {

@@ -14,13 +14,13 @@ import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.ts';
 import { regressionTestText } from '../../authoring/regressionTest.ts';
 import { codeOf, pathFrom } from '../io/files.ts';
-import { NOTHING_OWN, type OwnModules } from './ownModules.ts';
+import { type CustomModules, NO_CUSTOM_MODULES } from './ownModules.ts';
 import { redactedEnv } from '../app/js/appSecrets.ts';
-import { taped } from './taped.ts';
+import { recordApps } from './taped.ts';
 import { type Outputs, writeTextFile, writeTextFiles } from '../io/outputs.ts';
-import type { RunWith } from './runWith.ts';
-import { namesFrom, ownFlags } from './savedOwn.ts';
-import { binaryWord } from '../binary/binaries.ts';
+import type { RunnerSetup } from './runWith.ts';
+import { customModuleFlags, savedModuleNames } from './savedOwn.ts';
+import { binaryArgument } from '../binary/binaries.ts';
 
 export interface SavedFailure extends FailureClass {
   readonly scenario: ExpandedScenario;
@@ -50,7 +50,7 @@ export const safeName = (text: string): string =>
 export const writeFailure = async (
   directory: string,
   failure: SavedFailure,
-  { planted, own: all }: RunWith,
+  { planted, own: all }: RunnerSetup,
   outputs: Outputs,
   ordinal: number = 0,
 ): Promise<FailureFiles> => {
@@ -60,17 +60,17 @@ export const writeFailure = async (
   const name = `${safeName(scenario.name)}-seed${seed}-${safeName(failure.check)}${ordinal === 0 ? '' : `-${ordinal + 1}`}`;
   const file = join(directory, `${name}.json`);
   const test = join(directory, `${name}.test.ts`);
-  const replay = replayFile(file, own);
-  const names = namesFrom(directory, own);
+  const replay = replayCommandFor(file, own);
+  const names = savedModuleNames(directory, own);
   const saved = savedRunText(
-    saveRun(await taped(scenario, seed, { planted, own }), seed, traceHash, { failure, planted, own: names }),
+    saveRun(await recordApps(scenario, seed, { planted, own }), seed, traceHash, { failure, planted, own: names }),
   );
   const testText = regressionTestText({
     ...failure,
     planted,
     replay,
     own: names,
-    binary: own.binaries?.servers.map(binaryWord) ?? [],
+    binary: own.binaries?.servers.map(binaryArgument) ?? [],
     binaryModules: own.binaries?.modules.map(({ path }) => path) ?? [],
     apps: (own.apps ?? []).map((app) => ({
       ...app,
@@ -78,7 +78,7 @@ export const writeFailure = async (
       file: pathFrom(directory, app.file),
     })),
   });
-  outputs.tried(() => {
+  outputs.attempt(() => {
     makeDirectory(directory);
     writeTextFiles([
       { path: file, text: saved },
@@ -95,17 +95,17 @@ export const writeInteresting = async (
   scenario: ExpandedScenario,
   seed: number,
   traceHash: string,
-  { planted, own }: RunWith,
+  { planted, own }: RunnerSetup,
   outputs: Outputs,
 ): Promise<string> => {
   const file = join(directory, `${safeName(scenario.name)}-${name}.json`);
   const saved = savedRunText(
-    saveRun(await taped(scenario, seed, { planted, own }), seed, traceHash, {
+    saveRun(await recordApps(scenario, seed, { planted, own }), seed, traceHash, {
       planted,
-      own: namesFrom(directory, own),
+      own: savedModuleNames(directory, own),
     }),
   );
-  outputs.tried(() => {
+  outputs.attempt(() => {
     makeDirectory(directory);
     writeTextFile(file, saved);
   });
@@ -116,8 +116,8 @@ export const writeInteresting = async (
  * Returns the command that replays a saved run. It has no `--app` flags, because applications are replayed from their
  * recordings.
  */
-export const replayFile = (file: string, own: OwnModules = NOTHING_OWN): string =>
-  [`${FAULTLINE} replay`, quoteArgument(file), ...ownFlags({ ...own, apps: [] })].join(' ');
+export const replayCommandFor = (file: string, own: CustomModules = NO_CUSTOM_MODULES): string =>
+  [`${FAULTLINE} replay`, quoteArgument(file), ...customModuleFlags({ ...own, apps: [] })].join(' ');
 
 export const makeDirectory = (directory: string): void => {
   try {

@@ -3,10 +3,10 @@ import { withAppTargets } from '../../../sim/fault/expandPlan.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { instanceNames } from '../app/appSpec.ts';
 import { withBinaryVersions } from '../binary/binaryVersions.ts';
-import type { OwnModules } from './ownModules.ts';
+import type { CustomModules } from './ownModules.ts';
 
 /** Returns the scenario with a plan that uses the binaries' versions and can target the application instances. */
 export const withFittedPlan = (
   scenario: ResolvedScenario,
-  { binaries, apps = [] }: Pick<OwnModules, 'binaries' | 'apps'>,
+  { binaries, apps = [] }: Pick<CustomModules, 'binaries' | 'apps'>,
 ): ResolvedScenario => withAppTargets(withBinaryVersions(scenario, binaries), apps.flatMap(instanceNames));

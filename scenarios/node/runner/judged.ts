@@ -4,7 +4,7 @@ import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import { type AnyProperty, thrownText, withProperty } from '../../../sim/run/property.ts';
-import { ownFrames } from '../app/js/ownErrors.ts';
+import { userFrames } from '../app/js/ownErrors.ts';
 import { withOrigin } from './reproducible.ts';
 import { isThenable } from '../../../sim/client/synchronous.ts';
 
@@ -12,15 +12,15 @@ import { isThenable } from '../../../sim/client/synchronous.ts';
  * The timeout for a property's promise. Without it, a promise that never settles would hang a worker, or let the
  * process exit without a verdict.
  */
-const SETTLING_MS_MAX = 60_000;
+const PROPERTY_TIMEOUT_MS = 60_000;
 
 /**
  * Formats an error with its source location. The location follows a semicolon, which keeps it out of the failure class.
  */
-const placedText = (error: unknown): string =>
+const errorWithLocation = (error: unknown): string =>
   [
     thrownText(error),
-    ...ownFrames(error)
+    ...userFrames(error)
       .slice(0, 1)
       .map((frame) => `at ${frame}`),
   ].join('; ');
@@ -29,10 +29,10 @@ const placedText = (error: unknown): string =>
  * Returns the report with the property's failures added. Rejects with `ScenarioError` if the property's result is
  * unusable.
  */
-export const judged = async (
+export const evaluateProperty = async (
   property: AnyProperty | null,
   report: RunReport,
-  describe: (error: unknown) => string = placedText,
+  describe: (error: unknown) => string = errorWithLocation,
 ): Promise<RunReport> => {
   if (property === null) return report;
   // The caller reports the replay command, so a matcher inside the property must not.
@@ -40,8 +40,8 @@ export const judged = async (
   if (!isThenable(result)) return result;
   let timer: NodeJS.Timeout | undefined;
   const overdue = new Promise<never>((_, reject) => {
-    const message = said`property: its promise did not settle within ${SETTLING_MS_MAX / MS_PER_SECOND} s for seed ${report.seed}`;
-    timer = setTimeout(() => reject(new ScenarioError(message)), SETTLING_MS_MAX);
+    const message = said`property: its promise did not settle within ${PROPERTY_TIMEOUT_MS / MS_PER_SECOND} s for seed ${report.seed}`;
+    timer = setTimeout(() => reject(new ScenarioError(message)), PROPERTY_TIMEOUT_MS);
   });
   return Promise.race([result, overdue]).finally(() => clearTimeout(timer));
 };

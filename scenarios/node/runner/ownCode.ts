@@ -10,13 +10,13 @@ import { type Said, said } from '../../../engine/index.ts';
 import type { AppModule, AppSpec } from '../app/appSpec.ts';
 import { type Binaries, binaryFlags } from '../binary/binaries.ts';
 import { shownPath } from '../io/files.ts';
-import type { OwnModules } from './ownModules.ts';
+import type { CustomModules } from './ownModules.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { appFlags } from './savedOwn.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { redactedEnv } from '../app/js/appSecrets.ts';
 
-export interface OwnCode {
+export interface CustomCodeHash {
   /** The command-line flag that names the code, quoted for a shell, such as `--module own.mjs`. */
   readonly flag: string;
   readonly hash: string;
@@ -27,16 +27,23 @@ const FILES_MAX = 1000;
 const RELATIVE = /\b(?:from|import|require)\s*\(?\s*(['"])(\.{1,2}\/[^'"\n]+)\1/g;
 const ENDINGS: readonly string[] = ['', '.ts', '.js', '.mjs', '.cjs', '.json', '/index.ts', '/index.js'];
 
-export const ownCode = ({ checks, workloads, property, apps = [], binaries, base }: OwnModules): readonly OwnCode[] => [
+export const customCodeHashes = ({
+  checks,
+  workloads,
+  property,
+  apps = [],
+  binaries,
+  base,
+}: CustomModules): readonly CustomCodeHash[] => [
   ...[...new Set([...checks, ...workloads])].map((address) => codeOf('--module', fileURLToPath(address))),
   ...(property === null ? [] : [codeOf('--property', fileURLToPath(property))]),
-  ...apps.map(appCode),
+  ...apps.map(appCodeHash),
   ...(binaries === undefined ? [] : binaryCode(binaries)),
-  ...baseCode(base),
+  ...baseHashes(base),
 ];
 
 /** Returns the `--against` flags and their hashes, which differ from the hashes of the same files as `--binary`. */
-export const baseCode = (base: Binaries | undefined): readonly OwnCode[] =>
+export const baseHashes = (base: Binaries | undefined): readonly CustomCodeHash[] =>
   (base === undefined ? [] : binaryCode(base)).map(({ flag, hash }) => ({
     flag: flag.replace('--binary', '--against'),
     hash: `${hash} base`,
@@ -46,7 +53,7 @@ export const baseCode = (base: Binaries | undefined): readonly OwnCode[] =>
  * Returns the flags and hashes of binaries, whose paths may differ between machines. A server's hash ends with the name
  * of the process or version that it runs.
  */
-const binaryCode = ({ servers, modules }: Binaries): readonly OwnCode[] =>
+const binaryCode = ({ servers, modules }: Binaries): readonly CustomCodeHash[] =>
   binaryFlags({
     servers: servers
       .toSorted((left, right) => (left.name < right.name ? -1 : 1))
@@ -59,29 +66,29 @@ const binaryCode = ({ servers, modules }: Binaries): readonly OwnCode[] =>
  * prefixes.
  */
 export const differentBinaries = (
-  one: readonly OwnCode[],
-  other: readonly OwnCode[],
+  one: readonly CustomCodeHash[],
+  other: readonly CustomCodeHash[],
 ): readonly [Said | string, Said | string] | null => {
-  const binaries = (own: readonly OwnCode[]): readonly OwnCode[] =>
+  const binaries = (own: readonly CustomCodeHash[]): readonly CustomCodeHash[] =>
     own.filter(({ flag }) => /^--(?:binary|against)/.test(flag));
-  const key = (own: readonly OwnCode[]): string =>
+  const key = (own: readonly CustomCodeHash[]): string =>
     binaries(own)
       .map(({ hash }) => hash)
       .join();
-  const text = (own: readonly OwnCode[]): Said | string =>
+  const text = (own: readonly CustomCodeHash[]): Said | string =>
     binaries(own)
       .map(({ flag, hash }) => `${flag} (SHA-256 ${hash.slice(0, DIGITS)})`)
       .join(' ') || said`no --binary`;
   return key(one) === key(other) ? null : [text(one), text(other)];
 };
 
-const codeOf = (flag: string, file: string): OwnCode => ({
+const codeOf = (flag: string, file: string): CustomCodeHash => ({
   flag: `${flag} ${quoteArgument(shownPath(file))}`,
   hash: hashOf(textsFrom(file)),
 });
 
 /** Returns an application's flag and hash. It hashes the sources, because Vite's output may contain the directory. */
-export const appCode = ({ file, standIns, service }: AppSpec): OwnCode => ({
+export const appCodeHash = ({ file, standIns, service }: AppSpec): CustomCodeHash => ({
   flag: `--app ${service === undefined ? '' : `${service.name}=`}${quoteArgument(shownPath(file))}`,
   hash: hashOf([...textsFrom(file), ...(standIns === undefined ? [] : textsFrom(standIns.file))]),
 });
@@ -98,7 +105,7 @@ export const appSettings = (app: AppSpec, scenarios: readonly ResolvedScenario[]
 };
 
 /** Returns a hash of the applications' settings, with the flags that set them. */
-export const settingsOf = ({ apps = [] }: OwnModules): readonly OwnCode[] =>
+export const appSettingsHashes = ({ apps = [] }: CustomModules): readonly CustomCodeHash[] =>
   apps.length === 0
     ? []
     : [
@@ -121,8 +128,8 @@ const hashOf = (texts: readonly string[]): string => {
 const textsFrom = (first: string): readonly string[] => {
   const files = [first];
   const texts: string[] = [];
-  for (let place = 0; place < files.length && place < FILES_MAX; place++) {
-    const file = files[place] as string;
+  for (let index = 0; index < files.length && index < FILES_MAX; index++) {
+    const file = files[index] as string;
     const text = readFileSync(file, 'utf8');
     texts.push(text);
     for (const [, , path = ''] of text.matchAll(RELATIVE)) {

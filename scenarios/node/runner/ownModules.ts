@@ -16,7 +16,7 @@ import { shownPath } from '../io/files.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 
 /** The URLs of custom modules, grouped by the export that is used. */
-export interface OwnModules {
+export interface CustomModules {
   readonly checks: readonly string[];
   readonly workloads: readonly string[];
   readonly property: string | null;
@@ -28,9 +28,9 @@ export interface OwnModules {
   readonly base?: Binaries;
 }
 
-export const NOTHING_OWN: OwnModules = { checks: [], workloads: [], property: null };
+export const NO_CUSTOM_MODULES: CustomModules = { checks: [], workloads: [], property: null };
 
-export interface LoadedOwn {
+export interface LoadedCustomModules {
   /** The custom invariants, workloads and real servers that a run uses. */
   readonly parts: OwnParts & Required<Pick<OwnParts, 'checks' | 'workloads'>>;
   readonly property: AnyProperty | null;
@@ -42,7 +42,10 @@ export interface LoadedOwn {
  * Classifies the files of `--module` (checks and workloads) and `--property` by their exports. Rejects with a
  * `ScenarioError` if a file is unusable.
  */
-export const ownModules = async (files: readonly string[], propertyFile: string | null): Promise<OwnModules> => {
+export const resolveCustomModules = async (
+  files: readonly string[],
+  propertyFile: string | null,
+): Promise<CustomModules> => {
   const checks: string[] = [];
   const workloads: string[] = [];
   for (const file of files) {
@@ -59,21 +62,21 @@ export const ownModules = async (files: readonly string[], propertyFile: string 
   }
   const own = { checks, workloads, property: propertyFile === null ? null : pathToFileURL(resolve(propertyFile)).href };
   // Load the modules now, so that an export that is not a function is reported once, not by every worker.
-  await loadOwn(own);
+  await loadCustomModules(own);
   return own;
 };
 
 /**
  * Loads the custom modules. Rejects with a `ScenarioError` if a module cannot be loaded or lacks the expected export.
  */
-export const loadOwn = async ({
+export const loadCustomModules = async ({
   checks,
   workloads,
   property,
   apps = [],
   binaries,
   base,
-}: OwnModules): Promise<LoadedOwn> => {
+}: CustomModules): Promise<LoadedCustomModules> => {
   const [found] = await loadEach<AnyProperty>(property === null ? [] : [property], 'property');
   const parts = {
     checks: await loadEach<CheckFactory>(checks, 'check'),

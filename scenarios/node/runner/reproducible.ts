@@ -5,7 +5,7 @@
 import type { Measurement } from '../../../sim/index.ts';
 import type { OmissionName } from '../../../sim/topology/topology.ts';
 
-export interface Origin {
+export interface ResultOrigin {
   /** Saves the run if necessary, and returns instructions for reproducing it. */
   reproduce(seed: number, measurement?: Measurement<unknown>): readonly string[];
   /** Returns the seed of the run in which a row's value was measured. Present only for a deployment check. */
@@ -16,8 +16,9 @@ export interface Origin {
 
 const ORIGIN = Symbol.for('faultline.origin');
 
-export const withOrigin = <Result extends object>(result: Result, origin: Origin): Result =>
+export const withOrigin = <Result extends object>(result: Result, origin: ResultOrigin): Result =>
   Object.defineProperty(result, ORIGIN, { value: origin, configurable: true });
 
 /** Returns a result's origin, or undefined if the result is a copy or did not come from the library. */
-export const originOf = (result: object): Origin | undefined => (result as { readonly [ORIGIN]?: Origin })[ORIGIN];
+export const originOf = (result: object): ResultOrigin | undefined =>
+  (result as { readonly [ORIGIN]?: ResultOrigin })[ORIGIN];

@@ -6,14 +6,14 @@ import type { RunReport } from '../../../sim/report.ts';
 import { runScenario, runUntilConverged } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { TraceSink } from '../../../sim/time/traceEvent.ts';
-import { judged } from './judged.ts';
-import { type OwnModules, loadOwn, type LoadedOwn } from './ownModules.ts';
+import { evaluateProperty } from './judged.ts';
+import { type CustomModules, type LoadedCustomModules, loadCustomModules } from './ownModules.ts';
 
 /** The injected bugs and custom modules of a run, as plain data that can be sent to workers. */
-export interface RunWith {
+export interface RunnerSetup {
   /** The names of the injected bugs: see `PlantedBugs`, `SentinelBugs` and `ClusterBugs`. */
   readonly planted: readonly string[];
-  readonly own: OwnModules;
+  readonly own: CustomModules;
 }
 
 export interface Runner {
@@ -30,8 +30,8 @@ export interface Runner {
   readonly base: Runner | null;
 }
 
-export const runnerOf = ({ parts, property, base }: LoadedOwn, bugs: readonly string[]): Runner => ({
-  run: async (scenario, seed) => judged(property, runScenario(scenario, seed, { ...parts, bugs })),
+export const runnerOf = ({ parts, property, base }: LoadedCustomModules, bugs: readonly string[]): Runner => ({
+  run: async (scenario, seed) => evaluateProperty(property, runScenario(scenario, seed, { ...parts, bugs })),
   runEarly:
     parts.realServers === undefined ||
     property !== null ||
@@ -43,4 +43,5 @@ export const runnerOf = ({ parts, property, base }: LoadedOwn, bugs: readonly st
 });
 
 /** Loads the custom modules and returns a runner. Rejects with a `ScenarioError` if a module is unusable. */
-export const runnerFor = async ({ planted, own }: RunWith): Promise<Runner> => runnerOf(await loadOwn(own), planted);
+export const runnerFor = async ({ planted, own }: RunnerSetup): Promise<Runner> =>
+  runnerOf(await loadCustomModules(own), planted);

@@ -13,13 +13,13 @@ import { isSecretOf } from '../app/js/appSecrets.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { binaryFlags, savedBinaries } from '../binary/binaries.ts';
 import { pathFrom, shownPath } from '../io/files.ts';
-import type { OwnModules } from './ownModules.ts';
+import type { CustomModules } from './ownModules.ts';
 import { envFlag } from '../io/replayLine.ts';
 
 /** Returns the module names to record in a saved run, with paths relative to `directory`. */
-export const namesFrom = (
+export const savedModuleNames = (
   directory: string,
-  { checks, workloads, property, apps = [], binaries }: OwnModules,
+  { checks, workloads, property, apps = [], binaries }: CustomModules,
 ): OwnNames => {
   const nameOf = (address: string): string => pathFrom(directory, fileURLToPath(address));
   return {
@@ -32,7 +32,13 @@ export const namesFrom = (
 };
 
 /** Returns the flags that load these modules from the current directory, quoted for a shell and without duplicates. */
-export const ownFlags = ({ checks, workloads, property, apps = [], binaries }: OwnModules): readonly string[] => [
+export const customModuleFlags = ({
+  checks,
+  workloads,
+  property,
+  apps = [],
+  binaries,
+}: CustomModules): readonly string[] => [
   ...flagsOf(
     [...checks, ...workloads].map((address) => shownPath(fileURLToPath(address))),
     property === null ? null : shownPath(fileURLToPath(property)),
@@ -90,16 +96,17 @@ const flagsOf = (modules: readonly string[], property: string | null): readonly 
  * used; any other module contributes all of its exports. Throws `ConfigError` if a listed module is missing, because
  * the run would differ or go unchecked. Files are matched by base name, since they may have moved.
  */
-export const ownFor = (path: string, names: OwnNames, given: OwnModules): OwnModules => {
+export const modulesForSavedRun = (path: string, names: OwnNames, given: CustomModules): CustomModules => {
   const { checks = [], workloads = [], property = null } = names;
   const files = [...checks, ...workloads].filter((name) => name !== null);
   const has = (name: string): boolean =>
-    [...given.checks, ...given.workloads].some((address) => isCalled(address, name));
-  if (files.every(has) && (property === null || (given.property !== null && isCalled(given.property, property)))) {
+    [...given.checks, ...given.workloads].some((address) => hasBaseName(address, name));
+  if (files.every(has) && (property === null || (given.property !== null && hasBaseName(given.property, property)))) {
     const wanted =
       (list: readonly (string | null)[]) =>
       (address: string): boolean =>
-        !files.some((name) => isCalled(address, name)) || list.some((name) => name !== null && isCalled(address, name));
+        !files.some((name) => hasBaseName(address, name)) ||
+        list.some((name) => name !== null && hasBaseName(address, name));
     return {
       ...given,
       checks: given.checks.filter(wanted(checks)),
@@ -113,10 +120,14 @@ export const ownFor = (path: string, names: OwnNames, given: OwnModules): OwnMod
   );
 };
 
-const isCalled = (address: string, name: string): boolean => basename(fileURLToPath(address)) === basename(name);
+const hasBaseName = (address: string, name: string): boolean => basename(fileURLToPath(address)) === basename(name);
 
 /** Returns a warning if the saved run was checked by inline functions that no given module replaces, otherwise null. */
-export const unjudged = ({ checks = [], property }: OwnNames, given: OwnModules, seed: number): Said | null => {
+export const notEvaluatedWarning = (
+  { checks = [], property }: OwnNames,
+  given: CustomModules,
+  seed: number,
+): Said | null => {
   const lacks = [
     ...(checks.includes(null) && given.checks.length === 0 ? [{ what: said`an invariant`, flag: '--module' }] : []),
     ...(property === null && given.property === null ? [{ what: said`a property`, flag: '--property' }] : []),
@@ -140,8 +151,12 @@ const binariesText = (binaries: readonly SavedBinary[] = []): Sentence =>
  * Returns a warning if the run was saved with different binaries from those given, otherwise null. Throws `ConfigError`
  * if the run needs binaries and none are given.
  */
-export const otherBinaries = (path: string, { binaries: saved = [] }: OwnNames, given: OwnModules): Said | null => {
-  const { binaries: now = [] } = namesFrom('.', given);
+export const binaryMismatchWarning = (
+  path: string,
+  { binaries: saved = [] }: OwnNames,
+  given: CustomModules,
+): Said | null => {
+  const { binaries: now = [] } = savedModuleNames('.', given);
   if (saved.length > 0 && now.length === 0)
     throw new ConfigError(
       said`${path}: was saved with ${binariesText(saved)}, and a file never causes a program to be executed; add --binary PATH, or use '${FAULTLINE} run' to run it on the engine`,

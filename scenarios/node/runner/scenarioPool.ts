@@ -7,20 +7,20 @@
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { JobPool } from '../io/workerPool.ts';
 import { storedPool } from '../store/storedPool.ts';
-import type { OwnModules } from './ownModules.ts';
-import type { RunWith } from './runWith.ts';
+import type { CustomModules } from './ownModules.ts';
+import type { RunnerSetup } from './runWith.ts';
 import { type SeedTasks, seedPool } from './seedPool.ts';
 
 export type ScenarioPool<Task extends 'check' | 'trial'> = JobPool<SeedTasks[Task]['job'], SeedTasks[Task]['result']>;
 
-export interface ScenarioPoolOptions extends RunWith {
+export interface ScenarioPoolOptions extends RunnerSetup {
   readonly workers: number;
   /** Whether results are read from the store and written to it. Only the CLI sets this option. */
   readonly usesStore?: boolean;
 }
 
 /** Returns whether a run uses custom code or binaries, which the keys of the result store do not cover. */
-const hasOwn = (own: OwnModules): boolean => Object.values(own).flat().some(Boolean);
+const hasCustomCode = (own: CustomModules): boolean => Object.values(own).flat().some(Boolean);
 
 /** Returns whether the scenario has recordings of applications, which still contain the original passwords. */
 const hasRecordings = ({ workload }: ResolvedScenario): boolean =>
@@ -49,7 +49,7 @@ export const scenarioPool = <Task extends 'check' | 'trial'>(
 ): ScenarioPool<Task> => {
   const setup = { scenarios: [], planted, own };
   const threads = seedPool<Task>(setup, workers);
-  if (hasOwn(own)) return threads;
+  if (hasCustomCode(own)) return threads;
   const pool = wrap(threads);
   if (!usesStore) return pool;
   const stored = storedPool(pool, setup);

@@ -5,7 +5,7 @@ import { runFaultCase } from '../../check/caseRun.ts';
 import { applyGate } from '../../check/runRequirements.ts';
 import { campaignRun } from './campaignRun.ts';
 import { runExploreJob } from './exploreJob.ts';
-import type { LoadedOwn } from './ownModules.ts';
+import type { LoadedCustomModules } from './ownModules.ts';
 import { runnerOf } from './runWith.ts';
 import type { SeedSetup, SeedTasks } from './seedPool.ts';
 import { runSeed } from './seedResult.ts';
@@ -17,7 +17,7 @@ export type SeedTask = SeedTasks[keyof SeedTasks];
 /** Executes one job. `own` holds the setup's custom modules, already loaded. */
 export const runSeedJob = (
   { scenarios, planted, own: modules }: SeedSetup,
-  own: LoadedOwn,
+  own: LoadedCustomModules,
   job: SeedTask['job'],
 ): SeedTask['result'] | Promise<SeedTask['result']> => {
   const { parts } = own;

@@ -9,15 +9,15 @@ import type { CheckJob } from '../../check/runs.ts';
 import { WorkerPool } from '../io/workerPool.ts';
 import type { CampaignRun } from './campaignRun.ts';
 import type { ExploreJob, ExploreResult } from './exploreJob.ts';
-import type { RunWith } from './runWith.ts';
+import type { RunnerSetup } from './runWith.ts';
 import type { SeedResult } from './seedResult.ts';
 
 /** The initial data of every worker. Jobs refer to a scenario by index, so that it is copied only once. */
-export interface SeedSetup extends RunWith {
+export interface SeedSetup extends RunnerSetup {
   readonly scenarios: readonly ResolvedScenario[];
 }
 
-interface OfSeed {
+interface SeedJobBase {
   readonly scenario: number;
   readonly seed: number;
 }
@@ -25,10 +25,10 @@ interface OfSeed {
 /** The job and result types for each use of the pool. */
 export interface SeedTasks {
   readonly campaign: {
-    readonly job: OfSeed & { readonly kind: 'campaign'; readonly verify: boolean; readonly gate?: RunGate | null };
+    readonly job: SeedJobBase & { readonly kind: 'campaign'; readonly verify: boolean; readonly gate?: RunGate | null };
     readonly result: CampaignRun;
   };
-  readonly report: { readonly job: OfSeed & { readonly kind: 'report' }; readonly result: SeedResult };
+  readonly report: { readonly job: SeedJobBase & { readonly kind: 'report' }; readonly result: SeedResult };
   readonly check: { readonly job: CheckJob & { readonly kind: 'check' }; readonly result: CaseOutcome };
   readonly trial: { readonly job: ExperimentRun & { readonly kind: 'trial' }; readonly result: RunObservation | null };
   readonly explore: { readonly job: ExploreJob; readonly result: ExploreResult };

@@ -9,7 +9,7 @@ import type { OwnParts, RunReport } from '../../../sim/index.ts';
 import { runScenario } from '../../../sim/run/run.ts';
 import { messageOf } from '../../../sim/explore/failureClass.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { ownFrames } from '../app/js/ownErrors.ts';
+import { userFrames } from '../app/js/ownErrors.ts';
 
 /** The result of one seed: its report, or the error that prevented a report. */
 export type SeedResult =
@@ -27,6 +27,6 @@ export const runSeed = (
     return { seed, report: runScenario(scenario, seed, { ...own, bugs }) };
   } catch (failure) {
     rethrowApplicationError(failure);
-    return { seed, error: messageOf(failure), frames: ownFrames(failure) };
+    return { seed, error: messageOf(failure), frames: userFrames(failure) };
   }
 };

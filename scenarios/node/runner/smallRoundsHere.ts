@@ -11,7 +11,7 @@ import type { JobPool } from '../io/workerPool.ts';
  * Returns a pool that executes jobs on this thread with `run`, until a round has a time limit or more than `jobsMax`
  * jobs.
  */
-export const smallRoundsHere = <Job, Result>(
+export const lazyWorkerPool = <Job, Result>(
   workers: JobPool<Job, Result>,
   run: (job: Job) => Promise<Result>,
   jobsMax: number,
@@ -22,12 +22,12 @@ export const smallRoundsHere = <Job, Result>(
       usesWorkers ||= jobs.length > jobsMax || stop.isOver !== undefined || stop.endsAt !== undefined;
       if (usesWorkers) return workers.runSome(jobs, stop);
       const results: Result[] = [];
-      for (const [place, job] of jobs.entries()) {
+      for (const [index, job] of jobs.entries()) {
         // Output and signals are handled between runs.
         await setImmediate();
         const result = await run(job);
         results.push(result);
-        stop.onResult?.(result, place);
+        stop.onResult?.(result, index);
       }
       return results;
     },

@@ -6,28 +6,30 @@ import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import { Tapes } from '../../../sim/app/tapeRecorder.ts';
 import { type OwnParts, runScenario } from '../../../sim/index.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../../sim/scenario.ts';
-import { loadOwn } from './ownModules.ts';
-import type { RunWith } from './runWith.ts';
+import { loadCustomModules } from './ownModules.ts';
+import type { RunnerSetup } from './runWith.ts';
 
-export const withTapes = <Kind extends ResolvedScenario>(scenario: Kind, { all }: Tapes): Kind =>
+export const withRecordings = <Kind extends ResolvedScenario>(scenario: Kind, { all }: Tapes): Kind =>
   all.length === 0 ? scenario : { ...scenario, workload: { ...scenario.workload, apps: all } };
 
 /** Removes the application recordings, for rerunning a saved run with the application itself. */
-export const withoutTapes = <Kind extends ResolvedScenario>(scenario: Kind): Kind => {
+export const withoutRecordings = <Kind extends ResolvedScenario>(scenario: Kind): Kind => {
   const { apps, ...workload } = scenario.workload;
   return apps === undefined ? scenario : { ...scenario, workload };
 };
 
 /** Repeats a run to record its applications, if it has any, and returns the scenario with the recordings. */
-export const taped = async (
+export const recordApps = async (
   scenario: ExpandedScenario,
   seed: number,
-  { planted, own }: RunWith,
+  { planted, own }: RunnerSetup,
 ): Promise<ExpandedScenario> =>
-  (own.apps ?? []).length === 0 ? scenario : tapedWith(scenario, seed, (await loadOwn(own)).parts, planted);
+  (own.apps ?? []).length === 0
+    ? scenario
+    : recordLoadedApps(scenario, seed, (await loadCustomModules(own)).parts, planted);
 
-/** Like `taped`, but with custom code that is already loaded. */
-export const tapedWith = (
+/** Like `recordApps`, but with custom code that is already loaded. */
+export const recordLoadedApps = (
   scenario: ExpandedScenario,
   seed: number,
   parts: OwnParts,
@@ -40,5 +42,5 @@ export const tapedWith = (
     rethrowApplicationError(error);
     // The failure being saved may be this error. The recordings hold the events that led to it.
   }
-  return withTapes(scenario, tapes);
+  return withRecordings(scenario, tapes);
 };

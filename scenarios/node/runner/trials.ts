@@ -8,7 +8,7 @@ import type { RunObservation } from '../../../sim/results/experiments.ts';
 import { runAll } from '../io/workerPool.ts';
 import { runnerFor } from './runWith.ts';
 import { type ScenarioPool, type ScenarioPoolOptions, scenarioPool } from './scenarioPool.ts';
-import { smallRoundsHere } from './smallRoundsHere.ts';
+import { lazyWorkerPool } from './smallRoundsHere.ts';
 
 interface TrialOptions extends ScenarioPoolOptions {
   /** Rounds of up to this many runs start no workers. */
@@ -31,11 +31,7 @@ export const observeTrial = async (
 
 const trialPool = (options: TrialOptions): ScenarioPool<'trial'> =>
   scenarioPool<'trial'>(options, (threads) =>
-    smallRoundsHere(
-      threads,
-      async (job) => observeTrial((await runnerFor(options)).run, job),
-      options.runsHereMax ?? 0,
-    ),
+    lazyWorkerPool(threads, async (job) => observeTrial((await runnerFor(options)).run, job), options.runsHereMax ?? 0),
   );
 
 /**

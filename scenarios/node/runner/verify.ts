@@ -3,8 +3,8 @@ import { type Said, said } from '../../../engine/core/said.ts';
 import type { Verification } from '../../../sim/index.ts';
 import type { RecordedHostCall } from '../../../sim/results/recordings.ts';
 import type { AppSpec } from '../app/appSpec.ts';
-import { Sources, modulesOf } from '../app/js/sources.ts';
-import { ownFrames } from '../app/js/ownErrors.ts';
+import { SourceMaps, modulesOf } from '../app/js/sources.ts';
+import { userFrames } from '../app/js/ownErrors.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 
 type Difference = Extract<Verification, { readonly equal: false }>;
@@ -19,8 +19,8 @@ export const describeDifference = (
   if (appDifference === null)
     return said`not deterministic: event ${event} at ${seconds(atMs)} differs: first ${first}, then ${second}`;
   const { app, made } = appDifference;
-  const sources = new Sources(modulesOf(apps));
-  const place = ownFrames(made, (one) => sources.original(one))
+  const sources = new SourceMaps(modulesOf(apps));
+  const place = userFrames(made, (one) => sources.original(one))
     .map((frame) => `\n    at ${frame}`)
     .join('');
   const calls = said`not deterministic: ${app} behaved differently in two runs. At ${seconds(appDifference.atMs)}: first ${callText(appDifference.first)}, then ${callText(appDifference.second)}`;

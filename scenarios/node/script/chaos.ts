@@ -42,7 +42,7 @@ export class Chaos {
   readonly injected: Map<number, StrikeReport[]> = new Map();
   private readonly loop: EventLoop;
   private readonly kept: readonly number[] | null;
-  private drawn = 0;
+  private generatedCount = 0;
   private hasBegun = false;
 
   /** `kept` lists the numbers of the faults to inject, or is null to inject all. */
@@ -53,7 +53,7 @@ export class Chaos {
 
   /** Throws if the test body ended before its first random fault, since it then did not test what was intended. */
   checkBegun(): void {
-    if (this.drawn > 0 && !this.hasBegun)
+    if (this.generatedCount > 0 && !this.hasBegun)
       throw new ScenarioError('sim.chaos: the body ended before the first fault; await the result of sim.chaos()');
   }
 
@@ -73,7 +73,7 @@ export class Chaos {
     const clients = world.applications.outside.map(({ name }) => name);
     // Skip the first machine, which runs the test body.
     const apps = clients.slice(1);
-    const ground: PlanContext = {
+    const planContext: PlanContext = {
       ...base,
       clients,
       apps,
@@ -82,12 +82,14 @@ export class Chaos {
       lastMs: count * MEAN_GAP_MS,
     };
     const rows = fitting.filter(({ name }) => kinds.some((wanted) => wanted === name));
-    return Math.max(...Array.from({ length: count }, () => this.scheduleFault(this.drawn++, rows, ground)));
+    return Math.max(
+      ...Array.from({ length: count }, () => this.scheduleFault(this.generatedCount++, rows, planContext)),
+    );
   }
 
-  private scheduleFault(number: number, rows: readonly ChaosRow[], ground: PlanContext): number {
+  private scheduleFault(number: number, rows: readonly ChaosRow[], planContext: PlanContext): number {
     const random = this.loop.run.world.kernel.streams.named(`chaos/${number}`);
-    const entries = random.pick(rows).draw(random, ground);
+    const entries = random.pick(rows).draw(random, planContext);
     // Add a random offset: faults at round times would always hit a task's timers in the same phase.
     const shiftMicros = random.below(FIRST_MS * MICROS_PER_MS);
     const ends = entries.map((entry) => {

@@ -8,7 +8,7 @@ const storage = new AsyncLocalStorage<ScriptProcess | undefined>();
 export const currentProcess = (): ScriptProcess | undefined => storage.getStore();
 
 /** Runs `call`, and all asynchronous work that it starts, as code of the simulated `process`. */
-export const inside = <Result>(process: ScriptProcess, call: () => Result): Result => storage.run(process, call);
+export const runInScript = <Result>(process: ScriptProcess, call: () => Result): Result => storage.run(process, call);
 
 /** Runs `call` with the real clock and network. */
-export const outside = <Result>(call: () => Result): Result => storage.run(undefined, call);
+export const runOutsideScript = <Result>(call: () => Result): Result => storage.run(undefined, call);

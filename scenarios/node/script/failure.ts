@@ -10,12 +10,12 @@ import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { renderMessage } from '../../../sim/text/phrase.ts';
 import { instant } from '../../../sim/text/wording.ts';
 import { saveRun } from '../../index.ts';
-import { ownFrames } from '../app/js/ownErrors.ts';
+import { userFrames } from '../app/js/ownErrors.ts';
 import { quotedAccount } from '../io/accountText.ts';
 import { shownPath } from '../io/files.ts';
 import { saveUnderFreeName } from '../runner/failureFiles.ts';
-import type { OwnModules } from '../runner/ownModules.ts';
-import { namesFrom, ownFlags } from '../runner/savedOwn.ts';
+import type { CustomModules } from '../runner/ownModules.ts';
+import { customModuleFlags, savedModuleNames } from '../runner/savedOwn.ts';
 import { framesOf } from './callSites.ts';
 import { firstDifference } from './difference.ts';
 import { hasFakeTimers } from './intercept/time.ts';
@@ -28,7 +28,7 @@ export interface FailureSetup extends ScriptSetup {
   /** The directory for the recording, or null. */
   readonly saveTo: string | null;
   /** The binaries, which a replay needs too. */
-  readonly modules: OwnModules;
+  readonly modules: CustomModules;
 }
 
 /** Notes that explain to a test's author the CLI flags that a run's account may mention. */
@@ -47,7 +47,7 @@ const signatureOf = ({ failure, report }: ScriptResult): string | null => {
   if (failure === null) return null;
   if (failure.isInvariant === true) return failureClasses(report)[0]?.check ?? '';
   const { error } = failure;
-  const [frame] = ownFrames(error);
+  const [frame] = userFrames(error);
   return frame === undefined ? thrownText(error).replace(/\d+/g, '') : `${(error as Error).name} ${frame}`;
 };
 
@@ -125,14 +125,14 @@ const saveLines = ({ saveTo, modules, servers }: FailureSetup, result: ScriptRes
   const message = thrownText(test.failure?.text.split('\n\n')[0]);
   const [kind] = failureClasses(isOwn ? withProperty(() => message, report) : report);
   const saved = saveRun(recording, report.seed, report.traceHash, {
-    own: { ...namesFrom(saveTo, modules), ...(isOwn && { property: null }) },
+    own: { ...savedModuleNames(saveTo, modules), ...(isOwn && { property: null }) },
     planted: servers.bugs ?? [],
     test,
     ...(kind !== undefined && { failure: kind }),
   });
   try {
     const file = shownPath(saveUnderFreeName(saveTo, saved));
-    return [[`Open the recording:  ${FAULTLINE} view`, quoteArgument(file), ...ownFlags(modules)].join(' ')];
+    return [[`Open the recording:  ${FAULTLINE} view`, quoteArgument(file), ...customModuleFlags(modules)].join(' ')];
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     return [`The recording was not saved: ${error.message}`];

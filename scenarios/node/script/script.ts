@@ -12,7 +12,7 @@ import { Waits } from '../live/waits.ts';
 import { addressOf, sentinelOf, urlOf } from './access.ts';
 import { framesOf, withFrames } from './callSites.ts';
 import type { Chaos } from './chaos.ts';
-import { currentProcess, inside, outside } from './context.ts';
+import { currentProcess, runInScript, runOutsideScript } from './context.ts';
 import type { EventLoop } from './eventLoop.ts';
 import { NodeCalls } from './nodeCalls.ts';
 import type { ScriptProcess } from './scriptProcess.ts';
@@ -58,7 +58,7 @@ export class Script extends Faults implements Simulation {
     this.#run = parts.loop.run;
     this.#waits = new Waits(this.#run);
     this.seed = this.#run.world.kernel.seed;
-    parts.loop.watchers.push(() => this.#waits.look());
+    parts.loop.watchers.push(() => this.#waits.poll());
   }
 
   get url(): string {
@@ -96,7 +96,7 @@ export class Script extends Faults implements Simulation {
     this.#await(stepText(step), async () => {
       const run = this.#run;
       this.#waits.mark();
-      const { resolved, entry } = outside(() => run.inject(withCurrentPrimary(run, step)));
+      const { resolved, entry } = runOutsideScript(() => run.inject(withCurrentPrimary(run, step)));
       if (resolved === null)
         throw new ScenarioError(`${entry.do}: nothing matches ${JSON.stringify(entry.target ?? entry.with)} now`);
       const index = run.world.plan.length - 1;
@@ -162,7 +162,7 @@ export class Script extends Faults implements Simulation {
     if (condition === true) return;
     const violation = new Error(`'${name}' is violated${detail === undefined ? '' : `: ${detail}`}`);
     const check = (): void => {
-      const holds: unknown = typeof condition === 'function' ? inside(caller, condition) : condition;
+      const holds: unknown = typeof condition === 'function' ? runInScript(caller, condition) : condition;
       if (holds === true) return;
       caller.loop.guard(() => checkArgument('sim.always', 'condition', holds, BOOLEAN));
       throw caller.loop.fail(violation);
@@ -179,7 +179,7 @@ export class Script extends Faults implements Simulation {
 
   readonly report: Simulation['report'] = () => {
     this.#caller();
-    return outside(this.#parts.replay);
+    return runOutsideScript(this.#parts.replay);
   };
 
   /** Waits like `sleep`, but is not recorded as a step of the test. */

@@ -14,10 +14,10 @@ import { Destinations } from '../app/destinations.ts';
 import { cryptoOf } from '../app/js/appCrypto.ts';
 import type { SocketDependencies } from '../app/js/appSocket.ts';
 import { AppTimers } from '../app/js/appTimers.ts';
-import { notHere } from '../app/js/notHere.ts';
+import { unsupportedError } from '../app/js/notHere.ts';
 import type { RuntimeHost, RuntimeRealm } from '../app/js/runtime.ts';
 import { callSites, isInLoader } from './callSites.ts';
-import { inside } from './context.ts';
+import { runInScript } from './context.ts';
 import type { EventLoop } from './eventLoop.ts';
 import { outlivingConnection } from './outlivingConnection.ts';
 import { addSimulatedAddress } from './intercept/simulatedAddresses.ts';
@@ -51,10 +51,10 @@ export class ScriptProcess implements SocketDependencies {
       waiting: 0,
       isUsers: false,
       enter: (call) => call(),
-      tick: (call) => inside(this, () => process.nextTick(call)),
+      tick: (call) => runInScript(this, () => process.nextTick(call)),
       inContext: (call) => {
         const resource = new AsyncResource('SimulatedTimer');
-        return () => resource.runInAsyncScope(() => inside(this, call));
+        return () => resource.runInAsyncScope(() => runInScript(this, call));
       },
     };
     this.timers = new AppTimers(this.host, this.realm);
@@ -70,7 +70,7 @@ export class ScriptProcess implements SocketDependencies {
   readonly abort: SocketDependencies['abort'] = (problem) => void this.loop.fail(new ScenarioError(problem));
 
   readonly refuse: SocketDependencies['refuse'] = (call, what, wayOut) => {
-    throw this.loop.fail(notHere(call, what, wayOut));
+    throw this.loop.fail(unsupportedError(call, what, wayOut));
   };
 
   /** `node:crypto`, with seeded randomness. */
@@ -100,7 +100,7 @@ export class ScriptProcess implements SocketDependencies {
   /** Calls `call` as code of this process: now, or after the callbacks that a pause has delayed. */
   enter(call: () => void): void {
     if (this.isKilled || this.loop.state === 'ended') return;
-    if (this.simulated.state === 'running' && this.held.length === 0) inside(this, () => this.loop.guard(call));
+    if (this.simulated.state === 'running' && this.held.length === 0) runInScript(this, () => this.loop.guard(call));
     else if (this.held.push(call) === 1) this.awaitResumption();
   }
 
@@ -111,7 +111,7 @@ export class ScriptProcess implements SocketDependencies {
         const call = this.held.shift();
         if (this.isKilled || call === undefined) return;
         if (this.held.length > 0) this.awaitResumption();
-        inside(this, () => this.loop.guard(call));
+        runInScript(this, () => this.loop.guard(call));
       },
     );
   }

@@ -1,7 +1,7 @@
 /** Runs a script's test body and its spawned tasks on their machines. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { SimProcess } from '../../../sim/machine/simProcess.ts';
-import { outside } from './context.ts';
+import { runOutsideScript } from './context.ts';
 import type { EventLoop } from './eventLoop.ts';
 import { ScriptProcess } from './scriptProcess.ts';
 
@@ -32,7 +32,7 @@ export class Tasks {
         () => simulated.machine.isUp,
         () => this.start(machine, task, ended),
       );
-    if (simulated.state === 'dead') outside(() => loop.run.inject({ do: 'start', target: machine }));
+    if (simulated.state === 'dead') runOutsideScript(() => loop.run.inject({ do: 'start', target: machine }));
     let isOver = false;
     const end: typeof ended = (result) => {
       if (!isOver) ended(result);

@@ -8,7 +8,7 @@ import { passwordsInText } from '../../../sim/importers/secrets/findSecrets.ts';
 import type { Redactor } from '../../../sim/secrets/redactor.ts';
 import { withoutAnsi } from '../../../sim/text/withoutAnsi.ts';
 import type { SavedTest, TestStep } from '../../authoring/savedRun.ts';
-import { ownFrames } from '../app/js/ownErrors.ts';
+import { userFrames } from '../app/js/ownErrors.ts';
 import { BODY_MACHINE } from './tasks.ts';
 
 /**
@@ -17,7 +17,7 @@ import { BODY_MACHINE } from './tasks.ts';
 const STEPS_OF_KIND_MAX = 50;
 const CODE_LENGTH_MAX = 200;
 const TEXT_LENGTH_MAX = 1000;
-const PLACE = /^(?:.+? \((.+):(\d+):\d+\)|(.+):(\d+):\d+)$/;
+const FRAME_LOCATION = /^(?:.+? \((.+):(\d+):\d+\)|(.+):(\d+):\d+)$/;
 /** Matches secrets in source code, such as `password: 'x'`, `const API_TOKEN = "x"` or `.auth('user', 'x')`. */
 const LITERAL_SECRET =
   /(?:(?:pass(?:word|wd|phrase)?|pwd|secret|token|api_?key)['"]?(?::\s*string)?\s*(?:[:=]|\?\?|\|\|)|\.auth\((?:[^,()\n]{1,100},)?)\s*(['"`])(.{1,400}?)\1/gi;
@@ -72,8 +72,8 @@ export class TestSteps {
   }
 
   private sourceOf(origin: unknown): Pick<TestStep, 'place' | 'code'> {
-    const [frame = ''] = ownFrames(origin);
-    const [file, line] = PLACE.exec(frame)?.slice(1).filter(Boolean) ?? [];
+    const [frame = ''] = userFrames(origin);
+    const [file, line] = FRAME_LOCATION.exec(frame)?.slice(1).filter(Boolean) ?? [];
     if (file === undefined) return {};
     const code = this.linesOf(file)[Number(line) - 1]?.trim() ?? '';
     return { place: `${file}:${line}`, ...(code !== '' && { code: this.redact(code).slice(0, CODE_LENGTH_MAX) }) };

@@ -5,7 +5,7 @@
  * soon as it arrives. Nothing is stored for a job that throws or is abandoned.
  */
 import { buildName } from '../io/buildName.ts';
-import type { JobPool, Stop } from '../io/workerPool.ts';
+import type { JobPool, StopConditions } from '../io/workerPool.ts';
 import { keyOf } from './keyOf.ts';
 import { ResultStore } from './resultStore.ts';
 
@@ -21,11 +21,14 @@ export const storedPool = <Job, Result>(pool: JobPool<Job, Result>, setup: unkno
   // The key includes V8's version, because results are stored in V8's serialisation format.
   const common = keyOf([buildName(), process.versions.v8, setup]);
 
-  const runSome = async (jobs: readonly Job[], stop: Stop<Result>): Promise<readonly (Result | undefined)[]> => {
+  const runSome = async (
+    jobs: readonly Job[],
+    stop: StopConditions<Result>,
+  ): Promise<readonly (Result | undefined)[]> => {
     const results = new Array<Result | undefined>(jobs.length).fill(undefined);
-    const finish = (result: Result, place: number): void => {
-      results[place] = result;
-      stop.onResult?.(result, place);
+    const finish = (result: Result, jobIndex: number): void => {
+      results[jobIndex] = result;
+      stop.onResult?.(result, jobIndex);
     };
     for (let first = 0; first < jobs.length; first += BATCH_JOBS) {
       const missing: { readonly job: Job; readonly key: string; readonly place: number }[] = [];

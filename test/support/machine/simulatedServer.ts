@@ -17,7 +17,7 @@ import { type StartCommand, parseCommandLine } from '../../../engine/node/comman
 import { readBinaries } from '../../../scenarios/node/binary/binaries.ts';
 import { Guest } from '../../../scenarios/node/binary/kernel/guest.ts';
 import { sharedLauncher } from '../../../scenarios/node/binary/launcher.ts';
-import { OWN_MODULES } from '../../../scenarios/node/binary/realServers.ts';
+import { BUNDLED_MODULES } from '../../../scenarios/node/binary/realServers.ts';
 import type { SimProcess } from '../../../sim/machine/simProcess.ts';
 import { parseKind, serverOf } from '../versionPrograms.ts';
 import type { VersionName } from '../../../engine/versions.ts';
@@ -53,7 +53,7 @@ const startBinary = ({ host, process, version, words, log }: Start): void => {
     cuts: process.kernel.streams.named(`cuts/${process.name}`),
     address: process.machine.address,
     input: bytes(''),
-    modules: OWN_MODULES,
+    modules: BUNDLED_MODULES,
     paths: { dir: undefined, logFile: undefined },
     work: (nanos) => host.block(ms(nanos / 1e6)),
     lost: () => {

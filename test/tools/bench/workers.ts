@@ -7,7 +7,7 @@ import { Worker } from 'node:worker_threads';
 import { findScenario, resolve } from '../../../scenarios/index.ts';
 import { tuneCompiler } from '../../../scenarios/cli/compiling.ts';
 import { readerIn } from '../../../scenarios/node/io/files.ts';
-import { NOTHING_OWN } from '../../../scenarios/node/runner/ownModules.ts';
+import { NO_CUSTOM_MODULES } from '../../../scenarios/node/runner/ownModules.ts';
 import type { WorkerPool } from '../../../scenarios/node/io/workerPool.ts';
 import type { BenchRow } from './server.ts';
 import { type ExploreJob, type ExploreResult } from '../../../scenarios/node/runner/exploreJob.ts';
@@ -35,7 +35,7 @@ const poolOf = (workers: number): WorkerPool<ExploreJob, ExploreResult> => {
   const scenario = findScenario(SCENARIO);
   if (scenario === null) throw new Error(`no scenario is called ${SCENARIO}`);
   return seedPool<'explore'>(
-    { scenarios: [resolve(scenario, readerIn(null))], planted: [], own: NOTHING_OWN },
+    { scenarios: [resolve(scenario, readerIn(null))], planted: [], own: NO_CUSTOM_MODULES },
     workers,
   );
 };

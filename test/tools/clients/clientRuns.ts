@@ -11,7 +11,7 @@ import { loadApp } from '../../../scenarios/node/app/js/loadApp.ts';
 import { loadInput } from '../../../scenarios/cli/options/inputs.ts';
 import { STALL_MS_MAX } from '../fidelity/fidelityState.ts';
 import { findPrograms } from '../../../scenarios/node/real/programs.ts';
-import { checkGround, runTogether } from '../../../scenarios/node/real/realRunner.ts';
+import { checkPrerequisites, runTogether } from '../../../scenarios/node/real/realRunner.ts';
 import { networkKindOf } from '../../../scenarios/node/real/net/worldNetwork.ts';
 import { WorkerPool } from '../../../scenarios/node/io/workerPool.ts';
 import { type ClientCell, type ClientFigures, type MeasuredCell, nameOf } from './clientFigures.ts';
@@ -76,7 +76,7 @@ export const runReal = async (
   { runs, parallel, onProgress }: ClientRunOptions,
 ): Promise<readonly MeasuredCell[]> => {
   const network = networkKindOf(undefined);
-  await checkGround(network);
+  await checkPrerequisites(network);
   const programs = findPrograms(null, null);
   const jobs = (await jobsOf(cells)).flatMap((job) => Array.from({ length: runs }, () => job));
   const lines: string[] = [];

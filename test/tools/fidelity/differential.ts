@@ -3,12 +3,12 @@
  * outcome. Medians would not do, because a plan can have several outcomes.
  */
 import { type MeasuredRun, isWithin, rounded } from '../../../scenarios/cli/compare/comparison.ts';
-import type { Figures } from '../../../scenarios/node/real/figures.ts';
+import type { ComparedMetrics } from '../../../scenarios/node/real/figures.ts';
 
 const PROMOTIONS: readonly string[] = ['election-won', 'promoted'];
 
 /** The nodes that became a primary after the first fault. */
-const promotedIn = ({ orders }: Figures): string =>
+const promotedIn = ({ orders }: ComparedMetrics): string =>
   Object.keys(orders)
     .filter((node) => orders[node]?.some((event) => PROMOTIONS.includes(event)))
     .toSorted()
@@ -17,7 +17,12 @@ const promotedIn = ({ orders }: Figures): string =>
 /** The availability probe's timeout, and therefore the resolution of measured downtime. */
 const PROBE_STEP_MS = 1000;
 
-const METRICS: readonly { name: string; unit: 'ms' | '%'; step?: number; of: (figures: Figures) => number | null }[] = [
+const METRICS: readonly {
+  name: string;
+  unit: 'ms' | '%';
+  step?: number;
+  of: (figures: ComparedMetrics) => number | null;
+}[] = [
   { name: 'acknowledged writes lost', unit: '%', of: ({ lostPercent }) => lostPercent },
   { name: 'first promotion', unit: 'ms', of: ({ failoverMs }) => failoverMs },
   { name: 'downtime', unit: 'ms', step: PROBE_STEP_MS, of: ({ downtimeMs }) => downtimeMs ?? null },

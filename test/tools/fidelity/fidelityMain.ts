@@ -24,7 +24,7 @@ import { fidelityPage } from './fidelityPage.ts';
 import { FidelityState, digestOf } from './fidelityState.ts';
 import { runDifferential } from './differentialCampaign.ts';
 import { type Programs, findPrograms } from '../../../scenarios/node/real/programs.ts';
-import { checkGround } from '../../../scenarios/node/real/realRunner.ts';
+import { checkPrerequisites } from '../../../scenarios/node/real/realRunner.ts';
 
 interface Flags {
   readonly runs: string;
@@ -68,7 +68,7 @@ const work = async (targets: readonly string[], flags: Flags): Promise<void> => 
   const budgetMs = flags.budget === undefined ? null : parseBudget(flags.budget);
   const state = new FidelityState(flags.state, flags.resume === true || flags.page === true);
   if (flags.generated !== undefined) {
-    await checkGround('namespaces');
+    await checkPrerequisites('namespaces');
     const first = parseCount(flags.firstPlan, '--first-plan', Number.MAX_SAFE_INTEGER);
     const plans = Array.from({ length: parseCount(flags.generated, '--generated', RUNS_MAX) }, (_, at) => first + at);
     const directory = join(dirname(flags.state), 'generated-plans');
@@ -78,7 +78,7 @@ const work = async (targets: readonly string[], flags: Flags): Promise<void> => 
     return;
   }
   if (flags.page !== true) {
-    await checkGround('namespaces');
+    await checkPrerequisites('namespaces');
     const beginUntilMs = budgetMs === null ? null : performance.now() + budgetMs;
     const jobs: readonly Job[] =
       flags.versions === undefined

@@ -4,7 +4,7 @@
  * Invariant: a batch ends as if its jobs had started in order. On an early stop, it waits for the jobs before the last
  * one that has a result, and abandons those after it.
  */
-import type { Stop } from '../../../node/io/workerPool.ts';
+import type { StopConditions } from '../../../node/io/workerPool.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
 
 export class JobBatch {
@@ -13,12 +13,12 @@ export class JobBatch {
   /** The indexes of the pending jobs, by job ID. Jobs with identical plans share an ID. */
   readonly pending: Map<string, readonly number[]> = new Map();
   private readonly known: (ExploreResult | undefined)[];
-  private readonly stop: Stop<ExploreResult>;
+  private readonly stop: StopConditions<ExploreResult>;
   private last = -1;
   private resolve: (results: readonly (ExploreResult | undefined)[]) => void = () => undefined;
   private reject: (error: unknown) => void = () => undefined;
 
-  constructor(ids: readonly string[], stop: Stop<ExploreResult>) {
+  constructor(ids: readonly string[], stop: StopConditions<ExploreResult>) {
     this.stop = stop;
     this.known = ids.map(() => undefined);
     for (const [index, id] of ids.entries()) this.pending.set(id, [...(this.pending.get(id) ?? []), index]);

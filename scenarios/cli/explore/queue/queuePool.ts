@@ -17,7 +17,7 @@ import { ApplicationError } from '../../../../sim/app/applicationError.ts';
 import { FAULTLINE } from '../../../../sim/text/command.ts';
 import { escapeControls, localize } from '../../../node/io/language.ts';
 import type { ExploreProgress } from '../../output/progress.ts';
-import type { JobPool, Stop } from '../../../node/io/workerPool.ts';
+import type { JobPool, StopConditions } from '../../../node/io/workerPool.ts';
 import { JobBatch } from './givenOut.ts';
 import {
   OutageTracker,
@@ -107,7 +107,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
 
   async runSome(
     jobs: readonly ExploreJob[],
-    stop: Stop<ExploreResult>,
+    stop: StopConditions<ExploreResult>,
   ): Promise<readonly (ExploreResult | undefined)[]> {
     // The caller has saved the previous results by now, so their jobs can be removed.
     await this.removeJobs(this.done);

@@ -2,7 +2,7 @@
 import { UnrecoverableError } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { ApplicationError } from '../../../../sim/app/applicationError.ts';
-import type { OwnModules } from '../../../node/runner/ownModules.ts';
+import type { CustomModules } from '../../../node/runner/ownModules.ts';
 import type { QueuedJob } from './queuePool.ts';
 import { APPLICATION_ERROR_PREFIX, fetchSetup } from './sharedSearch.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
@@ -11,11 +11,11 @@ import { type SeedPool, seedPool } from '../../../node/runner/seedPool.ts';
 export class RunThread {
   isFree = true;
   private readonly client: Redis;
-  private readonly own: OwnModules;
+  private readonly own: CustomModules;
   private setup: string | null = null;
   private pool: SeedPool<'explore'> | null = null;
 
-  constructor(client: Redis, own: OwnModules) {
+  constructor(client: Redis, own: CustomModules) {
     this.client = client;
     this.own = own;
   }

@@ -16,8 +16,14 @@ import { said } from '../../../../engine/core/said.ts';
 import { readSavedRun, saveRun } from '../../../index.ts';
 import type { AppSpec } from '../../../node/app/appSpec.ts';
 import { buildName } from '../../../node/io/buildName.ts';
-import { type AppSettings, type OwnCode, appCode, appSettings, ownCode } from '../../../node/runner/ownCode.ts';
-import type { OwnModules } from '../../../node/runner/ownModules.ts';
+import {
+  type AppSettings,
+  type CustomCodeHash,
+  appCodeHash,
+  appSettings,
+  customCodeHashes,
+} from '../../../node/runner/ownCode.ts';
+import type { CustomModules } from '../../../node/runner/ownModules.ts';
 import type { SeedSetup } from '../../../node/runner/seedPool.ts';
 import { TEXT, like, listOf, record } from '../../../../sim/schema/stored.ts';
 import { readAs } from '../../../../sim/schema/readField.ts';
@@ -36,17 +42,20 @@ const LIST_MAX = 1000;
 /** The Faultline build and custom code that a worker has, or that a search requires. */
 export interface WorkerCapabilities {
   readonly build: string;
-  readonly own: readonly OwnCode[];
+  readonly own: readonly CustomCodeHash[];
 }
 
-export const capabilitiesOf = (own: OwnModules): WorkerCapabilities => ({ build: buildName(), own: ownCode(own) });
+export const capabilitiesOf = (own: CustomModules): WorkerCapabilities => ({
+  build: buildName(),
+  own: customCodeHashes(own),
+});
 
 const digest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, DIGITS);
 
 export const queueName = ({ build, own }: WorkerCapabilities): string =>
   `runs-${build}${own.length === 0 ? '' : `-${digest(hashes(own).join())}`}`;
 
-const hashes = (own: readonly OwnCode[]): readonly string[] =>
+const hashes = (own: readonly CustomCodeHash[]): readonly string[] =>
   own.map(({ flag, hash }) => `${flag.split(' ')[0] ?? ''} ${hash}`).sort();
 
 const nowOf = async (client: Redis): Promise<number> => Number((await client.time())[0]) * 1000;
@@ -106,7 +115,7 @@ export const setupText = ({ scenarios, planted, own: { apps = [] } }: SeedSetup)
   JSON.stringify({
     scenarios: scenarios.map((scenario) => saveRun(scenario, 0, '')),
     planted,
-    apps: apps.map((app) => ({ code: appCode(app).hash, settings: appSettings(app, scenarios) })),
+    apps: apps.map((app) => ({ code: appCodeHash(app).hash, settings: appSettings(app, scenarios) })),
   });
 
 /** Returns the hash by which jobs refer to a serialised setup. */
@@ -117,12 +126,12 @@ export const publish = async (client: Redis, text: string): Promise<void> => {
 };
 
 /** Fetches a setup and attaches the worker's custom code. Rejects with `ScenarioError` if it is expired or unusable. */
-export const fetchSetup = async (client: Redis, name: string, own: OwnModules): Promise<SeedSetup> => {
+export const fetchSetup = async (client: Redis, name: string, own: CustomModules): Promise<SeedSetup> => {
   const text = await client.get(`${PREFIX}:setup:${name}`);
   if (text === null) throw new ScenarioError(said`the search has expired after a day of inactivity`);
   const app = generated('', (item, path): AppSpec => {
     const { code, settings } = readAs<{ readonly code: string; readonly settings: AppSettings }>(APP, item, path);
-    const ours = (own.apps ?? []).find((one) => appCode(one).hash === code);
+    const ours = (own.apps ?? []).find((one) => appCodeHash(one).hash === code);
     if (ours === undefined) throw new ScenarioError(said`${path}: this application was not passed to this worker`);
     return { ...ours, ...settings };
   });

@@ -12,7 +12,7 @@ import { binariesOf } from '../../options/binaryFlags.ts';
 import { type ExploreFlags, parseExploreFlags } from '../../options/exploreOptions.ts';
 import { localize, translate } from '../../../node/io/language.ts';
 import { differentBinaries } from '../../../node/runner/ownCode.ts';
-import { ownModules } from '../../../node/runner/ownModules.ts';
+import { resolveCustomModules } from '../../../node/runner/ownModules.ts';
 import { plural } from '../../../node/io/tables.ts';
 import type { QueuedJob } from './queuePool.ts';
 import {
@@ -49,7 +49,7 @@ const HEARTBEAT_MS = 2000;
 export const workerCommand = async (target: string, flags: WorkerFlags): Promise<number> => {
   const address = parseRedisAddress(target, 'worker');
   const { workers, modules, property, quiet } = parseExploreFlags(flags);
-  const own = { ...(await ownModules(modules, property)), ...binariesOf(flags), apps: await appsOf(flags) };
+  const own = { ...(await resolveCustomModules(modules, property)), ...binariesOf(flags), apps: await appsOf(flags) };
   const client = await connectTo(address);
   const log = (text: string): void => {
     if (!quiet) process.stderr.write(`${text}\n`);

@@ -24,10 +24,10 @@ import { dnsOf, netOf, recordsOf, withOneResult } from './appNet.ts';
 import type { SocketDependencies } from './appSocket.ts';
 import type { AppHost } from '../../../../sim/app/appHost.ts';
 import type { Realm } from './realm.ts';
-import { standInFor } from './notHere.ts';
+import { mockAdviceFor } from './notHere.ts';
 
 /** What `inside/promises.cjs` exports. */
-interface Promising {
+interface PromiseHelpers {
   readonly once: unknown;
   readonly on: unknown;
   readonly promisify: (call: unknown) => unknown;
@@ -44,7 +44,7 @@ export interface InsideHttp {
 }
 
 /** The built-in modules that the simulation does not support, each with a description for error messages. */
-const ABSENT: Readonly<Record<string, string>> = {
+const UNSUPPORTED_MODULES: Readonly<Record<string, string>> = {
   child_process: 'child processes',
   cluster: 'child processes (run several instances instead)',
   dgram: 'UDP',
@@ -70,7 +70,7 @@ export interface BuiltinDependencies extends SocketDependencies {
 /**
  * Builds the `events` module, whose `once` and `on` use the application's promises. Node's own class is not modified.
  */
-const eventsOf = ({ once, on }: Promising): unknown => {
+const eventsOf = ({ once, on }: PromiseHelpers): unknown => {
   class AppEmitter extends EventEmitter {}
   // A plain function, because legacy code uses `EventEmitter.call(this)`, which a class does not allow.
   function Emitter(this: unknown, ...given: readonly unknown[]): unknown {
@@ -85,7 +85,7 @@ const eventsOf = ({ once, on }: Promising): unknown => {
 /** Builds the `http` or `https` module. `createServer` works, but outgoing requests need a mock. */
 const httpOf = ({ inside, refuse }: BuiltinDependencies, name: string): unknown => {
   const { http: own } = inside('http') as InsideHttp;
-  const ask = (call: string) => (): never => refuse(`${name}.${call}`, 'HTTP requests', standInFor(name));
+  const ask = (call: string) => (): never => refuse(`${name}.${call}`, 'HTTP requests', mockAdviceFor(name));
   return {
     ...Object.assign(own, { METHODS: http.METHODS, STATUS_CODES: http.STATUS_CODES }),
     request: ask('request'),
@@ -118,7 +118,7 @@ const osOf = (hostname: string): Readonly<Record<string, unknown>> => ({
 });
 
 /** Returns the built-in modules that are created at process start, by name. */
-const knownOf = (parts: BuiltinDependencies, promising: Promising): Readonly<Record<string, unknown>> => {
+const eagerModulesOf = (parts: BuiltinDependencies, promising: PromiseHelpers): Readonly<Record<string, unknown>> => {
   const { realm, timerFunctions, performance, name: hostname, requireFor } = parts;
   const dns = dnsOf(parts);
   const records = recordsOf(parts);
@@ -161,10 +161,10 @@ const knownOf = (parts: BuiltinDependencies, promising: Promising): Readonly<Rec
 /** Returns the loader of built-in modules. Some modules are created lazily, on first use. */
 export const builtinsOf = (parts: BuiltinDependencies): ((name: string) => unknown) => {
   const { realm, timerFunctions, inside, refuse } = parts;
-  const promising = inside('promises') as Promising;
+  const promising = inside('promises') as PromiseHelpers;
   for (const name of ['setTimeout', 'setImmediate'] as const)
     Object.assign(timerFunctions[name] as object, { [promising.custom]: promising.timers[name] });
-  const known = new Map(Object.entries(knownOf(parts, promising)));
+  const known = new Map(Object.entries(eagerModulesOf(parts, promising)));
   const promisesOf = (name: string): unknown => (builtin(name) as { readonly promises: unknown }).promises;
   const made: Readonly<Record<string, () => unknown>> = {
     stream: () => inside('streams'),
@@ -178,7 +178,7 @@ export const builtinsOf = (parts: BuiltinDependencies): ((name: string) => unkno
   };
   const builtin = (name: string): unknown => {
     realm.keepsStores ||= name === 'async_hooks';
-    if (!known.has(name)) known.set(name, (made[name] ?? (() => absent(name, refuse)))());
+    if (!known.has(name)) known.set(name, (made[name] ?? (() => unsupportedModule(name, refuse)))());
     return known.get(name);
   };
   return builtin;
@@ -187,7 +187,7 @@ export const builtinsOf = (parts: BuiltinDependencies): ((name: string) => unkno
 /**
  * Returns a stub for an unsupported module. Only calls throw, since libraries often load modules that they never use.
  */
-const absent = (module: string, refuse: SocketDependencies['refuse']): unknown =>
+const unsupportedModule = (module: string, refuse: SocketDependencies['refuse']): unknown =>
   new Proxy(
     {},
     {
@@ -196,7 +196,7 @@ const absent = (module: string, refuse: SocketDependencies['refuse']): unknown =
         // Flags such as `isMainThread` and `isPrimary` are true: the application is never a worker.
         if (/^is[A-Z]/.test(key)) return key !== 'isWorker';
         return function used() {
-          return refuse(`${module}.${key}`, ABSENT[module] ?? `module '${module}'`, standInFor(module));
+          return refuse(`${module}.${key}`, UNSUPPORTED_MODULES[module] ?? `module '${module}'`, mockAdviceFor(module));
         };
       },
     },

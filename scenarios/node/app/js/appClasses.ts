@@ -1,5 +1,5 @@
 /** The Node.js classes that are exposed as globals to a simulated application. */
-import { notHere } from './notHere.ts';
+import { unsupportedError } from './notHere.ts';
 
 /** The outer realm's binary classes. Buffers are created there, so the application needs these for `instanceof`. */
 const BINARY = {
@@ -35,23 +35,30 @@ const WEB = {
 } as const;
 
 /** Unsupported classes, whose promises and messages would arrive only after the run. Only `instanceof` works. */
-const LATE = { Blob, BroadcastChannel, MessageChannel, ReadableStream, TransformStream, WritableStream } as const;
+const UNSUPPORTED_CLASSES = {
+  Blob,
+  BroadcastChannel,
+  MessageChannel,
+  ReadableStream,
+  TransformStream,
+  WritableStream,
+} as const;
 
 /** Returns stubs whose constructors throw. Nothing is logged, because packages probe for these classes. */
-const lateClasses = (): Readonly<Record<string, unknown>> =>
+const unsupportedClassStubs = (): Readonly<Record<string, unknown>> =>
   Object.fromEntries(
-    Object.entries(LATE).map(([name, Real]) => [
+    Object.entries(UNSUPPORTED_CLASSES).map(([name, Real]) => [
       name,
       Object.assign(
         function made() {
-          throw notHere(`new ${name}`, 'web streams and channels', 'use node:stream, buffers and events');
+          throw unsupportedError(`new ${name}`, 'web streams and channels', 'use node:stream, buffers and events');
         },
         { prototype: Real.prototype as unknown },
       ),
     ]),
   );
 
-export const CLASSES: Readonly<Record<string, unknown>> = { ...BINARY, ...WEB, ...lateClasses() };
+export const CLASSES: Readonly<Record<string, unknown>> = { ...BINARY, ...WEB, ...unsupportedClassStubs() };
 
 /**
  * Returns lazy getters for the fetch classes. Reading one makes Node load its HTTP client, whose WebAssembly reserves

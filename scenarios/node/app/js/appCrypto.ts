@@ -4,7 +4,7 @@
  */
 import crypto from 'node:crypto';
 import zlib from 'node:zlib';
-import { type Call, answer } from './answer.ts';
+import { type NodeCallback, callBackOnTick } from './answer.ts';
 import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
 
 interface CryptoDependencies {
@@ -35,11 +35,11 @@ export const cryptoOf = ({ host, realm }: CryptoDependencies): Readonly<Record<s
   const atOnce =
     (done: (...values: readonly never[]) => unknown) =>
     (...given: readonly unknown[]): void =>
-      answer(realm, given, () => done(...(given.slice(0, -1) as never[])));
+      callBackOnTick(realm, given, () => done(...(given.slice(0, -1) as never[])));
   const below = (min: number, max: number): number => min + (randomBytes(host, 6).readUIntBE(0, 6) % (max - min));
   return {
     ...crypto,
-    randomBytes: (count: number, done?: Call) => {
+    randomBytes: (count: number, done?: NodeCallback) => {
       const bytes = randomBytes(host, count);
       if (done === undefined) return bytes;
       realm.tick(() => done(null, bytes));
@@ -70,7 +70,7 @@ export const zlibOf = (realm: RuntimeRealm): Readonly<Record<string, unknown>> =
     ...calls,
     ...calls.map(([name, call]) => [
       name.slice(0, -'Sync'.length),
-      (...given: readonly unknown[]) => answer(realm, given, () => call(...given.slice(0, -1))),
+      (...given: readonly unknown[]) => callBackOnTick(realm, given, () => call(...given.slice(0, -1))),
     ]),
   ]);
 };

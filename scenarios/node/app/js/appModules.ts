@@ -9,7 +9,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { AppModule } from '../appSpec.ts';
 import type { Compiled, CompiledModules } from './modules/compiledModules.ts';
 import { EsModule, ForeignModule, type Importable } from './modules/esModule.ts';
-import { type Asker, type LoadProblems, packageOf } from './modules/loadProblems.ts';
+import { type ImportSite, type LoadProblems, packageOf } from './modules/loadProblems.ts';
 import { needsCompiling } from './modules/moduleKind.ts';
 import type { Realm } from './realm.ts';
 import { plainName } from './standIns.ts';
@@ -46,7 +46,7 @@ export const insidePath = (name: string): string =>
 type Transports = (load: (name: string) => unknown) => Readonly<Record<string, unknown>>;
 
 /** Maps each module through which pino uses threads to the packages that get a replacement for it. */
-const OF_THREADS: ReadonlyMap<string, readonly string[]> = new Map([
+const THREAD_MODULE_USERS: ReadonlyMap<string, readonly string[]> = new Map([
   ['thread-stream', ['pino']],
   ['real-require', ['pino']],
   ['worker_threads', ['pino-abstract-transport']],
@@ -64,7 +64,7 @@ export class AppModules {
   private readonly importables: Map<string, Importable> = new Map();
   private transports: ReturnType<Transports> | null = null;
   /** The last native add-on that a module has asked for. */
-  private addOn: { readonly path: string; readonly asker: Asker } | null = null;
+  private addOn: { readonly path: string; readonly asker: ImportSite } | null = null;
   /** The user's mocks of built-in modules and packages, by module name. */
   standIns: ReadonlyMap<string, unknown> = new Map();
   /** Called with the exports of each CommonJS module as soon as it has loaded. */
@@ -104,7 +104,7 @@ export class AppModules {
   }
 
   /** Loads a file as `require` does. */
-  load(path: string, asker: Asker = { path }): unknown {
+  load(path: string, asker: ImportSite = { path }): unknown {
     const known = this.modules.get(path);
     if (known !== undefined) return known.exports;
     if (extname(path) === '.json') {
@@ -139,7 +139,7 @@ export class AppModules {
   private provided(name: string, path: string): (() => unknown) | null {
     const plain = plainName(name);
     if (this.standIns.has(plain)) return () => this.standIns.get(plain);
-    if (OF_THREADS.get(plain)?.includes(packageOf(path) ?? '') === true) {
+    if (THREAD_MODULE_USERS.get(plain)?.includes(packageOf(path) ?? '') === true) {
       this.transports ??= (this.load(insidePath('transports')) as Transports)((wanted) =>
         isBuiltin(wanted) ? this.builtin(wanted) : this.importFor(path)(wanted),
       );
@@ -148,7 +148,7 @@ export class AppModules {
     return isBuiltin(name) ? () => this.builtin(plain) : null;
   }
 
-  private resolve(name: string, asker: Asker, by: 'require' | 'import'): string {
+  private resolve(name: string, asker: ImportSite, by: 'require' | 'import'): string {
     try {
       return this.compiled.resolve(dirname(asker.path), name, by);
     } catch (error) {
@@ -182,7 +182,7 @@ export class AppModules {
     return module.exports;
   }
 
-  private importable(path: string, asker: Asker): Importable {
+  private importable(path: string, asker: ImportSite): Importable {
     const known = this.importables.get(path);
     if (known !== undefined) return known;
     if (needsCompiling(path)) throw this.problems.uncompiled(path, asker);
@@ -214,7 +214,7 @@ export class AppModules {
     return module;
   }
 
-  private find(name: string, asker: Asker): Importable {
+  private find(name: string, asker: ImportSite): Importable {
     const provided = this.provided(name, asker.path);
     return provided === null
       ? this.importable(this.resolve(name, asker, 'import'), asker)

@@ -3,9 +3,9 @@ import { isIP, isIPv4, isIPv6 } from 'node:net';
 import type { Bytes } from '../../../../engine/index.ts';
 import { utf8 } from '../../../../engine/index.ts';
 import { said } from '../../../../engine/core/said.ts';
-import type { Call } from './answer.ts';
+import type { NodeCallback } from './answer.ts';
 import { AppSocket, type SocketDependencies } from './appSocket.ts';
-import { standInFor } from './notHere.ts';
+import { mockAdviceFor } from './notHere.ts';
 
 interface Net {
   readonly net: Readonly<Record<string, unknown>>;
@@ -27,7 +27,7 @@ export const netOf = (world: SocketDependencies): Net => {
     isIP,
     isIPv4,
     isIPv6,
-    createServer: () => world.refuse('net.createServer', 'TCP servers in applications', standInFor('net')),
+    createServer: () => world.refuse('net.createServer', 'TCP servers in applications', mockAdviceFor('net')),
   };
   return {
     net,
@@ -46,7 +46,7 @@ export const netOf = (world: SocketDependencies): Net => {
 const secured =
   (connect: (...given: readonly unknown[]) => AppSocket) =>
   (...given: readonly unknown[]): AppSocket => {
-    const done = given.find((value) => typeof value === 'function') as Call | undefined;
+    const done = given.find((value) => typeof value === 'function') as NodeCallback | undefined;
     const socket = connect(...given.filter((value) => value !== done));
     if (done !== undefined) socket.once('secureConnect', done);
     socket.once('connect', () => void socket.emit('secureConnect'));
@@ -78,15 +78,15 @@ export const recordsOf = ({ realm, abort }: SocketDependencies): Readonly<Record
 
 /** Adapts `dns.lookup` for `promisify`, which takes a single result. */
 export const withOneResult =
-  (lookup: Call): Call =>
+  (lookup: NodeCallback): NodeCallback =>
   (...given) =>
     lookup(...given.slice(0, -1), (error: unknown, address: unknown, family: unknown) =>
-      (given.at(-1) as Call)(error, family === undefined ? address : { address, family }),
+      (given.at(-1) as NodeCallback)(error, family === undefined ? address : { address, family }),
     );
 
-export const dnsOf = ({ host, realm }: SocketDependencies): { readonly lookup: Call } => ({
+export const dnsOf = ({ host, realm }: SocketDependencies): { readonly lookup: NodeCallback } => ({
   lookup: (name, ...rest) => {
-    const done = rest.at(-1) as Call;
+    const done = rest.at(-1) as NodeCallback;
     const [options] = rest;
     const wantsAll = typeof options === 'object' && options !== null && 'all' in options && options.all === true;
     realm.waiting++;

@@ -23,19 +23,19 @@ import { CLASSES, fetchClasses } from './appClasses.ts';
 import { type ConsoleDependencies, consoleOf } from './appConsole.ts';
 import { AppTimers, hrtimeOf } from './appTimers.ts';
 import { shownPath } from '../../io/files.ts';
-import { isOurs, ownFrames } from './ownErrors.ts';
-import { notHere, standInFor } from './notHere.ts';
+import { isFaultlineFile, userFrames } from './ownErrors.ts';
+import { mockAdviceFor, unsupportedError } from './notHere.ts';
 import { processFacts } from './processFacts.ts';
-import { type Origin, Realm } from './realm.ts';
-import type { Sources } from './sources.ts';
-import { NO_STAND_INS, type StandIns, standInsOf } from './standIns.ts';
+import { Realm, type UncaughtErrorOrigin } from './realm.ts';
+import type { SourceMaps } from './sources.ts';
+import { type AppMocks, NO_MOCKS, mocksOf } from './standIns.ts';
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
 
 export interface AppProcessDependencies {
   readonly spec: AppSpec;
   readonly name: string;
   readonly compiled: CompiledModules;
-  readonly sources: Sources;
+  readonly sources: SourceMaps;
   readonly disk: AppDisk;
   readonly watchdog: Watchdog;
   /** The router of the application's connections, or `null` before a run, when there is no deployment. */
@@ -55,7 +55,7 @@ type InsideCalls = (
 ) => (path: string, exports: unknown) => void;
 
 /** The base exit status of a process terminated by a signal. The signal's number is added to it. */
-const SIGNALLED = 128;
+const SIGNAL_STATUS_BASE = 128;
 
 const IN_PACKAGE = /[\\/]node_modules[\\/]/;
 
@@ -79,8 +79,8 @@ export class AppProcess {
     this.life = life;
     this.realm = new Realm((...failure) => this.uncaught(...failure));
     this.problems = new LoadProblems(this.realm, life.sources);
-    const watched = { name: life.name, frames: () => this.placedFrames() };
-    this.realm.onTurn = (isInside) => life.watchdog.runs(isInside ? watched : null);
+    const watched = { name: life.name, frames: () => this.locatedFrames() };
+    this.realm.onTurn = (isInside) => life.watchdog.setRunning(isInside ? watched : null);
   }
 
   start(): void {
@@ -89,12 +89,12 @@ export class AppProcess {
       realm,
       host,
     } = this;
-    const modules = this.globals();
+    const modules = this.installGlobals();
     this.isWaiting = () =>
       realm.waiting > 0 || ((modules.exportsOf(insidePath('http')) as InsideHttp | undefined)?.servers.size ?? 0) > 0;
     host.onTerminate(() => this.signal('SIGTERM'));
     realm.enter(() =>
-      this.standIns(modules, ({ users }) => {
+      this.installMocks(modules, ({ users }) => {
         modules.start(spec, () => {});
         if (users === null) return;
         const { request } = modules.load(insidePath('http')) as InsideHttp;
@@ -107,11 +107,11 @@ export class AppProcess {
    * Loads only the mocks, since the bundler must know which modules they replace. Returns `null` if the mocks module
    * waits for a timer or a connection.
    */
-  readStandIns(): StandIns | null {
-    const modules = this.globals();
-    let found: StandIns | null = null;
+  readMocks(): AppMocks | null {
+    const modules = this.installGlobals();
+    let found: AppMocks | null = null;
     this.realm.enter(() =>
-      this.standIns(modules, (standIns) => {
+      this.installMocks(modules, (standIns) => {
         found = standIns;
       }),
     );
@@ -121,14 +121,14 @@ export class AppProcess {
   /**
    * Loads the mocks module, installs its mocks and calls `done`. The mocks module itself loads against the originals.
    */
-  private standIns(modules: AppModules, done: (standIns: StandIns) => void): void {
+  private installMocks(modules: AppModules, done: (standIns: AppMocks) => void): void {
     const { standIns: module } = this.life.spec;
     if (module === undefined) {
-      done(NO_STAND_INS);
+      done(NO_MOCKS);
       return;
     }
     modules.start(module, (exports) => {
-      const standIns = standInsOf(shownPath(module.file), exports);
+      const standIns = mocksOf(shownPath(module.file), exports);
       modules.standIns = standIns.modules;
       Object.assign(this.realm.global, standIns.globals);
       done(standIns);
@@ -136,7 +136,7 @@ export class AppProcess {
   }
 
   /** Installs the application's globals and built-in modules, and returns its module loader. */
-  private globals(): AppModules {
+  private installGlobals(): AppModules {
     const {
       host,
       realm,
@@ -151,7 +151,8 @@ export class AppProcess {
       measure: () => {},
     };
     const say = (text: string): void => void this.say(text.replace(/\n$/, ''));
-    const refuse = (call: string, what: string, wayOut: string): never => this.refuse(notHere(call, what, wayOut));
+    const refuse = (call: string, what: string, wayOut: string): never =>
+      this.refuse(unsupportedError(call, what, wayOut));
     this.describeProcess(say);
     const modules: AppModules = new AppModules(realm, compiled, this.problems, (module) => builtin(module));
     const inside = (module: string): unknown => modules.load(insidePath(module));
@@ -163,12 +164,12 @@ export class AppProcess {
       console: this.console(),
       performance,
       crypto: webcrypto,
-      fetch: () => refuse('fetch', 'HTTP requests', standInFor('fetch')),
+      fetch: () => refuse('fetch', 'HTTP requests', mockAdviceFor('fetch')),
     });
     (inside('globals') as InsideGlobals)(
       () => host.wallMs(),
       () => randomFraction(host),
-      (...place) => this.shownPlace(...place),
+      (...place) => this.originalLocation(...place),
     );
     modules.loaded = (inside('calls') as InsideCalls)(
       (command, role) => host.call(command, role),
@@ -188,7 +189,7 @@ export class AppProcess {
       refuse,
       disk,
       destinations,
-      abort: (problem: Said) => realm.abort(new ApplicationError(problem, this.placedFrames())),
+      abort: (problem: Said) => realm.abort(new ApplicationError(problem, this.locatedFrames())),
       requireFor: (path) => modules.requireFor(path),
     });
     return modules;
@@ -214,13 +215,13 @@ export class AppProcess {
   }
 
   /** Returns a deeper stack than `frames`, to reach past library code, and drops the frames that have no file. */
-  private placedFrames(): readonly string[] {
+  private locatedFrames(): readonly string[] {
     return this.realm.withLongStacks(() => this.frames()).filter((frame) => /[\\/].*:\d+:\d+\)?$/.test(frame));
   }
 
   /** Maps a stack position to `file:line:column` in the original source. Returns null for Faultline's own code. */
-  private shownPlace(path: string, line: number, column: number): string | null {
-    if (isOurs(path)) return null;
+  private originalLocation(path: string, line: number, column: number): string | null {
+    if (isFaultlineFile(path)) return null;
     const place = this.life.sources.original({ path, line, column });
     return `${place.path}:${place.line}:${place.column}`;
   }
@@ -268,7 +269,7 @@ export class AppProcess {
       exit: (status?: number) => this.exit(status),
       kill: (pid: number, name: string | number = 'SIGTERM') => {
         if (pid !== host.pid)
-          throw notHere('process.kill', 'signalling other processes', 'use kill or terminate in the plan');
+          throw unsupportedError('process.kill', 'signalling other processes', 'use kill or terminate in the plan');
         if (name !== 0) this.signal(String(name));
         return true;
       },
@@ -299,7 +300,7 @@ export class AppProcess {
       if (this.isOver) return;
       this.isOver = true;
       this.say(`[terminated by ${name}]`);
-      host.exit(SIGNALLED + (constants.signals[name as NodeJS.Signals] ?? 0));
+      host.exit(SIGNAL_STATUS_BASE + (constants.signals[name as NodeJS.Signals] ?? 0));
       return;
     }
     realm.atRest = () => {
@@ -326,7 +327,7 @@ export class AppProcess {
     this.host.exit(status);
   }
 
-  private uncaught(error: unknown, origin: Origin, promise?: unknown): void {
+  private uncaught(error: unknown, origin: UncaughtErrorOrigin, promise?: unknown): void {
     if (error instanceof Exited || this.isOver) return;
     // An error about an unsupported feature ends the whole run, and is reported to the user.
     if (error instanceof ScenarioError) throw error;
@@ -352,7 +353,7 @@ export class AppProcess {
           .filter((line) => /^\s+at /.test(line)),
       );
     this.say(
-      `Uncaught ${origin === 'unhandledRejection' ? '(in a promise) ' : ''}${String(error)}${ownFrames(error)
+      `Uncaught ${origin === 'unhandledRejection' ? '(in a promise) ' : ''}${String(error)}${userFrames(error)
         .map((frame) => `\n    at ${frame}`)
         .join('')}`,
     );

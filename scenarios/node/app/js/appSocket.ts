@@ -9,7 +9,7 @@ import { StringDecoder } from 'node:string_decoder';
 import type { Bytes, Connection, NetError } from '../../../../engine/index.ts';
 import { ms, utf8 } from '../../../../engine/index.ts';
 import type { Said } from '../../../../engine/core/said.ts';
-import type { Destinations, Route } from '../destinations.ts';
+import type { ConnectionRoute, Destinations } from '../destinations.ts';
 import type { AppTimer, AppTimers } from './appTimers.ts';
 import { Handle } from './handle.ts';
 import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
@@ -71,7 +71,7 @@ export class AppSocket extends EventEmitter {
   private connection: Connection | null = null;
   private attempt: { cancel(): void } | null = null;
   /** The data written before the connection was established. */
-  private waiting: Bytes[] = [];
+  private pendingWrites: Bytes[] = [];
   private isFull = false;
   private hasEnded = false;
   private decoder: StringDecoder | null = null;
@@ -95,7 +95,7 @@ export class AppSocket extends EventEmitter {
   }
 
   get writableLength(): number {
-    return this.waiting.reduce((sum, chunk) => sum + chunk.length, 0);
+    return this.pendingWrites.reduce((sum, chunk) => sum + chunk.length, 0);
   }
 
   get writableEnded(): boolean {
@@ -109,7 +109,7 @@ export class AppSocket extends EventEmitter {
     if (place.path !== undefined) this.world.refuse('net.connect', 'Unix sockets', 'specify a host and port');
     const { host, realm, destinations, abort } = this.world;
     const asked = { name: place.host || 'localhost', port: Number(place.port) };
-    const route: Route = destinations?.route(asked.name, asked.port) ?? asked;
+    const route: ConnectionRoute = destinations?.route(asked.name, asked.port) ?? asked;
     if ('problem' in route) {
       abort(route.problem);
       return this;
@@ -146,8 +146,8 @@ export class AppSocket extends EventEmitter {
         : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
     const chunk = bytes.toString('latin1') as Bytes;
     this.bytesWritten += chunk.length;
-    this.touch();
-    if (this.connection === null) this.waiting.push(chunk);
+    this.resetIdleTimer();
+    if (this.connection === null) this.pendingWrites.push(chunk);
     else this.send(chunk);
     if (call !== undefined) this.world.realm.tick(() => call());
     return !this.isFull;
@@ -173,14 +173,14 @@ export class AppSocket extends EventEmitter {
   }
 
   destroySoon(): void {
-    if (this.hasEnded) this.leave();
-    else this.once('finish', () => this.leave()).end();
+    if (this.hasEnded) this.closeGracefully();
+    else this.once('finish', () => this.closeGracefully()).end();
   }
 
   setTimeout(idleMs: number, expired?: Listener): this {
     if (expired !== undefined) this.once('timeout', expired);
     this.idleMs = idleMs;
-    this.touch();
+    this.resetIdleTimer();
     return this;
   }
 
@@ -279,8 +279,8 @@ export class AppSocket extends EventEmitter {
     this.remotePort = result.remotePort;
     this.localAddress = result.localAddress;
     this.localPort = result.localPort;
-    this.touch();
-    for (const chunk of this.waiting.splice(0)) this.send(chunk);
+    this.resetIdleTimer();
+    for (const chunk of this.pendingWrites.splice(0)) this.send(chunk);
     this.emit('connect');
     this.emit('ready');
     if (this.hasEnded) this.finish();
@@ -294,7 +294,7 @@ export class AppSocket extends EventEmitter {
     if (this.destroyed) return;
     this.bytesRead += chunk.length;
     if (this.world.destinations !== null) this.world.destinations.hasReceived = true;
-    this.touch();
+    this.resetIdleTimer();
     const data = Buffer.from(chunk, 'latin1');
     this.emit('data', this.decoder?.write(data) ?? data);
   }
@@ -321,11 +321,11 @@ export class AppSocket extends EventEmitter {
     this.connection?.shutdown?.();
     this.world.realm.tick(() => {
       this.emit('finish');
-      if (this.connection?.shutdown === undefined) this.leave();
+      if (this.connection?.shutdown === undefined) this.closeGracefully();
     });
   }
 
-  private leave(): void {
+  private closeGracefully(): void {
     this.connection?.close();
     this.close();
   }
@@ -347,7 +347,7 @@ export class AppSocket extends EventEmitter {
     });
   }
 
-  private touch(): void {
+  private resetIdleTimer(): void {
     this.idle?.stop();
     this.idle = this.idleMs > 0 ? this.world.timers.set(this.idleMs, () => this.emit('timeout')).unref() : null;
   }

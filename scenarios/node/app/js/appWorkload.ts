@@ -8,14 +8,14 @@ import { AppProcess } from './appProcess.ts';
 import { secretsOf } from './appSecrets.ts';
 import { type AppSpec, instanceNames } from '../appSpec.ts';
 import { serviceEnv } from '../serviceEnv.ts';
-import { Sources, modulesOf } from './sources.ts';
+import { SourceMaps, modulesOf } from './sources.ts';
 
 /** Returns a workload for each instance. Pass `compiled` to reuse modules compiled for the same files. */
 export const appWorkloads = (
   spec: AppSpec,
   compiled: CompiledModules = new CompiledModules(spec.stopsAtFirstLine === true ? spec.file : null),
 ): readonly WorkloadFactory[] => {
-  const sources = new Sources(modulesOf([spec]));
+  const sources = new SourceMaps(modulesOf([spec]));
   const secrets = secretsOf(spec);
   return instanceNames(spec).map((name): WorkloadFactory => ({ scenario }) => {
     const env = spec.service === undefined ? { ...serviceEnv(scenario.topology), ...spec.env } : spec.env;

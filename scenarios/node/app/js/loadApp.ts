@@ -85,12 +85,12 @@ export const loadApp = async (path: string, options: AppOptions = {}): Promise<A
     ...limitsOf(path, options),
   };
   if (options.standIns === undefined) return { ...spec, ...(await bundleOf(path, file)) };
-  const standIns = await loadStandIns(
+  const standIns = await loadMocks(
     options.standIns instanceof URL ? fileURLToPath(options.standIns) : options.standIns,
   );
   // Import lazily: reading mocks needs the whole application runtime, and every command loads this file.
-  const { readStandIns } = await import('./readStandIns.ts');
-  const { modules } = readStandIns({ ...spec, bundle: null, standIns });
+  const { readMocks } = await import('./readStandIns.ts');
+  const { modules } = readMocks({ ...spec, bundle: null, standIns });
   return { ...spec, standIns, ...(await bundleOf(path, file, modules)) };
 };
 
@@ -112,7 +112,7 @@ const checkFile = (path: string, wanted: Said): void => {
   if (!statSync(path).isFile()) throw new ScenarioError(said`${path}: not a file; ${wanted}`);
 };
 
-const loadStandIns = async (path: string): Promise<AppModule> => {
+const loadMocks = async (path: string): Promise<AppModule> => {
   checkFile(path, said`specify the module that exports the mocks`);
   const file = resolve(path);
   return bundleOf(path, file);

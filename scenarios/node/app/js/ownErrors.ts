@@ -11,19 +11,19 @@ import { shownPath } from '../../io/files.ts';
 
 /** Matches a stack frame, and captures the function name (if any), file, line and column. */
 const FRAME = /^\s+at (?:(.+?) \()?((?:file:\/\/|\/|[A-Za-z]:\\).+?):(\d+):(\d+)\)?$/;
-const OUR_ROOMS: readonly string[] = ['dist', 'engine', 'sim', 'scenarios'];
+const FAULTLINE_FOLDERS: readonly string[] = ['dist', 'engine', 'sim', 'scenarios'];
 
 /** Whether a path or file URL belongs to Faultline itself. */
-export const isOurs = (place: string): boolean => {
+export const isFaultlineFile = (place: string): boolean => {
   const path = place.startsWith('file:') ? fileURLToPath(place) : place;
-  return OUR_ROOMS.some((room) => path.startsWith(`${packageRoot()}${sep}${room}${sep}`));
+  return FAULTLINE_FOLDERS.some((room) => path.startsWith(`${packageRoot()}${sep}${room}${sep}`));
 };
 
 /**
  * Returns the stack frames of an error, or else of its cause, that are in the user's files, innermost first: `program
  * (work.mjs:3:9)`. `original` maps a position back to its source.
  */
-export const ownFrames = (
+export const userFrames = (
   error: unknown,
   original: (place: AppSourcePosition) => AppSourcePosition = (place) => place,
 ): readonly string[] => {
@@ -43,13 +43,13 @@ export const ownFrames = (
         line: Number(row),
         column: Number(column),
       });
-      if (path.split(sep).includes('node_modules') || isOurs(path)) return [];
+      if (path.split(sep).includes('node_modules') || isFaultlineFile(path)) return [];
       const at = `${shownPath(path)}:${first}:${second}`;
       return [name === undefined ? at : `${name} (${at})`];
     });
-  return frames.length > 0 ? frames : ownFrames('cause' in error ? error.cause : null, original);
+  return frames.length > 0 ? frames : userFrames('cause' in error ? error.cause : null, original);
 };
 
 /** Formats an error on one line, followed by its stack frames in the user's files. */
-export const placedMessage = (error: unknown): string =>
-  [messageOf(error), ...ownFrames(error).map((frame) => `at ${frame}`)].join(', ');
+export const messageWithLocation = (error: unknown): string =>
+  [messageOf(error), ...userFrames(error).map((frame) => `at ${frame}`)].join(', ');

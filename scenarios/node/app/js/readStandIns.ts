@@ -8,11 +8,11 @@ import { CompiledModules } from './modules/compiledModules.ts';
 import { AppProcess } from './appProcess.ts';
 import type { AppSpec } from '../appSpec.ts';
 import { idleHost } from './idleHost.ts';
-import { Sources, modulesOf } from './sources.ts';
-import type { StandIns } from './standIns.ts';
+import { SourceMaps, modulesOf } from './sources.ts';
+import type { AppMocks } from './standIns.ts';
 
 /** Loads an application's mocks. Throws a `ScenarioError` that names the module and the problem. */
-export const readStandIns = (spec: AppSpec): StandIns => {
+export const readMocks = (spec: AppSpec): AppMocks => {
   const lines: string[] = [];
   const host = idleHost((line) => void lines.push(line));
   const watchdog = new Watchdog().add(spec);
@@ -20,14 +20,14 @@ export const readStandIns = (spec: AppSpec): StandIns => {
     spec,
     name: spec.name,
     compiled: new CompiledModules(),
-    sources: new Sources(modulesOf([spec])),
+    sources: new SourceMaps(modulesOf([spec])),
     disk: new AppDisk(),
     watchdog,
     destinations: null,
   });
-  let standIns = null as StandIns | null;
+  let standIns = null as AppMocks | null;
   const read = (): true => {
-    standIns = process.readStandIns();
+    standIns = process.readMocks();
     return true;
   };
   watchdog.run(read, () => 0);

@@ -12,8 +12,8 @@ import { UnhandledRejections } from './unhandledRejections.ts';
 
 type Call = () => void;
 /** The origin of an uncaught error, as Node passes it to `uncaughtException` listeners. */
-export type Origin = 'uncaughtException' | 'unhandledRejection';
-type Failed = (error: unknown, origin: Origin, promise?: unknown) => void;
+export type UncaughtErrorOrigin = 'uncaughtException' | 'unhandledRejection';
+type UncaughtErrorHandler = (error: unknown, origin: UncaughtErrorOrigin, promise?: unknown) => void;
 
 /** Runs the pending ticks. It is a script because the context drains its microtasks whenever a script ends. */
 const PUMP: Script = new Script('__pump()', { filename: 'faultline:pump' });
@@ -34,16 +34,16 @@ export class Realm {
   atRest: Call | null = null;
   /** Called when the application is entered, and when it has returned. */
   onTurn: (isInside: boolean) => void = () => {};
-  private abortion: Error | null = null;
+  private abortError: Error | null = null;
   private readonly due: Call[] = [];
-  private readonly failed: Failed;
+  private readonly failed: UncaughtErrorHandler;
   private readonly rejections: UnhandledRejections = new UnhandledRejections();
   private isInside = false;
   /** Stores true while the `users` mock runs. It shares the application's process, but must not keep it alive. */
   private readonly users: AsyncLocalStorage<boolean> = new AsyncLocalStorage();
 
   /** `failed` receives the application's uncaught exceptions and unhandled rejections. */
-  constructor(failed: Failed) {
+  constructor(failed: UncaughtErrorHandler) {
     this.failed = failed;
     // DONT_CONTEXTIFY gives the context an ordinary global object, whose lookups are 70 times faster.
     this.context = createContext(constants.DONT_CONTEXTIFY, { microtaskMode: 'afterEvaluate' });
@@ -65,7 +65,7 @@ export class Realm {
     try {
       do {
         this.pump();
-        if (this.abortion !== null) throw this.abortion;
+        if (this.abortError !== null) throw this.abortError;
         if (this.due.length === 0)
           for (const { reason, promise } of this.rejections.take()) this.failed(reason, 'unhandledRejection', promise);
       } while (this.due.length > 0);
@@ -78,7 +78,7 @@ export class Realm {
 
   /** Ends the run with this error as soon as the application returns. The application cannot catch it. */
   abort(error: Error): void {
-    this.abortion ??= error;
+    this.abortError ??= error;
   }
 
   /** Runs `call` with a higher stack trace limit, so that stacks reach past library code to the user's files. */
@@ -122,7 +122,7 @@ export class Realm {
       // `displayErrors: false` stops Node from adding source lines to an error's stack.
       PUMP.runInContext(this.context, { displayErrors: false });
     } catch (error) {
-      if (this.abortion === null) this.failed(error, 'uncaughtException');
+      if (this.abortError === null) this.failed(error, 'uncaughtException');
     }
   }
 }

@@ -17,7 +17,7 @@ export interface AppSourcePosition {
 const MAP = /\n\/\/# sourceMappingURL=data:application\/json;(?:charset=[\w-]+;)?base64,([\w+/=]+)\s*$/;
 
 /** The source maps of an application's bundles, each parsed on first use. */
-export class Sources {
+export class SourceMaps {
   private readonly modules: ReadonlyMap<string, string>;
   private readonly maps: Map<string, SourceMap | null> = new Map();
 

@@ -24,7 +24,7 @@ export class UnhandledRejections {
   take(): readonly Rejection[] {
     const { node, found } = this;
     const { emit } = node;
-    node.emit = this.heard;
+    node.emit = this.interceptEmit;
     try {
       node._tickCallback?.();
     } finally {
@@ -34,7 +34,7 @@ export class UnhandledRejections {
     return found;
   }
 
-  private readonly heard = (name: string, ...values: readonly unknown[]): boolean => {
+  private readonly interceptEmit = (name: string, ...values: readonly unknown[]): boolean => {
     if (name !== 'unhandledRejection') return this.emit.call(this.node, name, ...values);
     this.found.push({ reason: values[0], promise: values[1] });
     return true;

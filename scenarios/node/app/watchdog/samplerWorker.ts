@@ -24,7 +24,7 @@ const { cells, hook, threadId, cpuFile } = workerData as SamplerSetup;
 type Post = (method: string, params?: object) => Promise<unknown>;
 
 /** Connects to the inspector of the watched thread only. A sample in another thread could swallow its termination. */
-const reach = async (session: Session): Promise<Post> => {
+const connectToWatchedThread = async (session: Session): Promise<Post> => {
   if (threadId === 0) return (method, params) => session.post(method, params);
   const sessionId = await new Promise<string>((resolve) => {
     session.on('NodeWorker.attachedToWorker', ({ params }) => {
@@ -46,7 +46,7 @@ const interrupt = async (slice: number, isLate: boolean): Promise<void> => {
   const alive = setInterval(() => {}, POLL_MS);
   const session = new Session();
   session.connectToMainThread();
-  const post = await reach(session);
+  const post = await connectToWatchedThread(session);
   const expression = `globalThis[Symbol.for('${hook}')].sample(${isLate})`;
   for (let left = isLate ? STACKS : 1; left > 0; left--) await post('Runtime.evaluate', { expression, silent: true });
   const isOver = isLate || Atomics.load(cells, CELLS.isFull) === 1;
@@ -58,7 +58,7 @@ const interrupt = async (slice: number, isLate: boolean): Promise<void> => {
   clearInterval(alive);
 };
 
-const follow = async (slice: number): Promise<void> => {
+const monitorSlice = async (slice: number): Promise<void> => {
   let [real, cpu, usedMs] = [performance.now(), cpuMs(cpuFile), 0];
   let bytes = process.memoryUsage.rss();
   for (await sleep(POLL_MS); Atomics.load(cells, CELLS.slice) === slice; await sleep(POLL_MS)) {
@@ -78,7 +78,7 @@ const watch = async (): Promise<never> => {
     Atomics.store(cells, CELLS.isAwake, 0);
     const slice = Atomics.load(cells, CELLS.slice);
     if (slice % 2 === 0) Atomics.wait(cells, CELLS.isAwake, 0);
-    else await follow(slice);
+    else await monitorSlice(slice);
   }
 };
 

@@ -32,7 +32,7 @@ const EVENTS_PER_READING = 256;
 const HEADROOM = 0.125;
 
 /** The application process whose code is currently running. */
-export interface Watched {
+export interface WatchedProcess {
   readonly name: string;
   /** The lines of the current stack. */
   frames(): readonly string[];
@@ -48,7 +48,7 @@ export class Watchdog implements EventGuard {
   private runMb = 0;
   private callbackMb = 0;
   private isOff = false;
-  private running: Watched | null = null;
+  private running: WatchedProcess | null = null;
   private eventsUntilReading = 0;
   private pausesAt = 0;
   private bytesAtStart: number | null = null;
@@ -69,7 +69,7 @@ export class Watchdog implements EventGuard {
   }
 
   /** Records which application process is running, or `null` when it has returned. */
-  runs(process: Watched | null): void {
+  setRunning(process: WatchedProcess | null): void {
     this.running = process;
     this.eventsUntilReading = 0;
   }
@@ -84,7 +84,7 @@ export class Watchdog implements EventGuard {
     while (!this.slice(work, now));
   }
 
-  private readonly pauses = (): boolean => {
+  private readonly shouldPause = (): boolean => {
     if (this.eventsUntilReading-- > 0) return false;
     this.eventsUntilReading = EVENTS_PER_READING;
     return performance.now() >= this.pausesAt;
@@ -101,7 +101,7 @@ export class Watchdog implements EventGuard {
       sample: (isLate) => this.sample(isLate),
       work: () => {
         try {
-          const isComplete = work(this.pauses);
+          const isComplete = work(this.shouldPause);
           result = () => isComplete;
         } catch (error) {
           result = () => {
@@ -114,7 +114,7 @@ export class Watchdog implements EventGuard {
     this.pausesAt = performance.now() + SLICE_MS;
     if (sampler.isAvailable ? sampler.run(slice) : runInRealTime(slice)) return result();
     if (executionAsyncId() !== asyncId) unwindAsyncContexts();
-    throw new ApplicationError(this.stopped(timeOf(now)), this.frames);
+    throw new ApplicationError(this.stopMessage(timeOf(now)), this.frames);
   }
 
   /**
@@ -142,7 +142,7 @@ export class Watchdog implements EventGuard {
     );
   }
 
-  private stopped(time: Said): Said {
+  private stopMessage(time: Said): Said {
     const name = this.running?.name ?? [...this.names].join(', ');
     const limit = said`${this.limitMs / MS_PER_SECOND} s`;
     if (this.isFull)

@@ -10,7 +10,7 @@ import { TEXT_MAX } from '../../../../sim/schema/parameters.ts';
 import { valuesFor } from './argumentValues.ts';
 import type { ArgumentDoc, CommandDoc } from './commandDocs.ts';
 
-const DRAWS_PER_COMMAND = 24;
+const FORMS_PER_COMMAND = 24;
 
 /** Maps COMMAND DOCS groups to the key type names of the built-in command lists, where the two differ. */
 const KEY_TYPES: Readonly<Record<string, string>> = {
@@ -26,7 +26,7 @@ const keyTypeOf = ({ group }: CommandDoc): string =>
 
 const hasKey = ({ type, parts }: ArgumentDoc): boolean => type === 'key' || parts.some(hasKey);
 
-const isLeftOut = (command: CommandDoc): boolean =>
+const isExcluded = (command: CommandDoc): boolean =>
   // Skip internal and administrative commands, such as RESTORE-ASKING and PFDEBUG.
   command.flags.some((flag) => flag === 'syscmd' || flag === 'admin') ||
   // MIGRATE needs a second server, and the plan's slot migrations already exercise it.
@@ -62,7 +62,7 @@ const formOf = (command: CommandDoc, draws: RandomStream | null): string => {
 
 export const deriveCommand = (command: CommandDoc): ServerCommand => {
   const draws = new RandomStream(`forms/${command.name}`);
-  const count = isLeftOut(command) ? 0 : DRAWS_PER_COMMAND;
+  const count = isExcluded(command) ? 0 : FORMS_PER_COMMAND;
   const forms = Array.from({ length: count }, (_, index) => formOf(command, index === 0 ? null : draws));
   return {
     name: command.name,

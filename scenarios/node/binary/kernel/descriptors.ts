@@ -2,7 +2,7 @@
 import { type Bytes, EMPTY, bytes } from '../../../../engine/index.ts';
 import { CALL, ERROR, OPEN, POLL } from './linux.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Task, Wait, onFile } from './task.ts';
-import { PROMISE, type Result, TRANSFER_MAX, int32s, int64s } from './wire.ts';
+import { PROMISE, type SyscallResult, TRANSFER_MAX, int32s, int64s } from './wire.ts';
 
 const PIPE_BYTES = 65_536;
 /** A write to a pipe of at most this size is never split. */
@@ -71,7 +71,7 @@ class PipeWriter extends OpenFile {
 }
 
 /** A simulated `eventfd`. */
-class Counter extends OpenFile {
+class EventFd extends OpenFile {
   count = 0;
 
   override readiness(): number {
@@ -93,7 +93,7 @@ class Counter extends OpenFile {
 /** The server's standard output or standard error, which passes each complete line to `print`. */
 export class Printer extends OpenFile {
   private readonly print: (line: string) => void;
-  private begun = '';
+  private partialLine = '';
 
   constructor(print: (line: string) => void) {
     super();
@@ -105,8 +105,8 @@ export class Printer extends OpenFile {
   }
 
   override write(chunk: Bytes): number {
-    const lines = (this.begun + chunk).split('\n');
-    this.begun = lines.pop() ?? '';
+    const lines = (this.partialLine + chunk).split('\n');
+    this.partialLine = lines.pop() ?? '';
     for (const line of lines) this.print(line);
     return chunk.length;
   }
@@ -118,17 +118,17 @@ export const addFile = (task: Task, file: OpenFile, flags: number): number => {
   return task.add(file);
 };
 
-const openPipe = (task: Task, flags: number): Result => {
+const openPipe = (task: Task, flags: number): SyscallResult => {
   const reader = new PipeReader();
   return { value: 0, output: int32s(addFile(task, reader, flags), addFile(task, new PipeWriter(reader.pipe), flags)) };
 };
 
 export const descriptorCalls = ({ host }: System): Handlers => {
   /** Attempts an I/O call. If it gives EAGAIN on a blocking descriptor, waits and retries until the timeout. */
-  const waiting = (file: OpenFile, timeout: number, attempt: () => Result): Result | Wait => {
+  const waiting = (file: OpenFile, timeout: number, attempt: () => SyscallResult): SyscallResult | Wait => {
     const result = attempt();
     if (result !== ERROR.again || !file.isBlocking) return result;
-    const again = (): Result | null => {
+    const again = (): SyscallResult | null => {
       const later = attempt();
       return later === ERROR.again ? null : later;
     };
@@ -153,7 +153,7 @@ export const descriptorCalls = ({ host }: System): Handlers => {
     [CALL.pipe]: (_, { task }) => openPipe(task, 0),
     [CALL.pipe2]: (call, { task }) => openPipe(task, call.int(1)),
     [CALL.eventfd]: (call, { task }) =>
-      addFile(task, Object.assign(new Counter(), { count: call.int(0) }), call.int(1)),
+      addFile(task, Object.assign(new EventFd(), { count: call.int(0) }), call.int(1)),
     [CALL.ioctl]: () => ERROR.notTerminal,
     [CALL.fcntl]: onFile(OpenFile, (file, call) => {
       if (call.int(1) === SET_FLAGS) file.isBlocking = (call.int(2) & OPEN.nonBlocking) === 0;

@@ -7,10 +7,10 @@ import { type Bytes, EMPTY, type File, type FileError, HostFileError, bytes } fr
 import type { Disk } from '../../../../sim/disk/disk.ts';
 import type { Inode } from '../../../../sim/disk/inode.ts';
 import { CALL, ERROR, OPEN } from './linux.ts';
-import { until } from './socketCalls.ts';
+import { waitForCallback } from './socketCalls.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Task, type Wait, onFile } from './task.ts';
-import { type Call, PROMISE, type Result, TRANSFER_MAX, int32s, int64s } from './wire.ts';
-import type { Witness } from './witness.ts';
+import { PROMISE, type Syscall, type SyscallResult, TRANSFER_MAX, int32s, int64s } from './wire.ts';
+import type { KernelObserver } from './witness.ts';
 
 const DATA_DIRECTORY = '/data';
 const RANDOM = '/dev/urandom';
@@ -23,7 +23,7 @@ const errorOf = (failure: unknown): number => {
   return ERROR[failure.code];
 };
 
-const tried =
+const withErrno =
   (handle: Handler): Handler =>
   (call, thread) => {
     try {
@@ -50,16 +50,16 @@ class RegularFile extends OpenFile {
   private readonly flags: number;
   private readonly inode: Inode;
   private readonly disk: Disk;
-  private readonly witness: Witness;
+  private readonly observer: KernelObserver;
 
-  constructor(path: Bytes, file: File, flags: number, { directory, disk }: System, witness: Witness) {
+  constructor(path: Bytes, file: File, flags: number, { directory, disk }: System, observer: KernelObserver) {
     super();
     this.inode = directory.find(path) as Inode;
     this.disk = disk;
     this.path = path;
     this.file = file;
     this.flags = flags;
-    this.witness = witness;
+    this.observer = observer;
   }
 
   /**
@@ -75,7 +75,7 @@ class RegularFile extends OpenFile {
   override read(size: number): Bytes {
     const chunk = this.file.read(this.at, size);
     this.at += chunk.length;
-    this.witness.readFrom?.(this.path, chunk);
+    this.observer.readFrom?.(this.path, chunk);
     return chunk;
   }
 
@@ -99,7 +99,7 @@ class RegularFile extends OpenFile {
     const inode = replaced === EMPTY ? null : this.inode;
     if (error !== 0) inode?.append(bytes(replaced.slice(file.size() - from)));
     inode?.synced(inode.size);
-    this.witness.appended?.(this.path, chunk, task, error !== 0);
+    this.observer.appended?.(this.path, chunk, task, error !== 0);
     return count || error;
   }
 }
@@ -115,7 +115,7 @@ class Directory extends OpenFile {
   }
 
   /** Returns the next directory entry in the format of `getdents64`, or 0 at the end. */
-  next(): Result {
+  next(): SyscallResult {
     const name = this.unlisted.shift();
     if (name === undefined) return 0;
     const size = Math.ceil((name.length + 20) / 8) * 8;
@@ -147,7 +147,7 @@ export interface ConfiguredPaths {
   readonly logFile: string | undefined;
 }
 
-const statusOf = (file: OpenFile): Result => {
+const statusOf = (file: OpenFile): SyscallResult => {
   const mode = file instanceof RegularFile ? MODE.file : file instanceof Directory ? MODE.directory : MODE.other;
   const size = file instanceof RegularFile ? file.file.size() : 0;
   const fields = int64s(1, 1, 1) + int32s(mode, 0, 0, 0) + int64s(0, size, BLOCK_BYTES, Math.ceil(size / 512));
@@ -155,7 +155,7 @@ const statusOf = (file: OpenFile): Result => {
 };
 
 const opener =
-  (system: System, witness: Witness): ((given: string | undefined, flags: number) => OpenFile) =>
+  (system: System, observer: KernelObserver): ((given: string | undefined, flags: number) => OpenFile) =>
   (given, flags) => {
     const { host } = system;
     if (given === RANDOM) return new RandomDevice((size) => host.entropy(size));
@@ -167,22 +167,22 @@ const opener =
     if (exists && (flags & OPEN.exclusive) !== 0) throw new HostFileError('exists', path);
     try {
       const mode = (flags & OPEN.truncate) !== 0 ? 'create' : isForWriting || !exists ? 'append' : 'read';
-      return new RegularFile(path, files.open(path, mode), flags, system, witness);
+      return new RegularFile(path, files.open(path, mode), flags, system, observer);
     } catch (failure) {
       if (isForWriting || errorOf(failure) !== ERROR.isDirectory) throw failure;
       return new Directory(path, files.list(path));
     }
   };
 
-const synced = ({ host }: System, witness: Witness): Handler =>
-  onFile(OpenFile, (file): Result | Wait => {
+const synced = ({ host }: System, observer: KernelObserver): Handler =>
+  onFile(OpenFile, (file): SyscallResult | Wait => {
     if (file instanceof Directory) {
       host.files.syncDirectory(file.path);
       return 0;
     }
     if (!(file instanceof RegularFile)) return ERROR.invalid;
-    const ended = witness.syncing?.(file.path);
-    return until((done) =>
+    const ended = observer.syncing?.(file.path);
+    return waitForCallback((done) =>
       file.file.sync((error: FileError | null) => {
         ended?.(error !== null);
         done(error === null ? 0 : ERROR[error]);
@@ -192,7 +192,7 @@ const synced = ({ host }: System, witness: Witness): Handler =>
 
 /** A handler that returns 0 unless `act` throws. */
 const done =
-  (act: (call: Call, paths: readonly string[]) => void): Handler =>
+  (act: (call: Syscall, paths: readonly string[]) => void): Handler =>
   (call) => {
     act(call, call.texts());
     return 0;
@@ -204,16 +204,16 @@ const done =
  */
 export const fileCalls = (
   system: System,
-  witness: Witness,
+  observer: KernelObserver,
   general: Handlers,
   configured: ConfiguredPaths,
 ): Handlers => {
   const { files } = system.host;
-  const find = opener(system, witness);
-  const open = (call: Call, task: Task, flags: number): number => {
+  const find = opener(system, observer);
+  const open = (call: Syscall, task: Task, flags: number): number => {
     const [path] = call.texts();
     const file = path !== undefined && path === configured.logFile ? new UnusedLog() : find(path, flags);
-    if (file instanceof RegularFile) witness.opened?.(file.path, (flags & OPEN.access) !== 0);
+    if (file instanceof RegularFile) observer.opened?.(file.path, (flags & OPEN.access) !== 0);
     return task.add(file);
   };
   const stat: Handler = (call) => statusOf(find(call.texts()[0], 0));
@@ -238,8 +238,8 @@ export const fileCalls = (
       const output = file.read(call.long(3), Math.min(call.long(2), TRANSFER_MAX));
       return { value: output.length, output };
     }),
-    [CALL.fsync]: synced(system, witness),
-    [CALL.fdatasync]: synced(system, witness),
+    [CALL.fsync]: synced(system, observer),
+    [CALL.fdatasync]: synced(system, observer),
     [CALL.ftruncate]: onFile(RegularFile, ({ file }, call) => {
       file.truncate(call.long(1));
       return 0;
@@ -250,7 +250,7 @@ export const fileCalls = (
       files.rename(from, to);
       for (const file of system.tasks.flatMap((task) => task.files))
         if (file instanceof RegularFile && file.path === from) file.path = to;
-      witness.renamed?.(from, to);
+      observer.renamed?.(from, to);
     }),
     [CALL.unlink]: remove,
     [CALL.rmdir]: remove,
@@ -262,5 +262,5 @@ export const fileCalls = (
       call.texts()[0] === configured.dir || inside(call.texts()[0]) === EMPTY ? 0 : ERROR.notFound,
     [CALL.getcwd]: () => ({ value: DATA_DIRECTORY.length + 1, output: `${DATA_DIRECTORY}\0` }),
   };
-  return Object.fromEntries(Object.entries(handlers).map(([number, handle]) => [number, tried(handle)]));
+  return Object.fromEntries(Object.entries(handlers).map(([number, handle]) => [number, withErrno(handle)]));
 };

@@ -18,8 +18,8 @@ import { processCalls } from './processes.ts';
 import { Socket } from './socket.ts';
 import { socketCalls } from './socketCalls.ts';
 import { type Handlers, type System, Task, type Thread, Wait } from './task.ts';
-import { CALL_TICKS, CHILDREN, type Call, type Channel, type Result, TICK_NANOS } from './wire.ts';
-import type { Witness } from './witness.ts';
+import { CALL_TICKS, CHILDREN, type Channel, type Syscall, type SyscallResult, TICK_NANOS } from './wire.ts';
+import type { KernelObserver } from './witness.ts';
 
 /**
  * The maximum number of exchanges with the shim per turn, so that a server that never blocks cannot stall simulated
@@ -31,7 +31,7 @@ const WRITES: readonly number[] = [CALL.write, CALL.writev, CALL.sendto];
 
 export interface GuestOptions extends Pick<System, 'address' | 'directory' | 'disk' | 'cuts'> {
   readonly channel: Channel;
-  readonly witness: Witness;
+  readonly witness: KernelObserver;
   readonly pid: number;
   /** The contents of the server's standard input. */
   readonly input: Bytes;
@@ -68,7 +68,7 @@ export class Guest implements System {
   /** The server's last known replication ID. The shim sends it only when it changes. */
   private replicationId: Bytes = EMPTY;
   /** The thread to resume first and the result of its call, if the last turn hit `FRAMES_PER_TURN`. */
-  private ready: readonly [Thread, Result] | null;
+  private ready: readonly [Thread, SyscallResult] | null;
 
   constructor(host: Host, options: GuestOptions) {
     const { witness, modules } = options;
@@ -114,13 +114,14 @@ export class Guest implements System {
     this.host.exit((status & SIGNAL_BITS) === 0 ? status >> 8 : 128 + status);
   }
 
-  private nextReady(): readonly [Thread, Result] | null {
+  private nextReady(): readonly [Thread, SyscallResult] | null {
     const now = this.host.monotonicMicros();
     for (const thread of this.threads) {
       const { wait, task, id } = thread;
       if (wait === null) continue;
       const isSignalled = wait.isInterruptible && task.signals.length > 0 && id === task.pid;
-      const result = wait.attempt() ?? (wait.untilMicros <= now ? wait.late : isSignalled ? ERROR.interrupted : null);
+      const result =
+        wait.attempt() ?? (wait.untilMicros <= now ? wait.timeoutResult : isSignalled ? ERROR.interrupted : null);
       if (result === null) continue;
       thread.wait = null;
       thread.futex = null;
@@ -130,7 +131,7 @@ export class Guest implements System {
   }
 
   /** Runs a thread up to its next system call. Returns the thread and the result if that call does not block. */
-  private resume(thread: Thread, result: Result): readonly [Thread, Result] | null {
+  private resume(thread: Thread, result: SyscallResult): readonly [Thread, SyscallResult] | null {
     const { host, options } = this;
     const { task } = thread;
     const monotonicMicros = Math.max(this.shownMicros, host.monotonicMicros());
@@ -155,8 +156,8 @@ export class Guest implements System {
     }
     this.shownMicros = monotonicMicros + Math.ceil((ticks * TICK_NANOS) / 1000);
     options.work((ticks + CALL_TICKS) * TICK_NANOS);
-    for (const call of calls) if (call !== last) this.take(call, thread);
-    this.announce(last);
+    for (const call of calls) if (call !== last) this.applyBatchedCall(call, thread);
+    this.notifyObserver(last);
     const outcome = this.handlers[last.number]?.(last, thread) ?? ERROR.notImplemented;
     if (!this.threads.includes(thread)) return null;
     if (!(outcome instanceof Wait)) return [thread, outcome];
@@ -168,7 +169,7 @@ export class Guest implements System {
    * Notifies the observer of a system call, except `futex`: the allocator may wake a thread in the middle of a command,
    * whereas other calls come after the command.
    */
-  private announce({ number }: Call): void {
+  private notifyObserver({ number }: Syscall): void {
     if (number !== CALL.futex) this.options.witness.calling?.();
   }
 
@@ -180,7 +181,7 @@ export class Guest implements System {
   }
 
   /** Applies a batched call that needs no reply, because the shim has already returned its result to the server. */
-  private take(call: Call, thread: Thread): void {
+  private applyBatchedCall(call: Syscall, thread: Thread): void {
     const { task } = thread;
     const { witness } = this.options;
     if (call.number === CALL.position) {
@@ -189,7 +190,7 @@ export class Guest implements System {
       witness.moved?.({ id: this.replicationId, offset: call.long(0), hasFormerId: call.long(1) >= 0 });
       return;
     }
-    this.announce(call);
+    this.notifyObserver(call);
     const file = WRITES.includes(call.number) ? task.files[call.int(0)] : undefined;
     if (file instanceof Socket) return file.send(call.input);
     const outcome = this.handlers[call.number]?.(call, thread);

@@ -2,11 +2,11 @@
 import { CALL, ERROR, POLL } from './linux.ts';
 import { Socket } from './socket.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Task, Wait, onFile } from './task.ts';
-import { type Call, PROMISE, type Result, type Unread, int32 } from './wire.ts';
-import type { Witness } from './witness.ts';
+import { PROMISE, type Syscall, type SyscallResult, type Unread, int32 } from './wire.ts';
+import type { KernelObserver } from './witness.ts';
 
 /** The minimum duration of a poll that finds nothing, so that simulated time advances during a busy polling loop. */
-const LOOK_MICROS = 20;
+const POLL_MICROS_MIN = 20;
 const ALWAYS_REPORTED = POLL.error | POLL.hangUp;
 const DELETE = 2;
 const POLL_ENTRY = 8;
@@ -25,13 +25,13 @@ class Epoll extends OpenFile {
     return super.promises() | PROMISE.isEpoll;
   }
 
-  ready(room: number): Result | null {
+  ready(room: number): SyscallResult | null {
     let output = '';
     let value = 0;
     const ahead: Unread[] = [];
     for (const { fd, file, events, data } of this.interests.values()) {
-      if (file.users === 0) this.interests.delete(fd);
-      const ready = file.users === 0 ? 0 : file.readiness() & (events | ALWAYS_REPORTED);
+      if (file.referenceCount === 0) this.interests.delete(fd);
+      const ready = file.referenceCount === 0 ? 0 : file.readiness() & (events | ALWAYS_REPORTED);
       if (ready === 0 || value === room) continue;
       value++;
       output += int32(ready) + data;
@@ -41,7 +41,7 @@ class Epoll extends OpenFile {
   }
 }
 
-const polled = (call: Call, { files }: Task): Result & object => {
+const polled = (call: Syscall, { files }: Task): SyscallResult & object => {
   const set = call.buffer();
   let value = 0;
   for (let at = 0; at < set.length; at += POLL_ENTRY) {
@@ -52,12 +52,12 @@ const polled = (call: Call, { files }: Task): Result & object => {
   return { value, output: set.toString('latin1') };
 };
 
-export const pollingCalls = ({ host }: System, witness: Witness): Handlers => {
+export const pollingCalls = ({ host }: System, observer: KernelObserver): Handlers => {
   const after = (timeoutMs: number): number =>
-    timeoutMs < 0 ? Infinity : host.monotonicMicros() + Math.max(LOOK_MICROS, timeoutMs * 1000);
+    timeoutMs < 0 ? Infinity : host.monotonicMicros() + Math.max(POLL_MICROS_MIN, timeoutMs * 1000);
   const create: Handler = (_, { task }) => task.add(new Epoll());
   const wait = onFile(Epoll, (epoll, call, { slot }) => {
-    if (slot === 0) witness.idle?.();
+    if (slot === 0) observer.idle?.();
     return new Wait(() => epoll.ready(call.int(2)), after(call.int(3)));
   });
   return {
@@ -75,7 +75,7 @@ export const pollingCalls = ({ host }: System, witness: Witness): Handlers => {
     }),
     [CALL.poll]: (call, { task }) => {
       const now = polled(call, task);
-      const later = (): Result | null => {
+      const later = (): SyscallResult | null => {
         const found = polled(call, task);
         return found.value === 0 ? null : found;
       };

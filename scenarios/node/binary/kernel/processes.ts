@@ -1,8 +1,8 @@
 /** Simulates the system calls for threads, child processes, signals and sleeping. */
 import { CALL, ERROR, SIGKILL } from './linux.ts';
 import { type Handler, type Handlers, type System, Task, type Thread, Wait } from './task.ts';
-import { type Call, type Result, THREADS_MAX, int32s } from './wire.ts';
-import type { Witness } from './witness.ts';
+import { type Syscall, type SyscallResult, THREADS_MAX, int32s } from './wire.ts';
+import type { KernelObserver } from './witness.ts';
 
 const CLONE_THREAD = 0x10000;
 const NO_HANG = 1;
@@ -21,7 +21,7 @@ const endTask = ({ threads }: System, task: Task, status: number): void => {
   if (task.parent !== null) for (const fd of task.files.keys()) task.close(fd);
 };
 
-const cloning = ({ host, tasks, threads }: System, witness: Witness): Handler => {
+const cloning = ({ host, tasks, threads }: System, observer: KernelObserver): Handler => {
   let lastId = host.pid;
   return (call, { task: parent }) => {
     const used = new Set(threads.map(({ slot }) => slot));
@@ -34,26 +34,26 @@ const cloning = ({ host, tasks, threads }: System, witness: Witness): Handler =>
     threads.push({ slot, id, task, wait, futex: null });
     if (!isThread) {
       tasks.push(task);
-      witness.forked?.(task);
+      observer.forked?.(task);
     }
     return { value: id, output: int32s(slot) };
   };
 };
 
-const collect = ({ tasks }: System, call: Call, { task: parent }: Thread): Result | Wait => {
+const waitForChild = ({ tasks }: System, call: Syscall, { task: parent }: Thread): SyscallResult | Wait => {
   const children = tasks.filter((task) => task.parent === parent && (call.int(0) <= 0 || call.int(0) === task.pid));
   if (children.length === 0) return ERROR.noChild;
-  const attempt = (): Result | null => {
+  const attempt = (): SyscallResult | null => {
     const ended = children.find(({ status }) => status !== null);
     if (ended === undefined) return null;
     tasks.splice(tasks.indexOf(ended), 1);
-    ended.isCollected = true;
+    ended.isReaped = true;
     return { value: ended.pid, output: int32s(ended.status ?? 0) };
   };
   return attempt() ?? ((call.int(2) & NO_HANG) === 0 ? new Wait(attempt) : 0);
 };
 
-const futex = ({ host, threads }: System, call: Call, thread: Thread): Result | Wait => {
+const futex = ({ host, threads }: System, call: Syscall, thread: Thread): SyscallResult | Wait => {
   const operation = call.int(1) & FUTEX.operation;
   if (operation === FUTEX.wake || operation === FUTEX.wakeSome) {
     const woken = threads.filter((one) => one.task === thread.task && one.futex === call.long(0)).slice(0, call.int(2));
@@ -69,7 +69,7 @@ const futex = ({ host, threads }: System, call: Call, thread: Thread): Result | 
   return new Wait(() => (thread.futex === null ? 0 : null), untilMicros, ERROR.timeout);
 };
 
-export const processCalls = (system: System, witness: Witness): Handlers => {
+export const processCalls = (system: System, observer: KernelObserver): Handlers => {
   const { host, tasks, threads } = system;
   const sleep = (micros: number): Wait => new Wait(never, host.monotonicMicros() + Math.max(1, micros));
   // Queues a signal, with SIGKILL at the front. The shim terminates a process that has no handler for the signal.
@@ -80,17 +80,17 @@ export const processCalls = (system: System, witness: Witness): Handlers => {
     return 0;
   };
   const ending =
-    (statusOf: (call: Call) => number): Handler =>
+    (statusOf: (call: Syscall) => number): Handler =>
     (call, { task }) => {
       endTask(system, task, statusOf(call));
       return 0;
     };
   return {
-    [CALL.clone]: cloning(system, witness),
+    [CALL.clone]: cloning(system, observer),
     [CALL.exit]: (_, thread) => threads.splice(threads.indexOf(thread), 1).length,
     [CALL.exitGroup]: ending((call) => (call.int(0) & 255) << 8),
     [CALL.killed]: ending((call) => call.int(0)),
-    [CALL.wait4]: (call, thread) => collect(system, call, thread),
+    [CALL.wait4]: (call, thread) => waitForChild(system, call, thread),
     [CALL.kill]: (call) => signal(call.int(0), call.int(1)),
     [CALL.tgkill]: (call) => signal(call.int(0), call.int(2)),
     [CALL.gettid]: (_, { id }) => id,

@@ -11,13 +11,13 @@ import {
 import { ERROR, POLL } from './linux.ts';
 import { OpenFile, type System } from './task.ts';
 import { PROMISE } from './wire.ts';
-import type { ConnectionWitness, Witness } from './witness.ts';
+import type { ConnectionObserver, KernelObserver } from './witness.ts';
 
 /** The size of the receive buffer. When it is full, the socket stops taking data from the network. */
 const RECEIVED_MAX = 256 * 1024;
 /** The largest write that a non-blocking socket never splits. `promised.c` has the same constant. */
 const WHOLE_WRITE_MAX = 4096;
-const CUTS_PER_MILLION = 250_000;
+const PARTIAL_WRITES_PER_MILLION = 250_000;
 /** How long a socket stays unwritable after a partial write. */
 const CROWDED_MS = ms(0.05);
 const ALL = '0.0.0.0';
@@ -36,8 +36,8 @@ export class Socket extends OpenFile implements ConnectionHandlers {
   /** Connections that the server has yet to accept. */
   readonly backlog: Socket[] = [];
   private readonly system: System;
-  private readonly witness: Witness;
-  private seen: ConnectionWitness | null = null;
+  private readonly observer: KernelObserver;
+  private connectionObserver: ConnectionObserver | null = null;
   private connection: Connection | null = null;
   private cancel: (() => void) | null = null;
   private keepAliveMs = ms(0);
@@ -50,10 +50,10 @@ export class Socket extends OpenFile implements ConnectionHandlers {
   /** Data from writes that the shim already reported as successful, buffered until the connection has room. */
   private held = '';
 
-  constructor(system: System, witness: Witness) {
+  constructor(system: System, observer: KernelObserver) {
     super();
     this.system = system;
-    this.witness = witness;
+    this.observer = observer;
   }
 
   get acceptsWrites(): boolean {
@@ -92,9 +92,9 @@ export class Socket extends OpenFile implements ConnectionHandlers {
   }
 
   listen(done: (result: number) => void): void {
-    const { system, witness, local } = this;
+    const { system, observer, local } = this;
     const accept = (connection: Connection): Socket => {
-      const socket = new Socket(system, witness);
+      const socket = new Socket(system, observer);
       socket.establish(connection, true);
       this.backlog.push(socket);
       return socket;
@@ -133,13 +133,13 @@ export class Socket extends OpenFile implements ConnectionHandlers {
       this.isPaused = false;
       this.connection?.resume();
     }
-    this.seen?.read(chunk);
+    this.connectionObserver?.read(chunk);
     return chunk;
   }
 
   override write(whole: Bytes): number {
     if (this.state !== 'ended' && !this.acceptsWrites) return ERROR.again;
-    const chunk = this.partOf(whole);
+    const chunk = this.acceptedPart(whole);
     const result = this.isBroken ? this.takeError() || ERROR.brokenPipe : chunk.length;
     this.isBroken = this.state === 'ended';
     this.send(chunk);
@@ -148,7 +148,7 @@ export class Socket extends OpenFile implements ConnectionHandlers {
 
   /** Sends data unconditionally, buffering it if the connection is full. */
   send(chunk: Bytes): void {
-    this.seen?.wrote(chunk);
+    this.connectionObserver?.wrote(chunk);
     if (this.isFull) this.held += chunk;
     else this.isFull = this.connection?.write(chunk) === false;
   }
@@ -184,9 +184,9 @@ export class Socket extends OpenFile implements ConnectionHandlers {
    * Returns the part of a write that the socket accepts. Linux's free buffer space is not modelled, so large writes are
    * cut short at random.
    */
-  private partOf(chunk: Bytes): Bytes {
+  private acceptedPart(chunk: Bytes): Bytes {
     const { host, cuts } = this.system;
-    if (this.isBlocking || chunk.length <= WHOLE_WRITE_MAX || !cuts.chance(CUTS_PER_MILLION)) return chunk;
+    if (this.isBlocking || chunk.length <= WHOLE_WRITE_MAX || !cuts.chance(PARTIAL_WRITES_PER_MILLION)) return chunk;
     this.isCrowded = true;
     host.setTimer(CROWDED_MS, () => (this.isCrowded = false));
     return bytes(chunk.slice(0, cuts.between(WHOLE_WRITE_MAX, chunk.length - 1)));
@@ -197,7 +197,7 @@ export class Socket extends OpenFile implements ConnectionHandlers {
     this.connection = connection;
     this.local = { address: connection.localAddress, port: connection.localPort };
     this.peer = { address: connection.remoteAddress, port: connection.remotePort };
-    this.seen = this.witness.connected?.(connection, isAccepted) ?? null;
+    this.connectionObserver = this.observer.connected?.(connection, isAccepted) ?? null;
   }
 
   private end(error: number, isBroken: boolean): void {

@@ -4,8 +4,8 @@ import { addFile } from './descriptors.ts';
 import { CALL, ERROR } from './linux.ts';
 import { Socket, type SocketAddress } from './socket.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Thread, Wait, onFile } from './task.ts';
-import { type Call, type Result, int32s } from './wire.ts';
-import type { Witness } from './witness.ts';
+import { type Syscall, type SyscallResult, int32s } from './wire.ts';
+import type { KernelObserver } from './witness.ts';
 
 const FAMILY = { unix: 1, ipv4: 2 } as const;
 const STREAM = 1;
@@ -18,45 +18,45 @@ class UnixSocket extends OpenFile {}
 
 const addressBytes = (address: string): string => String.fromCharCode(...address.split('.').map(Number));
 
-const placeOf = (call: Call): SocketAddress => {
+const socketAddressOf = (call: Syscall): SocketAddress => {
   const given = call.buffer();
   return { address: given.subarray(4, 8).join('.'), port: given.readUInt16BE(2) };
 };
 
-const withPlace = (value: number, { address, port }: SocketAddress): Result => ({
+const withSocketAddress = (value: number, { address, port }: SocketAddress): SyscallResult => ({
   value,
   output: (String.fromCharCode(FAMILY.ipv4, 0, port >> 8, port & 255) + addressBytes(address)).padEnd(16, '\0'),
 });
 
-const onSocket = (handle: (socket: Socket, call: Call, thread: Thread) => Result | Wait): Handler =>
+const onSocket = (handle: (socket: Socket, call: Syscall, thread: Thread) => SyscallResult | Wait): Handler =>
   onFile(OpenFile, (file, call, thread) =>
     file instanceof Socket ? handle(file, call, thread) : file instanceof UnixSocket ? 0 : ERROR.notSocket,
   );
 
 /** Returns an uninterruptible `Wait` that ends when `begin` calls `done`. */
-export const until = (begin: (done: (result: Result) => void) => void): Wait => {
-  let result: Result | null = null;
+export const waitForCallback = (begin: (done: (result: SyscallResult) => void) => void): Wait => {
+  let result: SyscallResult | null = null;
   begin((given) => (result = given));
   return new Wait(() => result, Infinity, 0, false);
 };
 
 /** Implements `connect`. A repeated call returns the outcome of the first attempt, which hiredis relies on. */
-const connect = (socket: Socket, call: Call, ownAddress: string): Result | Wait => {
+const connect = (socket: Socket, call: Syscall, ownAddress: string): SyscallResult | Wait => {
   const outcome = (): number | null =>
     socket.state === 'connecting' ? null : socket.takeError() || (socket.peer === null ? ERROR.aborted : 0);
   if (socket.state !== 'new') return outcome() ?? ERROR.already;
-  socket.connect(placeOf(call), ownAddress);
+  socket.connect(socketAddressOf(call), ownAddress);
   return socket.isBlocking ? new Wait(outcome) : ERROR.inProgress;
 };
 
-const accept = (socket: Socket, { task }: Thread, flags: number): Result => {
+const accept = (socket: Socket, { task }: Thread, flags: number): SyscallResult => {
   const accepted = socket.backlog.shift();
-  return accepted?.peer ? withPlace(addFile(task, accepted, flags), accepted.peer) : ERROR.again;
+  return accepted?.peer ? withSocketAddress(addFile(task, accepted, flags), accepted.peer) : ERROR.again;
 };
 
-const optionOf = (call: Call): number => 100 * call.int(1) + call.int(2);
+const optionOf = (call: Syscall): number => 100 * call.int(1) + call.int(2);
 
-const setOption = (socket: Socket, call: Call): Result => {
+const setOption = (socket: Socket, call: Syscall): SyscallResult => {
   const option = optionOf(call);
   if (option === OPTION.readTimeout) socket.readTimeout = call.micros(1) || Infinity;
   if (option === OPTION.writeTimeout) socket.writeTimeout = call.micros(1) || Infinity;
@@ -64,22 +64,22 @@ const setOption = (socket: Socket, call: Call): Result => {
   return 0;
 };
 
-export const socketCalls = (system: System, witness: Witness): Handlers => ({
+export const socketCalls = (system: System, observer: KernelObserver): Handlers => ({
   [CALL.socket]: (call, { task }) => {
     const [family, type] = [call.int(0), call.int(1)];
     if ((type & TYPE_BITS) !== STREAM || (family !== FAMILY.ipv4 && family !== FAMILY.unix)) return ERROR.noSuchFamily;
-    return addFile(task, family === FAMILY.unix ? new UnixSocket() : new Socket(system, witness), type);
+    return addFile(task, family === FAMILY.unix ? new UnixSocket() : new Socket(system, observer), type);
   },
   [CALL.bind]: onSocket((socket, call) => {
-    socket.local = placeOf(call);
+    socket.local = socketAddressOf(call);
     return 0;
   }),
-  [CALL.listen]: onSocket((socket) => until((done) => socket.listen(done))),
+  [CALL.listen]: onSocket((socket) => waitForCallback((done) => socket.listen(done))),
   [CALL.connect]: onSocket((socket, call) => connect(socket, call, system.address)),
   [CALL.accept]: onSocket((socket, _, thread) => accept(socket, thread, 0)),
   [CALL.accept4]: onSocket((socket, call, thread) => accept(socket, thread, call.int(3))),
-  [CALL.getsockname]: onSocket(({ local }) => withPlace(0, local)),
-  [CALL.getpeername]: onSocket(({ peer }) => (peer === null ? ERROR.notConnected : withPlace(0, peer))),
+  [CALL.getsockname]: onSocket(({ local }) => withSocketAddress(0, local)),
+  [CALL.getpeername]: onSocket(({ peer }) => (peer === null ? ERROR.notConnected : withSocketAddress(0, peer))),
   [CALL.setsockopt]: onSocket(setOption),
   [CALL.getsockopt]: onSocket((socket, call) => ({
     value: 0,
@@ -90,7 +90,7 @@ export const socketCalls = (system: System, witness: Witness): Handlers => ({
     return 0;
   }),
   [CALL.resolve]: ({ input }) =>
-    until((done) =>
+    waitForCallback((done) =>
       system.host.resolve(bytes(input), (addresses) => {
         const found = addresses.find((address) => !address.includes(':'));
         done(found === undefined ? ERROR.notFound : { value: 0, output: addressBytes(found) });

@@ -4,13 +4,13 @@ import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import type { Disk } from '../../../../sim/disk/disk.ts';
 import type { RandomStream } from '../../../../sim/random/streams.ts';
 import { ERROR } from './linux.ts';
-import { type Call, PROMISE, type Result } from './wire.ts';
+import { PROMISE, type Syscall, type SyscallResult } from './wire.ts';
 
 export const DESCRIPTORS_MAX = 16_384;
 
 /** The open file behind a descriptor. A forked child shares it with its parent. */
 export abstract class OpenFile {
-  users = 0;
+  referenceCount = 0;
   isBlocking = true;
   /** The timeout of a blocking read, in microseconds. */
   readTimeout: number = Infinity;
@@ -49,13 +49,13 @@ export class Task {
   /** The exit status, encoded as for `wait4`, or null while the process runs. */
   status: number | null = null;
   /** Whether the parent has reaped this process with `wait4`. */
-  isCollected = false;
+  isReaped = false;
 
   constructor(pid: number, parent: Task | null) {
     this.pid = pid;
     this.parent = parent;
     this.files = [...(parent?.files ?? [])];
-    for (const file of this.files) if (file !== undefined) file.users++;
+    for (const file of this.files) if (file !== undefined) file.referenceCount++;
   }
 
   /** Assigns the lowest free descriptor to `file` and returns it. */
@@ -64,7 +64,7 @@ export class Task {
     const fd = free < 0 ? this.files.length : free;
     if (fd >= DESCRIPTORS_MAX) return ERROR.tooManyFiles;
     this.files[fd] = file;
-    file.users++;
+    file.referenceCount++;
     return fd;
   }
 
@@ -72,7 +72,7 @@ export class Task {
     const file = this.files[fd];
     if (file === undefined) return ERROR.badDescriptor;
     this.files[fd] = undefined;
-    if (--file.users === 0) file.close();
+    if (--file.referenceCount === 0) file.close();
     return 0;
   }
 }
@@ -80,21 +80,21 @@ export class Task {
 /** A blocked system call. */
 export class Wait {
   /** Retries the call. Returns its result, or null if it is still blocked. */
-  readonly attempt: () => Result | null;
+  readonly attempt: () => SyscallResult | null;
   /** The time at which the call times out, on the monotonic clock. */
   readonly untilMicros: number;
-  readonly late: Result;
+  readonly timeoutResult: SyscallResult;
   readonly isInterruptible: boolean;
 
   constructor(
-    attempt: () => Result | null,
+    attempt: () => SyscallResult | null,
     untilMicros: number = Infinity,
-    late: Result = 0,
+    late: SyscallResult = 0,
     isInterruptible: boolean = true,
   ) {
     this.attempt = attempt;
     this.untilMicros = untilMicros;
-    this.late = late;
+    this.timeoutResult = late;
     this.isInterruptible = isInterruptible;
   }
 }
@@ -123,7 +123,7 @@ export interface System {
   readonly threads: Thread[];
 }
 
-export type Handler = (call: Call, thread: Thread) => Result | Wait;
+export type Handler = (call: Syscall, thread: Thread) => SyscallResult | Wait;
 
 /** System call handlers, by call number. */
 export type Handlers = Readonly<Record<number, Handler>>;
@@ -132,7 +132,7 @@ export type Handlers = Readonly<Record<number, Handler>>;
 export const onFile =
   <File extends OpenFile>(
     kind: abstract new (...given: never[]) => File,
-    handle: (file: File, call: Call, thread: Thread) => Result | Wait,
+    handle: (file: File, call: Syscall, thread: Thread) => SyscallResult | Wait,
     otherwise: number = ERROR.invalid,
   ): Handler =>
   (call, thread) => {

@@ -41,7 +41,7 @@ export const PROMISE = {
 
 export const CHILDREN = { none: 0, allRun: 1, someEnded: 2 } as const;
 
-export class Call {
+export class Syscall {
   readonly number: number;
   /** The result that the shim has already returned to the server. Unused for the last call of a frame. */
   readonly result: number;
@@ -81,15 +81,15 @@ export class Call {
   }
 }
 
-export interface Frame {
+export interface SyscallFrame {
   /** The CPU time that the server has used since the last reply, in units of `TICK_NANOS`. */
   readonly ticks: number;
   /** The server's system calls, in order. Only the last one is waiting for a reply. */
-  readonly calls: readonly Call[];
+  readonly calls: readonly Syscall[];
 }
 
 /** What a call returns: a number, with the bytes for its output argument if it has one. */
-export type Result = number | Output;
+export type SyscallResult = number | Output;
 
 export interface Output {
   readonly value: number;
@@ -111,7 +111,7 @@ export interface Reply {
   readonly pid: number;
   /** The signal to deliver before the call returns, or 0 for none. */
   readonly signal: number;
-  readonly result: Result;
+  readonly result: SyscallResult;
   readonly monotonicMicros: number;
   readonly wallMicros: number;
   /** The state of the process's children, as a value of `CHILDREN`. */
@@ -120,7 +120,7 @@ export interface Reply {
 }
 
 /** Decodes call frames and encodes replies, using a single shared buffer. */
-export class Frames {
+export class FrameCodec {
   private readonly buffer: Buffer;
   private readonly view: DataView;
 
@@ -129,16 +129,16 @@ export class Frames {
     this.view = new DataView(buffer.buffer, buffer.byteOffset, buffer.length);
   }
 
-  decode(): Frame {
+  decode(): SyscallFrame {
     const { buffer, view } = this;
-    const calls: Call[] = [];
+    const calls: Syscall[] = [];
     for (let at = FRAME_HEADER, size = view.getUint32(0, true); at < size;) {
       const from = at + CALL_HEADER;
       const end = from + view.getUint32(at + 8, true);
       const words = new Array<number>(ARGUMENT_WORDS);
       for (let word = 0; word < ARGUMENT_WORDS; word++) words[word] = view.getInt32(at + ARGUMENTS_AT + 4 * word, true);
       const input = end === from ? EMPTY : (buffer.toString('latin1', from, end) as Bytes);
-      calls.push(new Call(view.getInt32(at, true), view.getInt32(at + 4, true), words, input));
+      calls.push(new Syscall(view.getInt32(at, true), view.getInt32(at + 4, true), words, input));
       at = end;
     }
     return { ticks: view.getUint32(4, true), calls };
@@ -195,7 +195,7 @@ export const int64s = (...values: readonly number[]): string =>
 /** The pair of pipes between the simulator and one real server process. */
 export interface Channel {
   /** Sends the reply, and waits for the next frame. Returns null if the server has died. */
-  exchange(reply: Reply): Frame | null;
+  exchange(reply: Reply): SyscallFrame | null;
   /** Kills the server and its children. */
   close(): void;
 }

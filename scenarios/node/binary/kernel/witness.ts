@@ -13,21 +13,21 @@ export interface Position {
   readonly hasFormerId: boolean;
 }
 
-export interface ConnectionWitness {
+export interface ConnectionObserver {
   read(chunk: Bytes): void;
   /** Called when the server writes to the connection, even if the peer is gone. */
   wrote(chunk: Bytes): void;
 }
 
 /** Callbacks for a real server's actions. Paths are relative to the data directory. */
-export interface Witness {
+export interface KernelObserver {
   /** Called before the kernel handles a system call of the server. */
   calling?(): void;
   /** Called when the main thread is about to wait for events. */
   idle?(): void;
   printed?(line: string): void;
   moved?(position: Position): void;
-  connected?(connection: Connection, isAccepted: boolean): ConnectionWitness | null;
+  connected?(connection: Connection, isAccepted: boolean): ConnectionObserver | null;
   forked?(child: Task): void;
   opened?(path: Bytes, isForWriting: boolean): void;
   readFrom?(path: Bytes, chunk: Bytes): void;

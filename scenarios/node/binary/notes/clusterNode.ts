@@ -12,7 +12,7 @@ import {
   bytes,
 } from '../../../../engine/index.ts';
 import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
-import type { ConnectionWitness } from '../kernel/witness.ts';
+import type { ConnectionObserver } from '../kernel/witness.ts';
 import type { LogMessageHandlers } from '../../../../sim/events/logMessages.ts';
 
 /**
@@ -64,7 +64,7 @@ export class ClusterNode {
    * The slot owners that Valkey has logged for SETSLOT but not yet saved. It replicates the command, and may write
    * `nodes.conf` later.
    */
-  private readonly ordered: Map<number, string> = new Map();
+  private readonly pendingOwners: Map<number, string> = new Map();
   /** The members' slot ranges as one string, to detect when `owners` needs updating. */
   private layout = '';
   private readonly dropped: number[] = [];
@@ -89,9 +89,9 @@ export class ClusterNode {
       failCleared: (node) => this.note('recovered', node),
       clusterState: (state) => this.note(state === 'ok' ? 'ok' : 'down', this.self?.id ?? ''),
       manualAccepted: () => (this.isManual = true),
-      slotAssigned: (slot, owner) => this.ordered.set(Number(slot), owner),
+      slotAssigned: (slot, owner) => this.pendingOwners.set(Number(slot), owner),
       manualTimedOut: () => (this.isManual = false),
-      electionStarted: (epoch) => this.stand(Number(epoch)),
+      electionStarted: (epoch) => this.startElection(Number(epoch)),
       voteGranted: (node, epoch) => this.voted(bytes(node), Number(epoch)),
       electionWon: () => this.won(false),
       takeover: () => this.won(true),
@@ -115,7 +115,7 @@ export class ClusterNode {
   }
 
   /** Returns an observer that counts the failover votes on a connection, if it carries cluster bus messages. */
-  busWitness(): ConnectionWitness {
+  busObserver(): ConnectionObserver {
     let begun = '';
     const read = (chunk: Bytes): void => {
       for (begun += chunk; begun.length >= BUS.type;) {
@@ -149,7 +149,7 @@ export class ClusterNode {
   }
 
   read(): void {
-    const { host, ordered } = this;
+    const { host, pendingOwners } = this;
     const text = this.directory.find(this.path)?.content.read() ?? '';
     this.isChanged = false;
     // Reuse the known ID strings, because comparing slot owners is fast if equal IDs are the same string object.
@@ -170,11 +170,11 @@ export class ClusterNode {
     const layout = this.members.flatMap(({ id, ranges }) => (ranges.length === 0 ? [] : `${id} ${ranges.join()}`));
     if (layout.sort().join() !== this.layout || this.assigned.size > 0) this.readOwners(self, isPrimary);
     this.layout = layout.join();
-    for (const [slot, owner] of ordered) if (this.owners[slot] === owner) ordered.delete(slot);
+    for (const [slot, owner] of pendingOwners) if (this.owners[slot] === owner) pendingOwners.delete(slot);
   }
 
   private readOwners(self: Member, isPrimary: boolean): void {
-    const { host, isCommanded, ordered, assigned, owners: before } = this;
+    const { host, isCommanded, pendingOwners, assigned, owners: before } = this;
     const owners = new Array<Bytes | null>(SLOTS).fill(null);
     this.owners = owners;
     const noteSlots = (
@@ -192,7 +192,7 @@ export class ClusterNode {
         owners.fill(id, from, to + 1);
         for (let slot = from; slot <= to; slot++)
           if (before[slot] !== id || (assigned.size > 0 && assigned.has(slot)))
-            (ordered.size > 0 && ordered.get(slot) === id ? commanded : seen).push(slot);
+            (pendingOwners.size > 0 && pendingOwners.get(slot) === id ? commanded : seen).push(slot);
       }
       noteSlots(seen, id, epoch);
       noteSlots(commanded, id, epoch, true);
@@ -204,7 +204,7 @@ export class ClusterNode {
       else if (before[slot] === self.id) lost.push(slot);
     }
     noteSlots(freed, null, 0);
-    const claimed = isPrimary && !isCommanded ? lost.filter((slot) => !ordered.has(slot)) : [];
+    const claimed = isPrimary && !isCommanded ? lost.filter((slot) => !pendingOwners.has(slot)) : [];
     if (claimed.length > 0) this.onClaimed(new Set(claimed));
   }
 
@@ -212,7 +212,7 @@ export class ClusterNode {
     this.host.note({ kind: 'cluster', event, node: bytes(node), detail, epoch, because: [] });
   }
 
-  private stand(epoch: number): void {
+  private startElection(epoch: number): void {
     const primary = this.self?.primary ?? EMPTY;
     this.election = { epoch, primary, voters: new Set() };
     this.note('election', primary, this.isManual ? CLUSTER_BY_HAND : '', epoch);

@@ -19,7 +19,7 @@ import { parseMemory } from '../../../../engine/server/config/configValues.ts';
 import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import { inDataDirectory } from '../kernel/files.ts';
 import type { Task } from '../kernel/task.ts';
-import type { ConnectionWitness, Position, Witness } from '../kernel/witness.ts';
+import type { ConnectionObserver, KernelObserver, Position } from '../kernel/witness.ts';
 import { ClusterNode } from './clusterNode.ts';
 import { History } from './history.ts';
 import type { LogLine } from '../../../../engine/core/logLine.ts';
@@ -49,7 +49,7 @@ const SUSPENDS = 'no-appendfsync-on-rewrite';
 
 const WRONG_FORMAT = "Can't handle RDB format";
 
-export class DataNode implements Witness {
+export class DataNode implements KernelObserver {
   private readonly host: Host;
   private readonly history: History;
   private readonly writes: Writes;
@@ -65,7 +65,7 @@ export class DataNode implements Witness {
   private link: SyncState = 'none';
   private lastMessage = '';
   /** The number of replicas' sync requests that this node has not yet granted or dropped. */
-  private ungranted = 0;
+  private pendingSyncRequests = 0;
   private isValkey = false;
   /** Whether the node has flushed its data to load a snapshot, in this iteration of the event loop. */
   private isFlushed = false;
@@ -147,9 +147,9 @@ export class DataNode implements Witness {
     this.migrations.finished();
   }
 
-  connected(connection: Connection, isAccepted: boolean): ConnectionWitness | null {
+  connected(connection: Connection, isAccepted: boolean): ConnectionObserver | null {
     if (!isAccepted) return this.outgoing(connection);
-    if (connection.localPort !== this.port) return this.cluster?.busWitness() ?? null;
+    if (connection.localPort !== this.port) return this.cluster?.busObserver() ?? null;
     const writes = this.writes.listenerFor(connection);
     return new Requests({
       received: (request) => {
@@ -202,8 +202,8 @@ export class DataNode implements Witness {
   }
 
   /** Observes an outgoing connection. The server's first write shows whether it is for MIGRATE or the cluster bus. */
-  private outgoing(connection: Connection): ConnectionWitness {
-    let witness: ConnectionWitness | null | undefined;
+  private outgoing(connection: Connection): ConnectionObserver {
+    let observer: ConnectionObserver | null | undefined;
     let replies = '';
     return {
       read: (chunk) => {
@@ -214,14 +214,14 @@ export class DataNode implements Witness {
           if (id !== undefined) this.storage.announced = { id: bytes(id), offset: Number(offset) };
           if (id !== undefined && this.link === 'handshake') this.noteLink('transfer', '');
         }
-        witness?.read(chunk);
+        observer?.read(chunk);
       },
       wrote: (chunk) => {
-        if (witness === undefined)
-          witness = chunk.startsWith('*')
-            ? this.migrations.witnessOf(connection, chunk)
-            : (this.cluster?.busWitness() ?? null);
-        witness?.wrote(chunk);
+        if (observer === undefined)
+          observer = chunk.startsWith('*')
+            ? this.migrations.observerFor(connection, chunk)
+            : (this.cluster?.busObserver() ?? null);
+        observer?.wrote(chunk);
       },
     };
   }
@@ -287,9 +287,9 @@ export class DataNode implements Witness {
       backlogLacking: replica('partial-refused'),
       resumeRefused: (reason) => replica('partial-refused')('', reason),
       replicaOnline: replica('online'),
-      replicaAsks: () => this.ungranted++,
+      replicaAsks: () => this.pendingSyncRequests++,
       // The log line does not identify the connection, so the lost replica may still have been waiting for its sync.
-      replicaLost: (name) => replica('dropped')(name, this.ungranted > 0 ? 'possiblyWaiting' : ''),
+      replicaLost: (name) => replica('dropped')(name, this.pendingSyncRequests > 0 ? 'possiblyWaiting' : ''),
       handedOver: () => mark(host, 'failoverHandedOver'),
       overflowed: (held) => this.overflowed(Number(held)),
       crashed: (reason) => host.obstacle?.({ kind: 'crashed', reason }),
@@ -343,7 +343,8 @@ export class DataNode implements Witness {
   }
 
   private noteReplica(event: ReplicaNote['event'], replica: string, detail: string, offset: number): void {
-    if (event !== 'online' && event !== 'partial-refused') this.ungranted = Math.max(0, this.ungranted - 1);
+    if (event !== 'online' && event !== 'partial-refused')
+      this.pendingSyncRequests = Math.max(0, this.pendingSyncRequests - 1);
     this.host.note({
       kind: 'replica',
       event,

@@ -15,7 +15,7 @@ export interface ReplicationPosition {
 }
 
 /** An advance of the replication stream by `bytes`, ending at this position. */
-interface Step extends ReplicationPosition {
+interface StreamAdvance extends ReplicationPosition {
   readonly bytes: number;
 }
 
@@ -24,10 +24,10 @@ const STEPS_KEPT = 4096;
 const GETACK_BYTES = 37;
 
 /** Returns the possible total lengths of the writes in a stream advance: without and with a trailing GETACK. */
-export const writeBytesOf = ({ bytes }: Step): readonly number[] => [bytes, bytes - GETACK_BYTES];
+export const writeBytesOf = ({ bytes }: StreamAdvance): readonly number[] => [bytes, bytes - GETACK_BYTES];
 
 /** Returns the replication position after the first `bytes` of the `total` bytes of writes in a stream advance. */
-export const placeWithin = (step: Step, bytes: number, total: number): ReplicationPosition => ({
+export const positionWithin = (step: StreamAdvance, bytes: number, total: number): ReplicationPosition => ({
   id: step.id,
   offset: bytes === total ? step.offset : step.offset - step.bytes + bytes,
 });
@@ -43,7 +43,7 @@ export class History {
   private position: Position | null = null;
   private hasBacklog = false;
   private uncounted = 0;
-  private readonly steps: Step[] = [];
+  private readonly steps: StreamAdvance[] = [];
 
   constructor(host: Host) {
     this.host = host;
@@ -55,7 +55,7 @@ export class History {
   }
 
   /** Returns and clears the recent advances of the replication stream. */
-  takeSteps(): Step[] {
+  takeSteps(): StreamAdvance[] {
     return this.steps.splice(0);
   }
 
@@ -70,7 +70,7 @@ export class History {
     if (!this.hasBacklog || step === undefined || step.offset !== this.place?.offset) return places;
     if (!writeBytesOf(step).includes(total)) return places;
     let bytes = 0;
-    return lengths.map((length) => placeWithin(step, (bytes += length), total));
+    return lengths.map((length) => positionWithin(step, (bytes += length), total));
   }
 
   /** Records that the server has executed a write, and returns the write's replication position. */

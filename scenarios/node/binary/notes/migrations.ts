@@ -8,7 +8,7 @@ import {
   bytes,
   replOffset,
 } from '../../../../engine/index.ts';
-import type { ConnectionWitness } from '../kernel/witness.ts';
+import type { ConnectionObserver } from '../kernel/witness.ts';
 import type { History, ReplicationPosition } from './history.ts';
 import { Requests } from './requests.ts';
 
@@ -30,7 +30,7 @@ export class Migrations {
   }
 
   /** Returns an observer for an outgoing connection, or null if its `first` write does not come from MIGRATE. */
-  witnessOf({ remoteAddress, remotePort }: Connection, first: Bytes): ConnectionWitness | null {
+  observerFor({ remoteAddress, remotePort }: Connection, first: Bytes): ConnectionObserver | null {
     if (!OPENING.test(first)) return null;
     const target = bytes(`${remoteAddress}:${remotePort}`);
     return Requests.sent({
@@ -69,12 +69,20 @@ export class Migrations {
 
   private note(
     stage: MovedNote['stage'],
-    place: ReplicationPosition | null,
+    position: ReplicationPosition | null,
     keys: readonly Bytes[],
     checksums: readonly Bytes[],
     target: Bytes | null,
   ): void {
-    if (place !== null)
-      this.host.note({ kind: 'moved', stage, id: place.id, offset: replOffset(place.offset), keys, checksums, target });
+    if (position !== null)
+      this.host.note({
+        kind: 'moved',
+        stage,
+        id: position.id,
+        offset: replOffset(position.offset),
+        keys,
+        checksums,
+        target,
+      });
   }
 }

@@ -1,10 +1,10 @@
 /** Observes the replies that data nodes give to a real sentinel's commands, which the sentinel does not log. */
 import { COMMAND_SLAVEOF, type Connection, ErrorReply, type Host, bytes } from '../../../../engine/index.ts';
 import { errorKind } from '../../../../engine/core/obstacles.ts';
-import type { ConnectionWitness } from '../kernel/witness.ts';
+import type { ConnectionObserver } from '../kernel/witness.ts';
 import { type Request, Requests } from './requests.ts';
 
-const SIGNS_OF_LIFE = /^(?:LOADING|MASTERDOWN)/;
+const VALID_PING_ERRORS = /^(?:LOADING|MASTERDOWN)/;
 
 /** Infers the standard name of a command in a sentinel's reconfiguration MULTI. The command may have been renamed. */
 const commandOf = ({ argv }: Request): string => {
@@ -15,11 +15,11 @@ const commandOf = ({ argv }: Request): string => {
 };
 
 /** Observes a connection that a sentinel has opened. Calls `alive` with the peer's address on each valid PING reply. */
-export const ordersWitness = (
+export const sentinelCommandObserver = (
   host: Host,
   { remoteAddress, remotePort }: Connection,
   alive: (instance: string) => void,
-): ConnectionWitness => {
+): ConnectionObserver => {
   const instance = bytes(`${remoteAddress}:${remotePort}`);
   /** The errors since MULTI; null outside a transaction. */
   let errors: { readonly command: string; readonly error: string }[] | null = null;
@@ -28,7 +28,7 @@ export const ordersWitness = (
     answered: (request, reply) => {
       const { name } = request;
       const error = reply instanceof ErrorReply ? errorKind(reply.text) : null;
-      if (name === 'ping' && error !== null && !SIGNS_OF_LIFE.test(error))
+      if (name === 'ping' && error !== null && !VALID_PING_ERRORS.test(error))
         host.obstacle?.({ kind: 'pingRefused', instance, error });
       else if (name === 'ping') alive(instance);
       if (name === 'multi') errors = error === null ? [] : null;

@@ -7,7 +7,7 @@ import {
   ReplyDecoder,
   RequestDecoder,
 } from '../../../../engine/index.ts';
-import type { ConnectionWitness } from '../kernel/witness.ts';
+import type { ConnectionObserver } from '../kernel/witness.ts';
 import type { ReplicationPosition } from './history.ts';
 
 /**
@@ -30,7 +30,7 @@ export interface RequestListener {
   answered(request: Request, reply: Reply): void;
 }
 
-export class Requests implements ConnectionWitness {
+export class Requests implements ConnectionObserver {
   private readonly listener: RequestListener;
   private readonly requests = new RequestDecoder();
   private readonly replies = new ReplyDecoder();
@@ -42,7 +42,7 @@ export class Requests implements ConnectionWitness {
   }
 
   /** Creates an observer for a connection on which the real server sends the requests. */
-  static sent(listener: RequestListener): ConnectionWitness {
+  static sent(listener: RequestListener): ConnectionObserver {
     const requests = new Requests(listener);
     return { read: (chunk) => requests.wrote(chunk), wrote: (chunk) => requests.read(chunk) };
   }

@@ -11,8 +11,8 @@ import {
 } from '../../../../engine/index.ts';
 import { mark } from '../../../../engine/core/marks.ts';
 import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
-import { ordersWitness } from './orders.ts';
-import type { ConnectionWitness, Witness } from '../kernel/witness.ts';
+import { sentinelCommandObserver } from './orders.ts';
+import type { ConnectionObserver, KernelObserver } from '../kernel/witness.ts';
 import type { LogLine } from '../../../../engine/core/logLine.ts';
 import { type LogMessageHandlers, dispatchLogMessage } from '../../../../sim/events/logMessages.ts';
 
@@ -20,7 +20,7 @@ import { type LogMessageHandlers, dispatchLogMessage } from '../../../../sim/eve
 const DOWN_AFTER_MS_DEFAULT = 30_000;
 
 /** The sentinel's state for one monitored primary name. */
-interface Watch {
+interface MonitoredPrimary {
   readonly name: Bytes;
   primary: string;
   quorum: number;
@@ -35,11 +35,11 @@ interface Watch {
   isRequested: boolean;
 }
 
-export class Sentinel implements Witness {
+export class Sentinel implements KernelObserver {
   private readonly host: Host;
   private readonly directory: SimDirectory;
   private readonly path: Bytes;
-  private readonly watches: Map<string, Watch> = new Map();
+  private readonly watches: Map<string, MonitoredPrimary> = new Map();
   /** The last vote of each sentinel, as `candidate epoch`. */
   private readonly votes: Map<string, string> = new Map();
   /** The time of each instance's last valid PING reply, by address. */
@@ -61,7 +61,7 @@ export class Sentinel implements Witness {
       failoverRequested: (name) => (this.watchOf(name).isRequested = true),
       failoverDelayed: () => mark(host, 'sentinelFailoverDelayed'),
       voteSeen: (voter, candidate, epoch) => this.votes.set(voter, `${candidate} ${epoch}`),
-      event: (event, detail) => this.announced(event, detail),
+      event: (event, detail) => this.onSentinelEvent(event, detail),
     };
   }
 
@@ -69,9 +69,11 @@ export class Sentinel implements Witness {
     dispatchLogMessage(this.rules, message);
   }
 
-  connected(connection: Connection, isAccepted: boolean): ConnectionWitness {
+  connected(connection: Connection, isAccepted: boolean): ConnectionObserver {
     if (!isAccepted)
-      return ordersWitness(this.host, connection, (instance) => this.aliveMs.set(instance, this.host.wallMs()));
+      return sentinelCommandObserver(this.host, connection, (instance) =>
+        this.aliveMs.set(instance, this.host.wallMs()),
+      );
     const read = (chunk: Bytes): void => {
       if (/\bfailover\b/i.test(chunk)) this.isCoordinated = /\bcoordinated\b/i.test(chunk);
     };
@@ -87,7 +89,7 @@ export class Sentinel implements Witness {
     this.read();
   }
 
-  private watchOf(name: string): Watch {
+  private watchOf(name: string): MonitoredPrimary {
     const watch = this.watches.get(name) ?? {
       name: bytes(name),
       primary: '',
@@ -122,11 +124,11 @@ export class Sentinel implements Witness {
       watch.others = all('known-sentinel', name).length;
       if (watch.epochs !== `${current} ${config}`) this.host.note({ kind: 'epoch', name: watch.name, current, config });
       watch.epochs = `${current} ${config}`;
-      this.believe(watch, `${address}:${port}`);
+      this.recordPrimary(watch, `${address}:${port}`);
     }
   }
 
-  private believe(watch: Watch, primary: string): void {
+  private recordPrimary(watch: MonitoredPrimary, primary: string): void {
     if (watch.primary !== primary) this.host.note({ kind: 'belief', name: watch.name, primary: bytes(primary) });
     watch.primary = primary;
   }
@@ -135,7 +137,7 @@ export class Sentinel implements Witness {
    * Handles a logged Sentinel event. Most name an instance as `kind name address port`, followed by `@ name address
    * port` unless it is the primary.
    */
-  private announced(event: string, detail: string): void {
+  private onSentinelEvent(event: string, detail: string): void {
     const words = detail.split(' ');
     const isOfInstance = Object.values<string>(INSTANCE_WORD).includes(words[0] ?? '') && words.length >= 4;
     const isSwitch = event === SENTINEL_EVENT.switchPrimary;
@@ -163,7 +165,7 @@ export class Sentinel implements Witness {
     return event === SENTINEL_EVENT.newEpoch ? only : undefined;
   }
 
-  private votesFor({ attempt }: Watch): number {
+  private votesFor({ attempt }: MonitoredPrimary): number {
     return [...this.votes.values()].filter((vote) => vote === `${this.id} ${attempt}`).length;
   }
 
@@ -171,7 +173,11 @@ export class Sentinel implements Witness {
    * Returns the quorum and vote counts for an event. The log omits the reason for SDOWN, so PING replies are used for
    * that.
    */
-  private tallyOf(event: string, watch: Watch, [kind]: readonly string[]): { readonly tally?: SentinelTally } {
+  private tallyOf(
+    event: string,
+    watch: MonitoredPrimary,
+    [kind]: readonly string[],
+  ): { readonly tally?: SentinelTally } {
     const counted: readonly string[] = [SENTINEL_EVENT.sdown, SENTINEL_EVENT.noSdown, SENTINEL_EVENT.abortNotElected];
     const isSilent = this.host.wallMs() - (this.aliveMs.get(watch.primary) ?? -Infinity) >= watch.downAfterMs;
     const expiredMs = isSilent ? watch.downAfterMs : null;
@@ -180,7 +186,7 @@ export class Sentinel implements Witness {
       : {};
   }
 
-  private decided(event: string, watch: Watch, words: readonly string[]): void {
+  private decided(event: string, watch: MonitoredPrimary, words: readonly string[]): void {
     const { host, id } = this;
     const { name, quorum, isRequested } = watch;
     if (event === SENTINEL_EVENT.odown)
@@ -214,7 +220,7 @@ export class Sentinel implements Witness {
       // Use placeholders, because the sentinel does not log the values by which it ranked the replica.
       const unseen = { priority: -1, replOffset: -1, runId: EMPTY };
       host.note({ kind: 'selected', name, replica: bytes(`${words[2]}:${words[3]}`), ...unseen, because: [] });
-    } else if (event === SENTINEL_EVENT.switchPrimary) this.believe(watch, `${words[3]}:${words[4]}`);
-    else if (event === SENTINEL_EVENT.resetPrimary) this.believe(watch, `${words[2]}:${words[3]}`);
+    } else if (event === SENTINEL_EVENT.switchPrimary) this.recordPrimary(watch, `${words[3]}:${words[4]}`);
+    else if (event === SENTINEL_EVENT.resetPrimary) this.recordPrimary(watch, `${words[2]}:${words[3]}`);
   }
 }

@@ -6,7 +6,7 @@ import { type Bytes, type Host, type LoggedNote, replOffset } from '../../../../
 import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import type { Inode } from '../../../../sim/disk/inode.ts';
 import type { Task } from '../kernel/task.ts';
-import { type History, type ReplicationPosition, placeWithin, writeBytesOf } from './history.ts';
+import { type History, type ReplicationPosition, positionWithin, writeBytesOf } from './history.ts';
 
 /** The replication position that the first `size` bytes of a file reach. */
 export interface Extent {
@@ -64,7 +64,7 @@ export class Storage {
   opened(path: Bytes): void {
     const inode = this.directory.find(path);
     const earlier = this.loaded;
-    if (inode !== null && this.contents.has(inode)) this.loaded = () => this.placeOf(inode) ?? earlier?.() ?? null;
+    if (inode !== null && this.contents.has(inode)) this.loaded = () => this.positionOf(inode) ?? earlier?.() ?? null;
   }
 
   /** Charges simulated time for each command read from an AOF, at the same cost as in the built-in engine. */
@@ -96,7 +96,7 @@ export class Storage {
     if (hasFailed) return null;
     const sizes = this.contents.get(inode) ?? [];
     while ((sizes.at(-1)?.size ?? 0) >= inode.size && sizes.length > 0) sizes.pop();
-    const streamed = isLog ? this.placesWithin(chunk, sizes.at(-1)?.place ?? null) : [];
+    const streamed = isLog ? this.positionsWithin(chunk, sizes.at(-1)?.place ?? null) : [];
     for (const one of isLog && streamed.length === 0 ? requests() : streamed)
       sizes.push({ place: one.place, size: inode.size - chunk.length + one.size });
     // Record size 0 for a received snapshot, which later shrinks when the replica truncates its EOF marker.
@@ -108,7 +108,8 @@ export class Storage {
   syncing(path: Bytes): ((hasFailed: boolean) => void) | null {
     const { written } = this;
     const inode = this.directory.find(path);
-    if (inode === null || written === null || path.startsWith('temp-') || this.placeOf(inode) !== written) return null;
+    if (inode === null || written === null || path.startsWith('temp-') || this.positionOf(inode) !== written)
+      return null;
     return (hasFailed) => {
       if (hasFailed || this.hasSyncFailed) mark(this.host, hasFailed ? 'aofSyncFailed' : 'aofSyncMended');
       this.hasSyncFailed = hasFailed;
@@ -126,9 +127,9 @@ export class Storage {
   renamed(from: Bytes, to: Bytes): void {
     const inode = this.directory.find(to);
     if (inode !== null && this.isAofOn && REWRITTEN_AOF.test(from) && !AOF_BASE.test(to)) this.replacedAof(inode);
-    const place = inode === null ? null : this.placeOf(inode);
-    if (place !== null && SNAPSHOT.test(from))
-      this.host.note({ kind: 'saved', id: place.id, offset: replOffset(place.offset) });
+    const position = inode === null ? null : this.positionOf(inode);
+    if (position !== null && SNAPSHOT.test(from))
+      this.host.note({ kind: 'saved', id: position.id, offset: replOffset(position.offset) });
   }
 
   /**
@@ -147,7 +148,7 @@ export class Storage {
    * Finds the replication position of each command in an AOF write, since a power loss may keep only some of them.
    * Commands are matched to stream advances of the same length, where the server wrote the same bytes to both.
    */
-  private placesWithin(chunk: Bytes, before: ReplicationPosition | null): readonly Extent[] {
+  private positionsWithin(chunk: Bytes, before: ReplicationPosition | null): readonly Extent[] {
     const found: Extent[] = [];
     const steps = this.history.takeSteps().filter(({ id, offset }) => id !== before?.id || offset > before.offset);
     // Fast path for the usual case: a write of a single command.
@@ -162,26 +163,26 @@ export class Storage {
       if (total === undefined) continue;
       const from = at - total;
       for (let one = ends.at(-1) ?? 0; one > from; ends.pop(), one = ends.at(-1) ?? 0)
-        found.push({ size: one, place: placeWithin(step, one - from, total) });
+        found.push({ size: one, place: positionWithin(step, one - from, total) });
       at = from;
     }
     return found.reverse();
   }
 
-  private placeOf(inode: Inode): ReplicationPosition | null {
+  private positionOf(inode: Inode): ReplicationPosition | null {
     return this.contents.get(inode)?.findLast(({ size }) => size <= inode.size)?.place ?? null;
   }
 
-  private noteLogged(state: LoggedNote['state'], place: ReplicationPosition | null): void {
+  private noteLogged(state: LoggedNote['state'], position: ReplicationPosition | null): void {
     const { policy } = this;
-    if (place !== null)
+    if (position !== null)
       this.host.note({
         kind: 'logged',
         state,
-        id: place.id,
-        offset: replOffset(place.offset),
+        id: position.id,
+        offset: replOffset(position.offset),
         policy,
-        isSuspended: this.suspends && this.child?.isCollected === false,
+        isSuspended: this.suspends && this.child?.isReaped === false,
       });
   }
 }

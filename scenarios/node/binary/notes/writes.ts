@@ -73,8 +73,8 @@ export class Writes {
 
   calling(): void {
     if (this.fresh.length === 0) return;
-    const places = this.history.wroteAll(this.fresh.map(({ argv }) => encodeCommand(argv).length));
-    for (const [index, request] of this.fresh.entries()) request.place = places[index] ?? null;
+    const positions = this.history.wroteAll(this.fresh.map(({ argv }) => encodeCommand(argv).length));
+    for (const [index, request] of this.fresh.entries()) request.place = positions[index] ?? null;
     this.fresh = [];
   }
 

@@ -44,7 +44,7 @@ export class FrameSwitch {
   private readonly stations: Map<number, Station> = new Map();
   private readonly queues: Map<string, Queue> = new Map();
   /** The links whose connections must be reset, each with the connections opened since the fault, which are exempt. */
-  private readonly doomed: Map<string, Set<string>> = new Map();
+  private readonly pendingResets: Map<string, Set<string>> = new Map();
   private readonly socket: Socket = createSocket('udp4');
   passed = 0;
   dropped = 0;
@@ -79,7 +79,7 @@ export class FrameSwitch {
   /** Marks the existing connections between the machines in `from` and `to`, to be reset on their next segment. */
   reset(from: readonly string[], to: readonly string[]): void {
     for (const left of from)
-      for (const right of to) if (left !== right) this.doomed.set(pairOf(left, right), new Set());
+      for (const right of to) if (left !== right) this.pendingResets.set(pairOf(left, right), new Set());
   }
 
   close(): void {
@@ -93,34 +93,35 @@ export class FrameSwitch {
     const to = ends === null ? undefined : this.stations.get(ends.to);
     if (from === undefined || to === undefined) return;
     const link = this.rules.between(from.machine, to.machine);
-    const looksOn = from.isObserver === true || to.isObserver === true;
-    if (link === null || (!looksOn && isDropped(link))) {
+    const isObserver = from.isObserver === true || to.isObserver === true;
+    if (link === null || (!isObserver && isDropped(link))) {
       this.dropped++;
       return;
     }
-    if (!looksOn && this.isReset(datagram, from, to)) return;
+    if (!isObserver && this.resetIfMarked(datagram, from, to)) return;
     readdress(datagram, to.vni);
     const key = `${from.machine}\u0000${to.machine}`;
     const queue = this.queues.get(key);
-    if (looksOn || (link.delayMs === 0 && link.bytesPerSecond === null && queue === undefined)) this.pass(datagram);
-    else this.later(key, queue ?? { frames: [], timer: null, until: 0 }, datagram, link);
+    if (isObserver || (link.delayMs === 0 && link.bytesPerSecond === null && queue === undefined))
+      this.forward(datagram);
+    else this.enqueue(key, queue ?? { frames: [], timer: null, until: 0 }, datagram, link);
   }
 
   /** Resets the frame's connection if it is marked for a reset, and returns whether it was. */
-  private isReset(datagram: Buffer, from: Station, to: Station): boolean {
-    const since = this.doomed.get(pairOf(from.machine, to.machine));
+  private resetIfMarked(datagram: Buffer, from: Station, to: Station): boolean {
+    const since = this.pendingResets.get(pairOf(from.machine, to.machine));
     const segment = since === undefined ? null : segmentOf(datagram);
     if (since === undefined || segment === null) return false;
     if (segment.opens) since.add(segment.connection);
     if (since.has(segment.connection)) return false;
     for (const { frame, isBack } of resetsFor(datagram)) {
       readdress(frame, isBack ? from.vni : to.vni);
-      this.pass(frame);
+      this.forward(frame);
     }
     return true;
   }
 
-  private later(key: string, queue: Queue, datagram: Buffer, { delayMs, bytesPerSecond }: LinkState): void {
+  private enqueue(key: string, queue: Queue, datagram: Buffer, { delayMs, bytesPerSecond }: LinkState): void {
     this.queues.set(key, queue);
     const takesMs = bytesPerSecond === null ? 0 : (datagram.length * MS_PER_SECOND) / bytesPerSecond;
     queue.until = Math.max(queue.until, performance.now() + delayMs) + takesMs;
@@ -139,7 +140,7 @@ export class FrameSwitch {
         queue.timer = null;
         const now = performance.now();
         while (queue.frames[0] !== undefined && queue.frames[0].due <= now) {
-          this.pass((queue.frames.shift() as { readonly datagram: Buffer }).datagram);
+          this.forward((queue.frames.shift() as { readonly datagram: Buffer }).datagram);
         }
         this.arm(key, queue);
       },
@@ -147,7 +148,7 @@ export class FrameSwitch {
     );
   }
 
-  private pass(datagram: Buffer): void {
+  private forward(datagram: Buffer): void {
     this.passed++;
     this.socket.send(datagram, VXLAN_PORT, TUNNEL_ADDRESS);
   }

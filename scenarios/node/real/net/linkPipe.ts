@@ -10,7 +10,7 @@
 import type { LinkState } from './linkRules.ts';
 import { MS_PER_SECOND, PER_CENT } from '../../../../engine/core/units.ts';
 
-export type Piece =
+export type PipeMessage =
   /** Opens the connection. Sent only as the first item, and only from the connecting side. */
   | { readonly kind: 'open' }
   | { readonly kind: 'data'; readonly chunk: Buffer }
@@ -19,30 +19,30 @@ export type Piece =
 
 export interface LinkPipeDependencies {
   /** Returns the link's current faults, or null if the machine at either end has no power. */
-  link(piece: Piece): LinkState | null;
-  deliver(piece: Piece): void;
+  link(piece: PipeMessage): LinkState | null;
+  deliver(piece: PipeMessage): void;
   /** Pauses or resumes reading from the sender. */
   flow(mayRead: boolean): void;
   /** Returns a random number from 0 to 1. */
   draw(): number;
 }
 
-const OPEN_AGAIN_MS = 1000;
-const AGAIN_MS = 200;
-const AGAIN_MS_MAX = 120_000;
+const SYN_RETRANSMIT_MS = 1000;
+const RETRANSMIT_MS = 200;
+const RETRANSMIT_MS_MAX = 120_000;
 /** The number of undelivered bytes at which the sender is paused, like a full kernel send buffer. */
 export const HELD_BYTES_MAX: number = 256 * 1024;
 
 export class LinkPipe {
   private readonly parts: LinkPipeDependencies;
   /** The chunks awaiting retransmission: those sent during a partition, and those queued behind them. */
-  private waiting: Piece[] = [];
+  private waiting: PipeMessage[] = [];
   /** The chunks in flight, each with its arrival time. */
-  private underWay: { readonly due: number; readonly piece: Piece }[] = [];
+  private inFlight: { readonly due: number; readonly piece: PipeMessage }[] = [];
   private heldBytes = 0;
   private isFull = false;
-  private againMs: number = AGAIN_MS;
-  private again: NodeJS.Timeout | null = null;
+  private retransmitMs: number = RETRANSMIT_MS;
+  private retransmitTimer: NodeJS.Timeout | null = null;
   private arrival: NodeJS.Timeout | null = null;
   private lastDue = 0;
 
@@ -50,70 +50,70 @@ export class LinkPipe {
     this.parts = parts;
   }
 
-  send(piece: Piece): void {
+  send(piece: PipeMessage): void {
     this.heldBytes += sizeOf(piece);
-    if (piece.kind === 'open') this.againMs = OPEN_AGAIN_MS;
-    if (this.again !== null || !this.pass(piece)) {
+    if (piece.kind === 'open') this.retransmitMs = SYN_RETRANSMIT_MS;
+    if (this.retransmitTimer !== null || !this.tryTransmit(piece)) {
       this.waiting.push(piece);
-      this.again ??= this.later();
+      this.retransmitTimer ??= this.scheduleRetransmit();
     }
     this.flow();
   }
 
   /** Sets whether the receiver's buffer is full. The sender is paused while it is. */
-  full(isFull: boolean): void {
+  setFull(isFull: boolean): void {
     this.isFull = isFull;
     this.flow();
   }
 
   /** Discards all undelivered data and cancels the timers. */
   clear(): void {
-    if (this.again !== null) clearTimeout(this.again);
+    if (this.retransmitTimer !== null) clearTimeout(this.retransmitTimer);
     if (this.arrival !== null) clearTimeout(this.arrival);
-    this.again = null;
+    this.retransmitTimer = null;
     this.arrival = null;
     this.waiting = [];
-    this.underWay = [];
+    this.inFlight = [];
     this.heldBytes = 0;
   }
 
-  private later(): NodeJS.Timeout {
+  private scheduleRetransmit(): NodeJS.Timeout {
     return setTimeout(() => {
-      this.again = null;
+      this.retransmitTimer = null;
       for (let piece = this.waiting[0]; piece !== undefined; piece = this.waiting[0]) {
-        if (!this.pass(piece)) {
-          this.againMs = Math.min(this.againMs * 2, AGAIN_MS_MAX);
-          this.again = this.later();
+        if (!this.tryTransmit(piece)) {
+          this.retransmitMs = Math.min(this.retransmitMs * 2, RETRANSMIT_MS_MAX);
+          this.retransmitTimer = this.scheduleRetransmit();
           return;
         }
         this.waiting.shift();
       }
-    }, this.againMs);
+    }, this.retransmitMs);
   }
 
   /** Tries to send a chunk over the link. Returns false if the link is partitioned or a machine has no power. */
-  private pass(piece: Piece): boolean {
+  private tryTransmit(piece: PipeMessage): boolean {
     const link = this.parts.link(piece);
     if (link === null || link.isCut) return false;
-    this.againMs = AGAIN_MS;
+    this.retransmitMs = RETRANSMIT_MS;
     const now = performance.now();
     const { bytesPerSecond } = link;
     const takesMs = bytesPerSecond === null ? 0 : (sizeOf(piece) * MS_PER_SECOND) / bytesPerSecond;
     this.lastDue = Math.max(this.lastDue, now + link.delayMs + this.lostMs(piece, link.lossPercent)) + takesMs;
-    if (this.lastDue <= now && this.underWay.length === 0) this.arrive(piece);
+    if (this.lastDue <= now && this.inFlight.length === 0) this.arrive(piece);
     else {
-      this.underWay.push({ due: this.lastDue, piece });
+      this.inFlight.push({ due: this.lastDue, piece });
       this.arrival ??= this.next();
     }
     return true;
   }
 
   /** Returns the random extra delay that packet loss and retransmissions add to a chunk. */
-  private lostMs(piece: Piece, lossPercent: number): number {
+  private lostMs(piece: PipeMessage, lossPercent: number): number {
     if (lossPercent === 0) return 0;
-    let againMs = piece.kind === 'open' ? OPEN_AGAIN_MS : AGAIN_MS;
+    let againMs = piece.kind === 'open' ? SYN_RETRANSMIT_MS : RETRANSMIT_MS;
     let lateMs = 0;
-    while (lateMs < AGAIN_MS_MAX && this.parts.draw() * PER_CENT < lossPercent) {
+    while (lateMs < RETRANSMIT_MS_MAX && this.parts.draw() * PER_CENT < lossPercent) {
       lateMs += againMs;
       againMs *= 2;
     }
@@ -125,17 +125,17 @@ export class LinkPipe {
       () => {
         this.arrival = null;
         const now = performance.now();
-        for (let first = this.underWay[0]; first !== undefined && first.due <= now; first = this.underWay[0]) {
-          this.underWay.shift();
+        for (let first = this.inFlight[0]; first !== undefined && first.due <= now; first = this.inFlight[0]) {
+          this.inFlight.shift();
           this.arrive(first.piece);
         }
-        if (this.underWay.length > 0) this.arrival ??= this.next();
+        if (this.inFlight.length > 0) this.arrival ??= this.next();
       },
-      Math.max(0, Math.ceil((this.underWay[0]?.due ?? 0) - performance.now())),
+      Math.max(0, Math.ceil((this.inFlight[0]?.due ?? 0) - performance.now())),
     );
   }
 
-  private arrive(piece: Piece): void {
+  private arrive(piece: PipeMessage): void {
     this.heldBytes -= sizeOf(piece);
     this.parts.deliver(piece);
     this.flow();
@@ -146,4 +146,4 @@ export class LinkPipe {
   }
 }
 
-const sizeOf = (piece: Piece): number => (piece.kind === 'data' ? piece.chunk.length : 0);
+const sizeOf = (piece: PipeMessage): number => (piece.kind === 'data' ? piece.chunk.length : 0);

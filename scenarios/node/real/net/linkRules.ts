@@ -45,12 +45,12 @@ export class LinkRules {
     };
   }
 
-  /** Drops all traffic to and from a machine until `speak` is called. */
+  /** Drops all traffic to and from a machine until `unsilence` is called. */
   silence(machine: string): void {
     this.silent.add(machine);
   }
 
-  speak(machine: string): void {
+  unsilence(machine: string): void {
     this.silent.delete(machine);
   }
 
@@ -94,6 +94,6 @@ const keyOf = (from: string, to: string): string => `${from}\u0000${to}`;
 
 /** Removes only the first occurrence of an effect, since two identical faults count separately. */
 const without = (effects: readonly LinkEffect[], effect: LinkEffect): LinkEffect[] => {
-  const place = effects.indexOf(effect);
-  return effects.filter((_, index) => index !== place);
+  const position = effects.indexOf(effect);
+  return effects.filter((_, index) => index !== position);
 };

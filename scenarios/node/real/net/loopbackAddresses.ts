@@ -17,14 +17,14 @@ const MACHINES_MAX = 199;
 const CLIENTS_FROM = 200;
 const CLIENTS_PER_NETWORK = 250;
 const CLIENTS_MAX: number = (255 - CLIENTS_FROM) * CLIENTS_PER_NETWORK;
-const FACES_MAX = 250;
+const PUBLIC_ADDRESSES_MAX = 250;
 
 /** The second octet of the first loopback block that a run may take. `BLOCKS` is the number of blocks. */
 export const BLOCK_FIRST = 64;
 export const BLOCKS = 128;
 
 export const lockAddress = (block: number): string => `127.${block}.255.254`;
-export const ownAddress = (block: number, machine: number): string => `127.${block}.${machine}.1`;
+export const privateAddress = (block: number, machine: number): string => `127.${block}.${machine}.1`;
 export const clientAddress = (block: number, ordinal: number): string => {
   if (ordinal >= CLIENTS_MAX)
     throw new ConfigError(said`--network proxies: at most ${CLIENTS_MAX} clients are supported`);
@@ -34,22 +34,23 @@ export const clientAddress = (block: number, ordinal: number): string => {
 const ADDRESS = /(?<![0-9.])[0-9]{1,3}(?:\.[0-9]{1,3}){3}(?![0-9.])/g;
 
 /** Maps each machine address in the scenario, including those of `newAddress` steps, to a public loopback address. */
-export const facesOf = ({ topology, plan }: ExpandedScenario, block: number): ReadonlyMap<string, string> => {
+export const publicAddressesOf = ({ topology, plan }: ExpandedScenario, block: number): ReadonlyMap<string, string> => {
   if (topology.machines.length > MACHINES_MAX)
     throw new ScenarioError(
       said`at most ${MACHINES_MAX} machines are supported, because loopback addresses are limited`,
     );
-  const faces = new Map<string, string>(
+  const publicAddresses = new Map<string, string>(
     topology.machines.map(({ address }, index) => [address, `127.${block}.${index + 1}.2`] as const),
   );
   let next = 3;
   for (const entry of plan) {
     const address = entry.do === 'newAddress' ? entry.with?.['address'] : undefined;
-    if (typeof address !== 'string' || faces.has(address)) continue;
-    if (next > FACES_MAX) throw new ScenarioError(said`the plan has more than ${FACES_MAX} new addresses`);
-    faces.set(address, `127.${block}.1.${next++}`);
+    if (typeof address !== 'string' || publicAddresses.has(address)) continue;
+    if (next > PUBLIC_ADDRESSES_MAX)
+      throw new ScenarioError(said`the plan has more than ${PUBLIC_ADDRESSES_MAX} new addresses`);
+    publicAddresses.set(address, `127.${block}.1.${next++}`);
   }
-  return faces;
+  return publicAddresses;
 };
 
 /**

@@ -4,18 +4,18 @@
  */
 
 /** How long a resolver waits for a DNS server that does not reply. */
-export const SILENCE_MS = 5000;
+export const DNS_TIMEOUT_MS = 5000;
 
-export interface LookedUp {
+export interface DnsLookupResult {
   readonly addresses: readonly string[];
   readonly delayMs: number;
 }
 
-export class NameBook {
+export class DnsRecords {
   /** Called when the records, or the availability of DNS, may have changed. */
   changed: () => void = () => undefined;
   private readonly records: Map<string, readonly string[]> = new Map();
-  private lies: { readonly name: string; readonly addresses: readonly string[] }[] = [];
+  private overrides: { readonly name: string; readonly addresses: readonly string[] }[] = [];
   private silences = 0;
 
   get isSilent(): boolean {
@@ -43,12 +43,12 @@ export class NameBook {
   }
 
   /** Makes a name resolve to `addresses`, or fail if there are none. Returns a function that undoes this. */
-  lie(name: string, addresses: readonly string[]): () => void {
+  overrideName(name: string, addresses: readonly string[]): () => void {
     const lie = { name, addresses };
-    this.lies.push(lie);
+    this.overrides.push(lie);
     this.changed();
     return () => {
-      this.lies = this.lies.filter((other) => other !== lie);
+      this.overrides = this.overrides.filter((other) => other !== lie);
       this.changed();
     };
   }
@@ -64,12 +64,14 @@ export class NameBook {
   }
 
   addressesOf(name: string): readonly string[] {
-    return this.lies.findLast((lie) => lie.name === name)?.addresses ?? this.records.get(name) ?? [];
+    return this.overrides.findLast((lie) => lie.name === name)?.addresses ?? this.records.get(name) ?? [];
   }
 
   /** Resolves a name for a client. Returns the addresses, and how long the lookup takes. */
-  lookUp(name: string): LookedUp {
-    return this.isSilent ? { addresses: [], delayMs: SILENCE_MS } : { addresses: this.addressesOf(name), delayMs: 0 };
+  lookUp(name: string): DnsLookupResult {
+    return this.isSilent
+      ? { addresses: [], delayMs: DNS_TIMEOUT_MS }
+      : { addresses: this.addressesOf(name), delayMs: 0 };
   }
 
   /** Formats all records as a hosts file. */

@@ -8,7 +8,7 @@
  * Invariant: like data, a close or reset reaches the other end only if and when the link lets it through.
  */
 import { type Socket, createConnection } from 'node:net';
-import { LinkPipe, type Piece } from './linkPipe.ts';
+import { LinkPipe, type PipeMessage } from './linkPipe.ts';
 import type { LinkRules, LinkState } from './linkRules.ts';
 
 /** An end of a link: a machine or a client. */
@@ -28,7 +28,7 @@ export interface ProxiedConnectionDependencies {
   over(): void;
 }
 
-const WHOLE: LinkState = Object.freeze({ isCut: false, delayMs: 0, lossPercent: 0, bytesPerSecond: null });
+const HEALTHY_LINK: LinkState = Object.freeze({ isCut: false, delayMs: 0, lossPercent: 0, bytesPerSecond: null });
 
 export class ProxiedConnection {
   readonly from: LinkEnd;
@@ -36,7 +36,7 @@ export class ProxiedConnection {
   private readonly parts: ProxiedConnectionDependencies;
   private readonly forth: LinkPipe;
   private readonly back: LinkPipe;
-  private called: Socket | null = null;
+  private serverSocket: Socket | null = null;
   private isCallerLost = false;
   private isCalledLost = false;
 
@@ -48,14 +48,14 @@ export class ProxiedConnection {
     this.forth = new LinkPipe({
       link: (piece) => this.link(piece, this.from, this.to),
       draw: Math.random,
-      deliver: (piece) => this.reachCalled(piece),
+      deliver: (piece) => this.deliverToServer(piece),
       flow: (mayRead) => flow(caller, mayRead),
     });
     this.back = new LinkPipe({
       link: (piece) => this.link(piece, this.to, this.from),
       draw: Math.random,
-      deliver: (piece) => this.reachCaller(piece),
-      flow: (mayRead) => this.called !== null && flow(this.called, mayRead),
+      deliver: (piece) => this.deliverToClient(piece),
+      flow: (mayRead) => this.serverSocket !== null && flow(this.serverSocket, mayRead),
     });
     this.forth.send({ kind: 'open' });
     this.join(caller, this.forth, this.back);
@@ -66,7 +66,7 @@ export class ProxiedConnection {
     this.forth.clear();
     this.back.clear();
     this.parts.caller.resetAndDestroy();
-    this.called?.resetAndDestroy();
+    this.serverSocket?.resetAndDestroy();
     this.closed();
   }
 
@@ -81,7 +81,7 @@ export class ProxiedConnection {
     }
     if (this.to.machine === machine) {
       this.isCalledLost = true;
-      this.called?.destroy();
+      this.serverSocket?.destroy();
     }
     this.closed();
   }
@@ -91,11 +91,11 @@ export class ProxiedConnection {
     this.forth.clear();
     this.back.clear();
     this.parts.caller.destroy();
-    this.called?.destroy();
+    this.serverSocket?.destroy();
   }
 
-  private link(piece: Piece, from: LinkEnd, to: LinkEnd): LinkState | null {
-    if (from.isObserver || to.isObserver) return WHOLE;
+  private link(piece: PipeMessage, from: LinkEnd, to: LinkEnd): LinkState | null {
+    if (from.isObserver || to.isObserver) return HEALTHY_LINK;
     const { rules } = this.parts;
     const link = rules.between(from.machine, to.machine);
     if (piece.kind !== 'open' || link === null) return link;
@@ -111,21 +111,21 @@ export class ProxiedConnection {
         };
   }
 
-  private reachCalled(piece: Piece): void {
+  private deliverToServer(piece: PipeMessage): void {
     const { caller, target } = this.parts;
     if (piece.kind === 'open') {
       const called = createConnection({ ...target, noDelay: true, allowHalfOpen: true });
-      this.called = called;
+      this.serverSocket = called;
       this.join(called, this.back, this.forth);
       return;
     }
-    if (this.isCalledLost || this.called === null || this.called.destroyed) caller.resetAndDestroy();
-    else give(this.called, piece, this.forth);
+    if (this.isCalledLost || this.serverSocket === null || this.serverSocket.destroyed) caller.resetAndDestroy();
+    else give(this.serverSocket, piece, this.forth);
   }
 
-  private reachCaller(piece: Piece): void {
+  private deliverToClient(piece: PipeMessage): void {
     const { caller } = this.parts;
-    if (this.isCallerLost || caller.destroyed) this.called?.resetAndDestroy();
+    if (this.isCallerLost || caller.destroyed) this.serverSocket?.resetAndDestroy();
     else give(caller, piece, this.back);
   }
 
@@ -133,13 +133,13 @@ export class ProxiedConnection {
   private join(socket: Socket, out: LinkPipe, into: LinkPipe): void {
     socket.on('data', (chunk: Buffer) => out.send({ kind: 'data', chunk }));
     socket.on('end', () => out.send({ kind: 'end' }));
-    socket.on('drain', () => into.full(false));
+    socket.on('drain', () => into.setFull(false));
     socket.on('error', () => out.send({ kind: 'reset' }));
     socket.on('close', () => this.closed());
   }
 
   private closed(): void {
-    if (this.parts.caller.destroyed && (this.called === null || this.called.destroyed)) this.parts.over();
+    if (this.parts.caller.destroyed && (this.serverSocket === null || this.serverSocket.destroyed)) this.parts.over();
   }
 }
 
@@ -149,9 +149,9 @@ const flow = (socket: Socket, mayRead: boolean): void => {
   else socket.pause();
 };
 
-const give = (socket: Socket, piece: Piece, pipe: LinkPipe): void => {
+const give = (socket: Socket, piece: PipeMessage, pipe: LinkPipe): void => {
   if (piece.kind === 'data') {
-    if (!socket.write(piece.chunk)) pipe.full(true);
+    if (!socket.write(piece.chunk)) pipe.setFull(true);
   } else if (piece.kind === 'end') socket.end();
   else socket.resetAndDestroy();
 };

@@ -10,8 +10,8 @@ import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { type ProcessSpec, isClusterNode } from '../../../../sim/topology/topology.ts';
 import type { LinkRules } from './linkRules.ts';
-import { BLOCKS, BLOCK_FIRST, clientAddress, lockAddress, ownAddress } from './loopbackAddresses.ts';
-import type { NameBook } from './nameBook.ts';
+import { BLOCKS, BLOCK_FIRST, clientAddress, lockAddress, privateAddress } from './loopbackAddresses.ts';
+import type { DnsRecords } from './nameBook.ts';
 import { type LinkEnd, ProxiedConnection } from './proxiedConnection.ts';
 import { ownerOfSocket } from './socketOwner.ts';
 import type { Directives, MachineOfRun, RealMachine, WorldNetwork } from './worldNetwork.ts';
@@ -28,7 +28,7 @@ const LIMITS: readonly string[] = [
 ];
 
 /** The directives that contain a host name, each with the index of that argument. */
-const HOST_PLACES: readonly { readonly words: readonly string[]; readonly place: number }[] = [
+const HOST_ARGUMENTS: readonly { readonly words: readonly string[]; readonly place: number }[] = [
   { words: ['replicaof'], place: 1 },
   { words: ['replica-announce-ip'], place: 1 },
   { words: ['cluster-announce-ip'], place: 1 },
@@ -56,7 +56,7 @@ const listening = (server: Server, port: number, host: string): Promise<string |
 const BEFORE_PORT = /[A-Za-z0-9][A-Za-z0-9._-]*(?=:[0-9])/g;
 
 /** A proxied port on a machine's public address. */
-interface Door {
+interface ProxyPort {
   readonly machine: RealMachine;
   readonly port: number;
   /** The proxy's listener, or null while connections are refused. */
@@ -75,7 +75,7 @@ export class ProxyNetwork implements WorldNetwork {
   readonly kind = 'proxies';
   readonly limits: readonly string[] = LIMITS;
   readonly hasOwnDisks = false;
-  readonly names: NameBook;
+  readonly names: DnsRecords;
   private readonly rules: LinkRules;
   private readonly block: number;
   private readonly release: () => void;
@@ -83,7 +83,7 @@ export class ProxyNetwork implements WorldNetwork {
   /** Clients, by their address. */
   private readonly clientEnds: Map<string, LinkEnd> = new Map();
   private readonly machines: RealMachine[] = [];
-  private readonly doors: Map<string, Door[]> = new Map();
+  private readonly proxyPorts: Map<string, ProxyPort[]> = new Map();
   private readonly connections: Set<ProxiedConnection> = new Set();
   /**
    * The running processes by server or application machine name, to identify connections with an unbound source
@@ -93,7 +93,7 @@ export class ProxyNetwork implements WorldNetwork {
   private clients = 0;
   private isClosed = false;
 
-  constructor(names: NameBook, rules: LinkRules, { block, release, failed }: ProxyOptions) {
+  constructor(names: DnsRecords, rules: LinkRules, { block, release, failed }: ProxyOptions) {
     this.names = names;
     this.rules = rules;
     this.block = block;
@@ -126,11 +126,11 @@ export class ProxyNetwork implements WorldNetwork {
   /** Powers a machine off: drops its connections, and makes its ports accept new ones without ever replying. */
   async removeMachine(machine: RealMachine): Promise<void> {
     for (const connection of [...this.connections]) connection.lose(machine.name);
-    for (const door of this.doorsOf(machine)) this.openDoor(door);
+    for (const proxyPort of this.portsOf(machine)) this.openPort(proxyPort);
   }
 
   poweredOn(machine: RealMachine): void {
-    for (const door of this.doorsOf(machine)) this.shut(door);
+    for (const proxyPort of this.portsOf(machine)) this.closePort(proxyPort);
   }
 
   commandOn(_machine: RealMachine, words: readonly string[]): readonly string[] {
@@ -138,7 +138,7 @@ export class ProxyNetwork implements WorldNetwork {
   }
 
   directivesOn(machine: RealMachine, spec: ProcessSpec, given: Directives): Directives {
-    const own = ownAddress(this.block, machine.index);
+    const own = privateAddress(this.block, machine.index);
     const kept = given
       .filter(([name]) => name !== 'bind' && name !== 'bind-source-addr')
       .map((words) => this.withAddress(words));
@@ -162,19 +162,19 @@ export class ProxyNetwork implements WorldNetwork {
     );
   }
 
-  callerIs(machine: RealMachine, pid: number | null): void {
+  setClientPid(machine: RealMachine, pid: number | null): void {
     if (pid === null) this.servers.delete(machine.name);
     else this.servers.set(machine.name, { pid, machine });
   }
 
-  serverIs(machine: RealMachine, spec: ProcessSpec, pid: number | null): void {
+  setServerPid(machine: RealMachine, spec: ProcessSpec, pid: number | null): void {
     if (pid === null) this.servers.delete(spec.name);
     else this.servers.set(spec.name, { pid, machine });
     const ports = isClusterNode(spec) ? [spec.port, spec.port + BUS_PORT_OFFSET] : [spec.port];
     for (const port of ports) {
-      const door = this.doorsOf(machine).find((one) => one.port === port) ?? this.newDoor(machine, port);
-      if (pid !== null) this.openWhenAnswered(door, () => this.servers.get(spec.name)?.pid !== pid);
-      else if (!this.rules.isSilent(machine.name)) this.shut(door);
+      const proxyPort = this.portsOf(machine).find((one) => one.port === port) ?? this.addPort(machine, port);
+      if (pid !== null) this.openWhenListening(proxyPort, () => this.servers.get(spec.name)?.pid !== pid);
+      else if (!this.rules.isSilent(machine.name)) this.closePort(proxyPort);
     }
   }
 
@@ -193,74 +193,77 @@ export class ProxyNetwork implements WorldNetwork {
     this.isClosed = true;
     this.release();
     for (const connection of this.connections) connection.drop();
-    for (const doors of this.doors.values()) for (const door of doors) this.shut(door);
+    for (const doors of this.proxyPorts.values()) for (const proxyPort of doors) this.closePort(proxyPort);
   }
 
   /**
    * Replaces the host name in a directive with its current address. Without root, processes have no private hosts file.
    */
   private withAddress(words: readonly string[]): readonly string[] {
-    const place = HOST_PLACES.find((known) => known.words.every((word, index) => words[index] === word))?.place ?? -1;
+    const place =
+      HOST_ARGUMENTS.find((known) => known.words.every((word, index) => words[index] === word))?.place ?? -1;
     return words.map((word, index) => (index === place ? (this.names.addressesOf(word)[0] ?? word) : word));
   }
 
-  private doorsOf(machine: RealMachine): readonly Door[] {
-    return this.doors.get(machine.name) ?? [];
+  private portsOf(machine: RealMachine): readonly ProxyPort[] {
+    return this.proxyPorts.get(machine.name) ?? [];
   }
 
-  private newDoor(machine: RealMachine, port: number): Door {
-    const door: Door = { machine, port, server: null };
-    this.doors.set(machine.name, [...this.doorsOf(machine), door]);
-    return door;
+  private addPort(machine: RealMachine, port: number): ProxyPort {
+    const proxyPort: ProxyPort = { machine, port, server: null };
+    this.proxyPorts.set(machine.name, [...this.portsOf(machine), proxyPort]);
+    return proxyPort;
   }
 
   /** Opens a proxy port once the server behind it accepts connections, so that they are refused until then. */
-  private openWhenAnswered(door: Door, hasEnded: () => boolean): void {
-    const isOver = (): boolean => this.isClosed || hasEnded() || this.rules.isSilent(door.machine.name);
+  private openWhenListening(proxyPort: ProxyPort, hasEnded: () => boolean): void {
+    const isOver = (): boolean => this.isClosed || hasEnded() || this.rules.isSilent(proxyPort.machine.name);
     if (isOver()) return;
-    const probe = createConnection({ host: ownAddress(this.block, door.machine.index), port: door.port });
+    const probe = createConnection({ host: privateAddress(this.block, proxyPort.machine.index), port: proxyPort.port });
     probe.on('connect', () => {
       probe.destroy();
-      if (!isOver()) this.openDoor(door);
+      if (!isOver()) this.openPort(proxyPort);
     });
-    probe.on('error', () => setTimeout(() => this.openWhenAnswered(door, hasEnded), LISTENING_AFTER_MS));
+    probe.on('error', () => setTimeout(() => this.openWhenListening(proxyPort, hasEnded), LISTENING_AFTER_MS));
   }
 
-  private openDoor(door: Door): void {
-    if (door.server !== null) return;
-    const { port } = door;
-    const { address } = door.machine;
-    const server = createServer({ allowHalfOpen: true, noDelay: true }, (caller) => this.called(door, caller));
-    door.server = server;
+  private openPort(proxyPort: ProxyPort): void {
+    if (proxyPort.server !== null) return;
+    const { port } = proxyPort;
+    const { address } = proxyPort.machine;
+    const server = createServer({ allowHalfOpen: true, noDelay: true }, (caller) =>
+      this.onConnection(proxyPort, caller),
+    );
+    proxyPort.server = server;
     void listening(server, port, address).then((error) => {
       if (error !== null)
         this.failed(
           new ConfigError(
-            said`${door.machine.name}: cannot listen on ${address}:${port} (${error}); another program is using the port`,
+            said`${proxyPort.machine.name}: cannot listen on ${address}:${port} (${error}); another program is using the port`,
           ),
         );
     });
   }
 
-  private shut(door: Door): void {
-    door.server?.close();
-    door.server = null;
+  private closePort(proxyPort: ProxyPort): void {
+    proxyPort.server?.close();
+    proxyPort.server = null;
   }
 
-  private called(door: Door, caller: Socket): void {
+  private onConnection(proxyPort: ProxyPort, caller: Socket): void {
     const found = this.callerOf(caller);
     if (found === null) {
       caller.resetAndDestroy();
       return;
     }
     const { from, localAddress } = found;
-    const { machine, port } = door;
+    const { machine, port } = proxyPort;
     const connection: ProxiedConnection = new ProxiedConnection({
       rules: this.rules,
       from,
       to: { machine: machine.name, isObserver: from.isObserver },
       caller,
-      target: { host: ownAddress(this.block, machine.index), port, localAddress },
+      target: { host: privateAddress(this.block, machine.index), port, localAddress },
       over: () => this.connections.delete(connection),
     });
     this.connections.add(connection);
@@ -275,7 +278,7 @@ export class ProxyNetwork implements WorldNetwork {
     const client = this.clientEnds.get(remoteAddress);
     if (client !== undefined) return { from: client, localAddress: remoteAddress };
     const servers = [...this.servers.values()];
-    const known = this.machines.find(({ index }) => ownAddress(this.block, index) === remoteAddress);
+    const known = this.machines.find(({ index }) => privateAddress(this.block, index) === remoteAddress);
     const pid =
       known === undefined
         ? ownerOfSocket(

@@ -13,11 +13,11 @@ import { join } from 'node:path';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import type { ProcessSpec } from '../../../../sim/topology/topology.ts';
-import { NAMESPACE_FILES, endProcesses } from '../clearAway.ts';
+import { NAMESPACE_FILES, killNamespaceProcesses } from '../clearAway.ts';
 import { VNI_MAX, addressNumber } from './frame.ts';
 import { type FrameSwitch, SWITCH_ADDRESS, TUNNEL_ADDRESS, VXLAN_PORT } from './frameSwitch.ts';
 import { type RunNames, machineNamespace } from '../names.ts';
-import { type NameBook, SILENCE_MS } from './nameBook.ts';
+import { DNS_TIMEOUT_MS, type DnsRecords } from './nameBook.ts';
 import { ip, run } from '../shell.ts';
 import type { Directives, MachineOfRun, RealMachine, WorldNetwork } from './worldNetwork.ts';
 
@@ -40,7 +40,7 @@ const DEVICE: string = `address ${HARDWARE_ADDRESS} arp off mtu ${MTU} gso_max_s
  * Creates the two namespaces that every run has, for the tunnel and the switch. Called by the process that starts the
  * run.
  */
-export const makeGround = async ({ tunnel, world }: RunNames): Promise<void> => {
+export const createBaseNamespaces = async ({ tunnel, world }: RunNames): Promise<void> => {
   await ip(null, [`netns add ${tunnel}`, `netns add ${world}`]).catch((error: unknown) => {
     throw error instanceof ConfigError
       ? new ConfigError(said`${error.said}; --network proxies works without namespaces`)
@@ -57,13 +57,13 @@ export const makeGround = async ({ tunnel, world }: RunNames): Promise<void> => 
 
 /** An unassigned address, used as a DNS server that never replies. */
 const SILENT_NAME_SERVER = '10.255.255.254';
-const SILENCE_SECONDS: number = SILENCE_MS / 1000;
+const SILENCE_SECONDS: number = DNS_TIMEOUT_MS / 1000;
 
 export class RealNetwork implements WorldNetwork {
   readonly kind = 'namespaces';
   readonly limits: readonly string[] = [];
   readonly hasOwnDisks = true;
-  readonly names: NameBook;
+  readonly names: DnsRecords;
   private readonly run: RunNames;
   private readonly frames: FrameSwitch;
   private readonly machines: RealMachine[] = [];
@@ -71,7 +71,7 @@ export class RealNetwork implements WorldNetwork {
   private readonly booted: Set<string> = new Set();
   private clients = 0;
 
-  constructor(names: NameBook, runNames: RunNames, frames: FrameSwitch) {
+  constructor(names: DnsRecords, runNames: RunNames, frames: FrameSwitch) {
     this.names = names;
     this.run = runNames;
     this.frames = frames;
@@ -97,8 +97,8 @@ export class RealNetwork implements WorldNetwork {
 
   /** Adds a local address for a client, or for a machine's entrypoint that runs before its server. */
   async addClient(machine: string, isObserver: boolean = false): Promise<string> {
-    const place = this.clients++;
-    const address = `${CLIENT_NETWORK}${Math.floor(place / CLIENTS_PER_NETWORK)}.${(place % CLIENTS_PER_NETWORK) + 1}`;
+    const index = this.clients++;
+    const address = `${CLIENT_NETWORK}${Math.floor(index / CLIENTS_PER_NETWORK)}.${(index % CLIENTS_PER_NETWORK) + 1}`;
     this.frames.connect(addressNumber(address), { machine, vni: CLIENTS_VNI, isObserver });
     await ip(this.run.world, [`addr add ${address}/32 dev clients`]);
     return address;
@@ -126,7 +126,7 @@ export class RealNetwork implements WorldNetwork {
   async removeMachine(machine: RealMachine): Promise<void> {
     const namespace = this.namespaceOf(machine);
     this.booted.delete(namespace);
-    await endProcesses(namespace);
+    await killNamespaceProcesses(namespace);
     this.frames.disconnect(addressNumber(machine.address));
     // Delete the device first: the kernel removes a namespace lazily, and its VXLAN identifier would still be in use.
     await ip(namespace, ['link del eth0']);
@@ -150,11 +150,11 @@ export class RealNetwork implements WorldNetwork {
     return given;
   }
 
-  callerIs(): void {
+  setClientPid(): void {
     // Nothing to track: with namespaces, a process's connections always come from its machine's address.
   }
 
-  serverIs(): void {
+  setServerPid(): void {
     // Nothing to track: the kernel knows which ports are listening in the machine's namespace.
   }
 

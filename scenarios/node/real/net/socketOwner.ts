@@ -7,7 +7,7 @@
 import { readFileSync, readdirSync, readlinkSync } from 'node:fs';
 
 /** Formats an address and port as in /proc/net/tcp: in hexadecimal, with the address bytes in little-endian order. */
-export const procPlace = (address: string, port: number): string => {
+export const procEndpoint = (address: string, port: number): string => {
   const hex = (value: number, digits: number): string => value.toString(16).toUpperCase().padStart(digits, '0');
   return `${address
     .split('.')
@@ -33,8 +33,8 @@ export const ownerOfSocket = (
 ): number | null => {
   const inode = inodeOf(
     readFileSync('/proc/net/tcp', 'utf8'),
-    procPlace(local.address, local.port),
-    procPlace(remote.address, remote.port),
+    procEndpoint(local.address, local.port),
+    procEndpoint(remote.address, remote.port),
   );
   if (inode === null) return null;
   return pids.find((pid) => descriptorsOf(pid).includes(`socket:[${inode}]`)) ?? null;

@@ -8,7 +8,7 @@
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import type { ProcessSpec } from '../../../../sim/topology/topology.ts';
-import type { NameBook } from './nameBook.ts';
+import type { DnsRecords } from './nameBook.ts';
 
 export type NetworkKind = 'namespaces' | 'proxies';
 
@@ -32,7 +32,7 @@ export type Directives = ProcessSpec['directives'];
 
 export interface WorldNetwork {
   readonly kind: NetworkKind;
-  readonly names: NameBook;
+  readonly names: DnsRecords;
   /** The ways in which this network differs from a physical one, as sentences for the report. */
   readonly limits: readonly string[];
   /** Whether a machine's disk can be a file system of its own. */
@@ -57,9 +57,9 @@ export interface WorldNetwork {
   /** Adapts a program's environment variables to this network. */
   environmentOn(given: Readonly<Record<string, string>>): Readonly<Record<string, string>>;
   /** Registers the PID of the application process on a machine, or null when it has exited. */
-  callerIs(machine: RealMachine, pid: number | null): void;
+  setClientPid(machine: RealMachine, pid: number | null): void;
   /** Registers the PID of a server process, or null when it has exited. */
-  serverIs(machine: RealMachine, spec: ProcessSpec, pid: number | null): void;
+  setServerPid(machine: RealMachine, spec: ProcessSpec, pid: number | null): void;
   /**
    * Resets the connections between the machines in `from` and `to` at both ends. Returns a description for the report.
    */

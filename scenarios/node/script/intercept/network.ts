@@ -11,7 +11,7 @@ import tls from 'node:tls';
 import { netOf } from '../../app/js/appNet.ts';
 import { AppSocket, connectOptionsOf } from '../../app/js/appSocket.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { type AnyFunction, type Invocation, intercept, invoke, sourceOf } from './replace.ts';
+import { type AnyFunction, type InterceptedCall, intercept, invoke, sourceOf } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
 
 const MOCK_IT = 'mock it, or call it before or after simulate()';
@@ -20,7 +20,7 @@ const MOCK_IT = 'mock it, or call it before or after simulate()';
  * Connects a real socket unless the address is simulated. The arguments are flattened because `net.connect` passes them
  * to `socket.connect` as one array.
  */
-const connectUnlessSimulated = ({ self, args, real }: Invocation): unknown => {
+const connectUnlessSimulated = ({ self, args, real }: InterceptedCall): unknown => {
   const { host, port } = connectOptionsOf(args.flat());
   if (!isSimulatedAddress(String(host), Number(port))) return real(...args);
   const socket = Object.assign(self instanceof net.Socket ? self : new net.Socket(), { connecting: true });
@@ -29,7 +29,7 @@ const connectUnlessSimulated = ({ self, args, real }: Invocation): unknown => {
 };
 
 /** Turns a `net.Socket` that is about to connect into a simulated one. It keeps its identity and its listeners. */
-const connectInstead = (process: ScriptProcess, { self, args }: Invocation): unknown => {
+const connectInstead = (process: ScriptProcess, { self, args }: InterceptedCall): unknown => {
   if (self instanceof tls.TLSSocket)
     process.refuse('tls.connect', 'real TLS', "import 'faultline/test' before the library that calls it");
   const { timeout = 0, readableEncoding } = self as net.Socket;

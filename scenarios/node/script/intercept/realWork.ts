@@ -4,7 +4,7 @@
  */
 import { createHook, executionAsyncResource } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
-import { notHere } from '../../app/js/notHere.ts';
+import { unsupportedError } from '../../app/js/notHere.ts';
 import { callSites, withFrames } from '../callSites.ts';
 import { currentProcess } from '../context.ts';
 import { divert, watchImport } from './imports.ts';
@@ -29,12 +29,16 @@ const refusal = (type: string, sites: readonly NodeJS.CallSite[]): Error => {
   const caller = sites.findIndex((site) => !(site.getFileName() ?? 'node:').startsWith('node:'));
   const call = type === 'ZLIB' ? 'zlib' : (sites[caller - 1]?.getFunctionName() ?? type);
   const error = TIMER.test(type)
-    ? notHere(
+    ? unsupportedError(
         call,
         'a real timer, which the caller has kept from before the simulation',
         "import 'faultline/test' before that library, and use sim.until() in place of vi.waitFor() and expect.poll()",
       )
-    : notHere(call, 'real asynchronous work', 'use its synchronous form, mock it, or call it before simulate()');
+    : unsupportedError(
+        call,
+        'real asynchronous work',
+        'use its synchronous form, mock it, or call it before simulate()',
+      );
   return withFrames(
     error,
     sites.slice(caller).map((site) => `    at ${String(site)}`),

@@ -9,7 +9,7 @@ export const realProcess = runInThisContext('process') as NodeJS.Process;
 export type AnyFunction = (...args: readonly unknown[]) => unknown;
 
 /** A call of a replaced function. `real` calls the original, with the same `this`. */
-export interface Invocation {
+export interface InterceptedCall {
   readonly self: unknown;
   readonly args: readonly unknown[];
   readonly real: AnyFunction;
@@ -55,14 +55,14 @@ export const replace = (owner: object, name: string, traps: ProxyHandler<AnyFunc
 export const intercept = (
   owner: object,
   name: string,
-  inScript: (process: ScriptProcess, call: Invocation) => unknown,
-  elsewhere?: (call: Invocation) => unknown,
+  inScript: (process: ScriptProcess, call: InterceptedCall) => unknown,
+  elsewhere?: (call: InterceptedCall) => unknown,
 ): void =>
   replace(owner, name, {
     apply: (original, self: unknown, args: readonly unknown[]) => {
       const process = currentProcess();
       if (process === undefined && elsewhere === undefined) return Reflect.apply(original, self, args);
-      const call: Invocation = { self, args, real: (...others) => Reflect.apply(original, self, others) };
+      const call: InterceptedCall = { self, args, real: (...others) => Reflect.apply(original, self, others) };
       return process === undefined ? elsewhere?.(call) : inScript(process, call);
     },
   });

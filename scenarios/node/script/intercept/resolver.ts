@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import { utf8 } from '../../../../engine/index.ts';
 import { dnsOf, withOneResult } from '../../app/js/appNet.ts';
 import { currentProcess } from '../context.ts';
-import { type AnyFunction, type Invocation, intercept, realProcess } from './replace.ts';
+import { type AnyFunction, type InterceptedCall, intercept, realProcess } from './replace.ts';
 import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
 
 /** libuv's code for an unknown name, which Node.js reports as ENOTFOUND. */
@@ -49,7 +49,7 @@ const guardRequests = (type: string, call: string): void => {
 };
 
 /** Performs a real lookup unless the name is simulated. IP addresses are allowed, since they need no resolver. */
-const lookUpUnlessSimulated = ({ args, real }: Invocation, host: string, done: unknown): unknown =>
+const lookUpUnlessSimulated = ({ args, real }: InterceptedCall, host: string, done: unknown): unknown =>
   isSimulatedAddress(host) && isIP(host) === 0
     ? void setImmediate(done as AnyFunction, onlySimulated('dns.lookup', host))
     : real(...args);

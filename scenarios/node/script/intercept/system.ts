@@ -3,11 +3,11 @@ import childProcess from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import zlib from 'node:zlib';
-import { answer } from '../../app/js/answer.ts';
+import { callBackOnTick } from '../../app/js/answer.ts';
 import { randomFraction, zlibOf } from '../../app/js/appCrypto.ts';
-import { outside } from '../context.ts';
+import { runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { type AnyFunction, type Invocation, intercept, invoke, realProcess, redirect } from './replace.ts';
+import { type AnyFunction, type InterceptedCall, intercept, invoke, realProcess, redirect } from './replace.ts';
 
 const CRYPTO = ['randomBytes', 'randomInt', 'randomFill', 'randomFillSync', 'randomUUID', 'pbkdf2', 'scrypt', 'hkdf'];
 const READS = ['readFile', 'readdir', 'readlink', 'stat', 'lstat', 'access'];
@@ -39,21 +39,23 @@ const interceptThreadPool = (): void => {
   redirect(zlib, compressors, ({ realm }) => zlibOf(realm));
   for (const name of READS) {
     const read = (args: readonly unknown[]): unknown => invoke(fs, `${name}Sync`, args);
-    intercept(fs, name, ({ realm }, { args }) => answer(realm, args, () => read(args.slice(0, -1))));
+    intercept(fs, name, ({ realm }, { args }) => callBackOnTick(realm, args, () => read(args.slice(0, -1))));
     intercept(fs.promises, name, async (_, { args: [file, ...rest] }) =>
       read([(file as Partial<fs.promises.FileHandle> | undefined)?.fd ?? file, ...rest]),
     );
   }
-  intercept(fs, 'open', ({ realm }, { args }) => answer(realm, args, () => invoke(fs, 'openSync', args.slice(0, -1))));
+  intercept(fs, 'open', ({ realm }, { args }) =>
+    callBackOnTick(realm, args, () => invoke(fs, 'openSync', args.slice(0, -1))),
+  );
   // Streams call `fs.read` with all six arguments.
   intercept(fs, 'read', ({ realm }, { args, real }) => {
     const [, buffer, , , , done] = args;
     if (typeof done !== 'function') return real(...args);
     const withBuffer = (error: unknown, count: unknown): unknown => done(error, count, buffer);
-    return answer(realm, [withBuffer], () => invoke(fs, 'readSync', args.slice(0, -1)));
+    return callBackOnTick(realm, [withBuffer], () => invoke(fs, 'readSync', args.slice(0, -1)));
   });
   intercept(fs, 'close', ({ realm }, { args: [file, done = () => {}] }) =>
-    answer(realm, [done], () => fs.closeSync(file as number)),
+    callBackOnTick(realm, [done], () => fs.closeSync(file as number)),
   );
 };
 
@@ -63,7 +65,9 @@ const interceptThreadPool = (): void => {
  */
 const refuse = (owner: object, name: string, ...refusal: Parameters<ScriptProcess['refuse']>): void =>
   intercept(owner, name, (script, { args, real }) =>
-    script.loop.imports.size + script.loop.requireDepth > 0 ? outside(() => real(...args)) : script.refuse(...refusal),
+    script.loop.imports.size + script.loop.requireDepth > 0
+      ? runOutsideScript(() => real(...args))
+      : script.refuse(...refusal),
   );
 
 const refuseSideEffects = (): void => {
@@ -81,25 +85,27 @@ const refuseSideEffects = (): void => {
 /** Writes a script's output outside the simulation, because test runners collect it with real timers and channels. */
 const interceptOutput = (): void => {
   for (const name of CONSOLE)
-    intercept(console, name, ({ loop }, { args, real }) => (loop.isSilent ? undefined : outside(() => real(...args))));
+    intercept(console, name, ({ loop }, { args, real }) =>
+      loop.isSilent ? undefined : runOutsideScript(() => real(...args)),
+    );
   for (const output of [process.stdout, process.stderr])
     intercept(output, 'write', ({ loop, realm }, { args, real }) => {
       const done = args.find((arg) => typeof arg === 'function');
-      if (!loop.isSilent) outside(() => real(...args.filter((arg) => arg !== done)));
+      if (!loop.isSilent) runOutsideScript(() => real(...args.filter((arg) => arg !== done)));
       if (done !== undefined) realm.tick(() => void done(null));
       return true;
     });
 };
 
 const interceptUncaughtErrors = (): void => {
-  const guarded = ({ loop }: ScriptProcess, { args: [callback, ...rest], real }: Invocation): unknown =>
+  const guarded = ({ loop }: ScriptProcess, { args: [callback, ...rest], real }: InterceptedCall): unknown =>
     real(() => loop.guard(() => void (callback as AnyFunction)(...rest)));
   intercept(globalThis, 'queueMicrotask', guarded);
   for (const owner of [process, realProcess]) intercept(owner, 'nextTick', guarded);
   intercept(realProcess, 'emit', ({ loop }, { args, real }) => {
     const [event, error] = args;
     if (loop.state === 'ended' || (event !== 'unhandledRejection' && event !== 'uncaughtException'))
-      return outside(() => real(...args));
+      return runOutsideScript(() => real(...args));
     loop.fail(error);
     return true;
   });

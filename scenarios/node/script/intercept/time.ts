@@ -9,7 +9,7 @@ import { insidePath } from '../../app/js/appModules.ts';
 import { AppTimer, hrtimeOf } from '../../app/js/appTimers.ts';
 import { currentProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
-import { type Invocation, intercept, redirect, replace } from './replace.ts';
+import { type InterceptedCall, intercept, redirect, replace } from './replace.ts';
 
 const SETTERS = ['setTimeout', 'setInterval', 'setImmediate'];
 const CLEARERS = ['clearTimeout', 'clearInterval', 'clearImmediate'];
@@ -39,7 +39,7 @@ export const rejectFakeTimers = (): void => {
 };
 
 /** Clears a simulated or a real timer. Either kind may be cleared from inside or outside the script. */
-const clear = ({ args: [timer], real }: Invocation): void =>
+const clear = ({ args: [timer], real }: InterceptedCall): void =>
   void (timer instanceof AppTimer ? timer.stop() : real(timer));
 
 const interceptTimers = (): void => {

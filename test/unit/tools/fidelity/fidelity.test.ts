@@ -15,7 +15,7 @@ import {
   kindOf,
 } from '../../../tools/fidelity/fidelityState.ts';
 import { fidelityTable } from '../../../tools/fidelity/fidelityTable.ts';
-import { NameBook } from '../../../../scenarios/node/real/net/nameBook.ts';
+import { DnsRecords } from '../../../../scenarios/node/real/net/nameBook.ts';
 import { inject } from '../../../../scenarios/node/real/realFaults.ts';
 import { findScenario, resolve } from '../../../../scenarios/index.ts';
 import { expandScenario } from '../../../../sim/index.ts';
@@ -130,7 +130,7 @@ describe('docs/reference/fidelity-real-time.md', () => {
       machine: () => undefined,
       everyone: [],
       addEffect: () => () => undefined,
-      network: { names: new NameBook(), reset: () => '0 connections reset', hasOwnDisks: true },
+      network: { names: new DnsRecords(), reset: () => '0 connections reset', hasOwnDisks: true },
       operate: () => undefined,
       startTool: () => 'redis-cli',
       killTool: () => false,

@@ -1,8 +1,8 @@
 /** `fs` of an application: the functions of `FileCalls` in their synchronous, callback, promise and stream forms. */
 import fs from 'node:fs';
-import type { Call } from '../answer.ts';
+import type { NodeCallback } from '../answer.ts';
 import type { BuiltinDependencies } from '../appBuiltins.ts';
-import { standInFor } from '../notHere.ts';
+import { mockAdviceFor } from '../notHere.ts';
 import type { AppDisk } from './appDisk.ts';
 import { FILE_CALLS, FileCalls, IGNORED_CALLS } from './fileCalls.ts';
 
@@ -25,7 +25,7 @@ interface Streams {
  */
 const COUNTS: Readonly<Record<string, string>> = { read: 'bytesRead', write: 'bytesWritten', writev: 'bytesWritten' };
 /** The `fs` functions that become `FileHandle` methods, without a leading `f`: `fstat` becomes `stat`. */
-const OF_HANDLES: readonly string[] = [
+const FILE_HANDLE_CALLS: readonly string[] = [
   ...['appendFile', 'close', 'read', 'readFile', 'write', 'writeFile', 'writev'],
   ...['fchmod', 'fchown', 'fdatasync', 'fstat', 'fsync', 'ftruncate', 'futimes'],
 ];
@@ -40,7 +40,7 @@ export const filesOf = (parts: FileDependencies): Functions => {
   const later =
     (name: string, call: Sync) =>
     (...given: readonly unknown[]): void => {
-      const done = (typeof given.at(-1) === 'function' ? given.at(-1) : null) as Call | null;
+      const done = (typeof given.at(-1) === 'function' ? given.at(-1) : null) as NodeCallback | null;
       realm.tick(
         realm.inContext(() => {
           let made: unknown;
@@ -67,7 +67,7 @@ export const filesOf = (parts: FileDependencies): Functions => {
     ...{ F_OK, R_OK, W_OK, X_OK, WriteStream },
     promises: refusing('fs.promises', promisesOf(parts, callbacks, WriteStream), refuse),
     constants: fs.constants,
-    exists: (path: string, done: Call) => realm.tick(() => done(files.exists(path))),
+    exists: (path: string, done: NodeCallback) => realm.tick(() => done(files.exists(path))),
     createReadStream: (path: string, options?: BufferEncoding) =>
       Readable.from(contents(path, options), { objectMode: false }),
     createWriteStream: (path: unknown, options: unknown) => new WriteStream(path, options),
@@ -82,12 +82,12 @@ const promisesOf = ({ realm }: FileDependencies, callbacks: Functions, WriteStre
     (...given: readonly unknown[]): Promise<unknown> =>
       new Own((resolve, reject) => {
         const count = COUNTS[name];
-        (callbacks[name] as Call)(...given, (error: unknown, made: unknown, buffer: unknown) =>
+        (callbacks[name] as NodeCallback)(...given, (error: unknown, made: unknown, buffer: unknown) =>
           error === null ? resolve(count === undefined ? made : { [count]: made, buffer }) : reject(error),
         );
       });
   const handleOf = (fd: unknown): Functions => ({
-    ...Object.fromEntries(OF_HANDLES.map((name) => [name.replace(/^f/, ''), promised(name).bind(null, fd)])),
+    ...Object.fromEntries(FILE_HANDLE_CALLS.map((name) => [name.replace(/^f/, ''), promised(name).bind(null, fd)])),
     fd,
     createWriteStream: (options?: object) => new WriteStream(undefined, { ...options, fd }),
   });
@@ -105,6 +105,6 @@ const refusing = (module: string, known: Functions, refuse: BuiltinDependencies[
       typeof name === 'symbol' || ['__esModule', 'default', 'then'].includes(name) || Object.hasOwn(known, name)
         ? Reflect.get(known, name)
         : function used() {
-            return refuse(`${module}.${name}`, 'this file operation', standInFor('fs'));
+            return refuse(`${module}.${name}`, 'this file operation', mockAdviceFor('fs'));
           },
   });

@@ -19,7 +19,7 @@ interface Options {
   readonly throwIfNoEntry?: boolean;
 }
 
-type Given = Options | BufferEncoding | number | null;
+type OptionsArgument = Options | BufferEncoding | number | null;
 
 interface OpenFile {
   readonly entry: Entry;
@@ -48,7 +48,7 @@ const NULL_DEVICE = '/dev/null';
 
 const pathOf = (path: Path): string => resolve(path instanceof URL ? fileURLToPath(path) : String(path));
 
-const optionsOf = (given?: Given): Options =>
+const optionsOf = (given?: OptionsArgument): Options =>
   typeof given === 'string' ? { encoding: given } : typeof given === 'object' && given !== null ? given : {};
 
 const bytesOf = (data: Data, encoding?: BufferEncoding | null): Buffer =>
@@ -115,7 +115,7 @@ export class FileCalls {
 
   stat(path: Path, options?: Options, real: typeof fs.statSync = fs.statSync): unknown {
     if (options?.throwIfNoEntry === false && !this.exists(path)) return undefined;
-    const entry = this.own(path, 'stat');
+    const entry = this.overlayEntry(path, 'stat');
     return entry === null ? real(path, options) : statsOf(entry);
   }
 
@@ -128,15 +128,15 @@ export class FileCalls {
   }
 
   realpath(path: Path, options?: BufferEncoding): unknown {
-    return this.own(path, 'realpath') === null ? fs.realpathSync(path, options) : pathOf(path);
+    return this.overlayEntry(path, 'realpath') === null ? fs.realpathSync(path, options) : pathOf(path);
   }
 
-  readdir(path: Path, given?: Given): unknown {
+  readdir(path: Path, given?: OptionsArgument): unknown {
     const { disk } = this;
     const { recursive = false, withFileTypes = false } = optionsOf(given);
     const directory = pathOf(path);
     if (!disk.hasChanged(directory)) return fs.readdirSync(path, given as BufferEncoding);
-    if (this.own(path, 'scandir')?.kind === 'file') throw fileError('ENOTDIR', 'scandir', String(path));
+    if (this.overlayEntry(path, 'scandir')?.kind === 'file') throw fileError('ENOTDIR', 'scandir', String(path));
     const below = (inner: string): readonly unknown[] =>
       disk.names(join(directory, inner)).flatMap((name) => {
         const kind = disk.kindOf(join(directory, inner, name));
@@ -147,15 +147,15 @@ export class FileCalls {
     return below('');
   }
 
-  readFile(path: Path | number, given?: Given): string | Buffer {
-    const entry = typeof path === 'number' ? this.file(path, 'read').entry : this.own(path, 'open');
+  readFile(path: Path | number, given?: OptionsArgument): string | Buffer {
+    const entry = typeof path === 'number' ? this.file(path, 'read').entry : this.overlayEntry(path, 'open');
     if (entry?.kind === 'directory') throw fileError('EISDIR', 'read');
     const bytes = entry === null ? fs.readFileSync(path) : Buffer.from(entry.bytes.subarray(0, entry.size));
     const { encoding } = optionsOf(given);
     return encoding === undefined || encoding === null ? bytes : bytes.toString(encoding);
   }
 
-  writeFile(path: Path | number, data: Data, given?: Given): void {
+  writeFile(path: Path | number, data: Data, given?: OptionsArgument): void {
     const { flag = 'w', encoding } = optionsOf(given);
     const bytes = bytesOf(data, encoding);
     const fd = typeof path === 'number' ? path : this.open(path, flag);
@@ -166,7 +166,7 @@ export class FileCalls {
     }
   }
 
-  appendFile(path: Path | number, data: Data, given?: Given): void {
+  appendFile(path: Path | number, data: Data, given?: OptionsArgument): void {
     this.writeFile(path, data, { flag: 'a', ...optionsOf(given) });
   }
 
@@ -181,7 +181,7 @@ export class FileCalls {
   }
 
   /** With `recursive`, returns the first directory that it created. */
-  mkdir(path: Path, given?: Given): string | undefined {
+  mkdir(path: Path, given?: OptionsArgument): string | undefined {
     const { recursive = false } = optionsOf(given);
     const place = pathOf(path);
     const kind = this.disk.kindOf(place);
@@ -299,7 +299,7 @@ export class FileCalls {
   /**
    * Returns the overlay's entry for a path, or `null` to fall back to the real disk. Throws ENOENT if it was removed.
    */
-  private own(path: Path, syscall: string): Entry | null {
+  private overlayEntry(path: Path, syscall: string): Entry | null {
     const entry = this.disk.entry(pathOf(path));
     if (entry === null) throw fileError('ENOENT', syscall, String(path));
     return entry ?? null;

@@ -23,7 +23,7 @@ const ES_SYNTAX = /import statement|token 'export'|import\.meta|await is only va
 
 export class CompiledModules {
   private readonly modules: Map<string, Compiled | SyntaxProblem> = new Map();
-  private readonly places: Map<string, string> = new Map();
+  private readonly resolvedPaths: Map<string, string> = new Map();
   /** The module that a debugger stops in when it is first run. */
   private stopsIn: string | null;
 
@@ -46,8 +46,8 @@ export class CompiledModules {
    */
   resolve(directory: string, name: string, by: 'require' | 'import'): string {
     const key = `${by}\0${directory}\0${name}`;
-    const place = this.places.get(key) ?? (by === 'import' ? resolveImport : resolveCommonJs)(directory, name);
-    this.places.set(key, place);
+    const place = this.resolvedPaths.get(key) ?? (by === 'import' ? resolveImport : resolveCommonJs)(directory, name);
+    this.resolvedPaths.set(key, place);
     return place;
   }
 }

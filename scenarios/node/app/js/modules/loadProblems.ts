@@ -6,14 +6,14 @@ import { extname } from 'node:path';
 import { type Sentence, said } from '../../../../../engine/core/said.ts';
 import { ApplicationError } from '../../../../../sim/app/applicationError.ts';
 import { shownPath } from '../../../io/files.ts';
-import { ownFrames } from '../ownErrors.ts';
+import { userFrames } from '../ownErrors.ts';
 import type { Realm } from '../realm.ts';
-import type { Sources } from '../sources.ts';
+import type { SourceMaps } from '../sources.ts';
 import type { SyntaxProblem } from './compiledModules.ts';
 import type { Imported } from './moduleText.ts';
 
 /** The location of an import. If `line` is absent, the import is a call on the current stack. */
-export interface Asker {
+export interface ImportSite {
   readonly path: string;
   readonly line?: number;
 }
@@ -31,10 +31,10 @@ export const notFound = (place: string, name: string): Sentence =>
 
 export class LoadProblems {
   private readonly realm: Realm;
-  private readonly sources: Sources;
+  private readonly sources: SourceMaps;
   private readonly explanations: WeakMap<object, ApplicationError> = new WeakMap();
 
-  constructor(realm: Realm, sources: Sources) {
+  constructor(realm: Realm, sources: SourceMaps) {
     this.realm = realm;
     this.sources = sources;
   }
@@ -46,22 +46,22 @@ export class LoadProblems {
 
   syntax(path: string, { reason, line }: SyntaxProblem): Error {
     const error = this.error('SyntaxError', reason);
-    return this.explained(error, said`${this.placeOf(error, { path, line })}: syntax error: ${reason}`);
+    return this.explained(error, said`${this.locationOf(error, { path, line })}: syntax error: ${reason}`);
   }
 
   /**
    * Creates the error for an unresolved import. Node's error, `cause`, is rewritten because it names a dummy importer.
    */
-  unresolved(name: string, asker: Asker, by: 'require' | 'import', cause: unknown): Error {
+  unresolved(name: string, importSite: ImportSite, by: 'require' | 'import', cause: unknown): Error {
     const { code = '', message } = cause as NodeJS.ErrnoException;
     if (code !== 'MODULE_NOT_FOUND') {
       const reason = message.split('\n')[0]?.replace(/ imported from .*/, '') ?? '';
       const error = this.error('Error', reason, code);
-      return this.explained(error, said`${this.placeOf(error, asker)}: cannot load '${name}': ${reason}`);
+      return this.explained(error, said`${this.locationOf(error, importSite)}: cannot load '${name}': ${reason}`);
     }
-    const text = `Cannot find module '${name}'\nRequire stack:\n- ${asker.path}`;
+    const text = `Cannot find module '${name}'\nRequire stack:\n- ${importSite.path}`;
     const error = this.error('Error', text, by === 'import' ? 'ERR_MODULE_NOT_FOUND' : code);
-    return this.explained(error, notFound(this.placeOf(error, asker), name));
+    return this.explained(error, notFound(this.locationOf(error, importSite), name));
   }
 
   missingExport(path: string, { from, name, line }: Imported): Error {
@@ -69,30 +69,30 @@ export class LoadProblems {
     return this.syntax(path, { reason, line });
   }
 
-  asynchronous(path: string, asker: Asker): Error {
+  asynchronous(path: string, importSite: ImportSite): Error {
     const text = 'require() cannot be used on an ESM graph with top-level await. Use import() instead.';
     const error = this.error('Error', text, 'ERR_REQUIRE_ASYNC_MODULE');
     return this.explained(
       error,
-      said`${this.placeOf(error, asker)}: cannot require ${shownPath(path)}, which uses top-level await; use import()`,
+      said`${this.locationOf(error, importSite)}: cannot require ${shownPath(path)}, which uses top-level await; use import()`,
     );
   }
 
-  uncompiled(path: string, asker: Asker): Error {
+  uncompiled(path: string, importSite: ImportSite): Error {
     const error = this.error('Error', `Unknown file extension "${extname(path)}"`, 'ERR_UNKNOWN_FILE_EXTENSION');
     return this.explained(
       error,
-      said`${this.placeOf(error, asker)}: ${shownPath(path)} must be compiled; import it from a TypeScript or .mjs entry file, or specify its JavaScript output`,
+      said`${this.locationOf(error, importSite)}: ${shownPath(path)} must be compiled; import it from a TypeScript or .mjs entry file, or specify its JavaScript output`,
     );
   }
 
   /** Creates the error for a native add-on. If a package caught that and threw its own, pass the latter as `error`. */
   native(
     path: string,
-    asker: Asker,
+    importSite: ImportSite,
     error: unknown = this.error('Error', `Cannot load ${path}`, 'ERR_DLOPEN_FAILED'),
   ): unknown {
-    const name = packageOf(asker.path) ?? packageOf(path) ?? shownPath(path);
+    const name = packageOf(importSite.path) ?? packageOf(path) ?? shownPath(path);
     return this.explained(
       error,
       /redis|valkey/.test(name)
@@ -115,8 +115,8 @@ export class LoadProblems {
   }
 
   /** Returns the `file:line` of an import. For a call, that is the innermost stack frame in the user's own files. */
-  private placeOf(error: Error, { path, line }: Asker): string {
-    if (line === undefined) return /([^(]+:\d+):\d+\)?$/.exec(ownFrames(error)[0] ?? '')?.[1] ?? shownPath(path);
+  private locationOf(error: Error, { path, line }: ImportSite): string {
+    if (line === undefined) return /([^(]+:\d+):\d+\)?$/.exec(userFrames(error)[0] ?? '')?.[1] ?? shownPath(path);
     const place = this.sources.original({ path, line, column: 1 });
     return `${shownPath(place.path)}:${place.line}`;
   }

@@ -14,8 +14,8 @@ interface Package {
 /**
  * The `exports` conditions that `require` matches. Unlike Node's, they omit `module-sync`, which selects ES modules.
  */
-const OF_REQUIRE: readonly string[] = ['node', 'require', 'default'];
-const OF_IMPORT: readonly string[] = ['node', 'import', 'module-sync', 'default'];
+const REQUIRE_CONDITIONS: readonly string[] = ['node', 'require', 'default'];
+const IMPORT_CONDITIONS: readonly string[] = ['node', 'import', 'module-sync', 'default'];
 
 const PACKAGE_NAME = /^(?:@[^/]+\/)?[^/]+/;
 
@@ -50,7 +50,7 @@ export const resolveCommonJs = (directory: string, name: string): string => {
   if (isCommonJs(place) || /^[./]/.test(name)) return place;
   const owner = findPackage(dirname(place), ({ exports }) => exports !== undefined);
   const path = `.${name.replace(PACKAGE_NAME, '')}`;
-  const target = owner === null ? null : exported(owner.found.exports, path, OF_REQUIRE);
+  const target = owner === null ? null : exported(owner.found.exports, path, REQUIRE_CONDITIONS);
   return owner === null || target === null ? place : join(owner.directory, target);
 };
 
@@ -59,11 +59,11 @@ export const resolveImport = (directory: string, name: string): string => {
   if (name.startsWith('file:')) return resolveCommonJs(directory, fileURLToPath(name));
   if (name.startsWith('#')) {
     const own = findPackage(directory, () => true);
-    const target = exported(own?.found.imports, name, OF_IMPORT);
+    const target = exported(own?.found.imports, name, IMPORT_CONDITIONS);
     return own === null || target === null ? resolveCommonJs(directory, name) : resolveImport(own.directory, target);
   }
   const owner = /^[./]/.test(name) ? null : packageNamed(directory, PACKAGE_NAME.exec(name)?.[0] ?? name);
-  const target = exported(owner?.found.exports, `.${name.replace(PACKAGE_NAME, '')}`, OF_IMPORT);
+  const target = exported(owner?.found.exports, `.${name.replace(PACKAGE_NAME, '')}`, IMPORT_CONDITIONS);
   return owner === null || target === null
     ? resolveCommonJs(directory, name)
     : realpathSync(join(owner.directory, target));
@@ -86,23 +86,26 @@ const exported = (exports: unknown, path: string, conditions: readonly string[])
   const isTable =
     typeof exports === 'object' && exports !== null && Object.keys(exports).some((key) => /^[.#]/.test(key));
   const table = isTable ? (exports as Readonly<Record<string, unknown>>) : { '.': exports };
-  if (Object.hasOwn(table, path)) return chosen(table[path], conditions);
+  if (Object.hasOwn(table, path)) return resolveConditions(table[path], conditions);
   for (const key of Object.keys(table).sort((left, right) => right.length - left.length)) {
     const [before = '', after] = key.split('*');
     if (after === undefined || !path.startsWith(before) || !path.endsWith(after)) continue;
     return (
-      chosen(table[key], conditions)?.replaceAll('*', path.slice(before.length, path.length - after.length)) ?? null
+      resolveConditions(table[key], conditions)?.replaceAll(
+        '*',
+        path.slice(before.length, path.length - after.length),
+      ) ?? null
     );
   }
   return null;
 };
 
 /** Resolves a conditional export to the target of the first matching condition that has one. */
-const chosen = (target: unknown, conditions: readonly string[]): string | null => {
+const resolveConditions = (target: unknown, conditions: readonly string[]): string | null => {
   if (typeof target === 'string') return target;
   if (typeof target !== 'object' || target === null) return null;
   for (const [condition, inner] of Object.entries(target)) {
-    const found = Array.isArray(target) || conditions.includes(condition) ? chosen(inner, conditions) : null;
+    const found = Array.isArray(target) || conditions.includes(condition) ? resolveConditions(inner, conditions) : null;
     if (found !== null) return found;
   }
   return null;

@@ -15,7 +15,7 @@ import { type ExploreFlags, parseExploreFlags } from '../../../../../scenarios/c
 import { loadInput } from '../../../../../scenarios/cli/options/inputs.ts';
 import type { DeploymentFlags } from '../../../../../scenarios/cli/options/deploymentFlags.ts';
 import { type SavedRun, readSavedRun, scenarios } from '../../../../../scenarios/index.ts';
-import { NOTHING_OWN } from '../../../../../scenarios/node/runner/ownModules.ts';
+import { NO_CUSTOM_MODULES } from '../../../../../scenarios/node/runner/ownModules.ts';
 import type { CampaignFile, SavedCampaign } from '../../../../../sim/explore/campaignState.ts';
 import { realPasswords } from '../../../../../sim/secrets/placeholders.ts';
 import { runScenario } from '../../../../../sim/index.ts';
@@ -78,9 +78,9 @@ const explore = async (flags: Flags, target = at('short.json')) => {
 
 /** Returns the state from which the search would start, without executing any run. */
 const start = async (flags: Flags = {}, target = at('compose.yaml')) => {
-  const search = { ...parseExploreFlags({ resume: at('state.json'), ...flags }), own: NOTHING_OWN };
+  const search = { ...parseExploreFlags({ resume: at('state.json'), ...flags }), own: NO_CUSTOM_MODULES };
   const { result, errors } = await printedBy(() =>
-    searchStarts([loadInput(target, NOTHING_OWN, flags)], search, flags),
+    searchStarts([loadInput(target, NO_CUSTOM_MODULES, flags)], search, flags),
   );
   return { ...(result[0] ?? expect.unreachable()), errors };
 };

@@ -6,7 +6,7 @@ import { type MeasuredRun, compareEnvironments, isWithin } from '../../../../../
 import { comparisonText } from '../../../../../scenarios/cli/compare/comparisonText.ts';
 import { eventOf, messageOf, ordersOf } from '../../../../../scenarios/node/real/eventLog.ts';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
-import { figuresOf } from '../../../../../scenarios/node/real/figures.ts';
+import { comparedMetricsOf } from '../../../../../scenarios/node/real/figures.ts';
 import { measureVirtual } from '../../../../../scenarios/cli/compare/measureVirtual.ts';
 import { eventOrdersByRole, orderDifferences } from '../../../../../scenarios/cli/compare/orders.ts';
 import { type EndOfRun, judgeReal, needsOf } from '../../../../../scenarios/node/real/realChecks.ts';
@@ -445,7 +445,7 @@ const compare = (virtual: readonly MeasuredRun[], real: readonly MeasuredRun[]) 
 
 describe('the metrics of a run', () => {
   test('the failover time runs from the first fault to the next log line that announces a new primary', () => {
-    const { failoverMs, orders, lostPercent } = figuresOf({
+    const { failoverMs, orders, lostPercent } = comparedMetricsOf({
       availability: {
         downtime: { measured: true, value: { recovery: 'uninterrupted', totalMs: 0 } },
         groups: [],

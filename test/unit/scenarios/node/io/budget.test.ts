@@ -16,7 +16,7 @@ describe('the time budget of a search', () => {
   });
   test('a budget without a time limit never expires', () => {
     const none = new Budget(null, ago(1e9));
-    expect([none.isSearchOver(true), none.isOver(), none.givenUpAt, none.endsAtWall, none.ms]).toEqual([
+    expect([none.isSearchOver(true), none.isOver(), none.hardDeadline, none.endsAtWall, none.ms]).toEqual([
       false,
       false,
       null,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { renderMessage } from '../../../../../sim/text/phrase.ts';
 import type { AdminTask } from '../../../../../sim/client/cluster/clusterAdmin.ts';
-import { NameBook } from '../../../../../scenarios/node/real/net/nameBook.ts';
+import { DnsRecords } from '../../../../../scenarios/node/real/net/nameBook.ts';
 import { type RealFaultDependencies, inject } from '../../../../../scenarios/node/real/realFaults.ts';
 import { RealHost } from '../../../../../scenarios/node/real/realHost.ts';
 import type { RealProcess } from '../../../../../scenarios/node/real/realProcess.ts';
@@ -27,7 +27,7 @@ describe('redis-cli plan steps on real Redis', () => {
     machine: () => undefined,
     everyone: [],
     addEffect: () => () => undefined,
-    network: { names: new NameBook(), reset: () => '0 connections reset', hasOwnDisks: true },
+    network: { names: new DnsRecords(), reset: () => '0 connections reset', hasOwnDisks: true },
     operate: ({ name }, words) => void sent.push(`${name}: ${words.join(' ')}`),
     clusterPassword: 'secret',
     nodeIdOf: ({ name }) => (name === 'n2' ? 'f00d' : null),

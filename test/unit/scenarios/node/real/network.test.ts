@@ -8,7 +8,7 @@ import {
   segmentOf,
 } from '../../../../../scenarios/node/real/net/frame.ts';
 import { LinkRules } from '../../../../../scenarios/node/real/net/linkRules.ts';
-import { isOf, machineNamespace, ownerOf, runNames } from '../../../../../scenarios/node/real/names.ts';
+import { belongsToRun, machineNamespace, ownerOf, runNames } from '../../../../../scenarios/node/real/names.ts';
 
 const IP_AT = 22;
 const TCP_AT = 42;
@@ -162,7 +162,7 @@ describe('link rules', () => {
     const rules = new LinkRules();
     rules.silence('a');
     expect([rules.between('a', 'b'), rules.between('b', 'a')]).toEqual([null, null]);
-    rules.speak('a');
+    rules.unsilence('a');
     expect(rules.between('b', 'a')).toEqual(CLEAR);
     rules.add(['a', 'b'], ['a', 'b'], { isCut: true });
     expect(rules.between('a', 'a')).toEqual(CLEAR);
@@ -173,8 +173,10 @@ describe("names of a run's network resources", () => {
   test('the names of tunnels and namespaces identify the run and the process that own them', () => {
     const names = runNames(4711, 2);
     expect([names.tunnel, names.world, machineNamespace(names, 3)].map(ownerOf)).toEqual([4711, 4711, 4711]);
-    expect([names.tunnel, names.world, machineNamespace(names, 3)].every((name) => isOf(names.id, name))).toBe(true);
-    expect(isOf('fl-4711-2', 'fl-4711-20-m1')).toBe(false);
+    expect([names.tunnel, names.world, machineNamespace(names, 3)].every((name) => belongsToRun(names.id, name))).toBe(
+      true,
+    );
+    expect(belongsToRun('fl-4711-2', 'fl-4711-20-m1')).toBe(false);
     expect(['fl-x-1', 'fl-0-1', 'afl-4711-1', 'fl-4711', 'docker0'].map(ownerOf)).toEqual([
       null,
       null,

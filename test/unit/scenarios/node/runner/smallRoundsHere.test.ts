@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runAll } from '../../../../../scenarios/node/io/workerPool.ts';
-import { smallRoundsHere } from '../../../../../scenarios/node/runner/smallRoundsHere.ts';
+import { lazyWorkerPool } from '../../../../../scenarios/node/runner/smallRoundsHere.ts';
 
 test('small rounds run in-process until the first large round, from which on all go to workers', async () => {
   const property = fc.asyncProperty(fc.array(fc.array(fc.nat())), fc.nat(10), async (rounds, jobsMax) => {
-    const pool = smallRoundsHere<number, string>(
+    const pool = lazyWorkerPool<number, string>(
       { runSome: async (jobs) => jobs.map((job) => `worker ${job}`), close: async () => undefined },
       async (job) => `here ${job}`,
       jobsMax,

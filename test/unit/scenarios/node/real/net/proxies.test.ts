@@ -7,26 +7,26 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { type AddressInfo, type Server, type Socket, createConnection, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { clearAway } from '../../../../../../scenarios/node/real/clearAway.ts';
-import { HELD_BYTES_MAX, LinkPipe, type Piece } from '../../../../../../scenarios/node/real/net/linkPipe.ts';
+import { cleanUpRun } from '../../../../../../scenarios/node/real/clearAway.ts';
+import { HELD_BYTES_MAX, LinkPipe, type PipeMessage } from '../../../../../../scenarios/node/real/net/linkPipe.ts';
 import { LinkRules, type LinkState } from '../../../../../../scenarios/node/real/net/linkRules.ts';
 import {
   clientAddress,
-  facesOf,
-  ownAddress,
+  privateAddress,
+  publicAddressesOf,
   withAddresses,
 } from '../../../../../../scenarios/node/real/net/loopbackAddresses.ts';
-import { NameBook } from '../../../../../../scenarios/node/real/net/nameBook.ts';
+import { DnsRecords } from '../../../../../../scenarios/node/real/net/nameBook.ts';
 import { runNames } from '../../../../../../scenarios/node/real/names.ts';
 import { ProxyNetwork, takeBlock } from '../../../../../../scenarios/node/real/net/proxyNetwork.ts';
-import { inodeOf, ownerOfSocket, procPlace } from '../../../../../../scenarios/node/real/net/socketOwner.ts';
+import { inodeOf, ownerOfSocket, procEndpoint } from '../../../../../../scenarios/node/real/net/socketOwner.ts';
 import { type RealMachine, networkKindOf } from '../../../../../../scenarios/node/real/net/worldNetwork.ts';
 import type { ExpandedScenario } from '../../../../../../sim/scenario.ts';
 import type { ProcessSpec } from '../../../../../../sim/topology/topology.ts';
 
 const WHOLE: LinkState = { isCut: false, delayMs: 0, lossPercent: 0, bytesPerSecond: null };
 const CUT: LinkState = { ...WHOLE, isCut: true };
-const data = (text: string): Piece => ({ kind: 'data', chunk: Buffer.from(text) });
+const data = (text: string): PipeMessage => ({ kind: 'data', chunk: Buffer.from(text) });
 
 describe('one direction of a proxied connection', () => {
   beforeEach(() => {
@@ -123,7 +123,7 @@ describe('one direction of a proxied connection', () => {
     made.state = WHOLE;
     vi.advanceTimersByTime(200);
     expect(made.flows.at(-1)).toBe(true);
-    made.pipe.full(true);
+    made.pipe.setFull(true);
     expect(made.flows.at(-1)).toBe(false);
   });
 });
@@ -140,7 +140,7 @@ test('every machine address, even one assigned later, maps to a loopback proxy a
     plan: [{ when: { atMs: 1 }, do: 'newAddress', target: 'a', with: { address: '10.0.0.9' } }],
     workload: { clients: [{ servers: ['10.0.0.11:6379', '110.0.0.1:1'] }] },
   };
-  const faces = facesOf(scenario as unknown as ExpandedScenario, 70);
+  const faces = publicAddressesOf(scenario as unknown as ExpandedScenario, 70);
   const there = withAddresses(scenario, faces);
   expect(there).toEqual({
     topology: {
@@ -158,14 +158,14 @@ test('every machine address, even one assigned later, maps to a loopback proxy a
 });
 
 test('DNS lookups return the current addresses, injected wrong ones, or none during a DNS outage', () => {
-  const book = new NameBook();
+  const book = new DnsRecords();
   const told: number[] = [];
   book.changed = () => told.push(1);
   book.add('a', '10.0.0.1');
   book.add('a', '10.0.0.2');
   expect(book.hostsText()).toBe('127.0.0.1 localhost\n10.0.0.1 a\n10.0.0.2 a\n');
-  const first = book.lie('a', []);
-  const second = book.lie('a', ['10.0.0.9']);
+  const first = book.overrideName('a', []);
+  const second = book.overrideName('a', ['10.0.0.9']);
   expect(book.lookUp('a')).toEqual({ addresses: ['10.0.0.9'], delayMs: 0 });
   second();
   expect(book.addressesOf('a')).toEqual([]);
@@ -193,7 +193,7 @@ test.runIf(process.platform === 'linux')(
     const server = spawn('sleep', ['60'], { cwd: join(directory, 'm1.disk') });
     const ended = once(server, 'exit');
     await once(server, 'spawn');
-    expect(await clearAway(id)).toEqual([]);
+    expect(await cleanUpRun(id)).toEqual([]);
     expect(await ended).toEqual([null, 'SIGKILL']);
     expect(existsSync(directory)).toBe(false);
   },
@@ -218,7 +218,7 @@ describe.runIf(process.platform === 'linux')('the proxy network on the loopback 
       socket.on('data', (chunk: Buffer) => socket.write(`echo ${chunk.toString()}`));
     });
     servers.push(server);
-    server.listen(port, ownAddress(block, place));
+    server.listen(port, privateAddress(block, place));
     await once(server, 'listening');
     return server;
   };
@@ -247,7 +247,7 @@ describe.runIf(process.platform === 'linux')('the proxy network on the loopback 
     anywhere.close();
     const taken = await takeBlock(process.pid);
     ({ block } = taken);
-    network = new ProxyNetwork(new NameBook(), rules, {
+    network = new ProxyNetwork(new DnsRecords(), rules, {
       block,
       release: taken.close,
       failed: (error) => failures.push(error),
@@ -266,7 +266,7 @@ describe.runIf(process.platform === 'linux')('the proxy network on the loopback 
 
   const begin = async (callers: string[] = []): Promise<void> => {
     await serve(2, callers);
-    network.serverIs(b(), spec('b'), process.pid);
+    network.setServerPid(b(), spec('b'), process.pid);
     await vi.waitUntil(async () => (await errorOf(call(b().address, client))) === 'connected');
   };
 
@@ -274,7 +274,7 @@ describe.runIf(process.platform === 'linux')('the proxy network on the loopback 
     expect(await errorOf(call(b().address, client))).toBe('ECONNREFUSED');
     const callers: string[] = [];
     await begin(callers);
-    for (const from of [client, ownAddress(block, 1)]) {
+    for (const from of [client, privateAddress(block, 1)]) {
       const socket = call(b().address, from);
       socket.write('hello');
       expect(await answer(socket)).toBe('echo hello');
@@ -284,13 +284,13 @@ describe.runIf(process.platform === 'linux')('the proxy network on the loopback 
     nobodys.write('x');
     expect(await answer(nobodys)).toBe('echo x');
     expect(callers.slice(-3)).toEqual([client, a().address, b().address]);
-    network.serverIs(b(), spec('b'), null);
+    network.setServerPid(b(), spec('b'), null);
     expect(await errorOf(call(b().address, client))).toBe('ECONNREFUSED');
   });
 
   test('a proxy closes a connection whose address and process belong to no machine of the run', async () => {
     await begin();
-    network.serverIs(b(), spec('b'), 1);
+    network.setServerPid(b(), spec('b'), 1);
     const stranger = call(b().address, '127.0.0.1');
     stranger.write('x');
     expect(
@@ -328,14 +328,14 @@ describe.runIf(process.platform === 'linux')('the proxy network on the loopback 
     socket.write('one');
     await answer(socket);
     rules.silence('m2');
-    network.serverIs(b(), spec('b'), null);
+    network.setServerPid(b(), spec('b'), null);
     await network.removeMachine(b());
     // The proxy accepts the connection, but no server receives it.
     expect(await errorOf(call(b().address, client))).toBe('connected');
     const ended = errorOf(socket);
     socket.write('two');
     network.poweredOn(b());
-    rules.speak('m2');
+    rules.unsilence('m2');
     expect(await ended).toBe('ECONNRESET');
     expect(await errorOf(call(b().address, client))).toBe('ECONNREFUSED');
   });
@@ -358,7 +358,7 @@ describe.runIf(process.platform === 'linux')('the proxy network on the loopback 
 
   test("proxied servers bind their private address, announce the proxy's, and have host names resolved", () => {
     network.names.add('main', a().address);
-    const own = ownAddress(block, 2);
+    const own = privateAddress(block, 2);
     expect(
       network.directivesOn(b(), spec('b'), [
         ['bind', '*'],
@@ -393,13 +393,13 @@ describe.runIf(process.platform === 'linux')('the proxy network on the loopback 
 
   test('ownerOfSocket finds the process that owns a socket through /proc', async () => {
     await serve(1, []);
-    const socket = call(ownAddress(block, 1), '127.0.0.1');
+    const socket = call(privateAddress(block, 1), '127.0.0.1');
     await once(socket, 'connect');
     const local = { address: '127.0.0.1', port: socket.localPort ?? 0 };
-    const remote = { address: ownAddress(block, 1), port };
+    const remote = { address: privateAddress(block, 1), port };
     expect(ownerOfSocket(local, remote, [1_000_000_000, process.pid])).toBe(process.pid);
     expect(ownerOfSocket({ ...local, port: 1 }, remote, [process.pid])).toBeNull();
-    expect(procPlace('127.0.0.1', 6379)).toBe('0100007F:18EB');
+    expect(procEndpoint('127.0.0.1', 6379)).toBe('0100007F:18EB');
     expect(
       inodeOf(
         '  sl ...\n   0: 0100007F:18EB 0200007F:0001 01 00000000:00000000 00:00000000 00000000  0  0 4711 1\n',
