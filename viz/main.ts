@@ -5,26 +5,26 @@
 import { isCheckDocument } from '../scenarios/check/isCheckDocument.ts';
 import { findLesson } from '../scenarios/index.ts';
 import type { RunReport } from '../sim/report.ts';
-import { Choice } from './app/choice.ts';
+import { ScenarioPicker } from './app/choice.ts';
 import { controls } from './app/controls.ts';
 import { Dock } from './app/dock.ts';
 import { element, find } from './ui/dom.ts';
-import { givenRun } from './app/given.ts';
-import { hasLesson, lessonIn } from './app/link.ts';
+import { loadInitialRun } from './app/given.ts';
+import { hasLesson, parseLesson } from './app/link.ts';
 import { LessonProgress } from './lessons/lessonProgress.ts';
 import type { RunView } from './model/runStore.ts';
 import type { BoardSource } from './model/story/boardState.ts';
-import { opening } from './app/opening.ts';
+import { openingRun } from './app/opening.ts';
 import { openSandbox } from './ui/pages.ts';
 import { evenPace } from './timeline/pace.ts';
 import { Session } from './app/session.ts';
 import { Stage, messageOf } from './app/stage.ts';
-import { offerStop } from './app/stopButton.ts';
+import { setUpStopButton } from './app/stopButton.ts';
 import { languageSwitch, text, translatePage } from './texts/text.ts';
 import { RunStoreClient } from './worker/runStoreClient.ts';
 import { Testing } from './check/testing.ts';
 import { startTheme } from './app/theme.ts';
-import { prefersStillness } from './app/transport.ts';
+import { prefersReducedMotion } from './app/transport.ts';
 import { AppController } from './app/appController.ts';
 import { lessonList, lessonTitle } from './lessons/lessonList.ts';
 import { openSheet, prepareSheets, sheet } from './ui/sheet.ts';
@@ -50,7 +50,7 @@ startTheme();
 translatePage();
 prepareSheets();
 const client = new RunStoreClient();
-offerStop(find('stop', HTMLButtonElement), client);
+setUpStopButton(find('stop', HTMLButtonElement), client);
 client.opening = new LoadingView(find('loading', HTMLElement));
 const session = new Session(client);
 const dock = new Dock(find('dock', HTMLElement));
@@ -61,13 +61,13 @@ const stage = new Stage(client, session, dock);
 /** Shows the start screen, with a recorded run playing next to the main choices. */
 const greet = (recorded: BoardSource): void => {
   const { player } = stage;
-  dock.greet(
+  dock.showWelcome(
     welcome({
       learn: () => openSheet('lessons'),
       sandbox: openSandbox,
       test: () => openSheet('test'),
       logs: () => openSheet('logs'),
-      look: () => void run(SPLIT_BRAIN, 1).then((isShown) => isShown && !prefersStillness() && player.play()),
+      look: () => void run(SPLIT_BRAIN, 1).then((isShown) => isShown && !prefersReducedMotion() && player.play()),
       explore: () => openSheet('explore'),
       quorum: () => openSheet('quorum'),
     }),
@@ -75,10 +75,10 @@ const greet = (recorded: BoardSource): void => {
   stage.top.say(text('welcome.about'));
   stage.play(recorded, evenPace(recorded.board.story[0]?.at ?? 0, recorded.endAt));
   player.isEndless = true;
-  if (!prefersStillness()) player.play();
+  if (!prefersReducedMotion()) player.play();
 };
 
-const choice = new Choice(client);
+const choice = new ScenarioPicker(client);
 const use = new AppController({ stage, session, choice });
 stage.listener = use;
 
@@ -87,7 +87,7 @@ const run = (scenario: string, seed: number): Promise<boolean> =>
   use.address.open({ kind: 'named', scenario, seed }).then(
     () => true,
     (error: unknown) => {
-      use.sayError(error);
+      use.showError(error);
       return false;
     },
   );
@@ -104,7 +104,7 @@ const quorum = new QuorumSheet(client, (name, scenario, seed) => use.openFile(na
 
 /** Starts the custom lesson in the URL. The run stays hidden until the lesson has decided how much to reveal. */
 const teachOwn = async (): Promise<void> => {
-  const own = await lessonIn(location.href);
+  const own = await parseLesson(location.href);
   if (own === null) return;
   stage.cover(0);
   document.body.dataset['lesson'] = 'opening';
@@ -124,7 +124,7 @@ const open = async (): Promise<void> => {
     await teachOwn();
     return;
   }
-  const given = await givenRun(location.href);
+  const given = await loadInitialRun(location.href);
   if (given === null) await Promise.all([testing.resume(), use.address.start()]);
   else if (isCheckDocument(given.text)) await testing.show(given.text);
   else if (isLogDocument(given.text)) await logs.showDocument(given.text);
@@ -170,14 +170,14 @@ const isLesson = lessonName !== null && findLesson(lessonName) !== null;
 
 /** Shows the start screen and preloads the engine. Used when there is nothing to open, or opening fails. */
 const welcomeAll = (): void => {
-  if (opening === null) return;
-  greet(opening);
+  if (openingRun === null) return;
+  greet(openingRun);
   setTimeout(() => void client.ask('openRuns', {}), ENGINE_AFTER_MS);
 };
 const isEmpty = !isLesson && !['scenario', 'open'].some((name) => asked.has(name)) && location.hash === '';
 if (isEmpty) welcomeAll();
 open().catch((error: unknown) => {
   if (!isEmpty && stage.current() === null) welcomeAll();
-  use.sayError(error);
+  use.showError(error);
 });
 if (lessonName !== null) teach(lessonName, progress, () => lessons.fill());

@@ -1,7 +1,7 @@
 /** Checks that shared links and stored lesson progress from earlier builds of the web UI still work. */
 import { describe, expect, test, vi } from 'vitest';
 import { LessonProgress } from '../../viz/lessons/lessonProgress.ts';
-import { lessonIn, linkIn } from '../../viz/app/link.ts';
+import { parseLesson, parseLink } from '../../viz/app/link.ts';
 import { readOwnLessonFile } from '../../viz/model/ownLesson.ts';
 import { Sandbox } from '../../viz/model/sandbox/sandbox.ts';
 import { readScript } from '../../viz/model/sandbox/script.ts';
@@ -42,7 +42,7 @@ describe('links and lessons from earlier builds of the web UI', () => {
   test('the compatibility corpus contains links', () => expect(cases.length).toBeGreaterThan(0));
 
   test.each(cases)('the link %s still opens the same run and view', async (_name, { address, link }) => {
-    const opened = await linkIn(address);
+    const opened = await parseLink(address);
     if (opened === null) throw new Error('the link opens nothing');
     expect(
       JSON.parse(JSON.stringify(opened, (_, value: unknown) => (value instanceof Set ? [...value] : value))),
@@ -68,9 +68,9 @@ describe('links and lessons from earlier builds of the web UI', () => {
         readonly run: string;
       };
       expect(readOwnLessonFile(text)).toMatchObject({ faultlineLesson, run, ...lesson });
-      expect(await lessonIn(address)).toMatchObject(lesson);
+      expect(await parseLesson(address)).toMatchObject(lesson);
       for (const href of [address, new URL(run, address).href]) {
-        const opened = await linkIn(href);
+        const opened = await parseLink(href);
         if (opened === null || !('run' in opened.source)) throw new Error('the lesson has no run');
         expect(
           finished(new RunStore().openSource(readSource(opened.source.run, file, opened.seed, noFiles))).records,
@@ -107,6 +107,6 @@ test.each([
   ['&hash=0123456789abcdef&timers=spread', undefined],
   ['&timers=aligned', true],
 ])('a link that ends in "%s" has aligned timers: %s', async (rest, isAligned) => {
-  const link = await linkIn(`http://page/?scenario=cluster/primary-killed&seed=1${rest}`);
+  const link = await parseLink(`http://page/?scenario=cluster/primary-killed&seed=1${rest}`);
   expect(link?.isAligned).toBe(isAligned);
 });

@@ -4,31 +4,31 @@
  */
 import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import {
-  type Link,
   type LinkFork,
   type LinkView,
+  type RunLink,
   addressOf,
   bareAddress,
   hasLesson,
-  linkIn,
-  viewIn,
+  parseLink,
+  parseView,
   withView,
 } from './link.ts';
-import type { Forking } from './forking.ts';
+import type { ForkController } from './forking.ts';
 import type { ForkChange } from '../model/runStore.ts';
-import type { Opened, Session } from './session.ts';
+import type { RootRunSource, Session } from './session.ts';
 import type { Branch } from '../panels/forkTree.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';
 import type { Filter } from '../panels/filters.ts';
 import { currentPage, ownsAddress, pageAddress, visit, withPage } from '../ui/pages.ts';
 
-const REST_MS = 300;
+const DEBOUNCE_MS = 300;
 
 export interface AddressBarDependencies {
   readonly stage: Stage;
   readonly session: Session;
-  readonly forking: Forking;
+  readonly forking: ForkController;
   /** Returns the current filter for the messages on the timeline. */
   filter(): Filter;
   refilter(filter: Filter): void;
@@ -36,7 +36,7 @@ export interface AddressBarDependencies {
 
 export class AddressBar {
   private readonly parts: AddressBarDependencies;
-  private rest = 0;
+  private debounceTimer = 0;
   /** The number of runs being opened. While it is above zero, the URL is ahead of the display. */
   private openings = 0;
   /** The URL of the displayed run, without any overlay page. */
@@ -46,28 +46,28 @@ export class AddressBar {
 
   constructor(parts: AddressBarDependencies) {
     this.parts = parts;
-    addEventListener('popstate', () => void this.follow());
+    addEventListener('popstate', () => void this.onPopState());
   }
 
   /** Called when the view changes. Updates the URL once the changes stop. */
   moved(): void {
-    clearTimeout(this.rest);
-    this.rest = window.setTimeout(() => void this.write(), REST_MS);
+    clearTimeout(this.debounceTimer);
+    this.debounceTimer = window.setTimeout(() => void this.write(), DEBOUNCE_MS);
   }
 
   /** Opens the run in the URL, or else the file supplied to the web UI. Lessons are opened elsewhere. */
-  async start(given: Opened | null = null): Promise<void> {
+  async start(given: RootRunSource | null = null): Promise<void> {
     const { searchParams } = new URL(location.href);
     if (searchParams.has('lesson')) return;
     await this.opening(async () => {
-      const link = await linkIn(location.href);
+      const link = await parseLink(location.href);
       if (link !== null) await this.openLink(link);
-      else if (given !== null) await this.show(given).then(() => this.restore(viewIn(searchParams)));
+      else if (given !== null) await this.show(given).then(() => this.restore(parseView(searchParams)));
     });
   }
 
   /** Opens a run as a new browser history entry. If that fails, the previous URL is restored. */
-  async open(opened: Opened): Promise<void> {
+  async open(opened: RootRunSource): Promise<void> {
     const address = new URL(pageAddress(location.pathname));
     if (opened.kind === 'named') {
       address.searchParams.set('scenario', opened.scenario);
@@ -93,7 +93,7 @@ export class AddressBar {
     if (this.parts.session.current !== null) await this.write();
   }
 
-  private async show(opened: Opened): Promise<void> {
+  private async show(opened: RootRunSource): Promise<void> {
     const { session, stage } = this.parts;
     stage.player.pause();
     stage.say('');
@@ -143,7 +143,7 @@ export class AddressBar {
     if (view === null) return;
     timeline.showAll();
     stage.mode = view.mode;
-    if (view.slot !== stage.slots.slot) stage.askAbout(view.slot);
+    if (view.slot !== stage.slots.slot) stage.selectSlot(view.slot);
     this.parts.refilter(view.filter);
     if (view.evidence !== undefined) await selection.openEvidence(view.evidence);
     stage.isFull = view.isFull === true;
@@ -155,7 +155,7 @@ export class AddressBar {
     timeline.lookAt(view.from, view.to);
   }
 
-  private async link(): Promise<Link | null> {
+  private async link(): Promise<RunLink | null> {
     const { current, branches, source } = this.parts.session;
     const [root] = branches;
     if (current === null || source === null || root === undefined || root.view.origin.kind === 'traceAlone')
@@ -193,24 +193,24 @@ export class AddressBar {
   /**
    * Handles Back, Forward and fragment changes. A URL that names no run, such as the start screen, reloads the page.
    */
-  private async follow(): Promise<void> {
+  private async onPopState(): Promise<void> {
     const { stage } = this.parts;
     if (this.openings > 0) stage.client.stop();
     const isLesson = hasLesson(location.href);
     const hidesRun = currentPage() === 'check' || ownsAddress(currentPage());
     if (hidesRun || withPage(null) === this.written || (isLesson && hasLesson(this.written))) return;
     try {
-      if (isLesson || (await linkIn(location.href)) === null) location.reload();
+      if (isLesson || (await parseLink(location.href)) === null) location.reload();
       else await this.start();
     } catch (error) {
       stage.say(await messageOf(error));
     }
   }
 
-  private async openLink(link: Link): Promise<void> {
+  private async openLink(link: RunLink): Promise<void> {
     const { source, seed, isAligned = false, generator = 1, forks, shown, traceHash, view } = link;
     const { session, forking, stage } = this.parts;
-    const running = (virtualMs: number): void => stage.running(virtualMs);
+    const running = (virtualMs: number): void => stage.showProgress(virtualMs);
     await this.show(
       'scenario' in source
         ? { kind: 'named', scenario: source.scenario, seed, isAligned, generator }

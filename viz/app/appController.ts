@@ -5,10 +5,10 @@
 import { KIND_NAMES } from '../../sim/time/kinds.ts';
 import { AddressBar } from './addressBar.ts';
 import { showAdvice } from './advising.ts';
-import type { Choice } from './choice.ts';
+import type { ScenarioPicker } from './choice.ts';
 import type { Dock, PanelName } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
-import { Forking } from './forking.ts';
+import { ForkController } from './forking.ts';
 import { bareAddress, withLesson } from './link.ts';
 import { type ActionTarget, standingAt } from '../model/actions.ts';
 import { NodeConsole } from './nodeConsole.ts';
@@ -47,7 +47,7 @@ interface DropTarget {
 export interface AppControllerDependencies {
   readonly stage: Stage;
   readonly session: Session;
-  readonly choice: Choice;
+  readonly choice: ScenarioPicker;
 }
 
 const PAN_STEP = 0.2;
@@ -58,14 +58,14 @@ export class AppController {
   private readonly timeline: Timeline;
   private readonly player: Player;
   private readonly stage: Stage;
-  private readonly choice: Choice;
+  private readonly choice: ScenarioPicker;
   private readonly dock: Dock;
   /** The form for forking with a changed setting, in the comparison panel. */
   private readonly setting = element('section', { id: 'setting', 'aria-label': text('tool.setting') });
   private readonly menu: Menu;
   private readonly searching: SearchPanel;
   private readonly list: EventListView;
-  private readonly forking: Forking;
+  private readonly forking: ForkController;
   private readonly console: NodeConsole;
   readonly address: AddressBar;
   private readonly sheet: HTMLDialogElement;
@@ -94,7 +94,7 @@ export class AppController {
       go: (row) => void stage.selection.openRecord(row),
     });
     this.menu = new Menu(document.body, {
-      chosen: (entries) => void this.forking.inject(entries).catch((error: unknown) => this.sayError(error)),
+      chosen: (entries) => void this.forking.inject(entries).catch((error: unknown) => this.showError(error)),
       record: () => {
         const row = this.hit?.row ?? null;
         return row === null ? null : () => void stage.selection.openRecord(row);
@@ -126,12 +126,12 @@ export class AppController {
       (transfer) =>
         void (this.logs?.wants(transfer) === true ? this.logs : this.testing)
           ?.drop(transfer)
-          .catch((error: unknown) => this.sayError(error)),
+          .catch((error: unknown) => this.showError(error)),
       this.files.say,
     );
     find('tools', HTMLElement).prepend(...(isOneFile() ? [] : [this.shareButton()]), this.more());
     document.querySelector('.stage')?.setAttribute('aria-label', text('key.picture'));
-    this.forking = new Forking({
+    this.forking = new ForkController({
       stage,
       session,
       tree,
@@ -153,7 +153,7 @@ export class AppController {
     });
   }
 
-  shown(run: RunView): void {
+  onRunShown(run: RunView): void {
     this.session.note(run);
     if (this.session.branches.length === 1) this.console.clear();
     clearAlert();
@@ -202,7 +202,7 @@ export class AppController {
     if (scene === null || this.isCovered) return;
     this.hit = hit;
     this.player.pause();
-    this.menu.open(placeOf(hit, scene), x, y);
+    this.menu.open(menuTargetOf(hit, scene), x, y);
   }
 
   private shareButton(): HTMLElement {
@@ -224,7 +224,7 @@ export class AppController {
         ...panels,
         { name: 'violation', said: text('control.violation'), chosen: () => stage.jumpToViolation() },
       ].map((choice) => ({ ...choice, isOfRun: choice.name !== 'files' })),
-      { name: 'projector', said: text('tool.projector'), chosen: () => stage.project() },
+      { name: 'projector', said: text('tool.projector'), chosen: () => stage.toggleProjector() },
       ...LANGUAGES.filter(([other]) => other !== language).map(([other, name]) => ({
         name: other,
         said: name,
@@ -247,7 +247,7 @@ export class AppController {
     return showAdvice(run, {
       stage: this.stage,
       session: this.session,
-      compare: ({ change }) => void this.forking.forkAndWatch(change).catch((error: unknown) => this.sayError(error)),
+      compare: ({ change }) => void this.forking.forkAndWatch(change).catch((error: unknown) => this.showError(error)),
       inject: () => this.openMenuByKey(),
     });
   }
@@ -308,7 +308,7 @@ export class AppController {
         says: 'key.moment',
         press: (key) => stage.transport.step(key === 'n' || key === 'PageDown' ? 1 : -1),
       },
-      { keys: ['b'], shown: 'b', says: 'tool.projector', isEverywhere: true, press: () => stage.project() },
+      { keys: ['b'], shown: 'b', says: 'tool.projector', isEverywhere: true, press: () => stage.toggleProjector() },
       { keys: ['t'], shown: 't', says: 'tool.lanes', press: () => (stage.isFull = !stage.isFull) },
       { keys: ['v'], shown: 'v', says: 'key.violation', press: () => stage.jumpToViolation() },
       { keys: ['l'], shown: 'l', says: 'key.loss', press: () => this.jumpToLoss() },
@@ -380,7 +380,7 @@ export class AppController {
     seek: (at) => this.player.seek(at),
     take: (lesson) =>
       void this.lessonAddress(lesson).then((address) => {
-        if (address !== null) openAnew(address);
+        if (address !== null) reloadAt(address);
       }),
     link: (lesson) => void copyLink({ link: () => this.lessonAddress(lesson), say: this.files.say }),
     save: (lesson) =>
@@ -407,7 +407,7 @@ export class AppController {
   private readonly files = {
     link: (): Promise<string | null> => this.address.write(),
     open: (name: string, content: string): void => void this.openFile(name, content),
-    save: (format: SaveFormat): void => void this.save(format).catch((error: unknown) => this.sayError(error)),
+    save: (format: SaveFormat): void => void this.save(format).catch((error: unknown) => this.showError(error)),
     say: (message: string): void => this.stage.say(message),
   };
 
@@ -423,12 +423,12 @@ export class AppController {
     try {
       const lesson = readOwnLessonFile(content);
       if (lesson !== null) {
-        openAnew(await withLesson(new URL(lesson.run, bareAddress(location.href)).href, lesson));
+        reloadAt(await withLesson(new URL(lesson.run, bareAddress(location.href)).href, lesson));
         return;
       }
       await this.address.open({ kind: 'text', name, text: content, seed });
     } catch (error) {
-      this.sayError(error);
+      this.showError(error);
     }
   }
 
@@ -463,7 +463,7 @@ export class AppController {
     }
   }
 
-  sayError(error: unknown): void {
+  showError(error: unknown): void {
     void messageOf(error).then((message) => {
       this.stage.say(message);
       if (!(error instanceof StoppedError)) showAlert(message);
@@ -472,13 +472,13 @@ export class AppController {
 }
 
 /** Reloads the page at a new URL, even if only the fragment differs. */
-const openAnew = (address: string): void => {
+const reloadAt = (address: string): void => {
   history.pushState(null, '', address);
   location.reload();
 };
 
 /** Returns the menu target for a click: the link that a message crossed, a lane's node, or only a time. */
-const placeOf = ({ arrow, lane, at }: Hit, { run }: Scene): ActionTarget => {
+const menuTargetOf = ({ arrow, lane, at }: Hit, { run }: Scene): ActionTarget => {
   if (arrow) return { at, what: 'link', node: '', from: arrow.from, to: arrow.to };
   const kind = run.lanes.find(({ name }) => name === lane)?.kind;
   const what =

@@ -6,7 +6,7 @@ import { sheet } from '../ui/sheet.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { watchPage } from '../ui/pages.ts';
 
-export class Choice {
+export class ScenarioPicker {
   private readonly search = element('input', {
     type: 'search',
     id: 'scenario',

@@ -21,8 +21,8 @@ export type PanelName =
 
 /** The panels with a permanent tab. `lanes` is the timeline, which is a panel on phones. */
 const TABS: readonly PanelName[] = ['story', 'why', 'ledger', 'forks', 'node', 'lanes'];
-const FURTHER: readonly PanelName[] = ['search', 'events', 'filters', 'files', 'own', 'legend'];
-const ALL: readonly PanelName[] = [...TABS, ...FURTHER];
+const MORE_PANELS: readonly PanelName[] = ['search', 'events', 'filters', 'files', 'own', 'legend'];
+const ALL: readonly PanelName[] = [...TABS, ...MORE_PANELS];
 
 export class Dock {
   private readonly tabs: ReadonlyMap<PanelName, HTMLButtonElement>;
@@ -57,7 +57,7 @@ export class Dock {
             'aria-controls': `panel-${name}`,
             'aria-selected': String(name === 'story'),
             tabindex: name === 'story' ? '0' : '-1',
-            ...(FURTHER.includes(name) ? { hidden: '' } : {}),
+            ...(MORE_PANELS.includes(name) ? { hidden: '' } : {}),
           },
           text(`dock.${name}`),
         );
@@ -92,14 +92,14 @@ export class Dock {
       const tab = this.tabs.get(each) as HTMLButtonElement;
       tab.setAttribute('aria-selected', String(isShown));
       tab.tabIndex = isShown ? 0 : -1;
-      if (FURTHER.includes(each)) tab.hidden = !isShown;
+      if (MORE_PANELS.includes(each)) tab.hidden = !isShown;
       if (isShown) tab.scrollIntoView({ block: 'nearest', inline: 'nearest' });
     }
     this.opened(name);
   }
 
   /** Shows welcome content instead of the panels until a run is opened. */
-  greet(content: readonly HTMLElement[]): void {
+  showWelcome(content: readonly HTMLElement[]): void {
     this.greeting.replaceChildren(...content);
     document.body.dataset['first'] = '';
   }
@@ -116,8 +116,8 @@ export class Dock {
     event.preventDefault();
     event.stopPropagation();
     const seen = [...this.tabs].filter(([, tab]) => tab.offsetParent !== null);
-    const place = seen.findIndex(([name]) => name === this.shown);
-    const [name, tab] = seen[(place + step + seen.length) % seen.length] ?? [];
+    const index = seen.findIndex(([name]) => name === this.shown);
+    const [name, tab] = seen[(index + step + seen.length) % seen.length] ?? [];
     if (name === undefined || tab === undefined) return;
     this.show(name);
     tab.focus();

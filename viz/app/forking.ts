@@ -14,7 +14,7 @@ import { type Side, comparePanel } from '../panels/comparePanel.ts';
 import { settingForm } from '../panels/settingForm.ts';
 import type { Staged } from '../board/oneStage.ts';
 import { TwoStages } from '../panels/twoStages.ts';
-import { prefersStillness } from './transport.ts';
+import { prefersReducedMotion } from './transport.ts';
 import { isDeployed } from '../model/lanes.ts';
 
 export interface ForkControllerDependencies {
@@ -27,7 +27,7 @@ export interface ForkControllerDependencies {
   readonly reveal: () => void;
 }
 
-export class Forking {
+export class ForkController {
   private readonly parts: ForkControllerDependencies;
   private readonly comparison: HTMLElement = element('div', { class: 'comparison', 'aria-live': 'polite' });
   private stages: TwoStages | null = null;
@@ -72,7 +72,7 @@ export class Forking {
     if (parent === null) return;
     stage.say(text('tool.running'));
     const branch = await session
-      .fork(change, parent, (virtualMs) => stage.running(virtualMs))
+      .fork(change, parent, (virtualMs) => stage.showProgress(virtualMs))
       .finally(() => stage.say(''));
     await this.showBranch(branch);
     shown?.();
@@ -85,7 +85,7 @@ export class Forking {
     const { player } = this.parts.stage;
     await this.fork({ kind: 'plan', entries }, () => {
       player.seek(Math.max(player.now, ...entries.map(({ when }) => ('atMicros' in when ? when.atMicros : 0))));
-      if (!prefersStillness()) player.play();
+      if (!prefersReducedMotion()) player.play();
     });
   }
 
@@ -104,7 +104,7 @@ export class Forking {
     });
     this.parts.stage.player.pause();
     this.stages ??= new TwoStages(document.body);
-    this.stages.open(staged(left), staged(right), !prefersStillness());
+    this.stages.open(staged(left), staged(right), !prefersReducedMotion());
   }
 
   async showBranch(branch: Branch, at: number | null = null): Promise<void> {
@@ -112,7 +112,7 @@ export class Forking {
     const { timeline, player } = stage;
     const { range, isZoomed } = timeline;
     const now = at ?? player.now;
-    await session.idOf(branch, (virtualMs) => stage.running(virtualMs));
+    await session.idOf(branch, (virtualMs) => stage.showProgress(virtualMs));
     stage.say('');
     stage.show(branch.view);
     if (timeline.evidence !== null) return;

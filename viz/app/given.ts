@@ -3,7 +3,7 @@
  * serves it next to the page. A run in the URL takes precedence, because it includes the user's later changes.
  */
 
-export interface Given {
+export interface InitialRun {
   /** The file name, or an empty string for the run of an HTML report. */
   readonly name: string;
   readonly text: string;
@@ -26,7 +26,7 @@ const unpacked = (base64: string): Promise<string> => {
 /**
  * Returns the run to open at start-up, or null if there is none or the URL names one. Rejects with a one-line error.
  */
-export const givenRun = async (href: string): Promise<Given | null> => {
+export const loadInitialRun = async (href: string): Promise<InitialRun | null> => {
   const { searchParams, hash } = new URL(href);
   if (['scenario', 'lesson'].some((name) => searchParams.has(name)) || new URLSearchParams(hash.slice(1)).has('run'))
     return null;

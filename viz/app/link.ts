@@ -59,7 +59,7 @@ export interface LinkView {
   readonly filter: Filter;
 }
 
-export interface Link {
+export interface RunLink {
   /** The name of a built-in scenario, or the text of a saved run. */
   readonly source: { readonly scenario: string } | { readonly run: string };
   readonly seed: number;
@@ -76,7 +76,7 @@ export interface Link {
 }
 
 /** The query parameters that this module manages. Others, such as the language and the lesson, are preserved. */
-const OWN: readonly string[] = [
+const LINK_PARAMETERS: readonly string[] = [
   'scenario',
   'seed',
   'shown',
@@ -110,7 +110,7 @@ export const withLesson = async (address: string, lesson: OwnLesson): Promise<st
 };
 
 /** Returns the custom lesson in a URL, or null if there is none. Rejects with `ScenarioError` if it is invalid. */
-export const lessonIn = async (href: string): Promise<OwnLesson | null> => {
+export const parseLesson = async (href: string): Promise<OwnLesson | null> => {
   const packed = new URLSearchParams(new URL(href).hash.slice(1)).get(LESSON);
   return packed === null ? null : readOwnLesson(JSON.parse(await unpack(packed)));
 };
@@ -123,7 +123,7 @@ export const hasLesson = (href: string): boolean => {
 /** Returns the URL with its run parameters and fragment removed. */
 export const bareAddress = (base: string): string => {
   const address = new URL(base);
-  for (const name of OWN) address.searchParams.delete(name);
+  for (const name of LINK_PARAMETERS) address.searchParams.delete(name);
   address.hash = '';
   return address.href;
 };
@@ -132,7 +132,7 @@ export const bareAddress = (base: string): string => {
  * Returns the URL that opens `link` in the web UI at `base`. Rejects with `ScenarioError` if the run is too large for a
  * link.
  */
-export const addressOf = async (link: Link, base: string): Promise<string> => {
+export const addressOf = async (link: RunLink, base: string): Promise<string> => {
   const address = new URL(bareAddress(base));
   const { source, seed, forks, shown, traceHash, view } = link;
   const fragment = new URLSearchParams();
@@ -176,7 +176,7 @@ export const withView = (href: string, view: LinkView): string => {
 /**
  * Parses the run in a URL, or returns null if there is none. Rejects with a one-line `ScenarioError` if it is invalid.
  */
-export const linkIn = async (href: string): Promise<Link | null> => {
+export const parseLink = async (href: string): Promise<RunLink | null> => {
   // Some applications encode `#` as `%23`, which makes the fragment part of the query.
   const { searchParams, hash } = new URL(href.replace(/%23(?=(?:run|forks|lesson)=)/i, '#'));
   const fragment = new URLSearchParams(hash.slice(1));
@@ -206,12 +206,12 @@ export const linkIn = async (href: string): Promise<Link | null> => {
     forks,
     shown: integerIn(searchParams, 'shown', forks.length) ?? 0,
     traceHash,
-    view: viewIn(searchParams),
+    view: parseView(searchParams),
   };
 };
 
 /** Parses the view parameters, or returns null if there are none. Throws `ScenarioError` if they are invalid. */
-export const viewIn = (searchParams: URLSearchParams): LinkView | null => {
+export const parseView = (searchParams: URLSearchParams): LinkView | null => {
   const [from, to] = [
     integerIn(searchParams, 'from', Number.MAX_SAFE_INTEGER, -Number.MAX_SAFE_INTEGER),
     integerIn(searchParams, 'to', Number.MAX_SAFE_INTEGER),

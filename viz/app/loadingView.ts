@@ -11,11 +11,11 @@ export class LoadingView implements OpeningListener {
   private readonly title = element('h2');
   private readonly zones = element('div', { class: 'zones' });
   private readonly bar = element('progress', { 'aria-label': text('page.running') });
-  private readonly said = element('p', { class: 'quiet' });
+  private readonly statusText = element('p', { class: 'quiet' });
 
   constructor(root: HTMLElement) {
     this.root = root;
-    root.append(this.title, this.bar, this.said, this.zones);
+    root.append(this.title, this.bar, this.statusText, this.zones);
   }
 
   begin(name: string): void {
@@ -23,7 +23,7 @@ export class LoadingView implements OpeningListener {
     this.title.textContent = known === null ? name : teachesOf(name, known.teaches);
     this.zones.replaceChildren();
     this.bar.removeAttribute('value');
-    this.said.textContent = text('page.running');
+    this.statusText.textContent = text('page.running');
     this.root.hidden = false;
   }
 
@@ -49,7 +49,7 @@ export class LoadingView implements OpeningListener {
     // A run with a large dataset may last longer than planned.
     bar.max = Math.max(bar.max, virtualMs);
     bar.value = virtualMs;
-    this.said.textContent = text('loading.progress', {
+    this.statusText.textContent = text('loading.progress', {
       done: Math.round(virtualMs / 1000),
       total: Math.round(bar.max / 1000),
     });

@@ -9,7 +9,7 @@ import { commandText } from '../../sim/trace/commandText.ts';
 import { Prompt } from '../panels/prompt.ts';
 import { number, phrased, text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
-import type { Forking } from './forking.ts';
+import type { ForkController } from './forking.ts';
 import type { Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import {
@@ -31,14 +31,14 @@ export class NodeConsole {
   private readonly log = element('div', { class: 'transcript', role: 'log', tabindex: '0' });
   private readonly stage: Stage;
   private readonly session: Session;
-  private readonly forking: Forking;
+  private readonly forking: ForkController;
   private node = '';
   /** For each node, the earlier commands that make up the state of its connection. */
   private readonly states: Map<string, Commands> = new Map();
   /** The most recently queued command. Commands are chained to it so that they run in the order typed. */
   private last: Promise<void> = Promise.resolve();
 
-  constructor(stage: Stage, session: Session, forking: Forking) {
+  constructor(stage: Stage, session: Session, forking: ForkController) {
     this.stage = stage;
     this.session = session;
     this.forking = forking;
@@ -99,7 +99,9 @@ export class NodeConsole {
       return;
     }
     const change: ConsoleChange = { kind: 'console', node, at, argv, ...(earlier.length > 0 && { earlier }) };
-    const branch = await session.fork(change, session.current, (ms) => stage.running(ms)).finally(() => stage.say(''));
+    const branch = await session
+      .fork(change, session.current, (ms) => stage.showProgress(ms))
+      .finally(() => stage.say(''));
     await this.forking.showBranch(branch, at + AFTER_MICROS);
     await stage.ask(node, at + AFTER_MICROS);
     const result = await session.ask((run) => client.ask('consoleResult', { run, change }));

@@ -4,4 +4,4 @@
  */
 import type { BoardSource } from '../model/story/boardState.ts';
 
-export const opening: BoardSource | null = null;
+export const openingRun: BoardSource | null = null;

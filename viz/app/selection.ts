@@ -32,7 +32,7 @@ export class Selection {
   });
   private readonly evidence = element('div', { id: 'evidence' });
   private readonly findings = element('div', { id: 'findings' });
-  readonly why: WhyPanel = new WhyPanel(this.inspector, (at) => this.stage.rest(at));
+  readonly why: WhyPanel = new WhyPanel(this.inspector, (at) => this.stage.pauseAt(at));
   /** The selected trace record. */
   record: RecordView | null = null;
 
@@ -68,7 +68,7 @@ export class Selection {
     stage.dock.show('why');
     this.evidence.closest('.panels')?.scrollTo(0, 0);
     if (evidence.at === null) return;
-    stage.rest(evidence.at);
+    stage.pauseAt(evidence.at);
     stage.isFull = true;
     stage.timeline.focus(evidence);
   }
@@ -119,7 +119,7 @@ export class Selection {
     stage.followWrite(row);
     stage.timeline.select(record);
     if (movement === 'fit') this.fit(record);
-    if (movement !== 'stay') stage.rest(record.at);
+    if (movement !== 'stay') stage.pauseAt(record.at);
     this.fill(run, null);
     this.why.explainRecord(row);
     const sign = markOf(run.moments.find((moment) => moment.row === row)?.kind ?? 'mark');
@@ -141,7 +141,7 @@ export class Selection {
   }
 
   private goTo(evidence: Evidence, at: number): void {
-    this.stage.rest(at);
+    this.stage.pauseAt(at);
     this.stage.timeline.focus(evidence);
   }
 

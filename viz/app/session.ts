@@ -13,7 +13,7 @@ import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import type { Branch } from '../panels/forkTree.ts';
 
 /** The source of a root run: a built-in scenario or the text of a file. */
-export type Opened =
+export type RootRunSource =
   | {
       readonly kind: 'named';
       readonly scenario: string;
@@ -30,11 +30,11 @@ export type Progress = (virtualMs: number) => void;
 
 export class Session {
   private readonly client: RunStoreClient;
-  private opened: Opened | null = null;
+  private opened: RootRunSource | null = null;
   private tree: Branch[] = [];
   private shown: Branch | null = null;
   /** The run that has been opened but not shown yet. */
-  private pending: { readonly view: RunView; readonly opened: Opened } | null = null;
+  private pending: { readonly view: RunView; readonly opened: RootRunSource } | null = null;
 
   constructor(client: RunStoreClient) {
     this.client = client;
@@ -49,7 +49,7 @@ export class Session {
     return this.shown;
   }
 
-  get source(): Opened | null {
+  get source(): RootRunSource | null {
     return this.opened;
   }
 
@@ -71,7 +71,7 @@ export class Session {
   }
 
   /** Computes a root run without showing it. The code that shows it must call `note`. Rejects with a one-line error. */
-  async open(opened: Opened, onProgress?: Progress): Promise<RunView> {
+  async open(opened: RootRunSource, onProgress?: Progress): Promise<RunView> {
     const view = await this.run(opened, onProgress);
     this.pending = { view, opened };
     return view;
@@ -119,7 +119,7 @@ export class Session {
     return branch;
   }
 
-  private run(opened: Opened, onProgress?: Progress): Promise<Questions['open']['answer']> {
+  private run(opened: RootRunSource, onProgress?: Progress): Promise<Questions['open']['answer']> {
     return opened.kind === 'named'
       ? this.client.ask(
           'open',

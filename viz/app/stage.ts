@@ -16,7 +16,7 @@ import { errorText, speaker } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { TopBar } from './topBar.ts';
-import { Transport } from './transport.ts';
+import { PlaybackBar } from './transport.ts';
 import type { Hit } from '../timeline/hit.ts';
 import { commandsFor, nodePanel } from '../panels/inspector.ts';
 import { ledgerPanel } from '../panels/ledgerTable.ts';
@@ -33,14 +33,14 @@ import { type RangeEvents, RangePanel } from '../panels/rangePanel.ts';
 
 export interface StageListener {
   /** Called when another run is shown. */
-  shown(run: RunView): void;
+  onRunShown(run: RunView): void;
   /** Called when the playback time, the visible range or the selection changes. */
   moved(): void;
   /** Opens the context menu at the window coordinates `x` and `y`. */
   openMenu(hit: Hit, x: number, y: number): void;
 }
 
-const NOBODY: StageListener = { shown: () => undefined, moved: () => undefined, openMenu: () => undefined };
+const NO_LISTENER: StageListener = { onRunShown: () => undefined, moved: () => undefined, openMenu: () => undefined };
 
 export class Stage {
   readonly client: RunStoreClient;
@@ -49,12 +49,12 @@ export class Stage {
   readonly timeline: Timeline;
   readonly selection: Selection;
   readonly top: TopBar = new TopBar();
-  readonly transport: Transport;
+  readonly transport: PlaybackBar;
   readonly storyPanel: StoryPanel;
   /**
    * The toolbar field that selects the cluster slot whose owner is shown. `modes` selects the timeline's time scale.
    */
-  readonly slots: SlotField = new SlotField(() => void this.showBeliefs());
+  readonly slots: SlotField = new SlotField(() => void this.showSlotOwners());
   readonly modes: HTMLSelectElement = element(
     'select',
     { id: 'mode', 'aria-label': text('control.timeScale') },
@@ -62,7 +62,7 @@ export class Stage {
     new Option(text('control.warped'), 'warped'),
     new Option(text('control.steps'), 'steps'),
   );
-  listener: StageListener = NOBODY;
+  listener: StageListener = NO_LISTENER;
   /** Called for each run that is shown, with all the changes that forks have made to it. */
   onShown: (run: RunView, changes: readonly ForkChange[]) => void = () => undefined;
   /** Called just before a node is shown in the node panel. */
@@ -86,25 +86,25 @@ export class Stage {
     dock.panel('node').append(this.node);
     dock.panel('ledger').append(this.ledger);
     this.player = new Player((at) => {
-      this.seen(at);
+      this.renderAt(at);
       this.moved();
     });
-    this.transport = new Transport(find('transport', HTMLElement), this.player);
+    this.transport = new PlaybackBar(find('transport', HTMLElement), this.player);
     this.storyPanel = new StoryPanel(find('story', HTMLElement), {
       go: (moment) => this.transport.go(moment),
       explain: (moment) => void this.selection.explainMoment(moment),
     });
     this.boardPlayer = new BoardPlayer({
       pause: () => this.player.pause(),
-      chosen: (name) => this.offer(name),
+      chosen: (name) => this.onNodeSelected(name),
       menu: (lane, x, y) => this.listener.openMenu({ row: null, lane, at: this.player.now, text: '' }, x, y),
     });
     this.modes.addEventListener('change', () => this.timeline.setMode(this.mode));
     this.overview = new Overview(find('overview', HTMLElement), (at) => this.player.seek(at));
     this.timeline = new Timeline(find('timeline', HTMLElement), client, {
-      chosen: ({ row, at }) => (row === null ? this.rest(at) : void this.selection.explain(row)),
+      chosen: ({ row, at }) => (row === null ? this.pauseAt(at) : void this.selection.explain(row)),
       named: (node) => void this.ask(node, this.player.now),
-      scrubbed: (at) => this.rest(at),
+      scrubbed: (at) => this.pauseAt(at),
       menu: (hit, x, y) => this.listener.openMenu(hit, x, y),
       moved: () => this.moved(),
     });
@@ -141,14 +141,14 @@ export class Stage {
     this.timeline.show(run);
     this.play(run);
     this.slots.show(isCluster(run));
-    if (this.slots.slot !== 0) void this.showBeliefs();
+    if (this.slots.slot !== 0) void this.showSlotOwners();
     this.overview.show(run);
     this.selection.reset(run);
     this.node.replaceChildren(element('p', { class: 'quiet' }, text('node.choose')));
     this.ledger.replaceChildren(
       ...ledgerPanel(run, (loss) => void this.selection.openEvidence(`loss-${run.operations.losses.indexOf(loss)}`)),
     );
-    this.listener.shown(run);
+    this.listener.onRunShown(run);
     const { current: branch, source } = this.session;
     const changes = changesOf(branch).map(changeText).join(' + ');
     this.top.show({
@@ -168,7 +168,7 @@ export class Stage {
   /** Shows these runs side by side on a shared clock. An empty list restores the current run. */
   compare(runs: readonly Staged[]): void {
     this.boardPlayer.compare(runs);
-    this.seen(this.player.now);
+    this.renderAt(this.player.now);
   }
 
   /** Loads a run into the diagram, the story and the playback bar, positioned at its first moment. */
@@ -184,7 +184,7 @@ export class Stage {
     this.transport.load(story, endAt);
     this.storyPanel.show(story);
     this.player.load(endAt, pace, story[0]?.at ?? 0);
-    this.seen(this.player.now);
+    this.renderAt(this.player.now);
   }
 
   say(message: string): void {
@@ -192,7 +192,7 @@ export class Stage {
   }
 
   /** Shows the progress of a run that is being computed, given in virtual milliseconds. */
-  running(virtualMs: number): void {
+  showProgress(virtualMs: number): void {
     this.say(text('page.runningAt', { seconds: Math.round(virtualMs / 1000) }));
   }
 
@@ -206,9 +206,9 @@ export class Stage {
   }
 
   /** Selects the cluster slot whose owner is shown, as each node sees it. */
-  askAbout(slot: number): void {
+  selectSlot(slot: number): void {
     this.slots.slot = slot;
-    void this.showBeliefs();
+    void this.showSlotOwners();
   }
 
   /** Hides everything after the time `from`. Null hides nothing. */
@@ -216,11 +216,11 @@ export class Stage {
     this.timeline.cover(from);
     this.boardPlayer.cover(from);
     this.selection.why.cover(from);
-    this.seen(this.player.now);
+    this.renderAt(this.player.now);
   }
 
   /** Toggles projector mode, which shows only the diagram, in large type. */
-  project(): void {
+  toggleProjector(): void {
     const isOn = document.body.toggleAttribute('data-projector');
     // If the browser refuses full screen, the page just fills its window.
     if (isOn) document.documentElement.requestFullscreen?.().catch(() => undefined);
@@ -234,7 +234,7 @@ export class Stage {
   }
 
   /** Pauses playback at the given time. */
-  rest(at: number): void {
+  pauseAt(at: number): void {
     this.player.pause();
     this.player.seek(at);
   }
@@ -258,7 +258,7 @@ export class Stage {
     if (run === null || lane === undefined) return;
     this.onInspected(name);
     const commands = commandsFor(lane.kind, isCluster(run));
-    this.rest(at);
+    this.pauseAt(at);
     if (commands.length === 0) {
       panel.replaceChildren(element('p', { class: 'quiet' }, text('node.client', { node: name })));
       return;
@@ -273,7 +273,7 @@ export class Stage {
   }
 
   /** Called when a node on the whiteboard is selected. Opens its panel and its menu of actions. */
-  private offer(name: string): void {
+  private onNodeSelected(name: string): void {
     const at = this.player.now;
     // Do not open the node panel over a lesson's task.
     if (!document.body.hasAttribute('data-task')) void this.ask(name, at);
@@ -281,7 +281,7 @@ export class Stage {
   }
 
   /** Moves every component that does not need the worker to the given playback time. */
-  private seen(at: number): void {
+  private renderAt(at: number): void {
     this.boardPlayer.seek(at, this.player.rate);
     this.transport.seek(at);
     if (this.run !== null) this.timeline.seek(at);
@@ -314,7 +314,7 @@ export class Stage {
     };
   }
 
-  private async showBeliefs(): Promise<void> {
+  private async showSlotOwners(): Promise<void> {
     const { run } = this;
     if (run === null || !isCluster(run)) return;
     const beliefs = await this.client.ask('beliefs', { run: run.id, slot: this.slots.slot });

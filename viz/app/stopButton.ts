@@ -1,16 +1,16 @@
 /** The button that cancels a run. It appears only when the run takes noticeably long. */
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 
-const PATIENCE_MS = 400;
+const SHOW_DELAY_MS = 400;
 
-export const offerStop = (stop: HTMLButtonElement, client: RunStoreClient): void => {
-  let patience = 0;
+export const setUpStopButton = (stop: HTMLButtonElement, client: RunStoreClient): void => {
+  let showTimer = 0;
   client.onRunning = (isRunning) => {
-    clearTimeout(patience);
+    clearTimeout(showTimer);
     if (isRunning)
-      patience = window.setTimeout(() => {
+      showTimer = window.setTimeout(() => {
         stop.hidden = false;
-      }, PATIENCE_MS);
+      }, SHOW_DELAY_MS);
     else stop.hidden = true;
   };
   stop.addEventListener('click', () => client.stop());

@@ -1,11 +1,11 @@
 /** The light or dark theme. It follows the system until the user chooses one, which is kept in local storage. */
 
-const KEPT = 'faultline.theme';
+const STORAGE_KEY = 'faultline.theme';
 type Theme = 'light' | 'dark';
 
-const kept = (): Theme | null => {
+const storedTheme = (): Theme | null => {
   try {
-    const said = localStorage.getItem(KEPT);
+    const said = localStorage.getItem(STORAGE_KEY);
     return said === 'light' || said === 'dark' ? said : null;
   } catch {
     return null;
@@ -18,7 +18,7 @@ const apply = (theme: Theme): void => {
 };
 
 export const startTheme = (): void => {
-  const theme = kept();
+  const theme = storedTheme();
   if (theme !== null) apply(theme);
   // The `projector` parameter keeps projector mode on when a presenter moves between lessons.
   const address = new URL(location.href);
@@ -35,7 +35,7 @@ export const toggleTheme = (): void => {
   const theme = now === 'dark' ? 'light' : 'dark';
   apply(theme);
   try {
-    localStorage.setItem(KEPT, theme);
+    localStorage.setItem(STORAGE_KEY, theme);
   } catch {
     // Without local storage, the theme lasts until the page is closed.
   }

@@ -49,11 +49,12 @@ export class TopBar {
  * returned.
  */
 const sentenceOf = ({ scenario, plan }: RunReport, file: string | null): string => {
-  const ours = scenarios.find(({ name }) => name === scenario);
+  const builtIn = scenarios.find(({ name }) => name === scenario);
   // Compare only the start of the plan: a fork's steps come after it, and are shown next to the name.
-  const isOurs =
-    ours !== undefined &&
+  const isBuiltIn =
+    builtIn !== undefined &&
     (file === null ||
-      ('length' in ours.plan && JSON.stringify(ours.plan) === JSON.stringify(plan.slice(0, ours.plan.length))));
-  return isOurs ? teachesOf(ours.name, ours.teaches) : scenario.replace(FOLDERS, '');
+      ('length' in builtIn.plan &&
+        JSON.stringify(builtIn.plan) === JSON.stringify(plan.slice(0, builtIn.plan.length))));
+  return isBuiltIn ? teachesOf(builtIn.name, builtIn.teaches) : scenario.replace(FOLDERS, '');
 };

@@ -9,9 +9,9 @@ import { type Player, SPEEDS } from '../timeline/player.ts';
 /** The real time that playback takes to move from one story moment to the next. */
 const TRAVEL_SECONDS = 2.2;
 
-export const prefersStillness = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
+export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
-export class Transport {
+export class PlaybackBar {
   private readonly player: Player;
   private readonly toggle = element('button', {
     type: 'button',
@@ -26,7 +26,7 @@ export class Transport {
   /** The button that switches between the diagram and the timeline in projector mode. */
   readonly view: HTMLElement = element('button', { type: 'button', id: 'switch-view' }, text('tool.lanes'));
   private story: readonly StoryMoment[] = [];
-  private place = -2;
+  private momentIndex = -2;
 
   constructor(root: HTMLElement, player: Player) {
     this.player = player;
@@ -64,7 +64,7 @@ export class Transport {
 
   load(story: readonly StoryMoment[], endAt: number): void {
     this.story = story;
-    this.place = -2;
+    this.momentIndex = -2;
     this.length.textContent = text('control.length', {
       seconds: number(endAt / 1e6, Math.round(endAt / 1e5) % 10 === 0 ? 0 : 1),
     });
@@ -72,11 +72,11 @@ export class Transport {
 
   seek(now: number): void {
     this.clock.textContent = text('report.seconds', { seconds: number(now / 1e6, 1) });
-    const place = momentAt(this.story, now);
-    if (place === this.place) return;
-    this.place = place;
-    this.label(this.before, place - 1, 'control.previousMoment');
-    this.label(this.after, place + 1, 'control.nextMoment');
+    const momentIndex = momentAt(this.story, now);
+    if (momentIndex === this.momentIndex) return;
+    this.momentIndex = momentIndex;
+    this.label(this.before, momentIndex - 1, 'control.previousMoment');
+    this.label(this.after, momentIndex + 1, 'control.nextMoment');
   }
 
   /** Plays to the previous or next story moment. */
@@ -89,11 +89,15 @@ export class Transport {
   }
 
   go({ at }: StoryMoment): void {
-    this.player.playTo(at, prefersStillness() ? 0 : TRAVEL_SECONDS, () => undefined);
+    this.player.playTo(at, prefersReducedMotion() ? 0 : TRAVEL_SECONDS, () => undefined);
   }
 
-  private label(made: HTMLButtonElement, place: number, says: 'control.previousMoment' | 'control.nextMoment'): void {
-    const moment = this.story[place];
+  private label(
+    made: HTMLButtonElement,
+    momentIndex: number,
+    says: 'control.previousMoment' | 'control.nextMoment',
+  ): void {
+    const moment = this.story[momentIndex];
     made.disabled = moment === undefined;
     const title = moment === undefined ? '' : storyWords(moment).title.replace(/\.$/, '');
     made.replaceChildren(element('span', {}, title));

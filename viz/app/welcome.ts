@@ -6,10 +6,14 @@ import { number, text } from '../texts/text.ts';
 const MAIN = ['learn', 'sandbox', 'test', 'logs'] as const;
 const FURTHER = ['look', 'explore', 'quorum'] as const;
 
-export type Ways = Readonly<Record<(typeof MAIN | typeof FURTHER)[number], () => void>>;
+export type WelcomeActions = Readonly<Record<(typeof MAIN | typeof FURTHER)[number], () => void>>;
 
-export const welcome = (ways: Ways): readonly HTMLElement[] => {
-  const way = (name: keyof Ways, look: string, ...content: readonly (HTMLElement | string)[]): HTMLElement => {
+export const welcome = (ways: WelcomeActions): readonly HTMLElement[] => {
+  const way = (
+    name: keyof WelcomeActions,
+    look: string,
+    ...content: readonly (HTMLElement | string)[]
+  ): HTMLElement => {
     const made = element('button', { type: 'button', class: look, 'data-way': name }, ...content);
     made.addEventListener('click', () => ways[name]());
     return made;

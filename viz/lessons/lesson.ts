@@ -165,12 +165,12 @@ export class LessonPlay {
     const report = (error: unknown): void => this.stage.say(error instanceof Error ? error.message : String(error));
     if (place.kind !== 'task') this.show(this.a);
     if (place.kind === 'step') this.playTo(place.index);
-    else if (place.kind === 'question') this.stage.rest(this.timeOf(this.lesson.prediction.after));
+    else if (place.kind === 'question') this.stage.pauseAt(this.timeOf(this.lesson.prediction.after));
     else if (place.kind === 'compare') this.compare().catch(report);
     else if (place.kind === 'task') this.beginTask().catch(report);
     else {
       this.stage.timeline.highlight([]);
-      this.stage.rest(Math.max(0, (this.anchors[0]?.at ?? 0) - INTRO_MICROS));
+      this.stage.pauseAt(Math.max(0, (this.anchors[0]?.at ?? 0) - INTRO_MICROS));
     }
     this.draw();
   }
@@ -188,7 +188,7 @@ export class LessonPlay {
     const run = await this.session.open({ kind: 'text', name, text: JSON.stringify(scenario), seed: lesson.seed });
     if (this.at !== at) return;
     this.stage.show(run);
-    this.stage.rest(this.timeOf(task.from));
+    this.stage.pauseAt(this.timeOf(task.from));
   }
 
   private judge(run: RunView, changes: readonly ForkChange[]): void {
@@ -239,7 +239,7 @@ export class LessonPlay {
       { letter: 'A', name: text('lessons.original'), view: a },
       { letter: 'B', name: changeText(this.lesson.change), view: this.compared.b },
     ]);
-    this.stage.rest(a.endAt);
+    this.stage.pauseAt(a.endAt);
     this.draw();
   }
 

@@ -5,7 +5,7 @@ import type { Stage } from '../app/stage.ts';
 import { number, text } from '../texts/text.ts';
 import { gradedAnswer } from './lessonPanel.ts';
 import { listenToRemote, selectedAnswer } from './remote.ts';
-import { prefersStillness } from '../app/transport.ts';
+import { prefersReducedMotion } from '../app/transport.ts';
 
 const PLAY_SECONDS = 2.5;
 const REVEALED = -1;
@@ -73,7 +73,7 @@ export class OwnLessonPlay {
     if (place.kind === 'step')
       this.stage.player.playTo(
         this.lesson.steps[place.index]?.at ?? 0,
-        prefersStillness() ? 0 : PLAY_SECONDS,
+        prefersReducedMotion() ? 0 : PLAY_SECONDS,
         () => undefined,
       );
     this.draw();

@@ -4,13 +4,13 @@ import { GENERATOR_VERSION } from '../../../../sim/fault/random/generatorVersion
 import {
   FILTER_NAMES_MAX,
   LINK_FORKS_MAX,
-  type Link,
   PACKED_LENGTH_MAX,
+  type RunLink,
   UNPACKED_LENGTH_MAX,
   addressOf,
   bareAddress,
-  linkIn,
   pack,
+  parseLink,
   unpack,
 } from '../../../../viz/app/link.ts';
 import { saveRun, savedRunText } from '../../../../scenarios/index.ts';
@@ -18,7 +18,7 @@ import { type ResolvedScenario, noOtherFiles } from '../../../../sim/index.ts';
 import { readSource } from '../../../../viz/model/source.ts';
 
 const BASE = 'http://page/index.html?lang=ko&scenario=old&row=3#forks=old';
-const NAMED: Link = {
+const NAMED: RunLink = {
   source: { scenario: 'sentinel/primary-killed' },
   seed: 7,
   forks: [],
@@ -31,7 +31,7 @@ const FILTER = {
   hiddenWords: new Set(['', 'SENTINEL ckquorum']),
   hiddenNodes: new Set(['redis-replica-1']),
 };
-const FORKED: Link = {
+const FORKED: RunLink = {
   ...NAMED,
   shown: 2,
   view: {
@@ -58,7 +58,7 @@ describe('links', () => {
     ['a run of its own', { ...FORKED, source: { run: '{"faultline":1,"ü":"𝄞"}' } }],
   ])('a link with %s survives a round trip through its URL', async (_name, link) => {
     const address = await addressOf(link, BASE);
-    expect(await linkIn(address)).toEqual(link);
+    expect(await parseLink(address)).toEqual(link);
     const { searchParams, hash } = new URL(address);
     expect(searchParams.get('lang')).toBe('ko');
     // Long data belongs in the URL fragment, which is never sent to a server.
@@ -68,7 +68,7 @@ describe('links', () => {
 
   test('a URL that names no run yields no link', async () => {
     expect(bareAddress(BASE)).toBe('http://page/index.html?lang=ko');
-    expect(await linkIn('http://page/?lang=ko')).toBeNull();
+    expect(await parseLink('http://page/?lang=ko')).toBeNull();
   });
 
   test('a truncated link is rejected, and a link whose # was percent-encoded is accepted', async () => {
@@ -77,9 +77,9 @@ describe('links', () => {
       { source, seed: 3, forks: [], shown: 0, traceHash: 'ab', view: null },
       'https://a.example/',
     );
-    expect(await linkIn(whole.replace('#', '%23'))).toMatchObject({ source, seed: 3, traceHash: 'ab' });
+    expect(await parseLink(whole.replace('#', '%23'))).toMatchObject({ source, seed: 3, traceHash: 'ab' });
     for (const cut of [whole.replace(/#.*/, ''), 'https://a.example/?scenario=a/b&seed=1&shown=1'])
-      await expect(linkIn(cut)).rejects.toThrow('the link is truncated');
+      await expect(parseLink(cut)).rejects.toThrow('the link is truncated');
   });
 
   test('unpack restores any text that pack has compressed', () =>
@@ -147,13 +147,13 @@ describe('links', () => {
     ['forks that are no list', () => forked({ length: 1 }), 'at most'],
     ['a fork that is nothing', () => forked([null]), 'fork 1 must come after its parent'],
   ])('an invalid link is rejected with a clear message: %s', async (_name, address, message) => {
-    await expect(linkIn(await address())).rejects.toThrow(message);
+    await expect(parseLink(await address())).rejects.toThrow(message);
   });
 });
 
 test('the link to a deployment file that was opened has no password', async () => {
   const { scenario } = readSource('requirepass marker-4711\n', 'redis.conf', 1, noOtherFiles);
-  const link = await linkIn(
+  const link = await parseLink(
     await addressOf({ ...NAMED, source: { run: savedRunText(saveRun(scenario as ResolvedScenario, 1, '')) } }, BASE),
   );
   expect(JSON.stringify(link)).toContain('redacted-1');
@@ -162,8 +162,8 @@ test('the link to a deployment file that was opened has no password', async () =
 
 test('a link records the generator version, and a link with a newer version is rejected', async () => {
   const old = 'https://example.com/?scenario=cluster/random&seed=7';
-  const link = (await linkIn(old)) ?? expect.fail('no link');
+  const link = (await parseLink(old)) ?? expect.fail('no link');
   expect(link.generator).toBeUndefined();
-  expect(await linkIn(await addressOf({ ...link, generator: 2 }, old))).toMatchObject({ generator: 2 });
-  await expect(linkIn(`${old}&generator=${GENERATOR_VERSION + 1}`)).rejects.toThrow(/generator/);
+  expect(await parseLink(await addressOf({ ...link, generator: 2 }, old))).toMatchObject({ generator: 2 });
+  await expect(parseLink(`${old}&generator=${GENERATOR_VERSION + 1}`)).rejects.toThrow(/generator/);
 });
