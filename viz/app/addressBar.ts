@@ -17,7 +17,7 @@ import {
 import type { ForkController } from './forking.ts';
 import type { ForkChange } from '../model/runStore.ts';
 import type { RootRunSource, Session } from './session.ts';
-import type { Branch } from '../panels/forkTree.ts';
+import type { RunBranch } from '../panels/forkTree.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';
 import type { Filter } from '../panels/filters.ts';
@@ -42,7 +42,7 @@ export class AddressBar {
   /** The URL of the displayed run, without any overlay page. */
   private written = withPage(null);
   /** The root run serialised as a saved run, cached for links. A built-in scenario does not need it. */
-  private rootText: { readonly root: Branch; readonly text: Promise<string> } | null = null;
+  private rootText: { readonly root: RunBranch; readonly text: Promise<string> } | null = null;
 
   constructor(parts: AddressBarDependencies) {
     this.parts = parts;
@@ -178,7 +178,7 @@ export class AddressBar {
     };
   }
 
-  private savedRoot(root: Branch): Promise<string> {
+  private savedRoot(root: RunBranch): Promise<string> {
     if (this.rootText?.root !== root) {
       const {
         session,

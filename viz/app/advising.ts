@@ -26,7 +26,7 @@ export const showAdvice = async (
   const sources = session.source?.kind === 'named' ? incidentSources(run.report.scenario) : [];
   const show = (state: AdviceState): void => {
     if (isShown())
-      stage.storyPanel.follow([...sources, remedyBox(state, { compare, inject, search: () => void search() })]);
+      stage.storyPanel.showBelow([...sources, remedyBox(state, { compare, inject, search: () => void search() })]);
   };
   const search = async (): Promise<void> => {
     for (let turn = 0; isShown(); turn++) {

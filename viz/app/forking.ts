@@ -7,13 +7,13 @@ import { element } from '../ui/dom.ts';
 import { NONE } from '../model/recording.ts';
 import type { ForkChange } from '../model/runStore.ts';
 import type { Session } from './session.ts';
-import { type Branch, changeText, forkTree, letterOf } from '../panels/forkTree.ts';
+import { type RunBranch, changeText, forkTree, letterOf } from '../panels/forkTree.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';
-import { type Side, comparePanel } from '../panels/comparePanel.ts';
+import { type ComparisonSide, comparePanel } from '../panels/comparePanel.ts';
 import { settingForm } from '../panels/settingForm.ts';
 import type { Staged } from '../board/oneStage.ts';
-import { TwoStages } from '../panels/twoStages.ts';
+import { SideBySideDialog } from '../panels/twoStages.ts';
 import { prefersReducedMotion } from './transport.ts';
 import { isDeployed } from '../model/lanes.ts';
 
@@ -30,7 +30,7 @@ export interface ForkControllerDependencies {
 export class ForkController {
   private readonly parts: ForkControllerDependencies;
   private readonly comparison: HTMLElement = element('div', { class: 'comparison', 'aria-live': 'polite' });
-  private stages: TwoStages | null = null;
+  private stages: SideBySideDialog | null = null;
 
   constructor(parts: ForkControllerDependencies) {
     this.parts = parts;
@@ -96,18 +96,18 @@ export class ForkController {
     if (branch?.change === change && branch.parent !== null) this.watch(branch.parent, branch);
   }
 
-  private watch(left: Branch, right: Branch): void {
-    const staged = (branch: Branch): Staged => ({
+  private watch(left: RunBranch, right: RunBranch): void {
+    const staged = (branch: RunBranch): Staged => ({
       letter: letterOf(this.parts.session.branches.indexOf(branch)),
       name: changeText(branch.change),
       view: branch.view,
     });
     this.parts.stage.player.pause();
-    this.stages ??= new TwoStages(document.body);
+    this.stages ??= new SideBySideDialog(document.body);
     this.stages.open(staged(left), staged(right), !prefersReducedMotion());
   }
 
-  async showBranch(branch: Branch, at: number | null = null): Promise<void> {
+  async showBranch(branch: RunBranch, at: number | null = null): Promise<void> {
     const { session, stage } = this.parts;
     const { timeline, player } = stage;
     const { range, isZoomed } = timeline;
@@ -120,12 +120,12 @@ export class ForkController {
     player.seek(now);
   }
 
-  private async compare(left: Branch, right: Branch): Promise<void> {
+  private async compare(left: RunBranch, right: RunBranch): Promise<void> {
     const { session, stage } = this.parts;
     const { client } = stage;
     this.comparison.replaceChildren(element('p', {}, text('fork.comparing')));
     const difference = await session.difference(left, right);
-    const side = async (branch: Branch): Promise<Side> => {
+    const side = async (branch: RunBranch): Promise<ComparisonSide> => {
       const row = difference?.row ?? NONE;
       const run = await session.idOf(branch);
       const record = row === NONE || row >= branch.view.records ? null : await client.ask('record', { run, row });

@@ -10,7 +10,7 @@ import type { Questions } from '../worker/messages.ts';
 import type { Difference } from '../model/difference.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
-import type { Branch } from '../panels/forkTree.ts';
+import type { RunBranch } from '../panels/forkTree.ts';
 
 /** The source of a root run: a built-in scenario or the text of a file. */
 export type RootRunSource =
@@ -31,8 +31,8 @@ export type Progress = (virtualMs: number) => void;
 export class Session {
   private readonly client: RunStoreClient;
   private opened: RootRunSource | null = null;
-  private tree: Branch[] = [];
-  private shown: Branch | null = null;
+  private tree: RunBranch[] = [];
+  private shown: RunBranch | null = null;
   /** The run that has been opened but not shown yet. */
   private pending: { readonly view: RunView; readonly opened: RootRunSource } | null = null;
 
@@ -41,11 +41,11 @@ export class Session {
   }
 
   /** The root first, then forks in the order in which they were made. */
-  get branches(): readonly Branch[] {
+  get branches(): readonly RunBranch[] {
     return this.tree;
   }
 
-  get current(): Branch | null {
+  get current(): RunBranch | null {
     return this.shown;
   }
 
@@ -56,7 +56,7 @@ export class Session {
   /**
    * Must be called for every run that is shown. A fork of a known run joins the tree; any other run starts a new tree.
    */
-  note(view: RunView): Branch {
+  note(view: RunView): RunBranch {
     const known = this.tree.find((branch) => branch.view.id === view.id);
     if (known !== undefined) return (this.shown = known);
     const parent = view.fork === null ? undefined : this.tree.find((branch) => branch.view.id === view.fork?.parent);
@@ -78,7 +78,7 @@ export class Session {
   }
 
   /** Forks `parent`, by default the displayed run. The fork is added to the tree but not shown. */
-  async fork(change: ForkChange, parent: Branch | null = this.shown, onProgress?: Progress): Promise<Branch> {
+  async fork(change: ForkChange, parent: RunBranch | null = this.shown, onProgress?: Progress): Promise<RunBranch> {
     if (parent === null) throw new Error('no run to fork from');
     if (this.tree.length >= BRANCHES_MAX)
       throw new ScenarioError(said`a run can have at most ${BRANCHES_MAX - 1} forks`);
@@ -88,7 +88,7 @@ export class Session {
   }
 
   /** Returns the worker's ID for the branch's run, recomputing the run if it was evicted. */
-  async idOf(branch: Branch, onProgress?: Progress): Promise<number> {
+  async idOf(branch: RunBranch, onProgress?: Progress): Promise<number> {
     const open = await this.client.ask('openRuns', {});
     if (open.includes(branch.view.id)) return branch.view.id;
     if (branch.parent === null || branch.change === null) {
@@ -107,14 +107,14 @@ export class Session {
     return question(await this.idOf(this.shown));
   }
 
-  async difference(left: Branch, right: Branch): Promise<Difference | null> {
+  async difference(left: RunBranch, right: RunBranch): Promise<Difference | null> {
     await this.idOf(left);
     await this.idOf(right);
     // Recomputing the right run may have evicted the left run from the worker.
     return this.client.ask('difference', { left: await this.idOf(left), right: right.view.id });
   }
 
-  private add(branch: Branch): Branch {
+  private add(branch: RunBranch): RunBranch {
     this.tree = [...this.tree, branch];
     return branch;
   }

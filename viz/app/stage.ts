@@ -11,7 +11,7 @@ import { showReport } from './reportView.ts';
 import { besideNode } from '../panels/menu.ts';
 import { BoardPlayer, momentAt } from './boardPlayer.ts';
 import type { Session } from './session.ts';
-import { type Branch, changeText } from '../panels/forkTree.ts';
+import { type RunBranch, changeText } from '../panels/forkTree.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
@@ -328,7 +328,7 @@ export class Stage {
 export const messageOf = async (error: unknown): Promise<string> => errorText(error, await speaker(language));
 
 /** Returns all the changes from the root run to this branch. */
-const changesOf = (branch: Branch | null): readonly ForkChange[] =>
+const changesOf = (branch: RunBranch | null): readonly ForkChange[] =>
   branch === null || branch.change === null ? [] : [...changesOf(branch.parent), branch.change];
 
 const isCluster = (run: RunView): boolean => run.nodes.includes('cluster-creator');

@@ -11,7 +11,7 @@ import { downtimeCells } from '../ui/downtimeWords.ts';
 import { number, text, textOf } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 
-export interface Side {
+export interface ComparisonSide {
   /** The run's letter in the fork tree. `name` describes what the fork changed. */
   readonly letter: string;
   readonly name: string;
@@ -24,8 +24,8 @@ export interface Side {
 
 /** Renders the comparison of two runs. `watch` plays them side by side. */
 export const comparePanel = (
-  left: Side,
-  right: Side,
+  left: ComparisonSide,
+  right: ComparisonSide,
   difference: Difference | null,
   watch: () => void,
 ): readonly HTMLElement[] => {
@@ -129,9 +129,13 @@ const figureRow = (pair: FigurePair): HTMLElement => {
 
 const downtimeRow = (pair: DowntimePair): HTMLElement => pairRow(...downtimeCells(pair), pair.better);
 
-const differenceRows = (left: Side, right: Side, difference: Difference | null): readonly HTMLElement[] => {
+const differenceRows = (
+  left: ComparisonSide,
+  right: ComparisonSide,
+  difference: Difference | null,
+): readonly HTMLElement[] => {
   if (difference === null) return [element('p', {}, text('fork.same'))];
-  const column = ({ letter, name, record, jump }: Side): HTMLElement => {
+  const column = ({ letter, name, record, jump }: ComparisonSide): HTMLElement => {
     const show = element('button', { type: 'button' }, text('fork.jump'));
     show.addEventListener('click', jump);
     return element(

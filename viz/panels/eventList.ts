@@ -16,10 +16,10 @@ export interface EventListEvents {
 }
 
 const ROW_HEIGHT = 24;
-const ROWS_SEEN = 14;
+const VISIBLE_ROWS = 14;
 /** The maximum height of the list in pixels, about half of what browsers allow. Longer lists scroll in larger steps. */
 const HEIGHT_MAX = 8_000_000;
-const SETTLE_MS = 120;
+const DEBOUNCE_MS = 120;
 
 export class EventListView {
   readonly root: HTMLElement;
@@ -43,7 +43,7 @@ export class EventListView {
   private chosen = NONE;
   private selected: number | null = null;
   private now = 0;
-  private asked = 0;
+  private requestId = 0;
   private settle = 0;
   /** The latest keyboard move, which may still be loading its rows. */
   private moving: Promise<void> = Promise.resolve();
@@ -64,7 +64,7 @@ export class EventListView {
     for (const input of [this.node, this.kind, this.words])
       input.addEventListener('change', () => void this.show(null));
     this.box.append(this.spacer);
-    this.box.style.height = `${ROW_HEIGHT * ROWS_SEEN}px`;
+    this.box.style.height = `${ROW_HEIGHT * VISIBLE_ROWS}px`;
     this.box.addEventListener('scroll', () => void this.scrolled());
     this.box.addEventListener('keydown', (event) => this.key(event));
     this.root = element('div', {}, form, this.count, this.box);
@@ -81,13 +81,13 @@ export class EventListView {
     this.selected = null;
     this.now = 0;
     // Discard the previous run's rows and pending requests. A hidden list loads its rows when it becomes visible.
-    this.asked++;
+    this.requestId++;
     this.rows = [];
     this.draw();
-    if (this.isSeen) void this.show(null);
+    if (this.isVisible) void this.show(null);
   }
 
-  private get isSeen(): boolean {
+  private get isVisible(): boolean {
     return this.root.isConnected && this.root.offsetParent !== null;
   }
 
@@ -102,13 +102,13 @@ export class EventListView {
     this.selected = selected;
     clearTimeout(this.settle);
     this.settle = window.setTimeout(() => {
-      if (this.follow.checked && this.isSeen) void this.show(null);
-    }, SETTLE_MS);
+      if (this.follow.checked && this.isVisible) void this.show(null);
+    }, DEBOUNCE_MS);
   }
 
   /** Loads and shows the rows from index `from`, or around the playback time if `from` is null. */
   private async show(from: number | null): Promise<void> {
-    const asked = ++this.asked;
+    const asked = ++this.requestId;
     const window = await this.events.ask({
       node: this.node.value,
       kind: this.kind.value,
@@ -116,9 +116,9 @@ export class EventListView {
       text: this.words.value,
       from,
       around: this.now,
-      count: Math.min(EVENTS_MAX, ROWS_SEEN + 1),
+      count: Math.min(EVENTS_MAX, VISIBLE_ROWS + 1),
     });
-    if (asked !== this.asked) return;
+    if (asked !== this.requestId) return;
     this.total = window.total;
     this.from = window.from;
     this.rows = window.rows;
@@ -128,33 +128,34 @@ export class EventListView {
       window.total === 0 ? text('events.empty') : text('events.count', { total: number(window.total) });
     this.spacer.style.height = `${this.height}px`;
     if (from === null)
-      this.box.scrollTop = (this.from / Math.max(1, this.total - ROWS_SEEN)) * (this.height - ROW_HEIGHT * ROWS_SEEN);
+      this.box.scrollTop =
+        (this.from / Math.max(1, this.total - VISIBLE_ROWS)) * (this.height - ROW_HEIGHT * VISIBLE_ROWS);
     this.draw();
   }
 
   private get height(): number {
-    return Math.min(HEIGHT_MAX, Math.max(this.total, ROWS_SEEN) * ROW_HEIGHT);
+    return Math.min(HEIGHT_MAX, Math.max(this.total, VISIBLE_ROWS) * ROW_HEIGHT);
   }
 
   private async scrolled(): Promise<void> {
-    const room = this.height - ROW_HEIGHT * ROWS_SEEN;
-    const from = room <= 0 ? 0 : Math.round((this.box.scrollTop / room) * Math.max(0, this.total - ROWS_SEEN));
+    const room = this.height - ROW_HEIGHT * VISIBLE_ROWS;
+    const from = room <= 0 ? 0 : Math.round((this.box.scrollTop / room) * Math.max(0, this.total - VISIBLE_ROWS));
     if (Math.abs(from - this.from) > 1 || this.rows.length === 0) await this.show(from);
   }
 
   private draw(): void {
     const top = this.box.scrollTop;
     const made = this.rows.map(({ row, at, text: said }, index) => {
-      const place = this.from + index;
+      const position = this.from + index;
       const option = element(
         'div',
         {
           class: 'event',
           role: 'option',
           id: `event-${row}`,
-          'aria-posinset': String(place + 1),
+          'aria-posinset': String(position + 1),
           'aria-setsize': String(this.total),
-          'aria-selected': String(place === this.chosen),
+          'aria-selected': String(position === this.chosen),
           'data-row': String(row),
         },
         element('span', { class: 'time' }, microsAsSeconds(at, 6)),
@@ -162,7 +163,7 @@ export class EventListView {
       );
       option.style.top = `${top + index * ROW_HEIGHT}px`;
       option.addEventListener('click', () => {
-        this.chosen = place;
+        this.chosen = position;
         this.events.go(row);
       });
       return option;
@@ -174,7 +175,7 @@ export class EventListView {
   }
 
   private key(event: KeyboardEvent): void {
-    const page = ROWS_SEEN - 1;
+    const page = VISIBLE_ROWS - 1;
     const steps: Readonly<Record<string, number>> = {
       ArrowDown: 1,
       ArrowUp: -1,
@@ -197,18 +198,18 @@ export class EventListView {
     if (chosen !== undefined) this.events.go(chosen.row);
   }
 
-  private async move(place: number): Promise<void> {
+  private async move(position: number): Promise<void> {
     // Cancel any pending scroll to the playback time, which would move the highlight back.
     clearTimeout(this.settle);
-    this.asked++;
-    this.chosen = place;
+    this.requestId++;
+    this.chosen = position;
     this.selected = null;
-    const isSeen = place >= this.from && place < this.from + ROWS_SEEN;
+    const isSeen = position >= this.from && position < this.from + VISIBLE_ROWS;
     if (isSeen) this.draw();
     else {
-      const from = Math.max(0, Math.min(this.total - ROWS_SEEN, place - Math.floor(ROWS_SEEN / 2)));
+      const from = Math.max(0, Math.min(this.total - VISIBLE_ROWS, position - Math.floor(VISIBLE_ROWS / 2)));
       await this.show(from);
-      this.box.scrollTop = (from / Math.max(1, this.total - ROWS_SEEN)) * (this.height - ROW_HEIGHT * ROWS_SEEN);
+      this.box.scrollTop = (from / Math.max(1, this.total - VISIBLE_ROWS)) * (this.height - ROW_HEIGHT * VISIBLE_ROWS);
       this.draw();
     }
   }

@@ -25,7 +25,7 @@ export const filterPanel = (
   const families = new Set(filter.hiddenFamilies);
   const hidden = new Set(filter.hiddenWords);
   const nodes = new Set(filter.hiddenNodes);
-  const tell = (): void =>
+  const notify = (): void =>
     changed({ hiddenFamilies: new Set(families), hiddenWords: new Set(hidden), hiddenNodes: new Set(nodes) });
   const box = <Name extends string>(name: Name, set: Set<Name>, shown: string): HTMLElement => {
     const input = element('input', { type: 'checkbox' });
@@ -33,7 +33,7 @@ export const filterPanel = (
     input.addEventListener('change', () => {
       if (input.checked) set.delete(name);
       else set.add(name);
-      tell();
+      notify();
     });
     return element('label', { class: 'check' }, input, shown);
   };
@@ -50,7 +50,7 @@ export const filterPanel = (
         else set.add(name);
       }
       for (const label of boxes) (label.firstChild as HTMLInputElement).checked = isShown;
-      tell();
+      notify();
     };
     return element(
       'fieldset',

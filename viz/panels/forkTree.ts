@@ -11,28 +11,28 @@ import { commandText } from '../../sim/trace/commandText.ts';
 import { phrased, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 
-export interface Branch {
-  readonly parent: Branch | null;
+export interface RunBranch {
+  readonly parent: RunBranch | null;
   readonly change: ForkChange | null;
   /** The worker's latest view of this run. Only its IDs change when the run is recomputed. */
   view: RunView;
 }
 
 export interface ForkTreeEvents {
-  show(branch: Branch): void;
-  compare(left: Branch, right: Branch): void;
+  show(branch: RunBranch): void;
+  compare(left: RunBranch, right: RunBranch): void;
 }
 
 /** Renders the fork tree. `comparison` holds the latest comparison, shown below the tree. */
 export const forkTree = (
-  branches: readonly Branch[],
-  current: Branch | null,
+  branches: readonly RunBranch[],
+  current: RunBranch | null,
   comparison: HTMLElement,
   events: ForkTreeEvents,
 ): readonly HTMLElement[] => {
   const [root] = branches;
   if (root === undefined) return [];
-  const below = (parent: Branch): HTMLElement => {
+  const below = (parent: RunBranch): HTMLElement => {
     const forks = branches.filter((branch) => branch.parent === parent);
     return element(
       'li',
@@ -52,17 +52,17 @@ export const forkTree = (
 };
 
 /** Returns the letter that labels a run in the fork tree and in tables. A is the root. */
-export const letterOf = (place: number): string =>
-  place < LETTERS ? String.fromCharCode(FIRST_LETTER + place) : `#${place + 1}`;
+export const letterOf = (index: number): string =>
+  index < LETTERS ? String.fromCharCode(FIRST_LETTER + index) : `#${index + 1}`;
 
 const FIRST_LETTER = 65;
 const LETTERS = 26;
 
-const entry = (branch: Branch, place: number, isShown: boolean, { show }: ForkTreeEvents): HTMLElement => {
+const entry = (branch: RunBranch, index: number, isShown: boolean, { show }: ForkTreeEvents): HTMLElement => {
   const made = element(
     'button',
     { type: 'button', class: 'fork', ...(isShown ? { 'aria-current': 'true' } : {}) },
-    element('b', {}, letterOf(place)),
+    element('b', {}, letterOf(index)),
     ` ${changeText(branch.change)} `,
     element('span', { class: 'outcome' }, ...outcomeOf(branch)),
   );
@@ -73,7 +73,7 @@ const entry = (branch: Branch, place: number, isShown: boolean, { show }: ForkTr
 
 const TONES = { good: 'good', outage: 'warn', loss: 'bad' } as const;
 
-const outcomeOf = ({ view: { report } }: Branch): readonly HTMLElement[] =>
+const outcomeOf = ({ view: { report } }: RunBranch): readonly HTMLElement[] =>
   verdictOf(report, true).map(({ tone, phrase }) => element('span', { class: TONES[tone] }, phrased(phrase)));
 
 export const changeText = (change: ForkChange | null): string => {
@@ -101,17 +101,21 @@ const entryText = (entry: PlanEntry): string => {
   return text('fork.at', { what, seconds: microsAsSeconds(micros, 6) });
 };
 
-const choice = (branches: readonly Branch[], current: Branch | null, { compare }: ForkTreeEvents): HTMLElement => {
+const choice = (
+  branches: readonly RunBranch[],
+  current: RunBranch | null,
+  { compare }: ForkTreeEvents,
+): HTMLElement => {
   const select = (chosen: number, label: string): HTMLSelectElement =>
     element(
       'select',
       { 'aria-label': label },
-      ...branches.map(({ change }, place) => {
+      ...branches.map(({ change }, index) => {
         const option = new Option(
-          `${letterOf(place)} ${changeText(change)}`,
-          String(place),
-          place === chosen,
-          place === chosen,
+          `${letterOf(index)} ${changeText(change)}`,
+          String(index),
+          index === chosen,
+          index === chosen,
         );
         return option;
       }),

@@ -2,7 +2,7 @@
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
 
-export interface Choice {
+export interface MoreMenuItem {
   readonly name: string;
   /** The menu item's label. */
   readonly said: string;
@@ -11,7 +11,7 @@ export interface Choice {
   chosen(): void;
 }
 
-export const moreMenu = (choices: readonly Choice[]): HTMLElement => {
+export const moreMenu = (choices: readonly MoreMenuItem[]): HTMLElement => {
   const list = element(
     'div',
     { class: 'list' },

@@ -14,7 +14,7 @@ export interface RangeEvents {
   go(row: number): void;
 }
 
-const REST_MS = 150;
+const DEBOUNCE_MS = 150;
 
 export class RangePanel {
   private readonly root: HTMLElement;
@@ -34,7 +34,7 @@ export class RangePanel {
     clearTimeout(this.rest);
     this.rest = window.setTimeout(
       () => this.fill().catch((error: unknown) => this.lists.replaceChildren(String(error))),
-      REST_MS,
+      DEBOUNCE_MS,
     );
   }
 

@@ -16,7 +16,7 @@ export class SearchPanel {
   private readonly list: HTMLOListElement;
   private readonly events: SearchEvents;
   private found: SearchView | null = null;
-  private place = -1;
+  private matchIndex = -1;
 
   constructor(events: SearchEvents) {
     this.events = events;
@@ -55,7 +55,7 @@ export class SearchPanel {
   /** Clears the search results, for example when another run is shown. */
   forget(): void {
     this.found = null;
-    this.place = -1;
+    this.matchIndex = -1;
     this.count.textContent = '';
     this.list.replaceChildren();
   }
@@ -71,14 +71,14 @@ export class SearchPanel {
     }
     const { first, rows, isCut, undecided } = this.found;
     this.list.replaceChildren(
-      ...first.map(({ row, at, text: said }, place) => {
+      ...first.map(({ row, at, text: said }, index) => {
         const made = element(
           'button',
           { type: 'button', class: 'link' },
           `${text('report.seconds', { seconds: microsAsSeconds(at, 6) })}  ${said}`,
         );
-        made.addEventListener('click', () => this.choose(place));
-        return element('li', { value: String(place + 1), 'data-row': String(row) }, made);
+        made.addEventListener('click', () => this.choose(index));
+        return element('li', { value: String(index + 1), 'data-row': String(row) }, made);
       }),
     );
     const notes = [
@@ -93,24 +93,24 @@ export class SearchPanel {
   private step(by: number): void {
     if (this.found === null) void this.search();
     else if (this.found.rows.length > 0)
-      this.choose((this.place + by + this.found.rows.length) % this.found.rows.length);
+      this.choose((this.matchIndex + by + this.found.rows.length) % this.found.rows.length);
   }
 
-  private choose(place: number): void {
+  private choose(index: number): void {
     const { found } = this;
-    const row = found?.rows[place];
+    const row = found?.rows[index];
     if (found === null || row === undefined) return;
-    this.place = place;
-    this.count.textContent = this.countText(place, found.rows.length, found.isCut);
+    this.matchIndex = index;
+    this.count.textContent = this.countText(index, found.rows.length, found.isCut);
     this.list.querySelector('[aria-current]')?.removeAttribute('aria-current');
-    const item = this.list.children[place];
+    const item = this.list.children[index];
     item?.setAttribute('aria-current', 'true');
     item?.scrollIntoView({ block: 'nearest' });
     this.events.go(row);
   }
 
-  private countText(place: number, total: number, isCut: boolean): string {
-    return text('search.count', { place: place + 1, total: isCut ? `${number(total)}+` : number(total) });
+  private countText(index: number, total: number, isCut: boolean): string {
+    return text('search.count', { place: index + 1, total: isCut ? `${number(total)}+` : number(total) });
   }
 }
 

@@ -20,7 +20,7 @@ export class StoryPanel {
   /** The container for content below the story, such as the remedy. */
   private readonly below: HTMLElement = element('div', { class: 'below' });
   private items: readonly HTMLElement[] = [];
-  private place = -2;
+  private momentIndex = -2;
 
   constructor(root: HTMLElement, events: StoryEvents) {
     this.root = root;
@@ -31,15 +31,15 @@ export class StoryPanel {
   }
 
   show(story: readonly StoryMoment[]): void {
-    this.place = -2;
+    this.momentIndex = -2;
     this.below.replaceChildren();
-    this.items = story.map((moment, place) => this.item(moment, story[place - 1]));
+    this.items = story.map((moment, momentIndex) => this.item(moment, story[momentIndex - 1]));
     this.list.replaceChildren(...this.items);
     this.root.scrollTop = 0;
     this.fit();
   }
 
-  follow(below: readonly HTMLElement[]): void {
+  showBelow(below: readonly HTMLElement[]): void {
     this.below.replaceChildren(...below);
     this.fit();
   }
@@ -54,16 +54,16 @@ export class StoryPanel {
   }
 
   /** Highlights the story moment with this index, which is the current playback position. */
-  seek(place: number): void {
-    if (place === this.place) return;
-    this.place = place;
+  seek(momentIndex: number): void {
+    if (momentIndex === this.momentIndex) return;
+    this.momentIndex = momentIndex;
     this.items.forEach((item, index) => {
-      item.classList.toggle('past', index < place);
-      if (index === place) item.setAttribute('aria-current', 'step');
+      item.classList.toggle('past', index < momentIndex);
+      if (index === momentIndex) item.setAttribute('aria-current', 'step');
       else item.removeAttribute('aria-current');
     });
-    const current = this.items[place];
-    if (current !== undefined && !isSeen(current)) current.scrollIntoView({ block: 'nearest' });
+    const current = this.items[momentIndex];
+    if (current !== undefined && !isVisible(current)) current.scrollIntoView({ block: 'nearest' });
   }
 
   private item(moment: StoryMoment, before: StoryMoment | undefined): HTMLElement {
@@ -105,7 +105,7 @@ export const momentItem = (moment: StoryMoment, isSameTime: boolean, pressed: ()
 
 const timeText = ({ at }: Pick<StoryMoment, 'at'>): string => text('report.seconds', { seconds: number(at / 1e6, 1) });
 
-const isSeen = (item: HTMLElement): boolean => {
+const isVisible = (item: HTMLElement): boolean => {
   const box = item.getBoundingClientRect();
   const around = item.closest('.panels')?.getBoundingClientRect();
   return around === undefined || (box.top >= around.top && box.bottom <= around.bottom);

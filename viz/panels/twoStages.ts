@@ -8,9 +8,9 @@ import { element } from '../ui/dom.ts';
 /** The number of slider positions per second of playback. */
 const SLIDER_STEPS = 10;
 
-export class TwoStages {
+export class SideBySideDialog {
   private readonly stages = [new OneStage(() => this.player.pause()), new OneStage(() => this.player.pause())] as const;
-  private readonly player = new Player((at) => this.seen(at));
+  private readonly player = new Player((at) => this.renderAt(at));
   private readonly toggle = element('button', { type: 'button', class: 'primary' }, text('stages.play'));
   private readonly clock = element('output');
   private readonly slider = element('input', { type: 'range', min: '0', 'aria-label': text('stages.time') });
@@ -78,7 +78,7 @@ export class TwoStages {
     player.seek((by > 0 ? times.find((at) => at > player.now) : times.findLast((at) => at < player.now)) ?? player.now);
   }
 
-  private seen(at: number): void {
+  private renderAt(at: number): void {
     for (const stage of this.stages) stage.seek(at, this.player.rate);
     this.clock.textContent = text('report.seconds', { seconds: number(at / 1e6, 1) });
     this.slider.value = String(Math.round(this.pace.seconds(at) * SLIDER_STEPS));

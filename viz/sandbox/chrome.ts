@@ -1,6 +1,6 @@
 /** The page frame shared by the sandbox and the live view: the title, the status line, errors and the More menu. */
 import { toggleTheme } from '../app/theme.ts';
-import { type Choice, moreMenu } from '../panels/more.ts';
+import { type MoreMenuItem, moreMenu } from '../panels/more.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
 import { LANGUAGES, language, setLanguage, text } from '../texts/text.ts';
 import { showAlert } from '../ui/alert.ts';
@@ -17,7 +17,7 @@ export const showError = async (error: unknown): Promise<void> => showAlert(erro
 /** Lets `work` continue in the background, and shows an alert if it fails. */
 export const attempt = (work: Promise<unknown>): void => void work.catch(showError);
 
-export const fillTop = (title: string, choices: readonly Choice[]): void => {
+export const fillTop = (title: string, choices: readonly MoreMenuItem[]): void => {
   document.title = `Faultline: ${title}`;
   find('sentence', HTMLElement).textContent = title;
   find('home', HTMLElement).after(destinations());

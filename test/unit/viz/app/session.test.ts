@@ -3,7 +3,7 @@ import replicationCompose from '../../../../scenarios/seeds/replication.compose.
 import { type ForkChange, RUNS_MAX, RunStore } from '../../../../viz/model/runStore.ts';
 import { namedScenario, readSource } from '../../../../viz/model/source.ts';
 import { Session } from '../../../../viz/app/session.ts';
-import type { Branch } from '../../../../viz/panels/forkTree.ts';
+import type { RunBranch } from '../../../../viz/panels/forkTree.ts';
 import type { RunStoreClient } from '../../../../viz/worker/runStoreClient.ts';
 import { finished } from '../../../support/finished.ts';
 
@@ -55,7 +55,7 @@ describe('Session', () => {
 
   test('a run that the worker has evicted is rebuilt with its parents, with the same trace hash', async () => {
     const session = await opened();
-    const root = session.branches[0] as Branch;
+    const root = session.branches[0] as RunBranch;
     const first = await session.fork(killAt(10_001));
     const second = await session.fork(killAt(20_001), first);
     const hashes = [first, second].map(({ view }) => view.report.traceHash);
