@@ -8,7 +8,7 @@ import type { StoryMoment } from '../model/story/storyMoment.ts';
 import type { FollowedWrite } from '../model/mechanism/cards.ts';
 import type { Flight } from '../model/story/flights.ts';
 import { Caption } from '../board/caption.ts';
-import { OneStage, type Staged } from '../board/oneStage.ts';
+import { type ComparedRun, ComparedRunView } from '../board/oneStage.ts';
 import { BoardView } from '../board/board.ts';
 
 export interface BoardPlayerEvents {
@@ -28,7 +28,7 @@ export class BoardPlayer {
   private readonly both = element('div', { class: 'both' });
   private readonly pause: () => void;
   /** The side-by-side views that replace the whiteboard while two runs are compared. */
-  private compared: readonly OneStage[] = [];
+  private compared: readonly ComparedRunView[] = [];
   private story: readonly StoryMoment[] = [];
   /** The current lesson's diagram, applied to every run shown from now on. */
   diagram: BoardSource['diagram'];
@@ -47,9 +47,9 @@ export class BoardPlayer {
   }
 
   /** Shows these runs side by side. An empty list restores the whiteboard. */
-  compare(runs: readonly Staged[]): void {
+  compare(runs: readonly ComparedRun[]): void {
     this.compared = runs.map((run) => {
-      const stage = new OneStage(this.pause);
+      const stage = new ComparedRunView(this.pause);
       stage.show(run, this.diagram);
       return stage;
     });

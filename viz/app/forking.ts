@@ -12,7 +12,7 @@ import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';
 import { type ComparisonSide, comparePanel } from '../panels/comparePanel.ts';
 import { settingForm } from '../panels/settingForm.ts';
-import type { Staged } from '../board/oneStage.ts';
+import type { ComparedRun } from '../board/oneStage.ts';
 import { SideBySideDialog } from '../panels/twoStages.ts';
 import { prefersReducedMotion } from './transport.ts';
 import { isDeployed } from '../model/lanes.ts';
@@ -97,7 +97,7 @@ export class ForkController {
   }
 
   private watch(left: RunBranch, right: RunBranch): void {
-    const staged = (branch: RunBranch): Staged => ({
+    const staged = (branch: RunBranch): ComparedRun => ({
       letter: letterOf(this.parts.session.branches.indexOf(branch)),
       name: changeText(branch.change),
       view: branch.view,

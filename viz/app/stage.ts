@@ -2,7 +2,7 @@
  * The main view of a run: the diagram and the timeline, which share a playback time, and the dock's panels about the
  * run. Tools and lessons control it and are notified of user actions.
  */
-import type { Staged } from '../board/oneStage.ts';
+import type { ComparedRun } from '../board/oneStage.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import type { Dock } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
@@ -166,7 +166,7 @@ export class Stage {
   }
 
   /** Shows these runs side by side on a shared clock. An empty list restores the current run. */
-  compare(runs: readonly Staged[]): void {
+  compare(runs: readonly ComparedRun[]): void {
     this.boardPlayer.compare(runs);
     this.renderAt(this.player.now);
   }

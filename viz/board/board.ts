@@ -12,7 +12,7 @@ import { shortNames } from '../ui/shortNames.ts';
 import { Keyed, set, setText, svg } from '../ui/svg.ts';
 import { newClient, updateClient } from './boardClients.ts';
 import { type BoardLayout, type CardBox, layOutBoard } from './boardLayout.ts';
-import { askedBy, linksOf, newLink, updateLink, votesOf } from './boardLinks.ts';
+import { clusterClientLinks, linksOf, newLink, updateLink, votesOf } from './boardLinks.ts';
 import { type Dot, arrowsOf, dotsAt, isSlow, labelledOf, newDot, updateDot } from './boardMessages.ts';
 import { newProxy, updateProxy } from './boardProxies.ts';
 import { newSentinel, updateSentinel } from './boardSentinels.ts';
@@ -151,7 +151,12 @@ export class BoardView {
       (group, dot) => updateDot(group, dot, isLabelled(dot), labels),
     );
     const votes = tallies.flatMap(({ tally }) => votesOf(tally));
-    const links = [...linksOf(state, machineOf), ...askedBy(source, state, now), ...arrowsOf(this.dots), ...votes];
+    const links = [
+      ...linksOf(state, machineOf),
+      ...clusterClientLinks(source, state, now),
+      ...arrowsOf(this.dots),
+      ...votes,
+    ];
     keyed.links.sync(
       links.flatMap((link) => {
         const route = routes.between(link.from, link.to);

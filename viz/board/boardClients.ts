@@ -2,8 +2,8 @@
 import type { BoardClient } from '../model/story/boardState.ts';
 import { text } from '../texts/text.ts';
 import type { CardBox } from './boardLayout.ts';
-import { callIt, drawFrame, nameWordings, newCard, part, texts, writeRow } from './card.ts';
-import { HEAD } from './cardSizes.ts';
+import { drawFrame, nameWordings, newCard, part, setTitle, texts, writeRow } from './card.ts';
+import { HEAD_HEIGHT } from './cardSizes.ts';
 
 export const newClient = (): SVGGElement => newCard(...texts('name', 'told', 'lock'));
 
@@ -14,11 +14,11 @@ export const updateClient = (group: SVGGElement, client: BoardClient, box: CardB
   const told = lock === '' && fate === 'acknowledged' ? 'noLock' : (fate ?? 'silent');
   const state = app === 'dead' || app === 'silent' ? app : told;
   const said = text(app === 'dead' ? 'board.dead' : app === 'silent' ? 'board.tape' : `board.${told}`);
-  const hasRows = box.height > HEAD;
+  const hasRows = box.height > HEAD_HEIGHT;
   const inside = drawFrame(group, box, ['client', state, app === null ? '' : 'app', hasRows ? '' : 'bare']);
   const holds = lock === null || lock === '' ? [] : [text('board.holds', { key: lock }), text('board.holdsShort')];
   const values = { name, told: [said, ...holds.slice(0, 1)].join(', ') };
-  callIt(
+  setTitle(
     group,
     server === null ? text('board.clientWithoutServer', values) : text('board.client', { ...values, server }),
   );

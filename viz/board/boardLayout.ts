@@ -6,10 +6,10 @@
  */
 import type { FaultSpan } from '../model/faults.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
-import { type Cast, attachedSentinels, castsOf } from './boardSides.ts';
+import { type SideMembers, attachedSentinels, sideMembersOf } from './boardSides.ts';
 import {
-  type Detail,
-  HEAD,
+  type CardDetail,
+  HEAD_HEIGHT,
   PROXY_HEIGHT,
   clientRowsOf,
   dataHeightOf,
@@ -29,16 +29,16 @@ export interface CardBox extends BoardPoint {
   readonly height: number;
 }
 
-export interface Side {
+export interface BoardSide {
   readonly names: readonly string[];
   readonly left: number;
   readonly width: number;
 }
 
 export interface BoardLayout {
-  readonly sides: readonly Side[];
+  readonly sides: readonly BoardSide[];
   readonly cards: ReadonlyMap<string, CardBox>;
-  readonly detail: Detail;
+  readonly detail: CardDetail;
   /** The y position of the row of vote tallies. Only the tallies and the names of the sides are drawn above `top`. */
   readonly tallyTop: number;
   readonly top: number;
@@ -99,14 +99,14 @@ interface Band {
  */
 const isStaggered = ({ rows, grids }: Band): boolean => rows === 1 && grids.some(({ length }) => length > 2);
 
-const bandOf = (grids: readonly Grid[], sides: readonly Side[], widths: Widths): Band => ({
+const bandOf = (grids: readonly Grid[], sides: readonly BoardSide[], widths: Widths): Band => ({
   grids,
   rows: rowsOf(grids),
   width: widthIn(Math.min(...sides.map(({ width }, index) => width / (grids[index]?.length ?? 0))), widths),
 });
 
 /** Wraps the cards into the fewest rows that give each card its minimum width. */
-const wrapped = (names: readonly (readonly string[])[], sides: readonly Side[], widths: Widths): Band => {
+const wrapped = (names: readonly (readonly string[])[], sides: readonly BoardSide[], widths: Widths): Band => {
   const grids = sides.map(({ width }, index) => {
     const own = names[index] ?? [];
     const columns = Math.max(1, Math.floor(width / (widths.min + GAP_X_MIN)));
@@ -115,7 +115,7 @@ const wrapped = (names: readonly (readonly string[])[], sides: readonly Side[], 
   return bandOf(grids, sides, widths);
 };
 
-const sidesOf = (casts: readonly Cast[], grids: readonly Grid[], width: number): readonly Side[] => {
+const sidesOf = (casts: readonly SideMembers[], grids: readonly Grid[], width: number): readonly BoardSide[] => {
   const gap = width < NARROW ? SIDE_GAP_NARROW : SIDE_GAP;
   const weights = casts.map(({ clients, sentinels, proxies }, index) =>
     Math.max(1, grids[index]?.length ?? 0, clients.length * 0.55, sentinels.length * 0.75, proxies.length * 0.75),
@@ -131,7 +131,7 @@ const sidesOf = (casts: readonly Cast[], grids: readonly Grid[], width: number):
 
 /** A candidate arrangement of the data nodes, with the resulting sides and bands. */
 interface Arrangement {
-  readonly sides: readonly Side[];
+  readonly sides: readonly BoardSide[];
   readonly sentinels: Band;
   readonly data: Band;
   readonly proxies: Band;
@@ -142,7 +142,7 @@ interface Arrangement {
  * Yields candidate arrangements, best first: one column per shard if there are several, then increasing numbers of
  * rows.
  */
-function* arrangements(casts: readonly Cast[], width: number): Generator<Arrangement> {
+function* arrangements(casts: readonly SideMembers[], width: number): Generator<Arrangement> {
   const longest = Math.max(0, ...casts.flatMap(({ clients }) => clients.map(({ length }) => length))) * LETTER + 12;
   const good = Math.min(WIDTHS.data.good, Math.max(WIDTHS.client.good, longest));
   const arranged = (grids: readonly Grid[]): Arrangement => {
@@ -170,7 +170,7 @@ function* arrangements(casts: readonly Cast[], width: number): Generator<Arrange
 
 /** The heights that depend on the run rather than on the available space. */
 interface Heights {
-  readonly details: readonly Detail[];
+  readonly details: readonly CardDetail[];
   readonly attached: number;
   readonly sentinel: number;
   readonly client: number;
@@ -179,9 +179,9 @@ interface Heights {
 }
 
 /** How the available height is divided for an arrangement. */
-interface Spending {
+interface HeightAllocation {
   readonly arrangement: Arrangement;
-  readonly detail: Detail;
+  readonly detail: CardDetail;
   readonly tallyTop: number;
   readonly top: number;
   readonly gap: number;
@@ -191,18 +191,18 @@ interface Spending {
   readonly spare: number;
 }
 
-const spend = (arrangement: Arrangement, heights: Heights, room: number): Spending => {
+const allocateHeight = (arrangement: Arrangement, heights: Heights, room: number): HeightAllocation => {
   const { sides, sentinels, data, proxies, clients } = arrangement;
   const { details, attached, client, hasTop, isParted } = heights;
   const tallyTop = isParted && sides.some(({ width }) => width < SIDE_WIDTH_SHARED) ? TOP_ROW - 3 : 0;
   const top = hasTop ? tallyTop + TOP_ROW : 0;
   const gaps = sentinels.rows + data.rows + proxies.rows + clients.rows;
   const fixed = top + sentinels.rows * heights.sentinel + proxies.rows * PROXY_HEIGHT + clients.rows * client + 2;
-  const left = (detail: Detail, gap: number): number =>
+  const left = (detail: CardDetail, gap: number): number =>
     room - fixed - data.rows * (dataHeightOf(detail) + attached) - gaps * gap;
   // A card's first two data lines and its strip of writes matter more than space for the links.
   const detail =
-    details.findLast((one) => left(one, one.lines > 2 ? GAP_GOOD : GAP_MIN) >= 0) ?? (details[0] as Detail);
+    details.findLast((one) => left(one, one.lines > 2 ? GAP_GOOD : GAP_MIN) >= 0) ?? (details[0] as CardDetail);
   let spare = left(detail, GAP_GOOD);
   const rise = (band: Band, height: number): number => {
     if (!isStaggered(band) || spare < height) return 0;
@@ -219,9 +219,10 @@ const spend = (arrangement: Arrangement, heights: Heights, room: number): Spendi
 };
 
 /** Picks the layout that comes closest to wide cards with a line of data and the strip of writes. */
-const choose = (all: readonly Spending[], details: readonly Detail[]): Spending => {
-  const wide = (width: number): readonly Spending[] => all.filter(({ arrangement }) => arrangement.data.width >= width);
-  const fits = (level: number) => (one: Spending) => one.spare > -1 && details.indexOf(one.detail) >= level;
+const choose = (all: readonly HeightAllocation[], details: readonly CardDetail[]): HeightAllocation => {
+  const wide = (width: number): readonly HeightAllocation[] =>
+    all.filter(({ arrangement }) => arrangement.data.width >= width);
+  const fits = (level: number) => (one: HeightAllocation) => one.spare > -1 && details.indexOf(one.detail) >= level;
   const [good, least] = [wide(WIDTHS.data.good - 24), wide(WIDTHS.data.min)];
   return (
     good.find(fits(2)) ??
@@ -229,7 +230,7 @@ const choose = (all: readonly Spending[], details: readonly Detail[]): Spending 
     least.find(fits(1)) ??
     least.find(fits(0)) ??
     least.toSorted((one, other) => other.spare - one.spare)[0] ??
-    (all.at(-1) as Spending)
+    (all.at(-1) as HeightAllocation)
   );
 };
 
@@ -242,13 +243,15 @@ export const layOutBoard = (
   const sentinelOf = attachedSentinels(source.lanes);
   const heights: Heights = {
     details: detailsOf(source),
-    attached: sentinelOf.size === 0 ? 0 : HEAD + 1,
+    attached: sentinelOf.size === 0 ? 0 : HEAD_HEIGHT + 1,
     sentinel: heightOf(sentinelRowsOf(source)),
     client: heightOf(clientRowsOf(source)),
     isParted: partition !== null,
     hasTop: partition !== null || source.lanes.some(({ kind }) => kind === 'sentinel') || source.board.slots.length > 0,
   };
-  const all = [...arrangements(castsOf(source, partition), width)].map((one) => spend(one, heights, room));
+  const all = [...arrangements(sideMembersOf(source, partition), width)].map((one) =>
+    allocateHeight(one, heights, room),
+  );
   const { arrangement, detail, tallyTop, top, gap, rises, spare } = choose(all, heights.details);
   const { sides, sentinels, data, proxies, clients } = arrangement;
   const cards = new Map<string, CardBox>();
@@ -273,7 +276,7 @@ export const layOutBoard = (
   place(clients, heights.client, 0, 0);
   for (const [node, sentinel] of sentinelOf) {
     const host = cards.get(node) as CardBox;
-    cards.set(sentinel, { ...host, y: host.y - (host.height + HEAD) / 2 - 1, height: HEAD });
+    cards.set(sentinel, { ...host, y: host.y - (host.height + HEAD_HEIGHT) / 2 - 1, height: HEAD_HEIGHT });
   }
   const isWhole =
     detail === heights.details.at(-1) && gap > GAP_MIN && data.width >= WIDTHS.data.good && sentinels.rows < 2;

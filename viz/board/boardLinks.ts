@@ -10,7 +10,7 @@ import { set, svg } from '../ui/svg.ts';
 import type { Labels } from './labels.ts';
 import { type Route, headOf, onRoute, pathOf } from './routes.ts';
 
-export interface Link {
+export interface BoardLink {
   readonly from: string;
   readonly to: string;
   /** The link's CSS classes. `vote`, `order` and `protocol` are drawn as arrows. */
@@ -20,7 +20,7 @@ export interface Link {
 }
 
 /** Returns whether a partition, including a one-way partition, separates the two nodes. */
-export const isParted = (cuts: readonly FaultSpan[], one: readonly string[], other: readonly string[]): boolean =>
+export const isPartitioned = (cuts: readonly FaultSpan[], one: readonly string[], other: readonly string[]): boolean =>
   cuts.some(({ groups }) => {
     const sideOf = (names: readonly string[]): number =>
       groups.findIndex((group) => names.some((name) => group.includes(name)));
@@ -31,16 +31,16 @@ export const isParted = (cuts: readonly FaultSpan[], one: readonly string[], oth
 export const linksOf = (
   { servers, clients, cuts }: BoardState,
   machineOf: ReadonlyMap<string, string>,
-): readonly Link[] => {
+): readonly BoardLink[] => {
   const named = (name: string): readonly string[] => [name, machineOf.get(name) ?? name];
-  const link = (from: string, to: string, kind: string): Link => ({
+  const link = (from: string, to: string, kind: string): BoardLink => ({
     from,
     to,
     kind,
-    isCut: isParted(cuts, named(from), named(to)),
+    isCut: isPartitioned(cuts, named(from), named(to)),
   });
   const states = new Map(servers.map((server) => [server.name, server.state]));
-  const copies = servers.flatMap(({ name, kind, state, holds }): readonly Link[] => {
+  const copies = servers.flatMap(({ name, kind, state, holds }): readonly BoardLink[] => {
     if (kind !== 'data' || state === 'dead' || holds === null || holds === name) return [];
     const copy = link(holds, name, 'copies');
     if (state === 'replica' && !copy.isCut && states.get(holds) !== 'dead') return [copy];
@@ -60,13 +60,13 @@ const ASKED_MICROS = 1_500_000;
  * Returns a faint line from each cluster client to every node that it has just queried. A lesson's diagram shows only
  * the latest.
  */
-export const askedBy = (
+export const clusterClientLinks = (
   { board: { flights }, diagram }: BoardSource,
   { clients }: BoardState,
   now: number,
-): readonly Link[] => {
+): readonly BoardLink[] => {
   const free = new Map(clients.filter(({ server }) => server === null).map((client) => [client.name, client]));
-  const found = new Map<string, Link>();
+  const found = new Map<string, BoardLink>();
   if (free.size === 0) return [];
   const [first, end] = [now - ASKED_MICROS, now + ASKED_MICROS].map((time) =>
     firstNot(flights, ({ at }) => at <= time),
@@ -86,7 +86,7 @@ export const askedBy = (
 };
 
 /** An arrow from each voter to the candidate, for as long as the tally shows their election. */
-export const votesOf = ({ stage, name, voters }: Tally): readonly Link[] =>
+export const votesOf = ({ stage, name, voters }: Tally): readonly BoardLink[] =>
   stage === 'suspected' || stage === 'down'
     ? []
     : voters.map((from) => ({ from, to: name, kind: 'vote', isCut: false, label: text('message.vote') }));
@@ -94,7 +94,13 @@ export const votesOf = ({ stage, name, voters }: Tally): readonly Link[] =>
 export const newLink = (): SVGGElement => svg('g', {}, svg('path'), svg('path', { class: 'mark' }), svg('text'));
 
 /** Updates a link's SVG. `isTorn` means that the partition's tear line is drawn, so a cut link needs no cross. */
-export const updateLink = (group: SVGGElement, link: Link, route: Route, isTorn: boolean, labels: Labels): void => {
+export const updateLink = (
+  group: SVGGElement,
+  link: BoardLink,
+  route: Route,
+  isTorn: boolean,
+  labels: Labels,
+): void => {
   const { kind, isCut, label } = link;
   const [path, mark, words] = group.children as unknown as readonly [SVGElement, SVGElement, SVGElement];
   const middle = onRoute(route, 0.5);

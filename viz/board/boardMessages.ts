@@ -11,9 +11,9 @@ import { text } from '../texts/text.ts';
 import { flightText } from '../ui/signs.ts';
 import { set, svg } from '../ui/svg.ts';
 import type { BoardLayout, BoardPoint } from './boardLayout.ts';
-import { type Link, isParted } from './boardLinks.ts';
+import { type BoardLink, isPartitioned } from './boardLinks.ts';
 import type { SideTally } from './boardTallies.ts';
-import { callIt } from './card.ts';
+import { setTitle } from './card.ts';
 import { type Labels, boxAround } from './labels.ts';
 import { type Routes, covers, onRoute } from './routes.ts';
 import { SNAPSHOT_TEXT } from '../../sim/trace/messageDecoder.ts';
@@ -56,7 +56,7 @@ export const isSlow = ({ sentAt, at }: Flight): boolean => at - sentAt >= SLOW_M
 const isSame = (one: Flight, other: Flight): boolean =>
   one.at === other.at && one.from === other.from && one.to === other.to;
 
-export interface DotRoom {
+export interface DotContext {
   readonly source: BoardSource;
   /** The flights for which `isSlow` holds. */
   readonly slow: readonly Flight[];
@@ -72,7 +72,7 @@ export interface DotRoom {
  * simulated seconds per real second.
  */
 export const dotsAt = (
-  { source, slow, featured, layout, routes, tallies, machineOf }: DotRoom,
+  { source, slow, featured, layout, routes, tallies, machineOf }: DotContext,
   { cuts, servers, clients }: BoardState,
   now: number,
   speed: number,
@@ -104,10 +104,10 @@ export const dotsAt = (
   const dots = seen.flatMap((flight) => {
     const { from, to, kind, sentAt, at } = flight;
     const route = routes.between(from, to);
-    if (route === undefined || dead.has(from) || dead.has(to) || isOvertaken(flight, tallies)) return [];
+    if (route === undefined || dead.has(from) || dead.has(to) || isOutdatedVote(flight, tallies)) return [];
     const link = `${from} ${to} ${kind}`;
     const hasArrived = at <= now;
-    if (isParted(cuts, named(from), named(to)) || resting.has(link)) return [];
+    if (isPartitioned(cuts, named(from), named(to)) || resting.has(link)) return [];
     if (hasArrived) resting.add(link);
     // The dot stops where it touches the receiver's card.
     const touching = Math.max(0.6, 1 - RADIUS / (3 * Math.hypot(route[3].x - route[2].x, route[3].y - route[2].y)));
@@ -127,7 +127,7 @@ export const dotsAt = (
 };
 
 /** Returns whether a message belongs to an earlier stage of the election than its sender's tally shows. */
-const isOvertaken = (flight: Flight, tallies: readonly SideTally[]): boolean => {
+const isOutdatedVote = (flight: Flight, tallies: readonly SideTally[]): boolean => {
   const stage = tallies.find(({ side }) => side.names.includes(flight.from))?.tally.stage;
   if (flight.kind !== 'vote' || isSlow(flight)) return false;
   if (stage === undefined) return flight.text !== BUS_TEXTS.fail;
@@ -135,7 +135,7 @@ const isOvertaken = (flight: Flight, tallies: readonly SideTally[]): boolean => 
 };
 
 /** Returns an arrow for each message that has no permanent link to travel along. */
-export const arrowsOf = (dots: readonly Dot[]): readonly Link[] =>
+export const arrowsOf = (dots: readonly Dot[]): readonly BoardLink[] =>
   dots.flatMap(({ flight: { from, to, kind } }) =>
     kind === 'vote' || kind === 'order' || kind === 'protocol' ? [{ from, to, kind, isCut: false }] : [],
   );
@@ -192,7 +192,7 @@ export const updateDot = (group: SVGGElement, dot: Dot, isLabelled: boolean, lab
     'data-message': key,
   });
   set(group.children[2] as Element, { class: isFailing ? `${kind} failing` : kind });
-  callIt(group, text('message.label', { said, kind: text(flightText(kind)), from, to }).trim());
+  setTitle(group, text('message.label', { said, kind: text(flightText(kind)), from, to }).trim());
   labels.reserve(boxAround(dot, RADIUS, RADIUS));
   labels.add({
     element: group.lastElementChild as SVGElement,

@@ -3,7 +3,7 @@ import type { BoardServer } from '../model/story/boardState.ts';
 import { text } from '../texts/text.ts';
 import { set, setText, svg } from '../ui/svg.ts';
 import type { CardBox } from './boardLayout.ts';
-import { callIt, fitted, nameWordings, part } from './card.ts';
+import { fitted, nameWordings, part, setTitle } from './card.ts';
 
 const PADDING = 14;
 
@@ -32,7 +32,7 @@ export const updateProxy = (group: SVGGElement, proxy: BoardServer, box: CardBox
     class: `proxy ${isIdle ? 'unserved' : state === 'proxy' ? 'running' : state}`,
   });
   const said = routes.length === 0 ? status : `${status}, ${text('board.routes', { servers: routes.join(', ') })}`;
-  callIt(group, text('board.server', { name, said }));
+  setTitle(group, text('board.server', { name, said }));
   set(part(group, 'body'), { x: -width / 2, y: -height / 2, width, height, rx: height / 2 });
   setText(part(group, 'name'), fitted(wordings, width - PADDING, true));
 };

@@ -7,8 +7,8 @@ import { text } from '../texts/text.ts';
 import { set, svg } from '../ui/svg.ts';
 import type { BoardPoint, CardBox } from './boardLayout.ts';
 import { podText } from './boardServers.ts';
-import { callIt, drawFrame, joined, nameWordings, newCard, part, runDown, texts, writeRow } from './card.ts';
-import { HEAD, heightOf } from './cardSizes.ts';
+import { drawCountdown, drawFrame, joined, nameWordings, newCard, part, setTitle, texts, writeRow } from './card.ts';
+import { HEAD_HEIGHT, heightOf } from './cardSizes.ts';
 
 const EYE = 'M-8 0Q0 -9 8 0Q0 9 -8 0Z';
 const EYE_WIDTH = 21;
@@ -30,7 +30,7 @@ export const newSentinel = (): SVGGElement =>
   );
 
 /** Returns the alternative texts for a sentinel's status, longest first. */
-const thoughtsOf = (
+const statusTexts = (
   { holds, state, suspicion, isWaiting }: BoardServer,
   shortOf: (name: string) => string,
 ): readonly string[] => {
@@ -61,16 +61,18 @@ export const updateSentinel = (
   shortOf: (name: string) => string,
 ): void => {
   const { name, state, suspicion, peers } = server;
-  const thoughts = thoughtsOf(server, shortOf);
+  const thoughts = statusTexts(server, shortOf);
   const mark = (suspicion?.suspect ?? null) === null ? '' : suspicion?.isOdown === true ? 'odown' : 'suspects';
   const inside = drawFrame(group, box, ['eye', state, mark]);
-  callIt(group, text('board.sentinel', { name, said: joined(thoughts[0] ?? '', podText(server)) }));
-  set(part(group, 'sight'), { transform: `translate(${(inside.left + 8).toFixed(1)},${inside.top + HEAD / 2})` });
+  setTitle(group, text('board.sentinel', { name, said: joined(thoughts[0] ?? '', podText(server)) }));
+  set(part(group, 'sight'), {
+    transform: `translate(${(inside.left + 8).toFixed(1)},${inside.top + HEAD_HEIGHT / 2})`,
+  });
   const [dx, dy] = seen === undefined ? [0, 0] : [seen.x - box.x, seen.y - box.y];
   const away = Math.max(1, Math.hypot(dx, dy));
   set(part(group, 'pupil'), { cx: (dx / away) * GAZE * 1.3, cy: (dy / away) * GAZE * 0.6 });
-  runDown(part(group, 'timer'), TIMER_RADIUS, server.timeLeft);
-  const isAttached = box.height === HEAD;
+  drawCountdown(part(group, 'timer'), TIMER_RADIUS, server.timeLeft);
+  const isAttached = box.height === HEAD_HEIGHT;
   const names = isAttached ? [] : nameWordings(name, shortOf(name));
   writeRow(part(group, 'name'), inside, 0, names, { isBold: true, indent: EYE_WIDTH });
   writeRow(part(group, 'sees'), inside, isAttached ? 0 : 1, thoughts, { indent: isAttached ? EYE_WIDTH : 0 });

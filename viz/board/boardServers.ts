@@ -7,8 +7,8 @@ import type { BoardServer } from '../model/story/boardState.ts';
 import { TABLES, text } from '../texts/text.ts';
 import { set, svg } from '../ui/svg.ts';
 import type { CardBox } from './boardLayout.ts';
-import { callIt, drawFrame, joined, nameWordings, newCard, part, runDown, texts, writeRow } from './card.ts';
-import { type Detail, FOOT, HEAD, SHOWN_AS_STATE, STRIP_HEIGHT } from './cardSizes.ts';
+import { drawCountdown, drawFrame, joined, nameWordings, newCard, part, setTitle, texts, writeRow } from './card.ts';
+import { type CardDetail, FOOT_HEIGHT, HEAD_HEIGHT, SHOWN_AS_STATE, STRIP_HEIGHT } from './cardSizes.ts';
 import { cardText, drawDataLines } from './dataLines.ts';
 import { countWordings, newStrip, stripText, updateStrip, warningWordings } from './writeStrip.ts';
 import { isKey } from '../model/mechanism/cards.ts';
@@ -117,7 +117,7 @@ export const updateServer = (
   group: SVGGElement,
   server: BoardServer,
   box: CardBox,
-  { lines, hasStrip, hasBusPort }: Detail,
+  { lines, hasStrip, hasBusPort }: CardDetail,
   shortOf: (name: string) => string,
 ): void => {
   const { name, state, card, condition, timeLeft, pod, cluster } = server;
@@ -145,14 +145,16 @@ export const updateServer = (
     ...troubles,
     pod === 'ready' ? podText(server) : '',
   );
-  callIt(group, text('board.server', { name, said }));
+  setTitle(group, text('board.server', { name, said }));
   const corner = badge === null && timeLeft === null ? 0 : 2 * BADGE_RADIUS + 2;
   writeRow(part(group, 'name'), { ...inside, width: inside.width - corner }, 0, nameWordings(name, shortOf(name)), {
     isBold: true,
   });
-  set(part(group, 'corner'), { transform: `translate(${(box.width / 2 - 11).toFixed(1)},${inside.top + HEAD / 2})` });
+  set(part(group, 'corner'), {
+    transform: `translate(${(box.width / 2 - 11).toFixed(1)},${inside.top + HEAD_HEIGHT / 2})`,
+  });
   set(part(group, 'badge').lastElementChild as Element, { d: badge === null ? '' : BADGES[badge] });
-  runDown(part(group, 'timer'), BADGE_RADIUS, timeLeft);
+  drawCountdown(part(group, 'timer'), BADGE_RADIUS, timeLeft);
   // Test with the widest slot range, so that either every primary's card shows its slots or only the slot bar does.
   const hasRanges = server.slots === '' || widthOf(`${text('state.primary')} 10923-16383`) <= inside.width;
   writeRow(part(group, 'role'), inside, 1, hasRanges ? roles : roles.filter((one) => !one.endsWith(server.slots)));
@@ -172,5 +174,5 @@ export const updateServer = (
   drawDataLines(part(group, 'data'), data, inside, lines);
   set(part(group, 'holding'), { display: hasStrip && (server.holding?.scale ?? 0) > 0 ? 'inline' : 'none' });
   if (server.holding !== undefined)
-    updateStrip(part(group, 'holding'), server.holding, inside.width, box.height / 2 - FOOT - STRIP_HEIGHT + 2);
+    updateStrip(part(group, 'holding'), server.holding, inside.width, box.height / 2 - FOOT_HEIGHT - STRIP_HEIGHT + 2);
 };

@@ -8,7 +8,7 @@ import type { BoardSource } from '../model/story/boardState.ts';
 import { shardsOf } from '../model/mechanism/shards.ts';
 
 /** The names of the nodes on one side of the whiteboard, by kind. */
-export interface Cast {
+export interface SideMembers {
   readonly names: readonly string[];
   /** The data nodes, grouped as an initial primary and its replicas. */
   readonly shards: readonly (readonly string[])[];
@@ -61,7 +61,7 @@ export const attachedSentinels = (lanes: readonly Lane[]): ReadonlyMap<string, s
   );
 
 /** Returns the nodes of each side of the whiteboard, from left to right. */
-export const castsOf = (source: BoardSource, partition: FaultSpan | null): readonly Cast[] => {
+export const sideMembersOf = (source: BoardSource, partition: FaultSpan | null): readonly SideMembers[] => {
   const lanes = source.lanes.filter(({ kind }) => kind !== 'probe' && kind !== 'other');
   const groups = partition?.groups.map((names) => lanes.filter((lane) => isOf(lane, names))) ?? [lanes];
   const strays = lanes.filter((lane) => !groups.some((group) => group.includes(lane)));

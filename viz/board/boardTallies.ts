@@ -3,7 +3,7 @@ import { type Tally, tallyOf } from '../model/mechanism/tallies.ts';
 import type { BoardServer } from '../model/story/boardState.ts';
 import { text } from '../texts/text.ts';
 import { set, setText, svg } from '../ui/svg.ts';
-import type { Side } from './boardLayout.ts';
+import type { BoardSide } from './boardLayout.ts';
 import { type Labels, widthOf } from './labels.ts';
 
 const HEIGHT = 19;
@@ -23,11 +23,11 @@ export const newTally = (): SVGGElement =>
   );
 
 export interface SideTally {
-  readonly side: Side;
+  readonly side: BoardSide;
   readonly tally: Tally;
 }
 
-export const talliesOf = (sides: readonly Side[], servers: readonly BoardServer[]): readonly SideTally[] =>
+export const talliesOf = (sides: readonly BoardSide[], servers: readonly BoardServer[]): readonly SideTally[] =>
   sides.flatMap((side) => {
     const tally = tallyOf(servers.filter(({ name }) => side.names.includes(name)));
     return tally === null ? [] : [{ side, tally }];

@@ -3,11 +3,11 @@ import { type BoardSource, PRIORITY_DEFAULT } from '../model/story/boardState.ts
 import { isSummarised } from '../model/mechanism/contents.ts';
 
 /** The height of a card's name row. `ROW` is the height of each row below it. */
-export const HEAD = 21;
+export const HEAD_HEIGHT = 21;
 export const ROW = 16;
 /** The height of a card's strip of writes, including the line that marks the writes on disk. */
 export const STRIP_HEIGHT = 14;
-export const FOOT = 4;
+export const FOOT_HEIGHT = 4;
 export const PROXY_HEIGHT = 24;
 
 const KEY_LINES_MAX = 4;
@@ -16,19 +16,19 @@ const KEY_LINES_MAX = 4;
 export const SHOWN_AS_STATE: readonly string[] = ['pause', 'power', 'kill', 'partition'];
 
 /** The level of detail of a data node's card, below its name and role. */
-export interface Detail {
+export interface CardDetail {
   readonly lines: number;
   readonly hasStrip: boolean;
   readonly hasBusPort?: boolean;
 }
 
-export const heightOf = (rows: number): number => HEAD + rows * ROW + (rows === 0 ? 0 : FOOT);
+export const heightOf = (rows: number): number => HEAD_HEIGHT + rows * ROW + (rows === 0 ? 0 : FOOT_HEIGHT);
 
-export const dataHeightOf = ({ lines, hasStrip }: Detail): number =>
+export const dataHeightOf = ({ lines, hasStrip }: CardDetail): number =>
   heightOf(1 + lines) + (hasStrip ? STRIP_HEIGHT : 0);
 
 /** Returns the possible levels of detail for this run's data nodes, from least to most. */
-export const detailsOf = (source: BoardSource): readonly Detail[] => {
+export const detailsOf = (source: BoardSource): readonly CardDetail[] => {
   const { diagram, isLive, board } = source;
   const hasStrip =
     diagram?.shows.includes('writes') ??

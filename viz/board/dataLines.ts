@@ -7,10 +7,10 @@ import { decodeUtf8Lossy } from '../../sim/trace/commandText.ts';
 import { type Card, type Datum, isKey } from '../model/mechanism/cards.ts';
 import { number, text } from '../texts/text.ts';
 import { set, setText, svg } from '../ui/svg.ts';
-import { type Inside, baselineOf, fitted } from './card.ts';
+import { type CardTextArea, baselineOf, fitted } from './card.ts';
 import { widthOf } from './labels.ts';
 
-const KEYS_SAID_MAX = 5;
+const TOOLTIP_KEYS_MAX = 5;
 const DISK_WIDTH = 13;
 const DISK = 'M0 -7a4.5 1.8 0 1 0 9 0a4.5 1.8 0 1 0-9 0v6a4.5 1.8 0 0 0 9 0v-6';
 
@@ -38,7 +38,7 @@ const wordingsOf = ({ what }: Datum): readonly string[] => {
 /** Returns the data listed on a card as text, for the tooltip and for screen readers. */
 export const cardText = ({ data }: Card): string =>
   data
-    .slice(0, KEYS_SAID_MAX)
+    .slice(0, TOOLTIP_KEYS_MAX)
     .map((datum) => {
       const said = wordingsOf(datum)[0] ?? '';
       if (datum.state !== 'held') return text(`card.${datum.state}`, { said });
@@ -56,7 +56,7 @@ interface Line {
 }
 
 /** The content of a card's data lines. Each array holds alternative texts, and is empty if there is nothing to show. */
-export interface DataSaid {
+export interface DataLineContent {
   readonly count: readonly string[];
   readonly warning: readonly string[];
   readonly card: Card | undefined;
@@ -67,7 +67,7 @@ export interface DataSaid {
 }
 
 const linesOf = (
-  { count, warning, card, view, busPort, troubles }: DataSaid,
+  { count, warning, card, view, busPort, troubles }: DataLineContent,
   room: number,
   width: number,
 ): readonly Line[] => {
@@ -98,7 +98,7 @@ const linesOf = (
 };
 
 /** Draws at most `room` lines into `group`, from the card's third row on. */
-export const drawDataLines = (group: SVGElement, said: DataSaid, inside: Inside, room: number): void => {
+export const drawDataLines = (group: SVGElement, said: DataLineContent, inside: CardTextArea, room: number): void => {
   const lines = linesOf(said, room, inside.width);
   while (group.children.length > lines.length) group.lastElementChild?.remove();
   for (const [index, { wordings, look, isOnDisk = false }] of lines.entries()) {

@@ -5,7 +5,7 @@
  */
 import { set, setText } from '../ui/svg.ts';
 
-export interface Box {
+export interface BoardBox {
   readonly left: number;
   readonly top: number;
   readonly right: number;
@@ -13,20 +13,20 @@ export interface Box {
 }
 
 /** A position for a label, relative to its node: `y` is the baseline. */
-export interface Spot {
+export interface LabelPosition {
   readonly x: number;
   readonly y: number;
   readonly anchor?: 'start' | 'end';
 }
 
-export interface Label {
+export interface BoardLabel {
   readonly element: SVGElement;
   /** The position of the labelled node on the board. */
   readonly origin: { readonly x: number; readonly y: number };
   /** The candidate texts, in order of preference. */
   readonly wordings: readonly string[];
   /** The candidate positions, in order of preference. */
-  readonly spots: readonly Spot[];
+  readonly spots: readonly LabelPosition[];
   /** Labels of a lower rank are placed first. */
   readonly rank: number;
   readonly isBold?: boolean;
@@ -56,7 +56,7 @@ export const widthOf = (words: string, isBold: boolean = false): number => {
   return width;
 };
 
-export const boxAround = ({ x, y }: Label['origin'], halfWidth: number, halfHeight: number): Box => ({
+export const boxAround = ({ x, y }: BoardLabel['origin'], halfWidth: number, halfHeight: number): BoardBox => ({
   left: x - halfWidth,
   right: x + halfWidth,
   top: y - halfHeight,
@@ -65,15 +65,15 @@ export const boxAround = ({ x, y }: Label['origin'], halfWidth: number, halfHeig
 
 /** The labels of one frame. */
 export class Labels {
-  private readonly taken: Box[] = [];
-  private readonly wanted: Label[] = [];
+  private readonly taken: BoardBox[] = [];
+  private readonly wanted: BoardLabel[] = [];
 
   /** Reserves an area so that no label is placed over it. */
-  reserve(box: Box): void {
+  reserve(box: BoardBox): void {
     this.taken.push(box);
   }
 
-  add(label: Label): void {
+  add(label: BoardLabel): void {
     this.wanted.push(label);
   }
 
@@ -81,7 +81,7 @@ export class Labels {
     for (const label of this.wanted.sort((one, other) => one.rank - other.rank)) this.fit(label, width, height);
   }
 
-  private fit({ element, origin, wordings, spots, isBold }: Label, width: number, height: number): void {
+  private fit({ element, origin, wordings, spots, isBold }: BoardLabel, width: number, height: number): void {
     for (const words of wordings) {
       const wide = widthOf(words, isBold);
       for (const { x, y, anchor } of spots) {
@@ -101,5 +101,5 @@ export class Labels {
   }
 }
 
-export const overlap = (one: Box, other: Box): boolean =>
+export const overlap = (one: BoardBox, other: BoardBox): boolean =>
   one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;

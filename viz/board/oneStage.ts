@@ -6,13 +6,13 @@ import { element } from '../ui/dom.ts';
 import { BoardView } from './board.ts';
 import { Caption } from './caption.ts';
 
-export interface Staged {
+export interface ComparedRun {
   readonly letter: string;
   readonly name: string;
   readonly view: RunView;
 }
 
-export class OneStage {
+export class ComparedRunView {
   readonly root: HTMLElement;
   private readonly heading = element('h3');
   private readonly verdict = element('p', { class: 'pills' });
@@ -27,7 +27,7 @@ export class OneStage {
     this.board = new BoardView(room, { chosen: () => undefined, menu: () => undefined, pause });
   }
 
-  show({ letter, name, view }: Staged, diagram?: BoardSource['diagram']): void {
+  show({ letter, name, view }: ComparedRun, diagram?: BoardSource['diagram']): void {
     this.view = view;
     this.heading.textContent = `${letter} ${name}`;
     this.verdict.replaceChildren(...verdictPills(view.report, true));

@@ -5,9 +5,9 @@
 import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import { ownersAt, votersIn } from '../model/story/ownedSlots.ts';
 import type { BoardLayout, CardBox } from './boardLayout.ts';
-import { type Box, boxAround, overlap } from './labels.ts';
+import { type BoardBox, boxAround, overlap } from './labels.ts';
 
-export interface ShardFrame extends Box {
+export interface ShardFrame extends BoardBox {
   readonly owner: string;
   readonly members: readonly string[];
 }
@@ -46,12 +46,12 @@ export const shardFrames = (
   if (state.slots.length === 0) return [];
   const names = new Map(source.names);
   const owners = new Map(state.servers.map(({ name }) => [name, ownerOf(source, state, names, name, now)]));
-  const boxOf = (name: string): Box => {
+  const boxOf = (name: string): BoardBox => {
     const card = cards.get(name) as CardBox;
     return boxAround(card, card.width / 2, card.height / 2);
   };
   const frameOf = (owner: string, members: readonly string[]): ShardFrame => {
-    const edges = (edge: keyof Box): readonly number[] => members.map((name) => boxOf(name)[edge]);
+    const edges = (edge: keyof BoardBox): readonly number[] => members.map((name) => boxOf(name)[edge]);
     const [left, top] = [Math.min(...edges('left')) - PADDING, Math.min(...edges('top')) - PADDING];
     return {
       owner,

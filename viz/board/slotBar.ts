@@ -7,7 +7,7 @@ import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import { rangesText } from '../model/story/ownedSlots.ts';
 import { text } from '../texts/text.ts';
 import { Keyed, set, setText, svg } from '../ui/svg.ts';
-import { callIt } from './card.ts';
+import { setTitle } from './card.ts';
 import { printable } from './dataLines.ts';
 import { Labels, widthOf } from './labels.ts';
 import { termClass } from './writeStrip.ts';
@@ -76,7 +76,7 @@ export class SlotBar {
           const isDead = state.servers.some((one) => one.name === owner && one.state === 'dead');
           const wordings = [said, `${shortOf(owner)}: ${slots}`, shortOf(owner)];
           set(group, { class: `slot-range ${ownerClass(source, owner)}${isDead ? ' unserved' : ''}` });
-          callIt(group, said);
+          setTitle(group, said);
           set(group.children[1] as Element, { x: Math.min(xOf(first), width - wide), width: wide });
           set(group.children[2] as Element, { x: xOf(first) + wide / 2 });
           setText(group.children[2] as Element, wordings.find((one) => widthOf(one, true) < wide - 8) ?? '');
@@ -89,7 +89,7 @@ export class SlotBar {
       (group, [slot, names]) => {
         const said = text('slots.key', { keys: names.join(', '), slot: String(slot) });
         set(group, { transform: `translate(${xOf(slot).toFixed(1)},0)` });
-        callIt(group, said);
+        setTitle(group, said);
         const y = BAR + 18;
         labels.add({
           element: group.lastElementChild as SVGElement,

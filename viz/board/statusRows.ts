@@ -6,7 +6,7 @@ import type { BoardServer } from '../model/story/boardState.ts';
 import { number, text } from '../texts/text.ts';
 import { keyWordings } from './dataLines.ts';
 
-export interface Cell {
+export interface StatusCell {
   readonly text: string;
   /** An optional second line of text in the cell. */
   readonly note?: string;
@@ -20,7 +20,7 @@ export interface Cell {
 }
 
 /** The rows of a status table. The first row has the headings. */
-export type Rows = readonly (readonly Cell[])[];
+export type StatusRows = readonly (readonly StatusCell[])[];
 
 const ID_LENGTH = 8;
 const KEYS_MAX = 3;
@@ -32,9 +32,9 @@ const FULL_BAR_BYTES_MIN = 100_000;
 const EXACT_BYTES_MAX = 999_999;
 
 /** Returns the rows of the replication offset table. All bars share one scale, so equal offsets line up. */
-export const offsetRows = (servers: readonly BoardServer[], shortOf: (name: string) => string): Rows => {
+export const offsetRows = (servers: readonly BoardServer[], shortOf: (name: string) => string): StatusRows => {
   const scale = Math.max(1, ...servers.map(({ replication }) => replication?.offset ?? 0));
-  const rows = servers.map(({ name, holds, replication }): readonly Cell[] => {
+  const rows = servers.map(({ name, holds, replication }): readonly StatusCell[] => {
     if (replication === undefined) return [shortOf(name), text('state.dead'), '', '', ''].map((one) => ({ text: one }));
     const { id, offset, backlogFrom } = replication;
     const primary = servers.find((one) => one.name === holds)?.replication ?? replication;
@@ -93,7 +93,7 @@ const memoryText = ({ state, condition, card, holding }: BoardServer): string =>
 
 export const loadTimeText = (ms: number): string => (ms === 0 ? text('status.underMs') : text('status.ms', { ms }));
 
-const fileCell = (file: StoredFile | null, scale: number): Cell => {
+const fileCell = (file: StoredFile | null, scale: number): StatusCell => {
   if (file === null) return { text: text('status.noFile'), note: '', bars: [] };
   const { bytes, keys, writes, isTorn, loadMs } = file;
   const size = bytes > EXACT_BYTES_MAX ? amountText(bytes) : text('status.bytes', { bytes });
@@ -104,7 +104,7 @@ const fileCell = (file: StoredFile | null, scale: number): Cell => {
   };
 };
 
-export const fileRows = (servers: readonly BoardServer[], shortOf: (name: string) => string): Rows => {
+export const fileRows = (servers: readonly BoardServer[], shortOf: (name: string) => string): StatusRows => {
   const scale = Math.max(
     FULL_BAR_BYTES_MIN,
     ...servers.flatMap(({ files }) => [files?.rdb?.bytes ?? 0, files?.aof?.bytes ?? 0]),

@@ -2,7 +2,7 @@
 import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import { text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
-import { type Cell, fileRows, offsetRows } from './statusRows.ts';
+import { type StatusCell, fileRows, offsetRows } from './statusRows.ts';
 import { shardsOf } from '../model/mechanism/shards.ts';
 
 const TABLES = { offsets: offsetRows, files: fileRows } as const;
@@ -21,7 +21,7 @@ const [ROOM_MIN, ROOM_WITH_DATA_MIN] = [240, 340];
  * Returns the table to open by default: the lesson's choice, else files for a single server, or offsets for plain
  * replication.
  */
-const usualTable = ({ diagram, lanes, board, isLive }: BoardSource, room: number): TableName | null => {
+const defaultTable = ({ diagram, lanes, board, isLive }: BoardSource, room: number): TableName | null => {
   if (diagram !== undefined) return NAMES.find((name) => diagram.shows.includes(name)) ?? null;
   if (room < (isLive === true || board.lost.length > 0 ? ROOM_WITH_DATA_MIN : ROOM_MIN)) return null;
   const nodes = board.contents.length;
@@ -29,7 +29,7 @@ const usualTable = ({ diagram, lanes, board, isLive }: BoardSource, room: number
   return nodes === 1 ? 'files' : 'offsets';
 };
 
-const cellOf = ({ text: said, note, isWarning, bars }: Cell, isHeading: boolean): HTMLElement => {
+const cellOf = ({ text: said, note, isWarning, bars }: StatusCell, isHeading: boolean): HTMLElement => {
   const made = element(isHeading ? 'th' : 'td', isWarning === true ? { class: 'warn' } : {}, element('span', {}, said));
   if (note !== undefined) made.append(element('small', {}, note));
   if (bars === undefined) return made;
@@ -68,7 +68,7 @@ export class StatusTable {
   draw(source: BoardSource, { servers }: BoardState, room: number, shortOf: (name: string) => string): void {
     const isKnown = source.board.contents.length > 0;
     const isLesson = source.diagram !== undefined;
-    const usual = usualTable(source, this.switches.isConnected ? room : 0);
+    const usual = defaultTable(source, this.switches.isConnected ? room : 0);
     const open = isKnown ? (this.chosen === undefined ? usual : this.chosen) : null;
     const rows =
       open === null

@@ -8,7 +8,7 @@ import { type TextKey, text } from '../texts/text.ts';
 import type { Holding } from '../model/mechanism/holdings.ts';
 import { newSentinel, updateSentinel } from '../board/boardSentinels.ts';
 import { newServer, updateServer } from '../board/boardServers.ts';
-import { HEAD, heightOf } from '../board/cardSizes.ts';
+import { HEAD_HEIGHT, heightOf } from '../board/cardSizes.ts';
 import { newStrip, updateStrip } from '../board/writeStrip.ts';
 import { SIGNS, type Sign, type SignGroup } from '../ui/signs.ts';
 import { svg } from '../ui/svg.ts';
@@ -137,7 +137,7 @@ const sampleOf = (name: string, drawn: string): SVGElement => {
   }
   const isEye = drawn.startsWith('eye');
   const made = isEye ? newSentinel() : newServer();
-  const box = { x: CENTRE, y: CENTRE, width: SIDE - 2, height: isEye ? HEAD : heightOf(1) - 10 };
+  const box = { x: CENTRE, y: CENTRE, width: SIDE - 2, height: isEye ? HEAD_HEIGHT : heightOf(1) - 10 };
   if (isEye) updateSentinel(made, server, box, undefined, String);
   else updateServer(made, server, box, { lines: 0, hasStrip: false }, String);
   for (const attribute of ['tabindex', 'role']) made.removeAttribute(attribute);

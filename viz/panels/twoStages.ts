@@ -1,5 +1,5 @@
 /** A dialog that plays two runs side by side, each on its own whiteboard, with a shared clock. */
-import { OneStage, type Staged } from '../board/oneStage.ts';
+import { type ComparedRun, ComparedRunView } from '../board/oneStage.ts';
 import { number, text } from '../texts/text.ts';
 import { paceOf } from '../timeline/pace.ts';
 import { Player } from '../timeline/player.ts';
@@ -9,7 +9,10 @@ import { element } from '../ui/dom.ts';
 const SLIDER_STEPS = 10;
 
 export class SideBySideDialog {
-  private readonly stages = [new OneStage(() => this.player.pause()), new OneStage(() => this.player.pause())] as const;
+  private readonly stages = [
+    new ComparedRunView(() => this.player.pause()),
+    new ComparedRunView(() => this.player.pause()),
+  ] as const;
   private readonly player = new Player((at) => this.renderAt(at));
   private readonly toggle = element('button', { type: 'button', class: 'primary' }, text('stages.play'));
   private readonly clock = element('output');
@@ -56,7 +59,7 @@ export class SideBySideDialog {
     });
   }
 
-  open(left: Staged, right: Staged, plays: boolean): void {
+  open(left: ComparedRun, right: ComparedRun, plays: boolean): void {
     const { player, stages } = this;
     const endAt = Math.max(left.view.endAt, right.view.endAt);
     const moments = [...left.view.board.story, ...right.view.board.story].sort((one, other) => one.at - other.at);
