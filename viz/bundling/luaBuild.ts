@@ -8,7 +8,7 @@ import { type Plugin, normalizePath } from 'vite';
 
 const moduleId = (path: string): string => normalizePath(fileURLToPath(new URL(path, import.meta.url)));
 
-const FOR_BOTH_WORLDS = /\/node_modules\/(?:fengari|seedrandom)\//;
+const ISOMORPHIC_PACKAGES = /\/node_modules\/(?:fengari|seedrandom)\//;
 const NODE_ONLY = /^(?:child_process|crypto|fs|os|path|readline-sync|tmp|tty)$/;
 const NO_MODULE = moduleId('noModule.ts');
 
@@ -16,9 +16,9 @@ export const withoutNode = (): Plugin => ({
   name: 'without-node',
   enforce: 'pre',
   resolveId: (source, importer) =>
-    NODE_ONLY.test(source) && FOR_BOTH_WORLDS.test(normalizePath(importer ?? '')) ? NO_MODULE : null,
+    NODE_ONLY.test(source) && ISOMORPHIC_PACKAGES.test(normalizePath(importer ?? '')) ? NO_MODULE : null,
   transform: (code, id) =>
-    FOR_BOTH_WORLDS.test(normalizePath(id))
+    ISOMORPHIC_PACKAGES.test(normalizePath(id))
       ? code.replaceAll('typeof process', "'undefined'").replaceAll('process.env.FENGARICONF', 'undefined')
       : null,
 });
