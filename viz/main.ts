@@ -22,7 +22,7 @@ import { Stage, messageOf } from './app/stage.ts';
 import { setUpStopButton } from './app/stopButton.ts';
 import { languageSwitch, text, translatePage } from './texts/text.ts';
 import { RunStoreClient } from './worker/runStoreClient.ts';
-import { Testing } from './check/testing.ts';
+import { CheckPage } from './check/testing.ts';
 import { startTheme } from './app/theme.ts';
 import { prefersReducedMotion } from './app/transport.ts';
 import { AppController } from './app/appController.ts';
@@ -92,7 +92,7 @@ const run = (scenario: string, seed: number): Promise<boolean> =>
     },
   );
 
-const testing = new Testing({
+const testing = new CheckPage({
   open: (name, scenario, seed) => void use.openFile(name, scenario, seed),
   openFile: ({ file, text: content }) => void use.openFile(file, content),
 });

@@ -21,7 +21,7 @@ import { type Child, element } from '../ui/dom.ts';
 import { harmView } from './faultList.ts';
 
 /** A symbol for each verdict, shown in addition to its colour. */
-const SIGN: Readonly<Record<ShownVerdict, string>> = {
+const GLYPH: Readonly<Record<ShownVerdict, string>> = {
   'serves on': '●',
   recovers: '◐',
   'not measured': '?',
@@ -74,7 +74,7 @@ export const checkMaps = (
     const made = element(
       'button',
       { type: 'button', class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, localize) },
-      element('span', { 'aria-hidden': 'true' }, SIGN[shownVerdict(row)]),
+      element('span', { 'aria-hidden': 'true' }, GLYPH[shownVerdict(row)]),
       ...(isShort ? [] : [' ', ...harms(row)]),
       element('span', { class: 'unseen' }, ` ${describe(row, localize)}`),
     );
@@ -105,7 +105,7 @@ const legend = (localize: Localize): HTMLElement =>
       element(
         'li',
         {},
-        element('span', { class: `cell ${CLASS[verdict]}`, 'aria-hidden': 'true' }, SIGN[verdict]),
+        element('span', { class: `cell ${CLASS[verdict]}`, 'aria-hidden': 'true' }, GLYPH[verdict]),
         ` ${localize(verdictLabel(verdict))}`,
       ),
     ),
@@ -137,7 +137,7 @@ const afterFix = (
           element(
             'span',
             { class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, localize) },
-            `${SIGN[shownVerdict(row)]} `,
+            `${GLYPH[shownVerdict(row)]} `,
             ...harms(row),
           ),
         ),

@@ -9,7 +9,7 @@ import type { Rollout } from '../../scenarios/check/findings/finding.ts';
 import type { ChangedFile } from '../../sim/importers/fix/unifiedDiff.ts';
 import type { FaultCase } from '../../scenarios/check/failures.ts';
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
-import { describing, readerAmong } from './deploymentFiles.ts';
+import { createFileReader, selectDeploymentFiles } from './deploymentFiles.ts';
 import { RunPool } from '../worker/runPool.ts';
 import type { CheckRunner } from '../../scenarios/check/runs.ts';
 import { changedFiles } from '../../sim/importers/fix/withFix.ts';
@@ -36,7 +36,7 @@ export interface CheckState {
 /** The options for the dataset size and write rate that a check assumes. */
 export type Sizing = Pick<CheckDeploymentOptions, 'size' | 'sizeNames' | 'headroom'>;
 
-export class Checking {
+export class BrowserCheck {
   private readonly sizing: Sizing;
   private readonly files: readonly DeploymentFile[];
   private readonly changed: (state: CheckState) => void;
@@ -52,8 +52,8 @@ export class Checking {
   /** Throws `ScenarioError` if the files do not describe a deployment. `changed` is called on every progress update. */
   constructor(files: readonly DeploymentFile[], changed: (state: CheckState) => void, sizing: Sizing = {}) {
     this.sizing = sizing;
-    this.read = readerAmong(files, (asked, taken) => this.assumed.set(asked, taken));
-    this.files = describing(files);
+    this.read = createFileReader(files, (asked, taken) => this.assumed.set(asked, taken));
+    this.files = selectDeploymentFiles(files);
     try {
       loadDeployment({ files: this.files, place: null }, { ...sizing, read: this.read });
     } catch (error) {

@@ -18,7 +18,7 @@ const COMPOSE_NAME = /(?:^|\/)(?:docker-)?compose[^/]*\.ya?ml$/i;
  * Returns the files that describe the deployment: a Compose file, else Kubernetes manifests, else Helm values, else all
  * configuration files. Throws `ScenarioError` if there are none.
  */
-export const describing = (files: readonly DeploymentFile[]): readonly DeploymentFile[] => {
+export const selectDeploymentFiles = (files: readonly DeploymentFile[]): readonly DeploymentFile[] => {
   const ofKind = (kind: ReturnType<typeof deploymentKind>): readonly DeploymentFile[] =>
     files.filter((file) => deploymentKind(file) === kind);
   const yaml = ofKind('yaml')
@@ -42,7 +42,7 @@ const depthOf = ({ file }: DeploymentFile): number => file.split('/').length;
  * Returns a reader that finds a referenced file by its exact path, or else by the longest unique path suffix. `assumed`
  * is called for each suffix match.
  */
-export const readerAmong =
+export const createFileReader =
   (files: readonly DeploymentFile[], assumed: (asked: string, taken: string) => void): ReadText =>
   (asked) => {
     const path = normalised(asked);

@@ -8,15 +8,15 @@ import type { DeploymentFile } from '../../sim/importers/deployment/importDeploy
 const BYTES_MAX = 1_000_000;
 const FILES_MAX = 2000;
 /** The folders that are skipped because they hold dependencies or generated files. */
-const NOT_ENTERED = /^(?:node_modules|\.git|\.venv|venv|vendor|dist|build|target)$/;
+const SKIPPED_FOLDERS = /^(?:node_modules|\.git|\.venv|venv|vendor|dist|build|target)$/;
 
 /** Reads the files selected in a file picker, with their paths. */
-export const filesOfChoice = async (chosen: readonly File[]): Promise<readonly DeploymentFile[]> =>
+export const readSelectedFiles = async (chosen: readonly File[]): Promise<readonly DeploymentFile[]> =>
   Promise.all(
     chosen
       .filter(
         ({ size, webkitRelativePath: path }) =>
-          size <= BYTES_MAX && !path.split('/').some((part) => NOT_ENTERED.test(part)),
+          size <= BYTES_MAX && !path.split('/').some((part) => SKIPPED_FOLDERS.test(part)),
       )
       .slice(0, FILES_MAX)
       .map(async (file) => ({
@@ -25,15 +25,15 @@ export const filesOfChoice = async (chosen: readonly File[]): Promise<readonly D
       })),
   );
 
-export interface HandedFile {
+export interface SuppliedFile {
   readonly path: string;
   readonly file: Blob;
 }
 
 /** Collects all dropped files, including the contents of folders. Must be called during the drop event. */
-export const handedByDrop = async ({ items }: DataTransfer): Promise<readonly HandedFile[]> => {
+export const collectDroppedFiles = async ({ items }: DataTransfer): Promise<readonly SuppliedFile[]> => {
   const entries = [...items].map((item) => item.webkitGetAsEntry()).filter((entry) => entry !== null);
-  const found: HandedFile[] = [];
+  const found: SuppliedFile[] = [];
   const enter = async (entry: FileSystemEntry, path: string): Promise<void> => {
     if (found.length >= FILES_MAX) return;
     if (entry.isFile) {
@@ -41,8 +41,9 @@ export const handedByDrop = async ({ items }: DataTransfer): Promise<readonly Ha
         (entry as FileSystemFileEntry).file(resolve, reject);
       });
       found.push({ path: `${path}${entry.name}`, file });
-    } else if (!NOT_ENTERED.test(entry.name)) {
-      for (const inner of await listed(entry as FileSystemDirectoryEntry)) await enter(inner, `${path}${entry.name}/`);
+    } else if (!SKIPPED_FOLDERS.test(entry.name)) {
+      for (const inner of await listEntries(entry as FileSystemDirectoryEntry))
+        await enter(inner, `${path}${entry.name}/`);
     }
   };
   for (const entry of entries) await enter(entry, '');
@@ -50,15 +51,15 @@ export const handedByDrop = async ({ items }: DataTransfer): Promise<readonly Ha
 };
 
 /** Reads the dropped files that are small enough to describe a deployment. */
-export const filesOfDrop = async (transfer: DataTransfer): Promise<readonly DeploymentFile[]> =>
+export const readDroppedFiles = async (transfer: DataTransfer): Promise<readonly DeploymentFile[]> =>
   Promise.all(
-    (await handedByDrop(transfer))
+    (await collectDroppedFiles(transfer))
       .filter(({ file }) => file.size <= BYTES_MAX)
       .map(async ({ path, file }) => ({ file: path, text: await file.text() })),
   );
 
 /** Lists all entries of a folder. Browsers return them in batches of about a hundred. */
-const listed = async (folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> => {
+const listEntries = async (folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> => {
   const reader = folder.createReader();
   const all: FileSystemEntry[] = [];
   for (;;) {

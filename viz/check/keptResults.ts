@@ -4,7 +4,7 @@
  */
 import { bareAddress, pack, unpack } from '../app/link.ts';
 
-const KEPT = 'faultline.check';
+const STORAGE_KEY = 'faultline.check';
 const FRAGMENT = 'check';
 
 /**
@@ -22,8 +22,8 @@ const withStorage = <Value>(use: (storage: Storage) => Value): Value | null => {
 /** Saves a check document, which contains no secrets, in session storage. */
 export const keepResults = (json: string): void => {
   withStorage((storage) => {
-    storage.removeItem(KEPT);
-    storage.setItem(KEPT, json);
+    storage.removeItem(STORAGE_KEY);
+    storage.setItem(STORAGE_KEY, json);
   });
 };
 
@@ -38,6 +38,6 @@ export const resultsAddress = async (json: string): Promise<string> =>
 export const earlierResults = async (): Promise<{ readonly json: string; readonly isInView: boolean } | null> => {
   const linked = new URLSearchParams(location.hash.slice(1)).get(FRAGMENT);
   if (linked !== null) return { json: await unpack(linked), isInView: true };
-  const json = withStorage((storage) => storage.getItem(KEPT));
+  const json = withStorage((storage) => storage.getItem(STORAGE_KEY));
   return json === null ? null : { json, isInView: false };
 };

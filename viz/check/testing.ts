@@ -5,7 +5,7 @@
 import { isCheckDocument } from '../../scenarios/check/isCheckDocument.ts';
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 import type { OpenRun, checkView } from './checkView.ts';
-import type { CheckState, Checking } from './checking.ts';
+import type { BrowserCheck, CheckState } from './checking.ts';
 import { FileEditor } from './fileEditor.ts';
 import { SizeForm } from './sizeForm.ts';
 import { hasLesson } from '../app/link.ts';
@@ -13,24 +13,24 @@ import { showAlert } from '../ui/alert.ts';
 import { earlierResults, keepResults } from './keptResults.ts';
 import { resultsBar } from './resultsBar.ts';
 import { element, find } from '../ui/dom.ts';
-import { filesOfChoice, filesOfDrop } from './handedFiles.ts';
+import { readDroppedFiles, readSelectedFiles } from './handedFiles.ts';
 import { type Localize, errorText, inEnglish, speaker } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
 import { currentPage, openPage, pageAddress, visit, watchPage, withPage } from '../ui/pages.ts';
 
-export interface TestingEvents {
+export interface CheckPageEvents {
   readonly open: OpenRun;
   /** Opens a file that is not a deployment: a saved run, a trace or a scenario. */
   openFile(file: DeploymentFile): void;
 }
 
 /** The minimum interval between redraws of the report while results arrive. */
-const REST_MS = 250;
+const REDRAW_INTERVAL_MS = 250;
 const PAGE = 'check';
 
-export class Testing {
-  private readonly events: TestingEvents;
+export class CheckPage {
+  private readonly events: CheckPageEvents;
   private readonly section = find('check', HTMLElement);
   /** The button that returns to the report while one of its runs is shown. */
   readonly back: HTMLButtonElement = element(
@@ -42,14 +42,14 @@ export class Testing {
   private readonly size = new SizeForm();
   private readonly editor = new FileEditor((files) => void this.check(files));
   private readonly earlier = earlierResults();
-  private checking: Checking | null = null;
+  private checking: BrowserCheck | null = null;
   private state: CheckState | null = null;
-  private rest = 0;
+  private redrawTimer = 0;
   private localize: Localize = inEnglish;
   /** The report renderer, loaded on demand with the first check. */
   private view: typeof checkView | null = null;
 
-  constructor(events: TestingEvents) {
+  constructor(events: CheckPageEvents) {
     this.events = events;
     this.back.addEventListener('click', () => openPage(PAGE));
     watchPage(PAGE, () => this.reveal());
@@ -85,7 +85,7 @@ export class Testing {
   }
 
   async drop(transfer: DataTransfer): Promise<void> {
-    await this.take(filesOfDrop(transfer));
+    await this.take(readDroppedFiles(transfer));
   }
 
   /**
@@ -108,7 +108,7 @@ export class Testing {
     this.checking?.stop();
     this.editor.show(files);
     try {
-      const { Checking: Made } = await import('./checking.ts');
+      const { BrowserCheck: Made } = await import('./checking.ts');
       this.view = (await import('./checkView.ts')).checkView;
       this.localize = await speaker(language);
       this.checking = new Made(files, (state) => this.changed(state), this.size.sizing);
@@ -133,12 +133,12 @@ export class Testing {
     this.state = state;
     if (state.phase === 'done') keepResults(JSON.stringify(state.document));
     if (isStep) this.draw();
-    else if (this.rest === 0) this.rest = window.setTimeout(() => this.draw(), REST_MS);
+    else if (this.redrawTimer === 0) this.redrawTimer = window.setTimeout(() => this.draw(), REDRAW_INTERVAL_MS);
   }
 
   private draw(): void {
-    clearTimeout(this.rest);
-    this.rest = 0;
+    clearTimeout(this.redrawTimer);
+    this.redrawTimer = 0;
     const { state, section, view } = this;
     if (state === null || view === null) return;
     const top = section.scrollTop;
@@ -162,7 +162,7 @@ export class Testing {
       const made = element('input', { type: 'file', multiple: '', ...attributes });
       made.addEventListener('change', () => {
         const chosen = [...(made.files ?? [])];
-        const files = filesOfChoice(chosen);
+        const files = readSelectedFiles(chosen);
         made.value = '';
         if (chosen.length > 0) this.take(files).catch((error: unknown) => showAlert(errorText(error, this.localize)));
       });

@@ -1,5 +1,5 @@
 /** The "Explain my logs" dialog. Pasted, selected or dropped logs are read in the browser and never leave it. */
-import { type HandedFile, handedByDrop } from '../check/handedFiles.ts';
+import { type SuppliedFile, collectDroppedFiles } from '../check/handedFiles.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
@@ -35,7 +35,7 @@ export class LogsSheet {
 
   /** Explains the dropped log files. Must be called during the drop event. */
   drop(transfer: DataTransfer): Promise<void> {
-    return this.explain(handedByDrop(transfer));
+    return this.explain(collectDroppedFiles(transfer));
   }
 
   /** Shows the document that `explain --html` has written into the page. */
@@ -59,7 +59,7 @@ export class LogsSheet {
     openSheet('logs');
   }
 
-  private async explain(coming: Promise<readonly HandedFile[]> | readonly HandedFile[]): Promise<void> {
+  private async explain(coming: Promise<readonly SuppliedFile[]> | readonly SuppliedFile[]): Promise<void> {
     openSheet('logs');
     this.problem.textContent = '';
     this.result.replaceChildren();

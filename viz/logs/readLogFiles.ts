@@ -5,14 +5,14 @@ import { encodingOf } from '../../sim/importers/textEncoding.ts';
 import { LogCollector } from '../../sim/logs/read/logCollector.ts';
 import { HEAD_BYTES, contentOf, leadingZeros, notText } from '../../sim/logs/read/logContent.ts';
 import { type LogReport, analyseLogs } from '../../sim/logs/logReport.ts';
-import type { HandedFile } from '../check/handedFiles.ts';
+import type { SuppliedFile } from '../check/handedFiles.ts';
 
 /** The number of bytes after which reading yields to the browser's event loop. */
 const PAUSE_BYTES = 4 * BYTES_PER_MIB;
 
 /** Reads and analyses log files. Rejects with `ConfigError` if no file contains a server log line. */
 export const readLogFiles = async (
-  files: readonly HandedFile[],
+  files: readonly SuppliedFile[],
   onProgress: (megabytes: number) => void,
 ): Promise<LogReport> => {
   const collector = new LogCollector();

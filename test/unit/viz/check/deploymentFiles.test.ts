@@ -1,6 +1,6 @@
 /** Tests which of the user's files are taken as the deployment, and how the files that they refer to are found. */
 import { expect, test } from 'vitest';
-import { describing, readerAmong } from '../../../../viz/check/deploymentFiles.ts';
+import { createFileReader, selectDeploymentFiles } from '../../../../viz/check/deploymentFiles.ts';
 
 const file = (name: string, text = 'port 6379\n'): { readonly file: string; readonly text: string } => ({
   file: name,
@@ -8,7 +8,7 @@ const file = (name: string, text = 'port 6379\n'): { readonly file: string; read
 });
 const compose = (name: string): ReturnType<typeof file> => file(name, 'services:\n  redis:\n    image: redis\n');
 const namesOf = (...files: readonly ReturnType<typeof file>[]): readonly string[] =>
-  describing(files).map((one) => one.file);
+  selectDeploymentFiles(files).map((one) => one.file);
 
 test('a Compose file takes precedence over other files, preferring the one in the topmost folder', () => {
   expect(
@@ -28,7 +28,7 @@ test('without a Compose file, Helm values are preferred to configuration files, 
     'redis.conf',
     'sentinel.conf',
   ]);
-  expect(() => describing([file('notes.txt', 'hello')])).toThrow('no deployment found in these files');
+  expect(() => selectDeploymentFiles([file('notes.txt', 'hello')])).toThrow('no deployment found in these files');
 });
 
 test("manifests are selected together, and a chart's values are selected rather than its templates", () => {
@@ -52,7 +52,7 @@ test("manifests are selected together, and a chart's values are selected rather 
 
 test('a referenced file is found by its path, or else by a unique suffix, which is reported', () => {
   const assumed: string[] = [];
-  const read = readerAmong(
+  const read = createFileReader(
     [
       file('shop/conf/redis.conf', 'one'),
       file('replica.conf', 'two'),
