@@ -5,7 +5,7 @@ import { element } from '../ui/dom.ts';
 import { ClaimView } from './claimView.ts';
 import { claimAddress } from './links.ts';
 import type { Measurement } from './measurements.ts';
-import { words } from './words.ts';
+import { claimText } from './words.ts';
 
 const VERDICTS: readonly ClaimVerdict[] = ['holds', 'holds if', 'refuted'];
 
@@ -18,7 +18,7 @@ export class ClaimCard {
     const id = `claim-${claim.n}`;
     this.view = new ClaimView(claim, localize);
     this.buttons = VERDICTS.map((verdict) => {
-      const made = element('button', { type: 'button', 'data-guess': verdict }, words(`verdict.${verdict}`));
+      const made = element('button', { type: 'button', 'data-guess': verdict }, claimText(`verdict.${verdict}`));
       made.addEventListener('click', () => onGuess(verdict));
       return made;
     });

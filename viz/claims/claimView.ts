@@ -9,7 +9,7 @@ import { type Child, element } from '../ui/dom.ts';
 import { asSentences } from './asSentences.ts';
 import { caseLinks, lessonLinks } from './links.ts';
 import type { Measurement } from './measurements.ts';
-import { words } from './words.ts';
+import { claimText } from './words.ts';
 
 const TONES: Readonly<Record<ClaimVerdict, string>> = { holds: 'good', 'holds if': 'outage', refuted: 'loss' };
 
@@ -42,8 +42,10 @@ export class ClaimView {
     if (measurement === null) this.result.replaceChildren();
     else if (measurement.state === 'done') this.result.replaceChildren(...this.verdict(measurement.result, guess));
     else if (measurement.state === 'failed')
-      this.result.replaceChildren(element('p', { class: 'bad' }, words('failed', { message: measurement.message })));
-    else this.result.replaceChildren(element('label', {}, words(measurement.state), this.progress));
+      this.result.replaceChildren(
+        element('p', { class: 'bad' }, claimText('failed', { message: measurement.message })),
+      );
+    else this.result.replaceChildren(element('label', {}, claimText(measurement.state), this.progress));
   }
 
   private verdict(
@@ -54,17 +56,17 @@ export class ClaimView {
     const headline = element(
       'p',
       { class: 'row' },
-      element('span', { class: `pill ${TONES[verdict]}` }, words(`verdict.${verdict}`)),
+      element('span', { class: `pill ${TONES[verdict]}` }, claimText(`verdict.${verdict}`)),
     );
     if (guess !== undefined)
-      headline.append(words(guess === verdict ? 'right' : 'wrong', { guess: words(`verdict.${guess}`) }));
+      headline.append(claimText(guess === verdict ? 'right' : 'wrong', { guess: claimText(`verdict.${guess}`) }));
     const items = cases.flatMap(({ holds, evidence }, index) => {
       const one = this.claim.cases[index];
       if (one === undefined || this.onStage?.includes(one) === false) return [];
       return element(
         'li',
         {},
-        ...(holds ? [] : [element('b', {}, words('counterexample')), ' ']),
+        ...(holds ? [] : [element('b', {}, claimText('counterexample')), ' ']),
         element('span', { class: 'claim-evidence' }, asSentences(translated(evidence))),
         ...(this.onStage === null ? caseLinks(one).flatMap((link) => [' ', link]) : []),
       );
@@ -73,7 +75,7 @@ export class ClaimView {
       headline,
       ...(condition === undefined
         ? []
-        : [element('p', { class: 'claim-condition' }, words('condition', { condition: translated(condition) }))]),
+        : [element('p', { class: 'claim-condition' }, claimText('condition', { condition: translated(condition) }))]),
       element('ul', { class: 'claim-cases' }, ...items),
       ...lessonLinks(n).map((link) => element('p', {}, link)),
     ];

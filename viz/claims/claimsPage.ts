@@ -10,7 +10,7 @@ import { ClaimCard } from './claimCard.ts';
 import { claimAddress } from './links.ts';
 import { Measurements } from './measurements.ts';
 import { TabStore } from './tabStore.ts';
-import { words } from './words.ts';
+import { claimText } from './words.ts';
 
 /** The number of upcoming claims that are measured in advance while the reader thinks. */
 const AHEAD_MAX = 3;
@@ -20,19 +20,19 @@ export class ClaimsPage {
   private readonly measurements = new Measurements((n) => this.draw(n));
   private readonly cards: Map<number, ClaimCard> = new Map();
   private readonly score = element('span', { id: 'claims-score', role: 'status' });
-  private readonly reset = linkButton(words('reset'), () => {
+  private readonly reset = linkButton(claimText('reset'), () => {
     this.guesses.clear();
     this.goTo(1);
   });
 
   constructor(sheet: HTMLDialogElement, localize: Localize) {
-    const topics = element('nav', { class: 'row', 'aria-label': words('topics') });
+    const topics = element('nav', { class: 'row', 'aria-label': claimText('topics') });
     sheet.querySelector('h2')?.after(element('p', { class: 'row' }, this.score, this.reset));
     // Otherwise the dialog would open with the focus on the button that clears the guesses.
     sheet.querySelector('.close')?.setAttribute('autofocus', '');
-    sheet.append(element('p', {}, words('intro', { count: claims.length })), topics);
+    sheet.append(element('p', {}, claimText('intro', { count: claims.length })), topics);
     for (const group of CLAIM_GROUPS) {
-      const [title, members] = [words(`group.${group}`), claims.filter((claim) => claim.group === group)];
+      const [title, members] = [claimText(`group.${group}`), claims.filter((claim) => claim.group === group)];
       topics.append(linkButton(title, () => this.goTo(members[0]?.n ?? 1)));
       sheet.append(
         element('section', {}, element('h3', {}, title), ...members.map((claim) => this.addCard(claim, localize))),
@@ -89,7 +89,7 @@ export class ClaimsPage {
       return measurement.state === 'done' ? [measurement.result.verdict === this.guesses.get(n)] : [];
     });
     const [judged, right] = [marks.length, marks.filter(Boolean).length];
-    const score = judged === 0 ? '' : words('score', { right, judged, left: claims.length - judged });
+    const score = judged === 0 ? '' : claimText('score', { right, judged, left: claims.length - judged });
     // Set the score only if it changed, because a screen reader announces every update.
     if (this.score.textContent !== score) this.score.textContent = score;
     this.reset.hidden = guessed.length === 0;

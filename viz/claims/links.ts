@@ -5,7 +5,7 @@ import { textOf } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { pageAddress } from '../ui/pages.ts';
 import { LESSON_CLAIMS } from './lessonClaims.ts';
-import { words } from './words.ts';
+import { claimText } from './words.ts';
 
 const link = (query: string, label: string): HTMLElement => element('a', { href: pageAddress(`?${query}`) }, label);
 
@@ -20,22 +20,22 @@ export const caseLinks = (one: ClaimCase): readonly HTMLElement[] => {
     const { sentinels, quorum } = one.sentinelCells.reduce((most, cell) =>
       cell.sentinels > most.sentinels ? cell : most,
     );
-    return [link(`page=quorum&mode=sentinel&sentinels=${sentinels}&quorum=${quorum}`, words('link.quorum'))];
+    return [link(`page=quorum&mode=sentinel&sentinels=${sentinels}&quorum=${quorum}`, claimText('link.quorum'))];
   }
   if (one.clusterCells !== undefined) {
     const primaries = Math.max(...one.clusterCells.map((cell) => cell.primaries));
-    return [link(`page=quorum&mode=cluster&primaries=${primaries}`, words('link.quorum'))];
+    return [link(`page=quorum&mode=cluster&primaries=${primaries}`, claimText('link.quorum'))];
   }
   const { scenario, against, seeds = 1 } = one;
   return [
     ...Array.from({ length: seeds }, (_, index) => CLAIM_SEED + index).map((seed) =>
-      link(`scenario=${scenario.name}&seed=${seed}`, words(seeds === 1 ? 'link.run' : 'link.seed', { seed })),
+      link(`scenario=${scenario.name}&seed=${seed}`, claimText(seeds === 1 ? 'link.run' : 'link.seed', { seed })),
     ),
-    ...(against === undefined ? [] : [link(`scenario=${against.name}&seed=${CLAIM_SEED}`, words('link.against'))]),
+    ...(against === undefined ? [] : [link(`scenario=${against.name}&seed=${CLAIM_SEED}`, claimText('link.against'))]),
   ];
 };
 
 export const lessonLinks = (n: number): readonly HTMLElement[] =>
   Object.entries(LESSON_CLAIMS)
     .filter(([name, numbers]) => numbers.includes(n) && findLesson(name) !== null)
-    .map(([name]) => link(`lesson=${name}`, words('link.lesson', { title: textOf(`lesson.${name}.title`) })));
+    .map(([name]) => link(`lesson=${name}`, claimText('link.lesson', { title: textOf(`lesson.${name}.title`) })));

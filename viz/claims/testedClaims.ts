@@ -6,7 +6,7 @@ import { element } from '../ui/dom.ts';
 import { ClaimView } from './claimView.ts';
 import { claimAddress } from './links.ts';
 import { Measurements } from './measurements.ts';
-import { words } from './words.ts';
+import { claimText } from './words.ts';
 
 export class TestedClaims {
   private readonly root: HTMLElement;
@@ -45,11 +45,11 @@ export class TestedClaims {
         element(
           'details',
           { class: 'claim', open: '' },
-          element('summary', {}, words('tested', { n })),
+          element('summary', {}, claimText('tested', { n })),
           element('p', {}, element('b', {}, ...view.statement)),
           view.result,
-          ...(isMeasuredRun ? [] : [element('p', { class: 'quiet' }, words('otherRun', { seed: CLAIM_SEED }))]),
-          element('p', {}, element('a', { href: claimAddress(n) }, words('link.page'))),
+          ...(isMeasuredRun ? [] : [element('p', { class: 'quiet' }, claimText('otherRun', { seed: CLAIM_SEED }))]),
+          element('p', {}, element('a', { href: claimAddress(n) }, claimText('link.page'))),
         ),
       );
     }

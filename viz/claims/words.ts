@@ -66,5 +66,5 @@ const korean: typeof english = {
   'link.page': '“참? 거짓?”에서 보기',
 };
 
-export const words = (code: keyof typeof english, values: Phrase['values'] = {}): string =>
+export const claimText = (code: keyof typeof english, values: Phrase['values'] = {}): string =>
   renderMessage({ code, values }, language === 'ko' ? korean : english);
