@@ -3,7 +3,7 @@ import type { RunReport } from '../../sim/report.ts';
 import { RunStoreClient } from '../worker/runStoreClient.ts';
 
 /** The delay before scenarios are run, so that none starts while the user is typing. */
-const REST_MS = 500;
+const DEBOUNCE_MS = 500;
 
 export class Outcomes {
   private readonly known: Map<string, RunReport | Error> = new Map();
@@ -11,7 +11,7 @@ export class Outcomes {
   private client: RunStoreClient | null = null;
   private wanted: readonly string[] = [];
   private seed = 1;
-  private rest = 0;
+  private debounceTimer = 0;
   private isRunning = false;
 
   /** `changed` is called after each run. */
@@ -27,13 +27,13 @@ export class Outcomes {
   want(scenarios: readonly string[], seed: number): void {
     this.wanted = scenarios;
     this.seed = seed;
-    clearTimeout(this.rest);
-    this.rest = window.setTimeout(() => void this.work(), REST_MS);
+    clearTimeout(this.debounceTimer);
+    this.debounceTimer = window.setTimeout(() => void this.work(), DEBOUNCE_MS);
   }
 
   /** Abandons the current run, to free the CPU for the scenario that the user chose. */
   stop(): void {
-    clearTimeout(this.rest);
+    clearTimeout(this.debounceTimer);
     this.client?.end();
     this.client = null;
     this.wanted = [];

@@ -36,7 +36,7 @@ const STARTERS: readonly string[] = [
 const FIRST_GROUPS: readonly string[] = ['sentinel', 'replication', 'cluster', 'persistence'];
 
 /** Search synonyms, added to the cards whose text matches each pattern. */
-const ALSO: readonly (readonly [RegExp, string])[] = [
+const SEARCH_SYNONYMS: readonly (readonly [RegExp, string])[] = [
   [/partition|minority|two primaries/i, 'split brain splitbrain 스플릿 브레인'],
   [/kill|power|dies|dead/i, 'crash outage failure 장애'],
   [/promot|replaced|failover/i, 'failover 페일오버 장애조치'],
@@ -63,7 +63,7 @@ export class ScenarioCards {
   private readonly list = element('div', { class: 'scenarios' });
   private readonly chips: ReadonlyMap<Tag, HTMLElement>;
   private readonly outcomes = new Outcomes(() => this.fillOutcomes());
-  private readonly inSight: Set<Element> = new Set();
+  private readonly visibleCards: Set<Element> = new Set();
   private readonly all = element('button', { type: 'button', id: 'all-scenarios' });
   private matching: readonly Card[] = [];
   private search = '';
@@ -92,7 +92,7 @@ export class ScenarioCards {
       this.matching[0]?.made.focus();
     });
     const watcher = new IntersectionObserver((entries) => {
-      for (const { target, isIntersecting } of entries) this.inSight[isIntersecting ? 'add' : 'delete'](target);
+      for (const { target, isIntersecting } of entries) this.visibleCards[isIntersecting ? 'add' : 'delete'](target);
       if (sheet.open) this.wantOutcomes();
     });
     for (const { made } of this.cards) watcher.observe(made);
@@ -147,7 +147,7 @@ export class ScenarioCards {
   }
 
   private wantOutcomes(): void {
-    const seen = this.matching.filter(({ made }) => this.inSight.has(made)).map(({ name }) => name);
+    const seen = this.matching.filter(({ made }) => this.visibleCards.has(made)).map(({ name }) => name);
     if (this.seed !== null) this.outcomes.want(seen, this.seed);
   }
 
@@ -188,6 +188,6 @@ const cardOf = (scenario: Scenario, deployed: Promise<Topology>, choose: (name: 
     titles?.ko,
     ...tags.flatMap((tag) => [TABLES.en[`tag.${tag}`], TABLES.ko[`tag.${tag}`]]),
   ].join(' ');
-  const also = ALSO.filter(([wanted]) => wanted.test(known)).map(([, word]) => word);
+  const also = SEARCH_SYNONYMS.filter(([wanted]) => wanted.test(known)).map(([, word]) => word);
   return { name, tags, made, outcome, words: searchIndex([known, ...also].join(' ')) };
 };

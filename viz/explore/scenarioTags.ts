@@ -14,7 +14,7 @@ const doesAny =
   ({ does }: Facts): boolean =>
     does.some((kind) => kinds.includes(kind));
 
-const speaksOf =
+const mentions =
   (pattern: RegExp) =>
   ({ scenario: { name, teaches } }: Facts): boolean =>
     pattern.test(`${name} ${teaches}`);
@@ -36,17 +36,17 @@ export type Tag =
 const RULES: Readonly<Record<Tag, (facts: Facts) => boolean>> = {
   sentinel: ({ deployed }) => /"kind":"sentinel"|^sentinel\.|\.values\./.test(deployed),
   cluster: ({ deployed }) => /"cluster":\{|^cluster\./.test(deployed),
-  kubernetes: (facts) => /"pod":\{|\.values\./.test(facts.deployed) || speaksOf(/\bpods?\b|charts-|liveness/)(facts),
+  kubernetes: (facts) => /"pod":\{|\.values\./.test(facts.deployed) || mentions(/\bpods?\b|charts-|liveness/)(facts),
   haproxy: ({ deployed }) => deployed.includes('"proxies":['),
   partition: doesAny('partition'),
   crash: doesAny('kill', 'power'),
   slowness: (facts) =>
-    doesAny('pause', 'slow', 'clog', 'bandwidth', 'slowDisk')(facts) || speaksOf(/runs longer/)(facts),
-  persistence: speaksOf(/persist|AOF|appendonly|appendfsync|snapshot|disk/),
+    doesAny('pause', 'slow', 'clog', 'bandwidth', 'slowDisk')(facts) || mentions(/runs longer/)(facts),
+  persistence: mentions(/persist|AOF|appendonly|appendfsync|snapshot|disk/),
   resharding: doesAny('moveSlots', 'addNode', 'removeNode'),
-  upgrade: (facts) => doesAny('upgrade', 'rollingUpdate')(facts) || speaksOf(/^upgrade/)(facts),
-  incident: speaksOf(/^incidents/),
-  chaos: speaksOf(/\/chaos /),
+  upgrade: (facts) => doesAny('upgrade', 'rollingUpdate')(facts) || mentions(/^upgrade/)(facts),
+  incident: mentions(/^incidents/),
+  chaos: mentions(/\/chaos /),
 };
 
 export const TAGS: readonly Tag[] = Object.keys(RULES) as Tag[];
