@@ -440,8 +440,8 @@ export class AppController {
     if (format === 'film') {
       const run = this.session.current?.view;
       if (run === undefined) return;
-      const { filmOf } = await import('../export/exportFilm.ts');
-      const film = await filmOf(run, report.scenario, (share) =>
+      const { renderStoryGif } = await import('../export/exportFilm.ts');
+      const film = await renderStoryGif(run, report.scenario, (share) =>
         this.stage.say(text('files.filming', { percent: Math.round(share * 100) })),
       );
       this.stage.say('');

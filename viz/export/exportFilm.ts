@@ -15,17 +15,21 @@ const HEIGHT = 540;
 const MARGIN = 24;
 const CAPTION = 92;
 /** The GIF's speed relative to normal playback, which allows extra time for reading and clicking. */
-const HASTE = 1.5;
+const SPEED_FACTOR = 1.5;
 const FRAMES_PER_SECOND = 6;
 const PART_OF_BOARD = /\.(?:board|side|tear|server|eye|timer|links|dots|client|proxy|holding|data)\b/;
 
-/** Renders the GIF and reports progress from 0 to 1 to `told`. Rejects if the browser has no canvas support. */
-export const filmOf = async (source: BoardSource, title: string, told: (share: number) => void): Promise<Blob> => {
+/** Renders the GIF and reports progress from 0 to 1 to `onProgress`. Rejects if the browser has no canvas support. */
+export const renderStoryGif = async (
+  source: BoardSource,
+  title: string,
+  onProgress: (share: number) => void,
+): Promise<Blob> => {
   const { story } = source.board;
   const pace = paceOf(story, source.endAt);
   const begin = pace.seconds(story[0]?.at ?? 0);
-  const frames = Math.ceil(((pace.length - begin) / HASTE) * FRAMES_PER_SECOND);
-  const timeOf = (frame: number): number => pace.at(begin + (frame / FRAMES_PER_SECOND) * HASTE);
+  const frames = Math.ceil(((pace.length - begin) / SPEED_FACTOR) * FRAMES_PER_SECOND);
+  const timeOf = (frame: number): number => pace.at(begin + (frame / FRAMES_PER_SECOND) * SPEED_FACTOR);
   const room = document.createElement('div');
   room.style.cssText = `position: fixed; left: -9999px; width: ${WIDTH - 2 * MARGIN}px; height: ${HEIGHT - CAPTION - MARGIN}px; color-scheme: light`;
   document.body.append(room);
@@ -43,7 +47,7 @@ export const filmOf = async (source: BoardSource, title: string, told: (share: n
     const context = canvas.getContext('2d', { willReadFrequently: true });
     if (context === null) throw new Error('this browser does not support canvas rendering');
     const drawn = async (at: number): Promise<Uint8ClampedArray> => {
-      board.draw(at, HASTE);
+      board.draw(at, SPEED_FACTOR);
       const image = new Image();
       image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(pictureAt(source, title, at, room, style))}`;
       await image.decode();
@@ -59,8 +63,11 @@ export const filmOf = async (source: BoardSource, title: string, told: (share: n
     const nearest = new Map<number, number>();
     const made: GifFrame[] = [];
     for (let frame = 0; frame < frames; frame++) {
-      made.push({ pixels: placesOf(await drawn(timeOf(frame)), palette, nearest), delayMs: 1000 / FRAMES_PER_SECOND });
-      told(frame / frames);
+      made.push({
+        pixels: paletteIndexesOf(await drawn(timeOf(frame)), palette, nearest),
+        delayMs: 1000 / FRAMES_PER_SECOND,
+      });
+      onProgress(frame / frames);
     }
     return new Blob([gifOf(WIDTH, HEIGHT, palette, made)], { type: 'image/gif' });
   } finally {
@@ -138,10 +145,10 @@ const styleOf = (room: HTMLElement): string => {
 };
 
 /** Reduces a pixel's colour to five bits per channel. Smaller differences are not visible on a slide. */
-const coarse = (data: Uint8ClampedArray, place: number): number =>
-  (((data[place] as number) >> 3) << 10) |
-  (((data[place + 1] as number) >> 3) << 5) |
-  ((data[place + 2] as number) >> 3);
+const coarse = (data: Uint8ClampedArray, index: number): number =>
+  (((data[index] as number) >> 3) << 10) |
+  (((data[index + 1] as number) >> 3) << 5) |
+  ((data[index + 2] as number) >> 3);
 
 const rgbOf = (colour: number): readonly [number, number, number] => {
   const whole = (five: number): number => (five << 3) | (five >> 2);
@@ -149,13 +156,13 @@ const rgbOf = (colour: number): readonly [number, number, number] => {
 };
 
 const count = (data: Uint8ClampedArray, counts: Map<number, number>): void => {
-  for (let place = 0; place < data.length; place += 4) {
-    const colour = coarse(data, place);
+  for (let index = 0; index < data.length; index += 4) {
+    const colour = coarse(data, index);
     counts.set(colour, (counts.get(colour) ?? 0) + 1);
   }
 };
 
-const placesOf = (
+const paletteIndexesOf = (
   data: Uint8ClampedArray,
   palette: readonly (readonly [number, number, number])[],
   nearest: Map<number, number>,
@@ -163,9 +170,9 @@ const placesOf = (
   const places = new Uint8Array(data.length / 4);
   for (let pixel = 0; pixel < places.length; pixel++) {
     const colour = coarse(data, pixel * 4);
-    let place = nearest.get(colour);
-    if (place === undefined) nearest.set(colour, (place = nearestIn(palette, rgbOf(colour))));
-    places[pixel] = place;
+    let index = nearest.get(colour);
+    if (index === undefined) nearest.set(colour, (index = nearestIn(palette, rgbOf(colour))));
+    places[pixel] = index;
   }
   return places;
 };
@@ -175,9 +182,9 @@ const nearestIn = (
   [red, green, blue]: readonly [number, number, number],
 ): number => {
   let [best, bestDistance] = [0, Infinity];
-  palette.forEach(([r, g, b], place) => {
+  palette.forEach(([r, g, b], index) => {
     const away = (r - red) ** 2 + (g - green) ** 2 + (b - blue) ** 2;
-    if (away < bestDistance) [best, bestDistance] = [place, away];
+    if (away < bestDistance) [best, bestDistance] = [index, away];
   });
   return best;
 };

@@ -26,7 +26,7 @@ export const gifOf = (
 ): Uint8Array<ArrayBuffer> => {
   const bytes: number[] = [];
   const word = (value: number): readonly number[] => [value & 0xff, value >> 8];
-  const table = Array.from({ length: 256 }, (_, place) => palette[place] ?? [0, 0, 0]).flat();
+  const table = Array.from({ length: 256 }, (_, index) => palette[index] ?? [0, 0, 0]).flat();
   bytes.push(
     ...Array.from('GIF89a', (letter) => letter.charCodeAt(0)),
     ...word(width),
@@ -99,8 +99,8 @@ const changedPart = (
   const changed = new Uint8Array(wide * high);
   for (let y = 0; y < high; y++) {
     for (let x = 0; x < wide; x++) {
-      const place = (top + y) * width + left + x;
-      changed[y * wide + x] = pixels[place] === before[place] ? SAME : (pixels[place] as number);
+      const index = (top + y) * width + left + x;
+      changed[y * wide + x] = pixels[index] === before[index] ? SAME : (pixels[index] as number);
     }
   }
   return { left, top, wide, high, changed };
@@ -125,8 +125,8 @@ export const compressed = (pixels: Uint8Array): Uint8Array => {
   let next = clear + 2;
   put(clear);
   let code = pixels[0] as number;
-  for (let place = 1; place < pixels.length; place++) {
-    const pixel = pixels[place] as number;
+  for (let index = 1; index < pixels.length; index++) {
+    const pixel = pixels[index] as number;
     const longer = known.get((code << CODE_BITS) | pixel);
     if (longer !== undefined) {
       code = longer;
