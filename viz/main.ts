@@ -111,8 +111,8 @@ const teachOwn = async (): Promise<void> => {
   document.body.dataset['covered'] = '';
   dock.rename('story', text('dock.lesson'));
   stage.top.title = own.title;
-  const [{ OwnLessonPlay }] = await Promise.all([import('./lessons/ownLessonPlay.ts'), use.address.start()]);
-  new OwnLessonPlay(own, lessonRoot, stage, () => {
+  const [{ CustomLessonPlayer }] = await Promise.all([import('./lessons/ownLessonPlay.ts'), use.address.start()]);
+  new CustomLessonPlayer(own, lessonRoot, stage, () => {
     use.editor.load(own);
     dock.show('own');
   }).start();
@@ -142,7 +142,7 @@ const teach = (name: string, progress: LessonProgress, done: () => void): void =
   stage.top.title = lessonTitle(name);
   stage.top.say(stage.top.title);
   import('./lessons/lesson.ts')
-    .then(({ LessonPlay }) => new LessonPlay(lesson, lessonRoot, stage, session, progress, done).start())
+    .then(({ LessonPlayer }) => new LessonPlayer(lesson, lessonRoot, stage, session, progress, done).start())
     .then(
       () => stage.say(''),
       async (error: unknown) => stage.say(await messageOf(error)),

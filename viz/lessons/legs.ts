@@ -2,7 +2,7 @@
 import type { Flight } from '../model/story/flights.ts';
 
 /** A segment of playback that reaches the simulated time `at`, in microseconds, after `seconds` of real time. */
-export interface Leg {
+export interface PlaybackSegment {
   readonly at: number;
   readonly seconds: number;
 }
@@ -12,11 +12,11 @@ const SLOW_SECONDS_MAX = 2.4;
 /** A message within this time of a lesson step is treated as part of that step. */
 const NEAR_MICROS = 1000;
 
-export const legsOf = (flights: readonly Flight[], from: number, to: number): readonly Leg[] => {
+export const playbackSegments = (flights: readonly Flight[], from: number, to: number): readonly PlaybackSegment[] => {
   const between = flights.filter(({ sentAt, at }) => at > from && sentAt < to && at - sentAt < NEAR_MICROS);
   const leaving = between.filter(({ sentAt }) => sentAt < from + NEAR_MICROS);
   const coming = between.filter(({ at }) => at > to - NEAR_MICROS);
-  const slowly = (at: number, { length }: readonly Flight[]): Leg => ({
+  const slowly = (at: number, { length }: readonly Flight[]): PlaybackSegment => ({
     at: Math.min(to, at),
     seconds: Math.min(SLOW_SECONDS_MAX, LEG_SECONDS * length),
   });

@@ -20,21 +20,21 @@ import type { Session } from '../app/session.ts';
 import { type TaskGrade, gradeTask, taskScenario } from '../model/lessonTask.ts';
 import { changeText } from '../panels/forkTree.ts';
 import { text } from '../texts/text.ts';
-import { type Leg, legsOf } from './legs.ts';
+import { type PlaybackSegment, playbackSegments } from './legs.ts';
 
 /** The introduction shows the deployment this long before the first step. */
 const INTRO_MICROS = 500_000;
 const WATCH_SECONDS = 6;
 
-const prefersStillness = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
+const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
-export class LessonPlay {
+export class LessonPlayer {
   private readonly lesson: Lesson;
   private readonly root: HTMLElement;
   private readonly stage: Stage;
   private readonly session: Session;
   private readonly progress: LessonProgress;
-  private readonly places: readonly LessonScreen[];
+  private readonly screens: readonly LessonScreen[];
   private readonly options: readonly string[];
   private readonly finished: () => void;
   private a: RunView | null = null;
@@ -59,7 +59,7 @@ export class LessonPlay {
     this.session = session;
     this.progress = progress;
     this.finished = finished;
-    this.places = placesOf(lesson);
+    this.screens = screensOf(lesson);
     this.options = shuffled(lesson.prediction.options);
   }
 
@@ -92,7 +92,7 @@ export class LessonPlay {
   /** Returns the step in the URL. If that step comes after the question, the answer is revealed. */
   private readAddress(): number {
     const step = Number(new URLSearchParams(location.search).get('step'));
-    const at = this.places[step] === undefined ? 0 : step;
+    const at = this.screens[step] === undefined ? 0 : step;
     const kept: unknown = history.state;
     this.answer = typeof kept === 'string' ? kept : at > this.furthest ? '' : null;
     return at;
@@ -114,17 +114,17 @@ export class LessonPlay {
    * submits the selected answer or reveals the correct one.
    */
   private step(by: 1 | -1): void {
-    const { places, at } = this;
-    if (by === 1 && places[at]?.kind === 'question' && this.answer === null)
-      this.settle(selectedAnswer(this.root) ?? '');
-    else if (places[at + by] !== undefined) this.go(at + by);
+    const { screens, at } = this;
+    if (by === 1 && screens[at]?.kind === 'question' && this.answer === null)
+      this.submitAnswer(selectedAnswer(this.root) ?? '');
+    else if (screens[at + by] !== undefined) this.go(at + by);
     else {
       const other = lessons[lessons.indexOf(this.lesson) + by];
       if (other !== undefined) location.assign(lessonAddress(other.name));
     }
   }
 
-  private settle(answer: string): void {
+  private submitAnswer(answer: string): void {
     this.answer = answer;
     this.writeAddress();
     this.cover();
@@ -133,7 +133,7 @@ export class LessonPlay {
 
   private get furthest(): number {
     if (this.a === null) return 0;
-    return this.answer === null ? this.places.findIndex(({ kind }) => kind === 'question') : this.places.length - 1;
+    return this.answer === null ? this.screens.findIndex(({ kind }) => kind === 'question') : this.screens.length - 1;
   }
 
   private show(run: RunView): void {
@@ -150,14 +150,14 @@ export class LessonPlay {
   }
 
   private go(at: number): void {
-    const place = this.places[at];
+    const place = this.screens[at];
     if (this.a === null || place === undefined || at > this.furthest) return;
     this.at = at;
     this.grade = null;
     this.writeAddress();
     if (this.stage.timeline.evidence !== null) this.stage.isFull = false;
     this.stage.timeline.showWhole();
-    const told = this.places[place.kind === 'question' ? at - 1 : at];
+    const told = this.screens[place.kind === 'question' ? at - 1 : at];
     this.stage.boardPlayer.feature(told?.kind === 'step' ? (this.anchors[told.index]?.messages ?? []) : []);
     this.stage.compare([]);
     if (document.body.hasAttribute('data-task')) this.stage.dock.show('story');
@@ -193,14 +193,14 @@ export class LessonPlay {
 
   private judge(run: RunView, changes: readonly ForkChange[]): void {
     const task = LESSON_TASKS[this.lesson.name];
-    if (task === undefined || this.places[this.at]?.kind !== 'task') return;
+    if (task === undefined || this.screens[this.at]?.kind !== 'task') return;
     this.grade = gradeTask(task, run, changes);
     this.draw();
   }
 
   private watch(): void {
     const end = (this.stage.current()?.recoveryAt ?? 0) - 1;
-    this.stage.player.playTo(end, prefersStillness() ? 0 : WATCH_SECONDS, () => undefined);
+    this.stage.player.playTo(end, prefersReducedMotion() ? 0 : WATCH_SECONDS, () => undefined);
   }
 
   private playTo(index: number): void {
@@ -209,15 +209,17 @@ export class LessonPlay {
     if (anchor === undefined || anchor === null || step === undefined) return;
     const { player } = this.stage;
     this.stage.timeline.highlight([anchor.node, ...(step.about ?? [])]);
-    const play = ([leg, ...later]: readonly Leg[]): void =>
-      leg === undefined ? this.open() : player.playTo(leg.at, prefersStillness() ? 0 : leg.seconds, () => play(later));
+    const play = ([leg, ...later]: readonly PlaybackSegment[]): void =>
+      leg === undefined
+        ? this.open()
+        : player.playTo(leg.at, prefersReducedMotion() ? 0 : leg.seconds, () => play(later));
     const flights =
       this.lesson.diagram === undefined ? [] : [...(this.a?.board.flights ?? []), ...(anchor.messages ?? [])];
-    play(legsOf(flights, player.now, anchor.at));
+    play(playbackSegments(flights, player.now, anchor.at));
   }
 
   private open(isAsked = false): void {
-    const place = this.places[this.at];
+    const place = this.screens[this.at];
     const anchor = place?.kind === 'step' ? this.anchors[place.index] : null;
     if (anchor === undefined || anchor === null) return;
     if (isAsked) this.stage.dock.show('why');
@@ -244,13 +246,13 @@ export class LessonPlay {
   }
 
   private draw(): void {
-    const { a, lesson, options, places, at, furthest, answer, compared, root } = this;
+    const { a, lesson, options, screens: places, at, furthest, answer, compared, root } = this;
     const place = places[at];
     const anchor = place?.kind === 'step' ? this.anchors[place.index] : null;
     const hadFocus = root.contains(document.activeElement);
     const events: PanelEvents = {
       go: (next) => this.go(next),
-      answered: (option) => this.settle(option),
+      answered: (option) => this.submitAnswer(option),
       open: () => this.open(true),
       watch: () => this.watch(),
     };
@@ -268,7 +270,7 @@ export class LessonPlay {
   }
 }
 
-const placesOf = ({ steps, prediction }: Lesson): readonly LessonScreen[] => [
+const screensOf = ({ steps, prediction }: Lesson): readonly LessonScreen[] => [
   { kind: 'intro' },
   ...steps.flatMap(({ key }, index): readonly LessonScreen[] =>
     key === prediction.after ? [{ kind: 'step', index }, { kind: 'question' }] : [{ kind: 'step', index }],

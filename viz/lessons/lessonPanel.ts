@@ -78,13 +78,13 @@ export const lessonPanel = (state: PanelState, events: PanelEvents): readonly HT
       element('h2', { tabindex: '-1' }, lessonTitle(lesson.name)),
       element('a', { href: lessonAddress(null) }, text('lessons.leave')),
     ),
-    placesBar(state, events),
-    element('div', { class: 'narration', 'aria-live': 'polite' }, ...placeBody(state, events)),
+    screensBar(state, events),
+    element('div', { class: 'narration', 'aria-live': 'polite' }, ...screenBody(state, events)),
     movesBar(state, events),
   ];
 };
 
-const placeLabel = (place: LessonScreen): string => {
+const screenLabel = (place: LessonScreen): string => {
   switch (place.kind) {
     case 'intro':
       return text('lessons.setup');
@@ -99,12 +99,12 @@ const placeLabel = (place: LessonScreen): string => {
   }
 };
 
-const placeName = ({ lesson }: PanelState, place: LessonScreen): string =>
+const screenName = ({ lesson }: PanelState, place: LessonScreen): string =>
   place.kind === 'step'
     ? text('lessons.step', { number: place.index + 1, all: lesson.steps.length })
-    : placeLabel(place);
+    : screenLabel(place);
 
-const placesBar = (state: PanelState, events: PanelEvents): HTMLElement =>
+const screensBar = (state: PanelState, events: PanelEvents): HTMLElement =>
   element(
     'nav',
     { 'aria-label': text('lessons.title') },
@@ -112,7 +112,7 @@ const placesBar = (state: PanelState, events: PanelEvents): HTMLElement =>
       'ol',
       { class: 'places' },
       ...state.places.map((place, index) => {
-        const made = button(placeLabel(place), placeName(state, place), () => events.go(index));
+        const made = button(screenLabel(place), screenName(state, place), () => events.go(index));
         made.dataset['kind'] = place.kind;
         made.disabled = index > state.furthest;
         if (index === state.at) made.setAttribute('aria-current', 'step');
@@ -121,7 +121,7 @@ const placesBar = (state: PanelState, events: PanelEvents): HTMLElement =>
     ),
   );
 
-const placeBody = (state: PanelState, events: PanelEvents): readonly HTMLElement[] => {
+const screenBody = (state: PanelState, events: PanelEvents): readonly HTMLElement[] => {
   const { lesson } = state;
   const place = state.places[state.at];
   switch (place?.kind) {
@@ -213,7 +213,7 @@ export const gradedAnswer = (given: string | null, right: string): readonly HTML
 ];
 
 /** Runs that diverge before this time do so merely because the changed setting is in their configuration files. */
-const AT_ONCE_MICROS = 1_000_000;
+const IMMEDIATE_DIVERGENCE_MICROS = 1_000_000;
 
 const compareBody = (state: PanelState): readonly HTMLElement[] => {
   const { lesson, a, compared } = state;
@@ -261,7 +261,7 @@ const compareBody = (state: PanelState): readonly HTMLElement[] => {
           element(
             'p',
             { class: 'quiet' },
-            difference.at < AT_ONCE_MICROS
+            difference.at < IMMEDIATE_DIVERGENCE_MICROS
               ? text('lessons.differenceAtOnce')
               : text('lessons.difference', { seconds: number(difference.at / 1e6, 3) }),
           ),

@@ -1,5 +1,5 @@
 /** Records completed lessons in local storage. Without storage, progress lasts until the page is closed. */
-const KEPT = 'faultline.lessons';
+const STORAGE_KEY = 'faultline.lessons';
 
 export class LessonProgress {
   private names: ReadonlySet<string>;
@@ -23,7 +23,7 @@ export class LessonProgress {
   private keep(names: readonly string[]): void {
     this.names = new Set(names);
     try {
-      localStorage.setItem(KEPT, JSON.stringify([...this.names]));
+      localStorage.setItem(STORAGE_KEY, JSON.stringify([...this.names]));
     } catch {
       // Private windows may block storage. Progress then lasts until the page is closed.
     }
@@ -33,7 +33,7 @@ export class LessonProgress {
 /** Reads the stored lesson names. The stored value is untrusted, so only strings are accepted. */
 const read = (): readonly string[] => {
   try {
-    const kept: unknown = JSON.parse(localStorage.getItem(KEPT) ?? '[]');
+    const kept: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]');
     return Array.isArray(kept) ? kept.filter((name) => typeof name === 'string') : [];
   } catch {
     return [];

@@ -12,12 +12,12 @@ const REVEALED = -1;
 
 type CustomLessonScreen = { readonly kind: 'step'; readonly index: number } | { readonly kind: 'question' };
 
-export class OwnLessonPlay {
+export class CustomLessonPlayer {
   private readonly lesson: OwnLesson;
   private readonly root: HTMLElement;
   private readonly stage: Stage;
   private readonly edit: () => void;
-  private readonly places: readonly CustomLessonScreen[];
+  private readonly screens: readonly CustomLessonScreen[];
   private at = 0;
   /** The index of the chosen answer: null while the question is open, or `REVEALED` if there was no prediction. */
   private answer: number | null = null;
@@ -28,7 +28,7 @@ export class OwnLessonPlay {
     this.root = root;
     this.stage = stage;
     this.edit = edit;
-    this.places = lesson.steps.flatMap((_, index): readonly CustomLessonScreen[] =>
+    this.screens = lesson.steps.flatMap((_, index): readonly CustomLessonScreen[] =>
       index === lesson.question?.after ? [{ kind: 'step', index }, { kind: 'question' }] : [{ kind: 'step', index }],
     );
   }
@@ -39,20 +39,20 @@ export class OwnLessonPlay {
     this.cover();
     this.go(0);
     listenToRemote((by) => {
-      if (by === 1 && this.places[this.at]?.kind === 'question' && this.answer === null) this.settle();
+      if (by === 1 && this.screens[this.at]?.kind === 'question' && this.answer === null) this.submitAnswer();
       else this.go(this.at + by);
     });
   }
 
-  private settle(): void {
+  private submitAnswer(): void {
     this.answer = Number(selectedAnswer(this.root) ?? REVEALED);
     this.cover();
     this.draw();
   }
 
   private get furthest(): number {
-    const question = this.places.findIndex(({ kind }) => kind === 'question');
-    return question < 0 || this.answer !== null ? this.places.length - 1 : question;
+    const question = this.screens.findIndex(({ kind }) => kind === 'question');
+    return question < 0 || this.answer !== null ? this.screens.length - 1 : question;
   }
 
   private cover(): void {
@@ -67,7 +67,7 @@ export class OwnLessonPlay {
   }
 
   private go(at: number): void {
-    const place = this.places[at];
+    const place = this.screens[at];
     if (place === undefined || at > this.furthest) return;
     this.at = at;
     if (place.kind === 'step')
@@ -80,8 +80,8 @@ export class OwnLessonPlay {
   }
 
   private draw(): void {
-    const { lesson, places, at, root, furthest } = this;
-    const place = places[at];
+    const { lesson, screens, at, root, furthest } = this;
+    const place = screens[at];
     const move = (by: 1 | -1, says: 'lessons.backward' | 'lessons.forward'): HTMLButtonElement => {
       const made = button(text(says), text(says), () => this.go(at + by));
       made.disabled = at + by < 0 || at + by > furthest;
@@ -104,7 +104,7 @@ export class OwnLessonPlay {
         element(
           'ol',
           { class: 'places' },
-          ...places.map((one, index) => {
+          ...screens.map((one, index) => {
             const label = one.kind === 'question' ? '?' : String(one.index + 1);
             const made = button(
               label,
@@ -129,7 +129,7 @@ export class OwnLessonPlay {
         { class: 'moves' },
         move(-1, 'lessons.backward'),
         on,
-        ...(at === places.length - 1 && (lesson.question === null || this.answer !== null)
+        ...(at === screens.length - 1 && (lesson.question === null || this.answer !== null)
           ? [button(text('own.edit'), text('own.edit'), this.edit)]
           : []),
       ),
@@ -179,7 +179,7 @@ export class OwnLessonPlay {
     );
     form.addEventListener('submit', (event) => {
       event.preventDefault();
-      this.settle();
+      this.submitAnswer();
     });
     return [form];
   }

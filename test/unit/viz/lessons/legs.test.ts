@@ -1,13 +1,13 @@
 /** Tests the playback segments (legs) that lead from one step of a lesson to the next. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { legsOf } from '../../../../viz/lessons/legs.ts';
+import { playbackSegments } from '../../../../viz/lessons/legs.ts';
 
 const flight = (sentAt: number, takes: number) =>
   ({ sentAt, at: sentAt + takes, from: 'a', to: 'b', kind: 'ask', text: '' }) as const;
 
 test('playback moves quickly to a request, then plays the request and its reply slowly', () => {
-  expect(legsOf([flight(2e6, 10), flight(2e6 + 10, 10)], 0, 2e6 + 20)).toEqual([
+  expect(playbackSegments([flight(2e6, 10), flight(2e6 + 10, 10)], 0, 2e6 + 20)).toEqual([
     { at: 2e6, seconds: 0.8 },
     { at: 2e6 + 20, seconds: 1.6 },
   ]);
@@ -17,7 +17,7 @@ test('playback segments have increasing times, and the last one ends at the less
   const time = fc.nat(5000);
   fc.assert(
     fc.property(fc.array(fc.tuple(time, fc.nat(1500))), time, time, (flights, from, to) => {
-      const times = legsOf(
+      const times = playbackSegments(
         flights.map(([sentAt, takes]) => flight(sentAt, takes)),
         from,
         to,
