@@ -59,7 +59,7 @@ dock.panel('story').append(lessonRoot, element('div', { id: 'story' }));
 const stage = new Stage(client, session, dock);
 
 /** Shows the start screen, with a recorded run playing next to the main choices. */
-const greet = (recorded: BoardSource): void => {
+const showWelcome = (recorded: BoardSource): void => {
   const { player } = stage;
   dock.showWelcome(
     welcome({
@@ -78,32 +78,32 @@ const greet = (recorded: BoardSource): void => {
   if (!prefersReducedMotion()) player.play();
 };
 
-const choice = new ScenarioPicker(client);
-const use = new AppController({ stage, session, choice });
-stage.listener = use;
+const picker = new ScenarioPicker(client);
+const controller = new AppController({ stage, session, choice: picker });
+stage.listener = controller;
 
 /** Opens a built-in scenario, and resolves to whether its run is shown. */
 const run = (scenario: string, seed: number): Promise<boolean> =>
-  use.address.open({ kind: 'named', scenario, seed }).then(
+  controller.address.open({ kind: 'named', scenario, seed }).then(
     () => true,
     (error: unknown) => {
-      use.showError(error);
+      controller.showError(error);
       return false;
     },
   );
 
-const testing = new CheckPage({
-  open: (name, scenario, seed) => void use.openFile(name, scenario, seed),
-  openFile: ({ file, text: content }) => void use.openFile(file, content),
+const checkPage = new CheckPage({
+  open: (name, scenario, seed) => void controller.openFile(name, scenario, seed),
+  openFile: ({ file, text: content }) => void controller.openFile(file, content),
 });
-use.testing = testing;
+controller.testing = checkPage;
 const logs = new LogsSheet();
-use.logs = logs;
-use.claims = new ClaimsLoader(find('story', HTMLElement));
-const quorum = new QuorumSheet(client, (name, scenario, seed) => use.openFile(name, scenario, seed));
+controller.logs = logs;
+controller.claims = new ClaimsLoader(find('story', HTMLElement));
+const quorum = new QuorumSheet(client, (name, scenario, seed) => controller.openFile(name, scenario, seed));
 
 /** Starts the custom lesson in the URL. The run stays hidden until the lesson has decided how much to reveal. */
-const teachOwn = async (): Promise<void> => {
+const startCustomLesson = async (): Promise<void> => {
   const own = await parseLesson(location.href);
   if (own === null) return;
   stage.cover(0);
@@ -111,27 +111,30 @@ const teachOwn = async (): Promise<void> => {
   document.body.dataset['covered'] = '';
   dock.rename('story', text('dock.lesson'));
   stage.top.title = own.title;
-  const [{ CustomLessonPlayer }] = await Promise.all([import('./lessons/ownLessonPlay.ts'), use.address.start()]);
+  const [{ CustomLessonPlayer }] = await Promise.all([
+    import('./lessons/ownLessonPlay.ts'),
+    controller.address.start(),
+  ]);
   new CustomLessonPlayer(own, lessonRoot, stage, () => {
-    use.editor.load(own);
+    controller.editor.load(own);
     dock.show('own');
   }).start();
 };
 
 /** Opens the content that the URL names, or else the file supplied to the web UI. */
 const open = async (): Promise<void> => {
-  if (!asked.has('lesson') && hasLesson(location.href)) {
-    await teachOwn();
+  if (!query.has('lesson') && hasLesson(location.href)) {
+    await startCustomLesson();
     return;
   }
   const given = await loadInitialRun(location.href);
-  if (given === null) await Promise.all([testing.resume(), use.address.start()]);
-  else if (isCheckDocument(given.text)) await testing.show(given.text);
+  if (given === null) await Promise.all([checkPage.resume(), controller.address.start()]);
+  else if (isCheckDocument(given.text)) await checkPage.show(given.text);
   else if (isLogDocument(given.text)) await logs.showDocument(given.text);
-  else await use.address.start({ kind: 'text', ...given, seed: 1 });
+  else await controller.address.start({ kind: 'text', ...given, seed: 1 });
 };
 
-const teach = (name: string, progress: LessonProgress, done: () => void): void => {
+const startLesson = (name: string, progress: LessonProgress, done: () => void): void => {
   const lesson = findLesson(name);
   if (lesson === null) {
     stage.say(text('lessons.noSuch', { name }));
@@ -150,34 +153,34 @@ const teach = (name: string, progress: LessonProgress, done: () => void): void =
 };
 
 find('home', HTMLElement).after(destinations(openSheet));
-find('tools', HTMLElement).prepend(testing.back, quorum.back);
+find('tools', HTMLElement).prepend(checkPage.back, quorum.back);
 find('tools', HTMLElement).append(languageSwitch());
-find('controls', HTMLElement).replaceChildren(...controls(stage, (by) => void use.step(by)));
+find('controls', HTMLElement).replaceChildren(...controls(stage, (by) => void controller.step(by)));
 find('source', HTMLButtonElement).addEventListener('click', () => openSheet('explore'));
-choice.listen((scenario, seed) => void run(scenario, seed));
+picker.listen((scenario, seed) => void run(scenario, seed));
 window.faultline = {
   run: (scenario, seed) => client.ask('report', { scenario, seed }),
   get current() {
     return stage.current();
   },
 };
-const asked = new URLSearchParams(location.search);
+const query = new URLSearchParams(location.search);
 const progress = new LessonProgress();
 const lessons = lessonList(progress);
 sheet('lessons').append(lessons.root);
-const lessonName = asked.get('lesson');
+const lessonName = query.get('lesson');
 const isLesson = lessonName !== null && findLesson(lessonName) !== null;
 
 /** Shows the start screen and preloads the engine. Used when there is nothing to open, or opening fails. */
-const welcomeAll = (): void => {
+const showStartScreen = (): void => {
   if (openingRun === null) return;
-  greet(openingRun);
+  showWelcome(openingRun);
   setTimeout(() => void client.ask('openRuns', {}), ENGINE_AFTER_MS);
 };
-const isEmpty = !isLesson && !['scenario', 'open'].some((name) => asked.has(name)) && location.hash === '';
-if (isEmpty) welcomeAll();
+const isEmpty = !isLesson && !['scenario', 'open'].some((name) => query.has(name)) && location.hash === '';
+if (isEmpty) showStartScreen();
 open().catch((error: unknown) => {
-  if (!isEmpty && stage.current() === null) welcomeAll();
-  use.showError(error);
+  if (!isEmpty && stage.current() === null) showStartScreen();
+  controller.showError(error);
 });
-if (lessonName !== null) teach(lessonName, progress, () => lessons.fill());
+if (lessonName !== null) startLesson(lessonName, progress, () => lessons.fill());
