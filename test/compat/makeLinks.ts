@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'vite';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { CHALLENGES } from '../../viz/model/sandbox/challenges.ts';
-import { STARTS } from '../../viz/model/sandbox/setup.ts';
+import { SETUP_PRESETS } from '../../viz/model/sandbox/setup.ts';
 import { HEAL, isolate, kill, played } from '../unit/viz/model/sandbox/playing.ts';
 
 /** An arbitrary base URL. The compatibility of a link does not depend on where the web UI is hosted. */
@@ -94,13 +94,13 @@ export const makeLinks = (file: string): Promise<readonly KeptLink[]> =>
 /** Returns links to sandbox sessions, each with its script and the replies that its consoles show. */
 export const makeSandboxLinks = (): Promise<readonly object[]> =>
   withPage(({ sandboxAddress }) => {
-    const custom = { ...STARTS.replication, replicas: 1, minReplicas: 1, persistence: 'always' } as const;
+    const custom = { ...SETUP_PRESETS.replication, replicas: 1, minReplicas: 1, persistence: 'always' } as const;
     const sessions = [
       [
         'failover',
-        played(STARTS.sentinel, 'n1 SET a 1', 1, isolate('n1', 'cli1'), 'n1 SET a 2', 8, HEAL, 'cli2 n2 GET a'),
+        played(SETUP_PRESETS.sentinel, 'n1 SET a 1', 1, isolate('n1', 'cli1'), 'n1 SET a 2', 8, HEAL, 'cli2 n2 GET a'),
       ],
-      [null, played(STARTS.cluster, 'n1 SET foo bar', 1, kill('n4'), 'n2 GET foo', 1)],
+      [null, played(SETUP_PRESETS.cluster, 'n1 SET foo bar', 1, kill('n4'), 'n2 GET foo', 1)],
       [null, played(custom, 'n1 INCR a', { do: 'kill', target: 'n1', forMs: 100 }, 2, 'n1 GET a')],
     ] as const;
     return Promise.all(

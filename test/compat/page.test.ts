@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { LessonProgress } from '../../viz/lessons/lessonProgress.ts';
 import { parseLesson, parseLink } from '../../viz/app/link.ts';
-import { readOwnLessonFile } from '../../viz/model/ownLesson.ts';
+import { readCustomLessonFile } from '../../viz/model/ownLesson.ts';
 import { Sandbox } from '../../viz/model/sandbox/sandbox.ts';
 import { readScript } from '../../viz/model/sandbox/script.ts';
 import { namedScenario, readSource } from '../../viz/model/source.ts';
@@ -67,7 +67,7 @@ describe('links and lessons from earlier builds of the web UI', () => {
         readonly faultlineLesson: number;
         readonly run: string;
       };
-      expect(readOwnLessonFile(text)).toMatchObject({ faultlineLesson, run, ...lesson });
+      expect(readCustomLessonFile(text)).toMatchObject({ faultlineLesson, run, ...lesson });
       expect(await parseLesson(address)).toMatchObject(lesson);
       for (const href of [address, new URL(run, address).href]) {
         const opened = await parseLink(href);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { LESSON_TASKS, type LessonTask } from '../../scenarios/catalog/lessons/tasks.ts';
 import { type Lesson, lessons, readScenario } from '../../scenarios/index.ts';
 import { readerIn } from '../../scenarios/node/io/files.ts';
-import { entriesFor } from '../../viz/model/actions.ts';
+import { planStepsFor } from '../../viz/model/actions.ts';
 import { findAnchors } from '../../viz/model/anchors.ts';
 import { claimHolds, gradeTask, taskScenario } from '../../viz/model/lessonTask.ts';
 import { type ForkChange, RunStore } from '../../viz/model/runStore.ts';
@@ -54,7 +54,7 @@ const attempt = (lesson: Lesson, lines: readonly string[]) => {
     const [first = '', ...rest] = line.replace('leader', leader).split(' ');
     if (first.endsWith('>')) return { kind: 'console', node: first.slice(0, -1), at, argv: rest };
     const place = { at, what: 'server', node: rest[0] ?? '', from: '', to: '' } as const;
-    return { kind: 'plan', entries: entriesFor(first, place, { side: rest.join('\n') }) };
+    return { kind: 'plan', entries: planStepsFor(first, place, { side: rest.join('\n') }) };
   });
   const given = finished(store.open(scenario, lesson.seed));
   const run = changes.reduce((parent, change) => finished(store.fork(parent.id, change)), given);

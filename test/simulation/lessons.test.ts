@@ -8,7 +8,7 @@ import { stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { findAnchors } from '../../viz/model/anchors.ts';
 import { compareDowntime } from '../../viz/model/comparison.ts';
-import { figureOf } from '../../viz/model/figures.ts';
+import { lessonMetricOf } from '../../viz/model/figures.ts';
 import { type RunView, RunStore } from '../../viz/model/runStore.ts';
 import { safetyProblems } from './resolved.ts';
 import { storyFlaws } from '../support/plainStory.ts';
@@ -59,7 +59,7 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('the less
     expect(options).toContain(answer);
     expect(proof.length).toBeGreaterThan(0);
     for (const claim of proof)
-      expect(claimHolds(a, claim), `${claim.figure} is ${figureOf(a, claim.figure)}`).toBe(true);
+      expect(claimHolds(a, claim), `${claim.figure} is ${lessonMetricOf(a, claim.figure)}`).toBe(true);
   });
 
   test('the first downtime row of the comparison table is within the range that the lesson states', () => {
@@ -76,10 +76,20 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('the less
 
   test('the metrics of the original and the changed run differ as the lesson states', () => {
     const told = lesson.comparisons.flatMap(({ figure, a: inA, b: inB }) => [
-      { run: 'A', value: figureOf(a, figure), claim: { figure, ...inA }, holds: claimHolds(a, { figure, ...inA }) },
-      { run: 'B', value: figureOf(b, figure), claim: { figure, ...inB }, holds: claimHolds(b, { figure, ...inB }) },
+      {
+        run: 'A',
+        value: lessonMetricOf(a, figure),
+        claim: { figure, ...inA },
+        holds: claimHolds(a, { figure, ...inA }),
+      },
+      {
+        run: 'B',
+        value: lessonMetricOf(b, figure),
+        claim: { figure, ...inB },
+        holds: claimHolds(b, { figure, ...inB }),
+      },
     ]);
     expect(told.filter(({ holds }) => !holds)).toEqual([]);
-    expect(lesson.comparisons.some(({ figure }) => figureOf(a, figure) !== figureOf(b, figure))).toBe(true);
+    expect(lesson.comparisons.some(({ figure }) => lessonMetricOf(a, figure) !== lessonMetricOf(b, figure))).toBe(true);
   });
 });

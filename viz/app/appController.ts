@@ -10,11 +10,11 @@ import type { Dock, PanelName } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
 import { ForkController } from './forking.ts';
 import { bareAddress, withLesson } from './link.ts';
-import { type ActionTarget, standingAt } from '../model/actions.ts';
+import { type ActionTarget, targetStatusAt } from '../model/actions.ts';
 import { NodeConsole } from './nodeConsole.ts';
-import { type OwnLesson, ownLessonText, readOwnLessonFile } from '../model/ownLesson.ts';
+import { type CustomLesson, customLessonText, readCustomLessonFile } from '../model/ownLesson.ts';
 import { NONE } from '../model/recording.ts';
-import type { Origin, RunView } from '../model/runStore.ts';
+import type { RunOrigin, RunView } from '../model/runStore.ts';
 import type { Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { storyWords } from '../ui/storyWords.ts';
@@ -389,7 +389,7 @@ export class AppController {
         const { search, hash } = new URL(address);
         saveFile(
           `${lesson.title.replace(/[^\p{L}\p{N}]+/gu, '-')}.lesson.json`,
-          new Blob([ownLessonText(`${search}${hash}`, lesson)], { type: 'application/json' }),
+          new Blob([customLessonText(`${search}${hash}`, lesson)], { type: 'application/json' }),
         );
       }),
   });
@@ -398,7 +398,7 @@ export class AppController {
    * Returns the URL of the run with this lesson. Shows a notice and returns null if there is no run or it is too large
    * for a link.
    */
-  private async lessonAddress(lesson: OwnLesson | null): Promise<string | null> {
+  private async lessonAddress(lesson: CustomLesson | null): Promise<string | null> {
     const address = await this.address.address();
     if (address === null) this.stage.say(text('files.noLink'));
     return address === null || lesson === null ? address : withLesson(address, lesson);
@@ -421,7 +421,7 @@ export class AppController {
     seed: number = this.session.current?.view.report.seed ?? 1,
   ): Promise<void> {
     try {
-      const lesson = readOwnLessonFile(content);
+      const lesson = readCustomLessonFile(content);
       if (lesson !== null) {
         reloadAt(await withLesson(new URL(lesson.run, bareAddress(location.href)).href, lesson));
         return;
@@ -484,10 +484,17 @@ const menuTargetOf = ({ arrow, lane, at }: Hit, { run }: Scene): ActionTarget =>
   const what =
     kind === undefined || kind === 'other' ? 'time' : kind === 'client' || kind === 'probe' ? 'client' : 'server';
   const node = what === 'time' ? '' : (lane ?? '');
-  return { at, what, node, from: '', to: '', ...(what === 'server' ? { standing: standingAt(run, node, at) } : {}) };
+  return {
+    at,
+    what,
+    node,
+    from: '',
+    to: '',
+    ...(what === 'server' ? { standing: targetStatusAt(run, node, at) } : {}),
+  };
 };
 
-const noticeOf = (origin: Origin, { report: { traceHash } }: RunView): string => {
+const noticeOf = (origin: RunOrigin, { report: { traceHash } }: RunView): string => {
   switch (origin.kind) {
     case 'fresh':
       return '';

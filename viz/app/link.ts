@@ -11,7 +11,7 @@
 import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { type OwnLesson, readOwnLesson } from '../model/ownLesson.ts';
+import { type CustomLesson, readCustomLesson } from '../model/ownLesson.ts';
 import type { ForkChange } from '../model/runStore.ts';
 import type { Filter } from '../panels/filters.ts';
 import { MESSAGE_FAMILIES } from '../ui/palette.ts';
@@ -101,7 +101,7 @@ const LINK_PARAMETERS: readonly string[] = [
 const LESSON = 'lesson';
 
 /** Returns the URL with a custom lesson added. Rejects with `ScenarioError` if the lesson is too long. */
-export const withLesson = async (address: string, lesson: OwnLesson): Promise<string> => {
+export const withLesson = async (address: string, lesson: CustomLesson): Promise<string> => {
   const made = new URL(address);
   const fragment = new URLSearchParams(made.hash.slice(1));
   fragment.set(LESSON, await pack(JSON.stringify(lesson)));
@@ -110,9 +110,9 @@ export const withLesson = async (address: string, lesson: OwnLesson): Promise<st
 };
 
 /** Returns the custom lesson in a URL, or null if there is none. Rejects with `ScenarioError` if it is invalid. */
-export const parseLesson = async (href: string): Promise<OwnLesson | null> => {
+export const parseLesson = async (href: string): Promise<CustomLesson | null> => {
   const packed = new URLSearchParams(new URL(href).hash.slice(1)).get(LESSON);
-  return packed === null ? null : readOwnLesson(JSON.parse(await unpack(packed)));
+  return packed === null ? null : readCustomLesson(JSON.parse(await unpack(packed)));
 };
 
 export const hasLesson = (href: string): boolean => {

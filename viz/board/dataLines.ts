@@ -4,7 +4,7 @@
  */
 import type { KeyPreview } from '../../engine/keyspace/preview.ts';
 import { decodeUtf8Lossy } from '../../sim/trace/commandText.ts';
-import { type Card, type Datum, isKey } from '../model/mechanism/cards.ts';
+import { type Card, type CardItem, isKey } from '../model/mechanism/cards.ts';
 import { number, text } from '../texts/text.ts';
 import { set, setText, svg } from '../ui/svg.ts';
 import { type CardTextArea, baselineOf, fitted } from './card.ts';
@@ -28,7 +28,7 @@ export const keyWordings = ({ database, key, type, size, items }: KeyPreview): r
     : [type === 'list' ? `${name} = [${values}]` : `${name} = {${values}}`, counted];
 };
 
-const wordingsOf = ({ what }: Datum): readonly string[] => {
+const wordingsOf = ({ what }: CardItem): readonly string[] => {
   if (isKey(what)) return keyWordings(what);
   if (what.acknowledgedMs === null) return [what.command];
   const seconds = number(what.acknowledgedMs / 1000, 1);

@@ -2,7 +2,7 @@
  * The strip on a data node's card: its writes from left to right, in the colour of the primary that executed them. A line
  * under it marks the writes that are on disk. Writes that the newest primary lacks are striped, after a tick.
  */
-import type { Holding } from '../model/mechanism/holdings.ts';
+import type { NodeWrites } from '../model/mechanism/holdings.ts';
 import { language, text } from '../texts/text.ts';
 import { set, svg } from '../ui/svg.ts';
 
@@ -30,7 +30,7 @@ export const newStrip = (): SVGGElement =>
     ...['cells', 'diverged', 'divergence', 'disk'].map((name) => svg('path', { class: name })),
   );
 
-export const updateStrip = (strip: SVGElement, holding: Holding, width: number, top: number): void => {
+export const updateStrip = (strip: SVGElement, holding: NodeWrites, width: number, top: number): void => {
   const { parts, count, onDisk, diverged, scale } = holding;
   const part = (name: string): Element => strip.querySelector(`.${name}`) as Element;
   const xOf = (writes: number): number => Math.round((10 * width * writes) / Math.max(CELLS_MIN, scale)) / 10;
@@ -50,7 +50,7 @@ export const updateStrip = (strip: SVGElement, holding: Holding, width: number, 
 };
 
 /** Returns the alternative texts for a node's write count, longest first. */
-export const countWordings = (holding: Holding, isDead: boolean): readonly string[] => {
+export const countWordings = (holding: NodeWrites, isDead: boolean): readonly string[] => {
   const { count, onDisk, isEmpty, isPartlyUnknown, scale } = holding;
   // The count is a lower bound, since writes that were not fsynced may have reached the disk too.
   if (isDead) return onDisk === 0 ? [] : [text('strip.onDisk', { count: `≥${number(onDisk)}` })];
@@ -60,14 +60,14 @@ export const countWordings = (holding: Holding, isDead: boolean): readonly strin
 };
 
 /** Returns a warning if a running node is empty, diverged or behind. */
-export const warningWordings = ({ diverged, behind, isEmpty, scale }: Holding): readonly string[] => {
+export const warningWordings = ({ diverged, behind, isEmpty, scale }: NodeWrites): readonly string[] => {
   if (isEmpty) return [text('strip.empty')];
   if (diverged > 0) return [text('strip.diverged', { count: number(diverged) })];
   return behind > (scale <= CELLS_MAX ? 0 : IN_FLIGHT_MAX) ? [text('strip.behind', { count: number(behind) })] : [];
 };
 
 /** Returns the content of a write strip as text, for the tooltip and for screen readers. */
-export const stripText = (holding: Holding, isDead: boolean): string => {
+export const stripText = (holding: NodeWrites, isDead: boolean): string => {
   const { onDisk, diverged, newest, isEmpty, scale } = holding;
   return [
     ...countWordings(holding, isDead).slice(0, 1),

@@ -9,7 +9,7 @@ import { compareDowntime } from '../model/comparison.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { Flight } from '../model/story/flights.ts';
 import type { Difference } from '../model/difference.ts';
-import { figureOf } from '../model/figures.ts';
+import { lessonMetricOf } from '../model/figures.ts';
 import type { TaskGrade } from '../model/lessonTask.ts';
 import type { RunView } from '../model/runStore.ts';
 import { downtimeCells } from '../ui/downtimeWords.ts';
@@ -291,7 +291,7 @@ const taskBody = ({ lesson, grade, at }: PanelState, events: PanelEvents): reado
 ];
 
 const shown = (run: RunView, figure: LessonFigure): string => {
-  const value = figureOf(run, figure);
+  const value = lessonMetricOf(run, figure);
   if (value === null) return text('figure.nobody');
   if (typeof value === 'string') return value;
   return figure === 'loadMs' ? loadTimeText(value) : number(value);

@@ -1,6 +1,6 @@
 /** Plays a custom lesson step by step, hiding everything after its question until the student answers. */
 import { button, element } from '../ui/dom.ts';
-import type { OwnLesson } from '../model/ownLesson.ts';
+import type { CustomLesson } from '../model/ownLesson.ts';
 import type { Stage } from '../app/stage.ts';
 import { number, text } from '../texts/text.ts';
 import { gradedAnswer } from './lessonPanel.ts';
@@ -13,7 +13,7 @@ const REVEALED = -1;
 type CustomLessonScreen = { readonly kind: 'step'; readonly index: number } | { readonly kind: 'question' };
 
 export class CustomLessonPlayer {
-  private readonly lesson: OwnLesson;
+  private readonly lesson: CustomLesson;
   private readonly root: HTMLElement;
   private readonly stage: Stage;
   private readonly edit: () => void;
@@ -23,7 +23,7 @@ export class CustomLessonPlayer {
   private answer: number | null = null;
 
   /** `edit` opens the lesson in the editor. */
-  constructor(lesson: OwnLesson, root: HTMLElement, stage: Stage, edit: () => void) {
+  constructor(lesson: CustomLesson, root: HTMLElement, stage: Stage, edit: () => void) {
     this.lesson = lesson;
     this.root = root;
     this.stage = stage;

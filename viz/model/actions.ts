@@ -29,20 +29,20 @@ export interface ActionTarget {
   readonly from: string;
   readonly to: string;
   /** The target server's status. If it is absent, all actions are offered. */
-  readonly standing?: Standing;
+  readonly standing?: TargetStatus;
   /** A client that stays connected to the node when the node is isolated. */
   readonly companion?: string;
 }
 
 /** The status of a server, which determines the actions that apply to it. */
-export interface Standing {
+export interface TargetStatus {
   readonly state: 'running' | 'paused' | 'down' | 'off';
   readonly isReplica: boolean;
   readonly isPod: boolean;
 }
 
 /** Returns a server's status at time `at`, in simulated microseconds. */
-export const standingAt = (source: BoardSource, node: string, at: number): Standing => {
+export const targetStatusAt = (source: BoardSource, node: string, at: number): TargetStatus => {
   const server = new Board(source).stateAt(at).servers.find(({ name }) => name === node);
   const { state = 'dead', troubles = [], kind, holds = null, pod } = server ?? {};
   return {
@@ -106,7 +106,7 @@ const LINKS = ['link', 'server', 'client'] as const;
 const ANYWHERE = ['time', 'server', 'client', 'link'] as const;
 
 /** Convenience actions, each a variant of a fault kind that matches a common intent. */
-const FORMS: readonly ActionRow[] = [
+const VARIANTS: readonly ActionRow[] = [
   {
     name: 'cutOneWay',
     label: 'Cut this direction',
@@ -196,10 +196,10 @@ const endsOf = ({ what, from, to }: ActionTarget, values: ActionValues): Readonl
 };
 
 /** All actions, in menu order. */
-export const ACTIONS: readonly ActionRow[] = [...KINDS.flatMap((kind) => rowOf(kind) ?? []), ...FORMS];
+export const ACTIONS: readonly ActionRow[] = [...KINDS.flatMap((kind) => rowOf(kind) ?? []), ...VARIANTS];
 
 /** The server states in which each action has an effect. Unlisted actions apply in every state. */
-const STATES: Readonly<Record<string, readonly Standing['state'][]>> = {
+const STATES: Readonly<Record<string, readonly TargetStatus['state'][]>> = {
   ...Object.fromEntries(['kill', 'terminate', 'restart'].map((name) => [name, ['running', 'paused']])),
   ...Object.fromEntries(['pause', 'slow', 'promote'].map((name) => [name, ['running']])),
   resume: ['paused'],
@@ -260,7 +260,7 @@ export const actionsAt = (place: ActionTarget): readonly Action[] =>
   }));
 
 /** Converts a chosen action into plan steps. Throws a one-line `ScenarioError` if a field is invalid. */
-export const entriesFor = (name: string, place: ActionTarget, values: ActionValues): readonly PlanEntry[] => {
+export const planStepsFor = (name: string, place: ActionTarget, values: ActionValues): readonly PlanEntry[] => {
   const row = ACTIONS.find((one) => one.name === name);
   if (row === undefined || !row.on.includes(place.what))
     throw new ScenarioError(said`${name} cannot be applied to a ${place.what}`);

@@ -8,7 +8,7 @@ import type { Note } from '../../engine/core/notes.ts';
 import { KIND } from '../../sim/time/kinds.ts';
 import type { Recording } from './recording.ts';
 
-export interface BeliefSpan {
+export interface PrimaryViewSpan {
   /** The primary as `address:port` or a cluster node ID, or null if the observer sees no primary. */
   readonly primary: string | null;
   /** The start of the span, in simulated microseconds. */
@@ -17,13 +17,13 @@ export interface BeliefSpan {
   readonly row: number;
 }
 
-export interface Belief {
+export interface PrimaryView {
   readonly believer: string;
-  readonly spans: readonly BeliefSpan[];
+  readonly spans: readonly PrimaryViewSpan[];
 }
 
-interface OpenBelief {
-  readonly spans: BeliefSpan[];
+interface OpenPrimaryView {
+  readonly spans: PrimaryViewSpan[];
   primary: string | null;
   since: number;
   row: number;
@@ -34,13 +34,13 @@ interface OpenBelief {
  * Builds each observer's view of the primary. `slot` is the cluster slot to track, `addressOf` returns a data node's
  * `address:port`, and `processesOn` lists the processes that die when a machine loses power.
  */
-export const buildBeliefs = (
+export const buildPrimaryViews = (
   recording: Recording,
   slot: number,
   addressOf: (node: string) => string | null,
   processesOn: (machine: string) => readonly string[] = () => [],
-): readonly Belief[] => {
-  const open = new Map<string, OpenBelief>();
+): readonly PrimaryView[] => {
+  const open = new Map<string, OpenPrimaryView>();
   const believe = (node: string, primary: string | null, row: number): void => {
     const at = recording.rows.at[row] as number;
     let belief = open.get(node);
@@ -72,13 +72,13 @@ export const buildBeliefs = (
 /** Returns the key for a cluster node's view of a slot's owner, which is tracked separately from its own primary. */
 const ofSlot = (node: string, slot: number): string => `${node} (slot ${slot})`;
 
-const close = (belief: OpenBelief, at: number): void => {
+const close = (belief: OpenPrimaryView, at: number): void => {
   if (belief.isOpen && at > belief.since) {
     belief.spans.push({ primary: belief.primary, from: belief.since, to: at, row: belief.row });
   }
   belief.isOpen = false;
 };
 
-const end = (belief: OpenBelief | undefined, at: number): void => {
+const end = (belief: OpenPrimaryView | undefined, at: number): void => {
   if (belief !== undefined) close(belief, at);
 };

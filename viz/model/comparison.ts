@@ -7,7 +7,7 @@ import type { RunReport } from '../../sim/report.ts';
 import type { Wording } from '../../sim/text/phrase.ts';
 import { type Cohort, type Grouped, cohortsOf, membersPhrase, recoveryOf } from './cohorts.ts';
 
-export interface FigurePair {
+export interface MetricPair {
   /** The metric's name in `METRICS`. `what` is its English description. */
   readonly name: string;
   readonly what: string;
@@ -27,7 +27,7 @@ export interface VerdictPair {
 }
 
 /** The length of one part of downtime, up to the end of the run. `recovery` is null if it was not measured. */
-export interface PartFigure {
+export interface DowntimePartMetric {
   readonly ms: number;
   readonly recovery: Downtime['recovery'] | null;
 }
@@ -37,21 +37,21 @@ export interface DowntimePair {
   /** The clients that the row describes, or null for all clients. */
   readonly clients: Wording | null;
   readonly part: DowntimePart;
-  readonly left: PartFigure | null;
-  readonly right: PartFigure | null;
-  readonly better: FigurePair['better'];
+  readonly left: DowntimePartMetric | null;
+  readonly right: DowntimePartMetric | null;
+  readonly better: MetricPair['better'];
 }
 
 export interface Comparison {
   readonly downtimes: readonly DowntimePair[];
-  readonly figures: readonly FigurePair[];
+  readonly figures: readonly MetricPair[];
   readonly verdicts: readonly VerdictPair[];
 }
 
 /** Compares two run reports, omitting metrics that neither run has. */
 export const compareReports = (left: RunReport, right: RunReport): Comparison => {
   const figures = METRICS.filter(({ name }) => name !== 'unavailableMs' && name !== 'downtimeMs')
-    .map(({ name, what, of, isMs, isBad }): FigurePair => {
+    .map(({ name, what, of, isMs, isBad }): MetricPair => {
       // If the writes could not be verified, the loss is unknown rather than zero.
       const known = (run: RunReport): number | null =>
         name === 'lost' && run.outcome?.data.measured === false ? null : of(run);
@@ -69,14 +69,15 @@ export const compareReports = (left: RunReport, right: RunReport): Comparison =>
 /** Compares the downtime of two runs. Clients share a row only if their downtime was similar within each run. */
 export const compareDowntime = (left: Grouped, right: Grouped): readonly DowntimePair[] => {
   const [before, after] = [cohortsOf(left), cohortsOf(right)];
-  const placeOf = (cohorts: readonly Cohort[], member: string): number =>
+  const cohortIndexOf = (cohorts: readonly Cohort[], member: string): number =>
     cohorts.findIndex((cohort) => cohort.some(({ members }) => members.includes(member)));
   const everyone = [...new Set([...before, ...after].flat().flatMap(({ members }) => members))];
-  const rows = groupBy(everyone, (member) => `${placeOf(before, member)} ${placeOf(after, member)}`);
+  const rows = groupBy(everyone, (member) => `${cohortIndexOf(before, member)} ${cohortIndexOf(after, member)}`);
   return rows.flatMap((members) => {
-    const clients = rows.length === 1 ? null : membersPhrase(placeOf(before, members[0]) < 0 ? right : left, members);
+    const clients =
+      rows.length === 1 ? null : membersPhrase(cohortIndexOf(before, members[0]) < 0 ? right : left, members);
     const pairs = DOWNTIME_PARTS.map((part): DowntimePair => {
-      const figureIn = ({ outcome }: Grouped, cohorts: readonly Cohort[]): PartFigure | null => {
+      const figureIn = ({ outcome }: Grouped, cohorts: readonly Cohort[]): DowntimePartMetric | null => {
         const group = cohorts.flat().find((one) => one.members.some((member) => members.includes(member)));
         if (group === undefined) return null;
         const ms = downtimeParts(group, 0, outcome?.availability.endMs ?? 0)[part];
@@ -92,13 +93,13 @@ export const compareDowntime = (left: Grouped, right: Grouped): readonly Downtim
 /** The precision with which downtime is displayed and ranked: a tenth of a second. */
 const SHOWN_MS = 100;
 
-const rankOf = (figure: PartFigure | null): number | null => {
+const rankOf = (figure: DowntimePartMetric | null): number | null => {
   if (figure === null || figure.recovery === null) return null;
   if (figure.recovery === 'never') return Infinity;
   return figure.recovery === 'afterRepair' ? Number.MAX_VALUE : Math.round(figure.ms / SHOWN_MS);
 };
 
-const betterOf = (left: number | null, right: number | null, isBad: boolean | null): FigurePair['better'] => {
+const betterOf = (left: number | null, right: number | null, isBad: boolean | null): MetricPair['better'] => {
   if (left === null || right === null || isBad === null || left === right) return null;
   return left < right === isBad ? 'left' : 'right';
 };

@@ -6,7 +6,7 @@ import { KIND } from '../../sim/time/kinds.ts';
 import type { PhraseTable } from '../../engine/core/message.ts';
 import { SENTENCES } from '../texts/sentences.ts';
 import { NONE, type Recording } from './recording.ts';
-import { type Pattern, matcherOf } from './search.ts';
+import { type SearchPattern, matcherOf } from './search.ts';
 import { describe } from './story/why.ts';
 
 /** The maximum number of event rows in one response. */
@@ -61,11 +61,11 @@ export class EventList {
   }
 
   window(request: EventRequest): EventWindow {
-    this.choose(request);
+    this.applyFilter(request);
     const { recording } = this;
     const total = this.rows?.length ?? recording.count;
     const count = Math.max(0, Math.min(EVENTS_MAX, request.count));
-    const nowPlace = this.placeAt(request.around);
+    const nowPlace = this.indexAt(request.around);
     const wanted = request.from ?? nowPlace - Math.floor(count / 2);
     const from = Math.max(0, Math.min(total - count, wanted));
     const length = Math.min(count, total - from);
@@ -77,12 +77,12 @@ export class EventList {
     };
   }
 
-  private rowAt(place: number): number {
-    return this.rows === null ? place : (this.rows[place] as number);
+  private rowAt(position: number): number {
+    return this.rows === null ? position : (this.rows[position] as number);
   }
 
   /** Returns the index of the last matching event at or before `at`. */
-  private placeAt(at: number): number {
+  private indexAt(at: number): number {
     const { recording } = this;
     let low = 0;
     let high = this.rows?.length ?? recording.count;
@@ -94,11 +94,11 @@ export class EventList {
     return low === 0 ? NONE : low - 1;
   }
 
-  private choose({ node, kind, word, text }: EventRequest): void {
+  private applyFilter({ node, kind, word, text }: EventRequest): void {
     const key = JSON.stringify([node, kind, word, text]);
     if (key === this.filter) return;
     this.filter = key;
-    const pattern: Pattern = {
+    const pattern: SearchPattern = {
       node: node.toLowerCase(),
       kind: kind.toLowerCase(),
       word: word.toLowerCase(),

@@ -24,7 +24,7 @@ const loadedFile = (run: RunView): StoredFile | null =>
  * Returns a lesson metric: a count, a size, a time in simulated ms, or a node name for `chosen`. Returns null if it has
  * no value.
  */
-export const figureOf = (run: RunView, figure: LessonFigure): number | string | null => {
+export const lessonMetricOf = (run: RunView, figure: LessonFigure): number | string | null => {
   const { report, moments, names } = run;
   const succeeded = (report.failovers ?? []).filter(({ outcome }) => SUCCEEDED.includes(outcome));
   switch (figure) {

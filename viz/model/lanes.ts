@@ -57,7 +57,7 @@ export interface Lane {
 /** Returns whether the lane is a process of the deployment: a data node, a sentinel or a proxy. */
 export const isDeployed = ({ kind }: Pick<Lane, 'kind'>): boolean => ['data', 'sentinel', 'proxy'].includes(kind);
 
-const OF_LINK: Partial<Record<DomainEvent['kind'], LaneState>> = {
+const STATE_BY_LINK_EVENT: Partial<Record<DomainEvent['kind'], LaneState>> = {
   linked: 'replica',
   syncBegan: 'syncing',
   syncFailed: 'waiting',
@@ -65,7 +65,7 @@ const OF_LINK: Partial<Record<DomainEvent['kind'], LaneState>> = {
   connecting: 'waiting',
 };
 
-const OF_SENTINEL: Partial<Record<DomainEvent['kind'], LaneState>> = {
+const STATE_BY_SENTINEL_EVENT: Partial<Record<DomainEvent['kind'], LaneState>> = {
   elected: 'leader',
   tilt: 'tilt',
   tiltEnded: 'sentinel',
@@ -194,11 +194,11 @@ const applyEvent = (lane: OpenLane, event: DomainEvent, at: number, row: number)
 const ofDataNode = (now: LaneState, event: DomainEvent): LaneState | undefined => {
   if (event.kind === 'role') return event.isPrimary ? 'primary' : 'waiting';
   if (event.kind === 'candidate') return 'candidate';
-  return now === 'primary' || now === 'dead' ? undefined : OF_LINK[event.kind];
+  return now === 'primary' || now === 'dead' ? undefined : STATE_BY_LINK_EVENT[event.kind];
 };
 
 const ofSentinel = (event: DomainEvent): LaneState | undefined =>
-  isAbort(event) ? 'sentinel' : OF_SENTINEL[event.kind];
+  isAbort(event) ? 'sentinel' : STATE_BY_SENTINEL_EVENT[event.kind];
 
 /** Orders lanes with clients first, then by zone. Digits compare numerically, so `node-10` follows `node-9`. */
 const inDrawingOrder = (left: Lane, right: Lane): number =>

@@ -1,7 +1,7 @@
 /** Builds the scenario for a lesson's task, and grades the student's forks of its run. */
 import { type Lesson, stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { LessonTask, TaskClaim } from '../../scenarios/catalog/lessons/tasks.ts';
-import { errorsOf, figureOf, lastState } from './figures.ts';
+import { errorsOf, lastState, lessonMetricOf } from './figures.ts';
 import type { ForkChange, RunView } from './runStore.ts';
 import { Board } from './story/boardState.ts';
 
@@ -36,7 +36,7 @@ const valueOf = (run: RunView, claim: TaskClaim): number | string | null => {
   if (figure === 'runningSentinels') return lastState(run).servers.filter(({ state }) => state === 'sentinel').length;
   if (figure === 'asks') return errorsOf(run, ['ASK']).filter(({ to }) => to !== 'app').length;
   if (figure === 'behind') return mostBehind(run);
-  if (figure !== 'lossSpan') return figureOf(run, figure);
+  if (figure !== 'lossSpan') return lessonMetricOf(run, figure);
   const { data } = run.report.outcome ?? {};
   return data?.measured === true ? data.value.spanMs : 0;
 };

@@ -11,7 +11,7 @@ import { KIND } from '../../sim/time/kinds.ts';
 import { NONE, type Recording } from './recording.ts';
 
 /** The limit on the number of causes, or of effects, collected for one record. */
-const LIT_MAX = 2000;
+const RELATED_ROWS_MAX = 2000;
 
 const STEPS_OF_LEADER: ReadonlySet<string> = new Set<string>([
   SENTINEL_EVENT.selectedReplica,
@@ -22,7 +22,7 @@ const STEPS_OF_LEADER: ReadonlySet<string> = new Set<string>([
   SENTINEL_EVENT.abortPrimaryTimeout,
 ]);
 
-export class Links {
+export class CausalLinks {
   private readonly recording: Recording;
   /** The first child of each row. With `nextSibling` it forms linked lists of children that end in `NONE`. */
   private readonly firstChild: Int32Array;
@@ -92,12 +92,12 @@ export class Links {
 
   /** Returns the direct and indirect effects of `row`, nearest first. */
   effects(row: number): readonly number[] {
-    const next = this.recording.rows.kind[row] === KIND.note ? [...this.behind(row), ...this.ledBy(row)] : [];
+    const next = this.recording.rows.kind[row] === KIND.note ? [...this.laterInTurn(row), ...this.ledBy(row)] : [];
     return this.reach(row, (from) => (from === row ? [...this.children(row), ...next] : this.children(from)));
   }
 
   /** Returns the records that follow an instrumentation event in the same turn of its node. */
-  private behind(row: number): readonly number[] {
+  private laterInTurn(row: number): readonly number[] {
     const found: number[] = [];
     for (let next = this.nextSibling[row] as number; next !== NONE; next = this.nextSibling[next] as number)
       found.push(next);
@@ -125,8 +125,8 @@ export class Links {
   private reach(start: number, next: (row: number) => readonly number[]): readonly number[] {
     const seen = new Set<number>([start]);
     const queue: number[] = [start];
-    for (let place = 0; place < queue.length && queue.length <= LIT_MAX; place++) {
-      for (const row of next(queue[place] as number)) {
+    for (let index = 0; index < queue.length && queue.length <= RELATED_ROWS_MAX; index++) {
+      for (const row of next(queue[index] as number)) {
         if (seen.has(row)) continue;
         seen.add(row);
         queue.push(row);

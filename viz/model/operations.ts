@@ -3,17 +3,17 @@
  * points to the record that made the loss inevitable and to the record that erased the write.
  *
  * Invariant: each client's operations are contiguous, in order of completion. A run can have a hundred thousand, so
- * they are stored in columns, and `gravest` uses blocks to find the worst outcome in a range.
+ * they are stored in columns, and `worstOperation` uses blocks to find the worst outcome in a range.
  */
 import type { LostWrite, RunReport } from '../../sim/report.ts';
 import { KIND } from '../../sim/time/kinds.ts';
 import { NONE, type Recording } from './recording.ts';
 import { nextAtLeast } from './sorted.ts';
 
-export type Fate = 'acknowledged' | 'failed' | 'unknown' | 'lost';
+export type OperationResult = 'acknowledged' | 'failed' | 'unknown' | 'lost';
 
 /** The operation outcomes, from least to most severe. The `fate` column holds indexes into this list. */
-export const FATES: readonly Fate[] = ['acknowledged', 'failed', 'unknown', 'lost'];
+export const OPERATION_RESULTS: readonly OperationResult[] = ['acknowledged', 'failed', 'unknown', 'lost'];
 const LOST = 3;
 
 export interface Loss {
@@ -33,7 +33,7 @@ export interface OperationColumns {
   readonly starts: Int32Array;
   /** The completion time of each operation, in virtual microseconds. */
   readonly at: Float64Array;
-  /** The outcome of each operation, as an index into `FATES`. */
+  /** The outcome of each operation, as an index into `OPERATION_RESULTS`. */
   readonly fate: Uint8Array;
   /** The trace row of each operation's completion. */
   readonly row: Int32Array;
@@ -49,7 +49,7 @@ const LARGE_BLOCK = BLOCK * BLOCK;
 export interface OperationsView {
   readonly losses: readonly Loss[];
   /**
-   * The worst outcome in each of `STRIP_COLUMNS` equal parts of the run: its index in `FATES` plus 1, or 0 for no
+   * The worst outcome in each of `STRIP_COLUMNS` equal parts of the run: its index in `OPERATION_RESULTS` plus 1, or 0 for no
    * operations.
    */
   readonly strip: Uint8Array;
@@ -71,8 +71,8 @@ export const buildOperations = (recording: Recording, report: RunReport): Operat
   for (let row = 0; row < count; row++) {
     if (rows.kind[row] !== KIND.complete) continue;
     completions.push(row);
-    const place = (rows.node[row] as number) + 1;
-    starts[place] = (starts[place] as number) + 1;
+    const position = (rows.node[row] as number) + 1;
+    starts[position] = (starts[position] as number) + 1;
   }
   for (let node = 0; node < nodes.length; node++)
     starts[node + 1] = (starts[node + 1] as number) + (starts[node] as number);
@@ -82,10 +82,10 @@ export const buildOperations = (recording: Recording, report: RunReport): Operat
   const row = new Int32Array(completions.length);
   for (const completion of completions) {
     const node = rows.node[completion] as number;
-    const place = next[node] as number;
-    next[node] = place + 1;
-    at[place] = rows.at[completion] as number;
-    row[place] = completion;
+    const position = next[node] as number;
+    next[node] = position + 1;
+    at[position] = rows.at[completion] as number;
+    row[position] = completion;
     const detail = recording.detail(completion);
     const outcome = detail?.['outcome'];
     const loss =
@@ -93,7 +93,7 @@ export const buildOperations = (recording: Recording, report: RunReport): Operat
         ? lost.get(keyOf(nodes[node] as string, String(detail?.['operation'])))
         : undefined;
     if (loss !== undefined) ackRows[loss] = completion;
-    fate[place] = loss !== undefined ? LOST : outcome === 'ok' ? 0 : outcome === 'failed' ? 1 : 2;
+    fate[position] = loss !== undefined ? LOST : outcome === 'ok' ? 0 : outcome === 'failed' ? 1 : 2;
   }
   const losses = lostWrites.map((write, index): Loss => {
     const chain = write.chain
@@ -102,11 +102,11 @@ export const buildOperations = (recording: Recording, report: RunReport): Operat
       .sort((left, right) => left - right);
     return { write, row: ackRows[index] ?? NONE, doomedRow: chain[0] ?? NONE, lostRow: chain.at(-1) ?? NONE };
   });
-  const blocks = gravestOf(
+  const blocks = worstPerBlock(
     fate,
     Int32Array.from(fate, (_, index) => index),
   );
-  const columns = { starts, at, fate, row, blocks, largeBlocks: gravestOf(fate, blocks) };
+  const columns = { starts, at, fate, row, blocks, largeBlocks: worstPerBlock(fate, blocks) };
   return { columns, losses, strip: stripOf(columns, recording) };
 };
 
@@ -114,7 +114,7 @@ const stripOf = (columns: OperationColumns, { endAt, nodes }: Recording): Uint8A
   const strip = new Uint8Array(STRIP_COLUMNS);
   const edges = Float64Array.from({ length: STRIP_COLUMNS + 1 }, (_, edge) => (edge * (endAt + 1)) / STRIP_COLUMNS);
   nodes.forEach((_, node) =>
-    gravestByColumn(columns, node, edges, (operation, column) => {
+    worstByColumn(columns, node, edges, (operation, column) => {
       strip[column] = Math.max(strip[column] as number, (columns.fate[operation] as number) + 1);
     }),
   );
@@ -122,12 +122,12 @@ const stripOf = (columns: OperationColumns, { endAt, nodes }: Recording): Uint8A
 };
 
 /** Returns the operation with the worst outcome in each group of `BLOCK` candidates. The first wins a tie. */
-const gravestOf = (fate: Uint8Array, candidates: Int32Array): Int32Array => {
+const worstPerBlock = (fate: Uint8Array, candidates: Int32Array): Int32Array => {
   const made = new Int32Array(Math.ceil(candidates.length / BLOCK));
   for (let block = 0; block < made.length; block++) {
     let best = candidates[block * BLOCK] as number;
-    for (let place = block * BLOCK + 1; place < Math.min(candidates.length, (block + 1) * BLOCK); place++) {
-      const candidate = candidates[place] as number;
+    for (let position = block * BLOCK + 1; position < Math.min(candidates.length, (block + 1) * BLOCK); position++) {
+      const candidate = candidates[position] as number;
       if ((fate[candidate] as number) > (fate[best] as number)) best = candidate;
     }
     made[block] = best;
@@ -136,17 +136,17 @@ const gravestOf = (fate: Uint8Array, candidates: Int32Array): Int32Array => {
 };
 
 /** Returns the operation with the worst outcome in the non-empty range `[from, to)`. The first wins a tie. */
-export const gravest = ({ fate, blocks, largeBlocks }: OperationColumns, from: number, to: number): number => {
+export const worstOperation = ({ fate, blocks, largeBlocks }: OperationColumns, from: number, to: number): number => {
   let best = from;
-  for (let place = from; place < to;) {
-    let candidate = place;
-    if (place % LARGE_BLOCK === 0 && place + LARGE_BLOCK <= to) {
-      candidate = largeBlocks[place / LARGE_BLOCK] as number;
-      place += LARGE_BLOCK;
-    } else if (place % BLOCK === 0 && place + BLOCK <= to) {
-      candidate = blocks[place / BLOCK] as number;
-      place += BLOCK;
-    } else place++;
+  for (let position = from; position < to;) {
+    let candidate = position;
+    if (position % LARGE_BLOCK === 0 && position + LARGE_BLOCK <= to) {
+      candidate = largeBlocks[position / LARGE_BLOCK] as number;
+      position += LARGE_BLOCK;
+    } else if (position % BLOCK === 0 && position + BLOCK <= to) {
+      candidate = blocks[position / BLOCK] as number;
+      position += BLOCK;
+    } else position++;
     if ((fate[candidate] as number) > (fate[best] as number)) best = candidate;
   }
   return best;
@@ -155,7 +155,7 @@ export const gravest = ({ fate, blocks, largeBlocks }: OperationColumns, from: n
 /**
  * Calls `found` with a client's worst operation in each non-empty column. `edges` are the times that bound the columns.
  */
-export const gravestByColumn = (
+export const worstByColumn = (
   columns: OperationColumns,
   node: number,
   edges: Float64Array,
@@ -167,7 +167,7 @@ export const gravestByColumn = (
   for (let column = 0; column + 1 < edges.length && from < end; column++) {
     // The search returns immediately if no operation lies before the next edge.
     const to = nextAtLeast(at, edges[column + 1] as number, from, end);
-    if (to > from) found(gravest(columns, from, to), column);
+    if (to > from) found(worstOperation(columns, from, to), column);
     from = to;
   }
 };

@@ -5,13 +5,13 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 
-export interface OwnStep {
+export interface CustomLessonStep {
   /** The simulated time, in microseconds. */
   readonly at: number;
   readonly text: string;
 }
 
-export interface OwnQuestion {
+export interface CustomLessonQuestion {
   /** The index of the step after which the question is asked. */
   readonly after: number;
   readonly text: string;
@@ -22,14 +22,14 @@ export interface OwnQuestion {
   readonly reveal: string;
 }
 
-export interface OwnLesson {
+export interface CustomLesson {
   readonly title: string;
-  readonly steps: readonly OwnStep[];
-  readonly question: OwnQuestion | null;
+  readonly steps: readonly CustomLessonStep[];
+  readonly question: CustomLessonQuestion | null;
 }
 
 /** A custom lesson file: the lesson, plus the URL query and fragment that open its run. */
-export interface OwnLessonFile extends OwnLesson {
+export interface CustomLessonFile extends CustomLesson {
   readonly faultlineLesson: 1;
   readonly run: string;
 }
@@ -39,14 +39,14 @@ export const OPTIONS_MAX = 8;
 export const TEXT_MAX = 2000;
 
 /** Validates a custom lesson. Throws a one-line `ScenarioError` if it is invalid. */
-export const readOwnLesson = (value: unknown): OwnLesson => {
+export const readCustomLesson = (value: unknown): CustomLesson => {
   const { title, steps, question } = fieldsOf(value, said`lesson`);
   if (!Array.isArray(steps) || steps.length === 0 || steps.length > STEPS_MAX)
     throw new ScenarioError(said`lesson: must have 1 to ${STEPS_MAX} steps`);
-  const read = steps.map((step: unknown, index): OwnStep => {
+  const read = steps.map((step: unknown, index): CustomLessonStep => {
     const { at, text } = fieldsOf(step, said`lesson: step ${index + 1}`);
     return {
-      at: wholeIn(at, Number.MAX_SAFE_INTEGER, `step ${index + 1}: at`),
+      at: integerIn(at, Number.MAX_SAFE_INTEGER, `step ${index + 1}: at`),
       text: textIn(text, `step ${index + 1}`),
     };
   });
@@ -61,7 +61,7 @@ export const readOwnLesson = (value: unknown): OwnLesson => {
  * Parses a lesson file. Returns null if the text is not a lesson file, and throws `ScenarioError` if it is a corrupt
  * one.
  */
-export const readOwnLessonFile = (text: string): OwnLessonFile | null => {
+export const readCustomLessonFile = (text: string): CustomLessonFile | null => {
   if (!/^\s*\{\s*"faultlineLesson"/.test(text)) return null;
   let value: unknown;
   try {
@@ -73,21 +73,21 @@ export const readOwnLessonFile = (text: string): OwnLessonFile | null => {
   if (faultlineLesson !== 1) throw new ScenarioError(said`the lesson file has an unsupported version`);
   if (typeof run !== 'string' || !/^\?[^#]*(?:#.*)?$/s.test(run))
     throw new ScenarioError(said`lesson: run must be the query string of a link`);
-  return { faultlineLesson: 1, run, ...readOwnLesson(value) };
+  return { faultlineLesson: 1, run, ...readCustomLesson(value) };
 };
 
-export const ownLessonText = (run: string, lesson: OwnLesson): string =>
-  `${JSON.stringify({ faultlineLesson: 1, run, ...lesson } satisfies OwnLessonFile, null, 2)}\n`;
+export const customLessonText = (run: string, lesson: CustomLesson): string =>
+  `${JSON.stringify({ faultlineLesson: 1, run, ...lesson } satisfies CustomLessonFile, null, 2)}\n`;
 
-const questionIn = (value: unknown, steps: number): OwnQuestion => {
+const questionIn = (value: unknown, steps: number): CustomLessonQuestion => {
   const { after, text, options, answer, reveal } = fieldsOf(value, said`lesson: question`);
   if (!Array.isArray(options) || options.length < 2 || options.length > OPTIONS_MAX)
     throw new ScenarioError(said`lesson: a question must have 2 to ${OPTIONS_MAX} answers`);
   return {
-    after: wholeIn(after, steps - 1, 'question: after'),
+    after: integerIn(after, steps - 1, 'question: after'),
     text: textIn(text, 'question'),
     options: options.map((option: unknown) => textIn(option, 'each answer')),
-    answer: wholeIn(answer, options.length - 1, 'question: answer'),
+    answer: integerIn(answer, options.length - 1, 'question: answer'),
     reveal: textIn(reveal, 'question: reveal'),
   };
 };
@@ -104,7 +104,7 @@ const textIn = (value: unknown, what: string): string => {
   return value;
 };
 
-const wholeIn = (value: unknown, max: number, what: string): number => {
+const integerIn = (value: unknown, max: number, what: string): number => {
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0 || value > max)
     throw new ScenarioError(said`lesson: ${what}: must be an integer from 0 to ${max}`);
   return value;

@@ -27,10 +27,10 @@ const TEND_ROWS = 2000;
  * constant counts rows after it.
  */
 const DETAILS_BEFORE = 8000;
-const DETAILS_BEHIND = 1000;
-const UNHEARD: TraceSink = { record: () => undefined };
+const DETAILS_AFTER = 1000;
+const NULL_SINK: TraceSink = { record: () => undefined };
 
-export class Parking {
+export class ReplayCheckpoints {
   private readonly scenario: ResolvedScenario;
   private readonly seed: number;
   private readonly bugs: readonly string[];
@@ -57,7 +57,7 @@ export class Parking {
 
   /** Returns a simulation advanced past all events at `atMicros`. The caller owns it and may change its state. */
   take(atMicros: number): SteppedRun {
-    const visit = this.nearest(atMicros) ?? this.begin(UNHEARD);
+    const visit = this.nearest(atMicros) ?? this.begin(NULL_SINK);
     visit.advance(atMicros);
     this.wantNear(this.recording.firstAt(atMicros), visit.end);
     return visit;
@@ -77,7 +77,7 @@ export class Parking {
     };
     const visit = this.nearest(at - 1) ?? this.begin(sink);
     visit.attach(sink);
-    visit.advance(rows.at[Math.min(count - 1, row + DETAILS_BEHIND)] as number);
+    visit.advance(rows.at[Math.min(count - 1, row + DETAILS_AFTER)] as number);
     visit.attach(null);
     // A replay stops after the recovery phase, so records of the final read have no detail.
     if (!found.has(row)) found.set(row, null);
@@ -152,12 +152,12 @@ export class Parking {
    * Picks the next target time, nearby targets first, and the simulation to advance to it: the nearest spare, or else a
    * new one.
    */
-  private next(): Parking['moving'] {
-    const places = new Set([...this.near, ...this.ladder]);
-    const to = [...places].find((place) => this.parked.every(({ at }) => at !== place));
+  private next(): ReplayCheckpoints['moving'] {
+    const targets = new Set([...this.near, ...this.ladder]);
+    const to = [...targets].find((target) => this.parked.every(({ at }) => at !== target));
     if (to === undefined) return null;
-    const spare = this.parked.findLast(({ at }) => at < to && !places.has(at));
-    if (spare === undefined) return { visit: this.begin(UNHEARD), to };
+    const spare = this.parked.findLast(({ at }) => at < to && !targets.has(at));
+    if (spare === undefined) return { visit: this.begin(NULL_SINK), to };
     this.parked = this.parked.filter((visit) => visit !== spare);
     return { visit: spare, to };
   }
@@ -167,10 +167,10 @@ export class Parking {
    * furthest if the run is not long.
    */
   private park(visit: SteppedRun): void {
-    const places = new Set([...this.near, ...this.ladder]);
+    const targets = new Set([...this.near, ...this.ladder]);
     const others = this.parked.filter(({ at }) => at !== visit.at);
-    const furthest = this.isLong ? undefined : others.findLast(({ at }) => !places.has(at));
-    this.parked = [...others.filter((other) => places.has(other.at) || other === furthest), visit].sort(
+    const furthest = this.isLong ? undefined : others.findLast(({ at }) => !targets.has(at));
+    this.parked = [...others.filter((other) => targets.has(other.at) || other === furthest), visit].sort(
       (left, right) => left.at - right.at,
     );
   }

@@ -8,7 +8,7 @@ import { Recording } from './recording.ts';
 import { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
 import { passwordsOf } from '../../sim/secrets/passwordPlaces.ts';
 
-export interface Played extends SavedExtras {
+export interface PlayedRun extends SavedExtras {
   readonly scenario: ExpandedScenario;
   readonly seed: number;
   readonly recording: Recording;
@@ -19,7 +19,11 @@ export interface Played extends SavedExtras {
  * Runs a scenario in steps of one virtual second, yielding the elapsed virtual ms. Throws `ScenarioError` if it cannot
  * run.
  */
-export function* play(resolved: ResolvedScenario, seed: number, extras: SavedExtras = {}): Generator<number, Played> {
+export function* play(
+  resolved: ResolvedScenario,
+  seed: number,
+  extras: SavedExtras = {},
+): Generator<number, PlayedRun> {
   const scenario = expandScenario(resolved, seed);
   const recording = new Recording(new MessageDecoder(passwordsOf(scenario)));
   const report = yield* runInSteps(scenario, seed, { sink: recording, bugs: extras.planted ?? [] });

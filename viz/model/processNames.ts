@@ -1,6 +1,6 @@
 /** Maps the identifiers of processes (addresses, names, aliases and cluster node IDs) to process names. */
 import type { Note } from '../../engine/core/notes.ts';
-import type { Played } from './play.ts';
+import type { PlayedRun } from './play.ts';
 import type { Recording } from './recording.ts';
 import { BETWEEN_SERVERS } from '../../sim/proxy/proxyConfig.ts';
 import { allProcesses } from '../../sim/topology/proxies.ts';
@@ -11,28 +11,35 @@ const CLUSTER_ID_LENGTH = 40;
 export const namesOf = ({
   scenario: { topology },
   recording,
-}: Pick<Played, 'scenario' | 'recording'>): readonly (readonly [string, string])[] => {
-  const places = allProcesses(topology).flatMap(({ name, machine, port, aliases }) => {
+}: Pick<PlayedRun, 'scenario' | 'recording'>): readonly (readonly [string, string])[] => {
+  const endpoints = allProcesses(topology).flatMap(({ name, machine, port, aliases }) => {
     const address = topology.machines.find((one) => one.name === machine)?.address;
     return [...aliases, name, ...(address === undefined ? [] : [address])].map(
       (host) => [`${host}:${port}`, name] as const,
     );
   });
-  return [...places, ...clusterIds(recording), ...(topology.proxies === undefined ? [] : routes(recording, places))];
+  return [
+    ...endpoints,
+    ...clusterIds(recording),
+    ...(topology.proxies === undefined ? [] : routes(recording, endpoints)),
+  ];
 };
 
 /** Translates lists of endpoints into lists of names, since a proxy may route to several servers at once. */
 const routes = (
   recording: Recording,
-  places: readonly (readonly [string, string])[],
+  endpoints: readonly (readonly [string, string])[],
 ): readonly (readonly [string, string])[] => {
-  const names = new Map(places);
+  const names = new Map(endpoints);
   const found = new Map<string, string>();
   for (const [, detail] of recording.detailed()) {
     const note = detail['note'] as Note | undefined;
     const servers = note?.kind === 'belief' ? (note.primary?.split(BETWEEN_SERVERS) ?? []) : [];
     if (servers.length > 1)
-      found.set(servers.join(BETWEEN_SERVERS), servers.map((place) => names.get(place) ?? place).join(BETWEEN_SERVERS));
+      found.set(
+        servers.join(BETWEEN_SERVERS),
+        servers.map((endpoint) => names.get(endpoint) ?? endpoint).join(BETWEEN_SERVERS),
+      );
   }
   return [...found];
 };

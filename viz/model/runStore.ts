@@ -12,7 +12,7 @@ import type { RunReport } from '../../sim/report.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { validateScenario } from '../../sim/validate/validateScenario.ts';
 import { queryServer } from '../../sim/run/visit.ts';
-import { type Belief, buildBeliefs } from './beliefs.ts';
+import { type PrimaryView, buildPrimaryViews } from './beliefs.ts';
 import { type BoardFacts, buildBoard } from './story/boardFacts.ts';
 import { type ConsoleChange, type ConsoleResult, resultOf, withCommand } from './console/consoleFork.ts';
 import { type Difference, firstDifference } from './difference.ts';
@@ -27,12 +27,12 @@ import {
 } from './events.ts';
 import { type FaultSpan, buildFaults } from './faults.ts';
 import { type Lane, buildLanes } from './lanes.ts';
-import { Links } from './links.ts';
+import { CausalLinks } from './links.ts';
 import { MessageIndex } from './window/messageIndex.ts';
 import { type Moment, buildMoments } from './moments.ts';
 import { type Operations, type OperationsView, buildOperations } from './operations.ts';
-import { Parking } from './parking.ts';
-import { type Played, play } from './play.ts';
+import { ReplayCheckpoints } from './parking.ts';
+import { type PlayedRun, play } from './play.ts';
 import { Recording } from './recording.ts';
 import { type Advice, advise } from './remedy.ts';
 import { replyText } from './replyText.ts';
@@ -75,7 +75,7 @@ export interface Fork {
 }
 
 /** The source of a run, with the data needed to verify that it matches its file. */
-export type Origin =
+export type RunOrigin =
   | { readonly kind: 'fresh' }
   /** A saved run, with the trace hash that its file expects. */
   | { readonly kind: 'saved'; readonly traceHash: string }
@@ -98,14 +98,14 @@ export type ExportFormat = 'report' | 'run' | 'perfetto' | 'shiviz';
 export interface RunView {
   readonly id: number;
   readonly fork: Fork | null;
-  readonly origin: Origin;
+  readonly origin: RunOrigin;
   readonly report: RunReport;
   readonly lanes: readonly Lane[];
   readonly moments: readonly Moment[];
   readonly faults: readonly FaultSpan[];
   readonly operations: OperationsView;
   readonly timers: readonly TimerSpan[];
-  readonly beliefs: readonly Belief[];
+  readonly beliefs: readonly PrimaryView[];
   /** The node names, at the indexes that timeline slices use. */
   readonly nodes: readonly string[];
   readonly words: readonly string[];
@@ -152,15 +152,15 @@ export interface RecordView {
   readonly effects: readonly EventRow[];
 }
 
-interface Opened {
+interface StoredRun {
   readonly id: number;
   readonly fork: Fork | null;
   readonly source: ResolvedScenario;
-  readonly played: Played;
+  readonly played: PlayedRun;
   readonly operations: Operations;
   /** The message index, cached for the most recently requested filter. */
   messages: MessageIndex | null;
-  links: Links | null;
+  links: CausalLinks | null;
   decisions: CauseRecords | null;
   events: EventList | null;
   readonly isTraceAlone: boolean;
@@ -174,12 +174,12 @@ const MATCHES_SHOWN = 200;
 const LINKS_SHOWN = 4;
 
 /** A run being computed in steps. Each step yields the elapsed virtual milliseconds. */
-export type Opening = Generator<number, RunView>;
+export type RunInProgress = Generator<number, RunView>;
 
 export class RunStore {
-  private readonly runs: Map<number, Opened> = new Map();
+  private readonly runs: Map<number, StoredRun> = new Map();
   /** The paused simulations along the most recently inspected run. Only one run has them, to save memory. */
-  private parking: { readonly run: number; readonly worlds: Parking } | null = null;
+  private checkpoints: { readonly run: number; readonly worlds: ReplayCheckpoints } | null = null;
   private opened = 0;
   private sentences: PhraseTable = SENTENCES.en;
   /** Called when a run other than a fork starts. */
@@ -192,12 +192,12 @@ export class RunStore {
   }
 
   /** Opens a run of a scenario. Throws `ScenarioError` if the input is invalid. */
-  open(source: ResolvedScenario, seed: number): Opening {
+  open(source: ResolvedScenario, seed: number): RunInProgress {
     return this.keep(source, seed, null);
   }
 
   /** Opens the run or trace from a file or a link. Throws `ScenarioError` if it is invalid. */
-  *openSource({ scenario, seed, traceHash, trace, extras }: Source): Opening {
+  *openSource({ scenario, seed, traceHash, trace, extras }: Source): RunInProgress {
     if (scenario !== null) {
       const view = yield* this.keep(scenario, seed, null, extras);
       if (trace === null) return { ...view, origin: traceHash === null ? view.origin : { kind: 'saved', traceHash } };
@@ -212,7 +212,7 @@ export class RunStore {
   }
 
   /** Creates a new run that is identical to `parent` except for `change`. */
-  *fork(parent: number, change: ForkChange): Opening {
+  *fork(parent: number, change: ForkChange): RunInProgress {
     const { played } = this.runnable(parent);
     const { scenario, seed } = played;
     const source =
@@ -248,9 +248,9 @@ export class RunStore {
     const opened = this.run(run);
     const { recording } = opened.played;
     const again = (): unknown =>
-      opened.isTraceAlone || !recording.hasDropped(row) ? null : this.worldsOf(opened).detail(row);
+      opened.isTraceAlone || !recording.hasDropped(row) ? null : this.checkpointsOf(opened).detail(row);
     if (row < 0 || row >= recording.count) throw new RangeError(`the run has no record #${row + 1}`);
-    opened.links ??= new Links(recording);
+    opened.links ??= new CausalLinks(recording);
     opened.decisions ??= decisionsOf(recording);
     const nearest = (rows: readonly number[]): readonly EventRow[] =>
       rows.slice(0, LINKS_SHOWN).map((one) => eventRow(recording, one, this.sentences));
@@ -272,7 +272,7 @@ export class RunStore {
 
   /** Returns a server's formatted replies to `commands` just after `atMicros`, or the reason for a missing reply. */
   ask(run: number, atMicros: number, name: string, commands: readonly (readonly string[])[]): readonly string[] {
-    const { world } = this.worldsOf(this.runnable(run)).take(Math.floor(atMicros));
+    const { world } = this.checkpointsOf(this.runnable(run)).take(Math.floor(atMicros));
     const answers = queryServer(world, name, commands);
     return commands.map((_, index) => {
       const reply = answers.replies[index];
@@ -283,17 +283,17 @@ export class RunStore {
   /** Returns the result of the console command that created the fork `run`. */
   consoleResult(run: number, change: ConsoleChange): ConsoleResult {
     const opened = this.runnable(run);
-    return resultOf(opened.played, this.worldsOf(opened).take(change.at), change);
+    return resultOf(opened.played, this.checkpointsOf(opened).take(change.at), change);
   }
 
   /** Returns each node's view of the owner of `slot` in a cluster. */
-  beliefs(run: number, slot: number): readonly Belief[] {
-    return beliefsOf(this.run(run).played, slot);
+  beliefs(run: number, slot: number): readonly PrimaryView[] {
+    return primaryViewsOf(this.run(run).played, slot);
   }
 
   /** Does a little background work to speed up the next inspection of a run. Returns false if there is none to do. */
   tend(): boolean {
-    return this.parking?.worlds.tend() ?? false;
+    return this.checkpoints?.worlds.tend() ?? false;
   }
 
   difference(left: number, right: number): Difference | null {
@@ -351,19 +351,19 @@ export class RunStore {
    * Returns a run's data for export (see `exports.ts`). If `mustRun` is true, the run must be repeatable from the
    * exported file.
    */
-  played(run: number, mustRun: boolean): Played {
+  played(run: number, mustRun: boolean): PlayedRun {
     return (mustRun ? this.runnable(run) : this.run(run)).played;
   }
 
   /** Returns an open run that can be repeated. Throws `ScenarioError` if only its trace is available. */
-  private runnable(id: number): Opened {
+  private runnable(id: number): StoredRun {
     const run = this.run(id);
     if (run.isTraceAlone)
       throw new ScenarioError(said`only the trace of this run is available, so it cannot be changed or repeated here`);
     return run;
   }
 
-  private run(id: number): Opened {
+  private run(id: number): StoredRun {
     const run = this.runs.get(id);
     if (run === undefined) throw new ScenarioError(said`run ${id} is no longer open`);
     // Move the run to the end of the LRU order. This protects the displayed run, which is queried constantly.
@@ -372,18 +372,19 @@ export class RunStore {
     return run;
   }
 
-  private worldsOf({ id, played: { scenario, seed, recording, planted } }: Opened): Parking {
-    if (this.parking?.run !== id) this.parking = { run: id, worlds: new Parking(scenario, seed, recording, planted) };
-    return this.parking.worlds;
+  private checkpointsOf({ id, played: { scenario, seed, recording, planted } }: StoredRun): ReplayCheckpoints {
+    if (this.checkpoints?.run !== id)
+      this.checkpoints = { run: id, worlds: new ReplayCheckpoints(scenario, seed, recording, planted) };
+    return this.checkpoints.worlds;
   }
 
-  private *keep(source: ResolvedScenario, seed: number, fork: Fork | null, extras: SavedExtras = {}): Opening {
+  private *keep(source: ResolvedScenario, seed: number, fork: Fork | null, extras: SavedExtras = {}): RunInProgress {
     if (fork === null) this.onBegin(outlineOf(source, seed));
     const played = yield* play(source, seed, extras);
     return this.add(source, played, fork, { kind: 'fresh' });
   }
 
-  private add(source: ResolvedScenario, played: Played, fork: Fork | null, origin: Origin): RunView {
+  private add(source: ResolvedScenario, played: PlayedRun, fork: Fork | null, origin: RunOrigin): RunView {
     const id = ++this.opened;
     const names = namesOf(played);
     played.recording.names = new Map([
@@ -410,7 +411,7 @@ export class RunStore {
       events: null,
       isTraceAlone: origin.kind === 'traceAlone',
     });
-    this.makeRoom();
+    this.evictIfFull();
     const { scenario, recording, test = null, planted = [] } = played;
     const failure = recordedFailure(played);
     const report = withProperty(failure === null ? null : () => thrownText(failure), played.report);
@@ -423,7 +424,7 @@ export class RunStore {
       faults: buildFaults(recording, report, lanes),
       operations: { losses: operations.losses, strip: operations.strip },
       timers: buildTimers(recording, scenario),
-      beliefs: beliefsOf(played, 0),
+      beliefs: primaryViewsOf(played, 0),
       names,
       endAt: recording.endAt,
     };
@@ -445,13 +446,13 @@ export class RunStore {
   }
 
   /** Evicts the least recently used run that has no forks, if there are too many runs. */
-  private makeRoom(): void {
+  private evictIfFull(): void {
     if (this.runs.size <= RUNS_MAX) return;
     const parents = new Set([...this.runs.values()].map(({ fork }) => fork?.parent));
     const oldest = [...this.runs.keys()].find((id) => !parents.has(id) && id !== this.opened);
     if (oldest === undefined) return;
     this.runs.delete(oldest);
-    if (this.parking?.run === oldest) this.parking = null;
+    if (this.checkpoints?.run === oldest) this.checkpoints = null;
   }
 }
 
@@ -496,11 +497,11 @@ const stepsOf = (recording: Recording): Float64Array => {
   );
 };
 
-export const beliefsOf = (
-  { recording, scenario: { topology } }: Pick<Played, 'scenario' | 'recording'>,
+export const primaryViewsOf = (
+  { recording, scenario: { topology } }: Pick<PlayedRun, 'scenario' | 'recording'>,
   slot: number,
-): readonly Belief[] =>
-  buildBeliefs(
+): readonly PrimaryView[] =>
+  buildPrimaryViews(
     recording,
     slot,
     (name) => {

@@ -25,7 +25,7 @@ const QUERY_LENGTH_MAX = 300;
  * A search pattern, in lower case. Each non-empty field must match exactly, and each of `words` must occur in the
  * record's text.
  */
-export interface Pattern {
+export interface SearchPattern {
   readonly node: string;
   readonly kind: string;
   readonly word: string;
@@ -33,9 +33,9 @@ export interface Pattern {
 }
 
 export interface Query {
-  readonly find: Pattern;
+  readonly find: SearchPattern;
   /** The `not followed by` clause: a pattern that must not occur within `withinMs` after a match. */
-  readonly absent: { readonly pattern: Pattern; readonly withinMs: number; readonly isSameNode: boolean } | null;
+  readonly absent: { readonly pattern: SearchPattern; readonly withinMs: number; readonly isSameNode: boolean } | null;
 }
 
 export interface Matches {
@@ -69,7 +69,7 @@ export const parseQuery = (text: string): Query => {
   };
 };
 
-const parsePattern = (text: string): Pattern => {
+const parsePattern = (text: string): SearchPattern => {
   const fields = { node: '', kind: '', word: '' };
   const words: string[] = [];
   for (const word of text.trim().toLowerCase().split(/\s+/)) {
@@ -87,7 +87,7 @@ const parsePattern = (text: string): Pattern => {
  */
 export const matcherOf = (
   recording: Recording,
-  { node, kind, word, words }: Pattern,
+  { node, kind, word, words }: SearchPattern,
   sentences: PhraseTable = SENTENCES.en,
 ): ((row: number) => boolean) => {
   const { rows } = recording;
@@ -132,12 +132,12 @@ export const search = (
   let undecided = 0;
   for (let row = recording.count - 1; row >= 0; row--) {
     const at = rows.at[row] as number;
-    const place = absent.isSameNode ? (rows.node[row] as number) : -1;
-    if (isMatch(row) && (nextAt.get(place) ?? Infinity) > at + within) {
+    const nodeKey = absent.isSameNode ? (rows.node[row] as number) : -1;
+    if (isMatch(row) && (nextAt.get(nodeKey) ?? Infinity) > at + within) {
       if (at + within > recording.endAt) undecided++;
       else found.push(row);
     }
-    if (follows(row)) nextAt.set(place, at);
+    if (follows(row)) nextAt.set(nodeKey, at);
   }
   found.reverse();
   return { rows: Int32Array.from(found.slice(0, MATCHES_MAX)), isCut: found.length > MATCHES_MAX, undecided };

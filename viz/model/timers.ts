@@ -31,7 +31,7 @@ export const buildTimers = (recording: Recording, scenario: ExpandedScenario): r
     const row = event.event - 1;
     const at = recording.rows.at[row] as number;
     if (event.kind === 'suspected') {
-      const from = heardAt(recording, row, at);
+      const from = lastContactAt(recording, row, at);
       if (from === null) continue;
       const span = { node, from, to: at, row, ...(event.isPrimary ? {} : { isMinor: true as const }) };
       timers.push(
@@ -49,7 +49,7 @@ export const buildTimers = (recording: Recording, scenario: ExpandedScenario): r
 };
 
 /** Returns the time of the last contact with a suspected node, which is the earliest cause of the suspicion. */
-const heardAt = (recording: Recording, row: number, before: number): number | null => {
+const lastContactAt = (recording: Recording, row: number, before: number): number | null => {
   const note = recording.detail(row)?.['note'] as Note;
   const times = ('because' in note ? note.because : [])
     .filter((id) => id > 0)

@@ -13,7 +13,7 @@ import type { ClientSpec, ExpandedScenario } from '../../sim/scenario.ts';
 import { KIND, type TraceKindName } from '../../sim/time/kinds.ts';
 import type { ProcessSpec } from '../../sim/topology/topology.ts';
 import { TRACE_VERSION, type TraceRecord } from '../../sim/time/traceEvent.ts';
-import type { Played } from './play.ts';
+import type { PlayedRun } from './play.ts';
 import { Recording } from './recording.ts';
 import { explainedTrace } from './story/traced.ts';
 
@@ -29,7 +29,7 @@ export interface TraceFile {
   /** Whether the run used real server binaries, in which case the web UI cannot repeat it. */
   readonly hasBinaries: boolean;
   /** The run data that `--html` and `view` add to the trace of a run that the web UI cannot repeat. */
-  readonly run: Pick<Played, 'scenario' | 'report' | 'planted' | 'test'> | null;
+  readonly run: Pick<PlayedRun, 'scenario' | 'report' | 'planted' | 'test'> | null;
 }
 
 const FIXED: readonly string[] = ['id', 'at', 'parent', 'kind', 'node', 'a', 'b'];
@@ -85,7 +85,7 @@ export const differenceFromFile = (recording: Recording, file: TraceFile): numbe
 /**
  * Builds a viewable run from a trace alone, without simulating. Unless the trace includes a report, it has no verdicts.
  */
-export const playedFromTrace = (file: TraceFile): Played => {
+export const playedFromTrace = (file: TraceFile): PlayedRun => {
   const recording = new Recording();
   for (const record of recordsOf(file)) recording.record(record);
   if (recording.count === 0) throw new ScenarioError(said`${file.name}: the trace has no records`);

@@ -4,7 +4,7 @@
  */
 import { element } from '../ui/dom.ts';
 import type { Difference } from '../model/difference.ts';
-import { type DowntimePair, type FigurePair, compareReports } from '../model/comparison.ts';
+import { type DowntimePair, type MetricPair, compareReports } from '../model/comparison.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
 import { figureText } from '../texts/figureTexts.ts';
 import { downtimeCells } from '../ui/downtimeWords.ts';
@@ -106,7 +106,7 @@ const verdictClass = (verdict: string): Readonly<Record<string, string>> =>
 /** Localises a verdict. The dash for an invariant that one run lacks is left unchanged. */
 const verdictText = (verdict: string): string => (/^[a-z ]+$/.test(verdict) ? textOf(`verdict.${verdict}`) : verdict);
 
-const pairRow = (name: string, left: string, right: string, better: FigurePair['better']): HTMLElement => {
+const pairRow = (name: string, left: string, right: string, better: MetricPair['better']): HTMLElement => {
   const cell = (shown: string, isBetter: boolean): HTMLElement =>
     element(
       'td',
@@ -117,7 +117,7 @@ const pairRow = (name: string, left: string, right: string, better: FigurePair['
   return element('tr', {}, element('td', {}, name), cell(left, better === 'left'), cell(right, better === 'right'));
 };
 
-const figureRow = (pair: FigurePair): HTMLElement => {
+const figureRow = (pair: MetricPair): HTMLElement => {
   const shown = (value: number | null): string =>
     value === null
       ? text('pair.nothing')

@@ -5,7 +5,7 @@
 import type { BoardServer } from '../model/story/boardState.ts';
 import { element } from '../ui/dom.ts';
 import { type TextKey, text } from '../texts/text.ts';
-import type { Holding } from '../model/mechanism/holdings.ts';
+import type { NodeWrites } from '../model/mechanism/holdings.ts';
 import { newSentinel, updateSentinel } from '../board/boardSentinels.ts';
 import { newServer, updateServer } from '../board/boardServers.ts';
 import { HEAD_HEIGHT, heightOf } from '../board/cardSizes.ts';
@@ -67,7 +67,7 @@ const picture = (sign: Sign): Element => {
 const SIDE = 34;
 const CENTRE = SIDE / 2;
 
-const HOLDING: Holding = {
+const HOLDING: NodeWrites = {
   parts: [
     { from: 0, to: 2, term: 0 },
     { from: 2, to: 4, term: 1 },

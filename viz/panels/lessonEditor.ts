@@ -1,16 +1,16 @@
 /** The editor for custom lessons: annotated moments of the displayed run, and a question. */
 import { isOneFile } from '../ui/pages.ts';
 import { button, element } from '../ui/dom.ts';
-import { OPTIONS_MAX, type OwnLesson, type OwnStep, STEPS_MAX, TEXT_MAX } from '../model/ownLesson.ts';
+import { type CustomLesson, type CustomLessonStep, OPTIONS_MAX, STEPS_MAX, TEXT_MAX } from '../model/ownLesson.ts';
 import { number, text } from '../texts/text.ts';
 
 export interface EditorEvents {
   /** Returns a lesson step for the current playback time, with the story's text for that moment. */
-  here(): OwnStep;
+  here(): CustomLessonStep;
   seek(at: number): void;
-  take(lesson: OwnLesson): void;
-  link(lesson: OwnLesson): void;
-  save(lesson: OwnLesson): void;
+  take(lesson: CustomLesson): void;
+  link(lesson: CustomLesson): void;
+  save(lesson: CustomLesson): void;
 }
 
 export class LessonEditor {
@@ -24,13 +24,16 @@ export class LessonEditor {
   private readonly answer = element('select');
   private readonly after = element('select');
   private readonly problem = element('p', { class: 'bad', role: 'alert' });
-  private steps: readonly OwnStep[] = [];
+  private steps: readonly CustomLessonStep[] = [];
 
   constructor(events: EditorEvents) {
     this.events = events;
     const field = (says: Parameters<typeof text>[0], input: HTMLElement): HTMLElement =>
       element('label', { class: 'wide' }, text(says), input);
-    const done = (says: 'own.take' | 'own.link' | 'own.save', then: (lesson: OwnLesson) => void): HTMLButtonElement =>
+    const done = (
+      says: 'own.take' | 'own.link' | 'own.save',
+      then: (lesson: CustomLesson) => void,
+    ): HTMLButtonElement =>
       button(text(says), text(says), () => {
         const lesson = this.read();
         if (lesson !== null) then(lesson);
@@ -66,7 +69,7 @@ export class LessonEditor {
   }
 
   /** Loads an existing lesson for further editing. */
-  load({ title, steps, question }: OwnLesson): void {
+  load({ title, steps, question }: CustomLesson): void {
     this.title.value = title;
     this.steps = steps;
     this.question.value = question?.text ?? '';
@@ -135,7 +138,7 @@ export class LessonEditor {
   }
 
   /** Reads the lesson from the form. If it is incomplete, shows the problem and returns null. */
-  private read(): OwnLesson | null {
+  private read(): CustomLesson | null {
     const { answers, steps } = this;
     const asked = this.question.value.trim();
     const missing = steps.length === 0 ? 'own.noSteps' : asked !== '' && answers.length < 2 ? 'own.noOptions' : null;

@@ -13,8 +13,8 @@ import {
   type ActionValues,
   GROUPS,
   actionsAt,
-  entriesFor,
   groupOf,
+  planStepsFor,
   quickActionsAt,
 } from '../model/actions.ts';
 import { actionText, fieldText } from '../ui/actionTexts.ts';
@@ -184,7 +184,7 @@ export class Menu {
   private async choose(place: ActionTarget, name: string, values: ActionValues): Promise<string> {
     let entries: readonly PlanEntry[];
     try {
-      entries = entriesFor(name, place, values);
+      entries = planStepsFor(name, place, values);
     } catch (error) {
       return errorText(error, await speaker(language));
     }

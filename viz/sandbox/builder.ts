@@ -1,7 +1,15 @@
 /**
  * The controls for building the sandbox's deployment: node counts in a bar above the diagram, and settings in a panel.
  */
-import { type Count, PERSISTENCES, STARTS, type Setup, type Start, boundsOf, startOf } from '../model/sandbox/setup.ts';
+import {
+  type Count,
+  PERSISTENCES,
+  SETUP_PRESETS,
+  type Setup,
+  type SetupPreset,
+  boundsOf,
+  presetOf,
+} from '../model/sandbox/setup.ts';
 import { button, element } from '../ui/dom.ts';
 import { words } from './words.ts';
 
@@ -20,14 +28,16 @@ export class Builder {
   private readonly events: BuilderEvents;
   private readonly note = element('p', { class: 'quiet' });
   private readonly showers: Shower[] = [];
-  private setup: Setup = STARTS.sentinel;
+  private setup: Setup = SETUP_PRESETS.sentinel;
 
   constructor(events: BuilderEvents) {
     this.events = events;
-    const starts = (Object.keys(STARTS) as Start[]).map((name) => new Option(words(`start.${name}`), name));
+    const starts = (Object.keys(SETUP_PRESETS) as SetupPreset[]).map(
+      (name) => new Option(words(`start.${name}`), name),
+    );
     const start = element('select', { 'aria-label': words('start') }, ...starts);
     start.addEventListener('change', () => {
-      this.show(STARTS[start.value as Start], false);
+      this.show(SETUP_PRESETS[start.value as SetupPreset], false);
       events.start(this.setup);
     });
     const syncs = PERSISTENCES.map((name) => new Option(name === 'none' ? words('noAof') : name, name));
@@ -36,7 +46,7 @@ export class Builder {
       this.change({ persistence: persistence.value as Setup['persistence'] }),
     );
     this.showers.push((setup) => {
-      start.value = startOf(setup);
+      start.value = presetOf(setup);
       persistence.value = setup.persistence;
     });
     this.bar.append(start, this.stepper('primaries'), this.stepper('replicas'), this.stepper('sentinels'));

@@ -3,8 +3,8 @@
  * write.
  */
 import { isLost } from '../model/sandbox/copies.ts';
-import type { Scene, Shown } from '../model/sandbox/frame.ts';
-import type { Typed } from '../model/sandbox/script.ts';
+import type { ExchangeView, SandboxScene } from '../model/sandbox/frame.ts';
+import type { ConsoleCommand } from '../model/sandbox/script.ts';
 import { CONSOLES } from '../model/sandbox/setup.ts';
 import { commandText } from '../../sim/trace/commandText.ts';
 import { Prompt } from '../panels/prompt.ts';
@@ -16,9 +16,10 @@ import { action, words } from './words.ts';
 const FOLLOW_MARGIN = 40;
 const STARTERS: readonly string[] = ['SET x 5', 'GET x', 'INCR n', 'KEYS *', 'ROLE'];
 
-export const isLostWrite = ({ state, copies }: Shown): boolean => state === 'ok' && copies !== null && isLost(copies);
+export const isLostWrite = ({ state, copies }: ExchangeView): boolean =>
+  state === 'ok' && copies !== null && isLost(copies);
 
-const replyOf = ({ state, reply, sentAt, problem }: Shown): string => {
+const replyOf = ({ state, reply, sentAt, problem }: ExchangeView): string => {
   if (state === 'waiting') return words(sentAt === null ? 'connecting' : 'waiting');
   if (state !== 'closed') return reply;
   const why = words(
@@ -27,7 +28,7 @@ const replyOf = ({ state, reply, sentAt, problem }: Shown): string => {
   return words(sentAt === null ? 'notSent' : 'closed', { problem: why });
 };
 
-const fateOf = ({ state, copies }: Shown): readonly [tone: string, said: string] | null => {
+const fateOf = ({ state, copies }: ExchangeView): readonly [tone: string, said: string] | null => {
   if (copies === null) return null;
   const { rival } = copies;
   const [holders, unknown] = [copies.holders.join(', '), copies.unknown.join(', ')];
@@ -36,7 +37,7 @@ const fateOf = ({ state, copies }: Shown): readonly [tone: string, said: string]
   return rival === null ? ['good', words('held', { holders })] : ['warn', words('doomed', { holders, rival })];
 };
 
-const linesOf = (exchange: Shown): readonly HTMLElement[] => {
+const linesOf = (exchange: ExchangeView): readonly HTMLElement[] => {
   const { client, node, argv, redirects, slot = '', state } = exchange;
   const fate = fateOf(exchange);
   return [
@@ -60,7 +61,7 @@ export class ConsoleView {
   private readonly log = element('div', { class: 'transcript', role: 'log', tabindex: '0' });
   private readonly hangUp: HTMLButtonElement;
   private readonly prompt: Prompt;
-  private scene: Scene | null = null;
+  private scene: SandboxScene | null = null;
   /** The JSON of each displayed command and reply, used to detect changes. */
   private shown: readonly string[] = [];
   private reach = '';
@@ -69,7 +70,7 @@ export class ConsoleView {
   /** The index of the pending command. If it is redirected, the console switches to the new node. */
   private awaited: number | null = null;
 
-  constructor(send: (typed: Typed) => void) {
+  constructor(send: (typed: ConsoleCommand) => void) {
     const type = (argv: readonly string[]): void => {
       this.help.hidden = argv.join(' ').toLowerCase() !== 'help';
       if (!this.help.hidden) return;
@@ -84,7 +85,7 @@ export class ConsoleView {
       element('div', { class: 'row' }, ...STARTERS.map((line) => button(line, line, () => type(line.split(' '))))),
     );
     this.hangUp = action('hangUp', () => {
-      const { client, node, redirects } = this.waiting as Shown;
+      const { client, node, redirects } = this.waiting as ExchangeView;
       send({ client, node: redirects.at(-1) ?? node, argv: [] });
       this.prompt.focus();
     });
@@ -112,7 +113,7 @@ export class ConsoleView {
     this.prompt.focus();
   }
 
-  show(scene: Scene): void {
+  show(scene: SandboxScene): void {
     const { node, log } = this;
     if (this.prompt.isDisabled) this.prompt.isDisabled = false;
     this.scene = scene;
@@ -145,7 +146,7 @@ export class ConsoleView {
     this.shown = shown;
   }
 
-  private get waiting(): Shown | undefined {
+  private get waiting(): ExchangeView | undefined {
     return this.scene?.exchanges.find(({ state }) => state === 'waiting');
   }
 

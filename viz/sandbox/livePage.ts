@@ -1,7 +1,7 @@
 /** The view of `faultline up --view`: the stage shows a mirror of the deployment, and faults go to its control API. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { LiveEvent } from '../../sim/live/liveEvents.ts';
-import type { Told } from '../model/sandbox/forecast.ts';
+import type { ForecastStep } from '../model/sandbox/forecast.ts';
 import type { Step } from '../../sim/live/steps.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
 import { legend } from '../panels/legend.ts';
@@ -30,7 +30,7 @@ const inject = async (step: Step, localize: Localize): Promise<void> => {
 };
 
 /** Converts an event that `up` prints into a caption. A live deployment has real clients, so it has no forecast. */
-const toldOf = ({ atMs, phrase, type }: LiveEvent, localize: Localize): Told => ({
+const toldOf = ({ atMs, phrase, type }: LiveEvent, localize: Localize): ForecastStep => ({
   at: Math.floor(atMs * MICROS_PER_MS),
   code: 'live',
   values: { said: localize(phrase), detail: '' },

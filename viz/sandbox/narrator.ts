@@ -3,7 +3,7 @@
  * steps.
  */
 import { Caption } from '../board/caption.ts';
-import { type Told, latestOf, pendingOf } from '../model/sandbox/forecast.ts';
+import { type ForecastStep, latestOf, pendingOf } from '../model/sandbox/forecast.ts';
 import { storyWords } from '../ui/storyWords.ts';
 import { element } from '../ui/dom.ts';
 import { setText } from '../ui/svg.ts';
@@ -15,7 +15,7 @@ export class Narrator {
   readonly caption: Caption = new Caption();
   readonly pending: HTMLElement = element('p', { id: 'pending' });
   readonly log: HTMLElement = element('ol', { tabindex: '0', 'aria-label': words('events') });
-  private steps: readonly Told[] = [];
+  private steps: readonly ForecastStep[] = [];
   private isComplete = true;
   /** The caption for the user's latest action, shown while its consequences are being computed. */
   private deed: string | null = null;
@@ -27,7 +27,7 @@ export class Narrator {
   }
 
   /** Sets the steps to narrate, which may include future steps. */
-  tell(steps: readonly Told[], isComplete: boolean = true): void {
+  tell(steps: readonly ForecastStep[], isComplete: boolean = true): void {
     this.steps = steps;
     this.isComplete = isComplete;
     if (isComplete) this.deed = null;
@@ -67,7 +67,7 @@ export class Narrator {
   }
 }
 
-const lineOf = (step: Told): HTMLElement => {
+const lineOf = (step: ForecastStep): HTMLElement => {
   const { title, why } = storyWords(step);
   return element(
     'li',

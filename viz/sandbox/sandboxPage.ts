@@ -1,7 +1,14 @@
 /** The sandbox page: connects a session in the worker to its views and to the URL. */
 import type { Challenge } from '../model/sandbox/challenges.ts';
-import { type Deed, END_MICROS, START_MICROS, type Script, newScript, onSetup } from '../model/sandbox/script.ts';
-import { STARTS } from '../model/sandbox/setup.ts';
+import {
+  END_MICROS,
+  START_MICROS,
+  type SandboxAction,
+  type Script,
+  adaptToSetup,
+  newScript,
+} from '../model/sandbox/script.ts';
+import { SETUP_PRESETS } from '../model/sandbox/setup.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import { copyLink } from '../panels/filesPanel.ts';
 import { legend } from '../panels/legend.ts';
@@ -56,7 +63,7 @@ export class SandboxPage {
   });
   private readonly builder = new Builder({
     start: (setup) => attempt(this.open((this.script = newScript(setup)), true)),
-    change: (setup) => attempt(this.open(onSetup(this.script, setup), this.clock.isPlaying)),
+    change: (setup) => attempt(this.open(adaptToSetup(this.script, setup), this.clock.isPlaying)),
   });
   private readonly challenges = new ChallengeView({
     choose: (challenge) => this.choose(challenge),
@@ -64,7 +71,7 @@ export class SandboxPage {
       attempt(this.client.ask('grade', challenge).then((grade) => this.challenges.showGrade(challenge, grade))),
     watch: (trial) => attempt(this.open({ ...trial, now: START_MICROS }, true)),
   });
-  private script: Script = newScript(STARTS.sentinel);
+  private script: Script = newScript(SETUP_PRESETS.sentinel);
   private traceHash: string | null = null;
   private challenge: Challenge | null = null;
   /** The furthest time to which the current moves have been run, with its board, for the slider. */
@@ -127,14 +134,14 @@ export class SandboxPage {
     try {
       const { script, traceHash, challenge } = await sandboxLinkIn(location.href);
       this.showChallenge(challenge);
-      await this.open(script ?? newScript(challenge?.setup ?? STARTS.sentinel), script === null);
+      await this.open(script ?? newScript(challenge?.setup ?? SETUP_PRESETS.sentinel), script === null);
       this.console.remember(this.script.moves.flatMap((move) => ('argv' in move ? [move.argv] : [])));
       if (traceHash === null) return;
       if (traceHash === this.traceHash) showStatus(text('link.same'));
       else showAlert(text('link.mismatch', { wanted: traceHash, got: this.traceHash ?? '' }));
     } catch (error) {
       this.showChallenge(null);
-      await this.open(newScript(STARTS.sentinel), true);
+      await this.open(newScript(SETUP_PRESETS.sentinel), true);
       await showError(error);
     }
   }
@@ -168,7 +175,7 @@ export class SandboxPage {
     this.isAddressStale = this.traceHash !== null;
   }
 
-  private act(deed: Deed): void {
+  private act(deed: SandboxAction): void {
     this.change(this.client.ask('act', deed));
   }
 

@@ -2,8 +2,8 @@
 import { THE_OTHERS } from '../../sim/fault/linkKinds.ts';
 import type { Step } from '../../sim/live/steps.ts';
 import { type BoardEvents, BoardView } from '../board/board.ts';
-import { type ActionTarget, standingAt } from '../model/actions.ts';
-import type { Frame, Scene } from '../model/sandbox/frame.ts';
+import { type ActionTarget, targetStatusAt } from '../model/actions.ts';
+import type { Frame, SandboxScene } from '../model/sandbox/frame.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import { Menu, besideNode } from '../panels/menu.ts';
 import { element, find } from '../ui/dom.ts';
@@ -25,7 +25,7 @@ export class SceneView {
   private readonly menu: Menu;
   private readonly heal = action('heal', () => this.events.inject({ do: 'heal' }));
   private readonly repair = action('repair', () => this.events.inject({ do: 'repair' }));
-  private scene: Scene | null = null;
+  private scene: SandboxScene | null = null;
   private drawn: BoardSource | null = null;
   private now = 0;
 
@@ -100,7 +100,7 @@ export class SceneView {
     return {
       ...place,
       what: 'server',
-      standing: { ...standingAt(scene.board, server.name, now), state: server.state },
+      standing: { ...targetStatusAt(scene.board, server.name, now), state: server.state },
       ...(this.events.talk !== null && server.kind === 'redis' && companion !== undefined ? { companion } : {}),
     };
   }

@@ -4,7 +4,7 @@
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { TestStep } from '../../scenarios/authoring/savedRun.ts';
 import { duration } from '../../sim/text/wording.ts';
-import type { BeliefSpan } from '../model/beliefs.ts';
+import type { PrimaryViewSpan } from '../model/beliefs.ts';
 import type { LaneSpan, LaneState } from '../model/lanes.ts';
 import { NONE } from '../model/recording.ts';
 import { firstNot } from '../model/sorted.ts';
@@ -93,7 +93,7 @@ const drawBlocked = (drawing: Drawing, scene: Scene, row: Row): void => {
   });
 };
 
-const drawBelief = (drawing: Drawing, scene: Scene, row: Row, span: BeliefSpan): void => {
+const drawBelief = (drawing: Drawing, scene: Scene, row: Row, span: PrimaryViewSpan): void => {
   const box = boxOf(scene, row, span);
   if (box === null) return;
   const { palette, run } = scene;

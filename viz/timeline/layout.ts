@@ -3,7 +3,7 @@
  * primary.
  */
 import type { TestStep } from '../../scenarios/authoring/savedRun.ts';
-import type { BeliefSpan } from '../model/beliefs.ts';
+import type { PrimaryViewSpan } from '../model/beliefs.ts';
 import { type Lane, type LaneSpan, byText, isDeployed } from '../model/lanes.ts';
 import type { RunView } from '../model/runStore.ts';
 import { type BandSpan, buildBands } from '../model/story/bands.ts';
@@ -18,7 +18,7 @@ export interface RowContent {
   readonly states?: readonly LaneSpan[];
   readonly service?: readonly BandSpan[];
   /** The name of the node that this row's node sees as the primary, over time. */
-  readonly beliefs?: readonly BeliefSpan[];
+  readonly beliefs?: readonly PrimaryViewSpan[];
   readonly steps?: readonly TestStep[];
 }
 
@@ -114,7 +114,10 @@ const stepRows = ({ test }: RunView): readonly RowContent[] => {
   }));
 };
 
-const changingBeliefs = ({ beliefs, names }: RunView, until: number): ReadonlyMap<string, readonly BeliefSpan[]> => {
+const changingBeliefs = (
+  { beliefs, names }: RunView,
+  until: number,
+): ReadonlyMap<string, readonly PrimaryViewSpan[]> => {
   const nameOf = new Map(names);
   const named = beliefs.map(({ believer, spans }) => {
     const known = spans.filter(({ from, primary }) => from < until && nameOf.has(primary ?? ''));
@@ -127,7 +130,7 @@ const changingBeliefs = ({ beliefs, names }: RunView, until: number): ReadonlyMa
  * Returns rows for the cluster nodes' views of a slot's owner, or else for the clients' views of the primary. There are
  * none if sentinels or proxies exist, since their own rows show their views.
  */
-const beliefRows = (run: RunView, beliefs: ReadonlyMap<string, readonly BeliefSpan[]>): readonly RowContent[] => {
+const beliefRows = (run: RunView, beliefs: ReadonlyMap<string, readonly PrimaryViewSpan[]>): readonly RowContent[] => {
   if (run.lanes.some(({ kind }) => kind === 'sentinel' || kind === 'proxy')) return [];
   const ofSlot = run.beliefs.map(({ believer }) => believer).filter((name) => name.includes(' (slot '));
   const clients = run.lanes.filter(({ kind }) => kind === 'client').map(({ name }) => name);

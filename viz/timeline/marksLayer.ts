@@ -1,7 +1,7 @@
 /** Draws the timeline's markers: servers' decisions, the timeouts that lead to them, and replies to clients. */
 import { operationText } from '../../sim/client/operationText.ts';
 import type { Moment, MomentKind } from '../model/moments.ts';
-import { FATES, type Fate } from '../model/operations.ts';
+import { OPERATION_RESULTS, type OperationResult } from '../model/operations.ts';
 import { firstNot } from '../model/sorted.ts';
 import { type TextKey, phrased, text } from '../texts/text.ts';
 import { LOUD_MARKS, markOf } from '../ui/signs.ts';
@@ -92,7 +92,7 @@ const drawReplies = (drawing: Drawing, scene: Scene): void => {
       const x = Math.round(xOf(scene, at));
       if (x < 0 || x > scene.width || x - lastX < REPLY_HEIGHT || !isKnown(scene, at)) continue;
       lastX = x;
-      const known = FATES[fates[place] as number] as Fate;
+      const known = OPERATION_RESULTS[fates[place] as number] as OperationResult;
       // While a lesson hides the future, show a lost write as acknowledged.
       const fate = coveredFrom !== null && known === 'lost' ? 'acknowledged' : known;
       const y = bar.y + bar.height - REPLY_HEIGHT;

@@ -2,7 +2,7 @@
  * An overview strip of the whole run: faults, losses, failed operations, violations, and a draggable frame for the
  * visible range.
  */
-import { FATES, STRIP_COLUMNS } from '../model/operations.ts';
+import { OPERATION_RESULTS, STRIP_COLUMNS } from '../model/operations.ts';
 import type { RunView } from '../model/runStore.ts';
 import { readPalette } from '../ui/palette.ts';
 import { type Window, xOf } from './scene.ts';
@@ -70,7 +70,7 @@ export class Overview {
     }
     context.globalAlpha = 1;
     run.operations.strip.forEach((gravest, column) => {
-      const fate = FATES[gravest - 1];
+      const fate = OPERATION_RESULTS[gravest - 1];
       if (fate === undefined || fate === 'acknowledged') return;
       context.fillStyle = palette.fates[fate];
       context.fillRect(

@@ -1,9 +1,9 @@
 /** Formats a comparison of downtime as text, for tables and for remedies. */
 import { duration } from '../../sim/text/wording.ts';
-import type { DowntimePair, PartFigure } from '../model/comparison.ts';
+import type { DowntimePair, DowntimePartMetric } from '../model/comparison.ts';
 import { phrased, text } from '../texts/text.ts';
 
-const figureWords = (figure: PartFigure | null): string => {
+const figureWords = (figure: DowntimePartMetric | null): string => {
   if (figure === null) return text('pair.nothing');
   const { ms, recovery } = figure;
   if (recovery === null) return text('pair.unmeasured');

@@ -3,7 +3,7 @@
  * defines light and dark colours, and this module reads them for the canvas.
  */
 import type { LaneState } from '../model/lanes.ts';
-import { FATES, type Fate } from '../model/operations.ts';
+import { OPERATION_RESULTS, type OperationResult } from '../model/operations.ts';
 
 export type Pattern = 'solid' | 'stripes' | 'dots' | 'bars' | 'crosses' | 'line' | 'none';
 
@@ -41,7 +41,7 @@ export interface Palette {
   readonly accent: string;
   readonly states: Readonly<Record<LaneState, string>>;
   readonly families: Readonly<Record<MessageFamily, string>>;
-  readonly fates: Readonly<Record<Fate, string>>;
+  readonly fates: Readonly<Record<OperationResult, string>>;
   /** The colours that identify each primary in the rows that show which primary a node sees. */
   readonly owners: readonly string[];
   /** The cache of canvas patterns made from these colours: see `patternFill`. */
@@ -92,7 +92,7 @@ export const readPalette = (element: Element): Palette => {
     accent: colour('accent'),
     states: table(STATES, 'state'),
     families: table(MESSAGE_FAMILIES, 'message'),
-    fates: table(FATES, 'fate'),
+    fates: table(OPERATION_RESULTS, 'fate'),
     owners: OWNERS.map((number) => colour(`owner-${number}`)),
     fills: new Map(),
     stamps: new Map(),

@@ -5,7 +5,7 @@
 import type { FlightKind } from '../model/story/flights.ts';
 import type { LaneState } from '../model/lanes.ts';
 import type { MomentKind } from '../model/moments.ts';
-import type { Fate } from '../model/operations.ts';
+import type { OperationResult } from '../model/operations.ts';
 import type { TextKey } from '../texts/text.ts';
 import type { MessageFamily, Pattern } from './palette.ts';
 
@@ -73,7 +73,7 @@ const LANES: Table<LaneState, Pattern> = {
   outage: ['none', 'state.outage'],
 };
 
-const WRITES: Table<Fate> = {
+const WRITES: Table<OperationResult> = {
   acknowledged: ['solid', 'fate.acknowledged'],
   failed: ['solid', 'fate.failed'],
   unknown: ['solid', 'fate.unknown'],

@@ -5,7 +5,7 @@ import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
-import type { Belief } from '../model/beliefs.ts';
+import type { PrimaryView } from '../model/beliefs.ts';
 import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.ts';
 import type { Difference } from '../model/difference.ts';
 import type { Slice, SliceRequest } from '../model/window/slice.ts';
@@ -64,7 +64,7 @@ export interface Questions {
   };
   readonly beliefs: {
     readonly ask: { readonly run: number; readonly slot: number };
-    readonly answer: readonly Belief[];
+    readonly answer: readonly PrimaryView[];
   };
   readonly events: {
     readonly ask: { readonly run: number; readonly request: EventRequest };

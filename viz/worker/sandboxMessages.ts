@@ -3,12 +3,12 @@ import type { RunReport } from '../../sim/report.ts';
 import type { Wording } from '../../sim/text/phrase.ts';
 import type { Challenge } from '../model/sandbox/challenges.ts';
 import type { Forecast } from '../model/sandbox/forecast.ts';
-import type { Hindrance } from '../model/sandbox/sandbox.ts';
+import type { MessageFault } from '../model/sandbox/sandbox.ts';
 import type { Flight } from '../model/story/flights.ts';
 import type { Frame } from '../model/sandbox/frame.ts';
 import type { Condition } from '../model/sandbox/grade.ts';
 import type { MirrorState } from '../model/sandbox/mirror.ts';
-import type { Deed, Script } from '../model/sandbox/script.ts';
+import type { SandboxAction, Script } from '../model/sandbox/script.ts';
 
 export interface Shown {
   readonly frame: Frame;
@@ -21,8 +21,8 @@ export interface SandboxQuestions {
   open(script: unknown): Shown;
   pass(micros: number): Shown;
   goTo(micros: number): Shown;
-  act(deed: Deed): Shown;
-  hinder(what: { readonly flight: Flight; readonly how: Hindrance }): Shown;
+  act(deed: SandboxAction): Shown;
+  hinder(what: { readonly flight: Flight; readonly how: MessageFault }): Shown;
   /** Computes the forecast for a script. No session needs to be open. */
   forecast(script: Script): Forecast;
   grade(challenge: Challenge): readonly Condition[];

@@ -46,7 +46,7 @@ const handlers: Handlers = {
   pass: (micros) => shownAfter((session) => session.goTo(session.run.nowMicros + micros)),
   goTo: (micros) => shownAfter((session) => session.goTo(micros)),
   act: (deed) => shownAfter((session) => session.act(deed)),
-  hinder: ({ flight, how }) => shownAfter((session) => session.hinder(flight, how)),
+  hinder: ({ flight, how }) => shownAfter((session) => session.disruptMessage(flight, how)),
   forecast,
   grade: (challenge) => grade(challenge, sandbox().script),
   follow: async (url) => {

@@ -14,7 +14,7 @@ import { afterLua, withLua } from './lua.ts';
 import type { Answer, LongName, QuestionName, Questions, Request, Said } from './messages.ts';
 import { findAnchors } from '../model/anchors.ts';
 import { type Slice, buffersOf } from '../model/window/slice.ts';
-import { type Opening, RunStore } from '../model/runStore.ts';
+import { type RunInProgress, RunStore } from '../model/runStore.ts';
 import type { Language } from '../texts/language.ts';
 import { SENTENCES } from '../texts/sentences.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
@@ -52,7 +52,7 @@ type Handlers = {
   readonly [Name in ShortName]: (ask: Questions[Name]['ask'], id: number) => Maybe<Questions[Name]['answer']>;
 };
 
-type LongHandlers = { readonly [Name in LongName]: (ask: Questions[Name]['ask']) => Maybe<Opening> };
+type LongHandlers = { readonly [Name in LongName]: (ask: Questions[Name]['ask']) => Maybe<RunInProgress> };
 
 const handlers: Handlers = {
   report: async ({ scenario, seed }) => {
@@ -92,7 +92,7 @@ const handlers: Handlers = {
 const longHandlers: LongHandlers = {
   open: ({ scenario, seed, isAligned, generator = GENERATOR_VERSION }) => {
     const source = named(scenario);
-    const open = (read: ResolvedScenario): Opening =>
+    const open = (read: ResolvedScenario): RunInProgress =>
       runStore.open(withRecordedGenerator(isAligned === true ? { ...read, timers: 'aligned' } : read, generator), seed);
     return source instanceof Promise ? source.then(open) : open(source);
   },
@@ -106,7 +106,11 @@ const isLong = (name: QuestionName): name is LongName => name in longHandlers;
 const TURN_MS = 30;
 
 /** The queue of runs that are being computed or waiting. */
-let openings: readonly { readonly id: number; readonly run: Opening; readonly again: () => Maybe<Opening> }[] = [];
+let openings: readonly {
+  readonly id: number;
+  readonly run: RunInProgress;
+  readonly again: () => Maybe<RunInProgress>;
+}[] = [];
 /** The IDs of the run requests that are waiting for a module to load. */
 let loading: readonly number[] = [];
 let isAwake = false;
@@ -160,8 +164,8 @@ turns.port1.start();
 
 const hear = ({ id, name, ask }: Request): void => {
   if (isLong(name)) {
-    const begin = longHandlers[name] as (asked: Request['ask']) => Maybe<Opening>;
-    const again = (): Maybe<Opening> => begin(ask);
+    const begin = longHandlers[name] as (asked: Request['ask']) => Maybe<RunInProgress>;
+    const again = (): Maybe<RunInProgress> => begin(ask);
     const run = again();
     if (run instanceof Promise) load(id, run, again);
     else openings = [...openings, { id, run, again }];
@@ -178,7 +182,7 @@ const hear = ({ id, name, ask }: Request): void => {
 };
 
 /** Queues a run once its modules have loaded, unless it has been cancelled meanwhile. */
-const load = (id: number, opening: Promise<Opening>, again: () => Maybe<Opening>): void => {
+const load = (id: number, opening: Promise<RunInProgress>, again: () => Maybe<RunInProgress>): void => {
   loading = [...loading, id];
   const loaded = (then: () => void): void => {
     if (!loading.includes(id)) return;

@@ -11,7 +11,7 @@ const CATEGORIES: ReadonlyMap<string, readonly string[]> = new Map(
 );
 
 /** Matches the administrative commands that are read-only. */
-const REPORTS =
+const READ_ONLY_ADMIN =
   /^(?:role|lastsave|(?:slowlog|latency)\|(?!reset).*|.*\|(?:get.*|list|help|info.*|log|users|ckquorum|myid|masters?|replicas|slaves|sentinels|count-failure-reports))$/;
 
 /**
@@ -24,7 +24,7 @@ export const categoriesOf = (argv: readonly string[]): readonly ('write' | 'cont
   const categories = first === 'sentinel' ? ['admin'] : (CATEGORIES.get(name) ?? []);
   return [
     ...(categories.includes('write') || categories.includes('scripting') ? (['write'] as const) : []),
-    ...(categories.includes('admin') && !REPORTS.test(name) ? (['control'] as const) : []),
+    ...(categories.includes('admin') && !READ_ONLY_ADMIN.test(name) ? (['control'] as const) : []),
   ];
 };
 

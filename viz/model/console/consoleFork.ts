@@ -13,7 +13,7 @@ import type { ExpandedScenario, PlanEntry } from '../../../sim/scenario.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import type { Commands } from './connectionState.ts';
-import type { Played } from '../play.ts';
+import type { PlayedRun } from '../play.ts';
 import { replyText } from '../replyText.ts';
 
 export interface ConsoleChange {
@@ -48,7 +48,7 @@ const consoleOf = (node: string): string => `cli-${node}`;
  * stopped by then.
  */
 export const withCommand = (
-  { scenario, report }: Played,
+  { scenario, report }: PlayedRun,
   { node, at, argv, earlier = [] }: ConsoleChange,
 ): ExpandedScenario => {
   const { topology, workload, durationMs } = scenario;
@@ -78,13 +78,18 @@ export const withCommand = (
   const arrivals = [...(known?.arrivals ?? []), ...added].toSorted(([left], [right]) => left - right);
   return {
     ...scenario,
-    plan: scenario.plan.map((entry, index) => beside(entry, report.strikes[index], machine.name, name)),
+    plan: scenario.plan.map((entry, index) => withConsoleOnSide(entry, report.strikes[index], machine.name, name)),
     workload: { ...workload, outside: [...others, { name, zone: machine.zone, arrivals }] },
   };
 };
 
 /** Adds the console to the same side of a partition as its node's machine. */
-const beside = (entry: PlanEntry, step: StrikeReport | undefined, machine: string, name: string): PlanEntry => {
+const withConsoleOnSide = (
+  entry: PlanEntry,
+  step: StrikeReport | undefined,
+  machine: string,
+  name: string,
+): PlanEntry => {
   const groups = entry.with?.['groups'] as readonly (readonly string[])[] | undefined;
   const side = step?.sides?.findIndex((names) => names.includes(machine)) ?? -1;
   const own = groups?.[side];
@@ -94,7 +99,7 @@ const beside = (entry: PlanEntry, step: StrikeReport | undefined, machine: strin
 
 /** Executes the command and returns its result. `visit` is the forked run, stopped just before the command. */
 export const resultOf = (
-  { scenario, report }: Played,
+  { scenario, report }: PlayedRun,
   visit: SteppedRun,
   { node, at, earlier = [] }: ConsoleChange,
 ): ConsoleResult => {

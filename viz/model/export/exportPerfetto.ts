@@ -7,13 +7,13 @@
 import type { FaultSpan } from '../faults.ts';
 import type { Lane } from '../lanes.ts';
 import type { Moment } from '../moments.ts';
-import type { Played } from '../play.ts';
+import type { PlayedRun } from '../play.ts';
 import type { Recording } from '../recording.ts';
 
 /** The maximum number of exported messages. The rest are omitted and counted in `otherData`. */
 const FLOWS_MAX = 200_000;
 
-export interface PictureParts {
+export interface PerfettoContent {
   readonly lanes: readonly Lane[];
   readonly moments: readonly Moment[];
   readonly faults: readonly FaultSpan[];
@@ -27,20 +27,20 @@ interface PerfettoTrack {
 /** The Perfetto process ID for faults. Machines are numbered from 2. */
 const FAULTS_PID = 1;
 
-export const perfettoText = ({ recording, report }: Played, { lanes, moments, faults }: PictureParts): string => {
+export const perfettoText = ({ recording, report }: PlayedRun, { lanes, moments, faults }: PerfettoContent): string => {
   const events: string[] = [];
   const add = (event: Readonly<Record<string, unknown>>): void => {
     events.push(JSON.stringify(event));
   };
-  const places = placesOf(lanes, add);
+  const tracks = tracksOf(lanes, add);
   for (const lane of lanes) {
-    const place = places.get(lane.name) as PerfettoTrack;
+    const track = tracks.get(lane.name) as PerfettoTrack;
     for (const { state, from, to } of lane.spans)
-      add({ ph: 'X', cat: 'state', name: state, ts: from, dur: to - from, ...place });
+      add({ ph: 'X', cat: 'state', name: state, ts: from, dur: to - from, ...track });
   }
   for (const { at, node, kind, label } of moments) {
-    const place = places.get(node);
-    if (place !== undefined) add({ ph: 'i', s: 't', cat: kind, name: label, ts: at, ...place });
+    const track = tracks.get(node);
+    if (track !== undefined) add({ ph: 'i', s: 't', cat: kind, name: label, ts: at, ...track });
   }
   if (faults.length > 0) add({ ph: 'M', name: 'process_name', pid: FAULTS_PID, tid: 0, args: { name: 'faults' } });
   for (const { ordinal, kind, names, from, to, outcome } of faults) {
@@ -62,13 +62,13 @@ export const perfettoText = ({ recording, report }: Played, { lanes, moments, fa
       args: { names, outcome },
     });
   }
-  const left = addFlows(recording, places, add);
+  const left = addFlows(recording, tracks, add);
   const about = { scenario: report.scenario, seed: report.seed, traceHash: report.traceHash, messagesLeftOut: left };
   return `{"displayTimeUnit":"ms","otherData":${JSON.stringify(about)},"traceEvents":[\n${events.join(',\n')}\n]}\n`;
 };
 
 /** Assigns a process ID and thread ID to each lane, and emits the metadata events that name them. */
-const placesOf = (
+const tracksOf = (
   lanes: readonly Lane[],
   add: (event: Readonly<Record<string, unknown>>) => void,
 ): ReadonlyMap<string, PerfettoTrack> => {
@@ -85,9 +85,9 @@ const placesOf = (
   });
   return new Map(
     lanes.map(({ name, machine }, index) => {
-      const place = { pid: FAULTS_PID + 1 + machines.indexOf(machine), tid: index + 1 };
-      add({ ph: 'M', name: 'thread_name', ...place, args: { name } });
-      return [name, place];
+      const track = { pid: FAULTS_PID + 1 + machines.indexOf(machine), tid: index + 1 };
+      add({ ph: 'M', name: 'thread_name', ...track, args: { name } });
+      return [name, track];
     }),
   );
 };
@@ -95,7 +95,7 @@ const placesOf = (
 /** Emits a flow from sender to receiver for each message, and returns the number of messages omitted. */
 const addFlows = (
   recording: Recording,
-  places: ReadonlyMap<string, PerfettoTrack>,
+  tracks: ReadonlyMap<string, PerfettoTrack>,
   add: (event: Readonly<Record<string, unknown>>) => void,
 ): number => {
   const { rows, messages } = recording;
@@ -103,8 +103,8 @@ const addFlows = (
   let flows = 0;
   for (let index = 0; index < recording.messageCount; index++) {
     const row = messages.row[index] as number;
-    const from = places.get(recording.nodes[messages.from[index] as number] as string);
-    const to = places.get(recording.nodeName(row));
+    const from = tracks.get(recording.nodes[messages.from[index] as number] as string);
+    const to = tracks.get(recording.nodeName(row));
     if (from === undefined || to === undefined) continue;
     if (flows === FLOWS_MAX) {
       left++;

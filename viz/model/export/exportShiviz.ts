@@ -33,7 +33,7 @@ export const shivizText = (
   const nearest = new Map<number, number>();
   const clocks: ReadonlyMap<number, number>[] = [];
   const lastOf = new Map<number, number>();
-  const lines = chosen.map((row, place) => {
+  const lines = chosen.map((row, index) => {
     const node = recording.rows.node[row] as number;
     const clock = new Map<number, number>();
     for (const before of [lastOf.get(node), causeOf(recording, row, nearest, chosen[0] as number)]) {
@@ -41,8 +41,8 @@ export const shivizText = (
     }
     clock.set(node, (clock.get(node) ?? 0) + 1);
     clocks.push(clock);
-    lastOf.set(node, place);
-    nearest.set(row, place);
+    lastOf.set(node, index);
+    nearest.set(row, index);
     const said = `${microsAsSeconds(recording.rows.at[row] as number, 6)} s ${describe(recording, row)}`.replace(
       /\s+/g,
       ' ',
@@ -91,8 +91,8 @@ const causeOf = (
   first: number,
 ): number | undefined => {
   for (let parent = (rows.parent[row] as number) - 1; parent >= first; parent = (rows.parent[parent] as number) - 1) {
-    const place = nearest.get(parent);
-    if (place !== undefined) return place;
+    const index = nearest.get(parent);
+    if (index !== undefined) return index;
   }
   return undefined;
 };

@@ -8,14 +8,14 @@ import { shivizText } from './exportShiviz.ts';
 import { buildFaults } from '../faults.ts';
 import { buildLanes } from '../lanes.ts';
 import { buildMoments } from '../moments.ts';
-import type { Played } from '../play.ts';
+import type { PlayedRun } from '../play.ts';
 import type { ExportFormat } from '../runStore.ts';
 
 /**
  * Returns a run in an export format. `from` and `to` are the visible range in virtual microseconds, which limits only
  * ShiViz.
  */
-export const exportText = (played: Played, format: ExportFormat, from: number, to: number): string => {
+export const exportText = (played: PlayedRun, format: ExportFormat, from: number, to: number): string => {
   const { scenario, seed, recording, report } = played;
   const lanes = buildLanes(recording, scenario);
   switch (format) {

@@ -25,7 +25,7 @@ export interface FollowedWrite {
   readonly position: Position;
 }
 
-export interface Datum {
+export interface CardItem {
   /** A key with its value, or the followed write. */
   readonly what: KeyPreview | FollowedWrite;
   /**
@@ -38,7 +38,7 @@ export interface Datum {
 
 export interface Card {
   /** The items listed on the card, most important first. */
-  readonly data: readonly Datum[];
+  readonly data: readonly CardItem[];
   /** The number of keys in memory, or null if the card does not list keys. */
   readonly keys: number | null;
   readonly isEmpty: boolean;
@@ -60,7 +60,7 @@ export interface StoredFile {
   readonly loadMs: number | null;
 }
 
-export const isKey = (what: Datum['what']): what is KeyPreview => 'key' in what;
+export const isKey = (what: CardItem['what']): what is KeyPreview => 'key' in what;
 
 export interface CardSource {
   readonly statuses: Statuses;
@@ -90,15 +90,15 @@ export class Cards {
     this.tracks = tree.nodes.find((one) => one.node === node);
     const { at = [], branch = [], count = [] } = followed === null ? {} : (this.tracks?.memory ?? {});
     this.hadFrom =
-      at.find((_, place) => this.hasFollowed({ branch: branch[place] as number, count: count[place] as number })) ??
+      at.find((_, index) => this.hasFollowed({ branch: branch[index] as number, count: count[index] as number })) ??
       Infinity;
   }
 
   /** Returns the node's card at a given time, or null if its data cannot be observed. */
   cardAt(time: number, isDead: boolean, isCovered: boolean): Card | null {
     const { changes, lockKeys } = this.source;
-    const place = this.placeAt(time);
-    const content = changes[place];
+    const index = this.indexAt(time);
+    const content = changes[index];
     if (content === undefined) return null;
     const fill = { isEmpty: !isDead && content.count === 0, hasHadKeys: this.filledFrom <= time };
     if (this.source.isSummary) {
@@ -115,8 +115,8 @@ export class Cards {
       const data = [...erased.map((what) => gone(what, true)), ...stored.map((what) => held(what, true))];
       return { data, keys: null, ...fill };
     }
-    const dated = content.keys.map((key) => ({ datum: held(key, isStored(key)), at: this.changedAt(key, place) }));
-    const data = [...this.goneAt(time, place), ...dated].sort((one, other) => other.at - one.at);
+    const dated = content.keys.map((key) => ({ datum: held(key, isStored(key)), at: this.changedAt(key, index) }));
+    const data = [...this.goneAt(time, index), ...dated].sort((one, other) => other.at - one.at);
     return { data: data.map(({ datum }) => datum), keys: content.count, ...fill };
   }
 
@@ -140,7 +140,7 @@ export class Cards {
     };
   }
 
-  private placeAt(time: number): number {
+  private indexAt(time: number): number {
     return firstNot(this.source.changes, ({ at }) => at <= time) - 1;
   }
 
@@ -149,7 +149,7 @@ export class Cards {
     return followed !== null && includesWrite(tree.branches, position, followed.position);
   }
 
-  private followedAt(time: number, isDead: boolean): readonly Datum[] {
+  private followedAt(time: number, isDead: boolean): readonly CardItem[] {
     const { tracks, source } = this;
     if (source.followed === null || tracks === undefined || time < this.hadFrom) return [];
     const what = source.followed;
@@ -165,15 +165,15 @@ export class Cards {
     if (this.tracks === undefined) return [];
     const { at, branch, count } = this.tracks.memory;
     const disk = positionAt(this.tracks[track], time);
-    const reachedAt = at.find((_, place) => branch[place] === disk.branch && count[place] === disk.count);
+    const reachedAt = at.find((_, index) => branch[index] === disk.branch && count[index] === disk.count);
     return disk.count === 0 || reachedAt === undefined
       ? []
-      : (this.source.changes[this.placeAt(reachedAt)]?.keys ?? []);
+      : (this.source.changes[this.indexAt(reachedAt)]?.keys ?? []);
   }
 
-  private changedAt(key: KeyPreview, place: number): number {
+  private changedAt(key: KeyPreview, index: number): number {
     const { changes } = this.source;
-    let first = place;
+    let first = index;
     while (changes[first - 1]?.keys.some((one) => isSameValue(one, key)) === true) first--;
     return changes[first]?.at ?? 0;
   }
@@ -189,19 +189,19 @@ export class Cards {
   }
 
   /** Returns the keys that were just removed, and the values that a restart or a full sync just replaced. */
-  private goneAt(time: number, place: number): readonly { readonly datum: Datum; readonly at: number }[] {
+  private goneAt(time: number, index: number): readonly { readonly datum: CardItem; readonly at: number }[] {
     const { changes } = this.source;
-    const now = changes[place] as Content;
-    const found: { readonly datum: Datum; readonly at: number }[] = [];
+    const now = changes[index] as Content;
+    const found: { readonly datum: CardItem; readonly at: number }[] = [];
     const seen: KeyPreview[] = [];
     // Skip the search if the key list is incomplete, since an unlisted key may still exist.
-    for (let back = now.count > now.keys.length ? 0 : place; back > 0; back--) {
+    for (let back = now.count > now.keys.length ? 0 : index; back > 0; back--) {
       const { at, isReplaced } = changes[back] as Content;
       if (time - at >= LINGER_MICROS) break;
       if (isReplaced && this.hasLostNothing(at - 1, time)) continue;
       // A node is empty between its start and the end of its loading.
       const loaded =
-        isReplaced && back < place && changes[back + 1]?.isReplaced === true ? (changes[back + 1]?.keys ?? []) : [];
+        isReplaced && back < index && changes[back + 1]?.isReplaced === true ? (changes[back + 1]?.keys ?? []) : [];
       for (const key of changes[back - 1]?.keys ?? []) {
         const isKept = isReplaced ? hasAllOf : isSameKey;
         if ([...now.keys, ...loaded, ...(changes[back]?.keys ?? [])].some((one) => isKept(one, key))) continue;
@@ -225,9 +225,9 @@ const hasAllOf = (one: KeyPreview, former: KeyPreview): boolean =>
       ? former.size <= one.size && former.items.every((item) => one.items.includes(item))
       : one.size >= former.size));
 
-const held = (what: Datum['what'], isOnDisk: boolean): Datum => ({ what, state: 'held', isOnDisk });
+const held = (what: CardItem['what'], isOnDisk: boolean): CardItem => ({ what, state: 'held', isOnDisk });
 
-const gone = (what: Datum['what'], isErased: boolean): Datum => ({
+const gone = (what: CardItem['what'], isErased: boolean): CardItem => ({
   what,
   state: isErased ? 'erased' : 'deleted',
   isOnDisk: false,

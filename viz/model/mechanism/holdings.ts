@@ -14,7 +14,7 @@ import {
   sharedPosition,
 } from './writeTree.ts';
 
-export interface Holding {
+export interface NodeWrites {
   /**
    * The writes in memory, oldest first, in ranges by the primary that executed them. `term` is that primary's index.
    */
@@ -38,7 +38,7 @@ export interface Holding {
   readonly scale: number;
 }
 
-export interface Holder {
+export interface WriteHolder {
   readonly name: string;
   readonly state: LaneState;
   /** The name of this node's primary, or its own name if it is a primary. */
@@ -50,12 +50,12 @@ export interface Holder {
 }
 
 /** Returns each node's writes at a given time. `owners` lists a cluster's primaries in the order of their colours. */
-export const holdingsAt = (
+export const nodeWritesAt = (
   tree: WriteTree,
-  holders: readonly Holder[],
+  holders: readonly WriteHolder[],
   time: number,
   owners: readonly string[],
-): ReadonlyMap<string, Holding> => {
+): ReadonlyMap<string, NodeWrites> => {
   const { branches, nodes } = tree;
   const countOf = (position: Position): number => acknowledgedIn(tree, position);
   const longest = positionAt(tree.longest, time);
@@ -84,7 +84,7 @@ export const holdingsAt = (
         to: countOf(last),
         term: terms.indexOf(branches[last.branch]?.author ?? ''),
       }));
-      const holding: Holding = {
+      const holding: NodeWrites = {
         parts: parts.filter(({ from, to }) => to > from),
         count,
         onDisk: countOf(state === 'dead' ? disk : sharedPosition(branches, memory, disk)),

@@ -32,7 +32,7 @@ export interface Suspicions {
   readonly changes: readonly Change<Suspicion>[];
 }
 
-const CALM = { suspect: null, isOdown: false, election: 'none', epoch: -1, voters: [] } as const;
+const NO_SUSPICION = { suspect: null, isOdown: false, election: 'none', epoch: -1, voters: [] } as const;
 
 /** A sentinel's state for one monitored primary. */
 interface Watch {
@@ -103,7 +103,7 @@ const withVotesOnArrival = (
 };
 
 const newWatch = (directives: readonly (readonly string[])[], name: string): Watch => ({
-  state: { ...CALM, quorum: 0, needed: 1 },
+  state: { ...NO_SUSPICION, quorum: 0, needed: 1 },
   peers: new Map(
     directives
       .filter(([, what, primary]) => what === 'known-sentinel' && primary === name)
@@ -119,13 +119,13 @@ const changeOf = (watch: Watch, event: DomainEvent): Partial<Suspicion> | null =
     case 'elected':
       return { election: event.isForced ? 'forced' : 'won' };
     case 'monitoring':
-      return { ...CALM, quorum: event.quorum };
+      return { ...NO_SUSPICION, quorum: event.quorum };
     case 'quorumSet':
       return { quorum: event.quorum };
     case 'suspected':
       return event.isPrimary ? { suspect: event.address } : {};
     case 'cleared':
-      return event.isPrimary ? { suspect: null, ...(watch.state.election === 'lost' ? CALM : {}) } : {};
+      return event.isPrimary ? { suspect: null, ...(watch.state.election === 'lost' ? NO_SUSPICION : {}) } : {};
     case 'agreed':
     case 'agreementEnded':
       return { isOdown: event.kind === 'agreed' };
@@ -138,7 +138,7 @@ const changeOf = (watch: Watch, event: DomainEvent): Partial<Suspicion> | null =
       return { election: 'none' };
     case 'switched':
     case 'reset':
-      return CALM;
+      return NO_SUSPICION;
     case 'sentinelFound':
     case 'sentinelDropped':
       return {};

@@ -12,7 +12,7 @@ import type { Lane } from '../lanes.ts';
 import type { Recording } from '../recording.ts';
 import { firstAtLeast } from '../sorted.ts';
 
-export interface Branch {
+export interface WriteBranch {
   /** The primary that executed the branch's writes, or `''` for a file of unknown origin, which adds no writes. */
   readonly author: string;
   /** The index of the branch that this branch continues, or `ROOT`. */
@@ -49,7 +49,7 @@ export interface NodeTracks {
 }
 
 export interface WriteTree {
-  readonly branches: readonly Branch[];
+  readonly branches: readonly WriteBranch[];
   /** For each branch, the ascending `count` values of the writes that the ledger counts as acknowledged. */
   readonly acknowledged: readonly (readonly number[])[];
   /** The position with the most writes that any node has reached, over time. */
@@ -65,18 +65,18 @@ export const positionAt = ({ at, branch, count }: Track, time: number): Position
 };
 
 /** Returns the path from the root to `position`, as the last position in each branch. */
-export const pathTo = (branches: readonly Branch[], position: Position): readonly Position[] => {
+export const pathTo = (branches: readonly WriteBranch[], position: Position): readonly Position[] => {
   const path: Position[] = [];
   for (let step = position; step.branch !== ROOT;) {
     path.unshift(step);
-    const { parent, base } = branches[step.branch] as Branch;
+    const { parent, base } = branches[step.branch] as WriteBranch;
     step = { branch: parent, count: base };
   }
   return path;
 };
 
 /** The last write that two positions have in common. */
-export const sharedPosition = (branches: readonly Branch[], one: Position, other: Position): Position => {
+export const sharedPosition = (branches: readonly WriteBranch[], one: Position, other: Position): Position => {
   const others = pathTo(branches, other);
   return pathTo(branches, one).reduce((shared, { branch, count }, place) => {
     const beside = others[place];
@@ -92,9 +92,9 @@ export const acknowledgedIn = ({ branches, acknowledged }: WriteTree, position: 
   }, 0);
 
 /** Whether data at `position` has the write that ends at `write`. */
-export const includesWrite = (branches: readonly Branch[], position: Position, write: Position): boolean => {
+export const includesWrite = (branches: readonly WriteBranch[], position: Position, write: Position): boolean => {
   let { branch, count } = position;
-  while (branch > write.branch) ({ parent: branch, base: count } = branches[branch] as Branch);
+  while (branch > write.branch) ({ parent: branch, base: count } = branches[branch] as WriteBranch);
   return branch === write.branch && count >= write.count;
 };
 
@@ -151,7 +151,7 @@ const laterOf = (one: Position, other: Position): Position =>
   (one.branch - other.branch || one.count - other.count) > 0 ? one : other;
 
 class Builder {
-  readonly branches: Branch[] = [];
+  readonly branches: WriteBranch[] = [];
   readonly longest: OpenTrack = new OpenTrack();
   private readonly histories: Map<string, History> = new Map();
 

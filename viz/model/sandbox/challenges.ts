@@ -1,5 +1,5 @@
 /** The challenges of the sandbox, from easy to hard. `grade.ts` has their conditions. */
-import { STARTS, type Setup } from './setup.ts';
+import { SETUP_PRESETS, type Setup } from './setup.ts';
 
 export interface Challenge {
   readonly name: 'failover' | 'lose' | 'wipe' | 'stall' | 'fence' | 'survive';
@@ -12,10 +12,10 @@ export interface Challenge {
 }
 
 export const CHALLENGES: readonly Challenge[] = [
-  { name: 'failover', kind: 'play', setup: STARTS.sentinel },
-  { name: 'lose', kind: 'play', setup: STARTS.sentinel },
-  { name: 'wipe', kind: 'play', setup: STARTS.sentinel },
-  { name: 'stall', kind: 'play', setup: STARTS.cluster },
-  { name: 'fence', kind: 'build', setup: { ...STARTS.sentinel, replicas: 1 } },
-  { name: 'survive', kind: 'build', setup: { ...STARTS.replication, replicas: 1 } },
+  { name: 'failover', kind: 'play', setup: SETUP_PRESETS.sentinel },
+  { name: 'lose', kind: 'play', setup: SETUP_PRESETS.sentinel },
+  { name: 'wipe', kind: 'play', setup: SETUP_PRESETS.sentinel },
+  { name: 'stall', kind: 'play', setup: SETUP_PRESETS.cluster },
+  { name: 'fence', kind: 'build', setup: { ...SETUP_PRESETS.sentinel, replicas: 1 } },
+  { name: 'survive', kind: 'build', setup: { ...SETUP_PRESETS.replication, replicas: 1 } },
 ];

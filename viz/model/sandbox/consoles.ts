@@ -13,10 +13,10 @@ import {
 } from '../../../engine/index.ts';
 import type { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
 import { replyText } from '../replyText.ts';
-import type { Typed } from './script.ts';
+import type { ConsoleCommand } from './script.ts';
 
 /** A console command and its result. Times are in simulated microseconds. */
-export interface Exchange extends Typed {
+export interface Exchange extends ConsoleCommand {
   readonly at: number;
   /** When the command was last written to a connection, or null if the connection has not opened yet. */
   sentAt: number | null;
@@ -36,7 +36,7 @@ export interface Exchange extends Typed {
   endedAt: number | null;
 }
 
-interface Line {
+interface ConsoleConnection {
   connection: Connection | null;
   attempt: { cancel(): void } | null;
   readonly waiting: Exchange[];
@@ -49,13 +49,13 @@ const REPLY_LENGTH_MAX = 20_000;
 export class Consoles {
   readonly exchanges: Exchange[] = [];
   private readonly run: InteractiveRun;
-  private readonly lines: Map<string, Line> = new Map();
+  private readonly lines: Map<string, ConsoleConnection> = new Map();
 
   constructor(run: InteractiveRun) {
     this.run = run;
   }
 
-  type({ client, node, argv }: Typed): void {
+  type({ client, node, argv }: ConsoleCommand): void {
     if (argv.length === 0) return this.hangUp(client, node);
     const open = { sentAt: null, reply: '', state: 'waiting', problem: null, endedAt: null } as const;
     const exchange: Exchange = { client, node, argv, at: this.run.nowMicros, ...open, redirects: [] };
@@ -74,15 +74,15 @@ export class Consoles {
   }
 
   /** Sends the first waiting command. Commands are not pipelined: each waits for the previous reply. */
-  private write({ connection, waiting: [exchange] }: Line): void {
+  private write({ connection, waiting: [exchange] }: ConsoleConnection): void {
     if (connection === null || exchange === undefined) return;
     exchange.sentAt = this.run.world.applications.outside.find(({ name }) => name === exchange.client)?.nextMicros ?? 0;
     connection.write(encodeCommand(exchange.argv.map((word) => bytes(word))));
   }
 
-  private dial(client: string, node: string): Line {
+  private dial(client: string, node: string): ConsoleConnection {
     const key = `${client} ${node}`;
-    const line: Line = { connection: null, attempt: null, waiting: [], last: null };
+    const line: ConsoleConnection = { connection: null, attempt: null, waiting: [], last: null };
     const decoder = new ReplyDecoder();
     const { views, sentinels } = this.run.world;
     const view = [...views, ...sentinels].find(({ name }) => name === node);
@@ -111,7 +111,7 @@ export class Consoles {
     return line;
   }
 
-  private replied(line: Line, reply: Reply): void {
+  private replied(line: ConsoleConnection, reply: Reply): void {
     const exchange = line.waiting.shift() ?? line.last;
     if (exchange === null) return;
     line.last = exchange;

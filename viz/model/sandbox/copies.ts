@@ -4,7 +4,7 @@ import type { Operation } from '../../../sim/client/history.ts';
 import type { World } from '../../../sim/run/world.ts';
 import type { Exchange } from './consoles.ts';
 
-export interface Copies {
+export interface WriteCopies {
   /** The data nodes that have the write in memory. */
   readonly holders: readonly string[];
   /**
@@ -17,7 +17,7 @@ export interface Copies {
 }
 
 /** Returns whether no node has the write and none can restore it. */
-export const isLost = ({ holders, unknown }: Copies): boolean => holders.length + unknown.length === 0;
+export const isLost = ({ holders, unknown }: WriteCopies): boolean => holders.length + unknown.length === 0;
 
 /**
  * Maps each write command to its operation in the ledger. An operation begins microseconds after its command is sent.
@@ -34,7 +34,7 @@ export const operationsOf = ({ history }: World, exchanges: readonly Exchange[])
 };
 
 /** Returns which nodes have a write, or null if no node has executed it. */
-export const copiesOf = (world: World, operation: Operation): Copies | null => {
+export const copiesOf = (world: World, operation: Operation): WriteCopies | null => {
   const { ledger, tree } = world.observers;
   const write = ledger.write(operation);
   if (write === undefined) return null;

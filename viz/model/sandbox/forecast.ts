@@ -9,14 +9,14 @@ import type { Sentence } from '../story/storyMoment.ts';
 import { Sandbox } from './sandbox.ts';
 import { END_MICROS, type Script, START_MICROS } from './script.ts';
 
-export interface Told extends Sentence, Pick<ExplanationStep, 'weight'> {
+export interface ForecastStep extends Sentence, Pick<ExplanationStep, 'weight'> {
   /** Whether the step describes a move made by the user. */
   readonly isInjected: boolean;
 }
 
 export interface Forecast {
   /** The steps of the explanation, in time order. */
-  readonly steps: readonly Told[];
+  readonly steps: readonly ForecastStep[];
   /** The simulated time up to which the forecast is valid, in microseconds. */
   readonly until: number;
 }
@@ -56,15 +56,18 @@ export const forecast = (script: Script): Forecast => {
 };
 
 /** Returns the step that the caption should show for what has just happened. */
-export const latestOf = (steps: readonly Told[], now: number): Told | undefined => {
+export const latestOf = (steps: readonly ForecastStep[], now: number): ForecastStep | undefined => {
   const past = steps.filter(({ at }) => at <= now);
-  const replaces = (next: Told, shown: Told): boolean =>
+  const replaces = (next: ForecastStep, shown: ForecastStep): boolean =>
     next.isInjected ||
     next.weight >= shown.weight ||
     next.at - shown.at > (next.weight < ANNOUNCED_WEIGHT ? READING_MICROS : TOGETHER_MICROS);
-  return past.reduce<Told | undefined>((shown, next) => (shown && !replaces(next, shown) ? shown : next), undefined);
+  return past.reduce<ForecastStep | undefined>(
+    (shown, next) => (shown && !replaces(next, shown) ? shown : next),
+    undefined,
+  );
 };
 
 /** Returns the next important step that will happen unless the user acts. */
-export const pendingOf = (steps: readonly Told[], now: number): Told | undefined =>
+export const pendingOf = (steps: readonly ForecastStep[], now: number): ForecastStep | undefined =>
   steps.find(({ at, weight }) => at > now && weight >= ANNOUNCED_WEIGHT);

@@ -6,7 +6,7 @@ import { serverStates } from '../../../sim/live/liveState.ts';
 import type { StrikeReport } from '../../../sim/report.ts';
 import type { BoardSource } from '../story/boardState.ts';
 import type { Exchange } from './consoles.ts';
-import { type Copies, copiesOf, operationsOf } from './copies.ts';
+import { type WriteCopies, copiesOf, operationsOf } from './copies.ts';
 import { type BoardRecording, liveBoard } from './liveBoard.ts';
 
 export interface Server {
@@ -18,15 +18,15 @@ export interface Server {
   readonly reachedBy: readonly string[];
 }
 
-export interface Shown extends Exchange {
+export interface ExchangeView extends Exchange {
   /** The nodes that have the command's write, or null if it is not a write or no node has executed it. */
-  readonly copies: Copies | null;
+  readonly copies: WriteCopies | null;
 }
 
-export interface Scene {
+export interface SandboxScene {
   readonly board: BoardSource;
   readonly servers: readonly Server[];
-  readonly exchanges: readonly Shown[];
+  readonly exchanges: readonly ExchangeView[];
   readonly events: readonly LiveEvent[];
   readonly strikes: readonly (StrikeReport & { readonly isActive: boolean; readonly isHealed: boolean })[];
 }
@@ -36,7 +36,7 @@ export interface Frame {
   readonly now: number;
   readonly traceHash: string;
   /** The scene, or null if it is unchanged since the last frame. */
-  readonly scene: Scene | null;
+  readonly scene: SandboxScene | null;
 }
 
 /** A scene is rebuilt at least this often, in simulated microseconds. */
@@ -64,7 +64,7 @@ export class Frames {
     return { now, traceHash: world.kernel.hash, scene };
   }
 
-  scene(): Scene {
+  scene(): SandboxScene {
     const { run, recording, exchanges } = this;
     const { world } = run;
     const operations = exchanges === null ? null : operationsOf(world, exchanges);

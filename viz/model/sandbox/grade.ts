@@ -8,7 +8,7 @@ import { stepChanges } from '../../../sim/why/stepChanges.ts';
 import { categoriesOf } from '../console/commandWords.ts';
 import type { Challenge } from './challenges.ts';
 import { copiesOf } from './copies.ts';
-import type { Shown } from './frame.ts';
+import type { ExchangeView } from './frame.ts';
 import { Sandbox } from './sandbox.ts';
 import { END_MICROS, SEED, type Script, newScript } from './script.ts';
 import { CONSOLES, type Setup, isSameSetup } from './setup.ts';
@@ -53,12 +53,12 @@ const [CLI1, CLI2] = CONSOLES;
 
 const pass = (sandbox: Sandbox, seconds: number): void => sandbox.goTo(sandbox.run.nowMicros + seconds * SECOND);
 
-const isAcknowledged = ({ state, copies }: Shown): boolean => state === 'ok' && copies !== null;
+const isAcknowledged = ({ state, copies }: ExchangeView): boolean => state === 'ok' && copies !== null;
 
-const write = (sandbox: Sandbox, client: string, node: string): Shown => {
+const write = (sandbox: Sandbox, client: string, node: string): ExchangeView => {
   sandbox.act({ client, node, argv: ['SET', `key:${sandbox.script.moves.length}`, 'value'] });
   pass(sandbox, 0.1);
-  return sandbox.frames.scene().exchanges.at(-1) as Shown;
+  return sandbox.frames.scene().exchanges.at(-1) as ExchangeView;
 };
 
 /** Whether any running primary that the client can reach acknowledges a write. */

@@ -5,21 +5,21 @@ import { KIND } from '../../../sim/time/kinds.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { TraceRecord } from '../../../sim/time/traceEvent.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';
-import type { Belief } from '../beliefs.ts';
+import type { PrimaryView } from '../beliefs.ts';
 import { buildFaults } from '../faults.ts';
 import { type LaneKind, buildLanes } from '../lanes.ts';
 import { buildClusterElections } from '../mechanism/clusterElections.ts';
 import { buildConditions } from '../mechanism/conditions.ts';
 import { VOTE_TEXT, buildSuspicions } from '../mechanism/suspicions.ts';
 import { buildWriteTree } from '../mechanism/writeTree.ts';
-import { FATES } from '../operations.ts';
+import { OPERATION_RESULTS } from '../operations.ts';
 import { namesOf } from '../processNames.ts';
 import { Recording, payloadKept } from '../recording.ts';
 import { slotsOf } from '../story/boardFacts.ts';
 import type { BoardSource } from '../story/boardState.ts';
 import { type Message, buildFlights, flightKindOf } from '../story/flights.ts';
-import { TOLD_COLUMNS, type Told, columnAt, toldApp } from '../story/told.ts';
-import { beliefsOf } from '../runStore.ts';
+import { type ClientOutcomes, OUTCOME_COLUMNS, appOutcomes, columnAt } from '../story/told.ts';
+import { primaryViewsOf } from '../runStore.ts';
 import type { Exchange } from './consoles.ts';
 
 const DRAWN: ReadonlySet<string> = new Set([
@@ -105,14 +105,16 @@ export const liveBoard = (
     // A live run shows no timers, because a timeout is known only once it has expired.
     timers: [],
     beliefs: [
-      ...beliefsOf(played, 0),
+      ...primaryViewsOf(played, 0),
       ...(exchanges === null ? [] : clients).map((name) => usedBy(name, own(name), endAt)),
     ],
     board: {
       story: [],
       apps: [],
       outageMs: 0,
-      told: clients.map((name) => (exchanges === null ? toldApp(recording, name) : toldTo(name, own(name), endAt))),
+      told: clients.map((name) =>
+        exchanges === null ? appOutcomes(recording, name) : consoleOutcomes(name, own(name), endAt),
+      ),
       flights,
       contents: recording.contents.all(),
       locks: [],
@@ -138,7 +140,7 @@ const travelling = ({ kernel }: World): readonly Message[] =>
   });
 
 /** Returns the node that a console is drawn connected to over time: the node of its latest command. */
-const usedBy = (believer: string, exchanges: readonly Exchange[], endAt: number): Belief => ({
+const usedBy = (believer: string, exchanges: readonly Exchange[], endAt: number): PrimaryView => ({
   believer,
   spans: exchanges.map(({ node, redirects, at }, index) => ({
     primary: redirects.at(-1) ?? node,
@@ -150,12 +152,12 @@ const usedBy = (believer: string, exchanges: readonly Exchange[], endAt: number)
 
 const FATE_OF = { ok: 'acknowledged', error: 'failed', closed: 'failed', waiting: 'unknown' } as const;
 
-const toldTo = (client: string, exchanges: readonly Exchange[], endAt: number): Told => {
-  const strip = new Uint8Array(TOLD_COLUMNS);
+const consoleOutcomes = (client: string, exchanges: readonly Exchange[], endAt: number): ClientOutcomes => {
+  const strip = new Uint8Array(OUTCOME_COLUMNS);
   for (const { at, endedAt, state } of exchanges) {
     const last = columnAt(endedAt ?? endAt, endAt);
-    strip.fill(FATES.indexOf('unknown') + 1, columnAt(at, endAt), last);
-    strip[last] = FATES.indexOf(FATE_OF[state]) + 1;
+    strip.fill(OPERATION_RESULTS.indexOf('unknown') + 1, columnAt(at, endAt), last);
+    strip[last] = OPERATION_RESULTS.indexOf(FATE_OF[state]) + 1;
   }
   return { client, strip };
 };

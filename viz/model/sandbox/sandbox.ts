@@ -17,14 +17,23 @@ import type { Flight } from '../story/flights.ts';
 import { Consoles } from './consoles.ts';
 import { Frames } from './frame.ts';
 import { BoardRecording } from './liveBoard.ts';
-import { type Deed, END_MICROS, MOVES_MAX, type Move, SEED, START_MICROS, type Script, checkTyped } from './script.ts';
+import {
+  END_MICROS,
+  MOVES_MAX,
+  type Move,
+  SEED,
+  START_MICROS,
+  type SandboxAction,
+  type Script,
+  checkConsoleCommand,
+} from './script.ts';
 import { CONSOLES } from './setup.ts';
 import { topologyFor } from './topology.ts';
 
 /** The simulated time that a move takes, so that its reply and first effects appear even while playback is paused. */
 const MOVE_MICROS = 5000;
 
-export type Hindrance = 'delay' | 'reset';
+export type MessageFault = 'delay' | 'reset';
 
 const DELAY_MS = 5000;
 /**
@@ -35,7 +44,7 @@ const BEFORE_SENDING_MICROS = 100;
 const limitReached = (): ScenarioError =>
   new ScenarioError(said`the session has reached its limit: rewind it, or start over`);
 
-interface Parts {
+interface SandboxRun {
   readonly run: InteractiveRun;
   readonly consoles: Consoles;
   readonly frames: Frames;
@@ -43,7 +52,7 @@ interface Parts {
   made: number;
 }
 
-const begin = ({ setup, timers }: Script): Parts => {
+const begin = ({ setup, timers }: Script): SandboxRun => {
   const scenario = openScenario(withRecordedTimers({ ...idleScenario(topologyFor(setup)), name: 'sandbox' }, timers), {
     clients: CONSOLES,
     isScripted: true,
@@ -59,7 +68,7 @@ export class Sandbox {
   private readonly opened: Script;
   private readonly placeholders: Placeholders;
   private moves: readonly Move[];
-  private parts: Parts;
+  private parts: SandboxRun;
 
   /** Replays a script up to its current time. Throws `ScenarioError` if a step is invalid. */
   constructor(script: Script) {
@@ -102,7 +111,7 @@ export class Sandbox {
   /**
    * Makes a move now and discards all later moves. Throws `ScenarioError`, and changes nothing, if the move is invalid.
    */
-  act(deed: Deed): void {
+  act(deed: SandboxAction): void {
     const { made } = this.parts;
     const at = this.run.nowMicros;
     if (made >= MOVES_MAX || at + MOVE_MICROS > END_MICROS) throw limitReached();
@@ -110,7 +119,7 @@ export class Sandbox {
       'step' in deed
         ? { at, step: deed.step }
         : { at, ...deed, argv: mapCommand(deed.argv, (password) => this.placeholders.for(password)) };
-    if (!('step' in move)) checkTyped(move, this.opened.setup, 'command');
+    if (!('step' in move)) checkConsoleCommand(move, this.opened.setup, 'command');
     this.make(move);
     this.moves = [...this.moves.slice(0, made), move];
     this.goTo(at + MOVE_MICROS);
@@ -120,7 +129,7 @@ export class Sandbox {
    * Delays a message, or resets its connection while it is on its way. The session is replayed with that step at the
    * time of the message, up to the present time. Throws `ScenarioError`.
    */
-  hinder({ from, to, sentAt, at }: Flight, how: Hindrance): void {
+  disruptMessage({ from, to, sentAt, at }: Flight, how: MessageFault): void {
     const now = this.run.nowMicros;
     const step: Step =
       how === 'delay'

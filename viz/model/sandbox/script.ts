@@ -13,16 +13,16 @@ import { readAs } from '../../../sim/schema/readField.ts';
 import { CONSOLES, type Count, PERSISTENCES, type Setup, boundsOf, serversOf } from './setup.ts';
 
 /** A command typed at a console. An empty `argv` closes the console's connection to the node. */
-export interface Typed {
+export interface ConsoleCommand {
   readonly client: string;
   readonly node: string;
   readonly argv: readonly string[];
 }
 
-export type Deed = { readonly step: Step } | Typed;
+export type SandboxAction = { readonly step: Step } | ConsoleCommand;
 
 /** A user action with its time `at`, in simulated microseconds. */
-export type Move = Deed & { readonly at: number };
+export type Move = SandboxAction & { readonly at: number };
 
 export interface Script {
   readonly setup: Setup;
@@ -51,7 +51,7 @@ const SCRIPT = record(
 const STEP = record({ at: TIME, step: ANYTHING });
 const TYPED = record({ at: TIME, client: TEXT, node: TEXT, argv: listOf(ANYTHING, COMMAND_LENGTH_MAX) });
 
-const invalid = (place: string): ScenarioError => new ScenarioError(said`${place}: is not valid in a sandbox`);
+const invalid = (path: string): ScenarioError => new ScenarioError(said`${path}: is not valid in a sandbox`);
 
 const readSetup = (value: unknown): Setup => {
   const isCluster = (value as Partial<Setup> | null)?.isCluster === true;
@@ -66,12 +66,12 @@ const readSetup = (value: unknown): Setup => {
 };
 
 /** Validates a console command. Throws `ScenarioError` unless a console of this setup could have sent it. */
-export const checkTyped = ({ client, node, argv }: Typed, setup: Setup, place: string): void => {
-  if (!CONSOLES.some((name) => name === client)) throw invalid(`${place}.client`);
-  if (!serversOf(setup).includes(node)) throw invalid(`${place}.node`);
-  if (!argv.every((word) => typeof word === 'string' && isBytes(word))) throw invalid(`${place}.argv`);
+export const checkConsoleCommand = ({ client, node, argv }: ConsoleCommand, setup: Setup, path: string): void => {
+  if (!CONSOLES.some((name) => name === client)) throw invalid(`${path}.client`);
+  if (!serversOf(setup).includes(node)) throw invalid(`${path}.node`);
+  if (!argv.every((word) => typeof word === 'string' && isBytes(word))) throw invalid(`${path}.argv`);
   if (argv.join(' ').length > COMMAND_LENGTH_MAX)
-    throw new ScenarioError(said`${place}: exceeds ${COMMAND_LENGTH_MAX} characters`);
+    throw new ScenarioError(said`${path}: exceeds ${COMMAND_LENGTH_MAX} characters`);
 };
 
 /**
@@ -83,12 +83,12 @@ export const readScript = (value: unknown): Script => {
   const setup = readSetup(script.setup);
   let lastAt = 0;
   const moves = script.moves.map((given: unknown, index) => {
-    const place = `link.moves[${index}]`;
+    const path = `link.moves[${index}]`;
     const isStep = typeof given === 'object' && given !== null && 'step' in given;
-    const move = readAs<Move>(isStep ? STEP : TYPED, given, place);
-    if (move.at <= lastAt) throw invalid(`${place}.at`);
+    const move = readAs<Move>(isStep ? STEP : TYPED, given, path);
+    if (move.at <= lastAt) throw invalid(`${path}.at`);
     lastAt = move.at;
-    if (!('step' in move)) checkTyped(move, setup, place);
+    if (!('step' in move)) checkConsoleCommand(move, setup, path);
     return move;
   });
   return { ...script, setup, moves };
@@ -98,7 +98,7 @@ export const readScript = (value: unknown): Script => {
  * Adapts a session to another deployment. Missing servers are removed from partitions, and other moves that name them
  * are dropped.
  */
-export const onSetup = (script: Script, setup: Setup): Script => {
+export const adaptToSetup = (script: Script, setup: Setup): Script => {
   const kept = serversOf(setup);
   const gone = new Set<unknown>(serversOf(script.setup).filter((name) => !kept.includes(name)));
   const moves = script.moves.flatMap((move): readonly Move[] => {

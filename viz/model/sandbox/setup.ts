@@ -33,17 +33,17 @@ const STANDALONE: Setup = {
   persistence: 'none',
 };
 
-export type Start = 'standalone' | 'replication' | 'sentinel' | 'cluster';
+export type SetupPreset = 'standalone' | 'replication' | 'sentinel' | 'cluster';
 
 /** The preset deployments, which match those of `shapeTopology`. */
-export const STARTS: Readonly<Record<Start, Setup>> = {
+export const SETUP_PRESETS: Readonly<Record<SetupPreset, Setup>> = {
   standalone: STANDALONE,
   replication: { ...STANDALONE, replicas: 2 },
   sentinel: { ...STANDALONE, replicas: 2, sentinels: 3 },
   cluster: { ...STANDALONE, isCluster: true, primaries: 3, replicas: 1 },
 };
 
-export const startOf = ({ isCluster, sentinels, replicas }: Setup): Start =>
+export const presetOf = ({ isCluster, sentinels, replicas }: Setup): SetupPreset =>
   isCluster ? 'cluster' : sentinels > 0 ? 'sentinel' : replicas > 0 ? 'replication' : 'standalone';
 
 /**

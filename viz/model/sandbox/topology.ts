@@ -1,7 +1,7 @@
 /** The topology of a sandbox's setup. */
 import { shapeTopology } from '../../../scenarios/authoring/shapes.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { type Setup, startOf } from './setup.ts';
+import { type Setup, presetOf } from './setup.ts';
 
 export const topologyFor = (setup: Setup): Topology => {
   const { minReplicas, maxLagSeconds, persistence, timeoutMs } = setup;
@@ -14,7 +14,7 @@ export const topologyFor = (setup: Setup): Topology => {
     ['appendonly', 'yes'],
     ['appendfsync', persistence],
   ];
-  const topology = shapeTopology(startOf(setup), {
+  const topology = shapeTopology(presetOf(setup), {
     ...setup,
     detectionMs: timeoutMs,
     directives: [...(minReplicas === 0 ? [] : fence), ...(persistence === 'none' ? [] : aof)],

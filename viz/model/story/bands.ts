@@ -8,11 +8,11 @@ import { DOWNTIME_PARTS, partSpans } from '../../../sim/outcome/downtimeParts.ts
 import type { ClientGroup, Span } from '../../../sim/results/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { BoardSource } from './boardState.ts';
-import { FATES } from '../operations.ts';
-import { HEARD_MICROS, TOLD_COLUMNS, type Told } from './told.ts';
+import { OPERATION_RESULTS } from '../operations.ts';
+import { type ClientOutcomes, OUTCOME_COLUMNS, RECENT_REPLY_MICROS } from './told.ts';
 
 export interface BandSpan {
-  /** The kind of span: an operation outcome from `FATES`, `down` or `silent`. */
+  /** The kind of span: an operation outcome from `OPERATION_RESULTS`, `down` or `silent`. */
   readonly what: string;
   readonly from: number;
   readonly to: number;
@@ -23,7 +23,7 @@ export interface BandSpan {
   readonly isUntimed?: true;
 }
 
-export interface Band {
+export interface ServiceBand {
   readonly names: readonly string[];
   readonly spans: readonly BandSpan[];
   /** The zone's name, if the row shows a zone that has only availability probes. */
@@ -36,18 +36,18 @@ export type BandsSource = BoardSource & { readonly report?: Pick<RunReport, 'out
 /** The fraction of the run's length within which two span boundaries count as equal. */
 const SAME_SHARE = 1 / 60;
 /** The minimum length of a span, as a fraction of the run. Shorter spans of intermittent service are not shown. */
-const SHORT_TOLD_SHARE = 1 / 90;
+const SHORT_SPAN_SHARE = 1 / 90;
 
 /**
  * Builds the service rows. Events from `until` onwards are hidden, so they do not split clients that were alike until
  * then.
  */
-export const buildBands = (source: BandsSource, until: number = Infinity): readonly Band[] => {
+export const buildBands = (source: BandsSource, until: number = Infinity): readonly ServiceBand[] => {
   const { board, endAt } = source;
   const groups = source.report?.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
   const clients = board.told
     .filter(({ client }) => isClient(source, client) && !groups.some(({ members }) => members.includes(client)))
-    .map((told) => ({ name: told.client, spans: untilSilent(source, told.client, toldSpans(told, endAt)) }));
+    .map((told) => ({ name: told.client, spans: untilSilent(source, told.client, outcomeSpans(told, endAt)) }));
   const known =
     until === Infinity ? clients : clients.map(({ name, spans }) => ({ name, spans: knownSpans(spans, until) }));
   return [...groupBands(source, groups, until), ...grouped(known, endAt)];
@@ -60,8 +60,8 @@ const isClient = ({ lanes }: BoardSource, client: string): boolean =>
  * Returns a row for each client group. While the run is hidden after `until`, groups that were alike until then share a
  * row.
  */
-const groupBands = (source: BandsSource, groups: readonly ClientGroup[], until: number): readonly Band[] => {
-  const bands = groups.map((group): Band => {
+const groupBands = (source: BandsSource, groups: readonly ClientGroup[], until: number): readonly ServiceBand[] => {
+  const bands = groups.map((group): ServiceBand => {
     const names = group.members.filter((member) => isClient(source, member));
     const spans = untilSilent(source, group.name, serviceSpans(source, group));
     return names.length > 0 ? { names, spans } : { names: group.members, spans, zone: group.name };
@@ -89,7 +89,7 @@ const serviceSpans = ({ board, endAt, report }: BandsSource, group: ClientGroup)
   const discards = group.discarded.map(inMicros('lost'));
   const own = board.told.filter(({ client }) => group.members.includes(client));
   const lost = own
-    .flatMap((told) => toldSpans(told, endAt, 'silent').filter(({ what }) => what === 'lost'))
+    .flatMap((told) => outcomeSpans(told, endAt, 'silent').filter(({ what }) => what === 'lost'))
     .filter(({ from, to }) => !discards.some((span) => span.from <= to && from <= span.to));
   const parts = partSpans(group);
   // Where spans overlap, the first in this list is drawn.
@@ -108,29 +108,29 @@ const serviceSpans = ({ board, endAt, report }: BandsSource, group: ClientGroup)
 };
 
 /** Returns the long periods in which none of these clients sent a request, so that their service is unknown. */
-const idleSpans = (told: readonly Told[], endAt: number): readonly BandSpan[] => {
-  const strip = new Uint8Array(TOLD_COLUMNS).map((_, column) => Number(told.some((one) => one.strip[column] !== 0)));
-  return (told.length === 0 ? [] : toldSpans({ client: '', strip }, endAt, 'silent')).filter(
-    ({ what, from, to }) => what === 'silent' && to - from > HEARD_MICROS,
+const idleSpans = (told: readonly ClientOutcomes[], endAt: number): readonly BandSpan[] => {
+  const strip = new Uint8Array(OUTCOME_COLUMNS).map((_, column) => Number(told.some((one) => one.strip[column] !== 0)));
+  return (told.length === 0 ? [] : outcomeSpans({ client: '', strip }, endAt, 'silent')).filter(
+    ({ what, from, to }) => what === 'silent' && to - from > RECENT_REPLY_MICROS,
   );
 };
 
 /**
  * Converts a client's outcomes into spans. A gap between replies continues the last outcome, unless `between` is given.
  */
-const toldSpans = ({ strip }: Told, endAt: number, between?: string): readonly BandSpan[] => {
+const outcomeSpans = ({ strip }: ClientOutcomes, endAt: number, between?: string): readonly BandSpan[] => {
   const spans: BandSpan[] = [];
-  const lastLost = Array.from(strip).findLastIndex((fate) => FATES[fate - 1] === 'lost');
+  const lastLost = Array.from(strip).findLastIndex((fate) => OPERATION_RESULTS[fate - 1] === 'lost');
   let before = 'silent';
-  for (let column = 0; column < TOLD_COLUMNS; column++) {
+  for (let column = 0; column < OUTCOME_COLUMNS; column++) {
     // Do not extend a `lost` span beyond the client's last lost write.
     if (column > lastLost && before === 'lost') before = 'silent';
-    const fate = FATES[(strip[column] as number) - 1];
+    const fate = OPERATION_RESULTS[(strip[column] as number) - 1];
     const what = fate === undefined ? (between ?? before) : fate === 'unknown' ? 'failed' : fate;
     before = what;
-    spans.push({ what, from: (column * endAt) / TOLD_COLUMNS, to: ((column + 1) * endAt) / TOLD_COLUMNS });
+    spans.push({ what, from: (column * endAt) / OUTCOME_COLUMNS, to: ((column + 1) * endAt) / OUTCOME_COLUMNS });
   }
-  return merged(spans, endAt, between === undefined ? SHORT_TOLD_SHARE : 0);
+  return merged(spans, endAt, between === undefined ? SHORT_SPAN_SHARE : 0);
 };
 
 /** Replaces an application's spans with `silent` from the time at which its recording ends. */
@@ -191,7 +191,7 @@ interface Row {
   readonly spans: readonly BandSpan[];
 }
 
-const grouped = (rows: readonly Row[], length: number): readonly Band[] => {
+const grouped = (rows: readonly Row[], length: number): readonly ServiceBand[] => {
   const bands: { readonly names: string[]; readonly spans: readonly BandSpan[] }[] = [];
   for (const { name, spans } of rows) {
     const known = bands.find((band) => isSame(band.spans, spans, length * SAME_SHARE));

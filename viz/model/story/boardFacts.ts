@@ -10,14 +10,14 @@ import { type LockHold, buildLocks } from '../mechanism/locks.ts';
 import { type Flight, buildFlights } from './flights.ts';
 import type { OperationColumns } from '../operations.ts';
 import { type OwnedSlots, buildOwnedSlots } from './ownedSlots.ts';
-import type { Played } from '../play.ts';
+import type { PlayedRun } from '../play.ts';
 import { type Conditions, buildConditions } from '../mechanism/conditions.ts';
 import { type Suspicions, buildSuspicions } from '../mechanism/suspicions.ts';
 import type { LostWrite } from '../../../sim/report.ts';
 import { type Position, type WriteTree, buildWriteTree } from '../mechanism/writeTree.ts';
 import { buildStory } from './story.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';
-import { type Told, buildTold, toldApp } from './told.ts';
+import { type ClientOutcomes, appOutcomes, buildClientOutcomes } from './told.ts';
 import { downtimeMsOf } from '../../../sim/outcome/figures.ts';
 
 export interface BoardApp {
@@ -31,7 +31,7 @@ export interface BoardApp {
 
 export interface BoardFacts {
   readonly story: readonly StoryMoment[];
-  readonly told: readonly Told[];
+  readonly told: readonly ClientOutcomes[];
   readonly flights: readonly Flight[];
   readonly contents: readonly NodeContents[];
   readonly locks: readonly LockHold[];
@@ -52,23 +52,23 @@ const appsOf = ({ report: { apps = [] } }: StorySource): readonly BoardApp[] =>
 
 const CLUSTER_ID = /^[0-9a-f]{40}$/;
 
-export const slotsOf = (recording: Played['recording'], names: StorySource['names']): readonly OwnedSlots[] =>
+export const slotsOf = (recording: PlayedRun['recording'], names: StorySource['names']): readonly OwnedSlots[] =>
   buildOwnedSlots(
     recording,
     new Map(names.filter(([place]) => CLUSTER_ID.test(place)).map(([id, node]) => [node, id])),
   );
 
 export const buildBoard = (
-  { recording, scenario }: Pick<Played, 'recording' | 'scenario'>,
+  { recording, scenario }: Pick<PlayedRun, 'recording' | 'scenario'>,
   columns: OperationColumns,
   source: StorySource,
 ): BoardFacts => {
-  const told = buildTold(recording, columns);
+  const told = buildClientOutcomes(recording, columns);
   const apps = appsOf(source);
   // For applications without operations in the history, derive the outcomes from their network messages.
   const further = apps
     .filter(({ name }) => told.every(({ client }) => client !== name))
-    .map(({ name }) => toldApp(recording, name));
+    .map(({ name }) => appOutcomes(recording, name));
   // A write that the user typed comes first.
   const isTyped = ({ client }: LostWrite): number =>
     Number(scenario.workload.outside?.some(({ name }) => name === client));

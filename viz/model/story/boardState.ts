@@ -5,19 +5,19 @@
 import type { ClusterStatus, ReplicationStatus } from '../../../engine/server/observe/status.ts';
 import type { LessonDiagram } from '../../../scenarios/catalog/lessons/lesson.ts';
 import type { Flight } from './flights.ts';
-import type { Belief } from '../beliefs.ts';
+import type { PrimaryView } from '../beliefs.ts';
 import type { FaultSpan } from '../faults.ts';
 import { type Lane, type LaneState, isDeployed } from '../lanes.ts';
 import { type Card, Cards, type FollowedWrite, type StoredFile } from '../mechanism/cards.ts';
 import type { PodState } from '../mechanism/conditions.ts';
 import { valueAt } from '../mechanism/gauges.ts';
-import { type Holding, holdingsAt } from '../mechanism/holdings.ts';
+import { type NodeWrites, nodeWritesAt } from '../mechanism/holdings.ts';
 import type { Suspicion } from '../mechanism/suspicions.ts';
-import { type Fate } from '../operations.ts';
+import { type OperationResult } from '../operations.ts';
 import { firstNot } from '../sorted.ts';
 import type { TimerSpan } from '../timers.ts';
 import type { RunView } from '../runStore.ts';
-import { toldAt } from './told.ts';
+import { clientOutcomeAt } from './told.ts';
 import { BETWEEN_SERVERS } from '../../../sim/proxy/proxyConfig.ts';
 import { type OwnedRange, ownersAt, rangesText } from './ownedSlots.ts';
 import { type FileKind, replicationAt, seriesAt } from '../mechanism/statuses.ts';
@@ -51,7 +51,7 @@ export interface BoardServer {
   /** The remaining fraction of a timeout that is running on this server, from 1 to 0, or null if there is none. */
   readonly timeLeft: number | null;
   /** For a data node, the writes that it has. */
-  readonly holding?: Holding;
+  readonly holding?: NodeWrites;
   /** For a data node whose data can be observed, its keys and values. */
   readonly card?: Card;
   readonly replication?: ReplicationStatus | undefined;
@@ -75,7 +75,7 @@ export interface BoardClient {
   readonly name: string;
   /** The server that the client uses, or null if that is unknown. */
   readonly server: string | null;
-  readonly told: Fate | null;
+  readonly told: OperationResult | null;
   /** The error code of the client's last reply, such as `MOVED`, if that reply is an error. */
   readonly error?: string;
   /** The key of the lock that the client believes it holds: empty if it holds none, null if it does not use locks. */
@@ -114,10 +114,10 @@ const at = <Span extends Spanned>(spans: readonly Span[], time: number): Span | 
 export class Board {
   private readonly source: BoardSource;
   private readonly names: ReadonlyMap<string, string>;
-  private readonly beliefs: ReadonlyMap<string, Belief>;
+  private readonly beliefs: ReadonlyMap<string, PrimaryView>;
   private readonly cards: ReadonlyMap<string, Cards>;
   /** The only server that each client queries, or null if it queries several. */
-  private readonly asked: Map<string, string | null> = new Map();
+  private readonly onlyServerOf: Map<string, string | null> = new Map();
   /** The requests and replies of each client. */
   private readonly exchanges: Map<string, Flight[]> = new Map();
 
@@ -131,7 +131,8 @@ export class Board {
     this.names = new Map(source.names);
     this.beliefs = new Map(source.beliefs.map((belief) => [belief.believer, belief]));
     for (const { kind, from, to } of source.board.flights)
-      if (kind === 'ask') this.asked.set(from, this.asked.has(from) && this.asked.get(from) !== to ? null : to);
+      if (kind === 'ask')
+        this.onlyServerOf.set(from, this.onlyServerOf.has(from) && this.onlyServerOf.get(from) !== to ? null : to);
     for (const { kind, to } of source.board.flights) if (kind === 'reply') this.exchanges.set(to, []);
     for (const flight of source.board.flights)
       (this.exchanges.get(flight.from) ?? this.exchanges.get(flight.to))?.push(flight);
@@ -143,13 +144,13 @@ export class Board {
    */
   stateAt(time: number, isCovered = false): BoardState {
     const { lanes, faults } = this.source;
-    const standing = faults.filter(({ from, to, isAction }) => !isAction && from <= time && time < to);
-    const servers = lanes.filter(isDeployed).map((lane) => this.server(lane, time, standing, isCovered));
+    const activeFaults = faults.filter(({ from, to, isAction }) => !isAction && from <= time && time < to);
+    const servers = lanes.filter(isDeployed).map((lane) => this.server(lane, time, activeFaults, isCovered));
     const holders = servers
       .filter(({ kind }) => kind === 'data')
       .map((server) => ({ ...server, since: at(this.beliefs.get(server.name)?.spans ?? [], time)?.from ?? 0 }));
     const { writes, slots: claims } = this.source.board;
-    const holdings = holdingsAt(
+    const holdings = nodeWritesAt(
       writes,
       holders,
       time,
@@ -171,11 +172,11 @@ export class Board {
       }),
       slots,
       clients: lanes.filter(({ kind }) => kind === 'client').map((lane) => this.client(lane, time, isCovered)),
-      cuts: standing.filter(({ groups }) => groups.length > 1),
+      cuts: activeFaults.filter(({ groups }) => groups.length > 1),
     };
   }
 
-  private holds(name: string, time: number): string | null {
+  private primaryOf(name: string, time: number): string | null {
     const primary = at(this.beliefs.get(name)?.spans ?? [], time)?.primary ?? null;
     return primary === null ? null : (this.names.get(primary) ?? null);
   }
@@ -183,7 +184,7 @@ export class Board {
   private server(
     { name, kind, machine, spans }: Lane,
     time: number,
-    standing: readonly FaultSpan[],
+    activeFaults: readonly FaultSpan[],
     isCovered: boolean,
   ): BoardServer {
     const state = at(spans, time)?.state ?? 'dead';
@@ -196,11 +197,11 @@ export class Board {
         this.beginOf(one) <= time &&
         time < one.to,
     );
-    const holds = state === 'dead' ? null : this.holds(name, time);
+    const holds = state === 'dead' ? null : this.primaryOf(name, time);
     const changes = this.source.board.slots.find(({ node }) => node === name)?.changes ?? [];
     const troubles = [
       ...new Set(
-        standing
+        activeFaults
           .filter(({ groups, names }) => groups.length === 0 && (names.includes(name) || names.includes(machine)))
           .map((fault) => fault.kind),
       ),
@@ -272,12 +273,12 @@ export class Board {
 
   private client({ name, spans }: Lane, time: number, isCovered: boolean): BoardClient {
     const told = this.source.board.told.find(({ client }) => client === name);
-    const { fate, error } = toldAt(told, this.exchanges.get(name) ?? [], this.source, time);
+    const { fate, error } = clientOutcomeAt(told, this.exchanges.get(name) ?? [], this.source, time);
     const holds = this.source.board.locks.filter(({ client }) => client === name);
     const app = this.source.board.apps.find((one) => one.name === name);
     return {
       name,
-      server: this.beliefs.has(name) ? this.holds(name, time) : (this.asked.get(name) ?? null),
+      server: this.beliefs.has(name) ? this.primaryOf(name, time) : (this.onlyServerOf.get(name) ?? null),
       lock: holds.length === 0 ? null : (holds.find(({ from, to }) => from <= time && time < to)?.key ?? ''),
       told: isCovered && fate === 'lost' ? 'acknowledged' : fate,
       ...(error !== undefined && { error }),

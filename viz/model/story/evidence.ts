@@ -7,7 +7,7 @@ import { type Wording, phrase } from '../../../sim/text/phrase.ts';
 import { CHECKS } from '../../../sim/verify/checkRows.ts';
 import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
 import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';
-import type { Played } from '../play.ts';
+import type { PlayedRun } from '../play.ts';
 import type { Recording } from '../recording.ts';
 import { type Arrow, arrowAt } from '../window/slice.ts';
 import { shortId } from '../../../sim/verify/evidence/observations.ts';
@@ -139,7 +139,7 @@ const copiesOf = (
 };
 
 /** Returns the evidence for a lost write, or null if the ledger has none with this index. */
-export const evidenceOfLoss = ({ recording, report }: Played, index: number): Evidence | null => {
+export const evidenceOfLoss = ({ recording, report }: PlayedRun, index: number): Evidence | null => {
   const write = report.ledger.lostWrites[index];
   if (write === undefined) return null;
   const path = lossEvidence(write);
@@ -149,7 +149,7 @@ export const evidenceOfLoss = ({ recording, report }: Played, index: number): Ev
   return { kind: 'loss', key: `loss-${index}`, isFailure: false, lead, finding, ...arrange(items, path.nodes) };
 };
 
-const ofTest = ({ recording, scenario }: Played, { steps }: SavedTest, failure: TestStep): Evidence => {
+const ofTest = ({ recording, scenario }: PlayedRun, { steps }: SavedTest, failure: TestStep): Evidence => {
   const servers = scenario.topology.processes.filter(({ kind }) => kind === 'redis').map(({ name }) => name);
   const machines = scenario.workload.outside?.map(({ name }) => name) ?? [];
   const messages: EvidenceItem[] = [];
@@ -179,7 +179,7 @@ const ofTest = ({ recording, scenario }: Played, { steps }: SavedTest, failure: 
 };
 
 /** The failure that the user's own code found when the run was saved. A browser does not run that code. */
-export const recordedFailure = ({ test, own, failure, report }: Played): string | null => {
+export const recordedFailure = ({ test, own, failure, report }: PlayedRun): string | null => {
   if (test?.failure !== undefined) return test.failure.text;
   const hasOwnCode = own?.property !== undefined || (own?.checks ?? []).length > 0;
   if (failure === undefined || !hasOwnCode || report.verdicts.some(({ name }) => name === failure.check)) return null;
@@ -189,7 +189,7 @@ export const recordedFailure = ({ test, own, failure, report }: Played): string 
 /**
  * Returns a run's evidence: first the failure for which it was saved, then other failures, then expected violations.
  */
-export const evidenceOfRun = (played: Played, isFork: boolean): readonly Evidence[] => {
+export const evidenceOfRun = (played: PlayedRun, isFork: boolean): readonly Evidence[] => {
   const { recording, report, test, failure } = played;
   // A scenario's expectations about the end of the run do not apply to a fork.
   const failed = failedVerdicts(report).filter(({ event }) => !isFork || event !== undefined);

@@ -37,7 +37,7 @@ export interface Message extends Omit<Flight, 'kind' | 'text'> {
  * The number of messages of one kind to which a link is sampled down. Sampling starts when a run has over twice as many
  * in total.
  */
-const ALIKE_MAX = 600;
+const SAMPLES_MAX = 600;
 /** The minimum interval between the sampled messages of a link. */
 const DISTANCE_MICROS = 250_000;
 
@@ -55,7 +55,7 @@ const NOT_COPIED =
   /^(?:|PING|[-+]\w+|REPLCONF.*|PUBLISH __sentinel__.*|PSYNC|AUTH|SELECT|:|bytes|MASTER|ROLE|integer|array|bulk|null)$/;
 
 /** The messages that a proxy sends on its own behalf, such as health checks. */
-const OF_CHECKS: readonly string[] = ['', 'bytes', 'PING'];
+const PROXY_CHECKS: readonly string[] = ['', 'bytes', 'PING'];
 
 /** Classifies a message for the whiteboard, or returns null if it is not drawn. */
 export const flightKindOf = (word: string, payload: string, from: LaneKind, to: LaneKind): FlightKind | null => {
@@ -65,7 +65,7 @@ export const flightKindOf = (word: string, payload: string, from: LaneKind, to: 
   if (to === 'client') return from === 'data' || from === 'proxy' ? 'reply' : null;
   if (from === 'client') return to === 'data' || to === 'proxy' ? 'ask' : null;
   if (to !== 'data') return null;
-  if (from === 'proxy') return OF_CHECKS.includes(word) ? null : 'ask';
+  if (from === 'proxy') return PROXY_CHECKS.includes(word) ? null : 'ask';
   if (from !== 'data') return ORDERS.includes(word.toLowerCase()) ? 'order' : null;
   const isFramed = (word === 'SELECT' || word === 'PING') && requestText(payload) !== '';
   return !NOT_COPIED.test(word) || isFramed || isSnapshot(payload) ? 'copy' : null;
@@ -101,8 +101,8 @@ export const buildFlights = (
     if (!alike.has(key)) alike.set(key, { kind, indexes: [] });
     alike.get(key)?.indexes.push(index);
   }
-  const isBusy = [...alike.values()].reduce((sum, { indexes }) => sum + indexes.length, 0) > 2 * ALIKE_MAX;
-  const distance = Math.max(DISTANCE_MICROS, recording.endAt / ALIKE_MAX);
+  const isBusy = [...alike.values()].reduce((sum, { indexes }) => sum + indexes.length, 0) > 2 * SAMPLES_MAX;
+  const distance = Math.max(DISTANCE_MICROS, recording.endAt / SAMPLES_MAX);
   const flightOf = (kind: FlightKind, message: Message): Flight => {
     const { sentAt, at, from, to } = message;
     const text = textOf(kind, message);

@@ -4,12 +4,12 @@ import { BUS_TEXTS, busType } from '../../../engine/cluster/busText.ts';
 import { commandText } from '../../../sim/trace/commandText.ts';
 import { FrameReader } from '../../../sim/trace/frameReader.ts';
 
-const OF_ELECTIONS: readonly string[] = Object.values(BUS_TEXTS);
+const ELECTION_MESSAGES: readonly string[] = Object.values(BUS_TEXTS);
 
 /** Returns the label of a cluster bus message, or an empty string if it is not part of an election. */
 export const electionText = (payload: string): string => {
   const type = busType(payload);
-  return OF_ELECTIONS.includes(type) ? type : '';
+  return ELECTION_MESSAGES.includes(type) ? type : '';
 };
 
 export const isSnapshot = (payload: string): boolean => /(?:^|\n)\$(?:EOF:|\d+\r\n(?:REDIS|VALKEY))/.test(payload);

@@ -11,7 +11,7 @@ import type { StoryMoment, StorySource } from './storyMoment.ts';
 
 export const MOMENTS_MAX = 10;
 /** Minor events are added to the story only until it has this many moments. */
-const ENOUGH = 7;
+const MOMENTS_MIN = 7;
 
 export const buildStory = (source: StorySource): readonly StoryMoment[] => {
   const { steps = [], account } = source.report.explanation ?? {};
@@ -21,7 +21,7 @@ export const buildStory = (source: StorySource): readonly StoryMoment[] => {
   // The user's actions do not count towards the limit, so that a fork keeps its parent's key moments.
   const injected = where((step) => isInjected(source, step) || isPinned(source, step));
   for (const { step, rank } of (account?.events ?? []).toSorted((left, right) => right.rank - left.rank))
-    if (!injected.includes(step) && chosen.size < (rank >= 0 ? MOMENTS_MAX : ENOUGH)) chosen.add(step);
+    if (!injected.includes(step) && chosen.size < (rank >= 0 ? MOMENTS_MAX : MOMENTS_MIN)) chosen.add(step);
   return [...chosen, ...injected]
     .map((index) => momentOf(source, index))
     .sort((left, right) => left.at - right.at || left.step - right.step);

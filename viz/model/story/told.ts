@@ -2,29 +2,29 @@
  * The outcomes of each client's requests over the run, as the worst outcome in each of a fixed number of equal
  * intervals. The whiteboard shows them on the client's card, and the timeline draws them.
  */
-import { FATES, type Fate, type OperationColumns, gravestByColumn } from '../operations.ts';
+import { OPERATION_RESULTS, type OperationColumns, type OperationResult, worstByColumn } from '../operations.ts';
 import type { Flight } from './flights.ts';
 import type { Recording } from '../recording.ts';
 import { firstNot } from '../sorted.ts';
 
-export interface Told {
+export interface ClientOutcomes {
   readonly client: string;
-  /** The worst outcome in each of `TOLD_COLUMNS` intervals: its index in `FATES` plus 1, or 0 if there was none. */
+  /** The worst outcome in each of `OUTCOME_COLUMNS` intervals: its index in `OPERATION_RESULTS` plus 1, or 0 if there was none. */
   readonly strip: ArrayLike<number>;
 }
 
-export const TOLD_COLUMNS = 1024;
+export const OUTCOME_COLUMNS = 1024;
 /** How long a reply continues to count as a client's latest reply. */
-export const HEARD_MICROS = 2_500_000;
+export const RECENT_REPLY_MICROS = 2_500_000;
 
-export const buildTold = (recording: Recording, columns: OperationColumns): readonly Told[] => {
+export const buildClientOutcomes = (recording: Recording, columns: OperationColumns): readonly ClientOutcomes[] => {
   const { nodes, endAt } = recording;
-  const edges = Float64Array.from({ length: TOLD_COLUMNS + 1 }, (_, edge) => (edge * (endAt + 1)) / TOLD_COLUMNS);
+  const edges = Float64Array.from({ length: OUTCOME_COLUMNS + 1 }, (_, edge) => (edge * (endAt + 1)) / OUTCOME_COLUMNS);
   return nodes.flatMap((client, node) => {
     const [first = 0, end = 0] = [columns.starts[node], columns.starts[node + 1]];
     if (first === end) return [];
-    const strip = new Uint8Array(TOLD_COLUMNS);
-    gravestByColumn(columns, node, edges, (operation, column) => {
+    const strip = new Uint8Array(OUTCOME_COLUMNS);
+    worstByColumn(columns, node, edges, (operation, column) => {
       strip[column] = (columns.fate[operation] as number) + 1;
     });
     // Show a slow request as unanswered from the time it was sent, not only once it has timed out.
@@ -46,8 +46,11 @@ const WAITING_MICROS = 400_000;
  * Derives an application's outcomes from its network messages: whether its commands got replies, and whether those were
  * errors.
  */
-export const toldApp = ({ nodes, endAt, rows, messages, messageCount, words }: Recording, client: string): Told => {
-  const strip = new Uint8Array(TOLD_COLUMNS);
+export const appOutcomes = (
+  { nodes, endAt, rows, messages, messageCount, words }: Recording,
+  client: string,
+): ClientOutcomes => {
+  const strip = new Uint8Array(OUTCOME_COLUMNS);
   const own = nodes.indexOf(client);
   for (let message = 0; message < messageCount; message++) {
     const row = messages.row[message] as number;
@@ -62,19 +65,19 @@ export const toldApp = ({ nodes, endAt, rows, messages, messageCount, words }: R
   return { client, strip };
 };
 
-/** The values stored in a strip: indexes in `FATES` plus 1. */
+/** The values stored in a strip: indexes in `OPERATION_RESULTS` plus 1. */
 const [OK, FAILED, UNANSWERED] = [1, 2, 3];
 
 export const columnAt = (at: number, endAt: number): number =>
-  Math.min(TOLD_COLUMNS - 1, Math.max(0, Math.floor((at / (endAt + 1)) * TOLD_COLUMNS)));
+  Math.min(OUTCOME_COLUMNS - 1, Math.max(0, Math.floor((at / (endAt + 1)) * OUTCOME_COLUMNS)));
 
 /**
- * Returns a client's last outcome between two times in virtual microseconds, as its index in `FATES` plus 1, or 0 if
+ * Returns a client's last outcome between two times in virtual microseconds, as its index in `OPERATION_RESULTS` plus 1, or 0 if
  * none.
  */
-const toldLast = ({ strip }: Told, endAt: number, from: number, to: number): number => {
-  for (let place = columnAt(to, endAt); place >= columnAt(from, endAt); place--)
-    if (strip[place] !== 0) return strip[place] as number;
+const lastOutcomeBetween = ({ strip }: ClientOutcomes, endAt: number, from: number, to: number): number => {
+  for (let column = columnAt(to, endAt); column >= columnAt(from, endAt); column--)
+    if (strip[column] !== 0) return strip[column] as number;
   return 0;
 };
 
@@ -82,21 +85,24 @@ const toldLast = ({ strip }: Told, endAt: number, from: number, to: number): num
  * Returns the outcome of a client's last request as of `time`. `exchanges` holds its requests and replies, if all were
  * kept.
  */
-export const toldAt = (
-  told: Told | undefined,
+export const clientOutcomeAt = (
+  told: ClientOutcomes | undefined,
   exchanges: readonly Flight[],
   { endAt, isLive }: { readonly endAt: number; readonly isLive?: true },
   time: number,
-): { readonly fate: Fate | null; readonly error?: string | undefined } => {
+): { readonly fate: OperationResult | null; readonly error?: string | undefined } => {
   const next = firstNot(exchanges, ({ at }) => at <= time);
   const last = exchanges[next - 1];
   if (told !== undefined && (exchanges[next]?.sentAt ?? Infinity) <= time) return { fate: 'unknown' };
-  if (last?.isError === true && last.at > time - HEARD_MICROS)
+  if (last?.isError === true && last.at > time - RECENT_REPLY_MICROS)
     return { fate: 'failed', error: last.text.split(' ')[0] };
   if (told === undefined) return { fate: null };
   // The current column may include future replies, so use it only if a reply has already arrived in it.
   const isReplied = isLive === true || (last?.kind === 'reply' && columnAt(last.at, endAt) === columnAt(time, endAt));
-  const until = isReplied ? time : time - (endAt + 1) / TOLD_COLUMNS;
-  const fate = until < 0 ? null : (FATES[toldLast(told, endAt, time - HEARD_MICROS, until) - 1] ?? null);
+  const until = isReplied ? time : time - (endAt + 1) / OUTCOME_COLUMNS;
+  const fate =
+    until < 0
+      ? null
+      : (OPERATION_RESULTS[lastOutcomeBetween(told, endAt, time - RECENT_REPLY_MICROS, until) - 1] ?? null);
   return { fate };
 };

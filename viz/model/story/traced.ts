@@ -5,12 +5,12 @@
 import { withExplanation } from '../../../sim/story/explanation.ts';
 import { MilestoneLog } from '../../../sim/story/milestones.ts';
 import { domainEventsOf } from '../mechanism/domainEvents.ts';
-import type { Played } from '../play.ts';
+import type { PlayedRun } from '../play.ts';
 
 /** The data node events that can be explained without knowing another node's name. */
 const SELF_CONTAINED: readonly string[] = ['role', 'synced', 'ended'];
 
-export const explainedTrace = (played: Played): Played => {
+export const explainedTrace = (played: PlayedRun): PlayedRun => {
   const { scenario, recording, report } = played;
   const sentinels = new Set(scenario.topology.processes.flatMap(({ name, kind }) => (kind === 'sentinel' ? name : [])));
   const milestones = new MilestoneLog();

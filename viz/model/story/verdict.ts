@@ -24,7 +24,7 @@ export interface Pill {
   readonly detail?: Wording;
 }
 
-export type Judged = Pick<
+export type VerdictSource = Pick<
   RunReport,
   'ok' | 'outcome' | 'failures' | 'failurePhrases' | 'verdicts' | 'apps' | 'clients'
 >;
@@ -35,7 +35,7 @@ const pill = (tone: Pill['tone'], code: `verdict.${string}`, values: Phrase['val
 });
 
 /** Returns the badges for a run. If `isFork` is true, the scenario's expectations are not applied. */
-export const verdictOf = (report: Judged, isFork: boolean): readonly Pill[] => {
+export const verdictOf = (report: VerdictSource, isFork: boolean): readonly Pill[] => {
   const { ok, outcome } = report;
   const broken = ok || isFork ? [] : [failureOf(report)];
   if (outcome === undefined) return broken;
@@ -48,7 +48,7 @@ export const verdictOf = (report: Judged, isFork: boolean): readonly Pill[] => {
   return [...broken, ...intact, ...data, ...service, ...redundancyOf(outcome)];
 };
 
-const failureOf = (report: Judged): Pill => {
+const failureOf = (report: VerdictSource): Pill => {
   const { failures, failurePhrases = failures } = report;
   const violated = failedVerdicts(report)[0];
   if (violated !== undefined)
@@ -82,7 +82,7 @@ const lossOf = ({ data }: RunOutcome, isDamaged: boolean): readonly Pill[] => {
  * Returns badges for damage other than lost writes: a lock with two holders, a lost job, or an anomaly that clients
  * saw.
  */
-const damageOf = ({ verdicts, apps = [] }: Judged): readonly Pill[] => {
+const damageOf = ({ verdicts, apps = [] }: VerdictSource): readonly Pill[] => {
   const lock = verdicts.find((verdict) => verdict.lock !== undefined)?.lock;
   if (lock !== undefined) return [pill('loss', 'verdict.lock', { time: duration(lock.forMs) })];
   const [anomaly] = anomaliesOf(verdicts);
@@ -98,7 +98,7 @@ const damageOf = ({ verdicts, apps = [] }: Judged): readonly Pill[] => {
 };
 
 /** Returns badges for the deployment's downtime, then for that of the most affected partitioned clients. */
-const downtimeOf = ({ availability: { downtime, endMs } }: RunOutcome, report: Judged): readonly Pill[] => {
+const downtimeOf = ({ availability: { downtime, endMs } }: RunOutcome, report: VerdictSource): readonly Pill[] => {
   if (!downtime.measured) return [pill('outage', 'verdict.downtimeUnknown')];
   const cohorts = cohortsOf(report);
   const namesOf = (some: readonly Cohort[]): Wording =>

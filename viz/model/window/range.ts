@@ -1,6 +1,6 @@
 /** The messages and the log lines of some nodes in a range of time. */
 import { KIND } from '../../../sim/time/kinds.ts';
-import type { Played } from '../play.ts';
+import type { PlayedRun } from '../play.ts';
 import { NONE, type Recording } from '../recording.ts';
 import { arrowAt } from './slice.ts';
 import { firstNot } from '../sorted.ts';
@@ -36,7 +36,7 @@ const LINES_MAX = 100;
  * Lists the messages and log lines in a range. Omits empty segments, and the traffic of probes that are not among
  * `nodes`.
  */
-export const readRange = ({ recording, scenario }: Played, { from, to, around, nodes }: RangeRequest): RangeView => {
+export const readRange = ({ recording, scenario }: PlayedRun, { from, to, around, nodes }: RangeRequest): RangeView => {
   const { rows } = recording;
   const isShown = recording.nodes.map((name) => nodes.includes(name));
   const isHidden = recording.nodes.map(

@@ -3,7 +3,7 @@
  * operation in each lane and column. The web UI never receives more than it can draw.
  */
 import type { MessageIndex } from './messageIndex.ts';
-import { type OperationColumns, gravestByColumn } from '../operations.ts';
+import { type OperationColumns, worstByColumn } from '../operations.ts';
 import { NONE, type Recording } from '../recording.ts';
 import { firstAtLeast } from '../sorted.ts';
 
@@ -91,10 +91,10 @@ export const sliceMessages = (
   if (last - first > ARROWS_MAX) return null;
   // A message sent inside the range may arrive after it. Its arrow is drawn up to the edge.
   const seen: number[] = [];
-  for (let place = first; place < index.count; place++) {
-    const message = index.shown[place] as number;
+  for (let position = first; position < index.count; position++) {
+    const message = index.shown[position] as number;
     if ((messages.sentAt[message] as number) <= to) seen.push(message);
-    else if ((index.at[place] as number) > to + LATENCY_LOOK_MICROS) break;
+    else if ((index.at[position] as number) > to + LATENCY_LOOK_MICROS) break;
     if (seen.length > ARROWS_MAX) return null;
   }
   return seen.flatMap((message) => arrowAt(recording, messages.row[message] as number) ?? []);
@@ -115,7 +115,7 @@ export const sliceOperations = (
   for (let lane = 0; lane < lanes; lane++) {
     const node = nodeOf[lane] as number;
     if (node >= 0)
-      gravestByColumn(operations, node, edges, (operation, column) => {
+      worstByColumn(operations, node, edges, (operation, column) => {
         found.push(operation);
         columns.push(column);
       });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildBeliefs } from '../../../../viz/model/beliefs.ts';
+import { buildPrimaryViews } from '../../../../viz/model/beliefs.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../resolved.ts';
 import { finished } from '../../../support/finished.ts';
@@ -13,7 +13,7 @@ test('nodes and clients see the old primary before a failover, and no longer aft
     const machine = topology.machines.find((one) => one.name === process?.machine);
     return process === undefined || machine === undefined ? null : `${machine.address}:${process.port}`;
   };
-  const beliefs = buildBeliefs(recording, 0, addressOf);
+  const beliefs = buildPrimaryViews(recording, 0, addressOf);
   const at = (believer: string, time: number): string | null | undefined =>
     beliefs.find((belief) => belief.believer === believer)?.spans.find(({ from, to }) => from <= time && time < to)
       ?.primary;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { buildFaults } from '../../../../viz/model/faults.ts';
 import { buildLanes } from '../../../../viz/model/lanes.ts';
-import { type Played } from '../../../../viz/model/play.ts';
+import { type PlayedRun } from '../../../../viz/model/play.ts';
 import { played } from '../../../unit/viz/model/played.ts';
 
-const faultsOf = ({ recording, report, scenario }: Played): ReturnType<typeof buildFaults> =>
+const faultsOf = ({ recording, report, scenario }: PlayedRun): ReturnType<typeof buildFaults> =>
   buildFaults(recording, report, buildLanes(recording, scenario));
 
 test('buildFaults gives a partition a duration and two sides, and a kill no duration', () => {

@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  FATES,
+  OPERATION_RESULTS,
   type OperationColumns,
   STRIP_COLUMNS,
   buildOperations,
-  gravest,
+  worstOperation,
 } from '../../../../viz/model/operations.ts';
 import { played } from '../../../unit/viz/model/played.ts';
 
 test('buildOperations marks lost writes, and links them to the events that caused the loss', () => {
   const { recording, report } = played('sentinel/minority-primary');
   const { columns, losses, strip } = buildOperations(recording, report);
-  const lost = FATES.indexOf('lost');
+  const lost = OPERATION_RESULTS.indexOf('lost');
   expect(report.ledger.lost).toBeGreaterThan(0);
   expect(losses).toHaveLength(report.ledger.lost);
   expect(columns.fate.filter((fate) => fate === lost)).toHaveLength(report.ledger.lost);
@@ -24,7 +24,7 @@ test('buildOperations marks lost writes, and links them to the events that cause
     expect(strip[column]).toBe(lost + 1);
   }
   expect(strip.filter((fate) => fate === lost + 1).length).toBeLessThanOrEqual(losses.length);
-  expect(columns.fate.includes(FATES.indexOf('acknowledged'))).toBe(true);
+  expect(columns.fate.includes(OPERATION_RESULTS.indexOf('acknowledged'))).toBe(true);
   recording.nodes.forEach((_, node) => {
     const [from, to] = [columns.starts[node] as number, columns.starts[node + 1] as number];
     expect(columns.row.subarray(from, to).every((row) => recording.rows.node[row] === node)).toBe(true);
@@ -68,7 +68,7 @@ test('the block index finds the same worst outcome in a range of operations as a
       const from = one % all.length;
       const to = from + 1 + (other % (all.length - from));
       const worst = Math.max(...all.slice(from, to));
-      expect(gravest(columnsOf(all), from, to)).toBe(all.indexOf(worst, from));
+      expect(worstOperation(columnsOf(all), from, to)).toBe(all.indexOf(worst, from));
     }),
     { numRuns: 60 },
   );

@@ -4,7 +4,7 @@ import { scenarios } from '../../../../scenarios/index.ts';
 import { compareDowntime } from '../../../../viz/model/comparison.ts';
 import { downtimeCells, downtimeChange } from '../../../../viz/ui/downtimeWords.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
-import { type Band, buildBands } from '../../../../viz/model/story/bands.ts';
+import { type ServiceBand, buildBands } from '../../../../viz/model/story/bands.ts';
 import { verdictOf } from '../../../../viz/model/story/verdict.ts';
 import { storyWords } from '../../../../viz/ui/storyWords.ts';
 import { phrased, text } from '../../../../viz/texts/text.ts';
@@ -24,7 +24,7 @@ const TIME = /([\d,.]+) (s|ms)\b/;
 /** The tolerance of comparisons, because times are displayed rounded to 0.1 s. */
 const ROUNDING_MS = 52;
 
-const drawnMs = ({ spans }: Band, part: string, fromMs = 0, toMs = Infinity): number =>
+const drawnMs = ({ spans }: ServiceBand, part: string, fromMs = 0, toMs = Infinity): number =>
   spans
     .filter(({ what, isUntimed }) => what === part && isUntimed !== true)
     .reduce((sum, { from, to }) => sum + Math.max(0, Math.min(to / 1000, toMs) - Math.max(from / 1000, fromMs)), 0);
@@ -41,14 +41,14 @@ const expectAmong = (stated: number, drawn: readonly number[], words: string): v
     .toBeLessThan(ROUNDING_MS);
 
 /** Returns the rows of the clients that the text names, or all rows if it names none or abbreviates the list. */
-const rowsOf = (rows: readonly Band[], words: string): readonly Band[] => {
+const rowsOf = (rows: readonly ServiceBand[], words: string): readonly ServiceBand[] => {
   const named = rows.filter(({ names }) => names.some((name) => words.split(/[,:]? /).includes(name)));
   return named.length === 0 || words.includes(' more')
     ? rows
     : [...named, ...rows.filter(({ zone }) => zone !== undefined)];
 };
 
-const checkHeader = ({ report }: RunView, rows: readonly Band[]): void => {
+const checkHeader = ({ report }: RunView, rows: readonly ServiceBand[]): void => {
   const pills = verdictOf(report, false).map(({ tone, phrase }) => ({ tone, words: phrased(phrase) }));
   for (const { tone, words } of pills) {
     if (words.startsWith('nothing lost')) expect.soft(tone, words).toBe('good');
@@ -67,7 +67,7 @@ const checkHeader = ({ report }: RunView, rows: readonly Band[]): void => {
       .toMatch(/writes fail|but lost|never recovered|down until|downtime (?:outlasts|not)/);
 };
 
-const checkCaptions = ({ report, board: { story } }: RunView, rows: readonly Band[]): void => {
+const checkCaptions = ({ report, board: { story } }: RunView, rows: readonly ServiceBand[]): void => {
   for (const step of report.explanation?.steps ?? []) {
     const outage = step.facts.find((fact) => fact.is === 'outage');
     if (step.code !== 'served' || outage === undefined) continue;
@@ -86,7 +86,7 @@ const checkCaptions = ({ report, board: { story } }: RunView, rows: readonly Ban
   if (rows.some((row) => drawnMs(row, 'down') > 0)) expect.soft(ending?.tone).not.toBe('good');
 };
 
-const checkComparison = ({ report }: RunView, rows: readonly Band[]): void => {
+const checkComparison = ({ report }: RunView, rows: readonly ServiceBand[]): void => {
   for (const pair of compareDowntime(report, report)) {
     const [heading, cell] = downtimeCells(pair);
     if (cell === 'not measured') continue;

@@ -5,7 +5,7 @@ import {
   type ActionTarget,
   type ActionValues,
   actionsAt,
-  entriesFor,
+  planStepsFor,
   quickActionsAt,
 } from '../../../../viz/model/actions.ts';
 import { KINDS } from '../../../../sim/fault/kinds.ts';
@@ -45,7 +45,7 @@ describe('actions of the timeline menu', () => {
       const place = [server, client, link, time].find((one) =>
         actionsAt(one).some((action) => action.name === name),
       ) as ActionTarget;
-      const entries = entriesFor(name, place, { ...FILLED, byMs: '5' });
+      const entries = planStepsFor(name, place, { ...FILLED, byMs: '5' });
       expect(entries.map(({ when }) => when)).toEqual([{ atMicros: 1_500_001 }]);
     }
   });
@@ -58,7 +58,7 @@ describe('actions of the timeline menu', () => {
       expects: { verdicts: {} },
     };
     const plan = [server, client, link, time].flatMap((place) =>
-      actionsAt(place).flatMap(({ name }) => entriesFor(name, place, { ...FILLED, byMs: '5' })),
+      actionsAt(place).flatMap(({ name }) => planStepsFor(name, place, { ...FILLED, byMs: '5' })),
     );
     expect(validateScenario({ ...scenario, plan }, 'menu').plan).toEqual(plan);
     // One action may kill the target of another, so only check that every step was attempted on time.
@@ -67,20 +67,20 @@ describe('actions of the timeline menu', () => {
   });
 
   test('the isolate, cutOneWay and clog actions produce the expected plan steps', () => {
-    expect(entriesFor('isolate', client, { forMs: '' })[0]).toMatchObject({
+    expect(planStepsFor('isolate', client, { forMs: '' })[0]).toMatchObject({
       do: 'partition',
       with: { groups: [['C1'], ['the others']] },
     });
-    expect(entriesFor('isolate', client, {})[0]).not.toHaveProperty('forMs');
-    expect(entriesFor('cutOneWay', link, { forMs: '9' })[0]).toMatchObject({
+    expect(planStepsFor('isolate', client, {})[0]).not.toHaveProperty('forMs');
+    expect(planStepsFor('cutOneWay', link, { forMs: '9' })[0]).toMatchObject({
       do: 'partition',
       forMs: 9,
       with: { groups: [['redis-main'], ['redis-replica-1']], oneWay: true },
     });
-    expect(entriesFor('clog', link, FILLED)[0]).toMatchObject({
+    expect(planStepsFor('clog', link, FILLED)[0]).toMatchObject({
       with: { from: 'redis-main', to: 'redis-replica-1', delayMs: 30 },
     });
-    expect(entriesFor('clog', server, FILLED)[0]).toMatchObject({
+    expect(planStepsFor('clog', server, FILLED)[0]).toMatchObject({
       target: 'redis-main',
       with: { to: 'redis-replica-1', delayMs: 30 },
     });
@@ -93,7 +93,7 @@ describe('actions of the timeline menu', () => {
     ['split', time, { side: '\n' }, 'side: select at least one node'],
     ['kill', time, {}, 'cannot be applied to a time'],
   ] as const)('the action %s reports which of its inputs is invalid', (name, place, values, message) => {
-    expect(() => entriesFor(name, place, values)).toThrow(message);
+    expect(() => planStepsFor(name, place, values)).toThrow(message);
   });
 });
 
@@ -117,7 +117,7 @@ test.each([
 ] as const)('the menu of a primary that is %s offers only the actions that apply to it', (state, quick, absent) => {
   const place = { ...server, standing: { state, isReplica: false, isPod: false } };
   expect(quickActionsAt(place)).toEqual(quick);
-  for (const name of quick) expect(entriesFor(name, place, {})).toHaveLength(1);
+  for (const name of quick) expect(planStepsFor(name, place, {})).toHaveLength(1);
   const never: readonly string[] = [...absent, 'promote', 'deletePod', 'rollingUpdate'];
   expect(actionsAt(place).filter(({ name }) => never.includes(name))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { figureOf } from '../../../../viz/model/figures.ts';
+import { lessonMetricOf } from '../../../../viz/model/figures.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
@@ -9,20 +9,20 @@ const view = finished(new RunStore().open(resolvedScenario('lessons/which-replic
 
 describe('lesson metrics of a run', () => {
   test('lesson metrics match the report of the run', () => {
-    expect(figureOf(view, 'acknowledged')).toBe(view.report.ledger.acknowledged);
-    expect(figureOf(view, 'unavailable')).toBe(view.board.outageMs);
-    expect(figureOf(view, 'lost')).toBe(0);
-    expect(figureOf(view, 'failovers')).toBe(1);
-    expect(figureOf(view, 'leaders')).toBe(1);
+    expect(lessonMetricOf(view, 'acknowledged')).toBe(view.report.ledger.acknowledged);
+    expect(lessonMetricOf(view, 'unavailable')).toBe(view.board.outageMs);
+    expect(lessonMetricOf(view, 'lost')).toBe(0);
+    expect(lessonMetricOf(view, 'failovers')).toBe(1);
+    expect(lessonMetricOf(view, 'leaders')).toBe(1);
   });
 
   test('the metric "chosen" is the name of the promoted node, or null without a failover', () => {
-    expect(figureOf(view, 'chosen')).toBe('n2');
-    expect(figureOf({ ...view, report: { ...view.report, failovers: [] } }, 'chosen')).toBeNull();
+    expect(lessonMetricOf(view, 'chosen')).toBe('n2');
+    expect(lessonMetricOf({ ...view, report: { ...view.report, failovers: [] } }, 'chosen')).toBeNull();
   });
 
   test('the metric "odown" counts +odown events, but not -odown events', () => {
-    expect(figureOf(view, 'odown')).toBe(view.moments.filter(({ label }) => label.startsWith('+odown')).length);
+    expect(lessonMetricOf(view, 'odown')).toBe(view.moments.filter(({ label }) => label.startsWith('+odown')).length);
     expect(view.moments.some(({ kind }) => kind === 'notDown')).toBe(true);
   });
 });

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { SENTINEL_EVENT } from '../../../../engine/protocol/sentinelNames.ts';
-import { Links } from '../../../../viz/model/links.ts';
+import { CausalLinks } from '../../../../viz/model/links.ts';
 import { played } from './played.ts';
 
 describe('Links', () => {
   const { recording } = played('sentinel/primary-killed');
-  const links = new Links(recording);
+  const links = new CausalLinks(recording);
   const rowOf = (kind: string, note?: string): number => {
     for (let row = 0; row < recording.count; row++) {
       if (recording.kindName(row) === kind && (note === undefined || recording.word(row) === note)) return row;

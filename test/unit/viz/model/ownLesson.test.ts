@@ -1,8 +1,13 @@
 /** Tests that a custom lesson is read back as it was saved, and that an invalid lesson gives a one-line error. */
 import { expect, test } from 'vitest';
-import { type OwnLesson, ownLessonText, readOwnLesson, readOwnLessonFile } from '../../../../viz/model/ownLesson.ts';
+import {
+  type CustomLesson,
+  customLessonText,
+  readCustomLesson,
+  readCustomLessonFile,
+} from '../../../../viz/model/ownLesson.ts';
 
-const LESSON: OwnLesson = {
+const LESSON: CustomLesson = {
   title: 'Who may say OK?',
   steps: [
     { at: 1_000_000, text: 'One primary.' },
@@ -13,9 +18,9 @@ const LESSON: OwnLesson = {
 const RUN = '?scenario=sentinel/minority-primary&seed=1';
 
 test('a custom lesson is read back as it was saved, with its run', () => {
-  expect(readOwnLessonFile(ownLessonText(RUN, LESSON))).toEqual({ faultlineLesson: 1, run: RUN, ...LESSON });
-  expect(readOwnLesson({ ...LESSON, question: null })).toEqual({ ...LESSON, question: null });
-  expect(readOwnLessonFile('{"name": "a scenario"}')).toBeNull();
+  expect(readCustomLessonFile(customLessonText(RUN, LESSON))).toEqual({ faultlineLesson: 1, run: RUN, ...LESSON });
+  expect(readCustomLesson({ ...LESSON, question: null })).toEqual({ ...LESSON, question: null });
+  expect(readCustomLessonFile('{"name": "a scenario"}')).toBeNull();
 });
 
 test.each<[string, unknown]>([
@@ -27,11 +32,13 @@ test.each<[string, unknown]>([
   ['2 to 8 answers', { ...LESSON, question: { ...LESSON.question, options: ['one'] } }],
   ['must be an object', [LESSON]],
 ])('an invalid custom lesson is rejected with an error containing "%s"', (said, value) => {
-  expect(() => readOwnLesson(value)).toThrow(said);
+  expect(() => readCustomLesson(value)).toThrow(said);
 });
 
 test('a lesson file may link only to a run in the web UI, not to another URL', () => {
   for (const run of ['https://example.org/', 'javascript:alert(1)', '//example.org/?', '/?seed=1'])
-    expect(() => readOwnLessonFile(ownLessonText(run, LESSON)), run).toThrow('run must be the query string of a link');
-  expect(() => readOwnLessonFile('{"faultlineLesson": 1, ')).toThrow('is truncated');
+    expect(() => readCustomLessonFile(customLessonText(run, LESSON)), run).toThrow(
+      'run must be the query string of a link',
+    );
+  expect(() => readCustomLessonFile('{"faultlineLesson": 1, ')).toThrow('is truncated');
 });

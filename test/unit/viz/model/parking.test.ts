@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceDetail } from '../../../../sim/time/traceEvent.ts';
 import { SteppedRun, queryServer } from '../../../../sim/run/visit.ts';
-import { LADDER_MAX, Parking } from '../../../../viz/model/parking.ts';
+import { LADDER_MAX, ReplayCheckpoints } from '../../../../viz/model/parking.ts';
 import { play } from '../../../../viz/model/play.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
@@ -20,7 +20,7 @@ describe('paused simulations cached along a run', () => {
   const whole = new Map<number, TraceDetail | null>();
   new SteppedRun(scenario, 4, { record: ({ id, detail }) => void whole.set(id - 1, detail) }).advance(Infinity);
 
-  const tendAll = (parking: Parking): number => {
+  const tendAll = (parking: ReplayCheckpoints): number => {
     let times = 0;
     while (parking.tend()) times++;
     return times;
@@ -35,13 +35,13 @@ describe('paused simulations cached along a run', () => {
   ];
 
   test('no simulation is prepared in advance before the first inspection', () => {
-    const parking = new Parking(scenario, 4, recording);
+    const parking = new ReplayCheckpoints(scenario, 4, recording);
     expect(parking.tend()).toBe(false);
     expect(parking.places).toEqual([]);
   });
 
   test('a resumed cached simulation equals a fresh run to the same time, even in the recovery phase', () => {
-    const parking = new Parking(scenario, 4, recording);
+    const parking = new ReplayCheckpoints(scenario, 4, recording);
     for (const at of [3_700_000, 3_699_000, 5_300_000, 4_999_999]) {
       const fresh = new SteppedRun(scenario, 4);
       fresh.advance(at);
@@ -52,7 +52,7 @@ describe('paused simulations cached along a run', () => {
   });
 
   test('after an inspection, a paused simulation is cached shortly before that time', () => {
-    const parking = new Parking(scenario, 4, recording);
+    const parking = new ReplayCheckpoints(scenario, 4, recording);
     parking.take(3_700_000);
     tendAll(parking);
     const { rows } = recording;
@@ -65,7 +65,7 @@ describe('paused simulations cached along a run', () => {
   });
 
   test('details that the recording dropped are recomputed to match the full trace, in any order', () => {
-    const parking = new Parking(scenario, 4, recording);
+    const parking = new ReplayCheckpoints(scenario, 4, recording);
     const dropped = Array.from({ length: recording.count }, (_, row) => row).filter(
       (row) => recording.hasDropped(row) && whole.has(row),
     );

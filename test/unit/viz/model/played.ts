@@ -1,11 +1,11 @@
 /** Runs built-in scenarios for the timeline's tests, and caches each run. */
-import { type Played, play } from '../../../../viz/model/play.ts';
+import { type PlayedRun, play } from '../../../../viz/model/play.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
 
-const made = new Map<string, Played>();
+const made = new Map<string, PlayedRun>();
 
-export const played = (name: string, seed: number = 1): Played => {
+export const played = (name: string, seed: number = 1): PlayedRun => {
   const key = `${name}/${seed}`;
   const known = made.get(key);
   if (known !== undefined) return known;

@@ -1,7 +1,7 @@
 /** Compares the write counts that the web UI draws on nodes with the ledger and the explanation of the same run. */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../../../scenarios/index.ts';
-import type { Holding } from '../../../../../viz/model/mechanism/holdings.ts';
+import type { NodeWrites } from '../../../../../viz/model/mechanism/holdings.ts';
 import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
 import { Board } from '../../../../../viz/model/story/boardState.ts';
 import { finished } from '../../../../support/finished.ts';
@@ -14,7 +14,7 @@ const CATALOGUE = scenarios.map(({ name }) => name).filter((name) => !WITH_LOSS.
 
 const open = (name: string): RunView => finished(new RunStore().open(resolvedScenario(name), 1));
 
-const holdingAt = (run: RunView, node: string, ms: number): Holding | undefined =>
+const holdingAt = (run: RunView, node: string, ms: number): NodeWrites | undefined =>
   new Board(run).stateAt(ms * 1000).servers.find(({ name }) => name === node)?.holding;
 
 /** Returns the drawn and the reported number of writes for each loss in the run's explanation. */

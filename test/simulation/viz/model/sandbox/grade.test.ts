@@ -3,7 +3,7 @@ import { CHALLENGES, type Challenge } from '../../../../../viz/model/sandbox/cha
 import { grade } from '../../../../../viz/model/sandbox/grade.ts';
 import { Sandbox } from '../../../../../viz/model/sandbox/sandbox.ts';
 import { type Script, newScript, readScript } from '../../../../../viz/model/sandbox/script.ts';
-import { STARTS, type Setup } from '../../../../../viz/model/sandbox/setup.ts';
+import { SETUP_PRESETS, type Setup } from '../../../../../viz/model/sandbox/setup.ts';
 import { HEAL, type Line, isolate, kill, played, restart } from '../../../../unit/viz/model/sandbox/playing.ts';
 import { fewerInCi } from '../../../../support/tiers.ts';
 
@@ -66,7 +66,7 @@ const BUILDS: readonly (readonly [Challenge['name'], Partial<Setup>, readonly st
   ['fence', { ...FENCED, maxLagSeconds: 10 }, ['fenced']],
   ['fence', { ...FENCED, replicas: 1 }, ['majorityWrites', 'replicaDown']],
   ['fence', { ...FENCED, minReplicas: 2 }, ['majorityWrites', 'replicaDown']],
-  ['fence', { ...FENCED, ...STARTS.cluster }, ['noCluster']],
+  ['fence', { ...FENCED, ...SETUP_PRESETS.cluster }, ['noCluster']],
   ['survive', SAFE, []],
   ['survive', {}, ['primaryKilled', 'sentinelAndPrimary', 'primaryRestarted']],
   ['survive', { ...SAFE, persistence: 'none' }, ['primaryRestarted']],
@@ -97,12 +97,14 @@ describe('the grading of sandbox challenges', () => {
 
   test('a challenge is not solved on a different deployment, or by moves that were rewound', () => {
     const lines = ['n1 SET a 1', 1, restart('n1'), 5];
-    expect(unmet('wipe', played(STARTS.replication, ...lines).script)).toEqual(['sameSetup']);
-    expect(unmet('wipe', { ...played(STARTS.sentinel, ...lines).script, now: 15_500_000 })).toContain('everywhereLost');
+    expect(unmet('wipe', played(SETUP_PRESETS.replication, ...lines).script)).toEqual(['sameSetup']);
+    expect(unmet('wipe', { ...played(SETUP_PRESETS.sentinel, ...lines).script, now: 15_500_000 })).toContain(
+      'everywhereLost',
+    );
   });
 
   test('a failed trial of a challenge can be opened in the sandbox, and shows the lost write', () => {
-    const failed = grade(named('survive'), newScript({ ...STARTS.sentinel })).find(({ isMet }) => !isMet);
+    const failed = grade(named('survive'), newScript({ ...SETUP_PRESETS.sentinel })).find(({ isMet }) => !isMet);
     const { exchanges } = new Sandbox(readScript(failed?.trial)).frames.scene();
     expect(exchanges[0]?.copies).toMatchObject({ holders: [], unknown: [] });
   });

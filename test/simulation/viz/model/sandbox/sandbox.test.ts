@@ -8,8 +8,8 @@ import { runScenario } from '../../../../../sim/index.ts';
 import { queryServer } from '../../../../../sim/run/visit.ts';
 import { Mirror } from '../../../../../viz/model/sandbox/mirror.ts';
 import { Sandbox } from '../../../../../viz/model/sandbox/sandbox.ts';
-import { END_MICROS, MOVES_MAX, newScript, onSetup, readScript } from '../../../../../viz/model/sandbox/script.ts';
-import { STARTS, serversOf } from '../../../../../viz/model/sandbox/setup.ts';
+import { END_MICROS, MOVES_MAX, adaptToSetup, newScript, readScript } from '../../../../../viz/model/sandbox/script.ts';
+import { SETUP_PRESETS, serversOf } from '../../../../../viz/model/sandbox/setup.ts';
 import { topologyFor } from '../../../../../viz/model/sandbox/topology.ts';
 import { Board } from '../../../../../viz/model/story/boardState.ts';
 import { HEAL, type Line, isolate, kill, playOn, played, restart } from '../../../../unit/viz/model/sandbox/playing.ts';
@@ -25,34 +25,48 @@ const SPLIT_BRAIN: readonly Line[] = ['n1 SET kept 1', isolate('n1', 'cli1'), 'n
 
 describe('a sandbox setup', () => {
   test.each(STARTED)('the sandbox setup %s equals the built-in deployment of that name', (shape) => {
-    expect(topologyFor(STARTS[shape])).toEqual(shapeTopology(shape));
+    expect(topologyFor(SETUP_PRESETS[shape])).toEqual(shapeTopology(shape));
   });
 
   test.each([
-    { ...STARTS.cluster, primaries: 4, replicas: 2 },
-    { ...STARTS.cluster, replicas: 0 },
-    { ...STARTS.sentinel, replicas: 4, sentinels: 5, persistence: 'always' as const },
-    { ...STARTS.sentinel, replicas: 0, sentinels: 1 },
+    { ...SETUP_PRESETS.cluster, primaries: 4, replicas: 2 },
+    { ...SETUP_PRESETS.cluster, replicas: 0 },
+    { ...SETUP_PRESETS.sentinel, replicas: 4, sentinels: 5, persistence: 'always' as const },
+    { ...SETUP_PRESETS.sentinel, replicas: 0, sentinels: 1 },
   ])('the deployment is healthy when a sandbox session starts: %j', (setup) => {
     const { isHealthy, servers } = played(setup).run.state();
     expect([isHealthy, servers.map(({ name }) => name).sort()]).toEqual([true, [...serversOf(setup)].sort()]);
   });
 
   test('the settings of a sandbox setup are applied to the servers', () => {
-    const setup = { ...STARTS.sentinel, minReplicas: 1, maxLagSeconds: 3, quorum: 3, timeoutMs: 700 };
+    const setup = { ...SETUP_PRESETS.sentinel, minReplicas: 1, maxLagSeconds: 3, quorum: 3, timeoutMs: 700 };
     const asked = ['n2 CONFIG GET min-replicas-max-lag', 's2 SENTINEL MASTER mymain'];
     const [node, sentinel] = played(setup, ...asked).frames.scene().exchanges;
     expect(node?.reply).toContain('"3"');
     expect(sentinel?.reply).toMatch(/"down-after-milliseconds"\s+\d+\) "700"[^]*"quorum"\s+\d+\) "3"/);
     for (const persistence of ['none', 'always'] as const) {
-      const sandbox = played({ ...STARTS.standalone, persistence }, 'n1 SET a 1', 1, restart('n1'), 1, 'n1 GET a');
+      const sandbox = played(
+        { ...SETUP_PRESETS.standalone, persistence },
+        'n1 SET a 1',
+        1,
+        restart('n1'),
+        1,
+        'n1 GET a',
+      );
       expect(last(sandbox)?.reply).toBe(persistence === 'none' ? '(nil)' : '"1"');
     }
   });
 
   test('changing the setup of a sandbox session drops only the moves on removed servers', () => {
-    const { script } = played(STARTS.sentinel, 'n3 PING', kill('s3'), isolate('n1', 'n3'), isolate('s3'), 'n1 PING');
-    const changed = onSetup(script, { ...STARTS.sentinel, replicas: 1, sentinels: 2 });
+    const { script } = played(
+      SETUP_PRESETS.sentinel,
+      'n3 PING',
+      kill('s3'),
+      isolate('n1', 'n3'),
+      isolate('s3'),
+      'n1 PING',
+    );
+    const changed = adaptToSetup(script, { ...SETUP_PRESETS.sentinel, replicas: 1, sentinels: 2 });
     expect(changed.moves).toMatchObject([{ step: isolate('n1') }, { node: 'n1' }]);
     expect(new Sandbox(changed).run.state().servers).toHaveLength(4);
   });
@@ -60,7 +74,7 @@ describe('a sandbox setup', () => {
 
 describe('a sandbox console', () => {
   test('the console tracks a write from its OK to its loss, and agrees with the report', () => {
-    const sandbox = played(STARTS.sentinel, ...SPLIT_BRAIN.slice(0, 3));
+    const sandbox = played(SETUP_PRESETS.sentinel, ...SPLIT_BRAIN.slice(0, 3));
     const copies = () => sandbox.frames.scene().exchanges.map((exchange) => exchange.copies);
     const [kept, mine] = [
       { holders: ['n1', 'n2', 'n3'], rival: null },
@@ -76,32 +90,39 @@ describe('a sandbox console', () => {
   });
 
   test('the console shows no write as safe while two primaries have diverged', () => {
-    const sandbox = played(STARTS.sentinel, 'n2 REPLICAOF NO ONE', 0.1, 'n2 SET b 2', 0.1, 'n1 SET c 3', 0.1);
+    const sandbox = played(SETUP_PRESETS.sentinel, 'n2 REPLICAOF NO ONE', 0.1, 'n2 SET b 2', 0.1, 'n1 SET c 3', 0.1);
     expect(sandbox.frames.scene().exchanges.map(({ copies }) => copies?.rival)).toEqual([undefined, 'n1', 'n2']);
   });
 
   test('a write is not lost if a manually promoted primary has it', () => {
     const moves = ['n1 SET a 1', 0.1, kill('n1'), 'n2 REPLICAOF NO ONE', 0.1, { do: 'repair' }, 10] as const;
-    expect(played(STARTS.replication, ...moves).run.finish().ledger).toMatchObject({ acknowledged: 1, lost: 0 });
+    expect(played(SETUP_PRESETS.replication, ...moves).run.finish().ledger).toMatchObject({ acknowledged: 1, lost: 0 });
   });
 
   test('the console does not show a write as lost while a disk may still have it', () => {
-    const sandbox = played({ ...STARTS.standalone, persistence: 'always' }, 'n1 SET a 1', 0.1, kill('n1'));
+    const sandbox = played({ ...SETUP_PRESETS.standalone, persistence: 'always' }, 'n1 SET a 1', 0.1, kill('n1'));
     expect(last(sandbox)?.copies).toMatchObject({ holders: [], unknown: ['n1'] });
     expect(reopened(sandbox).run.finish().explanation?.accounts?.downtime?.cause?.text).toMatch(/No data node is left/);
     expect(last(playOn(sandbox, { do: 'repair' }, 1))?.copies).toMatchObject({ holders: ['n1'] });
   });
 
   test('the console keeps its connection, follows MOVED and receives Pub/Sub messages', () => {
-    expect(last(played(STARTS.standalone, 'n1 MULTI', 'n1 INCR a', 'n1 EXEC'))?.reply).toBe('1) (integer) 1');
-    expect(last(played(STARTS.cluster, 'n1 SET a 1'))).toMatchObject({ reply: 'OK', redirects: ['n3'], slot: '15495' });
-    const { exchanges } = played(STARTS.replication, 'n2 SUBSCRIBE c', 'cli2 n1 PUBLISH c hi').frames.scene();
+    expect(last(played(SETUP_PRESETS.standalone, 'n1 MULTI', 'n1 INCR a', 'n1 EXEC'))?.reply).toBe('1) (integer) 1');
+    expect(last(played(SETUP_PRESETS.cluster, 'n1 SET a 1'))).toMatchObject({
+      reply: 'OK',
+      redirects: ['n3'],
+      slot: '15495',
+    });
+    const { exchanges } = played(SETUP_PRESETS.replication, 'n2 SUBSCRIBE c', 'cli2 n1 PUBLISH c hi').frames.scene();
     expect(exchanges[0]?.reply).toMatch(/"subscribe"[^]*"message"[^]*"hi"/);
   });
 
   test('the console shows a command without a reply as refused, waiting or closed', () => {
-    expect(last(played(STARTS.standalone, kill('n1'), 'n1 PING'))).toMatchObject({ problem: 'refused', sentAt: null });
-    const paused = played(STARTS.standalone, { do: 'pause', target: 'n1' }, 'n1 SET a 1', 'n1 GET a', 1);
+    expect(last(played(SETUP_PRESETS.standalone, kill('n1'), 'n1 PING'))).toMatchObject({
+      problem: 'refused',
+      sentAt: null,
+    });
+    const paused = played(SETUP_PRESETS.standalone, { do: 'pause', target: 'n1' }, 'n1 SET a 1', 'n1 GET a', 1);
     expect(last(paused)?.state).toBe('waiting');
     expect(last(playOn(paused, { do: 'repair' }, 1))).toMatchObject({ reply: '"1"', copies: null });
     expect(last(playOn(paused, 'n1 BLPOP q 0', 1, 'n1'))?.state).toBe('closed');
@@ -110,7 +131,7 @@ describe('a sandbox console', () => {
 
   test("passwords typed into the console are not stored in the session's script or recording", () => {
     const lines = ['n1 CONFIG SET requirepass hunter2', 'cli2 n1 AUTH wrong-one', 'cli2 n1 AUTH hunter2'];
-    const sandbox = played(STARTS.standalone, ...lines);
+    const sandbox = played(SETUP_PRESETS.standalone, ...lines);
     expect(JSON.stringify([sandbox.script, sandbox.run.recording()])).not.toMatch(/hunter2|wrong-one/);
     for (const one of [sandbox, reopened(sandbox)])
       expect(one.frames.scene().exchanges.map(({ state }) => state)).toEqual(['ok', 'error', 'ok']);
@@ -130,7 +151,7 @@ describe('a sandbox session', () => {
   test('a sandbox session has the same trace hash when reopened, rewound, exported or mirrored', () => {
     fc.assert(
       fc.property(fc.constantFrom(...STARTED), lines, (shape, all) => {
-        const sandbox = played(STARTS[shape]);
+        const sandbox = played(SETUP_PRESETS[shape]);
         const start = { scenario: sandbox.run.world.scenario, seed: 1 };
         const mirror = new Mirror(0, throughJson(start));
         for (const line of all) {
@@ -150,7 +171,7 @@ describe('a sandbox session', () => {
   });
 
   test.each([1, 3, 5, 6])("the sandbox board matches the nodes' ROLE and KEYS replies after %i moves", (count) => {
-    const sandbox = played(STARTS.sentinel, ...SPLIT_BRAIN.slice(0, count));
+    const sandbox = played(SETUP_PRESETS.sentinel, ...SPLIT_BRAIN.slice(0, count));
     const { board, exchanges } = sandbox.frames.scene();
     const drawn = new Board(board).stateAt(sandbox.run.nowMicros).servers.filter(({ kind }) => kind === 'data');
     for (const { name, state, holding } of drawn) {
@@ -162,7 +183,7 @@ describe('a sandbox session', () => {
   });
 
   test('after a rewind, a valid move replaces the later moves, and an invalid move does not', () => {
-    const sandbox = played(STARTS.replication, 1, kill('n2'), 1);
+    const sandbox = played(SETUP_PRESETS.replication, 1, kill('n2'), 1);
     sandbox.goTo(15.5e6);
     expect(() => sandbox.act({ step: kill('n9') })).toThrow(/n9/);
     expect(sandbox.script.moves).toHaveLength(1);
@@ -170,15 +191,18 @@ describe('a sandbox session', () => {
     expect(servers.map(({ state }) => state)).toEqual(['running', 'running', 'down']);
   });
 
-  const SCRIPT = newScript(STARTS.sentinel);
+  const SCRIPT = newScript(SETUP_PRESETS.sentinel);
   const TYPED = { at: 16e6, client: 'cli1', node: 'n1', argv: ['PING'] };
 
   test.each([
     [null, /link/],
     [{ ...SCRIPT, now: END_MICROS + 1 }, /link\.now/],
-    [{ ...SCRIPT, setup: { ...STARTS.sentinel, replicas: 1e6 } }, /link\.setup\.replicas/],
-    [{ ...SCRIPT, setup: { ...STARTS.cluster, sentinels: 3 } }, /link\.setup\.sentinels/],
-    [{ ...SCRIPT, setup: { ...STARTS.sentinel, persistence: 'always\nloadmodule x' } }, /link\.setup\.persistence/],
+    [{ ...SCRIPT, setup: { ...SETUP_PRESETS.sentinel, replicas: 1e6 } }, /link\.setup\.replicas/],
+    [{ ...SCRIPT, setup: { ...SETUP_PRESETS.cluster, sentinels: 3 } }, /link\.setup\.sentinels/],
+    [
+      { ...SCRIPT, setup: { ...SETUP_PRESETS.sentinel, persistence: 'always\nloadmodule x' } },
+      /link\.setup\.persistence/,
+    ],
     [{ ...SCRIPT, moves: Array.from({ length: MOVES_MAX + 1 }, () => TYPED) }, /link\.moves/],
     [{ ...SCRIPT, moves: [TYPED, TYPED] }, /link\.moves\[1\]\.at/],
     [{ ...SCRIPT, moves: [{ ...TYPED, node: 'example.com' }] }, /link\.moves\[0\]\.node/],
@@ -193,11 +217,11 @@ describe('a sandbox session', () => {
 });
 
 test('the loss of a write to a manually promoted replica is not attributed to a failover', () => {
-  const { ledger } = played(STARTS.sentinel, 'n2 REPLICAOF NO ONE', 'n2 SET a 1', 25).run.finish();
+  const { ledger } = played(SETUP_PRESETS.sentinel, 'n2 REPLICAOF NO ONE', 'n2 SET a 1', 25).run.finish();
   expect(ledger.lostWrites.map(({ phrase }) => phrase?.code)).toEqual(['cause.isolated']);
 });
 
 test('the idle time of a console is not measured as downtime', () => {
-  const { apps } = played(STARTS.sentinel, ...SPLIT_BRAIN, 15, 'n1 KEYS *', 1).run.finish();
+  const { apps } = played(SETUP_PRESETS.sentinel, ...SPLIT_BRAIN, 15, 'n1 KEYS *', 1).run.finish();
   expect(apps?.find(({ name }) => name === 'cli1')?.isOutageUnmeasured).toBe(true);
 });

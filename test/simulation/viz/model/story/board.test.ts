@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { buildBands } from '../../../../../viz/model/story/bands.ts';
 import { Board, type BoardServer, type BoardState } from '../../../../../viz/model/story/boardState.ts';
 import { FLIGHT_KINDS } from '../../../../../viz/model/story/flights.ts';
-import { TOLD_COLUMNS } from '../../../../../viz/model/story/told.ts';
-import { FATES } from '../../../../../viz/model/operations.ts';
+import { OUTCOME_COLUMNS } from '../../../../../viz/model/story/told.ts';
+import { OPERATION_RESULTS } from '../../../../../viz/model/operations.ts';
 import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../resolved.ts';
 import { finished } from '../../../../support/finished.ts';
@@ -100,8 +100,8 @@ describe("the clients' availability bands", () => {
   });
 
   test('a client that stops after a lost write is not shown as losing more', () => {
-    const strip = new Uint8Array(TOLD_COLUMNS);
-    strip[TOLD_COLUMNS / 4] = strip[TOLD_COLUMNS / 2 - 1] = FATES.indexOf('lost') + 1;
+    const strip = new Uint8Array(OUTCOME_COLUMNS);
+    strip[OUTCOME_COLUMNS / 4] = strip[OUTCOME_COLUMNS / 2 - 1] = OPERATION_RESULTS.indexOf('lost') + 1;
     const [row] = buildBands({ ...split, report: {}, board: { ...split.board, told: [{ client: 'C1', strip }] } });
     expect(row?.spans.filter(({ what }) => what === 'lost')).toEqual([
       { what: 'lost', from: split.endAt / 4, to: split.endAt / 2 },

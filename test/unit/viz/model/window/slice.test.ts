@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { buildLanes } from '../../../../../viz/model/lanes.ts';
 import { MessageIndex } from '../../../../../viz/model/window/messageIndex.ts';
-import { FATES, buildOperations } from '../../../../../viz/model/operations.ts';
+import { OPERATION_RESULTS, buildOperations } from '../../../../../viz/model/operations.ts';
 import {
   ARROWS_MAX,
   type SliceRequest,
@@ -112,7 +112,7 @@ describe('operations in a time window', () => {
     expect(report.ledger.lost).toBe(0);
     expect(wanted.size).toBeGreaterThan(5);
     expect([...found].sort()).toEqual([...wanted].sort());
-    expect(FATES[Math.max(...fate)]).not.toBe('lost');
+    expect(OPERATION_RESULTS[Math.max(...fate)]).not.toBe('lost');
   });
 
   test('a time window with few operations includes their descriptions', () => {
