@@ -11,7 +11,7 @@ import {
   presetOf,
 } from '../model/sandbox/setup.ts';
 import { button, element } from '../ui/dom.ts';
-import { words } from './words.ts';
+import { sandboxText } from './words.ts';
 
 export interface BuilderEvents {
   /** Starts a new session with another kind of deployment. */
@@ -20,32 +20,35 @@ export interface BuilderEvents {
   change(setup: Setup): void;
 }
 
-type Shower = (setup: Setup) => void;
+type SetupRenderer = (setup: Setup) => void;
 
 export class Builder {
-  readonly bar: HTMLFieldSetElement = element('fieldset', { id: 'builder', 'aria-label': words('start') });
-  readonly settings: HTMLFieldSetElement = element('fieldset', { id: 'settings', 'aria-label': words('tab.settings') });
+  readonly bar: HTMLFieldSetElement = element('fieldset', { id: 'builder', 'aria-label': sandboxText('start') });
+  readonly settings: HTMLFieldSetElement = element('fieldset', {
+    id: 'settings',
+    'aria-label': sandboxText('tab.settings'),
+  });
   private readonly events: BuilderEvents;
   private readonly note = element('p', { class: 'quiet' });
-  private readonly showers: Shower[] = [];
+  private readonly renderers: SetupRenderer[] = [];
   private setup: Setup = SETUP_PRESETS.sentinel;
 
   constructor(events: BuilderEvents) {
     this.events = events;
     const starts = (Object.keys(SETUP_PRESETS) as SetupPreset[]).map(
-      (name) => new Option(words(`start.${name}`), name),
+      (name) => new Option(sandboxText(`start.${name}`), name),
     );
-    const start = element('select', { 'aria-label': words('start') }, ...starts);
+    const start = element('select', { 'aria-label': sandboxText('start') }, ...starts);
     start.addEventListener('change', () => {
       this.show(SETUP_PRESETS[start.value as SetupPreset], false);
       events.start(this.setup);
     });
-    const syncs = PERSISTENCES.map((name) => new Option(name === 'none' ? words('noAof') : name, name));
+    const syncs = PERSISTENCES.map((name) => new Option(name === 'none' ? sandboxText('noAof') : name, name));
     const persistence = element('select', {}, ...syncs);
     persistence.addEventListener('change', () =>
       this.change({ persistence: persistence.value as Setup['persistence'] }),
     );
-    this.showers.push((setup) => {
+    this.renderers.push((setup) => {
       start.value = presetOf(setup);
       persistence.value = setup.persistence;
     });
@@ -66,8 +69,8 @@ export class Builder {
     this.setup = setup;
     this.bar.disabled = isFixed;
     this.settings.disabled = isFixed;
-    this.note.textContent = words(isFixed ? 'fixed' : 'replayed');
-    for (const show of this.showers) show(setup);
+    this.note.textContent = sandboxText(isFixed ? 'fixed' : 'replayed');
+    for (const show of this.renderers) show(setup);
   }
 
   private change(changed: Partial<Setup>): void {
@@ -78,13 +81,13 @@ export class Builder {
 
   private stepper(name: 'primaries' | 'replicas' | 'sentinels'): HTMLElement {
     const [label, count] = [element('span'), element('b')];
-    const less = button('−', words(`remove.${name}`), () => this.change({ [name]: this.setup[name] - 1 }));
-    const more = button('+', words(`add.${name}`), () => this.change({ [name]: this.setup[name] + 1 }));
+    const less = button('−', sandboxText(`remove.${name}`), () => this.change({ [name]: this.setup[name] - 1 }));
+    const more = button('+', sandboxText(`add.${name}`), () => this.change({ [name]: this.setup[name] + 1 }));
     const root = element('div', { class: 'stepper' }, label, less, count, more);
-    this.showers.push((setup) => {
+    this.renderers.push((setup) => {
       const [min, max] = boundsOf(setup.isCluster)[name];
       root.hidden = min === max;
-      label.textContent = words(name === 'replicas' && setup.isCluster ? 'replicasEach' : name);
+      label.textContent = sandboxText(name === 'replicas' && setup.isCluster ? 'replicasEach' : name);
       count.textContent = String(setup[name]);
       less.disabled = setup[name] <= min;
       more.disabled = setup[name] >= max;
@@ -102,7 +105,7 @@ export class Builder {
       if (input.reportValidity()) this.change({ [name]: input.valueAsNumber });
     });
     let shown: number | null = null;
-    this.showers.push((setup) => {
+    this.renderers.push((setup) => {
       // Do not overwrite a value that the user is typing.
       if (setup[name] !== shown || input !== document.activeElement) input.valueAsNumber = setup[name];
       shown = setup[name];
@@ -117,8 +120,8 @@ export class Builder {
     directiveOf: (setup: Setup) => string | null,
   ): HTMLElement {
     const directive = element('code');
-    const root = element('label', {}, directive, input, element('span', {}, words(`setting.${name}`)));
-    this.showers.push((setup) => {
+    const root = element('label', {}, directive, input, element('span', {}, sandboxText(`setting.${name}`)));
+    this.renderers.push((setup) => {
       directive.textContent = directiveOf(setup);
       root.hidden = directiveOf(setup) === null;
     });

@@ -3,7 +3,7 @@ import { CHALLENGES, type Challenge } from '../model/sandbox/challenges.ts';
 import type { Condition } from '../model/sandbox/grade.ts';
 import type { Script } from '../model/sandbox/script.ts';
 import { element } from '../ui/dom.ts';
-import { action, words } from './words.ts';
+import { action, sandboxText } from './words.ts';
 
 export interface ChallengeEvents {
   /** Starts a challenge, or leaves the current challenge if given null. */
@@ -13,11 +13,11 @@ export interface ChallengeEvents {
   watch(trial: Script): void;
 }
 
-const REMEMBERED = 'faultline.challenges';
+const STORAGE_KEY = 'faultline.challenges';
 
 const solvedNames = (): readonly string[] => {
   try {
-    return localStorage.getItem(REMEMBERED)?.split(' ') ?? [];
+    return localStorage.getItem(STORAGE_KEY)?.split(' ') ?? [];
   } catch {
     return [];
   }
@@ -42,14 +42,19 @@ export class ChallengeView {
     if (challenge === null) return;
     const { name } = challenge;
     const check = action('check', () => {
-      result.replaceChildren(element('p', { class: 'quiet' }, words('loading')));
+      result.replaceChildren(element('p', { class: 'quiet' }, sandboxText('loading')));
       events.check(challenge);
     });
     check.className = 'primary';
     card.replaceChildren(
-      element('h2', {}, words(`challenge.${name}`)),
-      element('p', {}, words(`challenge.${name}.goal`)),
-      element('details', {}, element('summary', {}, words('hint')), element('p', {}, words(`challenge.${name}.hint`))),
+      element('h2', {}, sandboxText(`challenge.${name}`)),
+      element('p', {}, sandboxText(`challenge.${name}.goal`)),
+      element(
+        'details',
+        {},
+        element('summary', {}, sandboxText('hint')),
+        element('p', {}, sandboxText(`challenge.${name}.hint`)),
+      ),
       element(
         'div',
         { class: 'row' },
@@ -71,12 +76,12 @@ export class ChallengeView {
       element(
         'li',
         { class: isMet ? 'good' : 'warn' },
-        element('span', { role: 'img', 'aria-label': words(isMet ? 'met' : 'unmet') }, isMet ? '✓' : '✗'),
-        element('span', {}, words(`condition.${condition}`)),
+        element('span', { role: 'img', 'aria-label': sandboxText(isMet ? 'met' : 'unmet') }, isMet ? '✓' : '✗'),
+        element('span', {}, sandboxText(`condition.${condition}`)),
         ...(trial === undefined || kind === 'play' ? [] : [action('watch', () => this.events.watch(trial))]),
       );
     this.result.replaceChildren(
-      element('h3', { class: isSolved ? 'good' : 'warn' }, words(isSolved ? 'solved' : 'unsolved')),
+      element('h3', { class: isSolved ? 'good' : 'warn' }, sandboxText(isSolved ? 'solved' : 'unsolved')),
       element('ul', {}, ...conditions.map((condition) => line(condition))),
     );
     this.result.scrollIntoView({ block: 'nearest' });
@@ -87,7 +92,7 @@ export class ChallengeView {
     this.solved.add(name);
     this.fill();
     try {
-      localStorage.setItem(REMEMBERED, [...this.solved].join(' '));
+      localStorage.setItem(STORAGE_KEY, [...this.solved].join(' '));
     } catch {
       // Without local storage, solved challenges are remembered until the page is closed.
     }
@@ -99,8 +104,8 @@ export class ChallengeView {
       const made = element(
         'button',
         { type: 'button', class: 'way', 'data-challenge': name },
-        element('b', {}, words(`challenge.${name}`), this.solved.has(name) ? ` ✓ ${words('done')}` : ''),
-        element('span', {}, words(`challenge.${name}.goal`)),
+        element('b', {}, sandboxText(`challenge.${name}`), this.solved.has(name) ? ` ✓ ${sandboxText('done')}` : ''),
+        element('span', {}, sandboxText(`challenge.${name}.goal`)),
       );
       made.addEventListener('click', () => this.events.choose(challenge));
       return element('li', {}, made);

@@ -15,7 +15,7 @@ export const showStatus = (message: string): void => {
 export const showError = async (error: unknown): Promise<void> => showAlert(errorText(error, await speaker(language)));
 
 /** Lets `work` continue in the background, and shows an alert if it fails. */
-export const attempt = (work: Promise<unknown>): void => void work.catch(showError);
+export const alertOnError = (work: Promise<unknown>): void => void work.catch(showError);
 
 export const fillTop = (title: string, choices: readonly MoreMenuItem[]): void => {
   document.title = `Faultline: ${title}`;

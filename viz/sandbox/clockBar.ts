@@ -1,7 +1,7 @@
 /** The controls of a sandbox's time: play and pause, rewind, step, a slider over the time so far, and the speed. */
 import { text } from '../texts/text.ts';
 import { button, element, find } from '../ui/dom.ts';
-import { clockText, words } from './words.ts';
+import { clockText, sandboxText } from './words.ts';
 
 export interface ClockEvents {
   /** Called while the user drags the slider. All times here are in simulated microseconds. */
@@ -20,7 +20,7 @@ export class ClockBar {
   private readonly events: ClockEvents;
   private readonly toggle = element('button', { type: 'button', id: 'play' });
   private readonly clock = element('output', { id: 'clock', 'aria-live': 'off' });
-  private readonly slider = element('input', { type: 'range', 'aria-label': words('time'), step: 'any' });
+  private readonly slider = element('input', { type: 'range', 'aria-label': sandboxText('time'), step: 'any' });
   private readonly speeds = element('select', { id: 'speed', 'aria-label': text('control.speed') });
   private now = 0;
   private isSliding = false;
@@ -46,13 +46,13 @@ export class ClockBar {
     };
     find('transport', HTMLElement).prepend(
       toggle,
-      button('↺', words('rewind'), () => this.goTo(Math.max(Number(slider.min), this.now - REWIND_MICROS))),
-      button('▷', words('step'), step),
+      button('↺', sandboxText('rewind'), () => this.goTo(Math.max(Number(slider.min), this.now - REWIND_MICROS))),
+      button('▷', sandboxText('step'), step),
       this.clock,
       slider,
       speeds,
     );
-    toggle.setAttribute('aria-label', words('play'));
+    toggle.setAttribute('aria-label', sandboxText('play'));
   }
 
   get isPlaying(): boolean {
@@ -67,7 +67,7 @@ export class ClockBar {
   play(isPlaying: boolean): void {
     if (isPlaying === this.isPlaying) return;
     document.body.toggleAttribute('data-playing', isPlaying);
-    this.toggle.setAttribute('aria-label', words(isPlaying ? 'pause' : 'play'));
+    this.toggle.setAttribute('aria-label', sandboxText(isPlaying ? 'pause' : 'play'));
     this.events.toggled();
   }
 

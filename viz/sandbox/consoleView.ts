@@ -10,7 +10,7 @@ import { commandText } from '../../sim/trace/commandText.ts';
 import { Prompt } from '../panels/prompt.ts';
 import { text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
-import { action, words } from './words.ts';
+import { action, sandboxText } from './words.ts';
 
 /** The transcript scrolls automatically while it is within this many pixels of its end. */
 const FOLLOW_MARGIN = 40;
@@ -20,21 +20,23 @@ export const isLostWrite = ({ state, copies }: ExchangeView): boolean =>
   state === 'ok' && copies !== null && isLost(copies);
 
 const replyOf = ({ state, reply, sentAt, problem }: ExchangeView): string => {
-  if (state === 'waiting') return words(sentAt === null ? 'connecting' : 'waiting');
+  if (state === 'waiting') return sandboxText(sentAt === null ? 'connecting' : 'waiting');
   if (state !== 'closed') return reply;
-  const why = words(
+  const why = sandboxText(
     `problem.${problem === 'refused' || problem === 'timeout' || problem === 'reset' ? problem : 'other'}`,
   );
-  return words(sentAt === null ? 'notSent' : 'closed', { problem: why });
+  return sandboxText(sentAt === null ? 'notSent' : 'closed', { problem: why });
 };
 
 const fateOf = ({ state, copies }: ExchangeView): readonly [tone: string, said: string] | null => {
   if (copies === null) return null;
   const { rival } = copies;
   const [holders, unknown] = [copies.holders.join(', '), copies.unknown.join(', ')];
-  if (isLost(copies)) return state === 'ok' ? ['bad', words('lost')] : ['quiet', words('gone')];
-  if (holders === '') return ['warn', words('missing', { unknown })];
-  return rival === null ? ['good', words('held', { holders })] : ['warn', words('doomed', { holders, rival })];
+  if (isLost(copies)) return state === 'ok' ? ['bad', sandboxText('lost')] : ['quiet', sandboxText('gone')];
+  if (holders === '') return ['warn', sandboxText('missing', { unknown })];
+  return rival === null
+    ? ['good', sandboxText('held', { holders })]
+    : ['warn', sandboxText('doomed', { holders, rival })];
 };
 
 const linesOf = (exchange: ExchangeView): readonly HTMLElement[] => {
@@ -42,7 +44,7 @@ const linesOf = (exchange: ExchangeView): readonly HTMLElement[] => {
   const fate = fateOf(exchange);
   return [
     element('p', { class: 'typed' }, `${client} → ${node}> ${commandText(argv)}`),
-    ...redirects.map((owner) => element('p', { class: 'quiet' }, words('redirected', { node: owner, slot }))),
+    ...redirects.map((owner) => element('p', { class: 'quiet' }, sandboxText('redirected', { node: owner, slot }))),
     element('pre', { class: { ok: '', waiting: 'quiet', error: 'warn', closed: 'warn' }[state] }, replyOf(exchange)),
     ...(fate === null ? [] : [element('p', { class: `fate ${fate[0]}` }, fate[1])]),
   ];
@@ -56,7 +58,7 @@ export class ConsoleView {
   private readonly help = element(
     'div',
     { class: 'help', hidden: '' },
-    element('p', { class: 'quiet' }, words('consoleHelp')),
+    element('p', { class: 'quiet' }, sandboxText('consoleHelp')),
   );
   private readonly log = element('div', { class: 'transcript', role: 'log', tabindex: '0' });
   private readonly hangUp: HTMLButtonElement;
@@ -95,8 +97,8 @@ export class ConsoleView {
     const ends = element(
       'div',
       { class: 'row' },
-      element('label', {}, words('from'), this.client),
-      element('label', {}, words('to'), this.node),
+      element('label', {}, sandboxText('from'), this.client),
+      element('label', {}, sandboxText('to'), this.node),
       this.hangUp,
     );
     this.root = element('div', { id: 'console' }, this.help, this.log, this.warning, ends, this.prompt.root);
@@ -157,7 +159,9 @@ export class ConsoleView {
     const reach = [node.value, ...reachedBy].join();
     if (reach !== this.reach && !reachedBy.includes(client.value)) client.value = reachedBy[0] ?? client.value;
     this.reach = reach;
-    const warning = reachedBy.includes(client.value) ? '' : words('cutOff', { client: client.value, node: node.value });
+    const warning = reachedBy.includes(client.value)
+      ? ''
+      : sandboxText('cutOff', { client: client.value, node: node.value });
     if (this.warning.textContent !== warning) this.warning.textContent = warning;
     this.prompt.isSentinel = kind === 'sentinel';
     this.hangUp.hidden = this.waiting === undefined;

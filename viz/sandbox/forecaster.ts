@@ -5,10 +5,10 @@
 import type { Forecast } from '../model/sandbox/forecast.ts';
 import { END_MICROS, type Script } from '../model/sandbox/script.ts';
 import type { Localize } from '../texts/spoken.ts';
-import { attempt } from './chrome.ts';
+import { alertOnError } from './chrome.ts';
 import { SandboxClient } from './client.ts';
 import type { Narrator } from './narrator.ts';
-import { words } from './words.ts';
+import { sandboxText } from './words.ts';
 
 /** A new forecast is made this long before the last one ends, in simulated microseconds. */
 const RENEW_MICROS = 25_000_000;
@@ -39,8 +39,8 @@ export class Forecaster {
     const changedAt = first === 0 ? 0 : Math.min(...times);
     const last = script.moves.at(-1);
     this.isBehind = last !== undefined && 'step' in last && last.at === changedAt;
-    if (last === undefined) this.narrator.tell([]);
-    else this.narrator.forgetFrom(changedAt, this.isBehind ? words('acted') : null);
+    if (last === undefined) this.narrator.setSteps([]);
+    else this.narrator.forgetFrom(changedAt, this.isBehind ? sandboxText('acted') : null);
     this.changedAt = Math.min(this.changedAt, changedAt);
     this.parts = parts;
     this.until = script.moves.length === 0 ? END_MICROS : 0;
@@ -58,17 +58,17 @@ export class Forecaster {
     this.changedAt = Infinity;
     const coming = this.client.ask('forecast', script);
     coming.catch(() => (this.isBehind = false));
-    attempt(coming.then((made) => this.take(made, parts)));
+    alertOnError(coming.then((made) => this.take(made, parts)));
   }
 
   private take({ steps, until }: Forecast, parts: readonly string[]): void {
     if (parts === this.parts) {
       this.until = until;
       this.isBehind = false;
-      this.narrator.tell(steps);
+      this.narrator.setSteps(steps);
     } else if (this.script?.moves.length !== 0) {
       // Show the still-valid part of an outdated forecast, or a user who keeps acting would never get captions.
-      this.narrator.tell(
+      this.narrator.setSteps(
         steps.filter(({ at }) => at < this.changedAt),
         false,
       );

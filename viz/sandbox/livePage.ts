@@ -8,12 +8,12 @@ import { legend } from '../panels/legend.ts';
 import type { Localize } from '../texts/spoken.ts';
 import { showAlert } from '../ui/alert.ts';
 import { element, find } from '../ui/dom.ts';
-import { attempt, fillTop, showStatus } from './chrome.ts';
+import { alertOnError, fillTop, showStatus } from './chrome.ts';
 import { SandboxClient } from './client.ts';
 import { ReportPanel } from './reportPanel.ts';
 import { SceneView } from './sceneView.ts';
 import { Tabs } from './tabs.ts';
-import { clockText, words } from './words.ts';
+import { clockText, sandboxText } from './words.ts';
 
 const POLL_MS = 40;
 /** The polling interval after the recording has ended. Polling continues because the deployment may be reset. */
@@ -30,7 +30,7 @@ const inject = async (step: Step, localize: Localize): Promise<void> => {
 };
 
 /** Converts an event that `up` prints into a caption. A live deployment has real clients, so it has no forecast. */
-const toldOf = ({ atMs, phrase, type }: LiveEvent, localize: Localize): ForecastStep => ({
+const captionOf = ({ atMs, phrase, type }: LiveEvent, localize: Localize): ForecastStep => ({
   at: Math.floor(atMs * MICROS_PER_MS),
   code: 'live',
   values: { said: localize(phrase), detail: '' },
@@ -45,13 +45,13 @@ export const showLive = async (speak: Promise<Localize>): Promise<void> => {
   let injected: Promise<unknown> = Promise.resolve();
   const scene = new SceneView({
     // Send the steps in order, since a new partition must follow the healing of the previous partition.
-    inject: (step) => attempt((injected = injected.catch(() => null).then(async () => inject(step, await speak)))),
+    inject: (step) => alertOnError((injected = injected.catch(() => null).then(async () => inject(step, await speak)))),
     talk: null,
     // A live deployment cannot be paused.
     pause: () => undefined,
     say: showStatus,
   });
-  const report = new ReportPanel({ client, speak, now: () => now, attempt });
+  const report = new ReportPanel({ client, speak, now: () => now, attempt: alertOnError });
   const tabs = new Tabs(
     [
       ['report', report.root],
@@ -62,19 +62,19 @@ export const showLive = async (speak: Promise<Localize>): Promise<void> => {
   tabs.show('legend');
   const clock = element('output', { id: 'clock', 'aria-live': 'off' });
   find('transport', HTMLElement).prepend(clock);
-  fillTop(words('titleLive'), []);
+  fillTop(sandboxText('titleLive'), []);
   const speaker = await speak;
   for (let before = 'current'; ;) {
     const followed = await client.ask('follow', API).catch(() => null);
-    if (followed === null) return showAlert(words('live.gone'));
+    if (followed === null) return showAlert(sandboxText('live.gone'));
     const { frame, state } = followed;
-    if (state === 'diverged') return showAlert(words('live.diverged'));
-    if (state !== before) showStatus(state === 'current' ? '' : words(`live.${state}`));
-    if (state !== before && state === 'limit') showAlert(words('live.limit'));
+    if (state === 'diverged') return showAlert(sandboxText('live.diverged'));
+    if (state !== before) showStatus(state === 'current' ? '' : sandboxText(`live.${state}`));
+    if (state !== before && state === 'limit') showAlert(sandboxText('live.limit'));
     before = state;
     ({ now } = frame);
     clock.textContent = clockText(now);
-    if (frame.scene !== null) scene.narrator.tell(frame.scene.events.map((event) => toldOf(event, speaker)));
+    if (frame.scene !== null) scene.narrator.setSteps(frame.scene.events.map((event) => captionOf(event, speaker)));
     scene.show(frame, 1);
     if (state === 'behind') continue;
     await new Promise((resolve) => {

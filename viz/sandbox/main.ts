@@ -2,11 +2,11 @@
 import { startTheme } from '../app/theme.ts';
 import { speaker } from '../texts/spoken.ts';
 import { language, translatePage } from '../texts/text.ts';
-import { attempt } from './chrome.ts';
+import { alertOnError } from './chrome.ts';
 import { showLive } from './livePage.ts';
 import { SandboxPage } from './sandboxPage.ts';
 
 startTheme();
 translatePage();
-if (new URLSearchParams(location.search).has('live')) attempt(showLive(speaker(language)));
+if (new URLSearchParams(location.search).has('live')) alertOnError(showLive(speaker(language)));
 else new SandboxPage(speaker(language)).start();

@@ -7,41 +7,41 @@ import { type ForecastStep, latestOf, pendingOf } from '../model/sandbox/forecas
 import { storyWords } from '../ui/storyWords.ts';
 import { element } from '../ui/dom.ts';
 import { setText } from '../ui/svg.ts';
-import { clockText, words } from './words.ts';
+import { clockText, sandboxText } from './words.ts';
 
 const LINES_MAX = 100;
 
 export class Narrator {
   readonly caption: Caption = new Caption();
   readonly pending: HTMLElement = element('p', { id: 'pending' });
-  readonly log: HTMLElement = element('ol', { tabindex: '0', 'aria-label': words('events') });
+  readonly log: HTMLElement = element('ol', { tabindex: '0', 'aria-label': sandboxText('events') });
   private steps: readonly ForecastStep[] = [];
   private isComplete = true;
   /** The caption for the user's latest action, shown while its consequences are being computed. */
-  private deed: string | null = null;
+  private lastAction: string | null = null;
   private now = 0;
   private listed: number | null = null;
 
   constructor() {
-    this.caption.show(undefined, words('loading'));
+    this.caption.show(undefined, sandboxText('loading'));
   }
 
   /** Sets the steps to narrate, which may include future steps. */
-  tell(steps: readonly ForecastStep[], isComplete: boolean = true): void {
+  setSteps(steps: readonly ForecastStep[], isComplete: boolean = true): void {
     this.steps = steps;
     this.isComplete = isComplete;
-    if (isComplete) this.deed = null;
+    if (isComplete) this.lastAction = null;
     this.listed = null;
     this.seek(this.now);
   }
 
   /**
-   * Discards the steps from time `at`, which a move has invalidated. `deed` is the interim caption if the move is a
+   * Discards the steps from time `at`, which a move has invalidated. `lastAction` is the interim caption if the move is a
    * fault.
    */
-  forgetFrom(at: number, deed: string | null): void {
-    this.deed = deed;
-    this.tell(
+  forgetFrom(at: number, lastAction: string | null): void {
+    this.lastAction = lastAction;
+    this.setSteps(
       this.steps.filter((step) => step.at < at),
       false,
     );
@@ -52,16 +52,19 @@ export class Narrator {
     this.now = now;
     const next = pendingOf(steps, now);
     const values = next && { seconds: Math.ceil((next.at - now) / 1e6), said: storyWords(next).title };
-    const unknown = this.isComplete ? '' : words('eventsPending');
-    setText(this.pending, values === undefined ? unknown : words('pending', values));
+    const unknown = this.isComplete ? '' : sandboxText('eventsPending');
+    setText(this.pending, values === undefined ? unknown : sandboxText('pending', values));
     const past = steps.filter(({ at }) => at <= now);
     if (past.length === this.listed) return;
     this.listed = past.length;
-    this.caption.show(this.deed === null ? latestOf(steps, now) : undefined, this.deed ?? words('guide'));
+    this.caption.show(
+      this.lastAction === null ? latestOf(steps, now) : undefined,
+      this.lastAction ?? sandboxText('guide'),
+    );
     this.log.replaceChildren(
       ...(this.isComplete && past.length > 0
         ? []
-        : [element('li', { class: 'quiet' }, words(this.isComplete ? 'noEvents' : 'eventsPending'))]),
+        : [element('li', { class: 'quiet' }, sandboxText(this.isComplete ? 'noEvents' : 'eventsPending'))]),
       ...past.slice(-LINES_MAX).map(lineOf).reverse(),
     );
   }

@@ -12,7 +12,7 @@ import type { Localize } from '../texts/spoken.ts';
 import { number } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import type { SandboxClient } from './client.ts';
-import { action, words } from './words.ts';
+import { action, sandboxText } from './words.ts';
 
 const LOST_SHOWN_MAX = 20;
 const TONES = { good: 'good', neutral: '', warning: 'warn', bad: 'bad' } as const;
@@ -42,14 +42,15 @@ const linesOf = (
   const lost = ledger.lostWrites
     .slice(0, LOST_SHOWN_MAX)
     .map(({ operation, client, acknowledgedMs, cause, phrase }) =>
-      words('reportLost', {
+      sandboxText('reportLost', {
         operation: operation.replace(/^\d+: /, ''),
         client,
         seconds: number(acknowledgedMs / 1000, 1),
         cause: localize(phrase ?? cause),
       }),
     );
-  const more = ledger.lost > lost.length ? [words('reportMore', { count: number(ledger.lost - lost.length) })] : [];
+  const more =
+    ledger.lost > lost.length ? [sandboxText('reportMore', { count: number(ledger.lost - lost.length) })] : [];
   // The list of lost writes replaces the summary's lines about the extent and cause of the loss.
   const isListed = ({ topic }: SummaryLine<RunTopic>): boolean =>
     lost.length > 0 && (topic === 'data' || topic === 'cause');
@@ -61,7 +62,7 @@ const linesOf = (
       .filter((line) => isShown(line) && !isListed(line))
       .map(({ tone, phrase }) => element('p', { class: TONES[tone] }, localize(withoutZones(phrase)))),
     element('p', { class: 'quiet' }, about),
-    element('p', { class: 'quiet' }, words('reportHash', { hash: traceHash })),
+    element('p', { class: 'quiet' }, sandboxText('reportHash', { hash: traceHash })),
   ];
 };
 
@@ -91,8 +92,8 @@ export class ReportPanel {
   update(): void {
     const { client, speak, now, isFixed, attempt } = this.parts;
     const about = (): string =>
-      `${words('reportAbout', { seconds: number(now() / 1e6, 1) })} ${isFixed?.() === true ? words('reportFixed') : ''}`;
-    this.lines.replaceChildren(element('p', { class: 'quiet' }, words('loading')));
+      `${sandboxText('reportAbout', { seconds: number(now() / 1e6, 1) })} ${isFixed?.() === true ? sandboxText('reportFixed') : ''}`;
+    this.lines.replaceChildren(element('p', { class: 'quiet' }, sandboxText('loading')));
     const report = client.ask('report', null);
     report.catch(() => this.lines.replaceChildren());
     attempt(report.then(async (made) => this.lines.replaceChildren(...linesOf(made, about(), await speak))));

@@ -20,7 +20,7 @@ import type { Shown } from '../worker/sandboxMessages.ts';
 import { sandboxAddress, sandboxLinkIn } from './address.ts';
 import { Builder } from './builder.ts';
 import { ChallengeView } from './challengeView.ts';
-import { attempt, fillTop, showError, showStatus } from './chrome.ts';
+import { alertOnError, fillTop, showError, showStatus } from './chrome.ts';
 import { SandboxClient } from './client.ts';
 import { ClockBar } from './clockBar.ts';
 import { ConsoleView, isLostWrite } from './consoleView.ts';
@@ -28,7 +28,7 @@ import { Forecaster } from './forecaster.ts';
 import { ReportPanel } from './reportPanel.ts';
 import { SceneView } from './sceneView.ts';
 import { Tabs } from './tabs.ts';
-import { words } from './words.ts';
+import { sandboxText } from './words.ts';
 
 /** The minimum and maximum real time that one frame covers. If the simulation cannot keep up, playback slows down. */
 const FRAME_MS_MIN = 30;
@@ -50,7 +50,7 @@ export class SandboxPage {
     pause: () => this.clock.play(false),
     actions: (flight) =>
       (['delay', 'reset'] as const).map((how) => ({
-        label: words(`message.${how}`),
+        label: sandboxText(`message.${how}`),
         act: () => this.change(this.client.ask('hinder', { flight, how })),
       })),
   });
@@ -58,18 +58,18 @@ export class SandboxPage {
   private readonly clock = new ClockBar({
     preview: (at) => void (this.furthest !== null && this.scene.draw(this.furthest.board, at, this.clock.speed)),
     goTo: (at) => this.goTo(at),
-    pass: (micros) => attempt(this.client.ask('pass', micros).then((shown) => this.show(shown))),
+    pass: (micros) => alertOnError(this.client.ask('pass', micros).then((shown) => this.show(shown))),
     toggled: () => (this.frameAt = performance.now()),
   });
   private readonly builder = new Builder({
-    start: (setup) => attempt(this.open((this.script = newScript(setup)), true)),
-    change: (setup) => attempt(this.open(adaptToSetup(this.script, setup), this.clock.isPlaying)),
+    start: (setup) => alertOnError(this.open((this.script = newScript(setup)), true)),
+    change: (setup) => alertOnError(this.open(adaptToSetup(this.script, setup), this.clock.isPlaying)),
   });
   private readonly challenges = new ChallengeView({
     choose: (challenge) => this.choose(challenge),
     check: (challenge) =>
-      attempt(this.client.ask('grade', challenge).then((grade) => this.challenges.showGrade(challenge, grade))),
-    watch: (trial) => attempt(this.open({ ...trial, now: START_MICROS }, true)),
+      alertOnError(this.client.ask('grade', challenge).then((grade) => this.challenges.showGrade(challenge, grade))),
+    watch: (trial) => alertOnError(this.open({ ...trial, now: START_MICROS }, true)),
   });
   private script: Script = newScript(SETUP_PRESETS.sentinel);
   private traceHash: string | null = null;
@@ -80,7 +80,7 @@ export class SandboxPage {
   /** The number of requests to open a session. Only the response to the latest is shown. */
   private opened = 0;
   /** The target time of the seek in progress, or null. */
-  private wanted: number | null = null;
+  private seekTarget: number | null = null;
   private isAddressStale = false;
 
   constructor(speak: Promise<Localize>) {
@@ -91,7 +91,7 @@ export class SandboxPage {
       speak,
       now: () => this.script.now,
       isFixed: () => !this.script.setup.isCluster && this.script.setup.sentinels === 0,
-      attempt,
+      attempt: alertOnError,
     });
     this.tabs = new Tabs(
       [
@@ -106,14 +106,18 @@ export class SandboxPage {
     find('scene', HTMLElement).prepend(this.builder.bar);
     find('side', HTMLElement).prepend(this.challenges.card);
     const share = button(text('tool.share'), text('tool.share'), () =>
-      attempt(copyLink({ link: () => this.writeAddress(), say: showStatus })),
+      alertOnError(copyLink({ link: () => this.writeAddress(), say: showStatus })),
     );
     share.id = 'share';
     find('tools', HTMLElement).append(share);
-    fillTop(words('title'), [
-      { name: 'export', said: words('export'), chosen: () => this.report.save() },
-      { name: 'story', said: words('story'), chosen: () => this.report.openAsStory() },
-      { name: 'over', said: words('over'), chosen: () => attempt(this.open(newScript(this.script.setup), true)) },
+    fillTop(sandboxText('title'), [
+      { name: 'export', said: sandboxText('export'), chosen: () => this.report.save() },
+      { name: 'story', said: sandboxText('story'), chosen: () => this.report.openAsStory() },
+      {
+        name: 'over',
+        said: sandboxText('over'),
+        chosen: () => alertOnError(this.open(newScript(this.script.setup), true)),
+      },
     ]);
   }
 
@@ -123,7 +127,7 @@ export class SandboxPage {
       if (event.key === ' ' && event.target === document.body) this.clock.play(!this.clock.isPlaying);
     });
     setInterval(() => void (this.isAddressStale && this.writeAddress()), ADDRESS_MS);
-    attempt(this.follow());
+    alertOnError(this.follow());
     this.tick();
   }
 
@@ -149,7 +153,7 @@ export class SandboxPage {
   /** Opens a session. `script` may come from an untrusted link, so the worker validates it. */
   private async open(script: unknown, isPlaying: boolean): Promise<void> {
     const ordinal = ++this.opened;
-    showStatus(words('loading'));
+    showStatus(sandboxText('loading'));
     const shown = await this.client.ask('open', script).finally(() => showStatus(''));
     if (ordinal !== this.opened) return;
     clearAlert();
@@ -166,7 +170,7 @@ export class SandboxPage {
     if (challenge === null) return this.builder.show(this.script.setup, false);
     this.tabs.show(challenge.kind === 'play' ? 'console' : 'settings');
     this.challenges.card.scrollIntoView({ block: 'nearest' });
-    attempt(this.open(newScript(challenge.setup), true));
+    alertOnError(this.open(newScript(challenge.setup), true));
   }
 
   private showChallenge(challenge: Challenge | null): void {
@@ -180,7 +184,7 @@ export class SandboxPage {
   }
 
   private change(coming: Promise<Shown>): void {
-    attempt(
+    alertOnError(
       coming.then((shown) => {
         this.furthest = null;
         this.challenges.forgetGrade();
@@ -193,17 +197,17 @@ export class SandboxPage {
 
   /** Seeks to a time. Going back needs a new run, so seeks requested in the meantime are merged into one. */
   private goTo(at: number): void {
-    const isWaiting = this.wanted !== null;
-    this.wanted = at;
+    const isWaiting = this.seekTarget !== null;
+    this.seekTarget = at;
     if (isWaiting) return;
     const go = async (): Promise<void> => {
-      for (let target = null; target !== this.wanted && this.wanted !== null;) {
-        target = this.wanted;
+      for (let target = null; target !== this.seekTarget && this.seekTarget !== null;) {
+        target = this.seekTarget;
         const shown = await this.client.ask('goTo', target);
-        if (target === this.wanted) this.show(shown);
+        if (target === this.seekTarget) this.show(shown);
       }
     };
-    attempt(go().finally(() => (this.wanted = null)));
+    alertOnError(go().finally(() => (this.seekTarget = null)));
   }
 
   private tick(): void {
@@ -232,10 +236,10 @@ export class SandboxPage {
     this.clock.show(now, [START_MICROS, this.furthest?.at ?? now]);
     this.scene.show(frame, this.clock.speed);
     const count = script.moves.filter(({ at }) => at >= now).length;
-    if (count > 0 || hadLater) showStatus(count === 0 ? '' : words('ahead', { count }));
+    if (count > 0 || hadLater) showStatus(count === 0 ? '' : sandboxText('ahead', { count }));
     if (now >= END_MICROS) {
       this.clock.play(false);
-      showStatus(words('ended'));
+      showStatus(sandboxText('ended'));
     }
     if (scene === null) return;
     this.console.show(scene);
@@ -244,7 +248,7 @@ export class SandboxPage {
 
   private showLosses(count: number): void {
     const verdict = find('verdict', HTMLElement);
-    const said = count === 0 ? '' : words('lostCount', { count });
+    const said = count === 0 ? '' : sandboxText('lostCount', { count });
     if (verdict.textContent === said) return;
     verdict.replaceChildren(...(count === 0 ? [] : [element('span', { class: 'pill loss' }, said)]));
   }

@@ -9,7 +9,7 @@ import { Menu, besideNode } from '../panels/menu.ts';
 import { element, find } from '../ui/dom.ts';
 import { listenForCuts } from './cutting.ts';
 import { Narrator } from './narrator.ts';
-import { action, words } from './words.ts';
+import { action, sandboxText } from './words.ts';
 
 export interface SceneEvents extends Pick<BoardEvents, 'pause' | 'actions'> {
   inject(step: Step): void;
@@ -35,16 +35,16 @@ export class SceneView {
     const room = element('div', { id: 'whiteboard' });
     const partition = action('partition', () => {
       const { left, bottom } = partition.getBoundingClientRect();
-      this.menu.open(this.placeOf(null), left, bottom, 'split');
+      this.menu.open(this.targetOf(null), left, bottom, 'split');
     });
     const faults = element('div', { class: 'row faults' }, partition, this.heal, this.repair);
-    find('scene', HTMLElement).setAttribute('aria-label', words('stage'));
+    find('scene', HTMLElement).setAttribute('aria-label', sandboxText('stage'));
     find('scene', HTMLElement).append(caption.root, pending, room, faults);
-    find('events', HTMLElement).append(element('h2', {}, words('events')), log);
+    find('events', HTMLElement).append(element('h2', {}, sandboxText('events')), log);
     this.board = new BoardView(room, {
       ...events,
-      chosen: (name) => this.menu.open(this.placeOf(name), ...besideNode(name)),
-      menu: (name, x, y) => this.menu.open(this.placeOf(name), x, y),
+      chosen: (name) => this.menu.open(this.targetOf(name), ...besideNode(name)),
+      menu: (name, x, y) => this.menu.open(this.targetOf(name), x, y),
     });
     faults.append(this.board.switches);
     this.menu = new Menu(document.body, {
@@ -55,7 +55,7 @@ export class SceneView {
       nodes: () => this.names,
     });
     listenForCuts(room, (side) => {
-      if (side.length === 0) events.say(words('oneSide'));
+      if (side.length === 0) events.say(sandboxText('oneSide'));
       else this.inject({ do: 'partition', with: { groups: [side, [THE_OTHERS]] } });
     });
   }
@@ -91,7 +91,7 @@ export class SceneView {
     this.events.inject(step);
   }
 
-  private placeOf(name: string | null): ActionTarget {
+  private targetOf(name: string | null): ActionTarget {
     const { scene, now } = this;
     const place = { at: now, node: name ?? '', from: '', to: '' };
     const server = scene?.servers.find((one) => one.name === name);

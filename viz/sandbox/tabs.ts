@@ -1,6 +1,6 @@
 /** The tabbed panels next to the sandbox's diagram. */
 import { element, find } from '../ui/dom.ts';
-import { words } from './words.ts';
+import { sandboxText } from './words.ts';
 
 export type TabName = 'console' | 'settings' | 'challenges' | 'report' | 'legend';
 
@@ -14,7 +14,7 @@ export class Tabs {
     this.parts = contents.map(([name, ...content], index) => {
       const ids = { tab: `tab-${name}`, panel: `panel-${name}` };
       const tab = element('button', { type: 'button', role: 'tab', id: ids.tab, 'aria-controls': ids.panel });
-      tab.textContent = words(`tab.${name}`);
+      tab.textContent = sandboxText(`tab.${name}`);
       tab.addEventListener('click', () => this.choose(index));
       tab.addEventListener('keydown', ({ key }) => {
         if (key === 'ArrowLeft' || key === 'ArrowRight') this.choose(index + (key === 'ArrowLeft' ? -1 : 1));
@@ -24,7 +24,7 @@ export class Tabs {
     });
     const tabs = this.parts.map(({ tab }) => tab);
     find('side', HTMLElement).append(
-      element('div', { class: 'tabs', role: 'tablist', 'aria-label': words('panels') }, ...tabs),
+      element('div', { class: 'tabs', role: 'tablist', 'aria-label': sandboxText('panels') }, ...tabs),
       ...this.parts.map(({ panel }) => panel),
     );
     this.show(contents[0]?.[0] ?? 'console');

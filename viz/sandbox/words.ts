@@ -7,7 +7,7 @@ import { korean } from './texts/korean.ts';
 
 type WordsKey = keyof typeof english;
 
-export const words = (code: WordsKey, values: Phrase['values'] = {}): string =>
+export const sandboxText = (code: WordsKey, values: Phrase['values'] = {}): string =>
   renderMessage({ code, values }, language === 'ko' ? korean : english);
 
 /** Formats a simulated time in seconds. */
@@ -15,7 +15,7 @@ export const clockText = (micros: number): string => text('report.seconds', { se
 
 /** Creates a button labelled with the sandbox text `code`. */
 export const action = (code: WordsKey, pressed: () => void): HTMLButtonElement => {
-  const made = element('button', { type: 'button', 'data-action': code }, words(code));
+  const made = element('button', { type: 'button', 'data-action': code }, sandboxText(code));
   made.addEventListener('click', pressed);
   return made;
 };
