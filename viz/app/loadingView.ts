@@ -2,7 +2,7 @@
 import { findScenario } from '../../scenarios/index.ts';
 import type { Lane } from '../model/lanes.ts';
 import type { RunOutline } from '../model/runStore.ts';
-import { teachesOf, text } from '../texts/text.ts';
+import { scenarioDescription, text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import type { OpeningListener } from '../worker/runStoreClient.ts';
 
@@ -20,7 +20,7 @@ export class LoadingView implements OpeningListener {
 
   begin(name: string): void {
     const known = findScenario(name);
-    this.title.textContent = known === null ? name : teachesOf(name, known.teaches);
+    this.title.textContent = known === null ? name : scenarioDescription(name, known.teaches);
     this.zones.replaceChildren();
     this.bar.removeAttribute('value');
     this.statusText.textContent = text('page.running');

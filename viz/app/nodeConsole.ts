@@ -7,7 +7,7 @@ import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.
 import { NONE } from '../model/recording.ts';
 import { commandText } from '../../sim/trace/commandText.ts';
 import { Prompt } from '../panels/prompt.ts';
-import { number, phrased, text } from '../texts/text.ts';
+import { messageText, number, text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
 import type { ForkController } from './forking.ts';
 import type { Session } from './session.ts';
@@ -127,7 +127,7 @@ export class NodeConsole {
         () => void (lostRow === NONE ? null : stage.selection.explain(lostRow)),
       );
     };
-    const values = { seconds: number(lostAt / 1e6, 1), cause: phrased(write.phrase, write.cause) };
+    const values = { seconds: number(lostAt / 1e6, 1), cause: messageText(write.phrase, write.cause) };
     return [
       element('p', { class: 'fate bad' }, text('prompt.lost', values)),
       button(text('prompt.follow'), text('prompt.follow'), () => void follow()),

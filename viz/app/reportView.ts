@@ -7,8 +7,8 @@ import { phrase } from '../../sim/text/phrase.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { FAULTLINE, quoteArgument } from '../../sim/text/command.ts';
 import { targetText } from '../ui/actionTexts.ts';
-import { figureText } from '../texts/figureTexts.ts';
-import { number, phrased, text } from '../texts/text.ts';
+import { metricText } from '../texts/figureTexts.ts';
+import { messageText, number, text } from '../texts/text.ts';
 import { summaryView } from '../panels/summary.ts';
 
 type Cell = string | number;
@@ -25,7 +25,7 @@ export const showReport = (section: HTMLElement, report: RunReport, isNamed: boo
       ? text('report.ok')
       : text('report.notOk', {
           failures: report.failures
-            .map((failure, index) => phrased(report.failurePhrases?.[index], failure))
+            .map((failure, index) => messageText(report.failurePhrases?.[index], failure))
             .join('; '),
         }),
   );
@@ -40,7 +40,7 @@ export const showReport = (section: HTMLElement, report: RunReport, isNamed: boo
         step.entry.do,
         targetText(step.entry),
         step.resolved ?? '',
-        phrased(step.phrase, step.outcome),
+        messageText(step.phrase, step.outcome),
       ]),
     ),
     ...applications(report),
@@ -82,7 +82,7 @@ export const showReport = (section: HTMLElement, report: RunReport, isNamed: boo
         each.name,
         text(`verdict.${each.verdict}`),
         each.expected === null ? '' : text(`verdict.${each.expected}`),
-        phrased(each.phrase, each.detail),
+        messageText(each.phrase, each.detail),
       ]),
     ),
     ...bounds(report),
@@ -98,9 +98,9 @@ const applications = ({ apps = [] }: RunReport): readonly HTMLElement[] =>
         table(
           [text('pair.figure'), ...apps.map(({ name }) => name)],
           visibleAppMetrics(apps.map((app) => (figure) => figure.of(app))).map(({ figure, values }) => [
-            phrased(figure.title).replace(/^ +/, '\u2003'),
+            messageText(figure.title).replace(/^ +/, '\u2003'),
             ...values.map((value) => {
-              if (value === UNKNOWN) return phrased(phrase('label.unmeasured'));
+              if (value === UNKNOWN) return messageText(phrase('label.unmeasured'));
               return value === null ? '' : figure.isMs ? seconds(value) : value;
             }),
           ]),
@@ -111,7 +111,7 @@ const ledger = (report: RunReport): readonly HTMLElement[] => {
   const sums = report.ledger;
   const byCause = new Map<string, number>();
   for (const write of sums.lostWrites) {
-    const cause = `${phrased(write.phrase, write.cause)} (${text(write.permitted ? 'ledger.permitted' : 'ledger.bug')})`;
+    const cause = `${messageText(write.phrase, write.cause)} (${text(write.permitted ? 'ledger.permitted' : 'ledger.bug')})`;
     byCause.set(cause, (byCause.get(cause) ?? 0) + 1);
   }
   return [
@@ -150,7 +150,7 @@ const bounds = ({ bounds: bounded = [] }: RunReport): readonly HTMLElement[] =>
         heading(text('report.bounds')),
         table(
           [text('pair.figure'), text('report.value'), text('report.atLeast'), text('report.atMost')],
-          bounded.map((bound) => [figureText(bound), bound.value, bound.min ?? '', bound.max ?? '']),
+          bounded.map((bound) => [metricText(bound), bound.value, bound.min ?? '', bound.max ?? '']),
         ),
       ];
 

@@ -12,7 +12,7 @@ import { besideNode } from '../panels/menu.ts';
 import { BoardPlayer, momentAt } from './boardPlayer.ts';
 import type { Session } from './session.ts';
 import { type RunBranch, changeText } from '../panels/forkTree.ts';
-import { errorText, speaker } from '../texts/spoken.ts';
+import { errorText, loadLocalizer } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { TopBar } from './topBar.ts';
@@ -325,7 +325,7 @@ export class Stage {
 }
 
 /** Returns an error's message in the language of the web UI. */
-export const messageOf = async (error: unknown): Promise<string> => errorText(error, await speaker(language));
+export const messageOf = async (error: unknown): Promise<string> => errorText(error, await loadLocalizer(language));
 
 /** Returns all the changes from the root run to this branch. */
 const changesOf = (branch: RunBranch | null): readonly ForkChange[] =>

@@ -2,7 +2,7 @@
 import { find } from '../ui/dom.ts';
 import { scenarios } from '../../scenarios/index.ts';
 import type { RunReport } from '../../sim/report.ts';
-import { teachesOf, text } from '../texts/text.ts';
+import { scenarioDescription, text } from '../texts/text.ts';
 import { verdictPills } from '../board/verdictPills.ts';
 
 /** Matches the directories before a file name, which are omitted from the title. */
@@ -56,5 +56,5 @@ const sentenceOf = ({ scenario, plan }: RunReport, file: string | null): string 
     (file === null ||
       ('length' in builtIn.plan &&
         JSON.stringify(builtIn.plan) === JSON.stringify(plan.slice(0, builtIn.plan.length))));
-  return isBuiltIn ? teachesOf(builtIn.name, builtIn.teaches) : scenario.replace(FOLDERS, '');
+  return isBuiltIn ? scenarioDescription(builtIn.name, builtIn.teaches) : scenario.replace(FOLDERS, '');
 };

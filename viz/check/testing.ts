@@ -14,7 +14,7 @@ import { earlierResults, keepResults } from './keptResults.ts';
 import { resultsBar } from './resultsBar.ts';
 import { element, find } from '../ui/dom.ts';
 import { readDroppedFiles, readSelectedFiles } from './handedFiles.ts';
-import { type Localize, errorText, inEnglish, speaker } from '../texts/spoken.ts';
+import { type Localize, errorText, inEnglish, loadLocalizer } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
 import { currentPage, openPage, pageAddress, visit, watchPage, withPage } from '../ui/pages.ts';
@@ -71,7 +71,7 @@ export class CheckPage {
     this.checking?.stop();
     this.checking = null;
     this.view = view;
-    this.localize = await speaker(language);
+    this.localize = await loadLocalizer(language);
     this.state = null;
     this.changed({ document, cells: [], phase: 'done', runs: 0, wanted: 0, assumed: [] });
     if (isInView) visit(withPage(PAGE), 'replace');
@@ -110,7 +110,7 @@ export class CheckPage {
     try {
       const { BrowserCheck: Made } = await import('./checking.ts');
       this.view = (await import('./checkView.ts')).checkView;
-      this.localize = await speaker(language);
+      this.localize = await loadLocalizer(language);
       this.checking = new Made(files, (state) => this.changed(state), this.size.sizing);
       visit(pageAddress(`?page=${PAGE}`));
       await this.checking.run();

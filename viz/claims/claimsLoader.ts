@@ -1,7 +1,7 @@
 /** Loads "True or false?" when its page opens, and the claims of a run when that run is shown. */
 import { CLAIM_SEED, isClaimScenario } from '../../scenarios/catalog/claims/claim.ts';
 import type { RunReport } from '../../sim/report.ts';
-import { speaker } from '../texts/spoken.ts';
+import { loadLocalizer } from '../texts/spoken.ts';
 import { language } from '../texts/text.ts';
 import { showAlert } from '../ui/alert.ts';
 import { element } from '../ui/dom.ts';
@@ -28,7 +28,7 @@ export class ClaimsLoader {
     this.shown = report;
     this.tested?.clear();
     if (!isClaimScenario(report.scenario)) return;
-    Promise.all([import('./testedClaims.ts'), speaker(language)]).then(([{ TestedClaims: Tested }, localize]) => {
+    Promise.all([import('./testedClaims.ts'), loadLocalizer(language)]).then(([{ TestedClaims: Tested }, localize]) => {
       this.tested ??= new Tested(this.aboveStory, localize);
       const isMeasuredRun = isBuiltIn && report.seed === CLAIM_SEED && report.timers !== 'aligned';
       if (this.shown === report) this.tested.show(report.scenario, isMeasuredRun);
@@ -36,7 +36,7 @@ export class ClaimsLoader {
   }
 
   private async openPage(): Promise<void> {
-    const [{ ClaimsPage: Page }, localize] = await Promise.all([import('./claimsPage.ts'), speaker(language)]);
+    const [{ ClaimsPage: Page }, localize] = await Promise.all([import('./claimsPage.ts'), loadLocalizer(language)]);
     this.page ??= new Page(sheet('claims'), localize);
     if (currentPage() === 'claims') this.page.open(Number(new URLSearchParams(location.search).get('claim')));
   }

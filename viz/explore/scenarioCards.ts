@@ -6,7 +6,7 @@ import type { Scenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { verdictPills } from '../board/verdictPills.ts';
 import { titlesOf } from '../texts/scenarioTitles.ts';
-import { TABLES, language, number, teachesOf, text, textOf } from '../texts/text.ts';
+import { TABLES, language, number, scenarioDescription, text, textOf } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { Outcomes } from './outcomes.ts';
@@ -169,7 +169,7 @@ const cardOf = (scenario: Scenario, deployed: Promise<Topology>, choose: (name: 
     { type: 'button', class: 'card', 'data-scenario': name },
     element('b', {}, titles?.[language] ?? name),
     picture,
-    element('span', {}, teachesOf(name, teaches)),
+    element('span', {}, scenarioDescription(name, teaches)),
     outcome,
     element('small', {}, [name, ...tags.map((tag) => text(`tag.${tag}`))].join(' · ')),
   );

@@ -1,6 +1,6 @@
 /** The "Explain my logs" dialog. Pasted, selected or dropped logs are read in the browser and never leave it. */
 import { type SuppliedFile, collectDroppedFiles } from '../check/handedFiles.ts';
-import { errorText, speaker } from '../texts/spoken.ts';
+import { errorText, loadLocalizer } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
@@ -54,7 +54,7 @@ export class LogsSheet {
   }
 
   private async show(report: LogReport): Promise<void> {
-    const [{ logsView }, localize] = await Promise.all([import('./logsView.ts'), speaker(language)]);
+    const [{ logsView }, localize] = await Promise.all([import('./logsView.ts'), loadLocalizer(language)]);
     this.result.replaceChildren(...logsView(report, localize));
     openSheet('logs');
   }
@@ -71,7 +71,7 @@ export class LogsSheet {
       this.showForm(false);
       this.result.querySelector('h3')?.focus();
     } catch (error) {
-      this.problem.textContent = errorText(error, await speaker(language));
+      this.problem.textContent = errorText(error, await loadLocalizer(language));
     }
     this.status.textContent = '';
   }

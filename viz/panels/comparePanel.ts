@@ -6,7 +6,7 @@ import { element } from '../ui/dom.ts';
 import type { Difference } from '../model/difference.ts';
 import { type DowntimePair, type MetricPair, compareReports } from '../model/comparison.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
-import { figureText } from '../texts/figureTexts.ts';
+import { metricText } from '../texts/figureTexts.ts';
 import { downtimeCells } from '../ui/downtimeWords.ts';
 import { number, text, textOf } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
@@ -124,7 +124,7 @@ const figureRow = (pair: MetricPair): HTMLElement => {
       : pair.isMs
         ? text('report.seconds', { seconds: number(value / 1000, 3) })
         : number(value);
-  return pairRow(figureText(pair), shown(pair.left), shown(pair.right), pair.better);
+  return pairRow(metricText(pair), shown(pair.left), shown(pair.right), pair.better);
 };
 
 const downtimeRow = (pair: DowntimePair): HTMLElement => pairRow(...downtimeCells(pair), pair.better);

@@ -4,7 +4,7 @@
 import type { Evidence, EvidenceItem } from '../model/story/evidence.ts';
 import type { RunView } from '../model/runStore.ts';
 import { evidenceTitle, secondsText } from '../ui/evidenceWords.ts';
-import { language, phrased, text } from '../texts/text.ts';
+import { language, messageText, text } from '../texts/text.ts';
 import { element, linkButton } from '../ui/dom.ts';
 import { operationText } from '../../sim/client/operationText.ts';
 
@@ -38,10 +38,10 @@ export const evidencePanel = ({ test }: RunView, evidence: Evidence, seek: (at: 
     'section',
     { class: 'evidence' },
     element('h2', { class: 'bad' }, titleOf(evidence)),
-    lead === undefined ? '' : element('p', {}, element('b', {}, phrased(lead))),
+    lead === undefined ? '' : element('p', {}, element('b', {}, messageText(lead))),
     rule === undefined || language !== 'en' ? '' : line(text('evidence.rule'), rule),
     kind === 'test'
-      ? element('pre', { tabindex: '0' }, phrased(finding))
+      ? element('pre', { tabindex: '0' }, messageText(finding))
       : line(text('evidence.found'), findingText(finding)),
     element('ol', {}, ...list),
     note === '' ? '' : element('p', { class: 'quiet' }, note),
@@ -51,10 +51,10 @@ export const evidencePanel = ({ test }: RunView, evidence: Evidence, seek: (at: 
 const findingText = (finding: Evidence['finding']): string =>
   typeof finding !== 'string' && finding.code === 'found.more'
     ? text('evidence.more', finding.values)
-    : phrased(finding);
+    : messageText(finding);
 
 const itemText = ({ at, what, arrow, step }: EvidenceItem, hasMessage: boolean): HTMLElement => {
-  const made = element('span', {}, element('b', {}, secondsText(at, 3)), ' ', phrased(what));
+  const made = element('span', {}, element('b', {}, secondsText(at, 3)), ' ', messageText(what));
   if (step?.place !== undefined) made.append(element('small', {}, step.place), element('code', {}, step.code ?? ''));
   if (arrow !== null && hasMessage) {
     const times = { sent: secondsText(arrow.sentAt, 4), arrived: secondsText(arrow.at, 4) };

@@ -8,7 +8,7 @@ import { verdictOf } from '../model/story/verdict.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
 import { targetText } from '../ui/actionTexts.ts';
 import { commandText } from '../../sim/trace/commandText.ts';
-import { phrased, text } from '../texts/text.ts';
+import { messageText, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface RunBranch {
@@ -74,7 +74,7 @@ const entry = (branch: RunBranch, index: number, isShown: boolean, { show }: For
 const TONES = { good: 'good', outage: 'warn', loss: 'bad' } as const;
 
 const outcomeOf = ({ view: { report } }: RunBranch): readonly HTMLElement[] =>
-  verdictOf(report, true).map(({ tone, phrase }) => element('span', { class: TONES[tone] }, phrased(phrase)));
+  verdictOf(report, true).map(({ tone, phrase }) => element('span', { class: TONES[tone] }, messageText(phrase)));
 
 export const changeText = (change: ForkChange | null): string => {
   if (change === null) return text('fork.original');

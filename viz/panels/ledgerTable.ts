@@ -7,7 +7,7 @@ import type { Loss } from '../model/operations.ts';
 import type { RunView } from '../model/runStore.ts';
 import { summaryView } from './summary.ts';
 import { element, linkButton } from '../ui/dom.ts';
-import { type TextKey, number, phrased, text } from '../texts/text.ts';
+import { type TextKey, messageText, number, text } from '../texts/text.ts';
 import { msAsSeconds } from '../../engine/core/units.ts';
 
 /** The maximum number of lost writes listed for one cause. */
@@ -80,7 +80,7 @@ export const ledgerPanel = (
   const causes = new Map<string, Loss[]>();
   for (const loss of losses) {
     const { permitted, phrase, cause } = loss.write;
-    const said = `${permitted ? '' : `${text('ledger.bug')}: `}${phrased(phrase, cause)}`;
+    const said = `${permitted ? '' : `${text('ledger.bug')}: `}${messageText(phrase, cause)}`;
     causes.set(said, [...(causes.get(said) ?? []), loss]);
   }
   const groups = [...causes]

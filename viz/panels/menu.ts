@@ -18,7 +18,7 @@ import {
   quickActionsAt,
 } from '../model/actions.ts';
 import { actionText, fieldText } from '../ui/actionTexts.ts';
-import { errorText, speaker } from '../texts/spoken.ts';
+import { errorText, loadLocalizer } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 
@@ -186,7 +186,7 @@ export class Menu {
     try {
       entries = planStepsFor(name, place, values);
     } catch (error) {
-      return errorText(error, await speaker(language));
+      return errorText(error, await loadLocalizer(language));
     }
     this.close();
     this.events.chosen(entries);

@@ -2,7 +2,7 @@
 import type { SummaryLine } from '../../sim/results/outcome.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
 import { element } from '../ui/dom.ts';
-import { phrased } from '../texts/text.ts';
+import { messageText } from '../texts/text.ts';
 
 const CLASS: Readonly<Record<SummaryLine<string>['tone'], string>> = {
   good: 'good',
@@ -14,7 +14,7 @@ const CLASS: Readonly<Record<SummaryLine<string>['tone'], string>> = {
 /** Renders summary lines. `speak` localises their messages. */
 export const summaryView = (
   lines: readonly SummaryLine<string>[],
-  speak: (message: Phrase) => string = phrased,
+  speak: (message: Phrase) => string = messageText,
 ): HTMLElement =>
   element(
     'div',

@@ -1,7 +1,7 @@
 /** The page frame shared by the sandbox and the live view: the title, the status line, errors and the More menu. */
 import { toggleTheme } from '../app/theme.ts';
 import { type MoreMenuItem, moreMenu } from '../panels/more.ts';
-import { errorText, speaker } from '../texts/spoken.ts';
+import { errorText, loadLocalizer } from '../texts/spoken.ts';
 import { LANGUAGES, language, setLanguage, text } from '../texts/text.ts';
 import { showAlert } from '../ui/alert.ts';
 import { find } from '../ui/dom.ts';
@@ -12,7 +12,8 @@ export const showStatus = (message: string): void => {
   if (status.textContent !== message) status.textContent = message;
 };
 
-export const showError = async (error: unknown): Promise<void> => showAlert(errorText(error, await speaker(language)));
+export const showError = async (error: unknown): Promise<void> =>
+  showAlert(errorText(error, await loadLocalizer(language)));
 
 /** Lets `work` continue in the background, and shows an alert if it fails. */
 export const alertOnError = (work: Promise<unknown>): void => void work.catch(showError);

@@ -20,5 +20,5 @@ const KOREAN: Readonly<Record<string, string>> = {
   refused: '거절된 계획 항목',
 };
 
-export const figureText = ({ name, what }: { readonly name: string; readonly what: string }): string =>
+export const metricText = ({ name, what }: { readonly name: string; readonly what: string }): string =>
   language === 'ko' ? (KOREAN[name] ?? what) : what.replace(/ ms$/, '');

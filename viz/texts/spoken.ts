@@ -11,7 +11,7 @@ export type Localize = (said: Wording) => string;
 /** Renders a message in English, including a message that arrived as plain data from a file or a worker. */
 export const inEnglish: Localize = (said) => renderMessage(said);
 
-export const speaker = async (language: Language): Promise<Localize> => {
+export const loadLocalizer = async (language: Language): Promise<Localize> => {
   if (language !== 'ko') return inEnglish;
   const table: PhraseTable = (await import('../../scenarios/locale/ko/index.ts')).korean;
   // A plain string from a fixed set, such as a fault's name, is its own translation key.

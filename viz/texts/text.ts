@@ -21,13 +21,13 @@ import { storyEnglish } from './storyEnglish.ts';
 import { storyKorean } from './storyKorean.ts';
 import { timelineEnglish } from './timelineEnglish.ts';
 import { timelineKorean } from './timelineKorean.ts';
-import { useEnglish } from './useEnglish.ts';
-import { useKorean } from './useKorean.ts';
+import { toolsEnglish } from './useEnglish.ts';
+import { toolsKorean } from './useKorean.ts';
 
 export type TextKey =
   | keyof typeof english
   | keyof typeof courseEnglish
-  | keyof typeof useEnglish
+  | keyof typeof toolsEnglish
   | keyof typeof timelineEnglish
   | keyof typeof storyEnglish
   | keyof typeof boardEnglish;
@@ -39,18 +39,18 @@ export const LANGUAGES: readonly (readonly [Language, string])[] = [
 ];
 
 export const TABLES: Readonly<Record<Language, Readonly<Record<TextKey, string>>>> = {
-  en: { ...english, ...courseEnglish, ...useEnglish, ...storyEnglish, ...boardEnglish, ...timelineEnglish },
-  ko: { ...korean, ...courseKorean, ...useKorean, ...storyKorean, ...boardKorean, ...timelineKorean },
+  en: { ...english, ...courseEnglish, ...toolsEnglish, ...storyEnglish, ...boardEnglish, ...timelineEnglish },
+  ko: { ...korean, ...courseKorean, ...toolsKorean, ...storyKorean, ...boardKorean, ...timelineKorean },
 };
 
-const REMEMBERED = 'faultline.language';
+const STORAGE_KEY = 'faultline.language';
 
 const isLanguage = (value: string | null): value is Language => LANGUAGES.some(([language]) => language === value);
 
 /** Returns the language saved in local storage, or null if there is none or storage is blocked. */
 const remembered = (): string | null => {
   try {
-    return localStorage.getItem(REMEMBERED);
+    return localStorage.getItem(STORAGE_KEY);
   } catch {
     return null;
   }
@@ -76,10 +76,10 @@ const TABLE: PhraseTable =
  * Renders a message in the chosen language. Falls back to `english` if the message is missing, as in reports from
  * earlier builds.
  */
-export const phrased = (message: Wording | undefined, english: string = ''): string =>
+export const messageText = (message: Wording | undefined, english: string = ''): string =>
   renderMessage(message ?? english, TABLE);
 
-export const text = (code: TextKey, values: Phrase['values'] = {}): string => phrased({ code, values });
+export const text = (code: TextKey, values: Phrase['values'] = {}): string => messageText({ code, values });
 
 /** Like `text`, for keys built from data, such as lesson or state names. Throws if the key is unknown. */
 export const textOf = (key: string, values: Phrase['values'] = {}): string => {
@@ -88,7 +88,7 @@ export const textOf = (key: string, values: Phrase['values'] = {}): string => {
 };
 
 /** Returns a scenario's localised description, falling back to the given English text. */
-export const teachesOf = (name: string, said: string): string =>
+export const scenarioDescription = (name: string, said: string): string =>
   language === 'ko' ? (teachesKorean[name] ?? said) : said;
 
 /** Formats a number with thousands separators and `digits` decimal places. */
@@ -108,7 +108,7 @@ export const translatePage = (): void => {
 /** Saves the chosen language and reloads the page in it. */
 export const setLanguage = (chosen: string): void => {
   try {
-    localStorage.setItem(REMEMBERED, chosen);
+    localStorage.setItem(STORAGE_KEY, chosen);
   } catch {
     // Storage is optional, since the URL also carries the language.
   }

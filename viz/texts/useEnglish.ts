@@ -1,5 +1,5 @@
 /** The English texts of the web UI's tools: menu, forks, comparison, search, event list, filters, links and files. */
-export const useEnglish = {
+export const toolsEnglish = {
   'tool.forks': 'Forks',
   'tool.setting': 'Change a setting',
   'tool.search': 'Search',

@@ -1,7 +1,7 @@
 /** The Korean texts of the web UI's tools. */
-import type { useEnglish } from './useEnglish.ts';
+import type { toolsEnglish } from './useEnglish.ts';
 
-export const useKorean: Readonly<Record<keyof typeof useEnglish, string>> = {
+export const toolsKorean: Readonly<Record<keyof typeof toolsEnglish, string>> = {
   'tool.forks': '분기',
   'tool.setting': '설정 바꾸기',
   'tool.search': '검색',

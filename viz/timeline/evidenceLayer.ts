@@ -1,5 +1,5 @@
 /** The evidence in red: a line at the time of the failure, its messages, and a numbered badge for each item. */
-import { phrased } from '../texts/text.ts';
+import { messageText } from '../texts/text.ts';
 import { evidenceTitle } from '../ui/evidenceWords.ts';
 import { drawArrow } from './arrowsLayer.ts';
 import type { Drawing, Spot } from './drawing.ts';
@@ -30,7 +30,7 @@ export const drawEvidence = (drawing: Drawing, scene: Scene): void => {
     const x = xOf(scene, at);
     if (row === undefined || x < 0 || x > scene.width) return;
     const y = middleOf(row);
-    drawing.targets.push({ x: x - 9, y: y - 9, width: 18, height: 18, hit: () => ({ at, text: phrased(what) }) });
+    drawing.targets.push({ x: x - 9, y: y - 9, width: 18, height: 18, hit: () => ({ at, text: messageText(what) }) });
     // Badges for the same instant are lined up to the left of the last of them.
     drawing.label([String(index + 1)], { ...look, kind: 'badge' }, (width) =>
       [-1, 1].flatMap((side) => Array.from({ length: 24 }, (_, shift): Spot => [x - width / 2 + side * shift * 10, y])),

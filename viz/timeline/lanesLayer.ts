@@ -9,7 +9,7 @@ import type { LaneSpan, LaneState } from '../model/lanes.ts';
 import { NONE } from '../model/recording.ts';
 import { firstNot } from '../model/sorted.ts';
 import type { BandSpan } from '../model/story/bands.ts';
-import { phrased, text, textOf } from '../texts/text.ts';
+import { messageText, text, textOf } from '../texts/text.ts';
 import { patternOf } from '../ui/signs.ts';
 import { type Box, type Drawing, along } from './drawing.ts';
 import { type Row, barOf, middleOf } from './layout.ts';
@@ -125,7 +125,7 @@ const drawService = (drawing: Drawing, scene: Scene, row: Row, span: BandSpan): 
   const name = textOf(`bands.${what === 'failed' ? 'unserved' : what}`);
   // Show no duration for a span whose end a lesson is hiding.
   const isTimed = harmOf(span) > 0 && isUntimed !== true && isKnown(scene, to);
-  const length = isTimed ? phrased(duration((to - from) / MICROS_PER_MS)) : '';
+  const length = isTimed ? messageText(duration((to - from) / MICROS_PER_MS)) : '';
   const said = isTimed ? `${name}, ${length}` : name;
   drawing.shapes.push({ ...box, colour: fill });
   drawing.targets.push({

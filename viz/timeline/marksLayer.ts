@@ -3,7 +3,7 @@ import { operationText } from '../../sim/client/operationText.ts';
 import type { Moment, MomentKind } from '../model/moments.ts';
 import { OPERATION_RESULTS, type OperationResult } from '../model/operations.ts';
 import { firstNot } from '../model/sorted.ts';
-import { type TextKey, phrased, text } from '../texts/text.ts';
+import { type TextKey, messageText, text } from '../texts/text.ts';
 import { LOUD_MARKS, markOf } from '../ui/signs.ts';
 import type { Drawing } from './drawing.ts';
 import { barOf, middleOf } from './layout.ts';
@@ -71,7 +71,7 @@ const drawMark = (drawing: Drawing, scene: Scene, moment: Moment, hasCaption: bo
   const box = { x: x - half, y: y - half, width: MARK_SIDE, height: MARK_SIDE };
   drawing.shapes.push({ glyph: sign.drawn, colour, x, y });
   drawing.reserved.push(box);
-  drawing.targets.push({ ...box, hit: () => ({ row, at, text: `${text(sign.says)}: ${phrased(phrase, label)}` }) });
+  drawing.targets.push({ ...box, hit: () => ({ row, at, text: `${text(sign.says)}: ${messageText(phrase, label)}` }) });
   if (caption !== undefined && (hasCaption || kind === 'violation'))
     drawing.label([text(caption, { subject })], { colour, ground: palette.ground }, (width) => [
       [x + half, y],

@@ -1,14 +1,14 @@
 /** Formats a comparison of downtime as text, for tables and for remedies. */
 import { duration } from '../../sim/text/wording.ts';
 import type { DowntimePair, DowntimePartMetric } from '../model/comparison.ts';
-import { phrased, text } from '../texts/text.ts';
+import { messageText, text } from '../texts/text.ts';
 
 const figureWords = (figure: DowntimePartMetric | null): string => {
   if (figure === null) return text('pair.nothing');
   const { ms, recovery } = figure;
   if (recovery === null) return text('pair.unmeasured');
   const time = duration(ms);
-  return recovery === 'never' || recovery === 'afterRepair' ? text(`pair.${recovery}`, { time }) : phrased(time);
+  return recovery === 'never' || recovery === 'afterRepair' ? text(`pair.${recovery}`, { time }) : messageText(time);
 };
 
 /** The heading of a row, and its two cells. */

@@ -2,7 +2,7 @@
 import { stepPhrases } from '../../sim/story/stepWords.ts';
 import { instant } from '../../sim/text/wording.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
-import { phrased, text } from '../texts/text.ts';
+import { messageText, text } from '../texts/text.ts';
 
 export interface StoryWords {
   readonly title: string;
@@ -10,10 +10,10 @@ export interface StoryWords {
 }
 
 export const storyWords = (moment: Pick<StoryMoment, 'code' | 'values' | 'headline'>): StoryWords => {
-  const [first, ...others] = (moment.headline ?? []).map((line) => phrased(line));
+  const [first, ...others] = (moment.headline ?? []).map((line) => messageText(line));
   if (first !== undefined) return { title: first, why: others.join(' ') };
   const { title, reason } = stepPhrases(moment);
-  return { title: phrased(title), why: phrased(reason) };
+  return { title: messageText(title), why: messageText(reason) };
 };
 
 /**

@@ -17,7 +17,7 @@ import { type Slice, buffersOf } from '../model/window/slice.ts';
 import { type RunInProgress, RunStore } from '../model/runStore.ts';
 import type { Language } from '../texts/language.ts';
 import { SENTENCES } from '../texts/sentences.ts';
-import { errorText, speaker } from '../texts/spoken.ts';
+import { errorText, loadLocalizer } from '../texts/spoken.ts';
 import { evidenceOfLoss } from '../model/story/evidence.ts';
 import { readRange } from '../model/window/range.ts';
 
@@ -123,7 +123,7 @@ const turns = new MessageChannel();
 const say = (answer: Answer, given: Transferable[] = []): void => postMessage(answer, { transfer: given });
 
 const fail = (id: number, error: unknown): void =>
-  void speaker(language).then((localize) => say({ id, kind: 'failure', message: errorText(error, localize) }));
+  void loadLocalizer(language).then((localize) => say({ id, kind: 'failure', message: errorText(error, localize) }));
 
 const wake = (): void => {
   if (isAwake) return;

@@ -7,7 +7,7 @@ import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
 import { type ServiceBand, buildBands } from '../../../../viz/model/story/bands.ts';
 import { verdictOf } from '../../../../viz/model/story/verdict.ts';
 import { storyWords } from '../../../../viz/ui/storyWords.ts';
-import { phrased, text } from '../../../../viz/texts/text.ts';
+import { messageText, text } from '../../../../viz/texts/text.ts';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { finished } from '../../../support/finished.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
@@ -49,7 +49,7 @@ const rowsOf = (rows: readonly ServiceBand[], words: string): readonly ServiceBa
 };
 
 const checkHeader = ({ report }: RunView, rows: readonly ServiceBand[]): void => {
-  const pills = verdictOf(report, false).map(({ tone, phrase }) => ({ tone, words: phrased(phrase) }));
+  const pills = verdictOf(report, false).map(({ tone, phrase }) => ({ tone, words: messageText(phrase) }));
   for (const { tone, words } of pills) {
     if (words.startsWith('nothing lost')) expect.soft(tone, words).toBe('good');
     if (!TIME.test(words) || words.includes('lock')) continue;
@@ -77,7 +77,7 @@ const checkCaptions = ({ report, board: { story } }: RunView, rows: readonly Ser
     expectAmong(statedMs(why, 'OK, but lost'), drawn('lost'), step.text);
   }
   const ending = story.at(-1);
-  for (const words of (ending?.headline ?? []).map((line) => phrased(line))) {
+  for (const words of (ending?.headline ?? []).map((line) => messageText(line))) {
     if (!/failed (?:or were lost )?for /.test(words)) continue;
     const drawn = (part: string): readonly number[] => rows.map((row) => drawnMs(row, part));
     expectAmong(statedMs(words, words.includes('were lost') ? '(writes fail' : 'failed for'), drawn('down'), words);

@@ -8,7 +8,7 @@ import type { StoryMoment } from '../../../../viz/model/story/storyMoment.ts';
 import { verdictOf } from '../../../../viz/model/story/verdict.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
 import { forkTitle, storyWords } from '../../../../viz/ui/storyWords.ts';
-import { phrased } from '../../../../viz/texts/text.ts';
+import { messageText } from '../../../../viz/texts/text.ts';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { finished } from '../../../support/finished.ts';
 
@@ -65,7 +65,7 @@ test('the story of a resharding mentions the ASK redirection', () => {
 
 describe('the verdict', () => {
   const pillsOf = (name: string): readonly string[] =>
-    verdictOf(runOf(name).report, false).map(({ tone, phrase }) => `${tone}: ${phrased(phrase)}`);
+    verdictOf(runOf(name).report, false).map(({ tone, phrase }) => `${tone}: ${messageText(phrase)}`);
 
   test('the verdict is red when two clients held the same lock', () => {
     expect(pillsOf('sentinel/lock-held-twice')).toEqual([
@@ -79,7 +79,7 @@ describe('the verdict', () => {
       withProperty(() => 'no order', runOf('sentinel/minority-primary').report),
       false,
     );
-    expect([first?.tone, phrased(first?.phrase), phrased(first?.detail)]).toEqual([
+    expect([first?.tone, messageText(first?.phrase), messageText(first?.detail)]).toEqual([
       'loss',
       'the test failed',
       'property: no order',
@@ -94,7 +94,7 @@ describe('the verdict', () => {
     const { report, board } = finished(new RunStore().open(scenario, 1));
     const [first] = verdictOf(report, false);
     expect([first?.tone, board.story.at(-1)?.tone]).toEqual(['loss', 'loss']);
-    expect(phrased(first?.phrase)).toMatch(/^[a-z-]+ violated$/);
+    expect(messageText(first?.phrase)).toMatch(/^[a-z-]+ violated$/);
   });
 
   test('the verdict is not green if no replica is in sync', () => {

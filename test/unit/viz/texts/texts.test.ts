@@ -24,7 +24,7 @@ import { lessonsEnglish } from '../../../../viz/texts/lessonsEnglish.ts';
 import { lessonsKorean } from '../../../../viz/texts/lessonsKorean.ts';
 import { courseEnglish } from '../../../../viz/texts/courseEnglish.ts';
 import { storyEnglish } from '../../../../viz/texts/storyEnglish.ts';
-import { useEnglish } from '../../../../viz/texts/useEnglish.ts';
+import { toolsEnglish } from '../../../../viz/texts/useEnglish.ts';
 import { TABLES, textOf } from '../../../../viz/texts/text.ts';
 
 /** The English table for inline messages, each of which uses its English text as its code. */
@@ -48,7 +48,7 @@ describe("the web UI's translation tables", () => {
   });
 
   test('no key appears in two text tables, where one would hide the other', () => {
-    const keys = [english, courseEnglish, lessonsEnglish, useEnglish, storyEnglish, boardEnglish].flatMap((table) =>
+    const keys = [english, courseEnglish, lessonsEnglish, toolsEnglish, storyEnglish, boardEnglish].flatMap((table) =>
       Object.keys(table),
     );
     expect(keys.filter((key, index) => keys.indexOf(key) !== index)).toEqual([]);
