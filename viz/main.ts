@@ -74,7 +74,7 @@ const showWelcome = (recorded: BoardSource): void => {
   );
   stage.top.say(text('welcome.about'));
   stage.play(recorded, evenPace(recorded.board.story[0]?.at ?? 0, recorded.endAt));
-  player.isEndless = true;
+  player.isLooping = true;
   if (!prefersReducedMotion()) player.play();
 };
 

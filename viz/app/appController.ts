@@ -33,7 +33,7 @@ import { LessonEditor } from '../panels/lessonEditor.ts';
 import { Menu } from '../panels/menu.ts';
 import { moreMenu } from '../panels/more.ts';
 import type { Player } from '../timeline/player.ts';
-import { type Scene, xOf } from '../timeline/scene.ts';
+import { type TimelineScene, xOf } from '../timeline/scene.ts';
 import { SearchPanel } from '../panels/searchPanel.ts';
 import { clearAlert, showAlert } from '../ui/alert.ts';
 import { openSheet } from '../ui/sheet.ts';
@@ -478,7 +478,7 @@ const reloadAt = (address: string): void => {
 };
 
 /** Returns the menu target for a click: the link that a message crossed, a lane's node, or only a time. */
-const menuTargetOf = ({ arrow, lane, at }: Hit, { run }: Scene): ActionTarget => {
+const menuTargetOf = ({ arrow, lane, at }: Hit, { run }: TimelineScene): ActionTarget => {
   if (arrow) return { at, what: 'link', node: '', from: arrow.from, to: arrow.to };
   const kind = run.lanes.find(({ name }) => name === lane)?.kind;
   const what =

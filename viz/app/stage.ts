@@ -137,7 +137,7 @@ export class Stage {
     if (this.timeline.evidence !== null) this.isFull = false;
     this.run = run;
     delete document.body.dataset['first'];
-    this.player.isEndless = false;
+    this.player.isLooping = false;
     this.timeline.show(run);
     this.play(run);
     this.slots.show(isCluster(run));

@@ -1,9 +1,9 @@
 /** Exports the visible timeline as a PNG by rasterising its SVG export. */
-import type { Scene } from '../timeline/scene.ts';
+import type { TimelineScene } from '../timeline/scene.ts';
 import { sceneSvg } from './exportSvg.ts';
 
 /** Renders the scene as a PNG. Rejects if the browser cannot create the image. */
-export const scenePng = async (scene: Scene): Promise<Blob> => {
+export const scenePng = async (scene: TimelineScene): Promise<Blob> => {
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(sceneSvg(scene, ''))}`;
   await image.decode();

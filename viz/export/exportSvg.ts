@@ -1,8 +1,8 @@
 /** Exports the visible timeline, with lane names and time axis, as an SVG file with editable shapes and text. */
-import type { Bar, Label, Shape } from '../timeline/drawing.ts';
+import type { Bar, Shape, TimelineLabel } from '../timeline/drawing.ts';
 import { middleOf } from '../timeline/layout.ts';
 import { pictureOf } from '../timeline/picture.ts';
-import type { Scene } from '../timeline/scene.ts';
+import type { TimelineScene } from '../timeline/scene.ts';
 import { PATTERN_TILE, type Palette, patternPath } from '../ui/palette.ts';
 
 const NAMES_WIDTH = 176;
@@ -31,7 +31,7 @@ const tag = (name: string, attributes: Attributes, content: string | null = null
 const label = (x: number, y: number, text: string, attributes: Attributes): string =>
   tag('text', { x, y, ...attributes }, escaped(text));
 
-export const sceneSvg = (scene: Scene, title: string): string => {
+export const sceneSvg = (scene: TimelineScene, title: string): string => {
   const { width, height, palette, layout } = scene;
   const { shapes, labels, ticks } = pictureOf(scene);
   const [wide, high] = [NAMES_WIDTH + width, height + AXIS_HEIGHT];
@@ -80,6 +80,6 @@ const shapeSvg = (shape: Shape, { ground }: Palette): string => {
   return tag('rect', { x: shape.x, y: shape.y, width, height: shape.height, fill, opacity });
 };
 
-const labelSvg = ({ x, y, width, height, text, colour, ground = 'none', kind }: Label): string =>
+const labelSvg = ({ x, y, width, height, text, colour, ground = 'none', kind }: TimelineLabel): string =>
   tag('rect', { x, y, width, height, rx: kind === 'badge' ? height / 2 : 3, fill: ground }) +
   label(x + width / 2, y + height / 2 + BASELINE, text, { 'text-anchor': 'middle', fill: colour });

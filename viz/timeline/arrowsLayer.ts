@@ -1,9 +1,9 @@
 /** Messages as arrows from their sending to their arrival, with their decoded text where there is room. */
 import type { Arrow } from '../model/window/slice.ts';
 import { familyOf } from '../ui/palette.ts';
-import type { Drawing, Spot } from './drawing.ts';
+import type { Drawing, LabelAnchor } from './drawing.ts';
 import { middleOf } from './layout.ts';
-import { type Scene, detailOf, isKnown, xOf } from './scene.ts';
+import { type TimelineScene, detailOf, isKnown, xOf } from './scene.ts';
 
 const HEAD = 7;
 /** The maximum number of visible arrows that get labels. With more, it is unclear which arrow a label belongs to. */
@@ -13,7 +13,7 @@ const LABEL_LENGTHS = [46, 24, 10];
 const SHARES = [0.35, 0.65, 0.5, 0.2, 0.8, 0.27, 0.42, 0.58, 0.73];
 const BAR_REACH = 21;
 
-export const drawMessages = (drawing: Drawing, scene: Scene): void => {
+export const drawMessages = (drawing: Drawing, scene: TimelineScene): void => {
   const { slice, run, palette, selected, width } = scene;
   const kinds = new Map(run.lanes.map(({ name, kind }) => [name, kind]));
   const arrows = (detailOf(scene) === 'messages' ? (slice?.messages ?? []) : [])
@@ -27,7 +27,7 @@ export const drawMessages = (drawing: Drawing, scene: Scene): void => {
 
 export const drawArrow = (
   drawing: Drawing,
-  scene: Scene,
+  scene: TimelineScene,
   arrow: Arrow,
   colour: string,
   weight: 'faint' | 'plain' | 'strong',
@@ -61,7 +61,7 @@ export const drawArrow = (
   const shares =
     weight === 'strong' ? SHARES.toSorted((left, right) => isOnBar(left) - isOnBar(right)) : SHARES.slice(0, 3);
   const middles = shares
-    .map((share): Spot => [x + share * width, y + share * height])
+    .map((share): LabelAnchor => [x + share * width, y + share * height])
     .filter(([middle]) => middle >= 0 && middle <= scene.width);
   drawing.label(
     [...new Set(LABEL_LENGTHS.map(shorten))],

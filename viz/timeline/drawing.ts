@@ -5,14 +5,14 @@
 import type { Pattern } from '../ui/palette.ts';
 import type { Hit } from './hit.ts';
 
-export interface Box {
+export interface TimelineBox {
   readonly x: number;
   readonly y: number;
   readonly width: number;
   readonly height: number;
 }
 
-export interface Bar extends Box {
+export interface Bar extends TimelineBox {
   readonly colour: string;
   readonly pattern?: Pattern;
   readonly opacity?: number;
@@ -44,39 +44,39 @@ export interface LabelLook {
   readonly kind?: 'message' | 'badge' | 'violation';
 }
 
-export interface Label extends Box, LabelLook {
+export interface TimelineLabel extends TimelineBox, LabelLook {
   readonly text: string;
 }
 
 /** An area that reacts to the pointer: a box, or with `isLine` the box's diagonal, whose height may be negative. */
-export interface Target extends Box {
+export interface Target extends TimelineBox {
   readonly isLine?: true;
   /** Describes what was hit. `at` is the time under the pointer. */
   readonly hit: (at: number) => Partial<Hit>;
 }
 
 /** The left edge and the vertical middle of a label. */
-export type Spot = readonly [x: number, y: number];
+export type LabelAnchor = readonly [x: number, y: number];
 
 export const LABEL_FONT = '600 13px system-ui, sans-serif';
 export const LABEL_HEIGHT = 18;
 const LABEL_PADDING = 4;
 const LABELS_MAX = 160;
 
-interface Wish {
+interface LabelRequest {
   readonly wordings: readonly string[];
   readonly look: LabelLook;
-  readonly spots: (width: number) => readonly Spot[];
+  readonly spots: (width: number) => readonly LabelAnchor[];
 }
 
-export interface Paper {
+export interface DrawingSurface {
   readonly width: number;
   readonly height: number;
   /** The width of a text in `LABEL_FONT`. */
   readonly measure: (text: string) => number;
 }
 
-const overlaps = (one: Box, other: Box): boolean =>
+const overlaps = (one: TimelineBox, other: TimelineBox): boolean =>
   one.y < other.y + other.height &&
   other.y < one.y + one.height &&
   one.x < other.x + other.width &&
@@ -86,33 +86,37 @@ export class Drawing {
   readonly shapes: Shape[] = [];
   readonly targets: Target[] = [];
   /** Areas that no label may cover, except badges. */
-  readonly reserved: Box[] = [];
-  private readonly wishes: Wish[] = [];
+  readonly reserved: TimelineBox[] = [];
+  private readonly labelRequests: LabelRequest[] = [];
 
   /**
    * Requests a label, which gets the first text that fits a free position. As with shapes, later labels take
    * precedence.
    */
-  label(wordings: Wish['wordings'], look: LabelLook, spots: Wish['spots']): void {
-    this.wishes.push({ wordings, look, spots });
+  label(wordings: LabelRequest['wordings'], look: LabelLook, spots: LabelRequest['spots']): void {
+    this.labelRequests.push({ wordings, look, spots });
   }
 
-  placeLabels(paper: Paper): readonly Label[] {
-    const labels: Label[] = [];
-    for (const wish of this.wishes.toReversed()) {
+  placeLabels(paper: DrawingSurface): readonly TimelineLabel[] {
+    const labels: TimelineLabel[] = [];
+    for (const wish of this.labelRequests.toReversed()) {
       const label = this.place(wish, paper, labels);
       if (label !== null && labels.push(label) === LABELS_MAX) break;
     }
     return labels;
   }
 
-  private place({ wordings, look, spots }: Wish, paper: Paper, placed: readonly Box[]): Label | null {
+  private place(
+    { wordings, look, spots }: LabelRequest,
+    paper: DrawingSurface,
+    placed: readonly TimelineBox[],
+  ): TimelineLabel | null {
     for (const text of wordings) {
       const width = Math.max(LABEL_HEIGHT, Math.ceil(paper.measure(text)) + 2 * LABEL_PADDING);
       for (const [x, middle] of spots(width)) {
         const box = { x: Math.round(x), y: Math.round(middle - LABEL_HEIGHT / 2), width, height: LABEL_HEIGHT };
         if (box.x < 0 || box.y < 0 || box.x + width > paper.width || box.y + box.height > paper.height) continue;
-        const collides = (other: Box): boolean => overlaps(box, other);
+        const collides = (other: TimelineBox): boolean => overlaps(box, other);
         if (!placed.some(collides) && (look.kind === 'badge' || !this.reserved.some(collides)))
           return { ...box, ...look, text };
       }
@@ -125,9 +129,9 @@ const SPOTS_ALONG_MAX = 12;
 
 /** Returns candidate label positions inside a bar, from left to right. */
 export const along =
-  ({ x, y, width: room, height }: Box): Wish['spots'] =>
+  ({ x, y, width: room, height }: TimelineBox): LabelRequest['spots'] =>
   (width) => {
-    const spots: Spot[] = [];
+    const spots: LabelAnchor[] = [];
     const step = Math.max(12, room / SPOTS_ALONG_MAX);
     for (let left = 2; left + width <= room; left += spots.length === 1 ? 10 : step)
       spots.push([x + left, y + height / 2]);

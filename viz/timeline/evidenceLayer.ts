@@ -2,11 +2,11 @@
 import { messageText } from '../texts/text.ts';
 import { evidenceTitle } from '../ui/evidenceWords.ts';
 import { drawArrow } from './arrowsLayer.ts';
-import type { Drawing, Spot } from './drawing.ts';
+import type { Drawing, LabelAnchor } from './drawing.ts';
 import { middleOf } from './layout.ts';
-import { type Scene, isKnown, xOf } from './scene.ts';
+import { type TimelineScene, isKnown, xOf } from './scene.ts';
 
-export const drawEvidence = (drawing: Drawing, scene: Scene): void => {
+export const drawEvidence = (drawing: Drawing, scene: TimelineScene): void => {
   const { evidence, palette, layout, height } = scene;
   const failure = evidence ?? scene.run.evidence.find(({ isFailure }) => isFailure);
   const look = { colour: palette.onStrong, ground: palette.fates.lost };
@@ -33,7 +33,9 @@ export const drawEvidence = (drawing: Drawing, scene: Scene): void => {
     drawing.targets.push({ x: x - 9, y: y - 9, width: 18, height: 18, hit: () => ({ at, text: messageText(what) }) });
     // Badges for the same instant are lined up to the left of the last of them.
     drawing.label([String(index + 1)], { ...look, kind: 'badge' }, (width) =>
-      [-1, 1].flatMap((side) => Array.from({ length: 24 }, (_, shift): Spot => [x - width / 2 + side * shift * 10, y])),
+      [-1, 1].flatMap((side) =>
+        Array.from({ length: 24 }, (_, shift): LabelAnchor => [x - width / 2 + side * shift * 10, y]),
+      ),
     );
   });
 };

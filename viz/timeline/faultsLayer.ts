@@ -1,21 +1,21 @@
 /** Draws faults and actions: a flag at the start, a line for the duration, and frames around partitioned nodes. */
 import type { FaultSpan } from '../model/faults.ts';
-import { type Box, type Drawing, LABEL_HEIGHT } from './drawing.ts';
+import { type Drawing, LABEL_HEIGHT, type TimelineBox } from './drawing.ts';
 import { type Row, barOf, middleOf } from './layout.ts';
-import { type Scene, extentOf } from './scene.ts';
+import { type TimelineScene, extentOf } from './scene.ts';
 import { mapCommand } from '../../sim/secrets/passwordPlaces.ts';
 
 const LINE = 3;
 
 /** Returns the rows of the named processes or machines, from top to bottom. */
-const rowsNamed = ({ run, layout }: Scene, names: readonly string[]): readonly Row[] => {
+const rowsNamed = ({ run, layout }: TimelineScene, names: readonly string[]): readonly Row[] => {
   const lanes = run.lanes.filter(({ name, machine }) => names.includes(name) || names.includes(machine));
   return [...new Set(lanes.flatMap(({ name }) => layout.nodeRows.get(name) ?? []))].sort(
     (left, right) => left.top - right.top,
   );
 };
 
-export const drawFaults = (drawing: Drawing, scene: Scene): void => {
+export const drawFaults = (drawing: Drawing, scene: TimelineScene): void => {
   const { palette } = scene;
   for (const fault of scene.run.faults) {
     const extent = extentOf(scene, fault.from, fault.to, LINE);
@@ -46,7 +46,7 @@ export const drawFaults = (drawing: Drawing, scene: Scene): void => {
 };
 
 /** The start of the command that an action sends, such as `CLUSTER FAILOVER`. */
-const commandOf = ({ run }: Scene, { ordinal }: FaultSpan): string | null => {
+const commandOf = ({ run }: TimelineScene, { ordinal }: FaultSpan): string | null => {
   const argv = run.report.plan[ordinal]?.with?.['argv'];
   return Array.isArray(argv)
     ? mapCommand(argv.map(String), () => 'redacted')
@@ -59,9 +59,9 @@ const commandOf = ({ run }: Scene, { ordinal }: FaultSpan): string | null => {
 /** Frames the rows of each side of a partition, except the largest side. Adjacent rows share a frame. */
 const drawSides = (
   drawing: Drawing,
-  scene: Scene,
+  scene: TimelineScene,
   { groups, isOneWay }: FaultSpan,
-  { x, width }: Pick<Box, 'x' | 'width'>,
+  { x, width }: Pick<TimelineBox, 'x' | 'width'>,
 ): void => {
   for (const names of cutOff(groups)) {
     const rows = rowsNamed(scene, names);

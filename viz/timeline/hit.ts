@@ -1,7 +1,7 @@
 /** Hit testing: finds the timeline item under the pointer. */
 import type { Arrow } from '../model/window/slice.ts';
 import type { Target } from './drawing.ts';
-import { type Scene, timeAt } from './scene.ts';
+import { type TimelineScene, timeAt } from './scene.ts';
 
 export interface Hit {
   /** The trace row under the pointer, or null if only a lane and a time were hit. */
@@ -18,7 +18,7 @@ export interface Hit {
 const LINE_REACH = 4;
 
 /** Returns the item at a point of the timeline. If targets overlap, the last one drawn wins. */
-export const hitAt = (scene: Scene, targets: readonly Target[], x: number, y: number): Hit => {
+export const hitAt = (scene: TimelineScene, targets: readonly Target[], x: number, y: number): Hit => {
   const at = Math.min(timeAt(scene, x), (scene.coveredFrom ?? Infinity) - 1);
   const row = scene.layout.rows.find(({ top, height }) => y >= top && y < top + height);
   const target = targets.findLast((one) => contains(one, x - one.x, y - one.y));

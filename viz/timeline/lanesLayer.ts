@@ -11,9 +11,9 @@ import { firstNot } from '../model/sorted.ts';
 import type { BandSpan } from '../model/story/bands.ts';
 import { messageText, text, textOf } from '../texts/text.ts';
 import { patternOf } from '../ui/signs.ts';
-import { type Box, type Drawing, along } from './drawing.ts';
+import { type Drawing, type TimelineBox, along } from './drawing.ts';
 import { type Row, barOf, middleOf } from './layout.ts';
-import { type Scene, detailOf, extentOf, isKnown, timeAt } from './scene.ts';
+import { type TimelineScene, detailOf, extentOf, isKnown, timeAt } from './scene.ts';
 
 /** The minimum width of a loss or outage bar, so that a single lost write of a millisecond stays visible. */
 const HARM_WIDTH_MIN = 3;
@@ -21,9 +21,9 @@ const HARM_WIDTH_MIN = 3;
 const CALLED_OUT_MICROS_MIN = 1_000_000;
 const LABELLED_WIDTH_MIN = 24;
 /** The states that are drawn even when they span less than a pixel. */
-const GRAVE: ReadonlySet<LaneState> = new Set<LaneState>(['dead', 'paused', 'tilt']);
+const ALWAYS_DRAWN: ReadonlySet<LaneState> = new Set<LaneState>(['dead', 'paused', 'tilt']);
 
-export const drawLanes = (drawing: Drawing, scene: Scene): void => {
+export const drawLanes = (drawing: Drawing, scene: TimelineScene): void => {
   const { palette, width, about } = scene;
   for (const row of scene.layout.rows) {
     if (row.kind === 'heading') continue;
@@ -43,7 +43,7 @@ export const drawLanes = (drawing: Drawing, scene: Scene): void => {
 };
 
 const inView = <Span extends Pick<LaneSpan, 'from' | 'to'>>(
-  scene: Scene,
+  scene: TimelineScene,
   spans: readonly Span[] = [],
 ): readonly Span[] => {
   const [left, right] = [timeAt(scene, 0), timeAt(scene, scene.width)];
@@ -53,19 +53,24 @@ const inView = <Span extends Pick<LaneSpan, 'from' | 'to'>>(
   );
 };
 
-const boxOf = (scene: Scene, row: Row, { from, to }: Pick<LaneSpan, 'from' | 'to'>, widthMin = 1): Box | null => {
+const boxOf = (
+  scene: TimelineScene,
+  row: Row,
+  { from, to }: Pick<LaneSpan, 'from' | 'to'>,
+  widthMin = 1,
+): TimelineBox | null => {
   const extent = extentOf(scene, from, to, widthMin);
   return extent && { ...extent, ...barOf(row) };
 };
 
-const drawStates = (drawing: Drawing, scene: Scene, row: Row): void => {
+const drawStates = (drawing: Drawing, scene: TimelineScene, row: Row): void => {
   const { palette } = scene;
   let drawnTo = 0;
   let labelled: LaneState | null = null;
   for (const span of inView(scene, row.states)) {
     const { state } = span;
     const [box, pattern] = [boxOf(scene, row, span), patternOf(state)];
-    if (box === null || pattern === 'line' || (box.x + box.width <= drawnTo && !GRAVE.has(state))) continue;
+    if (box === null || pattern === 'line' || (box.x + box.width <= drawnTo && !ALWAYS_DRAWN.has(state))) continue;
     drawnTo = box.x + box.width;
     drawing.shapes.push({ ...box, colour: palette.states[state], pattern });
     drawing.targets.push({ ...box, hit: () => ({ text: `${row.name}: ${text(`state.${state}`)}` }) });
@@ -81,7 +86,7 @@ const drawStates = (drawing: Drawing, scene: Scene, row: Row): void => {
 };
 
 /** The times in which a server's main thread is in one long command or disk operation, so that it reads no message. */
-const drawBlocked = (drawing: Drawing, scene: Scene, row: Row): void => {
+const drawBlocked = (drawing: Drawing, scene: TimelineScene, row: Row): void => {
   const { run, palette } = scene;
   const changes = run.board.conditions.find(({ node }) => node === row.nodes[0])?.blocked ?? [];
   changes.forEach(({ at: from, value }, index) => {
@@ -93,7 +98,7 @@ const drawBlocked = (drawing: Drawing, scene: Scene, row: Row): void => {
   });
 };
 
-const drawBelief = (drawing: Drawing, scene: Scene, row: Row, span: PrimaryViewSpan): void => {
+const drawBelief = (drawing: Drawing, scene: TimelineScene, row: Row, span: PrimaryViewSpan): void => {
   const box = boxOf(scene, row, span);
   if (box === null) return;
   const { palette, run } = scene;
@@ -111,7 +116,7 @@ const drawBelief = (drawing: Drawing, scene: Scene, row: Row, span: PrimaryViewS
 
 const harmOf = ({ what }: BandSpan): number => ['down', 'lost'].indexOf(what) + 1;
 
-const drawService = (drawing: Drawing, scene: Scene, row: Row, span: BandSpan): void => {
+const drawService = (drawing: Drawing, scene: TimelineScene, row: Row, span: BandSpan): void => {
   const { what, from, to, isUntimed } = span;
   const box = boxOf(scene, row, span, harmOf(span) > 0 ? HARM_WIDTH_MIN : 1);
   if (box === null) return;
@@ -138,13 +143,13 @@ const drawService = (drawing: Drawing, scene: Scene, row: Row, span: BandSpan): 
     drawing.label([`← ${said}`], { colour: ink, ground }, () => [[box.x + box.width + 2, middleOf(row)]]);
 };
 
-const nearestLoss = ({ run }: Scene, { nodes }: Row, at: number): number | null =>
+const nearestLoss = ({ run }: TimelineScene, { nodes }: Row, at: number): number | null =>
   run.operations.losses
     .filter(({ write, row }) => row !== NONE && nodes.includes(write.client))
     .map(({ write, row }) => ({ row, distance: Math.abs(write.acknowledgedMs * MICROS_PER_MS - at) }))
     .sort((left, right) => left.distance - right.distance)[0]?.row ?? null;
 
-const drawStep = (drawing: Drawing, scene: Scene, row: Row, step: TestStep): void => {
+const drawStep = (drawing: Drawing, scene: TimelineScene, row: Row, step: TestStep): void => {
   const box = boxOf(scene, row, step, HARM_WIDTH_MIN);
   if (box === null) return;
   const { palette, run } = scene;

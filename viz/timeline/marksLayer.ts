@@ -7,12 +7,12 @@ import { type TextKey, messageText, text } from '../texts/text.ts';
 import { LOUD_MARKS, markOf } from '../ui/signs.ts';
 import type { Drawing } from './drawing.ts';
 import { barOf, middleOf } from './layout.ts';
-import { type Scene, detailOf, extentOf, isKnown, timeAt, xOf } from './scene.ts';
+import { type TimelineScene, detailOf, extentOf, isKnown, timeAt, xOf } from './scene.ts';
 
 const MARK_SIDE = 14;
 const REPLY_HEIGHT = 5;
 /** The markers that are drawn at every zoom level. */
-const OF_ROLES: readonly MomentKind[] = ['promotion', 'exit', 'violation'];
+const ALWAYS_DRAWN: readonly MomentKind[] = ['promotion', 'exit', 'violation'];
 
 const CAPTIONS: Partial<Record<MomentKind, TextKey>> = {
   sdown: 'mark.sdown',
@@ -27,18 +27,18 @@ const CAPTIONS: Partial<Record<MomentKind, TextKey>> = {
   violation: 'sign.violation',
 };
 
-export const drawMarks = (drawing: Drawing, scene: Scene): void => {
+export const drawMarks = (drawing: Drawing, scene: TimelineScene): void => {
   const isDetailed = detailOf(scene) !== 'roles';
   if (isDetailed) {
     drawReplies(drawing, scene);
     drawTimers(drawing, scene);
   }
   if (scene.evidence === null)
-    for (const moment of seenMoments(scene).toReversed()) drawMark(drawing, scene, moment, isDetailed);
+    for (const moment of visibleMoments(scene).toReversed()) drawMark(drawing, scene, moment, isDetailed);
 };
 
 /** Returns the visible moments, most important first. A marker is dropped if it would cover a more important marker. */
-const seenMoments = (scene: Scene): readonly Moment[] => {
+const visibleMoments = (scene: TimelineScene): readonly Moment[] => {
   const { moments, endAt } = scene.run;
   const [from, to] = [timeAt(scene, 0), Math.min(endAt, timeAt(scene, scene.width))];
   const rankOf = ({ row, kind }: Moment): number =>
@@ -50,7 +50,7 @@ const seenMoments = (scene: Scene): readonly Moment[] => {
       firstNot(moments, ({ at }) => at < from),
       firstNot(moments, ({ at }) => at <= to && isKnown(scene, at)),
     )
-    .filter((moment) => moment.kind !== 'mark' && (rankOf(moment) <= rankMax || OF_ROLES.includes(moment.kind)))
+    .filter((moment) => moment.kind !== 'mark' && (rankOf(moment) <= rankMax || ALWAYS_DRAWN.includes(moment.kind)))
     .sort((left, right) => rankOf(left) - rankOf(right))
     .filter(({ node, at }) => {
       const [x, others] = [xOf(scene, at), taken.get(node) ?? []];
@@ -60,7 +60,7 @@ const seenMoments = (scene: Scene): readonly Moment[] => {
     });
 };
 
-const drawMark = (drawing: Drawing, scene: Scene, moment: Moment, hasCaption: boolean): void => {
+const drawMark = (drawing: Drawing, scene: TimelineScene, moment: Moment, hasCaption: boolean): void => {
   const { row, at, kind, node, phrase, label, subject = '' } = moment;
   const [lane, sign, caption] = [scene.layout.nodeRows.get(node), markOf(kind), CAPTIONS[kind]];
   if (lane === undefined || sign === null) return;
@@ -80,36 +80,36 @@ const drawMark = (drawing: Drawing, scene: Scene, moment: Moment, hasCaption: bo
 };
 
 /** A notch for each reply, at the foot of its client's bar. */
-const drawReplies = (drawing: Drawing, scene: Scene): void => {
+const drawReplies = (drawing: Drawing, scene: TimelineScene): void => {
   const { slice, layout, palette, coveredFrom } = scene;
   if (slice === null) return;
   const { starts, at: times, fate: fates, row: rows, texts } = slice.operations;
   [...layout.nodeRows].forEach(([lane, row], index) => {
     const bar = barOf(row);
     let lastX = -Infinity;
-    for (let place = starts[index] as number; place < (starts[index + 1] as number); place++) {
-      const at = times[place] as number;
+    for (let position = starts[index] as number; position < (starts[index + 1] as number); position++) {
+      const at = times[position] as number;
       const x = Math.round(xOf(scene, at));
       if (x < 0 || x > scene.width || x - lastX < REPLY_HEIGHT || !isKnown(scene, at)) continue;
       lastX = x;
-      const known = OPERATION_RESULTS[fates[place] as number] as OperationResult;
+      const known = OPERATION_RESULTS[fates[position] as number] as OperationResult;
       // While a lesson hides the future, show a lost write as acknowledged.
       const fate = coveredFrom !== null && known === 'lost' ? 'acknowledged' : known;
       const y = bar.y + bar.height - REPLY_HEIGHT;
-      const said = (): string => `${lane} ${operationText(texts[place] ?? '')}: ${text(`fate.${fate}`)}`;
+      const said = (): string => `${lane} ${operationText(texts[position] ?? '')}: ${text(`fate.${fate}`)}`;
       drawing.shapes.push({ x, y, width: 1, height: REPLY_HEIGHT, colour: palette.ground });
       drawing.targets.push({
         x: x - 2,
         y,
         width: 5,
         height: REPLY_HEIGHT,
-        hit: () => ({ row: rows[place] as number, lane, at, text: said() }),
+        hit: () => ({ row: rows[position] as number, lane, at, text: said() }),
       });
     }
   });
 };
 
-const drawTimers = (drawing: Drawing, scene: Scene): void => {
+const drawTimers = (drawing: Drawing, scene: TimelineScene): void => {
   for (const { node, from, to, label } of scene.run.timers) {
     const [row, extent] = [scene.layout.nodeRows.get(node), extentOf(scene, from, to)];
     if (row === undefined || extent === null || extent.width < MARK_SIDE) continue;

@@ -5,12 +5,12 @@
 import { OPERATION_RESULTS, STRIP_COLUMNS } from '../model/operations.ts';
 import type { RunView } from '../model/runStore.ts';
 import { readPalette } from '../ui/palette.ts';
-import { type Window, xOf } from './scene.ts';
+import { type TimeWindow, xOf } from './scene.ts';
 import { type TimeMap, realTime } from './timeMap.ts';
 import { listenForScrubbing } from './gestures.ts';
 
 const HEIGHT = 20;
-const WHOLE: Window = { from: 0, to: 1 };
+const WHOLE: TimeWindow = { from: 0, to: 1 };
 
 export class Overview {
   private readonly canvas: HTMLCanvasElement;
@@ -21,15 +21,15 @@ export class Overview {
   private width = 1;
   private map: TimeMap = realTime(1);
 
-  /** `looked` receives the time that the user clicks or drags to, in virtual microseconds. */
-  constructor(root: HTMLElement, looked: (at: number) => void) {
+  /** `onSeek` receives the time that the user clicks or drags to, in virtual microseconds. */
+  constructor(root: HTMLElement, onSeek: (at: number) => void) {
     this.root = root;
     this.canvas = document.createElement('canvas');
     this.canvas.style.height = `${HEIGHT}px`;
     this.frame = document.createElement('div');
     this.frame.className = 'window';
     root.replaceChildren(this.canvas, this.frame);
-    listenForScrubbing(root, (share) => looked(this.map.at(share)));
+    listenForScrubbing(root, (share) => onSeek(this.map.at(share)));
     new ResizeObserver(() => {
       this.width = root.clientWidth;
       this.draw();
@@ -46,8 +46,8 @@ export class Overview {
   /** Moves the frame to the timeline's visible range, given in virtual microseconds. */
   frameAt(from: number, to: number): void {
     // Use percentages, since the strip may still be hidden or may be resized.
-    const left = Math.max(0, this.map.place(from)) * 100;
-    const right = Math.min(1, this.map.place(to)) * 100;
+    const left = Math.max(0, this.map.positionOf(from)) * 100;
+    const right = Math.min(1, this.map.positionOf(to)) * 100;
     this.frame.style.left = `${left}%`;
     this.frame.style.width = `max(3px, ${right - left}%)`;
   }

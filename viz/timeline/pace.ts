@@ -42,7 +42,7 @@ export const paceOf = (story: readonly Pick<StoryMoment, 'at'>[], endAt: number)
   return {
     length,
     at: (after) => Math.min(endAt, Math.max(0, map.at(after))),
-    seconds: (at) => Math.min(length, Math.max(0, map.place(at))),
+    seconds: (at) => Math.min(length, Math.max(0, map.positionOf(at))),
   };
 };
 

@@ -1,12 +1,16 @@
 /** Renders shapes on a canvas. */
 import { type Palette, patternFill } from '../ui/palette.ts';
 import type { Glyph, Shape } from './drawing.ts';
-import type { Scene } from './scene.ts';
+import type { TimelineScene } from './scene.ts';
 
 /** The side of the square that holds a glyph and its outline, in CSS pixels. */
 const STAMP_SIDE = 24;
 
-export const paint = (canvas: HTMLCanvasElement, { width, height, palette }: Scene, shapes: readonly Shape[]): void => {
+export const paint = (
+  canvas: HTMLCanvasElement,
+  { width, height, palette }: TimelineScene,
+  shapes: readonly Shape[],
+): void => {
   const context = canvas.getContext('2d', { alpha: false });
   if (context === null) return;
   const ratio = devicePixelRatio;

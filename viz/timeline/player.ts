@@ -20,7 +20,7 @@ export class Player {
   /** The time beyond which playback and seeking cannot go, in virtual microseconds. */
   limit: number = Infinity;
   /** Whether playback restarts when it reaches the end. */
-  isEndless = false;
+  isLooping = false;
   /** Called when playback starts or stops. */
   onPlaying: (isPlaying: boolean) => void = () => undefined;
 
@@ -111,7 +111,7 @@ export class Player {
       return;
     }
     if (this.at >= Math.min(this.endAt, this.limit)) {
-      if (!this.isEndless) {
+      if (!this.isLooping) {
         this.pause();
         return;
       }

@@ -5,22 +5,22 @@
 import type { Slice } from '../model/window/slice.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
 import type { Evidence } from '../model/story/evidence.ts';
-import type { Box, Paper } from './drawing.ts';
+import type { DrawingSurface, TimelineBox } from './drawing.ts';
 import type { Layout } from './layout.ts';
 import type { MessageFamily, Palette } from '../ui/palette.ts';
 import type { TimeMap } from './timeMap.ts';
 
 /** The visible part of the run, as positions on the time map. */
-export interface Window {
+export interface TimeWindow {
   readonly from: number;
   readonly to: number;
 }
 
-export interface Scene extends Paper {
+export interface TimelineScene extends DrawingSurface {
   readonly run: RunView;
   readonly layout: Layout;
   readonly map: TimeMap;
-  readonly window: Window;
+  readonly window: TimeWindow;
   readonly palette: Palette;
   /**
    * The latest slice from the worker, which may be for an earlier time range. Its lanes are those of `layout.nodeRows`.
@@ -37,36 +37,42 @@ export interface Scene extends Paper {
 }
 
 /** Converts a time to pixels from the timeline's left edge. */
-export const xOf = ({ map, window, width }: Pick<Scene, 'map' | 'window' | 'width'>, at: number): number =>
-  ((map.place(at) - window.from) / (window.to - window.from)) * width;
+export const xOf = ({ map, window, width }: Pick<TimelineScene, 'map' | 'window' | 'width'>, at: number): number =>
+  ((map.positionOf(at) - window.from) / (window.to - window.from)) * width;
 
 /** Converts pixels from the timeline's left edge to a time. */
-export const timeAt = ({ map, window, width }: Pick<Scene, 'map' | 'window' | 'width'>, x: number): number =>
+export const timeAt = ({ map, window, width }: Pick<TimelineScene, 'map' | 'window' | 'width'>, x: number): number =>
   map.at(window.from + (x / width) * (window.to - window.from));
 
 /**
  * The timeline's level of detail. `roles` shows roles and outages, `decisions` adds elections, syncs and replies, and
  * `messages` adds arrows.
  */
-export type Detail = 'roles' | 'decisions' | 'messages';
+export type TimelineDetail = 'roles' | 'decisions' | 'messages';
 
 /** The longest visible time range at which each level of detail is used. */
 export const DECISIONS_MICROS = 15_000_000;
 const MESSAGES_MICROS = 2_000_000;
 
-export const detailOf = (scene: Pick<Scene, 'map' | 'window' | 'evidence'>): Detail => {
+export const detailOf = (scene: Pick<TimelineScene, 'map' | 'window' | 'evidence'>): TimelineDetail => {
   const length = scene.map.at(scene.window.to) - scene.map.at(scene.window.from);
   if (scene.evidence !== null || length > DECISIONS_MICROS) return 'roles';
   return length > MESSAGES_MICROS ? 'decisions' : 'messages';
 };
 
-export const isKnown = ({ coveredFrom }: Scene, at: number): boolean => coveredFrom === null || at < coveredFrom;
+export const isKnown = ({ coveredFrom }: TimelineScene, at: number): boolean =>
+  coveredFrom === null || at < coveredFrom;
 
 /** The extra width drawn past the start of the hidden range, so that a state that has just begun is visible. */
 export const PRESENT_WIDTH = 26;
 
 /** The visible part of a span of time, in whole pixels; null if there is none. */
-export const extentOf = (scene: Scene, from: number, to: number, widthMin = 1): Pick<Box, 'x' | 'width'> | null => {
+export const extentOf = (
+  scene: TimelineScene,
+  from: number,
+  to: number,
+  widthMin = 1,
+): Pick<TimelineBox, 'x' | 'width'> | null => {
   const { coveredFrom, run } = scene;
   const left = xOf(scene, from);
   const right =

@@ -2,7 +2,7 @@
 import { NONE } from '../model/recording.ts';
 import { COLUMNS_MAX, type Slice, type SliceRequest } from '../model/window/slice.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
-import { type Scene, type Window, detailOf } from './scene.ts';
+import { type TimeWindow, type TimelineScene, detailOf } from './scene.ts';
 
 export interface HiddenMessages {
   readonly hiddenWords: ReadonlySet<string>;
@@ -10,7 +10,7 @@ export interface HiddenMessages {
 }
 
 /** The margin prefetched on each side, as a fraction of the visible range, so that panning needs no wait. */
-const BESIDE = 0.5;
+const PREFETCH_MARGIN = 0.5;
 /** A slice is reused until an edge of the visible range has moved by this fraction of its width. */
 const DRIFT_MAX = 0.1;
 const COLUMN_PIXELS = 4;
@@ -20,7 +20,7 @@ export class SliceLoader {
   private readonly client: RunStoreClient;
   private readonly loaded: () => void;
   /** The time range of the last request, or null if its response is no longer wanted. */
-  private asked: Window | null = null;
+  private requestedWindow: TimeWindow | null = null;
   private isAsking = false;
 
   constructor(client: RunStoreClient, loaded: () => void) {
@@ -31,34 +31,37 @@ export class SliceLoader {
   /** Discards the loaded slice after the run, its rows, the time scale or the filter has changed. */
   forget(): void {
     this.slice = null;
-    this.asked = null;
+    this.requestedWindow = null;
   }
 
-  update(scene: Scene, hidden: HiddenMessages): void {
+  update(scene: TimelineScene, hidden: HiddenMessages): void {
     if (this.isAsking || detailOf(scene) === 'roles' || this.covers(scene.window)) return;
     this.isAsking = true;
-    this.asked = scene.window;
+    this.requestedWindow = scene.window;
     const done = (slice: Slice | null): void => {
       this.isAsking = false;
-      if (this.asked !== null) this.slice = slice;
+      if (this.requestedWindow !== null) this.slice = slice;
       this.loaded();
     };
     this.client.ask('slice', { run: scene.run.id, request: requestOf(scene, hidden) }).then(done, () => done(null));
   }
 
-  private covers({ from, to }: Window): boolean {
-    const { asked } = this;
-    return asked !== null && Math.max(Math.abs(asked.from - from), Math.abs(asked.to - to)) < DRIFT_MAX * (to - from);
+  private covers({ from, to }: TimeWindow): boolean {
+    const { requestedWindow } = this;
+    return (
+      requestedWindow !== null &&
+      Math.max(Math.abs(requestedWindow.from - from), Math.abs(requestedWindow.to - to)) < DRIFT_MAX * (to - from)
+    );
   }
 }
 
 export const requestOf = (
-  { run, layout, map, window, width }: Scene,
+  { run, layout, map, window, width }: TimelineScene,
   { hiddenWords, hiddenNodes }: HiddenMessages,
 ): SliceRequest => {
-  const length = (window.to - window.from) * (1 + 2 * BESIDE);
+  const length = (window.to - window.from) * (1 + 2 * PREFETCH_MARGIN);
   const from = (window.from + window.to - length) / 2;
-  const columns = Math.min(COLUMNS_MAX, Math.ceil((width * (1 + 2 * BESIDE)) / COLUMN_PIXELS));
+  const columns = Math.min(COLUMNS_MAX, Math.ceil((width * (1 + 2 * PREFETCH_MARGIN)) / COLUMN_PIXELS));
   const lanes = new Map([...layout.nodeRows.keys()].map((name, index) => [name, index]));
   return {
     edges: Float64Array.from({ length: columns + 1 }, (_, edge) => map.at(from + (edge * length) / columns)),

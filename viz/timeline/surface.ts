@@ -7,12 +7,12 @@ import { LABEL_FONT } from './drawing.ts';
 import type { Layout } from './layout.ts';
 import { paint } from './paint.ts';
 import type { Picture } from './picture.ts';
-import { type Scene, isKnown, xOf } from './scene.ts';
+import { type TimelineScene, isKnown, xOf } from './scene.ts';
 
 export const AXIS_HEIGHT = 30;
 const WIDTHS_MAX = 10_000;
 
-interface Note {
+interface TextElement {
   readonly text: string;
   readonly kind: string;
   readonly style: string;
@@ -59,7 +59,7 @@ export class Surface {
       this.names.replaceChildren(...names);
   }
 
-  show(scene: Scene, { shapes, labels, ticks }: Picture): void {
+  show(scene: TimelineScene, { shapes, labels, ticks }: Picture): void {
     paint(this.canvas, scene, shapes);
     fill(
       this.labels,
@@ -93,7 +93,7 @@ export class Surface {
 }
 
 /** Renders labels into `parent`, reusing its elements, since most labels only move between frames. */
-const fill = (parent: HTMLElement, notes: readonly Note[]): void => {
+const fill = (parent: HTMLElement, notes: readonly TextElement[]): void => {
   while (parent.children.length > notes.length) parent.lastElementChild?.remove();
   notes.forEach(({ text, kind, style }, index) => {
     const made = parent.children[index] ?? parent.appendChild(element('span'));

@@ -1,7 +1,7 @@
 /** The ticks of the time axis: round times, or the times of the evidence while the scale is fitted to it. */
 import { ticks } from 'd3';
 import { secondsText } from '../ui/evidenceWords.ts';
-import { type Scene, timeAt, xOf } from './scene.ts';
+import { type TimelineScene, timeAt, xOf } from './scene.ts';
 
 export interface Tick {
   readonly x: number;
@@ -20,7 +20,7 @@ const digitsFor = (times: readonly number[]): number => {
   return Math.min(6, Math.max(0, 6 - Math.floor(Math.log10(gap) + 1e-6)));
 };
 
-export const ticksOf = (scene: Scene): readonly Tick[] => {
+export const ticksOf = (scene: TimelineScene): readonly Tick[] => {
   const { evidence, map, run } = scene;
   const [from, to] = [Math.max(0, timeAt(scene, 0)), timeAt(scene, scene.width)];
   const fitted =

@@ -12,9 +12,9 @@ export interface TimeMap {
   /**
    * Returns the position of a time: 0 at the start of the run and 1 at the end. Times outside the run are extrapolated.
    */
-  place(at: number): number;
-  /** Returns the time at a position. It is the inverse of `place`. */
-  at(place: number): number;
+  positionOf(at: number): number;
+  /** Returns the time at a position. It is the inverse of `position`. */
+  at(position: number): number;
 }
 
 /** The longest that a gap between moments appears on the compressed time scale. */
@@ -48,17 +48,17 @@ export const warpedTime = (endAt: number, moments: readonly Pick<Moment, 'at'>[]
  */
 export const stepOrder = (samples: Float64Array): TimeMap => {
   const breaks: number[] = [];
-  const places: number[] = [];
+  const positions: number[] = [];
   samples.forEach((at, index) => {
-    const place = index / Math.max(1, samples.length - 1);
+    const position = index / Math.max(1, samples.length - 1);
     // If many records share an instant, the instant takes the position of the last.
-    if (breaks.at(-1) === at) places[places.length - 1] = place;
+    if (breaks.at(-1) === at) positions[positions.length - 1] = position;
     else {
       breaks.push(at);
-      places.push(place);
+      positions.push(position);
     }
   });
-  return piecewise('steps', breaks, places);
+  return piecewise('steps', breaks, positions);
 };
 
 /** Returns the distinct times of the evidence's items and their messages, in ascending order. */
@@ -89,10 +89,10 @@ export const evidenceTime = (endAt: number, times: readonly number[]): TimeMap =
 };
 
 /** Returns a time map that is linear between consecutive breakpoints. */
-export const piecewise = (mode: TimeMap['mode'], breaks: readonly number[], places: readonly number[]): TimeMap => ({
+export const piecewise = (mode: TimeMap['mode'], breaks: readonly number[], positions: readonly number[]): TimeMap => ({
   mode,
-  place: (at) => interpolate(breaks, places, at),
-  at: (place) => interpolate(places, breaks, place),
+  positionOf: (at) => interpolate(breaks, positions, at),
+  at: (position) => interpolate(positions, breaks, position),
 });
 
 /**

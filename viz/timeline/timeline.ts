@@ -9,7 +9,7 @@ import { listenForGestures, listenForScrubbing } from './gestures.ts';
 import { type Hit, hitAt } from './hit.ts';
 import { type Layout, type RowContent, layOut, rowsOf } from './layout.ts';
 import { pictureOf } from './picture.ts';
-import { type Scene, type Window, detailOf, xOf } from './scene.ts';
+import { type TimeWindow, type TimelineScene, detailOf, xOf } from './scene.ts';
 import { type HiddenMessages, SliceLoader } from './sliceLoader.ts';
 import { AXIS_HEIGHT, Surface } from './surface.ts';
 import {
@@ -22,7 +22,7 @@ import {
   timesOf,
   warpedTime,
 } from './timeMap.ts';
-import { PLACES, WHOLE, panned, revealing, zoomed } from './viewport.ts';
+import { FULL_RANGE, WHOLE, panned, revealing, zoomed } from './viewport.ts';
 
 export interface TimelineEvents {
   /** Called when the user clicks the timeline. */
@@ -36,7 +36,7 @@ export interface TimelineEvents {
   moved(): void;
 }
 
-type Filter = HiddenMessages & Pick<Scene, 'hiddenFamilies'>;
+type Filter = HiddenMessages & Pick<TimelineScene, 'hiddenFamilies'>;
 
 export class Timeline {
   private readonly root: HTMLElement;
@@ -50,16 +50,16 @@ export class Timeline {
   private width = 1;
   private mode: TimeMode = 'real';
   private map: TimeMap = realTime(1);
-  private window: Window = WHOLE;
+  private window: TimeWindow = WHOLE;
   private filter: Filter = { hiddenFamilies: new Set(), hiddenWords: new Set(), hiddenNodes: new Set() };
   private targets: readonly Target[] = [];
   private isDrawing = false;
   private now = 0;
-  private about: ReadonlySet<string> = new Set();
+  private highlighted: ReadonlySet<string> = new Set();
   /** The nodes whose rows are shown; null for all. */
   only: readonly string[] | null = null;
   coveredFrom: number | null = null;
-  selected: Scene['selected'] = null;
+  selected: TimelineScene['selected'] = null;
   evidence: Evidence | null = null;
 
   constructor(root: HTMLElement, client: RunStoreClient, events: TimelineEvents) {
@@ -82,7 +82,7 @@ export class Timeline {
     this.selected = null;
     this.evidence = null;
     this.only = null;
-    this.about = new Set();
+    this.highlighted = new Set();
     this.map = mapOf(run, this.mode);
     this.window = WHOLE;
     this.update(run);
@@ -125,10 +125,10 @@ export class Timeline {
     if (run === null || first === undefined) return this.showAll();
     this.evidence = evidence;
     this.selected = null;
-    this.about = new Set();
+    this.highlighted = new Set();
     this.map = second === undefined ? realTime(Math.max(run.endAt, first * 1.1)) : evidenceTime(run.endAt, times);
     this.window =
-      second === undefined ? { from: PLACES.from, to: this.map.place(first * 1.1 + 1000) } : EVIDENCE_WINDOW;
+      second === undefined ? { from: FULL_RANGE.from, to: this.map.positionOf(first * 1.1 + 1000) } : EVIDENCE_WINDOW;
     this.showRows(evidence.nodes);
   }
 
@@ -156,17 +156,17 @@ export class Timeline {
   }
 
   highlight(nodes: readonly string[]): void {
-    this.about = new Set(nodes);
+    this.highlighted = new Set(nodes);
     this.draw();
   }
 
-  select(record: Scene['selected']): void {
+  select(record: TimelineScene['selected']): void {
     this.selected = record;
     this.draw();
   }
 
   /** The visible time range, in simulated microseconds. */
-  get range(): Window {
+  get range(): TimeWindow {
     return { from: this.map.at(this.window.from), to: this.map.at(this.window.to) };
   }
 
@@ -175,37 +175,37 @@ export class Timeline {
   }
 
   lookAt(from: number, to: number): void {
-    const window = { from: this.map.place(from), to: this.map.place(to) };
-    if (window.to > window.from) this.look(window);
+    const window = { from: this.map.positionOf(from), to: this.map.positionOf(to) };
+    if (window.to > window.from) this.setWindow(window);
   }
 
   showWhole(): void {
     this.showAll();
-    this.look(WHOLE);
+    this.setWindow(WHOLE);
   }
 
   /** Moves the playhead, and pans the view if the playhead would be outside it. */
   seek(at: number): void {
     this.now = at;
-    const window = revealing(this.window, this.map.place(at));
-    if (window !== this.window) this.look(window);
+    const window = revealing(this.window, this.map.positionOf(at));
+    if (window !== this.window) this.setWindow(window);
     this.showPlayhead();
   }
 
   /** Zooms around the playhead if it is visible, or else around the centre. A factor below 1 zooms in. */
   zoom(factor: number): void {
-    const place = this.map.place(this.now);
-    const isInView = place >= this.window.from && place <= this.window.to;
-    this.look(zoomed(this.window, factor, isInView ? place : this.placeAt(0.5)));
+    const position = this.map.positionOf(this.now);
+    const isInView = position >= this.window.from && position <= this.window.to;
+    this.setWindow(zoomed(this.window, factor, isInView ? position : this.positionAt(0.5)));
   }
 
   pan(by: number): void {
-    this.look(panned(this.window, by));
+    this.setWindow(panned(this.window, by));
   }
 
   /** Returns the current input for drawing the timeline, or null before the first run. */
-  scene(): Scene | null {
-    const { run, layout, map, window, width, palette, about, coveredFrom, selected, evidence } = this;
+  scene(): TimelineScene | null {
+    const { run, layout, map, window, width, palette, highlighted: about, coveredFrom, selected, evidence } = this;
     const paper = { width, height: layout.height, measure: this.surface.measure };
     const messages = { slice: this.slices.slice, hiddenFamilies: this.filter.hiddenFamilies };
     return run && { ...paper, ...messages, run, layout, map, window, palette, about, coveredFrom, selected, evidence };
@@ -217,7 +217,7 @@ export class Timeline {
     this.draw();
   }
 
-  private look(window: Window): void {
+  private setWindow(window: TimeWindow): void {
     this.window = panned(window, 0);
     this.draw();
     this.events.moved();
@@ -230,7 +230,7 @@ export class Timeline {
     this.contents = rowsOf(this.run, only, this.coveredFrom ?? Infinity);
     document.body.style.setProperty('--rows-height', `${layOut(this.contents).height + AXIS_HEIGHT}px`);
     this.slices.forget();
-    this.look(this.window);
+    this.setWindow(this.window);
     this.arrange();
   }
 
@@ -266,7 +266,7 @@ export class Timeline {
     this.surface.showPlayhead(now === this.evidence?.at ? -width : xOf({ map, window, width }, now));
   }
 
-  private placeAt(share: number): number {
+  private positionAt(share: number): number {
     return this.window.from + share * (this.window.to - this.window.from);
   }
 
@@ -281,9 +281,9 @@ export class Timeline {
 
   private listen(): void {
     const { surface, events } = this;
-    listenForScrubbing(surface.axis, (share) => events.scrubbed(this.map.at(this.placeAt(share))));
+    listenForScrubbing(surface.axis, (share) => events.scrubbed(this.map.at(this.positionAt(share))));
     listenForGestures(surface.stage, {
-      zoom: (factor, around) => this.look(zoomed(this.window, factor, this.placeAt(around))),
+      zoom: (factor, around) => this.setWindow(zoomed(this.window, factor, this.positionAt(around))),
       pan: (by, down) => {
         if (down !== 0) this.root.scrollTop += down;
         this.pan(by);

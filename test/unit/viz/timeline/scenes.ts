@@ -1,7 +1,7 @@
 /** Builds timeline scenes for tests, without a browser. */
 import { RunStore, type RunView } from '../../../../viz/model/runStore.ts';
 import { layOut, rowsOf } from '../../../../viz/timeline/layout.ts';
-import type { Scene } from '../../../../viz/timeline/scene.ts';
+import type { TimelineScene } from '../../../../viz/timeline/scene.ts';
 import { requestOf } from '../../../../viz/timeline/sliceLoader.ts';
 import { realTime } from '../../../../viz/timeline/timeMap.ts';
 import type { Palette } from '../../../../viz/ui/palette.ts';
@@ -27,15 +27,15 @@ export const runOf = (name: string, changes: object = {}): RunView =>
   finished(store.open({ ...scenarioWithFile(name), ...changes }, 1));
 
 /** Returns a scene of `run` between the times `from` and `to` in seconds, 1,000 pixels wide. */
-export const sceneOf = (run: RunView, from: number, to: number, coveredFrom: number | null = null): Scene => {
+export const sceneOf = (run: RunView, from: number, to: number, coveredFrom: number | null = null): TimelineScene => {
   const [layout, map] = [layOut(rowsOf(run, null, coveredFrom ?? Infinity)), realTime(run.endAt)];
-  const scene: Scene = {
+  const scene: TimelineScene = {
     run,
     layout,
     map,
     palette,
     coveredFrom,
-    window: { from: map.place(from * 1e6), to: map.place(to * 1e6) },
+    window: { from: map.positionOf(from * 1e6), to: map.positionOf(to * 1e6) },
     width: 1000,
     height: layout.height,
     measure: ({ length }) => 7 * length,

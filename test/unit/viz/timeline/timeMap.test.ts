@@ -12,11 +12,11 @@ const maps: readonly TimeMap[] = [
 
 describe.each(maps)('the time map in the mode $mode', (map) => {
   test('a time map never decreases, and maps the end of the run to 1', () => {
-    expect(map.place(END)).toBeCloseTo(1, 9);
+    expect(map.positionOf(END)).toBeCloseTo(1, 9);
     fc.assert(
       fc.property(fc.integer({ min: 0, max: END }), fc.integer({ min: 0, max: END }), (left, right) => {
         const [first, second] = left <= right ? [left, right] : [right, left];
-        expect(map.place(first)).toBeLessThanOrEqual(map.place(second));
+        expect(map.positionOf(first)).toBeLessThanOrEqual(map.positionOf(second));
       }),
       { numRuns: 50 },
     );
@@ -25,7 +25,7 @@ describe.each(maps)('the time map in the mode $mode', (map) => {
   test('mapping a time to a position and back gives the same time', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1001, max: END }), (at) => {
-        expect(Math.abs(map.at(map.place(at)) - at)).toBeLessThan(1);
+        expect(Math.abs(map.at(map.positionOf(at)) - at)).toBeLessThan(1);
       }),
       { numRuns: 50 },
     );
@@ -34,7 +34,7 @@ describe.each(maps)('the time map in the mode $mode', (map) => {
 
 test('warped time compresses idle gaps and expands bursts of events', () => {
   const [real, warped] = maps as [TimeMap, TimeMap];
-  const share = (map: TimeMap, from: number, to: number): number => map.place(to) - map.place(from);
+  const share = (map: TimeMap, from: number, to: number): number => map.positionOf(to) - map.positionOf(from);
   expect(share(warped, 20_000_000, 21_000_000)).toBeGreaterThan(5 * share(real, 20_000_000, 21_000_000));
   expect(share(warped, 21_000_000, 90_000_000)).toBeLessThan(share(real, 21_000_000, 90_000_000));
 });

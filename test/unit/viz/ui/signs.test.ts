@@ -8,16 +8,19 @@ import type { Moment, MomentKind } from '../../../../viz/model/moments.ts';
 import { TABLES, text } from '../../../../viz/texts/text.ts';
 import { hitAt } from '../../../../viz/timeline/hit.ts';
 import { pictureOf } from '../../../../viz/timeline/picture.ts';
-import type { Scene } from '../../../../viz/timeline/scene.ts';
+import type { TimelineScene } from '../../../../viz/timeline/scene.ts';
 import { SIGNS, markOf } from '../../../../viz/ui/signs.ts';
 import { runOf, sceneOf } from '../timeline/scenes.ts';
 
 const run = runOf('sentinel/primary-killed');
-const sceneWith = (moments: readonly Moment[]): Scene => ({ ...sceneOf({ ...run, moments }, 29.7, 30.7), slice: null });
+const sceneWith = (moments: readonly Moment[]): TimelineScene => ({
+  ...sceneOf({ ...run, moments }, 29.7, 30.7),
+  slice: null,
+});
 const { layout } = sceneWith([]);
-const glyphsOf = (scene: Scene) =>
+const glyphsOf = (scene: TimelineScene) =>
   pictureOf(scene).shapes.flatMap((shape) => ('glyph' in shape ? [[shape.glyph, shape.x]] : []));
-const hit = (scene: Scene, x: number, y: number) => hitAt(scene, pictureOf(scene).targets, x, y);
+const hit = (scene: TimelineScene, x: number, y: number) => hitAt(scene, pictureOf(scene).targets, x, y);
 const momentOf = (kind: MomentKind, at: number, row = 7): Moment => ({
   row,
   at,
