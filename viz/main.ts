@@ -34,7 +34,7 @@ import { isLogDocument } from '../sim/logs/logDocument.ts';
 import { LogsSheet } from './logs/logsSheet.ts';
 import { welcome } from './app/welcome.ts';
 import { LoadingView } from './app/loadingView.ts';
-import { destinations } from './ui/destinations.ts';
+import { navigationLinks } from './ui/destinations.ts';
 
 declare global {
   interface Window {
@@ -152,7 +152,7 @@ const startLesson = (name: string, progress: LessonProgress, done: () => void): 
     );
 };
 
-find('home', HTMLElement).after(destinations(openSheet));
+find('home', HTMLElement).after(navigationLinks(openSheet));
 find('tools', HTMLElement).prepend(checkPage.back, quorum.back);
 find('tools', HTMLElement).append(languageSwitch());
 find('controls', HTMLElement).replaceChildren(...controls(stage, (by) => void controller.step(by)));

@@ -9,7 +9,7 @@ import { type Voters, votersOf } from '../model/mechanism/voters.ts';
 import type { Flight } from '../model/story/flights.ts';
 import { text } from '../texts/text.ts';
 import { shortNames } from '../ui/shortNames.ts';
-import { Keyed, set, setText, svg } from '../ui/svg.ts';
+import { KeyedElements, set, setText, svg } from '../ui/svg.ts';
 import { newClient, updateClient } from './boardClients.ts';
 import { type BoardLayout, type CardBox, layOutBoard } from './boardLayout.ts';
 import { clusterClientLinks, linksOf, newLink, updateLink, votesOf } from './boardLinks.ts';
@@ -78,16 +78,18 @@ export class BoardView {
       };
     // The layers are listed from bottom to top, so that messages pass beneath the cards.
     this.keyed = {
-      sides: new Keyed(layer('sides'), () => svg('g', {}, svg('rect', { rx: 14 }), svg('text'))),
-      tears: new Keyed(layer('tears'), () => svg('path', { class: 'tear' }, svg('title', {}, text('sign.tear')))),
-      shards: new Keyed(layer('shards'), () => svg('rect', { rx: 10 }, svg('title'))),
-      links: new Keyed(layer('links'), newLink),
-      dots: new Keyed(layer('dots'), newDot),
-      clients: new Keyed(layer('clients'), named(newClient)),
-      proxies: new Keyed(layer('proxies'), named(newProxy)),
-      servers: new Keyed(layer('servers'), named(newServer)),
-      eyes: new Keyed(layer('eyes'), named(newSentinel)),
-      tallies: new Keyed(layer('tallies'), newTally),
+      sides: new KeyedElements(layer('sides'), () => svg('g', {}, svg('rect', { rx: 14 }), svg('text'))),
+      tears: new KeyedElements(layer('tears'), () =>
+        svg('path', { class: 'tear' }, svg('title', {}, text('sign.tear'))),
+      ),
+      shards: new KeyedElements(layer('shards'), () => svg('rect', { rx: 10 }, svg('title'))),
+      links: new KeyedElements(layer('links'), newLink),
+      dots: new KeyedElements(layer('dots'), newDot),
+      clients: new KeyedElements(layer('clients'), named(newClient)),
+      proxies: new KeyedElements(layer('proxies'), named(newProxy)),
+      servers: new KeyedElements(layer('servers'), named(newServer)),
+      eyes: new KeyedElements(layer('eyes'), named(newSentinel)),
+      tallies: new KeyedElements(layer('tallies'), newTally),
     };
     new ResizeObserver(() => this.measure(parent)).observe(parent);
     new ResizeObserver(() => this.measure(parent)).observe(this.table.root);

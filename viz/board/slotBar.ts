@@ -6,7 +6,7 @@ import { isSummarised } from '../model/mechanism/contents.ts';
 import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import { rangesText } from '../model/story/ownedSlots.ts';
 import { text } from '../texts/text.ts';
-import { Keyed, set, setText, svg } from '../ui/svg.ts';
+import { KeyedElements, set, setText, svg } from '../ui/svg.ts';
 import { setTitle } from './card.ts';
 import { printable } from './dataLines.ts';
 import { Labels, widthOf } from './labels.ts';
@@ -46,9 +46,11 @@ export class SlotBar {
     .slice(0, 2)
     .map(
       (layer) =>
-        new Keyed(layer, () => svg('g', {}, svg('title'), svg('rect', { height: BAR }), svg('text', { y: 14 }))),
+        new KeyedElements(layer, () =>
+          svg('g', {}, svg('title'), svg('rect', { height: BAR }), svg('text', { y: 14 })),
+        ),
     );
-  private readonly marks = new Keyed(this.layers[2], () =>
+  private readonly marks = new KeyedElements(this.layers[2], () =>
     svg('g', { class: 'slot-key' }, svg('title'), svg('path', { d: `M0 ${BAR - 1}l-5 7h10Z` }), svg('text')),
   );
 

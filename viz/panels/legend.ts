@@ -10,10 +10,10 @@ import { newSentinel, updateSentinel } from '../board/boardSentinels.ts';
 import { newServer, updateServer } from '../board/boardServers.ts';
 import { HEAD_HEIGHT, heightOf } from '../board/cardSizes.ts';
 import { newStrip, updateStrip } from '../board/writeStrip.ts';
-import { SIGNS, type Sign, type SignGroup } from '../ui/signs.ts';
+import { type LegendSymbol, SYMBOLS, type SymbolGroup } from '../ui/signs.ts';
 import { svg } from '../ui/svg.ts';
 
-const GROUPS: readonly (readonly [SignGroup, TextKey])[] = [
+const GROUPS: readonly (readonly [SymbolGroup, TextKey])[] = [
   ['lanes', 'legend.lanes'],
   ['writes', 'legend.writes'],
   ['messages', 'legend.messages'],
@@ -36,7 +36,7 @@ export const legend = (): readonly HTMLElement[] => [
 ];
 
 /** Renders one group of the legend, omitting symbols that are never drawn. */
-const group = (name: SignGroup, title: TextKey): HTMLElement =>
+const group = (name: SymbolGroup, title: TextKey): HTMLElement =>
   element(
     'div',
     {},
@@ -44,15 +44,15 @@ const group = (name: SignGroup, title: TextKey): HTMLElement =>
     element(
       'dd',
       {},
-      ...SIGNS.filter((sign) => sign.group === name && sign.drawn !== 'none').map((sign) =>
+      ...SYMBOLS.filter((sign) => sign.group === name && sign.drawn !== 'none').map((sign) =>
         element('span', { 'data-sign': `${name}.${sign.name}` }, picture(sign), text(sign.says)),
       ),
     ),
   );
 
-const COLOURS: Readonly<Partial<Record<SignGroup, string>>> = { lanes: 'state', writes: 'fate', messages: 'message' };
+const COLOURS: Readonly<Partial<Record<SymbolGroup, string>>> = { lanes: 'state', writes: 'fate', messages: 'message' };
 
-const picture = (sign: Sign): Element => {
+const picture = (sign: LegendSymbol): Element => {
   if (sign.group === 'stage' || sign.group === 'dots') return boardIcon(sign);
   if (sign.group === 'marks') return element('b', {}, sign.drawn);
   const colour =
@@ -107,7 +107,7 @@ const SAMPLES: Readonly<Record<string, Partial<BoardServer>>> = {
 };
 
 /** Renders a legend icon with the whiteboard's own drawing code. */
-const boardIcon = ({ group: place, name, drawn }: Sign): SVGSVGElement => {
+const boardIcon = ({ group: place, name, drawn }: LegendSymbol): SVGSVGElement => {
   const icon = svg('svg', { class: 'board icon', width: SIDE, height: SIDE, 'aria-hidden': 'true' });
   if (place === 'dots')
     icon.append(svg('g', { class: 'dots' }, svg('circle', { class: drawn, cx: CENTRE, cy: CENTRE, r: 5 })));

@@ -5,7 +5,7 @@ import { errorText, loadLocalizer } from '../texts/spoken.ts';
 import { LANGUAGES, language, setLanguage, text } from '../texts/text.ts';
 import { showAlert } from '../ui/alert.ts';
 import { find } from '../ui/dom.ts';
-import { destinations } from '../ui/destinations.ts';
+import { navigationLinks } from '../ui/destinations.ts';
 
 export const showStatus = (message: string): void => {
   const status = find('status', HTMLElement);
@@ -21,7 +21,7 @@ export const alertOnError = (work: Promise<unknown>): void => void work.catch(sh
 export const fillTop = (title: string, choices: readonly MoreMenuItem[]): void => {
   document.title = `Faultline: ${title}`;
   find('sentence', HTMLElement).textContent = title;
-  find('home', HTMLElement).after(destinations());
+  find('home', HTMLElement).after(navigationLinks());
   const languages = LANGUAGES.filter(([name]) => name !== language).map(([name, said]) => ({
     name,
     said,

@@ -2,7 +2,7 @@
  * The timeline's picture as plain data: shapes, labels that never overlap, and pointer targets. The web UI and the
  * image exports render the same drawing.
  */
-import type { Pattern } from '../ui/palette.ts';
+import type { FillPattern } from '../ui/palette.ts';
 import type { Hit } from './hit.ts';
 
 export interface TimelineBox {
@@ -14,7 +14,7 @@ export interface TimelineBox {
 
 export interface Bar extends TimelineBox {
   readonly colour: string;
-  readonly pattern?: Pattern;
+  readonly pattern?: FillPattern;
   readonly opacity?: number;
 }
 

@@ -4,7 +4,7 @@ import type { Moment, MomentKind } from '../model/moments.ts';
 import { OPERATION_RESULTS, type OperationResult } from '../model/operations.ts';
 import { firstNot } from '../model/sorted.ts';
 import { type TextKey, messageText, text } from '../texts/text.ts';
-import { LOUD_MARKS, markOf } from '../ui/signs.ts';
+import { PRIORITY_MARKS, markOf } from '../ui/signs.ts';
 import type { Drawing } from './drawing.ts';
 import { barOf, middleOf } from './layout.ts';
 import { type TimelineScene, detailOf, extentOf, isKnown, timeAt, xOf } from './scene.ts';
@@ -42,7 +42,7 @@ const visibleMoments = (scene: TimelineScene): readonly Moment[] => {
   const { moments, endAt } = scene.run;
   const [from, to] = [timeAt(scene, 0), Math.min(endAt, timeAt(scene, scene.width))];
   const rankOf = ({ row, kind }: Moment): number =>
-    row === scene.selected?.row || kind === 'violation' ? 0 : LOUD_MARKS.has(kind) ? 1 : kind in CAPTIONS ? 2 : 3;
+    row === scene.selected?.row || kind === 'violation' ? 0 : PRIORITY_MARKS.has(kind) ? 1 : kind in CAPTIONS ? 2 : 3;
   const rankMax = { roles: 0, decisions: 2, messages: 3 }[detailOf(scene)];
   const taken = new Map<string, number[]>();
   return moments

@@ -9,7 +9,7 @@ const NAMES = ['lessons', 'explore', 'sandbox', 'test', 'logs', 'quorum', 'claim
 /**
  * Renders the navigation links. `open` shows a page without a reload; if it is absent, the links lead to `index.html`.
  */
-export const destinations = (open?: (name: SheetName) => void): HTMLElement => {
+export const navigationLinks = (open?: (name: SheetName) => void): HTMLElement => {
   const links = NAMES.filter((name) => name !== 'sandbox' || !isOneFile()).map((name) => {
     const href = pageAddress(
       name === 'sandbox' ? './sandbox.html' : `${open === undefined ? './index.html' : ''}?page=${name}`,

@@ -46,7 +46,7 @@ export const openPage = (page: string | null): void => {
 
 /** Calls `listener` with whether the URL names this page: immediately, and after each `visit`, Back and Forward. */
 export const watchPage = (page: string, listener: (isOpen: boolean) => void): void => {
-  const tell = (): void => listener(currentPage() === page);
-  for (const name of [VISITED, 'popstate']) addEventListener(name, tell);
-  tell();
+  const notify = (): void => listener(currentPage() === page);
+  for (const name of [VISITED, 'popstate']) addEventListener(name, notify);
+  notify();
 };

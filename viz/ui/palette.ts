@@ -5,7 +5,7 @@
 import type { LaneState } from '../model/lanes.ts';
 import { OPERATION_RESULTS, type OperationResult } from '../model/operations.ts';
 
-export type Pattern = 'solid' | 'stripes' | 'dots' | 'bars' | 'crosses' | 'line' | 'none';
+export type FillPattern = 'solid' | 'stripes' | 'dots' | 'bars' | 'crosses' | 'line' | 'none';
 
 export type MessageFamily = 'client' | 'reply' | 'replication' | 'sentinel' | 'bus' | 'connection';
 
@@ -103,7 +103,7 @@ export const readPalette = (element: Element): Palette => {
 
 export const PATTERN_TILE = 6;
 
-const PATTERN_PATHS: Partial<Record<Pattern, string>> = {
+const PATTERN_PATHS: Partial<Record<FillPattern, string>> = {
   stripes: 'M-1 7L7 -1',
   bars: 'M3 0V6',
   crosses: 'M0 0L6 6M6 0L0 6',
@@ -111,13 +111,13 @@ const PATTERN_PATHS: Partial<Record<Pattern, string>> = {
 };
 
 /** The lines of one tile, as SVG path data; null for a plain fill. */
-export const patternPath = (pattern: Pattern = 'solid'): string | null => PATTERN_PATHS[pattern] ?? null;
+export const patternPath = (pattern: FillPattern = 'solid'): string | null => PATTERN_PATHS[pattern] ?? null;
 
 /** Returns the canvas fill for a pattern and colour. Each pair is created once and cached in the palette. */
 export const patternFill = (
   context: CanvasRenderingContext2D,
   { fills }: Pick<Palette, 'fills'>,
-  pattern: Pattern,
+  pattern: FillPattern,
   colour: string,
 ): string | CanvasPattern => {
   const path = patternPath(pattern);

@@ -12,7 +12,7 @@ export const sheet = (name: SheetName): HTMLDialogElement => find(name, HTMLDial
 
 /** Adds a title and a close button to each sheet, and keeps the sheets in sync with the URL. */
 export const prepareSheets = (): void => {
-  addEventListener('popstate', () => (beneath = null));
+  addEventListener('popstate', () => (returnAddress = null));
   for (const [name, title] of [
     ['explore', 'explore.title'],
     ['lessons', 'lessons.title'],
@@ -30,7 +30,7 @@ export const prepareSheets = (): void => {
       if (target === made) made.close();
     });
     made.addEventListener('close', () => {
-      if (currentPage() === name && !made.open) visit(beneath ?? withPage(null));
+      if (currentPage() === name && !made.open) visit(returnAddress ?? withPage(null));
     });
     watchPage(name, (isOpen) => {
       if (!isOpen) made.close();
@@ -40,11 +40,11 @@ export const prepareSheets = (): void => {
 };
 
 /** The URL from which the last sheet was opened, restored when it closes. */
-let beneath: string | null = null;
+let returnAddress: string | null = null;
 
 /** Opens a sheet by adding it to the URL. It stays open while the URL names it. */
 export const openSheet = (name: SheetName): void => {
   if (currentPage() === name) return;
-  beneath = location.href;
+  returnAddress = location.href;
   openPage(name);
 };

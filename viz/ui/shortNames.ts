@@ -9,7 +9,7 @@ const SLOT = / \(slot \d+\)$/;
 export const shortNames = (names: readonly string[]): ReadonlyMap<string, string> => {
   const plain = names.map((name) => name.replace(SLOT, ''));
   if (plain.length < 2 || plain.every(({ length }) => length <= LENGTH_MAX))
-    return new Map(names.map((name, place) => [name, plain[place] as string]));
+    return new Map(names.map((name, offset) => [name, plain[offset] as string]));
   const [first = ''] = plain;
   /**
    * Returns whether all names share a prefix and suffix of these lengths, and the rest of each starts with a letter.
@@ -22,9 +22,9 @@ export const shortNames = (names: readonly string[]): ReadonlyMap<string, string
       );
     });
   const hyphens = [...first.matchAll(/-/g)].map(({ index }) => index);
-  const from = hyphens.map((place) => place + 1).findLast((place) => isShared(place, 0)) ?? 0;
-  const to = hyphens.map((place) => first.length - place).find((place) => isShared(from, place)) ?? 0;
+  const from = hyphens.map((offset) => offset + 1).findLast((offset) => isShared(offset, 0)) ?? 0;
+  const to = hyphens.map((offset) => first.length - offset).find((offset) => isShared(from, offset)) ?? 0;
   return new Map(
-    names.map((name, place) => [name, (plain[place] as string).slice(from, (plain[place] as string).length - to)]),
+    names.map((name, offset) => [name, (plain[offset] as string).slice(from, (plain[offset] as string).length - to)]),
   );
 };

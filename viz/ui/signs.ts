@@ -7,12 +7,12 @@ import type { LaneState } from '../model/lanes.ts';
 import type { MomentKind } from '../model/moments.ts';
 import type { OperationResult } from '../model/operations.ts';
 import type { TextKey } from '../texts/text.ts';
-import type { MessageFamily, Pattern } from './palette.ts';
+import type { FillPattern, MessageFamily } from './palette.ts';
 
-export type SignGroup = 'stage' | 'dots' | 'lanes' | 'writes' | 'messages' | 'marks' | 'spans';
+export type SymbolGroup = 'stage' | 'dots' | 'lanes' | 'writes' | 'messages' | 'marks' | 'spans';
 
-export interface Sign {
-  readonly group: SignGroup;
+export interface LegendSymbol {
+  readonly group: SymbolGroup;
   readonly name: string;
   /** How the symbol is drawn: a character, a fill pattern, or the CSS class of a whiteboard element. */
   readonly drawn: string;
@@ -55,7 +55,7 @@ const DOTS: Table<FlightKind> = {
   protocol: ['protocol', 'flight.protocol'],
 };
 
-const LANES: Table<LaneState, Pattern> = {
+const LANES: Table<LaneState, FillPattern> = {
   primary: ['solid', 'state.primary'],
   replica: ['solid', 'state.replica'],
   waiting: ['bars', 'state.waiting'],
@@ -123,10 +123,10 @@ const SPANS: Table<'fault' | 'cut' | 'timer' | 'now'> = {
   now: ['line', 'span.now'],
 };
 
-const rows = (group: SignGroup, table: Table<string>): readonly Sign[] =>
+const rows = (group: SymbolGroup, table: Table<string>): readonly LegendSymbol[] =>
   Object.entries(table).map(([name, [drawn, says]]) => ({ group, name, drawn, says }));
 
-export const SIGNS: readonly Sign[] = [
+export const SYMBOLS: readonly LegendSymbol[] = [
   ...rows('stage', STAGE),
   ...rows('dots', DOTS),
   ...rows('lanes', LANES),
@@ -136,10 +136,10 @@ export const SIGNS: readonly Sign[] = [
   ...rows('spans', SPANS),
 ];
 
-export const patternOf = (state: LaneState): Pattern => LANES[state][0];
+export const patternOf = (state: LaneState): FillPattern => LANES[state][0];
 
 /** Returns the marker for a kind of moment, or null if it is not drawn. */
-export const markOf = (kind: MomentKind): Sign | null => {
+export const markOf = (kind: MomentKind): LegendSymbol | null => {
   if (kind === 'mark') return null;
   const [drawn, says] = MARKS[kind];
   return { group: 'marks', name: kind, drawn, says };
@@ -148,7 +148,7 @@ export const markOf = (kind: MomentKind): Sign | null => {
 export const flightText = (kind: FlightKind): TextKey => DOTS[kind][1];
 
 /** The important markers, which take priority where markers overlap. */
-export const LOUD_MARKS: ReadonlySet<MomentKind> = new Set<MomentKind>([
+export const PRIORITY_MARKS: ReadonlySet<MomentKind> = new Set<MomentKind>([
   'odown',
   'fail',
   'leader',

@@ -1,6 +1,6 @@
 /** SVG helpers that update elements in place, so that a click starts and ends on the same element during playback. */
 
-const SPACE = 'http://www.w3.org/2000/svg';
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
 export type Attributes = Readonly<Record<string, string | number>>;
 
@@ -9,7 +9,7 @@ export const svg = <Name extends keyof SVGElementTagNameMap>(
   attributes: Attributes = {},
   ...children: readonly (SVGElement | string)[]
 ): SVGElementTagNameMap[Name] => {
-  const made = document.createElementNS(SPACE, name);
+  const made = document.createElementNS(SVG_NAMESPACE, name);
   set(made, attributes);
   made.append(...children);
   return made;
@@ -28,7 +28,7 @@ export const setText = (element: Element, text: string): void => {
 };
 
 /** Keeps one SVG element per key. An element is created when its key appears, and removed when the key disappears. */
-export class Keyed<Made extends SVGElement> {
+export class KeyedElements<Made extends SVGElement> {
   private readonly parent: SVGElement;
   private readonly make: (key: string) => Made;
   private readonly made: Map<string, Made> = new Map();

@@ -9,7 +9,7 @@ import { TABLES, text } from '../../../../viz/texts/text.ts';
 import { hitAt } from '../../../../viz/timeline/hit.ts';
 import { pictureOf } from '../../../../viz/timeline/picture.ts';
 import type { TimelineScene } from '../../../../viz/timeline/scene.ts';
-import { SIGNS, markOf } from '../../../../viz/ui/signs.ts';
+import { SYMBOLS, markOf } from '../../../../viz/ui/signs.ts';
 import { runOf, sceneOf } from '../timeline/scenes.ts';
 
 const run = runOf('sentinel/primary-killed');
@@ -32,8 +32,8 @@ const lane = layout.nodeRows.get('redis-main');
 const middle = (lane?.top ?? 0) + (lane?.height ?? 0) / 2;
 
 test('legend symbols have unique names within a group, and markers and board parts have unique looks', () => {
-  for (const group of new Set(SIGNS.map((sign) => sign.group))) {
-    const signs = SIGNS.filter((sign) => sign.group === group);
+  for (const group of new Set(SYMBOLS.map((sign) => sign.group))) {
+    const signs = SYMBOLS.filter((sign) => sign.group === group);
     for (const table of Object.values(TABLES))
       expect(new Set(signs.map(({ says }) => table[says])).size, group).toBe(signs.length);
     if (group === 'marks' || group === 'stage' || group === 'dots')
@@ -41,7 +41,7 @@ test('legend symbols have unique names within a group, and markers and board par
   }
 });
 
-describe.each(SIGNS.filter(({ group }) => group === 'marks').map((sign) => [sign.name as MomentKind, sign] as const))(
+describe.each(SYMBOLS.filter(({ group }) => group === 'marks').map((sign) => [sign.name as MomentKind, sign] as const))(
   'the timeline marker %s',
   (kind, sign) => {
     test('a timeline marker is drawn with its glyph, has a tooltip, and links to its trace record', () => {
