@@ -6,7 +6,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import type { Questions } from '../worker/messages.ts';
+import type { WorkerRequests } from '../worker/messages.ts';
 import type { Difference } from '../model/difference.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
@@ -119,7 +119,7 @@ export class Session {
     return branch;
   }
 
-  private run(opened: RootRunSource, onProgress?: Progress): Promise<Questions['open']['answer']> {
+  private run(opened: RootRunSource, onProgress?: Progress): Promise<WorkerRequests['open']['answer']> {
     return opened.kind === 'named'
       ? this.client.ask(
           'open',

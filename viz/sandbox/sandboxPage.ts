@@ -16,7 +16,7 @@ import type { Localize } from '../texts/spoken.ts';
 import { text } from '../texts/text.ts';
 import { clearAlert, showAlert } from '../ui/alert.ts';
 import { button, element, find } from '../ui/dom.ts';
-import type { Shown } from '../worker/sandboxMessages.ts';
+import type { SandboxSnapshot } from '../worker/sandboxMessages.ts';
 import { sandboxAddress, sandboxLinkIn } from './address.ts';
 import { Builder } from './builder.ts';
 import { ChallengeView } from './challengeView.ts';
@@ -183,7 +183,7 @@ export class SandboxPage {
     this.change(this.client.ask('act', deed));
   }
 
-  private change(coming: Promise<Shown>): void {
+  private change(coming: Promise<SandboxSnapshot>): void {
     alertOnError(
       coming.then((shown) => {
         this.furthest = null;
@@ -224,7 +224,7 @@ export class SandboxPage {
     );
   }
 
-  private show({ frame, script }: Shown): void {
+  private show({ frame, script }: SandboxSnapshot): void {
     const { now, scene, traceHash } = frame;
     const hadLater = this.script.moves.some(({ at }) => at >= this.script.now);
     this.script = script;

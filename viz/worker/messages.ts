@@ -19,7 +19,7 @@ import type { Language } from '../texts/language.ts';
 import type { ExportFormat, ForkChange, RecordView, RunOutline, RunView, SearchView } from '../model/runStore.ts';
 
 /** The requests that the worker handles, by name, with their arguments and results. */
-export interface Questions {
+export interface WorkerRequests {
   /** Finds the positions of a lesson's steps in a run. */
   readonly anchors: {
     readonly ask: { readonly run: number; readonly anchors: readonly LessonAnchor[] };
@@ -103,20 +103,24 @@ export interface Questions {
   };
 }
 
-export type QuestionName = keyof Questions;
+export type WorkerRequestName = keyof WorkerRequests;
 
 /** The slow requests that compute a run. They run one at a time, while other requests are still served. */
-export type LongName = 'open' | 'openText' | 'fork';
+export type RunRequestName = 'open' | 'openText' | 'fork';
 
 export type Request = {
-  readonly [Name in QuestionName]: { readonly id: number; readonly name: Name; readonly ask: Questions[Name]['ask'] };
-}[QuestionName];
+  readonly [Name in WorkerRequestName]: {
+    readonly id: number;
+    readonly name: Name;
+    readonly ask: WorkerRequests[Name]['ask'];
+  };
+}[WorkerRequestName];
 
 /** A message to the worker: a request, or `stop` to cancel all runs that are being computed. */
-export type Said = Request | { readonly name: 'stop' };
+export type MessageToWorker = Request | { readonly name: 'stop' };
 
-export type Answer =
-  | { readonly id: number; readonly kind: 'answer'; readonly answer: Questions[QuestionName]['answer'] }
+export type WorkerResponse =
+  | { readonly id: number; readonly kind: 'answer'; readonly answer: WorkerRequests[WorkerRequestName]['answer'] }
   | { readonly id: number; readonly kind: 'failure'; readonly message: string }
   /** The run was cancelled by a `stop` message. */
   | { readonly id: number; readonly kind: 'stopped' }

@@ -10,19 +10,19 @@ import type { Condition } from '../model/sandbox/grade.ts';
 import type { MirrorState } from '../model/sandbox/mirror.ts';
 import type { SandboxAction, Script } from '../model/sandbox/script.ts';
 
-export interface Shown {
+export interface SandboxSnapshot {
   readonly frame: Frame;
   readonly script: Script;
 }
 
 /** The requests that the sandbox worker handles. Times are in simulated microseconds. */
-export interface SandboxQuestions {
+export interface SandboxRequests {
   /** Validates a script, and starts a session with it. */
-  open(script: unknown): Shown;
-  pass(micros: number): Shown;
-  goTo(micros: number): Shown;
-  act(deed: SandboxAction): Shown;
-  hinder(what: { readonly flight: Flight; readonly how: MessageFault }): Shown;
+  open(script: unknown): SandboxSnapshot;
+  pass(micros: number): SandboxSnapshot;
+  goTo(micros: number): SandboxSnapshot;
+  act(deed: SandboxAction): SandboxSnapshot;
+  hinder(what: { readonly flight: Flight; readonly how: MessageFault }): SandboxSnapshot;
   /** Computes the forecast for a script. No session needs to be open. */
   forecast(script: Script): Forecast;
   grade(challenge: Challenge): readonly Condition[];
@@ -34,10 +34,10 @@ export interface SandboxQuestions {
   scenario(nothing: null): { readonly text: string; readonly seed: number };
 }
 
-export interface SandboxQuestion {
+export interface SandboxRequest {
   readonly id: number;
-  readonly name: keyof SandboxQuestions;
+  readonly name: keyof SandboxRequests;
   readonly ask: unknown;
 }
 
-export type SandboxAnswer = { readonly id: number } & ({ readonly answer: unknown } | { readonly failure: Wording });
+export type SandboxResponse = { readonly id: number } & ({ readonly answer: unknown } | { readonly failure: Wording });

@@ -12,12 +12,12 @@ import { Mirror } from '../model/sandbox/mirror.ts';
 import { Sandbox } from '../model/sandbox/sandbox.ts';
 import { readScript } from '../model/sandbox/script.ts';
 import { loadLua } from './lua.ts';
-import type { SandboxAnswer, SandboxQuestion, SandboxQuestions, Shown } from './sandboxMessages.ts';
+import type { SandboxRequest, SandboxRequests, SandboxResponse, SandboxSnapshot } from './sandboxMessages.ts';
 
 type Handlers = {
-  readonly [Name in keyof SandboxQuestions]: (
-    ask: Parameters<SandboxQuestions[Name]>[0],
-  ) => ReturnType<SandboxQuestions[Name]> | Promise<ReturnType<SandboxQuestions[Name]>>;
+  readonly [Name in keyof SandboxRequests]: (
+    ask: Parameters<SandboxRequests[Name]>[0],
+  ) => ReturnType<SandboxRequests[Name]> | Promise<ReturnType<SandboxRequests[Name]>>;
 };
 
 let current: Sandbox | Mirror | null = null;
@@ -27,7 +27,7 @@ const sandbox = (): Sandbox => {
   throw new Error('no session is open');
 };
 
-const shownAfter = (change: (session: Sandbox) => void): Shown => {
+const snapshotAfter = (change: (session: Sandbox) => void): SandboxSnapshot => {
   change(sandbox());
   return { frame: sandbox().frames.next(), script: sandbox().script };
 };
@@ -41,12 +41,12 @@ const recorded = (): { readonly scenario: ExpandedScenario; readonly seed: numbe
 const handlers: Handlers = {
   open: (script) => {
     current = new Sandbox(readScript(script));
-    return shownAfter(() => undefined);
+    return snapshotAfter(() => undefined);
   },
-  pass: (micros) => shownAfter((session) => session.goTo(session.run.nowMicros + micros)),
-  goTo: (micros) => shownAfter((session) => session.goTo(micros)),
-  act: (deed) => shownAfter((session) => session.act(deed)),
-  hinder: ({ flight, how }) => shownAfter((session) => session.disruptMessage(flight, how)),
+  pass: (micros) => snapshotAfter((session) => session.goTo(session.run.nowMicros + micros)),
+  goTo: (micros) => snapshotAfter((session) => session.goTo(micros)),
+  act: (deed) => snapshotAfter((session) => session.act(deed)),
+  hinder: ({ flight, how }) => snapshotAfter((session) => session.disruptMessage(flight, how)),
   forecast,
   grade: (challenge) => grade(challenge, sandbox().script),
   follow: async (url) => {
@@ -66,7 +66,7 @@ const handlers: Handlers = {
   },
 };
 
-const answer = async ({ id, name, ask }: SandboxQuestion): Promise<SandboxAnswer> => {
+const answer = async ({ id, name, ask }: SandboxRequest): Promise<SandboxResponse> => {
   try {
     return { id, answer: await handlers[name](ask as never) };
   } catch (error) {
@@ -79,6 +79,6 @@ const answer = async ({ id, name, ask }: SandboxQuestion): Promise<SandboxAnswer
  */
 let last: Promise<unknown> = loadLua().catch(() => undefined);
 
-addEventListener('message', ({ data }: MessageEvent<SandboxQuestion>) => {
+addEventListener('message', ({ data }: MessageEvent<SandboxRequest>) => {
   last = last.then(async () => postMessage(await answer(data)));
 });

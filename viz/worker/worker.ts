@@ -11,7 +11,14 @@ import { runScenario } from '../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type * as filesModule from './files.ts';
 import { afterLua, withLua } from './lua.ts';
-import type { Answer, LongName, QuestionName, Questions, Request, Said } from './messages.ts';
+import type {
+  MessageToWorker,
+  Request,
+  RunRequestName,
+  WorkerRequestName,
+  WorkerRequests,
+  WorkerResponse,
+} from './messages.ts';
 import { findAnchors } from '../model/anchors.ts';
 import { type Slice, buffersOf } from '../model/window/slice.ts';
 import { type RunInProgress, RunStore } from '../model/runStore.ts';
@@ -44,15 +51,15 @@ const timed = <Made extends { readonly wallMs: number }>(make: () => Made): Made
   return { ...make(), wallMs: Math.max(1, Math.round(performance.now() - started)) };
 };
 
-type ShortName = Exclude<QuestionName, LongName>;
+type ShortName = Exclude<WorkerRequestName, RunRequestName>;
 
 type Maybe<Made> = Made | Promise<Made>;
 
 type Handlers = {
-  readonly [Name in ShortName]: (ask: Questions[Name]['ask'], id: number) => Maybe<Questions[Name]['answer']>;
+  readonly [Name in ShortName]: (ask: WorkerRequests[Name]['ask'], id: number) => Maybe<WorkerRequests[Name]['answer']>;
 };
 
-type LongHandlers = { readonly [Name in LongName]: (ask: Questions[Name]['ask']) => Maybe<RunInProgress> };
+type LongHandlers = { readonly [Name in RunRequestName]: (ask: WorkerRequests[Name]['ask']) => Maybe<RunInProgress> };
 
 const handlers: Handlers = {
   report: async ({ scenario, seed }) => {
@@ -80,7 +87,7 @@ const handlers: Handlers = {
   quorumResult: async (cell) => (await import('./quorumRuns.ts')).simulatedResult(cell),
   quorumScenario: async (cell) => (await import('./quorumRuns.ts')).watchedScenario(cell),
   claim: async ({ n }, id) =>
-    (await import('./measureClaim.ts')).measureClaim(n, (done) => say({ id, kind: 'progress', done })),
+    (await import('./measureClaim.ts')).measureClaim(n, (done) => respond({ id, kind: 'progress', done })),
   openRuns: () => runStore.openRuns(),
   speak: ({ language: chosen }) => {
     language = chosen;
@@ -100,7 +107,7 @@ const longHandlers: LongHandlers = {
   fork: ({ parent, change }) => runStore.fork(parent, change),
 };
 
-const isLong = (name: QuestionName): name is LongName => name in longHandlers;
+const isLong = (name: WorkerRequestName): name is RunRequestName => name in longHandlers;
 
 /** How long the worker computes before it checks for new requests. */
 const TURN_MS = 30;
@@ -120,10 +127,12 @@ let isAwake = false;
  */
 const turns = new MessageChannel();
 
-const say = (answer: Answer, given: Transferable[] = []): void => postMessage(answer, { transfer: given });
+const respond = (answer: WorkerResponse, given: Transferable[] = []): void => postMessage(answer, { transfer: given });
 
 const fail = (id: number, error: unknown): void =>
-  void loadLocalizer(language).then((localize) => say({ id, kind: 'failure', message: errorText(error, localize) }));
+  void loadLocalizer(language).then((localize) =>
+    respond({ id, kind: 'failure', message: errorText(error, localize) }),
+  );
 
 const wake = (): void => {
   if (isAwake) return;
@@ -140,18 +149,18 @@ const turn = (): void => {
     return;
   }
   const { id, run, again } = first;
-  runStore.onBegin = (outline) => say({ id, kind: 'outline', outline });
+  runStore.onBegin = (outline) => respond({ id, kind: 'outline', outline });
   try {
     let step = run.next();
     while (step.done !== true && performance.now() < until) step = run.next();
-    if (step.done === true) say({ id, kind: 'answer', answer: step.value });
-    else say({ id, kind: 'progress', done: step.value });
+    if (step.done === true) respond({ id, kind: 'answer', answer: step.value });
+    else respond({ id, kind: 'progress', done: step.value });
     if (step.done === true) openings = openings.slice(1);
   } catch (error) {
     openings = openings.slice(1);
-    const anew = afterLua(error, again);
-    if (anew === null) fail(id, error);
-    else load(id, anew, again);
+    const retry = afterLua(error, again);
+    if (retry === null) fail(id, error);
+    else load(id, retry, again);
   }
   wake();
 };
@@ -162,7 +171,7 @@ turns.port1.addEventListener('message', () => {
 });
 turns.port1.start();
 
-const hear = ({ id, name, ask }: Request): void => {
+const handleRequest = ({ id, name, ask }: Request): void => {
   if (isLong(name)) {
     const begin = longHandlers[name] as (asked: Request['ask']) => Maybe<RunInProgress>;
     const again = (): Maybe<RunInProgress> => begin(ask);
@@ -171,14 +180,14 @@ const hear = ({ id, name, ask }: Request): void => {
     else openings = [...openings, { id, run, again }];
     return;
   }
-  const handle = handlers[name] as (asked: Request['ask'], id: number) => Maybe<Questions[ShortName]['answer']>;
+  const handle = handlers[name] as (asked: Request['ask'], id: number) => Maybe<WorkerRequests[ShortName]['answer']>;
   const answer = withLua(() => handle(ask, id));
   if (answer instanceof Promise)
     answer.then(
-      (made) => say({ id, kind: 'answer', answer: made }),
+      (made) => respond({ id, kind: 'answer', answer: made }),
       (error: unknown) => fail(id, error),
     );
-  else say({ id, kind: 'answer', answer }, name === 'slice' ? buffersOf(answer as Slice) : []);
+  else respond({ id, kind: 'answer', answer }, name === 'slice' ? buffersOf(answer as Slice) : []);
 };
 
 /** Queues a run once its modules have loaded, unless it has been cancelled meanwhile. */
@@ -199,15 +208,15 @@ const load = (id: number, opening: Promise<RunInProgress>, again: () => Maybe<Ru
   );
 };
 
-addEventListener('message', ({ data }: MessageEvent<Said>) => {
+addEventListener('message', ({ data }: MessageEvent<MessageToWorker>) => {
   if (data.name === 'stop') {
-    for (const id of [...loading, ...openings.map((opening) => opening.id)]) say({ id, kind: 'stopped' });
+    for (const id of [...loading, ...openings.map((opening) => opening.id)]) respond({ id, kind: 'stopped' });
     openings = [];
     loading = [];
     return;
   }
   try {
-    hear(data);
+    handleRequest(data);
   } catch (error) {
     fail(data.id, error);
   }
