@@ -1,6 +1,13 @@
 /** Tests atomic slot migration by sending the same commands to a real Valkey 9 cluster and an engine cluster. */
 import { expect } from 'vitest';
-import { type ClusterProcess, follow, lineOf, makeCluster, untilServing, withNodes } from '../support/clusterNodes.ts';
+import {
+  type ClusterProcess,
+  clusterNodesLine,
+  follow,
+  makeCluster,
+  untilServing,
+  withNodes,
+} from '../support/clusterNodes.ts';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { eventually } from '../support/redisServer.ts';
 import { type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
@@ -129,7 +136,7 @@ const interrupted = async (session: Session): Promise<void> => {
   session.ask(replica, 'CLUSTER FAILOVER');
   await session.failed();
   await eventually(
-    () => lineOf(source, replica),
+    () => clusterNodesLine(source, replica),
     (line) => line.includes('master'),
   );
 };

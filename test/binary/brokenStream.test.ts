@@ -4,7 +4,7 @@ import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { requireVersions } from '../support/versionPrograms.ts';
-import { count, digest, field, until, untilInStep, untilLinked } from '../support/serverState.ts';
+import { count, digest, field, until, untilInSync, untilLinked } from '../support/serverState.ts';
 import { TcpProxy } from '../support/tcpProxy.ts';
 
 const DIRECTIVES: readonly string[] = ['--repl-diskless-sync-delay', '0', '--enable-debug-command', 'local'];
@@ -24,15 +24,15 @@ describe('a protocol error in the stream from the primary', () =>
                 if (replica === undefined) return;
                 await untilLinked(replica);
                 primary.cli('SET', 'before', '1');
-                await untilInStep(primary, [replica]);
-                link.say('*1\r\n!nothing\r\n');
+                await untilInSync(primary, [replica]);
+                link.sendToClients('*1\r\n!nothing\r\n');
                 // The rest of the stream is ignored until the next acknowledgement is due.
                 primary.cli('SET', 'after', '1');
                 await until(
                   () => count(primary, 'sync_full'),
                   (full) => full === 2,
                 );
-                await untilInStep(primary, [replica]);
+                await untilInSync(primary, [replica]);
                 expect(await digest(replica)).toBe(await digest(primary));
                 expect([await count(primary, 'sync_full'), await count(primary, 'sync_partial_ok')]).toEqual([2, 0]);
               },
@@ -59,8 +59,8 @@ requireVersions(() =>
               async (...replicas) => {
                 const [replica] = replicas as [ServerProcess];
                 await untilLinked(replica);
-                await untilInStep(primary, [replica]);
-                link.say('*1\r\n!nothing\r\n');
+                await untilInSync(primary, [replica]);
+                link.sendToClients('*1\r\n!nothing\r\n');
                 primary.cli('SET', 'after', '1');
                 await until(
                   () => field(primary, 'slave0'),
@@ -75,7 +75,7 @@ requireVersions(() =>
                   () => count(primary, 'sync_full'),
                   (full) => full === 2,
                 );
-                await untilInStep(primary, [replica]);
+                await untilInSync(primary, [replica]);
               },
             );
           } finally {

@@ -10,7 +10,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
 import { CONNECTIONS, Load } from '../support/load.ts';
 import { runsOf } from '../support/randomCommands.ts';
-import { count, digest, field, until, untilInStep, untilLinked } from '../support/serverState.ts';
+import { count, digest, field, until, untilInSync, untilLinked } from '../support/serverState.ts';
 import { TcpProxy } from '../support/tcpProxy.ts';
 
 const ROUNDS = runsOf(6);
@@ -64,7 +64,7 @@ const withChain = async (kinds: readonly ServerKind[], use: (chain: Chain) => Pr
 
 const expectEqual = async (nodes: readonly ServerProcess[]): Promise<void> => {
   const [top, ...below] = nodes as readonly [ServerProcess, ...ServerProcess[]];
-  await untilInStep(top, below);
+  await untilInSync(top, below);
   const digests = await Promise.all(nodes.map(digest));
   expect(digests).toEqual(nodes.map(() => digests[0]));
   expect(digests[0]).not.toBe('0'.repeat(40));

@@ -3,7 +3,14 @@
  * with votes from both kinds of node.
  */
 import { describe, expect } from 'vitest';
-import { type ClusterProcess, untilServing, withNodes, follow, lineOf, makeCluster } from '../support/clusterNodes.ts';
+import {
+  type ClusterProcess,
+  clusterNodesLine,
+  follow,
+  makeCluster,
+  untilServing,
+  withNodes,
+} from '../support/clusterNodes.ts';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { type ServerKind, eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
@@ -37,11 +44,11 @@ requireRedis(() =>
                 ClusterProcess,
                 ClusterProcess,
               ];
-              const slots = slotsOf(lineOf(second, old));
+              const slots = slotsOf(clusterNodesLine(second, old));
               await old.stop();
               for (const voter of [second, third]) {
                 await eventually(
-                  () => lineOf(voter, heir),
+                  () => clusterNodesLine(voter, heir),
                   (line) => slotsOf(line) === slots && /^[^ ]+ [^ ]+ master/.test(line),
                   30_000,
                 );
@@ -50,7 +57,7 @@ requireRedis(() =>
                   (text) => text.includes('cluster_state:ok'),
                 );
               }
-              expect(lineOf(second, old)).toMatch(/ master,fail /);
+              expect(clusterNodesLine(second, old)).toMatch(/ master,fail /);
               // A majority of three primaries is two, so both the Redis node and the engine node must have voted.
               const granted = [second, third].map((voter) => /Failover auth granted to /.test(voter.log()));
               expect(granted).toEqual([true, true]);
@@ -74,16 +81,16 @@ requireRedis(() =>
                 ClusterProcess,
                 ClusterProcess,
               ];
-              const slots = slotsOf(lineOf(second, old));
+              const slots = slotsOf(clusterNodesLine(second, old));
               // {b} is in slot 3300.
               expect(old.cli('SET', '{b}:key', 'value')).toBe('OK');
               expect(heir.cli('CLUSTER', 'FAILOVER')).toBe('OK');
               await eventually(
-                () => lineOf(second, heir),
+                () => clusterNodesLine(second, heir),
                 (line) => slotsOf(line) === slots,
               );
               await eventually(
-                () => lineOf(second, old),
+                () => clusterNodesLine(second, old),
                 (line) => line.includes('slave'),
               );
               await eventually(

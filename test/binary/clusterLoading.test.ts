@@ -6,8 +6,8 @@ import { describe, expect } from 'vitest';
 import { ErrorReply } from '../../engine/protocol/reply.ts';
 import {
   type ClusterProcess,
+  clusterNodesLine,
   follow,
-  lineOf,
   makeCluster,
   startNode,
   untilServing,
@@ -67,7 +67,7 @@ requireRedis(() => {
               (answer) => answer.startsWith('LOADING'),
             );
             await eventually(
-              () => lineOf(second, heir),
+              () => clusterNodesLine(second, heir),
               (line) => / master /.test(line) && line.endsWith(' 0-5461'),
             );
             expect(await answerOf(old.port, 'GET', '{b}1')).toBe('CLUSTERDOWN The cluster is down');
@@ -75,7 +75,7 @@ requireRedis(() => {
             expect(hasLoaded).toBe(false);
             nodes.push(await restart);
             await eventually(
-              () => lineOf(second, old),
+              () => clusterNodesLine(second, old),
               (line) => line.includes(` slave ${heir.name} `),
             );
           } finally {

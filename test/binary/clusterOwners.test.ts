@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { describe, expect } from 'vitest';
 import {
   type ClusterProcess,
+  clusterNodesLine,
   follow,
-  lineOf,
   makeCluster,
   startNode,
   untilServing,
@@ -62,19 +62,19 @@ requireRedis(() =>
             const back = await startNode(kind, quick, absent);
             nodes.push(back);
             await eventually(
-              () => slotsIn(lineOf(back, first)),
+              () => slotsIn(clusterNodesLine(back, first)),
               (slots) => slots.endsWith(' 6000'),
             );
-            expect(slotsIn(lineOf(back, first))).toBe('0-5461 6000');
+            expect(slotsIn(clusterNodesLine(back, first))).toBe('0-5461 6000');
             second.signal('SIGCONT');
             await eventually(
-              () => slotsIn(lineOf(back, second)),
+              () => slotsIn(clusterNodesLine(back, second)),
               (slots) => slots.startsWith('5 '),
             );
             await untilServing([back], 4);
             await second.stop();
             await eventually(
-              () => slotsIn(lineOf(back, replica)),
+              () => slotsIn(clusterNodesLine(back, replica)),
               (slots) => slots === '5 5462-5999 6001-10923',
             );
             expect(back.log()).toContain(`Failover auth granted to ${replica.name}`);
@@ -106,7 +106,7 @@ requireRedis(() =>
           nodes.push(again);
           expect(again.cli('CLUSTER', 'FAILOVER', 'TAKEOVER')).toBe('OK');
           await eventually(
-            () => lineOf(first, again),
+            () => clusterNodesLine(first, again),
             (line) => / - \d+ \d+ 3 connected 8192-16383$/.test(line),
           );
         } finally {
@@ -130,16 +130,16 @@ requireRedis(() =>
           poor.cli('CLUSTER', 'MEET', '127.0.0.1', String(rich.port));
           for (const node of nodes)
             await eventually(
-              () => lineOf(node, poor),
+              () => clusterNodesLine(node, poor),
               (line) => line.includes(' - '),
             );
           await eventually(
-            () => lineOf(poor, rich),
+            () => clusterNodesLine(poor, rich),
             (line) => slotsIn(line) === '0-16383',
           );
           moveSlot(5, rich, poor);
           await eventually(
-            () => replicas.map((replica) => lineOf(poor, replica).includes(` ${poor.name} `)),
+            () => replicas.map((replica) => clusterNodesLine(poor, replica).includes(` ${poor.name} `)),
             (follows) => follows.includes(true),
           );
         },
@@ -182,7 +182,7 @@ requireRedis(() =>
           const again = await startNode(kind, [...BY_HAND, ...kept], old);
           nodes.push(again);
           expect(again.cli('DBSIZE')).toBe('3');
-          expect(lineOf(again, again)).toContain(`[3300-<-${taker.name}]`);
+          expect(clusterNodesLine(again, again)).toContain(`[3300-<-${taker.name}]`);
         } finally {
           await Promise.all(nodes.map((node) => node.stop()));
         }
@@ -204,7 +204,7 @@ requireRedis(() =>
           await untilServing(nodes, 4);
           await old.stop();
           await eventually(
-            () => lineOf(replica, old),
+            () => clusterNodesLine(replica, old),
             (line) => /,fail[, ]/.test(line),
           );
           // The replica does not log why it cannot fail over during the first seconds after the failure.

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { describe, expect } from 'vitest';
 import {
   type ClusterProcess,
+  clusterNodesLine,
   follow,
-  lineOf,
   makeCluster,
   startNode,
   untilServing,
@@ -21,7 +21,7 @@ import { requireVersions } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const shardOf = (node: ClusterProcess | undefined): string => node?.cli('CLUSTER', 'MYSHARDID') ?? '';
-const knows = (by: ClusterProcess, node: ClusterProcess): boolean => lineOf(by, node) !== '';
+const knows = (by: ClusterProcess, node: ClusterProcess): boolean => clusterNodesLine(by, node) !== '';
 
 requireVersions(() =>
   describe.each(fewerInCi(['redis-8.8', 'valkey-9', 'redis-7.2', 'valkey-8'] as const))(

@@ -9,7 +9,7 @@ import type { Reply } from '../../engine/protocol/reply.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import type { VersionedKind } from '../support/versionPrograms.ts';
-import type { Words } from '../support/randomCommands.ts';
+import type { CommandArgv } from '../support/randomCommands.ts';
 import { areExpiredGone } from '../support/serverState.ts';
 import { StreamTap } from '../support/streamTap.ts';
 import { machine } from '../support/machine/testMachine.ts';
@@ -100,11 +100,11 @@ export class ComparedServer {
     await this.takeText();
   }
 
-  run(client: number, argv: Words): Promise<Reply> {
+  run(client: number, argv: CommandArgv): Promise<Reply> {
     return (this.clients[client] as RawClient).run(...argv);
   }
 
-  command(...argv: Words): Promise<Reply> {
+  command(...argv: CommandArgv): Promise<Reply> {
     return this.control.run(...argv);
   }
 
@@ -112,7 +112,7 @@ export class ComparedServer {
    * Sends a blocking command from a free client, and waits until it blocks or returns. Returns true if no client was
    * free.
    */
-  async wait(database: number, argv: Words): Promise<boolean> {
+  async wait(database: number, argv: CommandArgv): Promise<boolean> {
     const free = this.waiters.find((waiter) => !waiter.isWaiting);
     if (free === undefined) return true;
     await free.client.run('SELECT', String(database));

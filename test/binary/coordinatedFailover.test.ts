@@ -7,7 +7,7 @@ import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { sleep } from '../support/machine/testMachine.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { eventually } from '../support/redisServer.ts';
-import { Deployment, NAME } from '../support/sentinelDeployment.ts';
+import { NAME, SentinelDeployment } from '../support/sentinelDeployment.ts';
 import { WireClient } from '../support/sentinelSides.ts';
 import { type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
 
@@ -56,7 +56,7 @@ class Load {
 /** Runs a coordinated failover under load. Returns the events of the leading sentinel up to `+switch-master`. */
 const coordinated = async (servers: VersionedKind, sentinels: VersionedKind): Promise<readonly string[]> => {
   let events: readonly string[] = [];
-  await Deployment.with(
+  await SentinelDeployment.with(
     {
       servers: [servers, servers, servers],
       sentinels: [sentinels, sentinels, sentinels],
@@ -73,7 +73,7 @@ const coordinated = async (servers: VersionedKind, sentinels: VersionedKind): Pr
       const begin = acting?.events.length ?? 0;
       const old = deployment.servers[0]?.port ?? 0;
       expect(acting?.cli('SENTINEL', 'FAILOVER', NAME, 'COORDINATED')).toBe('OK');
-      const primary = deployment.server(await deployment.switched(old));
+      const primary = deployment.server(await deployment.untilSwitched(old));
       const then = load.acknowledged.length;
       await eventually(
         () => load.acknowledged.length,
@@ -108,7 +108,7 @@ requireVersions(() =>
     simulatedTest.each<VersionedKind>([REAL, OURS])(
       'a sentinel (%s) rejects invalid arguments of SENTINEL FAILOVER',
       async (kind) => {
-        await Deployment.with(
+        await SentinelDeployment.with(
           { servers: [kind, kind], sentinels: [kind], quorum: 1 },
           async ({ sentinels: [sentinel] }) => {
             const say = (...words: readonly string[]): string | undefined =>

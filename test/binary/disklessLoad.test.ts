@@ -233,7 +233,7 @@ const outcome = async (
         scripted.stepsDone === script.length &&
         (script.at(-1) === 'whole' ? linkStatus(server) === 'up' : scripted.requests.length > script.length);
       const hasEnded = await eventually(
-        () => (server.how() !== null ? 'ended' : isOver() ? 'over' : ''),
+        () => (server.exitStatus() !== null ? 'ended' : isOver() ? 'over' : ''),
         (state) => state !== '',
       );
       const asked = scripted.requests.map((request) => request.replace(own, 'own')).join(', ');

@@ -7,7 +7,7 @@ import type { RecordedEvent } from '../support/sentinelProcess.ts';
 export type FailoverRole = 'leader' | 'voter';
 
 /** The role and the events of one sentinel in one failover. */
-export interface Part {
+export interface SentinelFailoverEvents {
   readonly role: FailoverRole;
   /** Names of the events, in the order of their first occurrence. */
   readonly order: readonly string[];
@@ -16,25 +16,25 @@ export interface Part {
 }
 
 /** Replaces the run IDs, addresses, quorum counts and epoch in an event's text with placeholders. */
-const formOf = (text: string): string =>
+const maskEventText = (text: string): string =>
   text
     .replace(/[0-9a-f]{40}/g, 'RUNID')
     .replace(/127\.0\.0\.1[ :][0-9]+/g, 'ADDRESS')
     .replace(/#quorum [0-9]+\/[0-9]+/g, '#quorum N/N')
     .replace(/\b[0-9]+$/, 'EPOCH');
 
-export const partOf = (events: readonly RecordedEvent[]): Part => {
+export const summarizeEvents = (events: readonly RecordedEvent[]): SentinelFailoverEvents => {
   const forms = new Map<string, Set<string>>();
   for (const { event, text } of events) {
     const seen = forms.get(event) ?? new Set<string>();
-    seen.add(formOf(text));
+    seen.add(maskEventText(text));
     forms.set(event, seen);
   }
   return { role: forms.has('+elected-leader') ? 'leader' : 'voter', order: [...forms.keys()], forms };
 };
 
 /** The events that a sentinel in each role must publish in every failover, in order. */
-const CHAINS: Readonly<Record<FailoverRole, readonly string[]>> = {
+const REQUIRED_EVENTS: Readonly<Record<FailoverRole, readonly string[]>> = {
   leader: [
     '+sdown',
     '+odown',
@@ -59,7 +59,7 @@ const CHAINS: Readonly<Record<FailoverRole, readonly string[]>> = {
 };
 
 /** Events that depend on timing. For example, a node that is queried after the promotion may not have switched yet. */
-const BY_CHANCE: readonly string[] = [
+const TIMING_DEPENDENT_EVENTS: readonly string[] = [
   '-odown',
   '+odown',
   '-sdown',
@@ -74,17 +74,21 @@ const BY_CHANCE: readonly string[] = [
 ];
 
 /** Returns the differences between `part` and the sentinels with the same role in other runs. */
-export const differences = (part: Part, others: readonly Part[]): readonly string[] => {
+export const differences = (
+  part: SentinelFailoverEvents,
+  others: readonly SentinelFailoverEvents[],
+): readonly string[] => {
   const found: string[] = [];
   const known = new Set(others.flatMap((other) => other.order));
   for (const event of part.order)
-    if (!known.has(event) && !BY_CHANCE.includes(event)) found.push(`${event} came in none of the other runs`);
+    if (!known.has(event) && !TIMING_DEPENDENT_EVENTS.includes(event))
+      found.push(`${event} came in none of the other runs`);
   for (const event of known) {
-    if (BY_CHANCE.includes(event)) continue;
+    if (TIMING_DEPENDENT_EVENTS.includes(event)) continue;
     if (others.every((other) => other.order.includes(event)) && !part.order.includes(event))
       found.push(`${event} is missing`);
   }
-  const chain = CHAINS[part.role];
+  const chain = REQUIRED_EVENTS[part.role];
   for (const [index, event] of chain.entries()) {
     const next = chain[index + 1];
     if (!part.order.includes(event)) found.push(`${event} of the chain is missing`);

@@ -6,7 +6,7 @@ import { describe, expect } from 'vitest';
 import { handOverFiles } from '../support/handOverFiles.ts';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { type ServerProcess, eventually, startServerProcess, withServers } from '../support/redisServer.ts';
-import { type VersionedKind, requireVersions, supplied } from '../support/versionPrograms.ts';
+import { type VersionedKind, availableVersions, requireVersions } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const FAR = '4102444800123';
@@ -21,7 +21,7 @@ const times = (server: ServerProcess, key: string): string => server.cli('HPEXPI
 const EXPECTED = `${FAR}\n${Number(FAR) + 70_000_000_000}\n-1`;
 
 requireVersions(() =>
-  describe.each(fewerInCi(supplied(['redis-8.2', 'valkey-9', 'redis-7.4', 'redis-8.8'])))(
+  describe.each(fewerInCi(availableVersions(['redis-8.2', 'valkey-9', 'redis-7.4', 'redis-8.8'])))(
     'hash field expiry in %s',
     (version) => {
       const pairs: readonly (readonly [VersionedKind, VersionedKind])[] = [

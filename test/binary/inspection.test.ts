@@ -4,10 +4,10 @@ import { readBinaries } from '../../scenarios/node/binary/binaries.ts';
 import { realServers } from '../../scenarios/node/binary/realServers.ts';
 import { runScenario } from '../../sim/run/run.ts';
 import { failureClasses } from '../../sim/explore/failureClass.ts';
-import { type Inspected, inspectedScenario, verdictNamed } from '../support/inspectedScenario.ts';
+import { type InspectedScenarioOptions, inspectedScenario, verdictNamed } from '../support/inspectedScenario.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 
-const run = (given: Inspected) =>
+const run = (given: InspectedScenarioOptions) =>
   runScenario(inspectedScenario(given), 1, {
     realServers: realServers(readBinaries([serverOf(given.version ?? 'redis-8.8')], [])),
   });

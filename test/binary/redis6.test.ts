@@ -139,7 +139,7 @@ const replicas = (kind: VersionedKind, is6: boolean): void => {
       expect(await run(replica, ['PING'])).toEqual([is6 ? 'ok' : 'MISCONF']);
       primary.cli('SET', 'k', 'v');
       const outcome = await eventually(
-        () => (replica.how() === null ? replica.cli('GET', 'k') : 'exited'),
+        () => (replica.exitStatus() === null ? replica.cli('GET', 'k') : 'exited'),
         (value) => value !== '',
       );
       expect(outcome).toBe(is6 ? 'v' : 'exited');

@@ -16,7 +16,7 @@ const PASSWORD = 'secret';
 /** Returns the `sentinel` lines of the configuration file, sorted and with run-specific values masked. */
 const file = (side: Side): readonly string[] =>
   side
-    .plain(side.sentinel.configuration())
+    .withPlaceholders(side.sentinel.configuration())
     .split('\n')
     .filter((line) => line.startsWith('sentinel '))
     .sort();

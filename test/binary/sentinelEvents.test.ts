@@ -7,9 +7,9 @@ import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { machine } from '../support/machine/testMachine.ts';
 import { type ServerKind, type ServerProcess, eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { Deployment } from '../support/sentinelDeployment.ts';
+import { SentinelDeployment } from '../support/sentinelDeployment.ts';
 import type { RecordedEvent } from '../support/sentinelProcess.ts';
-import { type Part, differences, partOf } from './eventOrder.ts';
+import { type SentinelFailoverEvents, differences, summarizeEvents } from './eventOrder.ts';
 
 const REAL_RUNS = Number(process.env['FAULTLINE_INTEROP_RUNS'] ?? 4);
 const OUR_RUNS = 2;
@@ -17,19 +17,19 @@ const OUR_RUNS = 2;
 const isEnd = ({ event, text }: RecordedEvent): boolean => event === '+sdown' && text.startsWith('slave ');
 
 /** Kills a primary that three sentinels monitor, and returns the events that each publishes from then on. */
-const failover = async (kind: ServerKind): Promise<readonly Part[]> => {
-  const parts: Part[] = [];
-  await Deployment.with(
+const failover = async (kind: ServerKind): Promise<readonly SentinelFailoverEvents[]> => {
+  const parts: SentinelFailoverEvents[] = [];
+  await SentinelDeployment.with(
     { servers: [kind, kind, kind], sentinels: [kind, kind, kind], quorum: 2 },
     async (deployment) => {
       const killedAt = machine().nowMs();
       const old = deployment.servers[0] as ServerProcess;
       await old.stop();
-      await deployment.switched(old.port);
+      await deployment.untilSwitched(old.port);
       const published = (): RecordedEvent[][] =>
         deployment.sentinels.map(({ events }) => events.filter(({ atMs }) => atMs >= killedAt));
       for (const events of await eventually(published, (all) => all.every((events) => events.some(isEnd))))
-        parts.push(partOf(events));
+        parts.push(summarizeEvents(events));
     },
   );
   return parts;
@@ -40,7 +40,7 @@ requireRedis(() =>
     simulatedTest(
       'engine sentinels publish the same failover events as real sentinels, in a consistent order',
       async () => {
-        const real: Part[] = [];
+        const real: SentinelFailoverEvents[] = [];
         for (let run = 0; run < REAL_RUNS; run++) real.push(...(await failover('redis')));
         for (const role of ['leader', 'voter'] as const) {
           const others = real.filter((part) => part.role === role);

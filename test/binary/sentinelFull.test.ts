@@ -6,14 +6,14 @@ import { expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { machine } from '../support/machine/testMachine.ts';
 import { eventually } from '../support/redisServer.ts';
-import { Deployment, NAME } from '../support/sentinelDeployment.ts';
+import { NAME, SentinelDeployment } from '../support/sentinelDeployment.ts';
 import { type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
 
 const ANSWERED_MS = 1000;
 
 const roleOfFull = async (server: VersionedKind): Promise<string> => {
   let role = '';
-  await Deployment.with(
+  await SentinelDeployment.with(
     { servers: [server, server], sentinels: ['redis'], quorum: 1 },
     async ({ servers: [old], sentinels: [sentinel] }) => {
       if (old === undefined || sentinel === undefined) throw new Error('the deployment lacks somebody');

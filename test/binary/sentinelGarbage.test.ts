@@ -154,7 +154,7 @@ class Listener {
       .split(/(?=\$4\r\nname\r\n)/)
       .slice(1)
       .map((text) => ['name', 'ip', 'port'].map((name) => field(`\r\n${text}`, name)).join(' '));
-    const plain = (text: string): string => this.side.plain(text);
+    const plain = (text: string): string => this.side.withPlaceholders(text);
     return {
       primary: plain(`${field(master, 'ip')} ${field(master, 'port')}`),
       configEpoch: field(master, 'config-epoch'),
@@ -178,7 +178,7 @@ const withListeners = (use: (real: Listener, ours: Listener) => Promise<void>): 
   });
 
 const filled = (side: Side, text: string, epoch: number): string =>
-  side.filled(text).replace(/,\+(-?[0-9]+)/g, (_, near: string) => `,${epoch + Number(near)}`);
+  side.expandPlaceholders(text).replace(/,\+(-?[0-9]+)/g, (_, near: string) => `,${epoch + Number(near)}`);
 
 describe('arbitrary messages to a sentinel, compared with redis-sentinel 7.0', () =>
   requireRedis(() => {

@@ -4,8 +4,8 @@ import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import type { ServerProcess } from '../support/redisServer.ts';
 import { eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { Deployment, type DeploymentPlan, NAME } from '../support/sentinelDeployment.ts';
-import { type VersionedKind, requireVersions, supplied } from '../support/versionPrograms.ts';
+import { type DeploymentPlan, NAME, SentinelDeployment } from '../support/sentinelDeployment.ts';
+import { type VersionedKind, availableVersions, requireVersions } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 interface Mix {
@@ -25,20 +25,20 @@ const mixesOf = (real: VersionedKind, ours: VersionedKind): readonly Mix[] => [
 ];
 
 /** Returns the kind of each sentinel that was elected leader. */
-const led = (deployment: Deployment): readonly string[] =>
+const led = (deployment: SentinelDeployment): readonly string[] =>
   deployment.sentinels
     .filter((sentinel) => sentinel.events.some(({ event }) => event === '+elected-leader'))
     .map(({ kind }) => kind);
 
-const killPrimary = async (deployment: Deployment): Promise<ServerProcess> => {
+const killPrimary = async (deployment: SentinelDeployment): Promise<ServerProcess> => {
   const old = deployment.servers[0] as ServerProcess;
   await old.stop();
-  return deployment.server(await deployment.switched(old.port));
+  return deployment.server(await deployment.untilSwitched(old.port));
 };
 
 const failOver = ({ what, servers, sentinels }: Mix): void => {
   simulatedTest(`${what} fail over a killed primary`, async () => {
-    await Deployment.with({ servers, sentinels, quorum: 2 }, async (deployment) => {
+    await SentinelDeployment.with({ servers, sentinels, quorum: 2 }, async (deployment) => {
       const primary = await killPrimary(deployment);
       expect(led(deployment)).toHaveLength(1);
       await eventually(
@@ -54,14 +54,13 @@ const failOver = ({ what, servers, sentinels }: Mix): void => {
 };
 
 requireVersions(() =>
-  describe.each(fewerInCi(supplied(['valkey-9', 'redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8', 'redis-6.2'])))(
-    'real and engine sentinels of %s',
-    (version) => {
-      const mixes = mixesOf(`real ${version}`, `our ${version}`);
-      // Valkey 8 and Redis 6.2 fail over like the adjacent versions, so the fully mixed case is enough.
-      (version === 'valkey-8' || version === 'redis-6.2' ? mixes.slice(-1) : mixes).forEach(failOver);
-    },
-  ),
+  describe.each(
+    fewerInCi(availableVersions(['valkey-9', 'redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8', 'redis-6.2'])),
+  )('real and engine sentinels of %s', (version) => {
+    const mixes = mixesOf(`real ${version}`, `our ${version}`);
+    // Valkey 8 and Redis 6.2 fail over like the adjacent versions, so the fully mixed case is enough.
+    (version === 'valkey-8' || version === 'redis-6.2' ? mixes.slice(-1) : mixes).forEach(failOver);
+  }),
 );
 
 requireRedis(() =>
@@ -77,7 +76,7 @@ requireRedis(() =>
             sentinels: ['redis', 'redis', 'faultline'],
             quorum: 1,
           };
-          await Deployment.with(plan, async (deployment) => {
+          await SentinelDeployment.with(plan, async (deployment) => {
             // With quorum 1, the first sentinel to mark the primary SDOWN becomes the leader. The others still vote.
             for (const sentinel of deployment.sentinels) {
               sentinel.cli(

@@ -8,7 +8,7 @@ import { onMachines, simulatedTest } from '../support/machine/simulatedTest.ts';
 import { sleep } from '../support/machine/testMachine.ts';
 import { type ServerKind, type ServerProcess, eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { Deployment, NAME } from '../support/sentinelDeployment.ts';
+import { NAME, SentinelDeployment } from '../support/sentinelDeployment.ts';
 
 const SECOND_MS = 1000;
 
@@ -18,7 +18,7 @@ const roleOf = (server: ServerProcess): string => server.cli('ROLE').split('\n')
 const failInTurn = async (sentinels: ServerKind, lines: readonly string[]): Promise<readonly string[]> => {
   let roles: readonly string[] = [];
   const kinds: readonly ServerKind[] = [sentinels, sentinels, sentinels];
-  await Deployment.with(
+  await SentinelDeployment.with(
     { servers: ['redis', 'redis', 'redis'], sentinels: kinds, quorum: 2, failoverTimeoutMs: 60_000, lines },
     async (deployment) => {
       const [first, second, third] = deployment.servers as [ServerProcess, ServerProcess, ServerProcess];

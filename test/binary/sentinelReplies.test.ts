@@ -49,7 +49,9 @@ const answers = async (side: Side, lines: readonly string[]): Promise<Answers> =
   try {
     const found: Record<string, string> = {};
     for (const [index, line] of lines.entries()) {
-      found[`${index} ${line}`] = withoutTimes(side.plain(await client.ask(words(side.filled(line)))));
+      found[`${index} ${line}`] = withoutTimes(
+        side.withPlaceholders(await client.ask(words(side.expandPlaceholders(line)))),
+      );
     }
     return found;
   } finally {

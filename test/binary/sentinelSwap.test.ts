@@ -6,7 +6,7 @@ import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { type ServerKind, type ServerProcess, eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { Deployment, NAME, fields } from '../support/sentinelDeployment.ts';
+import { NAME, SentinelDeployment, fields } from '../support/sentinelDeployment.ts';
 import type { SentinelProcess } from '../support/sentinelProcess.ts';
 
 /** Returns the `sentinel` lines of a configuration file, sorted. */
@@ -27,7 +27,7 @@ requireRedis(() =>
       simulatedTest(
         `a ${kind} sentinel keeps its state when restarted as the other implementation and back`,
         async () => {
-          await Deployment.with(
+          await SentinelDeployment.with(
             { servers: ['redis', 'redis'], sentinels: [kind, kind, kind], quorum: 2 },
             async (deployment) => {
               const old = deployment.servers[0] as ServerProcess;
@@ -39,9 +39,9 @@ requireRedis(() =>
               deployment.sentinels[0] = second;
               expect(second.cli('SENTINEL', 'MYID')).toBe(id);
               expect(lasting(state(second.configuration()))).toEqual(lasting(before));
-              await deployment.everybodyKnown(1);
+              await deployment.untilDiscovered(1);
               await old.stop();
-              const port = await deployment.switched(old.port);
+              const port = await deployment.untilSwitched(old.port);
               const switched = state(second.configuration());
               expect(switched).toContain(`sentinel monitor ${NAME} 127.0.0.1 ${port} 2`);
               await second.stop('SIGTERM');
@@ -70,7 +70,7 @@ requireRedis(() =>
           quorum: 1,
           failoverTimeoutMs: 3000,
         } as const;
-        await Deployment.with(plan, async (deployment) => {
+        await SentinelDeployment.with(plan, async (deployment) => {
           const [leader, ...others] = deployment.sentinels as [SentinelProcess, ...SentinelProcess[]];
           leader.cli('SENTINEL', 'SIMULATE-FAILURE', failure);
           for (const other of others) other.cli('SENTINEL', 'SET', NAME, 'down-after-milliseconds', '4000');
@@ -80,7 +80,7 @@ requireRedis(() =>
             () => leader.isRunning(),
             (isRunning) => !isRunning,
           );
-          const port = await deployment.switched(old.port, 60_000);
+          const port = await deployment.untilSwitched(old.port, 60_000);
           expect(leader.log()).toContain('Sentinel CRASH because of SENTINEL simulate-failure');
           await eventually(
             () => deployment.server(port).cli('INFO', 'replication'),

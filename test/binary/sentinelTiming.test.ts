@@ -5,7 +5,7 @@ import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { machine, sleep } from '../support/machine/testMachine.ts';
 import { type ServerProcess, eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { Deployment } from '../support/sentinelDeployment.ts';
+import { SentinelDeployment } from '../support/sentinelDeployment.ts';
 
 const REAL_RUNS = 9;
 const VIRTUAL_RUNS = 20;
@@ -19,7 +19,7 @@ const median = (values: readonly number[]): number =>
 /** Returns the failover time of real binaries in milliseconds. `delayMs` shifts the kill between two PINGs. */
 const realRun = async (delayMs: number): Promise<number> => {
   let tookMs = 0;
-  await Deployment.with(
+  await SentinelDeployment.with(
     { servers: ['redis', 'redis'], sentinels: ['redis', 'redis', 'redis'], quorum: 2, ...TIMING },
     async (deployment) => {
       await sleep(delayMs);

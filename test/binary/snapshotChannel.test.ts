@@ -5,7 +5,7 @@
 import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { type ServerProcess, eventually, startServerProcess, withServers } from '../support/redisServer.ts';
-import { type VersionedKind, requireVersions, REDIS_8, supplied } from '../support/versionPrograms.ts';
+import { REDIS_8, type VersionedKind, availableVersions, requireVersions } from '../support/versionPrograms.ts';
 
 const KEYS = 300;
 /** Options that make the snapshot take more than a second. */
@@ -22,7 +22,7 @@ const VALUE = 'x'.repeat(1000);
 requireVersions(() =>
   describe('a full sync over the RDB channel', () => {
     simulatedTest.each<readonly [VersionedKind, VersionedKind]>([
-      ...supplied(['redis-8.2', 'redis-8.8']).flatMap(
+      ...availableVersions(['redis-8.2', 'redis-8.8']).flatMap(
         (version) =>
           [
             [`real ${version}`, `our ${version}`],

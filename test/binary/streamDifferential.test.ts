@@ -12,15 +12,15 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
 import { CLIENTS, ComparedServer } from './comparedServer.ts';
 import {
+  type CommandArgv,
   DATABASES,
   SHORT_LIFE_MS,
-  type Words,
+  anyBlockingCommand,
   anyKey,
   anyScan,
   anySelect,
   anyShortLived,
   anyTransaction,
-  anyWait,
   anyWatch,
   anyWrite,
   runsOf,
@@ -42,19 +42,19 @@ type Step =
   | {
       readonly kind: 'run';
       readonly client: number;
-      readonly commands: readonly Words[];
+      readonly commands: readonly CommandArgv[];
       readonly isPipelined: boolean;
     }
-  | { readonly kind: 'wait'; readonly database: number; readonly argv: Words }
+  | { readonly kind: 'wait'; readonly database: number; readonly argv: CommandArgv }
   | {
       readonly kind: 'restore';
       readonly client: number;
       readonly from: string;
       readonly to: string;
-      readonly options: Words;
+      readonly options: CommandArgv;
     }
   /** A step that creates short-lived keys and waits until they have expired. */
-  | { readonly kind: 'outlive'; readonly client: number; readonly commands: readonly Words[] };
+  | { readonly kind: 'outlive'; readonly client: number; readonly commands: readonly CommandArgv[] };
 
 const client = fc.nat({ max: CLIENTS - 1 });
 const plain = fc.array(
@@ -65,13 +65,13 @@ const plain = fc.array(
     anyScan,
     // This WAIT needs more replicas than exist, so it always adds an ACK request to the stream and times out. The
     // timeout must outlast the current event loop turn, or the client's next command would be propagated first.
-    fc.constant<Words>(['WAIT', '2', '50']),
+    fc.constant<CommandArgv>(['WAIT', '2', '50']),
   ),
   { minLength: 1, maxLength: 4 },
 );
-const run = (commands: fc.Arbitrary<readonly Words[]>): fc.Arbitrary<Step> =>
+const run = (commands: fc.Arbitrary<readonly CommandArgv[]>): fc.Arbitrary<Step> =>
   fc.record({ kind: fc.constant('run' as const), client, commands, isPipelined: fc.boolean() });
-const popSome: fc.Arbitrary<readonly Words[]> = fc.integer({ min: 1, max: 6 }).chain((size) =>
+const popSome: fc.Arbitrary<readonly CommandArgv[]> = fc.integer({ min: 1, max: 6 }).chain((size) =>
   fc.integer({ min: 1, max: size }).map((count) => [
     ['DEL', 'pop'],
     ['SADD', 'pop', ...Array.from({ length: size }, (_, place) => `pop:${place}`)],
@@ -79,7 +79,7 @@ const popSome: fc.Arbitrary<readonly Words[]> = fc.integer({ min: 1, max: 6 }).c
     ['DEL', 'pop'],
   ]),
 );
-const restoreOptions = fc.constantFrom<Words[]>(
+const restoreOptions = fc.constantFrom<CommandArgv[]>(
   ['0', 'REPLACE'],
   ['0'],
   ['1000000', 'REPLACE'],
@@ -96,7 +96,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
     arbitrary: fc.record({
       kind: fc.constant('wait' as const),
       database: fc.nat({ max: DATABASES - 1 }),
-      argv: anyWait,
+      argv: anyBlockingCommand,
     }),
   },
   { weight: 2, arbitrary: fc.record({ kind: fc.constant('outlive' as const), client, commands: anyShortLived }) },
@@ -113,7 +113,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 const steps = fc.array(step, { minLength: 1, maxLength: 40, size: 'max' });
 
-const ran = (...commands: readonly Words[]): Step => ({ kind: 'run', client: 0, commands, isPipelined: false });
+const ran = (...commands: readonly CommandArgv[]): Step => ({ kind: 'run', client: 0, commands, isPipelined: false });
 
 /** Regression cases: the shortest steps for each difference that random commands have found. */
 const FOUND: readonly (readonly [string, readonly Step[]])[] = [
@@ -278,7 +278,7 @@ const sortedDeletions = (text: string): string =>
 const sortedMembers = (reply: Reply): string =>
   Array.isArray(reply) ? `[${(reply as readonly Reply[]).map(sortedMembers).sort().join('')}]` : encodeReply(reply, 2);
 
-const comparable = (argv: Words, reply: Reply): string => {
+const comparable = (argv: CommandArgv, reply: Reply): string => {
   const name = (argv[0] ?? '').toUpperCase();
   // The number of replicas that have acknowledged depends on timing.
   if (name === 'WAIT') return typeof reply;
@@ -315,7 +315,7 @@ const compareStreams = (version: VersionName): void => {
       const both = <Value>(ask: (server: ComparedServer) => Promise<Value>): Promise<[Value, Value]> =>
         Promise.all([ask(ours), ask(redis)]);
 
-      const onBoth = async (place: number, argv: Words): Promise<void> => {
+      const onBoth = async (place: number, argv: CommandArgv): Promise<void> => {
         const [left, right] = await both((server) => server.run(place, argv));
         expect(comparable(argv, left), `the reply to ${JSON.stringify(argv)}`).toBe(comparable(argv, right));
       };
@@ -324,7 +324,7 @@ const compareStreams = (version: VersionName): void => {
        * Runs a command on both servers, then waits for any active expiry, so that both streams have its deletions at
        * the same position.
        */
-      const settled = async (place: number, argv: Words, isActive: boolean): Promise<void> => {
+      const settled = async (place: number, argv: CommandArgv, isActive: boolean): Promise<void> => {
         await onBoth(place, argv);
         if (isActive) await both((server) => server.untilExpiredAreGone());
       };

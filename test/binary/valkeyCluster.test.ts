@@ -1,6 +1,6 @@
 /** Tests the cluster commands that a Valkey primary sends its replicas, with real and engine nodes in both roles. */
 import { expect } from 'vitest';
-import { follow, lineOf, makeCluster, untilServing, withNodes } from '../support/clusterNodes.ts';
+import { clusterNodesLine, follow, makeCluster, untilServing, withNodes } from '../support/clusterNodes.ts';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { type Four, SLOT, keepOpenSlot, pairs, untilIncludes, untilOnline } from '../support/valkeySlots.ts';
 import { requireVersions } from '../support/versionPrograms.ts';
@@ -27,7 +27,7 @@ requireVersions(() => {
         } finally {
           replica.signal('SIGCONT');
         }
-        expect(lineOf(source, source)).not.toContain('->-');
+        expect(clusterNodesLine(source, source)).not.toContain('->-');
       }),
   );
 
@@ -41,9 +41,10 @@ requireVersions(() => {
           await makeCluster([primary, other, third]);
           // A real primary accepts a replica's node ID only if it already knows that node.
           replica.cli('CLUSTER', 'MEET', '127.0.0.1', String(primary.port));
-          await untilIncludes(() => lineOf(primary, replica), ' connected');
+          await untilIncludes(() => clusterNodesLine(primary, replica), ' connected');
           await follow(replica, primary);
-          for (const voter of [other, third]) await untilIncludes(() => lineOf(voter, replica), ` ${primary.name} `);
+          for (const voter of [other, third])
+            await untilIncludes(() => clusterNodesLine(voter, replica), ` ${primary.name} `);
           await untilServing(nodes, 4);
           await untilOnline(primary);
           expect(primary.cli('SHUTDOWN', 'SAFE')).toContain('Errors trying to SHUTDOWN');

@@ -7,7 +7,7 @@ import { encodeReply } from '../../engine/protocol/encode.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
 import { type VersionedKind, requireVersions } from '../support/versionPrograms.ts';
-import { count, until, untilInStep } from '../support/serverState.ts';
+import { count, until, untilInSync } from '../support/serverState.ts';
 import { simulateEachTest } from '../support/machine/simulatedTest.ts';
 
 const DIRECTIVES: readonly string[] = ['--repl-diskless-sync-delay', '0', '--enable-debug-command', 'local'];
@@ -25,7 +25,7 @@ const told = async (kind: VersionedKind): Promise<readonly string[]> => {
         () => count(replica, 'master_repl_offset'),
         (offset) => offset > 0,
       );
-      await untilInStep(primary, [replica]);
+      await untilInSync(primary, [replica]);
       const [first, second, writer] = [
         await RawClient.open(replica.port),
         await RawClient.open(replica.port),
@@ -51,7 +51,7 @@ const told = async (kind: VersionedKind): Promise<readonly string[]> => {
         () => count(primary, 'sync_full'),
         (now) => now > syncs,
       );
-      await untilInStep(primary, [replica]);
+      await untilInSync(primary, [replica]);
       for (const [key, answer] of [
         ['fresh', fresh],
         ['known', known],

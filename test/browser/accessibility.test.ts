@@ -5,7 +5,7 @@
  */
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { violations } from '../support/axe.ts';
+import { accessibilityViolations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { choose, openPanel, showFullTimeline } from '../support/pagePanels.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
@@ -80,7 +80,7 @@ describeInChromium('for everybody', () => {
     const page = await newPage({ viewport: { width: 1200, height: 900 }, colorScheme });
     await page.goto(`${server.address}?lang=${lang}`);
     await page.waitForSelector('#welcome .way');
-    expect(await violations(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     for (const [way, found] of [
       ['learn', '.lesson-list li'],
       ['test', '.drop-here'],
@@ -88,7 +88,7 @@ describeInChromium('for everybody', () => {
     ] as const) {
       await page.click(`[data-way=${way}]`);
       await page.waitForSelector(found);
-      if (lang === 'en') expect(await violations(page)).toEqual([]);
+      if (lang === 'en') expect(await accessibilityViolations(page)).toEqual([]);
       await page.keyboard.press('Escape');
     }
 
@@ -97,20 +97,20 @@ describeInChromium('for everybody', () => {
     await showFullTimeline(page);
     await page.keyboard.press('l');
     await page.waitForSelector('#range li');
-    expect(await violations(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.keyboard.press('0');
     await openAll(page);
     await page.locator('.names .lane', { hasText: /^n1$/ }).focus();
     await page.keyboard.press('m');
     await page.waitForSelector('.menu [role=menuitem]');
-    expect(await violations(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await page.keyboard.press('?');
     await page.waitForSelector('dialog.keys[open]');
-    expect(await violations(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await choose(page, 'report');
-    expect(await violations(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   test(
@@ -122,14 +122,14 @@ describeInChromium('for everybody', () => {
       await page.waitForSelector('body[data-lesson=open]');
       while ((await page.getAttribute('.places [aria-current]', 'data-kind')) !== 'question')
         await page.click('.moves button.primary');
-      expect(await violations(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
       await page.emulateMedia({ colorScheme: 'light' });
       await page.check('.prediction input >> nth=0');
       await page.click('.moves button.primary');
       while ((await page.getAttribute('.places [aria-current]', 'data-kind')) !== 'compare')
         await page.click('.moves button.primary');
       await page.waitForSelector('.conclusion');
-      expect(await violations(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
     },
   );
 

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { violations } from '../support/axe.ts';
+import { accessibilityViolations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { labelProblemsAtAllSizes } from '../support/labelProblems.ts';
 import { servePage } from '../support/pageServer.ts';
@@ -58,7 +58,7 @@ describeInChromium('the report of a check', () => {
         await page.goto(pathToFileURL(html).href);
         await page.click('#check-maps > summary');
         expect(await page.locator('#check button.cell').count()).toBe(report.faults.length);
-        expect(await violations(page)).toEqual([]);
+        expect(await accessibilityViolations(page)).toEqual([]);
         const worst = report.faults.find(({ verdict }) => verdict === 'loses data');
         if (worst === undefined) throw new Error('nothing loses data');
         await page.click('#check button.cell.loses');
@@ -195,7 +195,7 @@ describeInChromium('the report of a check', () => {
         // The deployment must be plotted above the boundary, whose fourth point has the deployment's write rate.
         const heightOf = async (selector: string) => Number(await page.getAttribute(selector, 'cy'));
         expect(await heightOf('.headroom .position')).toBeLessThan(await heightOf('.headroom circle >> nth=3'));
-        expect(await violations(page)).toEqual([]);
+        expect(await accessibilityViolations(page)).toEqual([]);
       } finally {
         await browser.close();
         server.close();
@@ -213,7 +213,7 @@ describeInChromium('the report of a check', () => {
       await page.click('.way[data-way=test]');
       await page.setInputFiles('#deployment', 'test/gate/ordinary/cannot-start/compose.yaml');
       expect(await page.textContent('#check .answers')).toMatch(result);
-      expect(await violations(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
       await page.reload();
       expect(await page.textContent('#check .answers')).toMatch(result);
     } finally {

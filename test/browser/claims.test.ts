@@ -2,7 +2,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { ClaimResult } from '../../scenarios/catalog/claims/claim.ts';
 import { claims } from '../../scenarios/catalog/claims/index.ts';
-import { violations } from '../support/axe.ts';
+import { accessibilityViolations } from '../support/axe.ts';
 import { useHashPage } from '../support/hashInPage.ts';
 import { describeInChromium } from '../support/inChromium.ts';
 import { faultline } from '../support/inProcess.ts';
@@ -81,7 +81,7 @@ describeInChromium('true or false', () => {
     await sees('#tested-claims:has(+ #story) .pill');
     const shown = wordsOf(await page().textContent('#tested-claims'));
     for (const part of [statement, 'True', evidence, 'with seed 1']) expect(shown).toContain(wordsOf(part));
-    expect(await violations(page())).toEqual([]);
+    expect(await accessibilityViolations(page())).toEqual([]);
     await choose(page(), 'explore');
     await page().fill('#scenario', 'lessons/one-write');
     await page().keyboard.press('Enter');
@@ -97,7 +97,7 @@ describeInChromium('true or false', () => {
     await sees('#claim-7 .pill');
     await guess(27, 'holds');
     await sees('#claim-27 progress[value^="0."]');
-    expect(await violations(page())).toEqual([]);
+    expect(await accessibilityViolations(page())).toEqual([]);
     expect(await page().$eval('#claims', (sheet) => sheet.scrollWidth - sheet.clientWidth)).toBe(0);
     expect(/(?:\b[a-z]+ ){4}/.test(await page().innerText('#claims'))).toBe(language === 'en');
   });

@@ -7,7 +7,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { saveRun } from '../../scenarios/index.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
-import { violations } from '../support/axe.ts';
+import { accessibilityViolations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { labelProblemsAtAllSizes } from '../support/labelProblems.ts';
 import { choose } from '../support/pagePanels.ts';
@@ -181,7 +181,7 @@ describeInChromium('the ways in', () => {
       const card = page.locator('[data-scenario="sentinel/helm-rolling-update"]');
       await card.locator('.pill').first().waitFor();
       expect(await card.locator('.thumbnail > *').count()).toBe(6);
-      expect(await violations(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
       const promised = await card.locator('.pill').allTextContents();
       await card.tap();
       await page.waitForSelector('body[data-shown=run]');
@@ -205,7 +205,7 @@ describeInChromium('the ways in', () => {
       '▲ no leader 1 left, 2 votes needed',
       '■ no quorum 0 left, 1 must agree',
     ]);
-    expect(await violations(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await row.nth(2).press('Enter');
     await page.waitForSelector('body[data-shown=run]');
     expect(await page.textContent('#source')).toContain('quorum/3-1-2');

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import { violations } from '../support/axe.ts';
+import { accessibilityViolations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { labelProblemsAtAllSizes } from '../support/labelProblems.ts';
 import { outageFiles } from '../support/outageLogs.ts';
@@ -38,7 +38,7 @@ describeInChromium('logs', () => {
     await page.fill('#pasted-logs', '# Background saving terminated by signal 9');
     await page.click('#explain-logs');
     await page.waitForSelector('.log-message[open]:has-text("The OOM killer")');
-    expect(await violations(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
 
     await page.click('#logs-again');
     await page.fill('#pasted-logs', outageFiles('killed')['sentinel-2.log'] ?? '');
@@ -60,7 +60,7 @@ describeInChromium('logs', () => {
     await page.click('.incident summary:has-text("At most 256,348 bytes")');
     expect(await page.textContent('.incident details[open] pre')).toContain('redis-a.log.gz:34  Trying a partial');
     expect(await page.locator('#log-report > .log-timeline thead th').count()).toBe(7);
-    expect(await violations(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     expect(requests.filter((one) => !one.startsWith(`GET ${server.address}`) || one.includes('mymaster'))).toEqual([]);
   });
 

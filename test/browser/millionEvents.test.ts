@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import { useHashPage } from '../support/hashInPage.ts';
 import { describeInChromium } from '../support/inChromium.ts';
-import { type PageGlobals, handOverLongRun, openLongRun } from '../support/longRun.ts';
+import { type PageGlobals, openLongRun, uploadLongRun } from '../support/longRun.ts';
 import { showFullTimeline } from '../support/pagePanels.ts';
 
 describeInChromium('a million events', () => {
   const { page, errors } = useHashPage();
 
   test('a long run shows its progress and can be stopped', { tags: 'nightly' }, async () => {
-    await handOverLongRun(page());
+    await uploadLongRun(page());
     await page().waitForFunction(() => /Simulated \d\d of/.test(document.querySelector('#loading')?.textContent ?? ''));
     await page().getByRole('button', { name: 'Stop', exact: true }).click();
     await page().waitForFunction(() => document.querySelector('#status')?.textContent === 'stopped');

@@ -9,7 +9,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { readScenario } from '../../scenarios/index.ts';
 import { readerIn } from '../../scenarios/node/io/files.ts';
 import { type LiveState, runScenario } from '../../sim/index.ts';
-import { violations } from '../support/axe.ts';
+import { accessibilityViolations } from '../support/axe.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { labelProblemsAtAllSizes } from '../support/labelProblems.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
@@ -167,7 +167,7 @@ describeInChromium('the sandbox', () => {
     await sees(page, '[data-name=n3] .datum', 'x = 5');
     await page.getByRole('button', { name: 'SET x 5 replicated write from n1 to n3' }).press('Enter');
     expect(await page.textContent('.message-sheet code')).toBe('SET x 5');
-    expect(await violations(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await press(page, 'Delay by 5 s');
     await sees(page, '.fate', 'Applied on n1, n2.');
     expect(await page.locator('[data-name=n3] .datum').count()).toBe(0);
@@ -231,7 +231,7 @@ describeInChromium('the sandbox', () => {
     expect(await page.inputValue('.prompt input')).toBe('ECHO "<img src=x onerror=alert(1)>"');
     await sees(page, '.transcript pre', '"<img src=x onerror=alert(1)>"');
     expect(await page.locator('.transcript img').count()).toBe(0);
-    expect(await violations(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
 
     await page.getByRole('slider').focus();
     await keys('Home');
@@ -257,7 +257,7 @@ describeInChromium('the sandbox', () => {
     await sees(page, '.transcript > div', /^cli1 → n1> SET 키 값OKn1에.*적용/);
     await sees(page, '[data-name=n1] .datum', '키 = 값');
     await page.locator('#play').tap();
-    expect(await violations(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   test.each(fewerInCi(['ko', 'en']))(

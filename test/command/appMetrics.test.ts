@@ -3,11 +3,11 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { programs } from '../support/appRun.ts';
+import { createAppDirectory } from '../support/appRun.ts';
 import { COMMAND } from '../support/programs.ts';
 import { LOCKER, SHORT } from '../support/shortScenario.ts';
 
-const { write } = programs();
+const { write } = createAppDirectory();
 const cwd = dirname(write('locker.cjs', LOCKER));
 write('short.json', JSON.stringify({ ...SHORT, expects: { lost: { max: 1000 } } }));
 

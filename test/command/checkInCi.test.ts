@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { typeLine } from '../support/inProcess.ts';
-import { COMMAND, type Said } from '../support/programs.ts';
+import { runShellLine } from '../support/inProcess.ts';
+import { COMMAND, type CliResult } from '../support/programs.ts';
 
 const PASSWORD = 'correct-horse-battery';
 const DURABLE = `services:
@@ -32,8 +32,8 @@ const write = (name: string, text: string): void => {
 const read = (name: string): string => readFileSync(join(root, name), 'utf8');
 
 /** Runs a command line in a shell, with the environment variables of GitHub Actions. */
-const typed = (line: string, folder: string = '.', input: string = ''): Promise<Said> =>
-  typeLine(line, {
+const typed = (line: string, folder: string = '.', input: string = ''): Promise<CliResult> =>
+  runShellLine(line, {
     cwd: join(root, folder),
     input,
     env: { RUNNER_TEMP: join(root, 'temp'), GITHUB_WORKSPACE: root, GITHUB_STEP_SUMMARY: join(root, 'summary.md') },
@@ -52,7 +52,7 @@ test('the workflow that init writes fails on a finding, and passes once the find
   mkdirSync(join(root, 'temp/faultline/node_modules/.bin'), { recursive: true });
   symlinkSync(COMMAND, join(root, 'temp/faultline/node_modules/.bin/faultline'));
   const check = jobs.check.steps.findLast(({ run }) => run !== undefined);
-  const job = (): Promise<Said> =>
+  const job = (): Promise<CliResult> =>
     typed(`${check?.run} ${QUICK} --seeds 1 --json --junit ../junit.xml`, check?.['working-directory']);
 
   const failed = await job();

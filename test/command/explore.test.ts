@@ -12,7 +12,7 @@ import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocumen
 import { shrinkCommand } from '../../scenarios/cli/explore/shrinkCommand.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { faultlineAt } from '../support/inProcess.ts';
-import { COMMAND, type Said } from '../support/programs.ts';
+import { COMMAND, type CliResult } from '../support/programs.ts';
 
 const BUG = 'acknowledgedWriteDropped';
 
@@ -36,7 +36,7 @@ const small = {
   ],
 };
 
-const faultline = (...words: readonly string[]): Promise<Said> => faultlineAt({ cwd: directory }, ...words);
+const faultline = (...words: readonly string[]): Promise<CliResult> => faultlineAt({ cwd: directory }, ...words);
 
 const filesIn = (name: string): Readonly<Record<string, string>> =>
   Object.fromEntries(

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { buildProgram } from '../../scenarios/cli/program.ts';
 import { jsonDocuments } from '../tools/reference/jsonPage.ts';
-import { type Shape, alternativesOf, fieldsOf } from '../tools/reference/shapes.ts';
+import { type TypeShape, alternativesOf, fieldsOf } from '../tools/reference/shapes.ts';
 import { faultlineJson } from '../support/inProcess.ts';
 import { ROOT } from '../support/sources.ts';
 
@@ -16,11 +16,11 @@ describe('the JSON reference', () => {
   const directory = mkdtempSync(join(tmpdir(), 'faultline-reference-'));
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  const shapesOf = (...names: readonly string[]): readonly Shape[] =>
+  const shapesOf = (...names: readonly string[]): readonly TypeShape[] =>
     documents.filter(({ name }) => names.includes(name)).map(({ shape }) => shape());
 
   /** Returns the paths of the keys in `value` that are missing from their type or from the reference's tables. */
-  const undocumented = (value: unknown, shapes: readonly Shape[], page: string, path = ''): readonly string[] => {
+  const undocumented = (value: unknown, shapes: readonly TypeShape[], page: string, path = ''): readonly string[] => {
     if (typeof value !== 'object' || value === null) return [];
     const all = shapes.flatMap(alternativesOf);
     const elements = all.flatMap((shape) => ('of' in shape ? [shape.of] : 'parts' in shape ? shape.parts : []));

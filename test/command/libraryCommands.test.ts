@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocument.ts';
 import type { RunReport } from '../../sim/index.ts';
-import { type OutsideProject, type Said, outsideProject } from '../support/outsideProject.ts';
+import { type OutsideProject, type ShellLineResult, outsideProject } from '../support/outsideProject.ts';
 import { LOGGER, SHORT } from '../support/shortScenario.ts';
 
 let project: OutsideProject;
 const write = (name: string, text: string): void => writeFileSync(join(project.directory, name), text);
 const read = (name: string): string => readFileSync(join(project.directory, name), 'utf8');
-const faultline = (words: string): Said => project.type(`node_modules/.bin/faultline ${words}`);
+const faultline = (words: string): ShellLineResult => project.type(`node_modules/.bin/faultline ${words}`);
 
 beforeAll(() => {
   project = outsideProject();

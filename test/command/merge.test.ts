@@ -11,7 +11,7 @@ import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocumen
 import { mergeCommand } from '../../scenarios/cli/explore/mergeCommand.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { faultlineAt } from '../support/inProcess.ts';
-import { type Said } from '../support/programs.ts';
+import { type CliResult } from '../support/programs.ts';
 
 /** A two-second scenario whose plan is generated from the seed, so that plans differ in size. */
 const small = {
@@ -46,7 +46,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(directory, { recursive: true }));
 
-const faultline = (...words: readonly string[]): Promise<Said> => faultlineAt({ cwd: directory }, ...words);
+const faultline = (...words: readonly string[]): Promise<CliResult> => faultlineAt({ cwd: directory }, ...words);
 
 /** Returns the files that a search has written, and deletes them. */
 const takeFiles = (): Readonly<Record<string, string>> => {
@@ -59,7 +59,7 @@ const takeFiles = (): Readonly<Record<string, string>> => {
 const SEARCH = ['explore', 'small.json', '--seeds', '60', '--workers', '2', '--no-mutate', '--property', 'own.mjs'];
 
 describe('merge', () => {
-  let whole: Said;
+  let whole: CliResult;
   let files: Readonly<Record<string, string>>;
   beforeAll(async () => {
     whole = await faultline(...SEARCH, '--json', '--junit', 'whole.xml', '--github');
@@ -159,7 +159,7 @@ describe('merge', () => {
 
   test('merge combines the shards of run --seeds into one campaign report', { tags: 'nightly' }, async () => {
     const words = ['run', 'small.json', '--seeds', '11', '--property', 'own.mjs'];
-    const untimed = ({ out, ...rest }: Said): Said => ({
+    const untimed = ({ out, ...rest }: CliResult): CliResult => ({
       ...rest,
       out: out.replace(/"wallMs": \d+|simulated in .*/g, ''),
     });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocument.ts';
 import type { RunReport } from '../../sim/index.ts';
-import { type OutsideProject, type Said, outsideProject } from '../support/outsideProject.ts';
+import { type OutsideProject, type ShellLineResult, outsideProject } from '../support/outsideProject.ts';
 import { scenario } from '../support/appRun.ts';
 
 /** An application that sends INCR over a raw socket every 500 ms and prints the replies. */
@@ -30,7 +30,7 @@ beforeAll(() => {
 afterAll(() => rmSync(project.directory, { recursive: true }));
 
 const write = (name: string, text: string): void => writeFileSync(join(project.directory, name), text);
-const faultline = (words: string): Said => project.type(`node_modules/.bin/faultline ${words}`);
+const faultline = (words: string): ShellLineResult => project.type(`node_modules/.bin/faultline ${words}`);
 
 test("a saved run replays exactly without the application's source file", () => {
   const report = JSON.parse(faultline('run small.json --app app.cjs --save saved.json --json').out) as RunReport;

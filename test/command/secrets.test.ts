@@ -7,9 +7,9 @@ import { afterAll, beforeEach, expect, test } from 'vitest';
 import { app, deployment, expectHolds, explore } from '../../scenarios/api/library.ts';
 import { readScenario } from '../../scenarios/index.ts';
 import { type RunReport, type WorkloadFactory, noOtherFiles } from '../../sim/index.ts';
-import { typeLine } from '../support/inProcess.ts';
+import { runShellLine } from '../support/inProcess.ts';
 import { MARKER, leakIn } from '../support/marker.ts';
-import { type Said } from '../support/programs.ts';
+import { type CliResult } from '../support/programs.ts';
 
 const APP = resolve('test/support/apps/indiscreet.cjs');
 const PASSWORD = `${MARKER}!`;
@@ -52,8 +52,8 @@ beforeEach(() => {
 });
 
 /** Runs a command line in a shell, and keeps its output for `expectNoLeak`. */
-const typed = async (line: string, env: Readonly<Record<string, string>> = {}): Promise<Said> => {
-  const said = await typeLine(line, { cwd: directory, env });
+const typed = async (line: string, env: Readonly<Record<string, string>> = {}): Promise<CliResult> => {
+  const said = await runShellLine(line, { cwd: directory, env });
   printed.push(said.out, said.errors);
   return said;
 };

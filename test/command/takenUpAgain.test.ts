@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocument.ts';
 import type { SavedRun } from '../../scenarios/index.ts';
-import { type OutsideProject, type Said, outsideProject } from '../support/outsideProject.ts';
+import { type OutsideProject, type ShellLineResult, outsideProject } from '../support/outsideProject.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
@@ -20,7 +20,7 @@ afterAll(() => rmSync(project.directory, { recursive: true }));
 const write = (name: string, text: string): void => writeFileSync(join(project.directory, name), text);
 const read = (name: string): string => readFileSync(join(project.directory, name), 'utf8');
 const savedIn = (name: string): SavedRun => JSON.parse(read(name)) as SavedRun;
-const faultline = (words: string): Said => project.type(`node_modules/.bin/faultline ${words}`);
+const faultline = (words: string): ShellLineResult => project.type(`node_modules/.bin/faultline ${words}`);
 
 describe('failures caused by injected bugs', () => {
   test.each(
@@ -114,7 +114,7 @@ describe('a failure that a property found', () => {
 
   test("the generated test imports the property's module, and passes only once the property holds", () => {
     const written = file.replace('.json', '.test.ts');
-    const vitest = (): Said => project.type(`node node_modules/vitest/vitest.mjs run --root . ${written}`);
+    const vitest = (): ShellLineResult => project.type(`node node_modules/vitest/vitest.mjs run --root . ${written}`);
     expect(read(written)).toContain("import * as own from '../few.mjs';");
     expect(vitest().errors).toMatch(/reproduce: npx --no -- faultline replay .* --property few\.mjs/);
     write('few.mjs', PROPERTY.replace('LIMIT', '1000'));

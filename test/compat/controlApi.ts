@@ -19,7 +19,7 @@ interface Operation {
   readonly responses: Readonly<Record<string, Body>>;
 }
 
-export interface KeptRoutes {
+export interface RecordedRoutes {
   /** The API's guarantees, one line for each operation ID, accepted field and response status. */
   readonly promises: readonly string[];
   /** The requests to send, in order. `returns` refers to the schema of the reply in `components`. */
@@ -54,7 +54,7 @@ const promisesOf = ({ paths }: Api): readonly string[] =>
     ),
   );
 
-export const makeRoutes = (): KeptRoutes => {
+export const makeRoutes = (): RecordedRoutes => {
   const api = apiNow();
   const requests = REQUESTS.map((request) => {
     const [method = '', path = ''] = request.split(/[ ?]/);
@@ -65,7 +65,7 @@ export const makeRoutes = (): KeptRoutes => {
 };
 
 /** Returns a line for each recorded guarantee that is gone, and for each reply that violates its recorded schema. */
-export const brokenRoutes = async ({ promises, requests, components }: KeptRoutes): Promise<readonly string[]> => {
+export const brokenRoutes = async ({ promises, requests, components }: RecordedRoutes): Promise<readonly string[]> => {
   const now = promisesOf(apiNow());
   const broken = promises.filter((promise) => !now.includes(promise));
   const ajv = new Ajv2020({ strict: false }).addSchema({ components }, 'api');

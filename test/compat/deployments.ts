@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { readerBeside } from '../../scenarios/node/io/files.ts';
 import { type ClusterSetup, type ProcessSpec, importDeployment } from '../../sim/index.ts';
 
-export interface Deployed {
+export interface DeploymentSummary {
   readonly processes: readonly (Pick<ProcessSpec, 'name' | 'kind' | 'machine' | 'port' | 'restart'> & {
     readonly zone: string;
     /** The configuration directives, each as one line of text. */
@@ -28,7 +28,7 @@ const presentIn = (directory: string): typeof TOGETHER =>
   TOGETHER.filter((paths) => paths.every((path) => existsSync(join(directory, path))));
 
 /** Imports the deployments in `directory`. Returns their summaries, keyed by their file names. */
-export const deployedIn = (directory: string): Readonly<Record<string, Deployed>> =>
+export const summarizeDeployments = (directory: string): Readonly<Record<string, DeploymentSummary>> =>
   Object.fromEntries(
     presentIn(directory).map((paths) => {
       const files = paths.map((path) => ({

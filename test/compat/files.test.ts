@@ -20,11 +20,11 @@ import type { LogReport } from '../../sim/logs/logReport.ts';
 import { readSource } from '../../viz/model/source.ts';
 import { RunStore } from '../../viz/model/runStore.ts';
 import { finished } from '../support/finished.ts';
-import { type KeptRoutes, brokenRoutes } from './controlApi.ts';
-import { type Deployed, deployedIn } from './deployments.ts';
+import { type RecordedRoutes, brokenRoutes } from './controlApi.ts';
+import { type DeploymentSummary, summarizeDeployments } from './deployments.ts';
 import { CORPUS, GENERATIONS } from './generations.ts';
-import { type Flags, flagsOf, namesNow, printedBy } from './names.ts';
-import type { Line } from './shape.ts';
+import { type Flags, flagsOf, printedBy, publicNames } from './names.ts';
+import type { RecordedCommand } from './shape.ts';
 
 /** A `JSON.parse` reviver that removes `forMs` from kill steps. Older chaos plans set it, but it had no effect. */
 const withoutLastingKills = (_name: string, value: unknown): unknown => {
@@ -139,7 +139,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
 
   // These tests add no runs; lines.test.ts does that. A different digest simulates an importer that has changed.
   test.each(
-    read<readonly Line[]>('lines.json')
+    read<readonly RecordedCommand[]>('lines.json')
       .filter(({ line }) => line.includes('--resume'))
       .flatMap(({ line }) => [
         { line, digest: 'its own' },
@@ -168,7 +168,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
 
   if (has('routes.json'))
     test('the control API is compatible with its recorded OpenAPI description', async () =>
-      expect(await brokenRoutes(read<KeptRoutes>('routes.json'))).toEqual([]));
+      expect(await brokenRoutes(read<RecordedRoutes>('routes.json'))).toEqual([]));
 
   test('the web UI still reads every record of an older trace', () => {
     const file = 'traces/short.jsonl';
@@ -180,10 +180,10 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     expect(view.lanes.map(({ name }) => name)).toEqual(expect.arrayContaining(['C1', 'n1']));
   });
 
-  test.each(Object.entries(read<Readonly<Record<string, Deployed>>>('deployments.json')))(
+  test.each(Object.entries(read<Readonly<Record<string, DeploymentSummary>>>('deployments.json')))(
     '%s still imports as the same deployment',
     (files, before) => {
-      const now = deployedIn(directory)[files];
+      const now = summarizeDeployments(directory)[files];
       // An importer may add directives for an image, but must keep those that it produced before.
       expect(now).toMatchObject({
         ...before,
@@ -196,8 +196,8 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   );
 
   test('every recorded name of a scenario, lesson, fault or coverage point still exists', () => {
-    const now = namesNow();
-    for (const [sort, names] of Object.entries(read<ReturnType<typeof namesNow>>('names.json'))) {
+    const now = publicNames();
+    for (const [sort, names] of Object.entries(read<ReturnType<typeof publicNames>>('names.json'))) {
       expect(now[sort], sort).toEqual(expect.arrayContaining([...names]));
     }
   });

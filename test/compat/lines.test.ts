@@ -8,9 +8,9 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { FAULTLINE } from '../../sim/text/command.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { outsideProject } from '../support/outsideProject.ts';
-import type { Said } from '../support/programs.ts';
+import type { CliResult } from '../support/programs.ts';
 import { CORPUS, GENERATIONS } from './generations.ts';
-import { type Line, argumentsOf, brokenIn, judgedIn, shapeOf } from './shape.ts';
+import { type RecordedCommand, argumentsOf, breakingChanges, recordedRunsIn, shapeOf } from './shape.ts';
 
 interface Sharded {
   readonly shard: { readonly build: string };
@@ -27,12 +27,12 @@ const { directory: project } = outsideProject();
 for (const generation of GENERATIONS) cpSync(join(CORPUS, generation), join(project, generation), { recursive: true });
 afterAll(() => rmSync(project, { recursive: true }));
 
-const faultline = (generation: string, line: string): Promise<Said> =>
+const faultline = (generation: string, line: string): Promise<CliResult> =>
   faultlineAt({ cwd: join(project, generation), env: { NO_COLOR: '1' } }, ...argumentsOf(line));
 
 describe.each(GENERATIONS)('command lines of %s', (generation) => {
   const folder = join(CORPUS, generation);
-  const lines = JSON.parse(readFileSync(join(folder, 'lines.json'), 'utf8')) as readonly Line[];
+  const lines = JSON.parse(readFileSync(join(folder, 'lines.json'), 'utf8')) as readonly RecordedCommand[];
 
   test.each(lines)(
     '$line keeps its exit status, output structure and files',
@@ -41,8 +41,8 @@ describe.each(GENERATIONS)('command lines of %s', (generation) => {
       expect(said.errors.replace(NOTICES, '')).toEqual(status === 2 ? expect.stringMatching(/^faultline: .+\n$/) : '');
       expect(said.status).toBe(status);
       const document: unknown = shape === null ? null : JSON.parse(said.out);
-      if (shape !== null) expect(brokenIn(shapeOf(document), shape)).toEqual([]);
-      expect(judgedIn(document)).toEqual(
+      if (shape !== null) expect(breakingChanges(shapeOf(document), shape)).toEqual([]);
+      expect(recordedRunsIn(document)).toEqual(
         judged.map((one) => ({ ...one, checks: expect.arrayContaining([...one.checks]) as unknown })),
       );
       if (line.startsWith('replay failures/') && shape !== null)
@@ -79,7 +79,7 @@ describe.each(GENERATIONS)('command lines of %s', (generation) => {
         `merge ${files.join(' ')} --out failures/planted --workers 1 --json`,
       );
       expect({ status, errors }).toEqual({ status: 1, errors: '' });
-      expect(brokenIn(shapeOf(JSON.parse(out)), shapeOf(read('merged')))).toEqual([]);
+      expect(breakingChanges(shapeOf(JSON.parse(out)), shapeOf(read('merged')))).toEqual([]);
       expect(JSON.parse(out)).toMatchObject(
         JSON.parse(
           JSON.stringify(read('merged'), (name, value: unknown) => (WORDED.has(name) ? undefined : value)).replaceAll(

@@ -10,13 +10,13 @@ import { join } from 'node:path';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { COMMAND } from '../support/programs.ts';
 import { makeRoutes } from './controlApi.ts';
-import { deployedIn } from './deployments.ts';
+import { summarizeDeployments } from './deployments.ts';
 import { namesProgram } from './exportedNames.ts';
 import { CORPUS } from './generations.ts';
 import { makeData } from './makeData.ts';
 import { makeLesson, makeLinks, makeSandboxLinks } from './makeLinks.ts';
-import { flagsOf, namesNow } from './names.ts';
-import { type Line, type Shape, argumentsOf, judgedIn, shapeOf } from './shape.ts';
+import { flagsOf, publicNames } from './names.ts';
+import { type DocumentShape, type RecordedCommand, argumentsOf, recordedRunsIn, shapeOf } from './shape.ts';
 import { makePageLinks, withWebUi } from './pageLinks.ts';
 
 const COMMANDS = [
@@ -122,11 +122,11 @@ const inCopyOf = <Result>(directory: string, use: (copy: string) => Result): Res
 };
 
 /** Removes the numbered values of inline messages from a shape, because rewording a message changes them. */
-const withoutInlineValues = (shape: Shape): Shape =>
+const withoutInlineValues = (shape: DocumentShape): DocumentShape =>
   Object.fromEntries(Object.entries(shape).filter(([path]) => !/\.values\.\d|(?:^|\.)phrases\./.test(path)));
 
 /** Runs the command lines in a temporary copy of `directory`, and returns a record of each. */
-const recorded = (directory: string, lines: readonly string[]): readonly Line[] =>
+const recorded = (directory: string, lines: readonly string[]): readonly RecordedCommand[] =>
   inCopyOf(directory, (copy) => {
     const listed = (): readonly string[] => readdirSync(copy, { recursive: true, encoding: 'utf8' });
     return lines.map((line) => {
@@ -140,7 +140,7 @@ const recorded = (directory: string, lines: readonly string[]): readonly Line[] 
         line,
         status,
         shape: document === null ? null : withoutInlineValues(shapeOf(document)),
-        judged: judgedIn(document),
+        judged: recordedRunsIn(document),
         files: listed().filter((name) => !before.has(name) && !NOTABLE.test(name)),
       };
     });
@@ -191,8 +191,8 @@ const make = async (generation: string): Promise<void> => {
     'flags.json',
     Object.fromEntries(await Promise.all(COMMANDS.map(async (command) => [command, await flagsOf(command)]))),
   );
-  write('names.json', namesNow());
-  write('deployments.json', deployedIn(directory));
+  write('names.json', publicNames());
+  write('deployments.json', summarizeDeployments(directory));
   write('links.json', await makeLinks(join(directory, 'runs/random-replication.json')));
   write('sandbox.json', await makeSandboxLinks());
   write('pages.json', await withWebUi(makePageLinks));

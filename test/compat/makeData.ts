@@ -9,8 +9,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makeCluster, withNodes } from '../support/clusterNodes.ts';
 import { type ServerProcess, eventually, startServerProcess, withServers } from '../support/redisServer.ts';
-import { Deployment } from '../support/sentinelDeployment.ts';
-import { answersOf, giveTo, rewriteLog } from './dataSet.ts';
+import { SentinelDeployment } from '../support/sentinelDeployment.ts';
+import { repliesTo, rewriteAof, sendWrites } from './dataSet.ts';
 
 const FIRST_PORT = 7001;
 /** The command before which one AOF is rewritten, so that it has an RDB preamble followed by commands. */
@@ -22,31 +22,31 @@ export const makeData = async (directory: string): Promise<void> => {
   const middle = written.indexOf(`\n${MIDDLE} `) + 1;
   const asked = readFileSync(join(directory, 'asked.redis'), 'latin1');
   const place = (name: string): string => join(directory, name);
-  await leftBy(['--appendonly', 'no'], place('snapshot'), ['dump.rdb'], async (server) => {
-    giveTo(server.port, written);
+  await saveServerFiles(['--appendonly', 'no'], place('snapshot'), ['dump.rdb'], async (server) => {
+    sendWrites(server.port, written);
     server.cli('SAVE');
   });
   await withServers([startServerProcess('faultline', [], [], [], null, place('snapshot'))], async (server) => {
-    writeFileSync(place('answers.txt'), answersOf(server.port, asked), 'latin1');
+    writeFileSync(place('answers.txt'), repliesTo(server.port, asked), 'latin1');
   });
   rmSync(place('snapshot/server.log'));
-  await leftBy(
+  await saveServerFiles(
     ['--appendonly', 'yes', '--aof-timestamp-enabled', 'yes'],
     place('append-only'),
     ['appendonlydir'],
     async (server) => {
-      giveTo(server.port, written.slice(0, middle));
-      await rewriteLog(server);
-      giveTo(server.port, written.slice(middle));
+      sendWrites(server.port, written.slice(0, middle));
+      await rewriteAof(server);
+      sendWrites(server.port, written.slice(middle));
     },
   );
-  await leftBy(
+  await saveServerFiles(
     ['--appendonly', 'yes', '--aof-use-rdb-preamble', 'no'],
     place('append-only-text'),
     ['appendonlydir'],
     async (server) => {
-      giveTo(server.port, written);
-      await rewriteLog(server);
+      sendWrites(server.port, written);
+      await rewriteAof(server);
     },
   );
   await makeConfiguration(place('configuration'));
@@ -55,7 +55,7 @@ export const makeData = async (directory: string): Promise<void> => {
 };
 
 /** Starts a server, calls `use`, stops the server and copies its `files` to the directory `place`. */
-const leftBy = async (
+const saveServerFiles = async (
   directives: readonly string[],
   place: string,
   files: readonly string[],
@@ -84,7 +84,7 @@ const makeConfiguration = async (place: string): Promise<void> => {
   copyFileSync(join(place, 'written.conf'), file);
   writeFileSync(join(directory, 'users.acl'), 'user default on nopass ~* &* +@all\n');
   await withServers([startServerProcess('faultline', [], [], [file], null, directory)], async (server) => {
-    giveTo(server.port, readFileSync(join(place, 'changed.redis'), 'latin1'));
+    sendWrites(server.port, readFileSync(join(place, 'changed.redis'), 'latin1'));
     writeFileSync(
       join(place, 'redis.conf'),
       anonymous(readFileSync(file, 'latin1'), directory, [server.port]),
@@ -97,7 +97,7 @@ const makeConfiguration = async (place: string): Promise<void> => {
 
 /** Saves a sentinel's configuration after a failover among a primary, two replicas and two sentinels. */
 const makeSentinel = (file: string): Promise<void> =>
-  Deployment.with(
+  SentinelDeployment.with(
     {
       servers: ['faultline', 'faultline', 'faultline'],
       sentinels: ['faultline', 'faultline'],

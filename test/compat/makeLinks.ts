@@ -4,7 +4,7 @@ import { createServer } from 'vite';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { CHALLENGES } from '../../viz/model/sandbox/challenges.ts';
 import { SETUP_PRESETS } from '../../viz/model/sandbox/setup.ts';
-import { HEAL, isolate, kill, played } from '../unit/viz/model/sandbox/playing.ts';
+import { HEAL, isolate, kill, runSandboxScript } from '../unit/viz/model/sandbox/playing.ts';
 
 /** An arbitrary base URL. The compatibility of a link does not depend on where the web UI is hosted. */
 const PAGE = 'https://page.example/faultline/index.html';
@@ -23,7 +23,7 @@ const VIEW = {
   },
 };
 
-export interface KeptLink {
+export interface RecordedLink {
   readonly address: string;
   /** The link as the web UI parses it, with sets converted to arrays. */
   readonly link: unknown;
@@ -82,7 +82,7 @@ const linkTo = (file: string): object => ({
 });
 
 /** Returns a link to the saved run in `file`, including timeline view settings. */
-export const makeLinks = (file: string): Promise<readonly KeptLink[]> =>
+export const makeLinks = (file: string): Promise<readonly RecordedLink[]> =>
   withPage(async ({ addressOf, linkIn }) => {
     const address = await addressOf({ ...linkTo(file), view: VIEW }, PAGE);
     const link: unknown = JSON.parse(
@@ -98,10 +98,19 @@ export const makeSandboxLinks = (): Promise<readonly object[]> =>
     const sessions = [
       [
         'failover',
-        played(SETUP_PRESETS.sentinel, 'n1 SET a 1', 1, isolate('n1', 'cli1'), 'n1 SET a 2', 8, HEAL, 'cli2 n2 GET a'),
+        runSandboxScript(
+          SETUP_PRESETS.sentinel,
+          'n1 SET a 1',
+          1,
+          isolate('n1', 'cli1'),
+          'n1 SET a 2',
+          8,
+          HEAL,
+          'cli2 n2 GET a',
+        ),
       ],
-      [null, played(SETUP_PRESETS.cluster, 'n1 SET foo bar', 1, kill('n4'), 'n2 GET foo', 1)],
-      [null, played(custom, 'n1 INCR a', { do: 'kill', target: 'n1', forMs: 100 }, 2, 'n1 GET a')],
+      [null, runSandboxScript(SETUP_PRESETS.cluster, 'n1 SET foo bar', 1, kill('n4'), 'n2 GET foo', 1)],
+      [null, runSandboxScript(custom, 'n1 INCR a', { do: 'kill', target: 'n1', forMs: 100 }, 2, 'n1 GET a')],
     ] as const;
     return Promise.all(
       sessions.map(async ([name, { script, frames }]) => {

@@ -10,7 +10,7 @@ import { CHAOS_KINDS, PLAN_KINDS } from '../../sim/index.ts';
 import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
 
 /** Returns the names that files, links and command lines can refer to in this build, by category. */
-export const namesNow = (): Readonly<Record<string, readonly string[]>> => ({
+export const publicNames = (): Readonly<Record<string, readonly string[]>> => ({
   scenarios: scenarios.map(({ name }) => name),
   'deployment files': readdirSync(join(packageRoot(), 'scenarios/seeds')).filter((name) => name.endsWith('.yaml')),
   lessons: lessons.map(({ name }) => name),

@@ -1,7 +1,7 @@
 /** Describes the structure of a command's output without its values, for comparison with later builds. */
 
 /** The JSON types found at each path of a document, such as `string` at `ledger.lostWrites[].client`. */
-export type Shape = Readonly<Record<string, readonly string[]>>;
+export type DocumentShape = Readonly<Record<string, readonly string[]>>;
 
 /** Fields that are maps, whose keys are data rather than structure, such as the count of each fault. */
 const MAPS: readonly string[] = ['eventsByKind', 'fired', 'marks', 'with', 'fields'];
@@ -9,7 +9,7 @@ const MAPS: readonly string[] = ['eventsByKind', 'fired', 'marks', 'with', 'fiel
 /** Matches the counters in a search's state. Their keys describe what happened in runs, so engine fixes change them. */
 const COUNTED = /^.*state\.(?:features|signatures)\./;
 
-export const shapeOf = (document: unknown): Shape => {
+export const shapeOf = (document: unknown): DocumentShape => {
   const found = new Map<string, Set<string>>();
   const visit = (value: unknown, path: string): void => {
     const kind = value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
@@ -28,7 +28,7 @@ export const shapeOf = (document: unknown): Shape => {
 };
 
 /** Returns a line for each path of the older shape that is missing or has a new type. Added paths are allowed. */
-export const brokenIn = (newer: Shape, older: Shape): readonly string[] =>
+export const breakingChanges = (newer: DocumentShape, older: DocumentShape): readonly string[] =>
   Object.entries(older).flatMap(([path, kinds]) => {
     // The keys of `phrases` are sentences, and the values of a `phrase` are parts of one. Both may be reworded.
     if (/(?:^|\.)(?:phrases|phrase\.values)\./.test(path)) return [];
@@ -42,7 +42,7 @@ export const brokenIn = (newer: Shape, older: Shape): readonly string[] =>
   });
 
 /** The parts of a run's report that must stay the same across builds. */
-export interface Judged {
+export interface RecordedRun {
   readonly scenario: string;
   readonly ok: boolean;
   /** The action and the resolved target of each executed plan step. */
@@ -51,13 +51,13 @@ export interface Judged {
   readonly checks: readonly string[];
 }
 
-interface Report extends Pick<Judged, 'scenario' | 'ok'> {
+interface Report extends Pick<RecordedRun, 'scenario' | 'ok'> {
   readonly strikes: readonly { readonly entry: { readonly do: string }; readonly resolved: string | null }[];
   readonly verdicts: readonly { readonly name: string }[];
 }
 
 /** Returns a summary of each run in a document, which may be one report or an array of reports. */
-export const judgedIn = (document: unknown): readonly Judged[] =>
+export const recordedRunsIn = (document: unknown): readonly RecordedRun[] =>
   [document]
     .flat()
     .filter((one): one is Report => typeof one === 'object' && one !== null && 'strikes' in one)
@@ -69,12 +69,12 @@ export const judgedIn = (document: unknown): readonly Judged[] =>
     }));
 
 /** A command line and its recorded result. */
-export interface Line {
+export interface RecordedCommand {
   readonly line: string;
   readonly status: number | null;
   /** The shape of the JSON document that the command printed, or null if it printed none. */
-  readonly shape: Shape | null;
-  readonly judged: readonly Judged[];
+  readonly shape: DocumentShape | null;
+  readonly judged: readonly RecordedRun[];
   /** The names of the files that the command wrote. */
   readonly files: readonly string[];
 }

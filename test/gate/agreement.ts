@@ -6,7 +6,7 @@ import type { RowOutcome } from '../../scenarios/check/caseRun.ts';
 import type { DataLoss, Downtime, Measurement, Redundancy, RunOutcome } from '../../sim/results/outcome.ts';
 import type { ObservedCheck } from './observedRuns.ts';
 import { POLL_MS, TIMEOUT_MS, WRITE_MS } from './observers.ts';
-import type { Loss, Replicas, Service, Truth } from './oracle.ts';
+import type { Loss, ObservedAvailability, OracleOutcome, Replicas } from './oracle.ts';
 
 /** The tolerance for sync times. The oracle may need two polls and a new connection to see a replica change. */
 const SYNC_TOLERANCE_MS = 2 * POLL_MS + TIMEOUT_MS;
@@ -56,7 +56,7 @@ const agreesOnLoss = (data: Measurement<DataLoss>, loss: Loss | null): boolean =
 
 const agreesOnDowntime = (
   downtime: Measurement<Downtime>,
-  { recovery, totalMs, sinceMs, toleranceMs }: Service,
+  { recovery, totalMs, sinceMs, toleranceMs }: ObservedAvailability,
 ): boolean => {
   if (!downtime.measured) return false;
   const { value } = downtime;
@@ -77,7 +77,7 @@ const agreesOnRedundancy = (redundancy: Measurement<Redundancy>, replicas: Repli
 /** Returns the disagreements between the oracle and a row of `check` that is based on a single run. */
 const rowDisagreements = (
   { data, downtime, redundancy, restarted }: Omit<RowOutcome, 'application' | 'stranded'>,
-  truth: Truth,
+  truth: OracleOutcome,
 ): readonly string[] => [
   ...unless(agreesOnLoss(data, truth.loss), 'data', data, truth.loss),
   ...unless(agreesOnDowntime(downtime, truth.service), 'downtime', downtime, truth.service),
@@ -86,7 +86,7 @@ const rowDisagreements = (
 ];
 
 /** Returns the disagreements between the oracle and a run's outcome, including each partitioned client group. */
-export const runDisagreements = (outcome: RunOutcome, truth: Truth): readonly string[] => [
+export const runDisagreements = (outcome: RunOutcome, truth: OracleOutcome): readonly string[] => [
   ...rowDisagreements({ ...outcome, downtime: outcome.availability.downtime }, truth),
   ...truth.writers
     .filter(({ isCutOff }) => isCutOff)
@@ -123,7 +123,10 @@ const describesLoss = (text: string, loss: Loss): boolean => {
 };
 
 /** Returns the disagreements between the oracle and the printed English summary of a run. */
-export const runTextDisagreements = (text: string, { loss, service, writers, replicas }: Truth): readonly string[] => {
+export const runTextDisagreements = (
+  text: string,
+  { loss, service, writers, replicas }: OracleOutcome,
+): readonly string[] => {
   const [data = '', downtime = '', redundancy = ''] = ['Data loss', 'Downtime', 'Redundancy'].map((topic) =>
     new RegExp(`^${topic}: (.*(?:\\n  \\S.*)*)`, 'm').exec(text)?.[1]?.replaceAll('\n ', ''),
   );
@@ -161,7 +164,7 @@ export const runTextDisagreements = (text: string, { loss, service, writers, rep
 };
 
 /** Returns the disagreements between the oracle and a check's English summary. `truths` is keyed by fault case. */
-const checkTextDisagreements = (printed: string, truths: ReadonlyMap<string, Truth>): readonly string[] => {
+const checkTextDisagreements = (printed: string, truths: ReadonlyMap<string, OracleOutcome>): readonly string[] => {
   const text = printed.replaceAll(/\s+/g, ' ');
   const all = [...truths.values()];
   const count = (pattern: RegExp): number => Number(pattern.exec(text)?.[1] ?? 0);
@@ -231,7 +234,7 @@ export const textOf = ({ summary }: { readonly summary: readonly { readonly text
 /** Returns the disagreements between the oracle and the rows and summary of a check. */
 export const checkDisagreements = ({ report, truths }: ObservedCheck): readonly string[] => [
   ...report.faults.flatMap(({ cell, outcome }) =>
-    rowDisagreements(outcome, truths.get(cell) as Truth).map((sentence) => `${cell}: ${sentence}`),
+    rowDisagreements(outcome, truths.get(cell) as OracleOutcome).map((sentence) => `${cell}: ${sentence}`),
   ),
   ...checkTextDisagreements(textOf(report.outcome), truths),
 ];

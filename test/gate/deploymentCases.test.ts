@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { faultlineAt } from '../support/inProcess.ts';
-import { Runs } from './sharedRuns.ts';
+import { SharedRuns } from './sharedRuns.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
@@ -103,7 +103,7 @@ test('min-replicas-to-write is recommended with a second replica, and --fix does
 
 test('a check that runs out of time tries lossy faults first, and does not claim that no data is lost', async () => {
   const values = readFileSync(new URL('deployments/unfinished-run-says-no-loss/values.yaml', import.meta.url), 'utf8');
-  const result = await new Runs().check({ file: 'values.yaml', text: values }, {}, 6);
+  const result = await new SharedRuns().check({ file: 'values.yaml', text: values }, {}, 6);
   const text = openingOf(result)
     .map((line) => line.text)
     .join(' ');

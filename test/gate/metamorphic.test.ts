@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import type { DeploymentFile } from '../../sim/index.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { Runs } from './sharedRuns.ts';
+import { SharedRuns } from './sharedRuns.ts';
 
 const LOSS_REQUIREMENTS = [
   'lost<=0%',
@@ -28,7 +28,7 @@ const REQUIREMENTS = [
 ];
 
 test('on a single server, removing persistence never turns a failed loss requirement into a met one', async () => {
-  const made = new Runs();
+  const made = new SharedRuns();
   const persistent = anySettings('standalone').filter(({ persistence }) => persistence !== 'none');
   // The first example makes sure that some requirement fails with persistence.
   const lossy: Settings = { kind: 'standalone', persistence: 'rdb', hasVolumes: true, restart: 'no' };
@@ -60,7 +60,7 @@ describe.each(['standalone', 'replication'] as const)('the budget of a check of 
   test('a smaller budget never turns a failure into a pass', async () => {
     await fc.assert(
       fc.asyncProperty(anySettings(kind), async (settings) => {
-        const made = new Runs();
+        const made = new SharedRuns();
         const file = composeFile(settings);
         const verdicts = new Set<boolean>();
         for (const require of [...REQUIREMENTS, 'lost<=100%']) {
@@ -99,7 +99,7 @@ describe.each(['replication', 'sentinel', 'cluster'] as const)('service names in
     let compared = 0;
     await fc.assert(
       fc.asyncProperty(anySettings(kind), faults, order, async (settings, fault, places) => {
-        const made = new Runs();
+        const made = new SharedRuns();
         const primary = kind === 'cluster' ? 'node1' : 'main';
         /** Returns whether each requirement is met, or null where the seeds disagree. */
         const verdictsOf = async (file: DeploymentFile, name: string): Promise<readonly (boolean | null)[]> => {
@@ -139,7 +139,7 @@ describe.each([
   test('the reported extent of data loss does not depend on how long the fault lasts', async () => {
     const file = { file: name, text: readFileSync(`test/gate/cases/${name}`, 'utf8') };
     for (const withinMs of [20_000, 120_000]) {
-      const { ok, report } = await new Runs().check(file, { only, withinMs, require: 'rpo<=60s' });
+      const { ok, report } = await new SharedRuns().check(file, { only, withinMs, require: 'rpo<=60s' });
       expect({ ok, data: report.outcome.data }).toMatchObject({ ok: false, data: { value: { extent, rpoMs: null } } });
     }
   });

@@ -10,15 +10,15 @@ import {
   checkDeployment,
 } from '../../scenarios/check/checkDeployment.ts';
 import type { DeploymentFile, ResolvedScenario } from '../../sim/index.ts';
-import type { Programs } from '../support/appRun.ts';
-import { type Said, faultline } from '../support/programs.ts';
+import type { AppDirectory } from '../support/appRun.ts';
+import { type CliResult, faultline } from '../support/programs.ts';
 import { type Observations, noObservations, observers } from './observers.ts';
-import { type Truth, truthOf, withWriters } from './oracle.ts';
+import { type OracleOutcome, truthOf, withWriters } from './oracle.ts';
 import type { CheckRunner } from '../../scenarios/check/runs.ts';
 
 export interface ObservedCheck extends DeploymentCheck {
   /** What the oracle observed, by fault case name. */
-  readonly truths: ReadonlyMap<string, Truth>;
+  readonly truths: ReadonlyMap<string, OracleOutcome>;
 }
 
 /**
@@ -26,7 +26,7 @@ export interface ObservedCheck extends DeploymentCheck {
  * uses the first run, but takes the data loss from the variant that the report shows.
  */
 export const observedCheck = async (file: DeploymentFile, options: CheckDeploymentOptions): Promise<ObservedCheck> => {
-  const runs: { readonly name: string; readonly data: unknown; readonly truth: Truth }[] = [];
+  const runs: { readonly name: string; readonly data: unknown; readonly truth: OracleOutcome }[] = [];
   const runner: CheckRunner = async (jobs, phase, done) => {
     for (const [index, job] of jobs.entries()) {
       const { scenario, writers } = withWriters(job.scenario);
@@ -46,7 +46,7 @@ export const observedCheck = async (file: DeploymentFile, options: CheckDeployme
     }
   };
   const checked = await checkDeployment([file], { ...options, seeds: 1, findings: false, runner });
-  const truths = new Map<string, Truth>();
+  const truths = new Map<string, OracleOutcome>();
   for (const { name, data, truth } of runs) {
     const isShown = checked.report.faults.some(({ cell, outcome }) => cell === name && outcome.data === data);
     const first = truths.get(name) ?? truth;
@@ -59,12 +59,12 @@ export const observedCheck = async (file: DeploymentFile, options: CheckDeployme
  * Runs the CLI with `words`, loading the oracle's read-only client with `--module`. The scenario passed in must be the
  * one that those arguments run.
  */
-export const witnessedCommand = async (
-  { write }: Programs,
+export const observedCommand = async (
+  { write }: AppDirectory,
   words: readonly string[],
   { workload, durationMs }: ResolvedScenario,
   faultMs: number,
-): Promise<Said & { readonly truth: Truth }> => {
+): Promise<CliResult & { readonly truth: OracleOutcome }> => {
   const source = fileURLToPath(new URL('./observers.ts', import.meta.url));
   const result = write('observations.json', '');
   const said = faultline(

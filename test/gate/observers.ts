@@ -19,7 +19,7 @@ const READ_MS = 2000;
 /** Hash tags with the slots 3300, 7365 and 15495: one for each of three shards. */
 const TAGS = ['b', 'c', 'a'];
 
-export interface Writer {
+export interface OracleWriter {
   readonly name: string;
   readonly zone: string;
   /** The names of the built-in clients and probes in the same zone and on the same side of any partition. */
@@ -59,7 +59,7 @@ export interface Observations {
 export const noObservations = (): Observations => ({ writes: [], polls: [], reads: [] });
 
 /** Returns one workload for each writer, and one for the reader. */
-export const observers = (writers: readonly Writer[], seen: Observations): readonly WorkloadFactory[] => [
+export const observers = (writers: readonly OracleWriter[], seen: Observations): readonly WorkloadFactory[] => [
   ...writers.map(({ name, zone }): WorkloadFactory => (context) => ({
     name,
     zone,
@@ -81,7 +81,7 @@ export const observers = (writers: readonly Writer[], seen: Observations): reado
  * Returns a read-only observer, for runs that extra writes would change. It takes the results of the built-in clients'
  * SADDs from their history, and reads their sets back itself.
  */
-export const witness =
+export const readOnlyObserver =
   (seen: Observations): WorkloadFactory =>
   (context) => ({
     name: 'oracle-reader',

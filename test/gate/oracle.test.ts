@@ -12,7 +12,7 @@ import { readerIn } from '../../scenarios/node/io/files.ts';
 import { findScenario, resolve } from '../../scenarios/index.ts';
 import { type DeploymentFile, type RunReport, type Scenario, type Topology, runScenario } from '../../sim/index.ts';
 import type { RunOutcome } from '../../sim/results/outcome.ts';
-import { programs } from '../support/appRun.ts';
+import { createAppDirectory } from '../support/appRun.ts';
 import {
   LOSS_TOLERANCE_MS,
   checkDisagreements,
@@ -22,16 +22,16 @@ import {
   textOf,
 } from './agreement.ts';
 import { type Settings, anySettings, composeFile, sampled } from './deployments.ts';
-import { observedCheck, witnessedCommand } from './observedRuns.ts';
+import { observedCheck, observedCommand } from './observedRuns.ts';
 import { noObservations, observers } from './observers.ts';
-import { type Truth, stepsOf, truthOf, withWriters } from './oracle.ts';
+import { type OracleOutcome, stepsOf, truthOf, withWriters } from './oracle.ts';
 import { faultline } from '../support/inProcess.ts';
 
 const KINDS: readonly Settings['kind'][] = ['standalone', 'replication', 'sentinel', 'cluster'];
 /** The time allowed for recovery, which is long enough for a second election. */
 const WITHIN_MS = 20_000;
 
-const scratch = programs();
+const scratch = createAppDirectory();
 
 interface Case {
   readonly file: DeploymentFile;
@@ -129,7 +129,7 @@ describe.each(KINDS)('check of a generated %s deployment', (kind) => {
  * happen at other times, and the limits must be far from the actual values. `isMet` returns null if randomness could
  * still decide.
  */
-const REQUIREMENTS: readonly { readonly text: string; readonly isMet: (truth: Truth) => boolean | null }[] = [
+const REQUIREMENTS: readonly { readonly text: string; readonly isMet: (truth: OracleOutcome) => boolean | null }[] = [
   { text: 'rto<=19s', isMet: ({ service }) => service.recovery === 'recovered' },
   {
     text: 'rto<=1s',
@@ -150,7 +150,7 @@ describe('the report of a run', () => {
   const faultMs = when !== undefined && 'atMs' in when ? when.atMs : NaN;
 
   test("the summary that run prints matches the oracle's observations", async () => {
-    const { status, out, truth } = await witnessedCommand(scratch, words, scenario, faultMs);
+    const { status, out, truth } = await observedCommand(scratch, words, scenario, faultMs);
     const plain = await faultline(...words);
     expect(runTextDisagreements(plain.out, truth)).toEqual([]);
     expect(/^Data loss: .*\nDowntime: .*$/m.exec(plain.out)?.[0], 'the witness changes nothing').toSatisfy(
@@ -163,7 +163,7 @@ describe('the report of a run', () => {
   });
 
   test("the outcome in run --json matches the oracle's observations", async () => {
-    const { out, truth } = await witnessedCommand(scratch, [...words, '--json'], scenario, faultMs);
+    const { out, truth } = await observedCommand(scratch, [...words, '--json'], scenario, faultMs);
     expect(runDisagreements((JSON.parse(out) as RunReport).outcome as RunOutcome, truth)).toEqual([]);
   });
 });

@@ -3,7 +3,15 @@
  * clients saw (`observers.ts`) and the time of the fault. It shares no code with the write ledger or `sim/outcome`.
  */
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { type Observations, POLL_MS, type Poll, TIMEOUT_MS, WRITE_MS, type Write, type Writer } from './observers.ts';
+import {
+  type Observations,
+  type OracleWriter,
+  POLL_MS,
+  type Poll,
+  TIMEOUT_MS,
+  WRITE_MS,
+  type Write,
+} from './observers.ts';
 
 export interface Loss {
   /** The extent of the loss. `tail` is the last writes before the fault. `discarded` includes writes made after it. */
@@ -14,7 +22,7 @@ export interface Loss {
   readonly isOngoing: boolean;
 }
 
-export interface Service {
+export interface ObservedAvailability {
   readonly recovery: 'recovered' | 'afterRepair' | 'never';
   /** The total duration of all outages. `sinceMs` is the start of the last outage. */
   readonly totalMs: number;
@@ -30,12 +38,12 @@ export type Replicas =
   | { readonly state: 'none' | 'kept' | 'degraded' }
   | { readonly state: 'restored'; readonly atMs: number };
 
-export interface Truth {
+export interface OracleOutcome {
   /** The data loss, or null if some keys could not be read back. */
   readonly loss: Loss | null;
   /** The availability for the most affected writer that is not partitioned. */
-  readonly service: Service;
-  readonly writers: readonly (Writer & Service)[];
+  readonly service: ObservedAvailability;
+  readonly writers: readonly (OracleWriter & ObservedAvailability)[];
   readonly replicas: Replicas;
   /** Whether some keys could not be read back at the end of the recovery phase. */
   readonly needsRestart: boolean;
@@ -47,10 +55,10 @@ export interface Truth {
  */
 export const withWriters = (
   scenario: ResolvedScenario,
-): { readonly scenario: ResolvedScenario; readonly writers: readonly Writer[] } => {
+): { readonly scenario: ResolvedScenario; readonly writers: readonly OracleWriter[] } => {
   const steps = stepsOf(scenario);
   const partitioned = steps.flatMap(groupsOf).flat();
-  const places = new Map<string, Writer>();
+  const places = new Map<string, OracleWriter>();
   for (const { name, zone } of [...scenario.workload.clients, ...scenario.workload.probes]) {
     const isCutOff = partitioned.includes(name);
     const place = `oracle-${zone}${isCutOff ? '-cut-off' : ''}`;
@@ -81,10 +89,10 @@ const groupsOf = (step: PlanEntry): readonly (readonly string[])[] =>
  */
 export const truthOf = (
   { writes, polls, reads }: Observations,
-  writers: readonly Writer[],
+  writers: readonly OracleWriter[],
   faultMs: number,
   repairMs: number,
-): Truth => {
+): OracleOutcome => {
   const shards = [...new Set(writes.map(({ shard }) => shard))];
   const [first = {}, last = first] = reads;
   const found = new Set(Object.values(last).flat());
@@ -135,7 +143,7 @@ export const truthOf = (
   };
 };
 
-const RECOVERIES: readonly Service['recovery'][] = ['recovered', 'afterRepair', 'never'];
+const RECOVERIES: readonly ObservedAvailability['recovery'][] = ['recovered', 'afterRepair', 'never'];
 
 interface Outage {
   readonly fromMs: number;
@@ -147,7 +155,7 @@ const serviceOf = (
   lanes: readonly (readonly Write[])[],
   isService: (write: Write) => boolean,
   repairMs: number,
-): Service => {
+): ObservedAvailability => {
   const started = lanes.map((lane) => lane.slice(lane.findIndex(({ isAcknowledged }) => isAcknowledged) + 1));
   const outages: Outage[] = [];
   for (const outage of started

@@ -7,7 +7,7 @@ import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { isEmptying } from '../../scenarios/check/races.ts';
 import { shownNameOf } from '../../scenarios/check/table.ts';
 import { deploymentNumber } from '../tools/races/deployments.ts';
-import { answersFor, ratesOf } from '../tools/races/oracle.ts';
+import { checkResultsFor, ratesOf } from '../tools/races/oracle.ts';
 import { composeFile } from './deployments.ts';
 import { checkDeployment } from '../support/inProcess.ts';
 import { fewerInCi } from '../support/tiers.ts';
@@ -67,7 +67,7 @@ test.each(
 )('for deployment %i and %s, the default check agrees with --seeds 30 and 30 plain runs', async (number, fault) => {
   const { file, faults } = deploymentNumber(number);
   expect(faults).toContain(fault);
-  const { byDefault, bySeeds, plain } = await answersFor(file, fault);
+  const { byDefault, bySeeds, plain } = await checkResultsFor(file, fault);
   const rates = ratesOf([[byDefault, bySeeds]]);
   expect(rates).toMatchObject({ found: rates.losses, passed: rates.passes, falsePasses: 0 });
   expect(byDefault.losesAll || !plain.losesAll).toBe(true);

@@ -9,7 +9,7 @@ import type { CheckRunner } from '../../scenarios/check/runs.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
 
 /** Caches the outcome of each run, so that many checks can share it. */
-export class Runs {
+export class SharedRuns {
   private readonly outcomes = new Map<string, CaseOutcome>();
   /** The number of runs that the latest check requested. */
   asked = 0;

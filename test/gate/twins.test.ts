@@ -8,12 +8,12 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { type Exploration, app, expectHolds, explore } from '../../scenarios/api/library.ts';
 import type { ResolvedScenario } from '../../sim/index.ts';
-import { programs, scenario as oneServer } from '../support/appRun.ts';
+import { createAppDirectory, scenario as oneServer } from '../support/appRun.ts';
 import { type Settings, composeFile } from './deployments.ts';
 import { faultline } from '../support/inProcess.ts';
 
 const CASES = 'test/gate/cases';
-const scratch = programs();
+const scratch = createAppDirectory();
 const directory = dirname(scratch.write('empty', ''));
 
 const DURABLE: Settings = { kind: 'standalone', persistence: 'always', hasVolumes: true, restart: 'always' };

@@ -129,7 +129,7 @@ describe('AOF files compared with redis-server', () =>
           expect(() => server.cli('DEBUG', 'LOADAOF')).toThrow('Server closed the connection');
           expect(
             await until(
-              () => Promise.resolve(server.how()),
+              () => Promise.resolve(server.exitStatus()),
               (how) => how !== null,
             ),
           ).toBe(1);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { encodeCommand } from '../../engine/protocol/encode.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { KINDS, ObservedServer, PATIENTLY } from './observedServer.ts';
+import { KINDS, ObservedServer, SLOW_POLL_OPTIONS } from './observedServer.ts';
 
 const MB = 1024 * 1024;
 const command = (...words: readonly string[]): string => encodeCommand(words as readonly Bytes[]);
@@ -25,7 +25,7 @@ const stalledStream = async (server: ObservedServer): Promise<Record<string, str
   const stalled = await server.info();
   expect(Number(stalled['total_net_output_bytes']), 'what waits has not been sent').toBeLessThan(MB);
   for (const { socket } of replicas) socket.destroy();
-  await expect.poll(() => server.number('mem_total_replication_buffers'), PATIENTLY).toBeLessThan(2 * MB);
+  await expect.poll(() => server.number('mem_total_replication_buffers'), SLOW_POLL_OPTIONS).toBeLessThan(2 * MB);
   return [stalled, await server.info()];
 };
 
@@ -59,7 +59,7 @@ describe('memory of buffers, compared with redis-server 7.0', () =>
         await server.client.run('SETRANGE', 'value', '100000', 'x');
         for (const [index, [name, requests]] of GREEDY.entries()) {
           const { socket } = server.send(`${requests}QUIT\r\n`);
-          await expect.poll(() => socket.closed, PATIENTLY).toBe(true);
+          await expect.poll(() => socket.closed, SLOW_POLL_OPTIONS).toBe(true);
           const outcome = [await server.number('evicted_clients'), await server.client.run('EXISTS', 'k')];
           expect(outcome, name).toEqual([index + 1, 0]);
         }
@@ -75,7 +75,7 @@ describe('memory of buffers, compared with redis-server 7.0', () =>
           await server.client.run('CLIENT', 'NO-EVICT', 'on');
           await Promise.all(times(50, (index) => server.client.run('SETRANGE', `k${index}`, '100000', 'x')));
           times(10, () => server.send('MGET k1\r\n'.repeat(200)).socket.pause());
-          await expect.poll(() => server.number('evicted_clients'), PATIENTLY).toBe(10);
+          await expect.poll(() => server.number('evicted_clients'), SLOW_POLL_OPTIONS).toBe(10);
           expect(await server.client.run('DBSIZE')).toBe(50);
         },
       ),
@@ -85,7 +85,7 @@ describe('memory of buffers, compared with redis-server 7.0', () =>
       ObservedServer.during(kind, '--maxmemory-clients 3mb', async (server) => {
         await server.client.run('SETRANGE', 'value', String(30 * MB), 'x');
         server.send('GET value\r\n').socket.pause();
-        await expect.poll(() => server.number('evicted_clients'), PATIENTLY).toBe(1);
+        await expect.poll(() => server.number('evicted_clients'), SLOW_POLL_OPTIONS).toBe(1);
       }),
     );
 
@@ -94,7 +94,7 @@ describe('memory of buffers, compared with redis-server 7.0', () =>
         await server.client.run('DEBUG', 'POPULATE', '1000', 'k'.repeat(100));
         await server.client.run('CONFIG', 'SET', 'client-output-buffer-limit', 'normal 100000 0 0');
         const peer = server.send('KEYS *\r\nQUIT\r\n');
-        await expect.poll(() => peer.socket.closed, PATIENTLY).toBe(true);
+        await expect.poll(() => peer.socket.closed, SLOW_POLL_OPTIONS).toBe(true);
         expect(peer.text.length).toBe(0);
       }),
     );

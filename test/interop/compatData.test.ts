@@ -11,7 +11,7 @@ import { type ServerKind, type ServerProcess, startServerProcess, withServers } 
 import { requireRedis } from '../support/requireRedis.ts';
 import { fields } from '../support/sentinelDeployment.ts';
 import { startSentinelProcess } from '../support/sentinelProcess.ts';
-import { answersOf, rewriteLog } from '../compat/dataSet.ts';
+import { repliesTo, rewriteAof } from '../compat/dataSet.ts';
 import { CORPUS, GENERATIONS } from '../compat/generations.ts';
 
 const BUS_OFFSET = 10_000;
@@ -50,7 +50,7 @@ describe.each(GENERATIONS.filter((generation) => existsSync(join(CORPUS, generat
 
       test.concurrent.each<[string, string, (server: ServerProcess) => Promise<unknown>]>([
         ['snapshot', 'no', async (server) => server.cli('SAVE')],
-        ['append-only', 'yes', rewriteLog],
+        ['append-only', 'yes', rewriteAof],
         ['append-only-text', 'yes', async () => {}],
       ])(
         'the engine and then redis-server load every key from the older %s directory',
@@ -60,7 +60,7 @@ describe.each(GENERATIONS.filter((generation) => existsSync(join(CORPUS, generat
             await withServers(
               [startServerProcess(kind, ['--appendonly', appendonly], [], [], null, directory)],
               async (server) => {
-                expect(answersOf(server.port, read('asked.redis'))).toBe(read('answers.txt'));
+                expect(repliesTo(server.port, read('asked.redis'))).toBe(read('answers.txt'));
                 await rewrite(server);
               },
             );

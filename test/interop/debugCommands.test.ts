@@ -317,10 +317,10 @@ DEBUG DIGEST`),
               expect(() => server.cli('DEBUG', subcommand)).toThrow();
               await eventually(server.log, (log) => log.includes('REDIS BUG REPORT START'));
               await eventually(
-                () => server.how(),
+                () => server.exitStatus(),
                 (how) => how !== null,
               );
-              return server.how();
+              return server.exitStatus();
             } finally {
               await server.stop();
             }

@@ -9,7 +9,7 @@ import { type DocumentedCall, documentedCalls } from '../support/documentedComma
 import { RawClient } from '../support/rawClient.ts';
 import { startServerProcess } from '../support/redisServer.ts';
 import { unsupportedCommands } from '../support/unsupportedCommands.ts';
-import { requireVersions, supplied } from '../support/versionPrograms.ts';
+import { availableVersions, requireVersions } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 /** Commands that would stop or block the server, or make it open a connection. Only their existence is compared. */
@@ -73,7 +73,7 @@ const VERSIONS = [
 ] as const;
 
 requireVersions(() =>
-  test.each(fewerInCi(supplied(VERSIONS)))(
+  test.each(fewerInCi(availableVersions(VERSIONS)))(
     'the engine accepts every documented command of %s, except those listed as unsupported',
     async (version) => {
       const [real, ours] = await Promise.all([

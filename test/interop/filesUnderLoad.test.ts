@@ -14,7 +14,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
 import { Load } from '../support/load.ts';
 import { runsOf } from '../support/randomCommands.ts';
-import { count, digest, fields, until, untilNothingRunsOut } from '../support/serverState.ts';
+import { count, digest, fields, until, untilKeysExpired } from '../support/serverState.ts';
 
 /** The number of snapshots and AOF rewrites in each test. */
 const ROUNDS = runsOf(4);
@@ -93,7 +93,7 @@ describe('files written under load', () =>
                 await load.stop();
               }
               expect(load.answered, because).toBeGreaterThan(500);
-              await untilNothingRunsOut(server);
+              await untilKeysExpired(server);
               expected = await digest(server);
               expect(server.cli('SAVE')).toBe('OK');
               await server.stop('SIGTERM');

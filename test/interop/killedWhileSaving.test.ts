@@ -51,7 +51,7 @@ const real = async ({ keys, keyDelay }: Save): Promise<Left> => {
       left = { heardMs: (await closed) - killedAt, files: withoutPid(readdirSync(server.directory)) };
       // Wait until the server has exited and no longer uses the directory.
       await until(
-        () => Promise.resolve(server.how()),
+        () => Promise.resolve(server.exitStatus()),
         (how) => how !== null,
       );
     },

@@ -6,7 +6,7 @@ import { laterMetadataLines } from '../../engine/server/catalogue/laterCommands.
 import { versionOf } from '../../engine/versions.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, eventually, startServerProcess } from '../support/redisServer.ts';
-import { requireVersions, supplied, REDIS_8 } from '../support/versionPrograms.ts';
+import { REDIS_8, availableVersions, requireVersions } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 type Line = readonly string[];
@@ -577,7 +577,10 @@ const CONVERSATIONS: Readonly<Record<string, readonly Line[]>> = {
 
 requireVersions(() =>
   describe.each(
-    fewerInCi(supplied(['redis-8.8', 'valkey-9', 'redis-7.2', 'redis-7.4', 'redis-8.2', 'valkey-8', 'valkey-8.1']), 3),
+    fewerInCi(
+      availableVersions(['redis-8.8', 'valkey-9', 'redis-7.2', 'redis-7.4', 'redis-8.2', 'valkey-8', 'valkey-8.1']),
+      3,
+    ),
   )('commands added after Redis 7.0, compared with %s', (version) => {
     let servers: readonly ServerProcess[] = [];
     beforeAll(async () => {

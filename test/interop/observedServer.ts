@@ -7,7 +7,7 @@ import { type ServerKind, type ServerProcess, startServerProcess } from '../supp
 
 export const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 /** Options of `expect.poll` that allow for a loaded machine. */
-export const PATIENTLY = { timeout: 30_000, interval: 10 } as const;
+export const SLOW_POLL_OPTIONS = { timeout: 30_000, interval: 10 } as const;
 
 /** A raw connection and the text received on it. Nothing is collected while its socket is paused. */
 export interface Peer {

@@ -130,7 +130,7 @@ describe('persistence on redis-server and on the engine', () =>
             void client.run(...write);
             void client.run('SHUTDOWN');
             await until(
-              () => Promise.resolve(primary.how()),
+              () => Promise.resolve(primary.exitStatus()),
               (how) => how !== null,
             );
             client.close();

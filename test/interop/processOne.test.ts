@@ -8,13 +8,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
 import { withExec } from '../../sim/importers/fix/withExec.ts';
 import { reportMissing, requireTool } from '../support/requireTool.ts';
-import { RealContainers, type Start, commandOf } from '../support/shell/realContainer.ts';
+import { type ContainerStart, RealContainers, commandOf } from '../support/shell/realContainer.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const LIKE_SERVER = 'forwards exits';
 
 /** Regression cases: start commands that exposed errors in the model. */
-const FOUND: readonly Start[] = [
+const FOUND: readonly ContainerStart[] = [
   { shell: 'dash', script: "redis-server & trap '' TERM; exec sleep 9999", form: 'file', hasInit: true },
 ];
 
@@ -76,7 +76,7 @@ const background = joined(
 );
 const daemon = joined(server, oneOf(' --daemonize yes'), separator, fc.oneof(idle, idle, oneOf('wait')));
 
-const starts: fc.Arbitrary<Start> = fc.record({
+const starts: fc.Arbitrary<ContainerStart> = fc.record({
   shell: fc.constantFrom('dash', 'bash', 'ash'),
   script: joined(
     preparation,
@@ -89,7 +89,7 @@ const starts: fc.Arbitrary<Start> = fc.record({
 });
 
 /** Returns the modelled behaviour on a stop and on a server exit, or null if the importer cannot model the script. */
-const modelled = (start: Start): string | null => {
+const modelled = (start: ContainerStart): string | null => {
   const store = {
     image: start.shell === 'ash' ? 'redis:7.4-alpine' : 'redis:7.4',
     command: commandOf(start).map((word) => word.split('$').join('$$')),
@@ -114,7 +114,7 @@ const compare = (): void => {
   let containers: RealContainers;
   beforeAll(() => void (containers = new RealContainers()));
   afterAll(() => containers.remove());
-  const observed = async (start: Start): Promise<string> =>
+  const observed = async (start: ContainerStart): Promise<string> =>
     (await Promise.all([containers.run(start, 'onStop'), containers.run(start, 'onServerExit')])).join(' ');
   const cases = [...FOUND, ...fc.sample(starts, fewerInCi(1200, 100))];
 

@@ -142,10 +142,10 @@ describe('process titles, logs and INFO compared with redis-server 7.0', () =>
           expect(log).toContain(words);
         }
         await eventually(
-          () => server.how(),
+          () => server.exitStatus(),
           (how) => how !== null,
         );
-        expect(server.how()).toBe('SIGABRT');
+        expect(server.exitStatus()).toBe('SIGABRT');
       } finally {
         await server.stop();
       }

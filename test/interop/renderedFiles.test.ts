@@ -12,7 +12,7 @@ import { type DeploymentFile, importDeployment } from '../../sim/importers/deplo
 import { editFiles } from '../../sim/importers/fix/editFiles.ts';
 import type { Fix } from '../../sim/importers/fix/fix.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import { type Texts, whatRuns } from '../support/deploymentTexts.ts';
+import { type Texts, withoutOrigins } from '../support/deploymentTexts.ts';
 import { refusalOf } from '../unit/sim/topology/refusalOf.ts';
 import { reportMissing } from '../support/requireTool.ts';
 
@@ -210,8 +210,8 @@ describe('kubectl kustomize', () =>
       'patches: [{ target: { name: web }, patch: "- { op: add, path: /spec/replicas, value: 2 }" }]',
     ])('a Kustomize overlay with %j imports like its kubectl kustomize output', (change) => {
       const folder = overlay(change);
-      expect(whatRuns(loadOutput(folder, run(folder, ['kustomize', 'live'])))).toEqual(
-        whatRuns(load(folder, 'live/kustomization.yaml')),
+      expect(withoutOrigins(loadOutput(folder, run(folder, ['kustomize', 'live'])))).toEqual(
+        withoutOrigins(load(folder, 'live/kustomization.yaml')),
       );
     });
 

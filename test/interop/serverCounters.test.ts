@@ -1,19 +1,19 @@
 /** Counters of INFO and LATENCY. Each expectation holds for redis-server and for our server. */
 import { describe, expect, test } from 'vitest';
 import { requireRedis } from '../support/requireRedis.ts';
-import { KINDS, ObservedServer, PATIENTLY } from './observedServer.ts';
+import { KINDS, ObservedServer, SLOW_POLL_OPTIONS } from './observedServer.ts';
 
 /** Makes as many counters as possible positive. */
 const exercise = async (server: ObservedServer): Promise<void> => {
   const { client } = server;
   const idle = (): Promise<void> =>
     expect
-      .poll(() => server.info(), PATIENTLY)
+      .poll(() => server.info(), SLOW_POLL_OPTIONS)
       .toMatchObject({ rdb_bgsave_in_progress: '0', aof_rewrite_in_progress: '0' });
   server.send('PSYNC unknown 1\r\n');
-  await expect.poll(async () => (await server.info())['slave0'], PATIENTLY).toContain('online');
+  await expect.poll(async () => (await server.info())['slave0'], SLOW_POLL_OPTIONS).toContain('online');
   server.send(`PSYNC ${(await server.info())['master_replid']} 1\r\n`);
-  await expect.poll(() => server.number('sync_partial_ok'), PATIENTLY).toBe(1);
+  await expect.poll(() => server.number('sync_partial_ok'), SLOW_POLL_OPTIONS).toBe(1);
   await idle();
   await client.run('BGREWRITEAOF');
   await idle();
@@ -30,8 +30,8 @@ const exercise = async (server: ObservedServer): Promise<void> => {
     'SET expired v PX 1',
   ])
     await client.run(...line.split(' '));
-  await expect.poll(() => server.number('expired_keys'), PATIENTLY).toBe(1);
-  await expect.poll(() => server.number('instantaneous_ops_per_sec'), PATIENTLY).toBeGreaterThan(0);
+  await expect.poll(() => server.number('expired_keys'), SLOW_POLL_OPTIONS).toBe(1);
+  await expect.poll(() => server.number('instantaneous_ops_per_sec'), SLOW_POLL_OPTIONS).toBeGreaterThan(0);
 };
 
 /** Returns, for each INFO field that is positive after `exercise`, whether CONFIG RESETSTAT resets it to zero. */
@@ -72,9 +72,9 @@ describe('counters, compared with redis-server 7.0', () =>
       ObservedServer.during(kind, '', async (server) => {
         const peer = server.send('CLIENT ID\r\nBLPOP list 1000\r\n');
         server.send('BLPOP list 0\r\n');
-        await expect.poll(() => server.number('blocked_clients'), PATIENTLY).toBe(2);
+        await expect.poll(() => server.number('blocked_clients'), SLOW_POLL_OPTIONS).toBe(2);
         expect(await server.number('clients_in_timeout_table')).toBe(1);
-        await expect.poll(() => peer.text, PATIENTLY).toMatch(/^:\d+\r\n/);
+        await expect.poll(() => peer.text, SLOW_POLL_OPTIONS).toMatch(/^:\d+\r\n/);
         await server.client.run('CLIENT', 'UNBLOCK', peer.text.slice(1, -2), 'ERROR');
         expect((await server.info())['cmdstat_blpop']).toMatch(/^calls=2,.*,failed_calls=1$/);
       }),
@@ -83,8 +83,8 @@ describe('counters, compared with redis-server 7.0', () =>
     test.each(KINDS)('%s: a replica counts its primary among the connected clients', (kind) =>
       ObservedServer.during('redis', '--repl-diskless-sync no', ({ process: { port } }) =>
         ObservedServer.during(kind, `--replicaof 127.0.0.1 ${port}`, async (replica) => {
-          await expect.poll(() => replica.info(), PATIENTLY).toMatchObject({ master_link_status: 'up' });
-          await expect.poll(() => replica.number('connected_clients'), PATIENTLY).toBe(2);
+          await expect.poll(() => replica.info(), SLOW_POLL_OPTIONS).toMatchObject({ master_link_status: 'up' });
+          await expect.poll(() => replica.number('connected_clients'), SLOW_POLL_OPTIONS).toBe(2);
         }),
       ),
     );
@@ -94,9 +94,9 @@ describe('counters, compared with redis-server 7.0', () =>
         const { client } = server;
         await client.run('DEBUG', 'SET-ACTIVE-EXPIRE', '0');
         server.send(Array.from({ length: 30_000 }, (_, index) => `SET k${index} v PX 1\r\n`).join(''));
-        await expect.poll(() => client.run('DBSIZE'), PATIENTLY).toBe(30_000);
+        await expect.poll(() => client.run('DBSIZE'), SLOW_POLL_OPTIONS).toBe(30_000);
         await client.run('DEBUG', 'SET-ACTIVE-EXPIRE', '1');
-        await expect.poll(() => client.run('DBSIZE'), PATIENTLY).toBe(0);
+        await expect.poll(() => client.run('DBSIZE'), SLOW_POLL_OPTIONS).toBe(0);
         expect(String(await client.run('LATENCY', 'LATEST'))).toContain('expire-cycle');
       }),
     );

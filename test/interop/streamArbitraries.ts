@@ -1,7 +1,7 @@
 /** Generators of random stream commands, with few keys, groups and consumers, nearby IDs and some invalid arguments. */
 import fc from 'fast-check';
 
-export type Words = readonly string[];
+export type StreamCommandArgs = readonly string[];
 
 const key = fc.constantFrom('s', 's', 's', 't', 'text');
 const junk = fc.constantFrom(
@@ -79,26 +79,32 @@ const consumer = fc.constantFrom('c', 'c', 'd', 'Eve');
 /** An idle time argument. The values are far from a sequence's run time, so timing cannot affect the result. */
 const idle = fc.oneof({ weight: 4, arbitrary: fc.constant('0') }, fc.constantFrom('50000', '-1', 'x'));
 
-const command = (...parts: readonly (string | fc.Arbitrary<string> | fc.Arbitrary<Words>)[]): fc.Arbitrary<Words> =>
+const command = (
+  ...parts: readonly (string | fc.Arbitrary<string> | fc.Arbitrary<StreamCommandArgs>)[]
+): fc.Arbitrary<StreamCommandArgs> =>
   fc
     .tuple(
-      ...parts.map((part) => (typeof part === 'string' ? fc.constant(part) : (part as fc.Arbitrary<string | Words>))),
+      ...parts.map((part) =>
+        typeof part === 'string' ? fc.constant(part) : (part as fc.Arbitrary<string | StreamCommandArgs>),
+      ),
     )
     .map((words) => words.flat());
-const some = (arbitrary: fc.Arbitrary<Words>): fc.Arbitrary<Words> =>
+const some = (arbitrary: fc.Arbitrary<StreamCommandArgs>): fc.Arbitrary<StreamCommandArgs> =>
   fc.array(arbitrary, { maxLength: 2 }).map((all) => all.flat());
-const maybe = (arbitrary: fc.Arbitrary<Words>): fc.Arbitrary<Words> => fc.option(arbitrary, { nil: [] });
-const words = (...all: readonly string[]): fc.Arbitrary<Words> => fc.constantFrom(...all).map((one) => [one]);
+const maybe = (arbitrary: fc.Arbitrary<StreamCommandArgs>): fc.Arbitrary<StreamCommandArgs> =>
+  fc.option(arbitrary, { nil: [] });
+const words = (...all: readonly string[]): fc.Arbitrary<StreamCommandArgs> =>
+  fc.constantFrom(...all).map((one) => [one]);
 const fields = fc.oneof(
-  { weight: 6, arbitrary: fc.constantFrom<Words[]>(['f', 'v'], ['f', 'w'], ['f', '1', 'g', '2']) },
+  { weight: 6, arbitrary: fc.constantFrom<StreamCommandArgs[]>(['f', 'v'], ['f', 'w'], ['f', '1', 'g', '2']) },
   { weight: 4, arbitrary: fc.array(fc.tuple(word, word), { minLength: 1, maxLength: 3 }).map((pairs) => pairs.flat()) },
-  fc.constantFrom<Words[]>([], ['f'], ['f', 'v', 'g']),
+  fc.constantFrom<StreamCommandArgs[]>([], ['f'], ['f', 'v', 'g']),
 );
 const sign = maybe(words('~', '=', '~'));
 const trim = fc.oneof(command('MAXLEN', sign, number), command('MINID', sign, id));
 const limit = maybe(command('LIMIT', number));
 
-const adding: fc.Arbitrary<Words> = fc.oneof(
+const adding: fc.Arbitrary<StreamCommandArgs> = fc.oneof(
   { weight: 12, arbitrary: command('XADD', key, openId, fields) },
   { weight: 4, arbitrary: command('XADD', key, id, fields) },
   { weight: 4, arbitrary: command('XADD', key, trim, limit, fc.oneof(openId, id), fields) },
@@ -106,11 +112,11 @@ const adding: fc.Arbitrary<Words> = fc.oneof(
 );
 
 /** A series of XADD commands with the same fields, so that the stream spans several nodes. */
-const burst: fc.Arbitrary<readonly Words[]> = fc
+const burst: fc.Arbitrary<readonly StreamCommandArgs[]> = fc
   .tuple(fc.constantFrom('s', 't'), small, fc.integer({ min: 3, max: 14 }), fields)
   .map(([name, ms, count, pairs]) => Array.from({ length: count }, () => ['XADD', name, `${ms}-*`, ...pairs]));
 
-const changing: fc.Arbitrary<Words> = fc.oneof(
+const changing: fc.Arbitrary<StreamCommandArgs> = fc.oneof(
   { weight: 3, arbitrary: command('XTRIM', key, trim, limit) },
   { weight: 4, arbitrary: command('XDEL', key, fc.array(id, { minLength: 1, maxLength: 4 })) },
   command('XSETID', key, id, some(fc.oneof(command('ENTRIESADDED', number), command('MAXDELETEDID', id), words('x')))),
@@ -121,7 +127,7 @@ const changing: fc.Arbitrary<Words> = fc.oneof(
   command('SET', 'text', 'v'),
 );
 
-const reading: fc.Arbitrary<Words> = fc.oneof(
+const reading: fc.Arbitrary<StreamCommandArgs> = fc.oneof(
   command('XLEN', key),
   command('XRANGE', key, bound, bound, maybe(command('COUNT', number))),
   command('XREVRANGE', key, bound, bound, maybe(command('COUNT', number))),
@@ -146,7 +152,7 @@ const reading: fc.Arbitrary<Words> = fc.oneof(
   command('LPUSH', key, 'x'),
 );
 
-const grouping: fc.Arbitrary<Words> = fc.oneof(
+const grouping: fc.Arbitrary<StreamCommandArgs> = fc.oneof(
   {
     weight: 6,
     arbitrary: command(
@@ -182,7 +188,7 @@ const claimOption = fc.oneof(
 );
 const ids = fc.array(id, { minLength: 1, maxLength: 4 });
 
-const consuming: fc.Arbitrary<Words> = fc.oneof(
+const consuming: fc.Arbitrary<StreamCommandArgs> = fc.oneof(
   {
     weight: 9,
     arbitrary: command(
@@ -272,10 +278,10 @@ const inFuture = fc
   .map((all) => [['XADD', 'u', '4000000000000-18446744073709551614', 'f', 'v'], ...all]);
 
 /** Generates sequences of stream commands on the keys `s`, `t`, `u` and `text`. */
-export const streamSequences: fc.Arbitrary<readonly Words[]> = fc
+export const streamSequences: fc.Arbitrary<readonly StreamCommandArgs[]> = fc
   .array(
     fc.oneof(
-      { weight: 24, arbitrary: anyCommand.map((one): readonly Words[] => [one]) },
+      { weight: 24, arbitrary: anyCommand.map((one): readonly StreamCommandArgs[] => [one]) },
       { weight: 2, arbitrary: burst },
       { weight: 1, arbitrary: inFuture },
     ),
@@ -283,4 +289,4 @@ export const streamSequences: fc.Arbitrary<readonly Words[]> = fc
   )
   .map((all) => [['XGROUP', 'CREATE', 's', 'g', '0', 'MKSTREAM'], ...all.flat()]);
 
-export const STREAM_KEYS: Words = ['s', 't', 'u'];
+export const STREAM_KEYS: StreamCommandArgs = ['s', 't', 'u'];

@@ -15,7 +15,7 @@ import { DirectCall } from '../support/directCall.ts';
 import { RawClient, RawEvents, RawStream } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { STREAM_KEYS, type Words, streamSequences } from './streamArbitraries.ts';
+import { STREAM_KEYS, type StreamCommandArgs, streamSequences } from './streamArbitraries.ts';
 
 const RUNS = Number(process.env['FAULTLINE_PLANS'] ?? 140);
 /** Matches a current Unix time in milliseconds. These are masked, because the two servers run at different moments. */
@@ -37,7 +37,7 @@ const timeless = (value: StreamValue): Bytes => {
   return payloadOf(copy);
 };
 
-const isIdle = (argv: Words, path: readonly (string | number)[]): boolean => {
+const isIdle = (argv: StreamCommandArgs, path: readonly (string | number)[]): boolean => {
   const name = upper(argv[0] as Bytes);
   return (
     (name === 'XPENDING' && path.length === 2 && path[1] === 2) ||
@@ -46,7 +46,7 @@ const isIdle = (argv: Words, path: readonly (string | number)[]): boolean => {
 };
 
 /** Replaces timestamps in a reply with `TIME`, and rounds idle times down to units of `IDLE_STEP_MS`. */
-const masked = (argv: Words, reply: Reply, path: readonly (string | number)[] = []): Reply => {
+const masked = (argv: StreamCommandArgs, reply: Reply, path: readonly (string | number)[] = []): Reply => {
   if (Array.isArray(reply))
     return (reply as readonly Reply[]).map((item, place) => masked(argv, item, [...path, place]));
   if (reply instanceof MapReply) {
@@ -64,7 +64,7 @@ const sorted = (reply: Reply): Reply => {
 };
 
 /** Formats a reply for comparison. The idle times of XINFO are masked only in RESP3, because RESP2 has no maps. */
-const show = (argv: Words, reply: Reply, protocol: 2 | 3): string =>
+const show = (argv: StreamCommandArgs, reply: Reply, protocol: 2 | 3): string =>
   reply instanceof ErrorReply
     ? `-${reply.text}`
     : encodeReply(argv[0] === 'SCAN' ? sorted(reply) : masked(argv, reply), protocol);
@@ -156,7 +156,7 @@ describe('stream commands compared with redis-server 7.0', () =>
     };
 
     const compareRun = async (
-      sequence: readonly Words[],
+      sequence: readonly StreamCommandArgs[],
       nodeBytes: number,
       nodeEntries: number,
       protocol: 2 | 3,

@@ -54,7 +54,7 @@ describe('unexpected exceptions in the server', () => {
         '+OK\r\n-ERR internal error: the log of the server says more\r\n:2\r\n+OK\r\n+QUEUED\r\n*1\r\n:3\r\n',
       );
       expect(server.log()).toMatch(/An unforeseen error has cost one request: RangeError: planted\n +at /);
-      expect(server.how()).toBeNull();
+      expect(server.exitStatus()).toBeNull();
     }));
 
   test('an exception in a read-only transaction closes the connection, as the reply is incomplete', () =>
@@ -84,10 +84,10 @@ describe('unexpected exceptions in the server', () => {
       );
       await expect(wireText(server.port, ['MULTI'], ['SET', 'half', '1'], FAILING, ['EXEC'])).rejects.toThrow();
       await eventually(
-        () => server.how(),
+        () => server.exitStatus(),
         (how) => how !== null,
       );
-      expect(server.how()).toBe(1);
+      expect(server.exitStatus()).toBe(1);
       expect(server.log()).toMatch(/=== REDIS BUG REPORT START[^]*Crashed: RangeError: planted\n +at /);
       const again = await start();
       const reader = await RawClient.open(again.port);

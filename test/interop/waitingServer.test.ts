@@ -7,7 +7,7 @@ import { encodeCommand } from '../../engine/protocol/encode.ts';
 import { ErrorReply, type Reply } from '../../engine/protocol/reply.ts';
 import { startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { KINDS, ObservedServer, PATIENTLY } from './observedServer.ts';
+import { KINDS, ObservedServer, SLOW_POLL_OPTIONS } from './observedServer.ts';
 
 const command = (...words: readonly string[]): string => encodeCommand(words as readonly Bytes[]);
 
@@ -31,17 +31,17 @@ describe('shutdown, compared with redis-server 7.0', () =>
         await server.stalledReplica();
         await server.client.run('SET', 'k', 'v');
         const waiting = [server.send('SHUTDOWN\r\nPING\r\n'), server.send('SHUTDOWN\r\nPING\r\n')];
-        await expect.poll(() => server.info(), PATIENTLY).toHaveProperty('shutdown_in_milliseconds');
+        await expect.poll(() => server.info(), SLOW_POLL_OPTIONS).toHaveProperty('shutdown_in_milliseconds');
         const writer = server.send('SET k w\r\n');
         await expect
-          .poll(() => server.info(), PATIENTLY)
+          .poll(() => server.info(), SLOW_POLL_OPTIONS)
           .toMatchObject({ connected_clients: '4', blocked_clients: '3' });
         await server.client.run('SHUTDOWN', 'ABORT');
         for (const peer of waiting)
           await expect
-            .poll(() => peer.text, PATIENTLY)
+            .poll(() => peer.text, SLOW_POLL_OPTIONS)
             .toBe('-ERR Errors trying to SHUTDOWN. Check logs.\r\n+PONG\r\n');
-        await expect.poll(() => writer.text, PATIENTLY).toBe('+OK\r\n');
+        await expect.poll(() => writer.text, SLOW_POLL_OPTIONS).toBe('+OK\r\n');
         expect(await server.number('blocked_clients')).toBe(0);
       }),
     );
@@ -49,11 +49,11 @@ describe('shutdown, compared with redis-server 7.0', () =>
     test.each(KINDS)('%s: shutdown on SIGTERM waits while the cron is paused, and SHUTDOWN ABORT cancels it', (kind) =>
       ObservedServer.during(kind, '', async (server) => {
         const { client } = server;
-        const { pid, log, how, cli } = server.process;
+        const { pid, log, exitStatus, cli } = server.process;
         const signal = async (count: number): Promise<void> => {
           await client.run('DEBUG', 'PAUSE-CRON', '1');
           process.kill(pid, 'SIGTERM');
-          await expect.poll(() => log().match(/Received SIGTERM/g)?.length, PATIENTLY).toBe(count);
+          await expect.poll(() => log().match(/Received SIGTERM/g)?.length, SLOW_POLL_OPTIONS).toBe(count);
         };
         await signal(1);
         expect(cli('SHUTDOWN', 'ABORT')).toBe('OK');
@@ -62,7 +62,7 @@ describe('shutdown, compared with redis-server 7.0', () =>
         expect(cli('PING')).toBe('PONG');
         // The cron may end the server before this reply is written.
         server.send('DEBUG PAUSE-CRON 0\r\n');
-        await expect.poll(how, PATIENTLY).toBe(0);
+        await expect.poll(exitStatus, SLOW_POLL_OPTIONS).toBe(0);
       }),
     );
   }));

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { isRoutine } from '../../sim/importers/warnings.ts';
 import { ASSUMED_PASSWORDS, type Topology } from '../../sim/topology/topology.ts';
-import { type Texts, linesOf, loadTexts, whatRuns } from '../support/deploymentTexts.ts';
+import { type Texts, linesOf, loadTexts, withoutOrigins } from '../support/deploymentTexts.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const RUNS = { numRuns: fewerInCi(1000, 80) };
@@ -68,7 +68,7 @@ const unrelated = fc
   .map(([service, keys]): object => Object.assign({}, service, ...keys));
 
 test('unrelated Compose services change neither the imported model nor its warnings', () => {
-  const seen = (one: Topology) => [whatRuns(one), one.proxies, one.leftOut, one.omissions, shownWarnings(one)];
+  const seen = (one: Topology) => [withoutOrigins(one), one.proxies, one.leftOut, one.omissions, shownWarnings(one)];
   fc.assert(
     fc.property(fc.array(unrelated, { minLength: 1, maxLength: 5 }), (others) => {
       const added = Object.fromEntries(others.map((service, index) => [`other-${index}`, service]));
@@ -147,7 +147,7 @@ test('an official image is recognised under any registry path', () => {
   fc.assert(
     fc.property(paths, images, fc.constantFrom('', '@sha256:0123'), (path, image, digest) => {
       const copied = load(serversOf([...path, image + digest].join('/')));
-      expect(whatRuns(copied)).toEqual(whatRuns(load(serversOf(image.replace('-bundle', '')))));
+      expect(withoutOrigins(copied)).toEqual(withoutOrigins(load(serversOf(image.replace('-bundle', '')))));
       expect(omitted(copied)).toEqual([]);
       if (path.at(-1) === 'platform') expect(shownWarnings(copied).join()).toContain('assumed to be a copy');
     }),

@@ -7,7 +7,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ErrorReply, type Note, type Reply } from '../../engine/index.ts';
-import { Deployment, type Node, PORT, type Session } from '../unit/engine/server/deployment.ts';
+import { EngineDeployment, type Node, PORT, type Session } from '../unit/engine/server/deployment.ts';
 
 const LOADING_TRIES_MAX = 100;
 const STORIES = Number(process.env['FAULTLINE_PLANS'] ?? 60);
@@ -75,12 +75,12 @@ const CONFIGURATION = 'repl-timeout 5\nrepl-ping-replica-period 1\nrepl-backlog-
 const KEYS = ['a', 'b', 'c', 'd', 'sa', 'sb', 'sc', 'sd'];
 
 class Story {
-  private readonly deployment: Deployment;
+  private readonly deployment: EngineDeployment;
   private readonly nodes: readonly Node[];
   private sessions: (Session | null)[] = [null, null, null];
 
   constructor(seed: number, diskless: boolean) {
-    this.deployment = new Deployment(seed);
+    this.deployment = new EngineDeployment(seed);
     this.nodes = ['one', 'two', 'three'].map((name) =>
       this.deployment.server(name, `${CONFIGURATION}\nrepl-diskless-sync ${diskless ? 'yes' : 'no'}`),
     );

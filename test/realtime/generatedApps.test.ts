@@ -10,13 +10,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { up } from '../../scenarios/api/up.ts';
 import type { Step } from '../../sim/index.ts';
-import { FILE, type Program, alone, patternOf, programs } from '../gate/apps/programs.ts';
+import { FILE, type GeneratedProgram, WORK_ONLY, patternOf, programs } from '../gate/apps/programs.ts';
 import { type GeneratedRun, LIVE, judgeGenerated, record } from '../gate/apps/recordings.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const AT_ONCE = 4;
 
-const tryProgram = async (program: Program) => {
+const tryProgram = async (program: GeneratedProgram) => {
   const redis = await up(program.place.shape, { progress: patternOf(program) });
   const stalls = monitorEventLoopDelay();
   try {
@@ -40,7 +40,7 @@ const tryProgram = async (program: Program) => {
   }
 };
 
-const judge = async (name: string, all: readonly Program[]) => {
+const judge = async (name: string, all: readonly GeneratedProgram[]) => {
   const runs: GeneratedRun[] = [];
   for (let first = 0; first < all.length; first += AT_ONCE) {
     // Build the reports only after the whole batch has ended, because building one would stall the other runs.
@@ -57,7 +57,7 @@ test('faultline up reports the downtime of generated applications correctly', LI
   // Applications are not restarted under `up`, so the reaction `crashes` is replaced with `ends`.
   const all = fc
     .sample(programs, { numRuns: fewerInCi(40, 2 * AT_ONCE), unbiased: true })
-    .map((program): Program => ({
+    .map((program): GeneratedProgram => ({
       ...program,
       exitsAtMs: 30_000,
       reaction: program.reaction === 'crashes' ? 'ends' : program.reaction,
@@ -79,10 +79,12 @@ test(
       ({ place: { fault } }) =>
         fault.do === 'kill' && fault.target === 'n1' && !('forMs' in fault && fault.forMs < 2000),
     );
-    const all = fc.sample(outlasting, { numRuns: fewerInCi(16, AT_ONCE), unbiased: true }).map((one): Program => {
-      const work = { ...one.work, everyMs: Math.min(one.work.everyMs, 250), isPlain: false, keepsCalls: true };
-      return { ...one, ...alone, work, library: 'ioredis', reaction: 'ends', faultAtMs: 3000, exitsAtMs: 30_000 };
-    });
+    const all = fc
+      .sample(outlasting, { numRuns: fewerInCi(16, AT_ONCE), unbiased: true })
+      .map((one): GeneratedProgram => {
+        const work = { ...one.work, everyMs: Math.min(one.work.everyMs, 250), isPlain: false, keepsCalls: true };
+        return { ...one, ...WORK_ONLY, work, library: 'ioredis', reaction: 'ends', faultAtMs: 3000, exitsAtMs: 30_000 };
+      });
     expect(await judge('stopped', all)).toMatchObject({ wrong: [], stopped: all.length });
   },
 );

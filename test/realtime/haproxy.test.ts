@@ -19,7 +19,7 @@ import { readProxyConfig } from '../../sim/proxy/readConfig.ts';
 import { type ServerProcess, eventually, freePort, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { pathOf } from '../support/tools.ts';
-import { responseTo } from './nameResponse.ts';
+import { dnsResponseTo } from './nameResponse.ts';
 import { openWire } from '../support/rawClient.ts';
 
 const LOCAL = '127.0.0.1';
@@ -261,7 +261,7 @@ describe('HAProxy', () =>
         async () => {
           let exists = false;
           const names = createSocket('udp4');
-          names.on('message', (query, { port }) => names.send(responseTo(query, exists), port, LOCAL));
+          names.on('message', (query, { port }) => names.send(dnsResponseTo(query, exists), port, LOCAL));
           await once(names.bind(0, LOCAL), 'listening');
           const resolvers = `resolvers dns\n  nameserver mock ${LOCAL}:${names.address().port}\n  timeout resolve 200ms\n  timeout retry 200ms\n  hold nx 500ms\n  hold valid 200ms`;
           const server =

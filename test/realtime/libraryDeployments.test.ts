@@ -10,7 +10,7 @@ import { bytes } from '../../engine/core/bytes.ts';
 import { type ClusterProcess, SLOTS, makeCluster, withNodes } from '../support/clusterNodes.ts';
 import { eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { Deployment, NAME } from '../support/sentinelDeployment.ts';
+import { NAME, SentinelDeployment } from '../support/sentinelDeployment.ts';
 
 const TEST_MS = 60_000;
 const KEYS = 60;
@@ -125,7 +125,7 @@ describe('client libraries on Cluster and Sentinel deployments of the engine', (
       'ioredis finds the primary, a replica, and the new primary after SENTINEL FAILOVER',
       { tags: 'nightly' },
       async () => {
-        await Deployment.with(
+        await SentinelDeployment.with(
           { servers: ['faultline', 'faultline'], sentinels: ['faultline'], quorum: 1 },
           async (deployment) => {
             const sentinels = deployment.sentinels.map(({ port }) => ({ host: '127.0.0.1', port }));
@@ -147,7 +147,7 @@ describe('client libraries on Cluster and Sentinel deployments of the engine', (
               expect(await reader.get('before')).toBe('1');
               const old = deployment.servers[0]?.port ?? 0;
               deployment.sentinels[0]?.cli('SENTINEL', 'FAILOVER', NAME);
-              const promoted = await deployment.switched(old);
+              const promoted = await deployment.untilSwitched(old);
               const until = Date.now() + TEST_MS / 2;
               const promotedServer = deployment.server(promoted);
               while (

@@ -24,7 +24,7 @@ import { composeWith, haproxyCfg } from '../support/proxyFiles.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { isFree, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { Deployment } from '../support/sentinelDeployment.ts';
+import { SentinelDeployment } from '../support/sentinelDeployment.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'faultline-live-'));
 const running: LiveDeployment[] = [];
@@ -274,7 +274,7 @@ requireRedis(() =>
       const live = await started('scenarios/seeds/sentinel.compose.yaml');
       const port = portOf(live, 'redis-sentinel-1');
       const plan = { servers: ['redis', 'redis', 'redis'], sentinels: ['redis', 'redis', 'redis'], quorum: 2 } as const;
-      await Deployment.with(plan, async ({ sentinels: [real] }) => {
+      await SentinelDeployment.with(plan, async ({ sentinels: [real] }) => {
         expect(masked(await cli(port, 'INFO', 'sentinel'))).toBe(
           masked(await cli(real?.port ?? 0, 'INFO', 'sentinel')),
         );

@@ -26,9 +26,9 @@ import { renderMessage } from '../../sim/text/phrase.ts';
 import type { Texts } from '../support/deploymentTexts.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { type Definition, definedByCompose, definedByFiles, hasCompose } from '../support/rollout/definitions.ts';
-import { type Site, followSteps } from '../support/rollout/followSteps.ts';
-import { Servers, forAll, until } from '../support/rollout/servers.ts';
-import { WRITTEN_KEY, Writer } from '../support/rollout/writer.ts';
+import { type RolloutEnvironment, followSteps } from '../support/rollout/followSteps.ts';
+import { RolloutServers, forAll, until } from '../support/rollout/servers.ts';
+import { RolloutWriter, WRITTEN_KEY } from '../support/rollout/writer.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
 import { reportMissing } from '../support/requireTool.ts';
 import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
@@ -279,7 +279,11 @@ afterAll(() => rmSync(root, { recursive: true }));
  * Writes the files and returns a shell for their folder. Old and changed files must share a folder, because Compose
  * names the project after it.
  */
-const shellWith = (given: Given, files: Texts, folder = mkdtempSync(join(root, 'files-'))): Site['shell'] => {
+const shellWith = (
+  given: Given,
+  files: Texts,
+  folder = mkdtempSync(join(root, 'files-')),
+): RolloutEnvironment['shell'] => {
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
@@ -288,13 +292,17 @@ const shellWith = (given: Given, files: Texts, folder = mkdtempSync(join(root, '
 };
 
 /** Returns the server definitions from the user's Compose command, or from the configuration files. */
-const definedBy = async ({ compose }: Given, files: Texts, shell: Site['shell']): Promise<readonly Definition[]> =>
+const definedBy = async (
+  { compose }: Given,
+  files: Texts,
+  shell: RolloutEnvironment['shell'],
+): Promise<readonly Definition[]> =>
   compose === undefined ? definedByFiles(files) : definedByCompose(compose.invocation, shell);
 
 const fieldOf = (reply: readonly string[], name: string): string => reply[reply.indexOf(name) + 1] ?? '';
 
 /** Waits until all replicas replicate from one primary and all sentinels know every node. Returns the primary. */
-const settled = async (servers: Servers): Promise<string> => {
+const settled = async (servers: RolloutServers): Promise<string> => {
   let primary = '';
   await until('the servers have settled', async () => {
     [primary = ''] = await servers.primaries();
@@ -314,7 +322,7 @@ const settled = async (servers: Servers): Promise<string> => {
 };
 
 /** Waits until every data node has the write that was acknowledged last. */
-const replicated = async ({ servers, writer }: Site): Promise<void> => {
+const replicated = async ({ servers, writer }: RolloutEnvironment): Promise<void> => {
   await writer.progress(100);
   const question = `SISMEMBER ${WRITTEN_KEY} ${writer.acknowledged.at(-1)}`;
   await until('the replicas are in sync', () =>
@@ -326,10 +334,14 @@ const replicated = async ({ servers, writer }: Site): Promise<void> => {
 const LOG_LINES = 80;
 
 /** Starts the old deployment and its writer, and puts the changed files in place. */
-const withSite = async (given: Given, changed: Texts, use: (site: Site) => Promise<void>): Promise<void> => {
-  const servers = new Servers(mkdtempSync(join(root, 'servers-')), given.version ?? 'redis-7.0');
+const withSite = async (
+  given: Given,
+  changed: Texts,
+  use: (site: RolloutEnvironment) => Promise<void>,
+): Promise<void> => {
+  const servers = new RolloutServers(mkdtempSync(join(root, 'servers-')), given.version ?? 'redis-7.0');
   const shell = shellWith(given, given.files);
-  let writer: Writer | undefined;
+  let writer: RolloutWriter | undefined;
   try {
     const definitions = await definedBy(given, given.files, shell);
     // Start the sentinels after the data nodes, so that they discover the replicas immediately.
@@ -340,7 +352,7 @@ const withSite = async (given: Given, changed: Texts, use: (site: Site) => Promi
     const addressOf = (name: string) => ({ host: '127.0.0.1', port: servers.portOf(name) });
     // Reverse the order: the sentinel used by the rollout learns of a failover first, so the client asks it last.
     const sentinels = servers.sentinels.map(addressOf).reverse();
-    writer = new Writer(sentinels.length === 0 ? addressOf('main') : { name: 'shop', sentinels });
+    writer = new RolloutWriter(sentinels.length === 0 ? addressOf('main') : { name: 'shop', sentinels });
     writer.start();
     const site = { servers, writer, changed, shell: shellWith(given, changed, shell.folder) };
     await replicated(site);
@@ -356,13 +368,17 @@ const withSite = async (given: Given, changed: Texts, use: (site: Site) => Promi
 };
 
 /** Returns the acknowledged writes that the data node lacks. */
-const lostOn = async (name: string, { servers }: Site, acknowledged: readonly string[]): Promise<readonly string[]> => {
+const lostOn = async (
+  name: string,
+  { servers }: RolloutEnvironment,
+  acknowledged: readonly string[],
+): Promise<readonly string[]> => {
   const members = new Set(await servers.run(name, `SMEMBERS ${WRITTEN_KEY}`));
   return acknowledged.filter((member) => !members.has(member));
 };
 
 /** Returns, for each expected setting on each server, whether the setting is in effect. */
-const inEffect = ({ nodes = {}, sentinels = {} }: Case, servers: Servers): Promise<readonly boolean[]> => {
+const inEffect = ({ nodes = {}, sentinels = {} }: Case, servers: RolloutServers): Promise<readonly boolean[]> => {
   const ask = (names: readonly string[], wanted: typeof nodes, question: (setting: string) => string) =>
     names.flatMap((name) =>
       Object.entries(wanted).map(async ([setting, value]) =>

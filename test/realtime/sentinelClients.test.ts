@@ -15,7 +15,7 @@ import { type Recorder, type WriterSpec, workloadClient } from '../../sim/client
 import type { Locator } from '../../sim/topology/serviceWay.ts';
 import { eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
-import { Deployment, NAME } from '../support/sentinelDeployment.ts';
+import { NAME, SentinelDeployment } from '../support/sentinelDeployment.ts';
 
 const PERIOD_MS = 50;
 
@@ -104,7 +104,7 @@ requireRedis(() =>
       async () => {
         const kinds = ['redis', 'redis', 'redis'] as const;
         const plan = { servers: kinds, sentinels: kinds, quorum: 2 };
-        await Deployment.with(plan, async (deployment) => {
+        await SentinelDeployment.with(plan, async (deployment) => {
           const sentinels = deployment.sentinels.map(({ port }) => `127.0.0.1:${port}`);
           const old = deployment.servers[0]?.port ?? 0;
           const clients = new Clients();
@@ -120,7 +120,7 @@ requireRedis(() =>
               expect(new Set(clients.outcomes(name).slice(-LAST, -2))).toEqual(new Set(['ok']));
             }
             await deployment.servers[0]?.stop();
-            const promoted = await deployment.switched(old);
+            const promoted = await deployment.untilSwitched(old);
             await pause(3000);
             for (const name of ['plain', 'listening']) {
               expect(clients.beliefs(name)).toEqual([`127.0.0.1:${old}`, `127.0.0.1:${promoted}`]);
@@ -147,7 +147,7 @@ requireRedis(() =>
     );
 
     it('a client can write only if both its server password and its sentinel password are correct', async () => {
-      await Deployment.with(
+      await SentinelDeployment.with(
         { servers: ['redis'], sentinels: ['redis'], quorum: 1 },
         async ({ servers, sentinels: [sentinel] }) => {
           sentinel?.cli('SENTINEL', 'SET', NAME, 'auth-pass', 'of nodes');

@@ -3,7 +3,7 @@ import { createSentinel } from 'redis';
 import { expect, it } from 'vitest';
 import { Redis } from 'ioredis';
 import { requireRedis } from '../support/requireRedis.ts';
-import { Deployment, NAME } from '../support/sentinelDeployment.ts';
+import { NAME, SentinelDeployment } from '../support/sentinelDeployment.ts';
 
 const TEST_MS = 120_000;
 const KEYS = 20;
@@ -14,7 +14,7 @@ const pause = (durationMs: number): Promise<void> => new Promise((resolve) => se
 requireRedis(() =>
   it('node-redis and ioredis follow a failover', async () => {
     const kinds = ['faultline', 'faultline', 'faultline'] as const;
-    await Deployment.with({ servers: kinds, sentinels: kinds, quorum: 2 }, async (deployment) => {
+    await SentinelDeployment.with({ servers: kinds, sentinels: kinds, quorum: 2 }, async (deployment) => {
       const sentinels = deployment.sentinels.map(({ port }) => ({ host: '127.0.0.1', port }));
       const other = new Redis({ sentinels, name: NAME }).on('error', () => {});
       const client = createSentinel({ name: NAME, sentinelRootNodes: sentinels });
@@ -26,7 +26,7 @@ requireRedis(() =>
         const [first] = deployment.servers;
         const old = first?.port ?? 0;
         await first?.stop('SIGKILL');
-        const promoted = await deployment.switched(old);
+        const promoted = await deployment.untilSwitched(old);
         const until = Date.now() + TEST_MS / 3;
         while ((await client.set('found', 'yes').catch(() => null)) !== 'OK') {
           if (Date.now() > until) throw new Error('no write reached the promoted node');

@@ -47,12 +47,12 @@ describe('sentinel scripts compared with redis-sentinel 7.0', () =>
     /** Returns the recorded script calls. They are sorted, because up to 16 scripts run concurrently. */
     const calls = (side: Side): readonly string[] => {
       const file = join(directories.get(side.kind) ?? '', 'calls');
-      return existsSync(file) ? side.plain(readFileSync(file, 'latin1')).trim().split('\n').sort() : [];
+      return existsSync(file) ? side.withPlaceholders(readFileSync(file, 'latin1')).trim().split('\n').sort() : [];
     };
 
     const run = async (side: Side, line: string): Promise<string> => {
       const client = await WireClient.open(side.sentinel.port);
-      const answer = side.plain(await client.ask(side.filled(line).split(' ')));
+      const answer = side.withPlaceholders(await client.ask(side.expandPlaceholders(line).split(' ')));
       client.close();
       return answer.replace(/\$[0-9]+/g, '$').replace(/(\r\n(?:pid|run-time|run-delay)\r\n\$\r\n)[1-9][0-9]*/g, '$1N');
     };
@@ -187,7 +187,7 @@ describe('sentinel scripts compared with redis-sentinel 7.0', () =>
             () => isQuiet(side),
             (quiet) => quiet,
           );
-          rmSync(side.filled('{scripts}/good'));
+          rmSync(side.expandPlaceholders('{scripts}/good'));
           await run(side, `SENTINEL SET ${NAME} quorum 1`);
           await side.hasPublished(['-script-error'], from);
           return side.published(from).find((event) => event.startsWith('-script-error'));

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readBinaries } from '../../scenarios/node/binary/binaries.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
-import { COMMAND, type Said } from '../support/programs.ts';
+import { COMMAND, type CliResult } from '../support/programs.ts';
 import { eventually, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { requireTool } from '../support/requireTool.ts';
@@ -26,7 +26,7 @@ const small = {
 const sharedSearch = async (): Promise<void> => {
   const directory = mkdtempSync(join(tmpdir(), 'faultline-queue-'));
   const redis = await startServerProcess('redis');
-  const running: { readonly child: ChildProcess; readonly ended: Promise<Said> }[] = [];
+  const running: { readonly child: ChildProcess; readonly ended: Promise<CliResult> }[] = [];
   onTestFinished(async () => {
     for (const { child } of running) child.kill('SIGKILL');
     await Promise.all([redis.stop(), ...running.map(({ ended }) => ended)]);
@@ -37,7 +37,7 @@ const sharedSearch = async (): Promise<void> => {
     let [out, errors] = ['', ''];
     child.stdout.on('data', (chunk: Buffer) => (out += chunk.toString()));
     child.stderr.on('data', (chunk: Buffer) => (errors += chunk.toString()));
-    const ended = new Promise<Said>((resolve) => {
+    const ended = new Promise<CliResult>((resolve) => {
       child.on('close', (status) => resolve({ status, out, errors }));
     });
     running.push({ child, ended });

@@ -23,7 +23,7 @@ import {
   takeRejections,
 } from '../../scenarios/cli/explore/queue/sharedSearch.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
-import { COMMAND, type Said } from '../support/programs.ts';
+import { COMMAND, type CliResult } from '../support/programs.ts';
 import { type ServerProcess, eventually, freePort, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
@@ -39,7 +39,7 @@ const OWN = "export const property = ({ seed }) => (seed % 50 === 7 ? 'one in fi
 
 interface Running {
   readonly child: ChildProcess;
-  readonly ended: Promise<Said>;
+  readonly ended: Promise<CliResult>;
   readonly errors: () => string;
 }
 
@@ -73,7 +73,7 @@ describe('a search on several machines', () =>
       let [out, errors] = ['', ''];
       child.stdout.on('data', (chunk: Buffer) => (out += chunk.toString()));
       child.stderr.on('data', (chunk: Buffer) => (errors += chunk.toString()));
-      const ended = new Promise<Said>((resolve) => {
+      const ended = new Promise<CliResult>((resolve) => {
         child.on('close', (status) => resolve({ status, out, errors }));
       });
       const one = { child, ended, errors: () => errors };

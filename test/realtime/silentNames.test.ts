@@ -14,7 +14,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { SENTINEL, SERVER } from '../support/programs.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, freePort, hasRedis } from '../support/redisServer.ts';
-import { responseTo } from './nameResponse.ts';
+import { dnsResponseTo } from './nameResponse.ts';
 import { field, until } from '../support/serverState.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
@@ -151,7 +151,7 @@ describe.skipIf(!canMount || !hasRedis)('an unresponsive DNS server (needs redis
       let isServing = true;
       const respond = (query: Buffer, { port, address }: RemoteInfo): void => {
         if (!query.includes(host)) return;
-        const response = responseTo(query, exists);
+        const response = dnsResponseTo(query, exists);
         setTimeout(() => isServing && names.send(response, port, address), exists ? 0 : denialMs);
       };
       names.on('message', respond);

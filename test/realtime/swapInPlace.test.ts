@@ -12,8 +12,8 @@ import { describe, expect, it } from 'vitest';
 import { type ServerKind, type ServerProcess, freePort, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { SEED } from '../support/seed.ts';
-import { type Words, anyWrite, runsOf } from '../support/randomCommands.ts';
-import { digest, fields, until, untilInStep, untilLinked } from '../support/serverState.ts';
+import { type CommandArgv, anyWrite, runsOf } from '../support/randomCommands.ts';
+import { digest, fields, until, untilInSync, untilLinked } from '../support/serverState.ts';
 
 /** How many times each process is switched between the engine and redis-server. */
 const ROUNDS = runsOf(2);
@@ -106,7 +106,7 @@ class Writer {
     this.client.disconnect();
   }
 
-  private async write(name: string, others: readonly Words[]): Promise<void> {
+  private async write(name: string, others: readonly CommandArgv[]): Promise<void> {
     for (let index = 0; !this.isOver; index++) {
       const [command = 'PING', ...words] = others[index % others.length] ?? [];
       await this.client.call(command, ...words.map((word) => Buffer.from(word, 'latin1'))).catch(() => {});
@@ -175,7 +175,7 @@ const syncs = async (place: ServerSlot): Promise<{ readonly full: number; readon
 /** Asserts that every node has all acknowledged writes and the primary's digest. */
 const expectNothingLost = async ({ primary, replicas, writers }: Deployment): Promise<void> => {
   await Promise.all(writers.map((writer) => writer.stop()));
-  await untilInStep(primary, replicas);
+  await untilInSync(primary, replicas);
   for (const place of [primary, ...replicas]) {
     const client = new Redis(place.port, '127.0.0.1');
     const kept = new Set(await client.smembers('written'));

@@ -12,11 +12,11 @@ import { app, explore } from '../../scenarios/api/library.ts';
 import { appsOf } from '../../scenarios/cli/options/appFlags.ts';
 import { liveBytes } from '../../scenarios/node/app/watchdog/memory.ts';
 import { ApplicationError } from '../../sim/app/applicationError.ts';
-import { linesOf, programs, scenario } from '../support/appRun.ts';
+import { createAppDirectory, linesOf, scenario } from '../support/appRun.ts';
 import { faultline } from '../support/programs.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-const { run, write } = programs();
+const { run, write } = createAppDirectory();
 const LIMIT = { watchdogMs: 500 };
 
 test.each(

@@ -7,18 +7,18 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { appWorkloads } from '../../scenarios/node/app/js/appWorkload.ts';
-import { type Advice, LEAVE, type Shown, TAKE } from '../tools/clients/clientAdvice.ts';
+import { type Advice, type CitedMetric, LEAVE, RECOMMENDED } from '../tools/clients/clientAdvice.ts';
 import {
-  CELLS,
-  type ClientCell,
-  type ClientFigures,
-  type MeasuredCell,
+  CLIENT_CASES,
+  type ClientCase,
+  type ClientMetrics,
+  type MeasuredClientCase,
   differencesOf,
-  isSameCell,
+  isSameCase,
   medianOf,
   nameOf,
 } from '../tools/clients/clientFigures.ts';
-import { CELLS_ON_REAL_REDIS } from '../tools/clients/clientRows.ts';
+import { CASES_ON_REAL_REDIS } from '../tools/clients/clientRows.ts';
 import { jobsOf, pageFacts } from '../tools/clients/clientRuns.ts';
 import { clientsPage } from '../tools/clients/clientsPage.ts';
 import { readRecord, recordText } from '../tools/clients/clientsRecord.ts';
@@ -29,11 +29,11 @@ import { fewerInCi } from '../support/tiers.ts';
 const read = (...place: readonly string[]): string => readFileSync(join(packageRoot(), ...place), 'utf8');
 const RECORD = read('test', 'measurements', 'clients.jsonl');
 const cells = readRecord(RECORD);
-const cellOf = (world: MeasuredCell['world'], cell: ClientCell): MeasuredCell =>
-  cells.find((one) => one.world === world && isSameCell(cell)(one)) ??
+const cellOf = (world: MeasuredClientCase['world'], cell: ClientCase): MeasuredClientCase =>
+  cells.find((one) => one.world === world && isSameCase(cell)(one)) ??
   expect.fail(`${nameOf(cell)} is not measured: npm run clients`);
-const named = (name: string): ClientCell =>
-  CELLS.find((cell) => nameOf(cell) === name) ?? expect.fail(`${name} is no row`);
+const named = (name: string): ClientCase =>
+  CLIENT_CASES.find((cell) => nameOf(cell) === name) ?? expect.fail(`${name} is no row`);
 
 test('clients.md matches the stored measurements and the installed package versions', () => {
   expect(`${recordText(cells)}\n`).toBe(RECORD);
@@ -41,27 +41,27 @@ test('clients.md matches the stored measurements and the installed package versi
   if (process.env['FAULTLINE_GOLDEN'] === 'write')
     writeFileSync(join(packageRoot(), 'docs/reference/clients.md'), page);
   expect(page).toBe(read('docs/reference/clients.md'));
-  for (const cell of CELLS) expect(cellOf('virtual', cell).runs.length, nameOf(cell)).toBeGreaterThanOrEqual(3);
-  for (const name of CELLS_ON_REAL_REDIS)
+  for (const cell of CLIENT_CASES) expect(cellOf('virtual', cell).runs.length, nameOf(cell)).toBeGreaterThanOrEqual(3);
+  for (const name of CASES_ON_REAL_REDIS)
     expect(cellOf('real', named(name)).runs.length, name).toBeGreaterThanOrEqual(2);
 });
 
 describe('the recommendations in clients.md', () => {
   const change = (
     { because: _because, better: _better, worse: _worse, ...setting }: Advice,
-    { failure, figure }: Shown,
+    { failure, figure }: CitedMetric,
   ): number =>
     medianOf(cellOf('virtual', { ...setting, failure }).runs, figure) -
     medianOf(cellOf('virtual', { ...setting, settings: '', failure }).runs, figure);
 
-  test.each([...TAKE, ...LEAVE])('the measurements support the advice on $library with $settings', (advice) => {
+  test.each([...RECOMMENDED, ...LEAVE])('the measurements support the advice on $library with $settings', (advice) => {
     for (const one of advice.better) expect(change(advice, one), `${one.figure} in ${one.failure}`).toBeLessThan(0);
     for (const one of advice.worse) expect(change(advice, one), `${one.figure} in ${one.failure}`).toBeGreaterThan(0);
   });
 });
 
 test('no setting of node-redis behind sentinels shortens an outage', () => {
-  for (const cell of CELLS.filter(
+  for (const cell of CLIENT_CASES.filter(
     ({ library, way, settings }) => library === 'node-redis' && way === 'sentinels' && settings !== '',
   )) {
     const [usual, own] = [{ ...cell, settings: '' }, cell].map((one) =>
@@ -88,7 +88,7 @@ test.each(fewerInCi(SHARE))('a new run reproduces the stored client measurement:
   const [job] = await jobsOf([cell]);
   if (job === undefined) expect.fail('one job for one row');
   const { apps: [app] = [] } = runScenario(job.scenario, 1, { workloads: appWorkloads(job.app) });
-  const again = JSON.parse(app?.output.at(-1)?.text ?? '') as ClientFigures;
+  const again = JSON.parse(app?.output.at(-1)?.text ?? '') as ClientMetrics;
   expect(differencesOf(cellOf('virtual', cell).runs.slice(0, 1), [again])).toEqual([]);
   // The report, which is derived from the application's calls and connections, must agree with its counts.
   expect(app?.calls).toMatchObject({ neverSettled: again.neverSettled });

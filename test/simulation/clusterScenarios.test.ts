@@ -9,7 +9,7 @@ import { at, kill } from '../../scenarios/authoring/plan.ts';
 import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
-import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
+import { cachedRuns, testEveryScenario } from './everyScenario.ts';
 import { resolvedScenario, safetyProblems } from './resolved.ts';
 import { expectTrueStory } from './trueStory.ts';
 import { fewerInCi } from '../support/tiers.ts';
@@ -19,7 +19,7 @@ const SEEDS = fewerInCi([1, 2, 3]);
 const verdictOf = (report: RunReport, name: string): string =>
   report.verdicts.find((one) => one.name === name)?.verdict ?? 'no such check';
 
-const run = rememberedRuns();
+const run = cachedRuns();
 /** Scenarios that move slots are tested in `reshardingScenarios.test.ts` instead. */
 testEveryScenario(/^cluster\/(?!chaos|hundred-nodes|resharding|adding-|removing-)/, SEEDS, run);
 

@@ -10,7 +10,7 @@ import { expectTrueStory } from './trueStory.ts';
 export type RunByName = (name: string, seed: number) => RunReport;
 
 /** Returns a function that runs a scenario by name, and caches the report for each name and seed. */
-export const rememberedRuns = (): RunByName => {
+export const cachedRuns = (): RunByName => {
   const reports = new Map<string, RunReport>();
   return (name, seed) => {
     const key = `${name} ${seed}`;
@@ -30,11 +30,11 @@ const endsWithoutService = (name: string, { verdicts }: RunReport): boolean =>
     : resolvedScenario(name).expects.verdicts['service-restored'] === 'violated';
 
 /**
- * Registers a test for each scenario whose name matches `isMeant`. The run must meet its expectations, violate nothing
+ * Registers a test for each scenario whose name matches `namePattern`. The run must meet its expectations, violate nothing
  * else, and have a correct explanation.
  */
-export const testEveryScenario = (isMeant: RegExp, seeds: readonly number[], run: RunByName): void => {
-  test.each(scenarios.map(({ name }) => name).filter((name) => isMeant.test(name)))(
+export const testEveryScenario = (namePattern: RegExp, seeds: readonly number[], run: RunByName): void => {
+  test.each(scenarios.map(({ name }) => name).filter((name) => namePattern.test(name)))(
     'the scenario %s meets its expectations',
     (name) => {
       for (const seed of seeds) {

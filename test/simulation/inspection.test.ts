@@ -6,7 +6,7 @@ import { locatorOf } from '../../sim/client/usualClients.ts';
 import { shrink } from '../../sim/explore/shrink.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import { runScenario, runUntilConverged } from '../../sim/run/run.ts';
-import { type Inspected, inspectedScenario, verdictNamed } from '../support/inspectedScenario.ts';
+import { type InspectedScenarioOptions, inspectedScenario, verdictNamed } from '../support/inspectedScenario.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -42,7 +42,7 @@ describe('aof-data-matches', () => {
 describe('no-stuck-clients', () => {
   const GROUP_READ = 'XREADGROUP GROUP g c BLOCK 0 STREAMS x >';
   const scenarioOf = (waits: string, later: readonly string[]) => {
-    const given: Inspected = { steps: ['XGROUP CREATE x g 0 MKSTREAM'], hasReplica: true, waits, later };
+    const given: InspectedScenarioOptions = { steps: ['XGROUP CREATE x g 0 MKSTREAM'], hasReplica: true, waits, later };
     return inspectedScenario(given);
   };
   const verdictOf = (waits: string, ...later: string[]) =>

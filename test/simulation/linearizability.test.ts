@@ -10,7 +10,7 @@ import { counterModel, lockModel, queueModel, registerModel, setModel } from '..
 import { judge } from '../../sim/verify/consistency/linearizability.ts';
 import { search } from '../../sim/verify/consistency/search.ts';
 import type { Call, DataModel } from '../../sim/client/call.ts';
-import { type Line, callsOf, isLinearizable } from '../unit/sim/verify/consistency/histories.ts';
+import { type CallSpec, callsOf, isLinearizable } from '../unit/sim/verify/consistency/histories.ts';
 
 const MODELS: readonly Model[] = [registerModel, setModel, queueModel, counterModel, lockModel];
 const SMALL = 6;
@@ -19,7 +19,7 @@ const RUNS = 1500;
 /**
  * Returns the model's operation that the number `kind` selects. Arguments are unique wherever those of workloads are.
  */
-const asked = (model: DataModel, kind: number, index: number): Pick<Line, 'what' | 'argument' | 'leaseMs'> => {
+const asked = (model: DataModel, kind: number, index: number): Pick<CallSpec, 'what' | 'argument' | 'leaseMs'> => {
   const pick = <Item>(...items: readonly Item[]): Item => items[kind % items.length] as Item;
   switch (model) {
     case 'register':
@@ -73,12 +73,12 @@ const draws = (size: number, span: number): fc.Arbitrary<readonly Draw[]> =>
 const answers = (
   model: Model,
   state: string,
-  line: Line,
+  line: CallSpec,
   index: number,
-): { readonly line: Line; readonly state: string } | null => {
+): { readonly line: CallSpec; readonly state: string } | null => {
   const numbers = Array.from({ length: 40 }, (_, number) => String(number));
   const items = state.split('\n').filter((item) => item !== '');
-  const candidates: readonly Line['result'][] = [null, state, items[0] ?? null, items, `t${index}`, ...numbers];
+  const candidates: readonly CallSpec['result'][] = [null, state, items[0] ?? null, items, `t${index}`, ...numbers];
   for (const result of candidates) {
     const answered = { ...line, result: result ?? null };
     const after = model.step(state, callsOf([answered])[0] as Call);
@@ -88,10 +88,10 @@ const answers = (
 };
 
 /** Builds a linearizable history: each call takes effect at a point within its duration, and some get no reply. */
-const legal = (model: Model, drawn: readonly Draw[]): readonly Line[] => {
+const legal = (model: Model, drawn: readonly Draw[]): readonly CallSpec[] => {
   const points = drawn
     .map(({ kind, from, length, fate }, index) => ({
-      line: { model: model.name, ...asked(model.name, kind, index), from, to: from + length } as Line,
+      line: { model: model.name, ...asked(model.name, kind, index), from, to: from + length } as CallSpec,
       at: from + (fate % (length + 1)),
       fate,
       index,
@@ -110,7 +110,7 @@ const legal = (model: Model, drawn: readonly Draw[]): readonly Line[] => {
 };
 
 /** Returns the history with the results of two calls of the same operation swapped. */
-const broken = (lines: readonly Line[], first: number, second: number): readonly Line[] => {
+const broken = (lines: readonly CallSpec[], first: number, second: number): readonly CallSpec[] => {
   const peersOf = (place: number): readonly number[] =>
     lines.flatMap((line, index) =>
       index !== place &&

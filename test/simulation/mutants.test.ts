@@ -8,7 +8,7 @@ import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/catal
 import { at, follow, kill, point, power, promote, threeClients } from '../../scenarios/authoring/plan.ts';
 import { type LostWrite, type PlanEntry, type ResolvedScenario, type Topology, runScenario } from '../../sim/index.ts';
 import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
-import { checksWith, hunt } from '../tools/mutants/search.ts';
+import { checksWith, findDetectingSeed } from '../tools/mutants/search.ts';
 import { MUTANTS } from '../tools/mutants/table.ts';
 
 const SEEDS_MAX = 40;
@@ -16,8 +16,8 @@ const SEEDS_MAX = 40;
 describe('detection of injected bugs by chaos', () => {
   test.each(MUTANTS)('chaos detects the injected bug $bug', (mutant) => {
     const known = checksWith(mutant, mutant.seed);
-    // The known seed needs no control run without the bug: it came from `hunt`, which makes that run.
-    const found = known.includes(mutant.caughtBy) ? known : (hunt(mutant, SEEDS_MAX)?.checks ?? []);
+    // The known seed needs no control run without the bug: it came from `findDetectingSeed`, which makes that run.
+    const found = known.includes(mutant.caughtBy) ? known : (findDetectingSeed(mutant, SEEDS_MAX)?.checks ?? []);
     expect(found, `npm run mutants -- ${mutant.bug}`).toContain(mutant.caughtBy);
   });
 

@@ -1,9 +1,9 @@
 /** The scenarios with a Kubernetes operator. */
 import { expect, test } from 'vitest';
-import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
+import { cachedRuns, testEveryScenario } from './everyScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-const run = rememberedRuns();
+const run = cachedRuns();
 
 testEveryScenario(/^operator\//, fewerInCi([1, 2, 3], 2), run);
 

@@ -8,11 +8,11 @@ import { appendOnly, loneNode, primaryWithReplicas } from '../../scenarios/catal
 import { runScenario } from '../../sim/run/run.ts';
 import { RandomStreams } from '../../sim/random/streams.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
+import { cachedRuns, testEveryScenario } from './everyScenario.ts';
 import { safetyProblems } from './resolved.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-testEveryScenario(/^persistence\/(?!chaos)/, fewerInCi([1, 2, 3, 4]), rememberedRuns());
+testEveryScenario(/^persistence\/(?!chaos)/, fewerInCi([1, 2, 3, 4]), cachedRuns());
 
 const PLANS: readonly number[] = Array.from({ length: 20 }, (_, index) => index + 1);
 const PLANS_FIRST = 2;

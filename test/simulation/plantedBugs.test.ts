@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import type { PlantedBugs, SentinelBugs } from '../../engine/index.ts';
 import { type PlanEntry, type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
-import { rememberedRuns } from './everyScenario.ts';
+import { cachedRuns } from './everyScenario.ts';
 import { resolvedScenario } from './resolved.ts';
 import { sentinelScenario } from './sentinelWorld.ts';
 import { fewerInCi } from '../support/tiers.ts';
@@ -82,7 +82,7 @@ const cases: readonly Case[] = [
   },
 ];
 const SEEDS = fewerInCi([0, 1, 2]);
-const clean = rememberedRuns();
+const clean = cachedRuns();
 
 const verdictOf = (report: RunReport, name: string): string | undefined =>
   report.verdicts.find((verdict) => verdict.name === name)?.verdict;

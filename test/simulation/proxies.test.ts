@@ -11,7 +11,7 @@ import { type RunReport, runScenario } from '../../sim/index.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { validateTopology } from '../../sim/topology/validateTopology.ts';
-import { MOUNTED, composeWith, haproxyCfg, imported, podsWith } from '../support/proxyFiles.ts';
+import { MOUNTED, composeWith, haproxyCfg, importFiles, podsWith } from '../support/proxyFiles.ts';
 
 const scenarioOf = (topology: Topology, plan: readonly PlanEntry[], durationMs: number = 40_000): ResolvedScenario => ({
   name: 'test',
@@ -46,7 +46,7 @@ const command = (atMs: number, target: string, line: string): PlanEntry => ({
 });
 
 const compose = (lb?: string): Topology =>
-  imported({ 'compose.yaml': composeWith(lb), 'haproxy.cfg': haproxyCfg(['main:6379', 'copy:6379']) });
+  importFiles({ 'compose.yaml': composeWith(lb), 'haproxy.cfg': haproxyCfg(['main:6379', 'copy:6379']) });
 
 describe('runs through HAProxy', () => {
   test('replacing the only proxy causes downtime, although it serves open connections until killed', () => {
@@ -121,14 +121,14 @@ describe('runs through HAProxy', () => {
     'HAProxy reaches a replaced pod only through a stable address or resolvers: %s',
     (_, clusterIp, options, recovery) => {
       const config = `resolvers dns\n  parse-resolv-conf\n${haproxyCfg(['store:6379'], undefined, options)}`;
-      const topology = imported({ 'pods.yaml': podsWith(config, clusterIp) });
+      const topology = importFiles({ 'pods.yaml': podsWith(config, clusterIp) });
       const report = run(scenarioOf(topology, [{ when: at(10_000), do: 'deletePod', target: 'store-0' }]));
       expect(downtimeOf(report)).toMatchObject({ recovery });
     },
   );
 
   test('behind a Service, clients move to the other proxy, and a liveness probe restarts one that hangs', () => {
-    const topology = imported({ 'pods.yaml': podsWith(haproxyCfg(['store:6379'])) });
+    const topology = importFiles({ 'pods.yaml': podsWith(haproxyCfg(['store:6379'])) });
     const report = run(scenarioOf(topology, [{ when: at(10_000), do: 'pause', target: 'lb-0' }], 60_000));
     expect(totalMs(report)).toBeLessThan(10_000);
     expect(report.log.join('\n')).toContain('lb-0 failed its liveness probe');
@@ -136,7 +136,7 @@ describe('runs through HAProxy', () => {
 
   test('replicas are interchangeable only if the proxy treats them alike', () => {
     const areTwins = (options: string): boolean => {
-      const topology = imported({
+      const topology = importFiles({
         'compose.yaml': `${composeWith()}  more: {image: "redis:7.0", command: "redis-server --replicaof main 6379 "}\n`,
         'haproxy.cfg': `${haproxyCfg(['main:6379', 'copy:6379'])}  server s2 more:6379 check inter 1s fall 1 rise 1 ${options}\n`,
       });
@@ -194,7 +194,7 @@ describe('proxies in a scenario file', () => {
 
 describe('the chart redis-ha', () => {
   const chart = (values: string = ''): Topology =>
-    imported({
+    importFiles({
       'values.yaml': `fullnameOverride: r\npersistentVolume: {enabled: true}\nhaproxy: {enabled: false}\n${values}\n`,
     });
   const primaries = ({ nodes }: RunReport): readonly string[] =>

@@ -7,13 +7,13 @@ import {
   type TraceRecord,
   runScenario,
 } from '../../sim/index.ts';
-import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
+import { cachedRuns, testEveryScenario } from './everyScenario.ts';
 import { listedScenario, resolvedScenario, safetyProblems } from './resolved.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEEDS = fewerInCi([1, 2, 3]);
 
-const run = rememberedRuns();
+const run = cachedRuns();
 const reports = (name: string): readonly RunReport[] => SEEDS.map((seed) => run(name, seed));
 const changed = (name: string, change: (scenario: ExpandedScenario) => ResolvedScenario): readonly RunReport[] =>
   SEEDS.map((seed) => runScenario(change(listedScenario(name)), seed));

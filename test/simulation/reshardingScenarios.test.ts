@@ -4,7 +4,7 @@ import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import { slotClients } from '../../scenarios/catalog/cluster/deployment.ts';
 import { afterStep, at, fixSlots, kill, moveSlots } from '../../scenarios/authoring/plan.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
-import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
+import { cachedRuns, testEveryScenario } from './everyScenario.ts';
 import { resolvedScenario, safetyProblems, withPlan } from './resolved.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
@@ -14,7 +14,7 @@ const outcomesOf = (report: RunReport): readonly string[] => report.strikes.map(
 
 const SEEDS = fewerInCi([1, 2, 3]);
 const [FIRST = 1] = SEEDS;
-const run = rememberedRuns();
+const run = cachedRuns();
 testEveryScenario(/^cluster\/(?:resharding$|adding-|removing-)/, SEEDS, run);
 for (const victim of fewerInCi(['source', 'target', 'mover']))
   testEveryScenario(new RegExp(`^cluster/resharding-crash-${victim}`), SEEDS, run);

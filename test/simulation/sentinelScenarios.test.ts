@@ -14,7 +14,7 @@ import type {
 } from '../../sim/index.ts';
 import { runScenario } from '../../sim/index.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
-import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
+import { cachedRuns, testEveryScenario } from './everyScenario.ts';
 import { listedScenario, safetyProblems } from './resolved.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
@@ -22,7 +22,7 @@ const SEEDS = fewerInCi([1, 2, 3]);
 
 type Change = (scenario: ExpandedScenario) => ResolvedScenario;
 
-const run = rememberedRuns();
+const run = cachedRuns();
 const reports = (name: string): readonly RunReport[] => SEEDS.map((seed) => run(name, seed));
 
 /** Runs a variant of the scenario with each seed, asserts only the safety invariants, and returns the reports. */

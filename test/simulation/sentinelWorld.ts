@@ -9,7 +9,7 @@ import type {
   WorkloadSpec,
 } from '../../sim/index.ts';
 
-export interface Deployment {
+export interface SentinelDeploymentOptions {
   readonly replicas?: number;
   readonly sentinels?: number;
   readonly quorum?: number;
@@ -27,7 +27,9 @@ const PORT = 6379;
 const SENTINEL_PORT = 26379;
 
 /** Returns the data nodes r0 (the primary), r1, … and the sentinels s1, s2, …, each on its own machine. */
-export const deployment = (options: Deployment = {}): { machines: MachineSpec[]; processes: ProcessSpec[] } => {
+export const deployment = (
+  options: SentinelDeploymentOptions = {},
+): { machines: MachineSpec[]; processes: ProcessSpec[] } => {
   const { replicas = 2, sentinels = 3 } = options;
   const nodes = Array.from({ length: replicas + 1 }, (_, index) => `r${index}`);
   const watchers = Array.from({ length: sentinels }, (_, index) => `s${index + 1}`);
@@ -70,7 +72,7 @@ const sentinelLines = ({
   downAfterMs = 1000,
   failoverTimeoutMs = 10_000,
   sentinelLines: more = [],
-}: Deployment): readonly (readonly string[])[] => [
+}: SentinelDeploymentOptions): readonly (readonly string[])[] => [
   ['port', String(SENTINEL_PORT)],
   ['sentinel', 'monitor', NAME, '10.0.0.1', String(PORT), String(quorum)],
   ['sentinel', 'down-after-milliseconds', NAME, String(downAfterMs)],
@@ -97,7 +99,7 @@ const workload = (sentinels: number): WorkloadSpec => {
 
 export const sentinelScenario = (
   plan: readonly PlanEntry[],
-  options: Deployment = {},
+  options: SentinelDeploymentOptions = {},
   expects: Readonly<Record<string, Verdict>> = {},
   lost?: Bounds,
   times: { readonly durationMs: number; readonly settlingMs: number } = { durationMs: 30_000, settlingMs: 60_000 },

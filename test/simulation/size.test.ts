@@ -11,7 +11,7 @@ import { SteppedRun, queryServer } from '../../sim/run/visit.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import type { Speeds } from '../../sim/topology/size.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
+import { cachedRuns, testEveryScenario } from './everyScenario.ts';
 import { safetyProblems } from './resolved.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
@@ -67,7 +67,7 @@ const resynced = (topology: Topology) => {
 
 const near = (seconds: number) => expect.toSatisfy((ms: number) => Math.abs(ms / 1000 - seconds) < 1 + seconds * 0.04);
 
-testEveryScenario(/^size\//, fewerInCi([1, 2, 3]), rememberedRuns());
+testEveryScenario(/^size\//, fewerInCi([1, 2, 3]), cachedRuns());
 
 test('INFO reports memory, keys and offset growth that match the declared size and write rate', () => {
   const infoAt = (seconds: number) => {

@@ -1,5 +1,5 @@
 /** Runs the built-in scenarios about version upgrades. */
-import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
+import { cachedRuns, testEveryScenario } from './everyScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-testEveryScenario(/^upgrade\//, fewerInCi([1, 2, 3]), rememberedRuns());
+testEveryScenario(/^upgrade\//, fewerInCi([1, 2, 3]), cachedRuns());

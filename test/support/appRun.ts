@@ -19,7 +19,7 @@ export const scenario: ResolvedScenario = {
   expects: { verdicts: {} },
 };
 
-export interface Programs {
+export interface AppDirectory {
   /** Writes a file in the temporary directory, and returns its path. */
   write(name: string, text: string): string;
   /** Writes the CommonJS source `text` to `app.cjs`, and runs it in the simulation. */
@@ -27,7 +27,7 @@ export interface Programs {
 }
 
 /** Creates a temporary directory for the applications of one test file. It is removed after the file's tests. */
-export const programs = (): Programs => {
+export const createAppDirectory = (): AppDirectory => {
   const directory = mkdtempSync(join(tmpdir(), 'faultline-app-'));
   afterAll(() => rmSync(directory, { recursive: true }));
   const write = (name: string, text: string): string => {

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-const GRAVE: readonly string[] = ['serious', 'critical'];
+const SEVERE_IMPACTS: readonly string[] = ['serious', 'critical'];
 
 interface AxeGlobals {
   readonly axe: {
@@ -22,14 +22,14 @@ interface AxeGlobals {
 }
 
 /** Returns one line for each serious or critical accessibility violation that axe finds. */
-export const violations = async (page: Page): Promise<readonly string[]> => {
+export const accessibilityViolations = async (page: Page): Promise<readonly string[]> => {
   await page.evaluate(AXE);
   const found = await page.evaluate(async () => {
     const globals = globalThis as unknown as AxeGlobals;
     return (await globals.axe.run(document, { resultTypes: ['violations'] })).violations;
   });
   return found
-    .filter(({ impact }) => GRAVE.includes(impact))
+    .filter(({ impact }) => SEVERE_IMPACTS.includes(impact))
     .map(
       ({ id, impact, nodes }) =>
         `${impact} ${id}: ${nodes

@@ -30,22 +30,22 @@ export const freeNodePort = async (): Promise<number> => {
 };
 
 /**
- * Starts a cluster node. `ownPlace` sets its directory and port, for reuse across restarts. That directory is not
+ * Starts a cluster node. `location` sets its directory and port, for reuse across restarts. That directory is not
  * removed when the node stops.
  */
 export const startNode = async (
   kind: VersionedKind,
   directives: readonly string[] = [],
-  ownPlace: { readonly port?: number; readonly directory: string } | null = null,
+  location: { readonly port?: number; readonly directory: string } | null = null,
 ): Promise<ClusterProcess> => {
-  const port = ownPlace?.port ?? (await freeNodePort());
+  const port = location?.port ?? (await freeNodePort());
   const server = await startServerProcess(
     kind,
     [...DIRECTIVES, ...directives],
     [],
     [],
     port,
-    ownPlace?.directory ?? null,
+    location?.directory ?? null,
   );
   return { ...server, kind, name: server.cli('CLUSTER', 'MYID') };
 };
@@ -108,13 +108,13 @@ export const follow = async (replica: ClusterProcess, primary: ClusterProcess): 
     (text) => text.includes('master_link_status:up'),
   );
   await eventually(
-    () => lineOf(primary, replica),
+    () => clusterNodesLine(primary, replica),
     (line) => line.includes(` ${primary.name} `),
   );
 };
 
 /** Returns the line about `node` in the CLUSTER NODES reply of `by`. */
-export const lineOf = (by: ClusterProcess, node: ClusterProcess): string =>
+export const clusterNodesLine = (by: ClusterProcess, node: ClusterProcess): string =>
   by
     .cli('CLUSTER', 'NODES')
     .split('\n')

@@ -16,7 +16,7 @@ export type Step = readonly [who: string, ...words: readonly string[]];
 const END = 'the end of the conversation';
 const CLOSED = '<closed>';
 
-class Speaker {
+class RecordingConnection {
   text = '';
   private readonly socket: Wire;
   private arrived: () => void = () => {};
@@ -30,13 +30,13 @@ class Speaker {
     socket.on('error', () => {});
   }
 
-  static open(port: number): Promise<Speaker> {
+  static open(port: number): Promise<RecordingConnection> {
     return new Promise((resolve, reject) => {
       // The server first reads a connection one loop iteration after accepting it. A PONG shows that it has done both.
       const socket = machine().connect(port);
       socket.write('PING\r\n');
       socket.once('error', reject);
-      socket.once('data', () => resolve(new Speaker(socket)));
+      socket.once('data', () => resolve(new RecordingConnection(socket)));
     });
   }
 
@@ -71,18 +71,18 @@ class Speaker {
  * closed it. `@name` in an argument is replaced with that connection's address.
  */
 export const converse = async (port: number, steps: readonly Step[]): Promise<Record<string, string>> => {
-  const speakers = new Map<string, Speaker>();
-  const clock = await Speaker.open(port);
-  const spoken = (word: string): string =>
+  const speakers = new Map<string, RecordingConnection>();
+  const clock = await RecordingConnection.open(port);
+  const expandAddress = (word: string): string =>
     word.replace(/@(\w+)/, (all, name: string) => {
       const other = speakers.get(name);
       return other === undefined ? all : `127.0.0.1:${other.localPort}`;
     });
   try {
     for (const [index, [who, ...words]] of steps.entries()) {
-      const speaker = speakers.get(who) ?? (await Speaker.open(port));
+      const speaker = speakers.get(who) ?? (await RecordingConnection.open(port));
       speakers.set(who, speaker);
-      speaker.say(words.map(spoken));
+      speaker.say(words.map(expandAddress));
       clock.say(['PING', `step ${index}`]);
       await clock.until((text) => text.endsWith(`step ${index}\r\n`));
     }

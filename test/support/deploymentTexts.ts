@@ -19,7 +19,7 @@ export const loadTexts = (given: Texts, others: Texts = {}, choice: DeploymentCh
   );
 
 /** Returns the machines, cluster and processes of a topology, without the processes' source locations. */
-export const whatRuns = ({ machines, processes, cluster }: Topology): unknown => ({
+export const withoutOrigins = ({ machines, processes, cluster }: Topology): unknown => ({
   machines,
   cluster,
   processes: processes.map(({ origin: _origin, ...process }) => process),

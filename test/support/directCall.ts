@@ -35,7 +35,7 @@ const CONTAINERS: ReadonlySet<string> = new Set(
   familyRows.filter((row) => row.name.includes('|')).map((row) => row.name.slice(0, row.name.indexOf('|'))),
 );
 
-const deafConnection: Connection = {
+const nullConnection: Connection = {
   localAddress: bytes('127.0.0.1'),
   localPort: 1,
   remoteAddress: bytes('127.0.0.1'),
@@ -72,7 +72,7 @@ export class DirectCall {
   served: { readonly argv: readonly Bytes[]; readonly reply: Reply }[] = [];
   readonly keyspace: Keyspace;
   private readonly random: Random;
-  readonly client: Client = new Client(1, deafConnection, 0, () => {});
+  readonly client: Client = new Client(1, nullConnection, 0, () => {});
   private waiting: Waiting[] = [];
   /** The keys that have become ready since blocked commands were last retried. */
   private ready: Set<Bytes> = new Set();

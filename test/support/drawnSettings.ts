@@ -43,7 +43,7 @@ const CHOICES: readonly Choice[] = [
   ['lazyfree-lazy-eviction', ['yes', 'no']],
   ['rdbcompression', ['yes', 'no']],
 ];
-const OF_CLUSTERS: readonly Choice[] = [
+const CLUSTER_CHOICES: readonly Choice[] = [
   ['cluster-require-full-coverage', ['yes', 'no']],
   ['cluster-allow-reads-when-down', ['yes', 'no']],
   ['cluster-migration-barrier', ['0', '1']],
@@ -52,7 +52,7 @@ const OF_CLUSTERS: readonly Choice[] = [
   ['cluster-node-timeout', ['1000', '5000', '15000']],
   ['cluster-replica-no-failover', ['no', 'no', 'yes']],
 ];
-const OF_SENTINELS: readonly Choice[] = [
+const SENTINEL_CHOICES: readonly Choice[] = [
   ['parallel-syncs', ['1', '3']],
   ['failover-timeout', ['1000', '10000', '60000']],
   ['down-after-milliseconds', ['500', '2000', '8000']],
@@ -70,14 +70,14 @@ export const withDrawnSettings = (scenario: ResolvedScenario, seed: number): Res
   const common = pick(VERSION_NAMES);
   const isMixed = oneIn(3);
   const versionOfOne = (): VersionName => (isMixed ? pick(VERSION_NAMES) : common);
-  const choices = topology.cluster === undefined ? CHOICES : [...CHOICES, ...OF_CLUSTERS];
+  const choices = topology.cluster === undefined ? CHOICES : [...CHOICES, ...CLUSTER_CHOICES];
   const drawn = choices.flatMap(([directive, values]) =>
     oneIn(SET_ONE_IN) ? [[directive, ...pick(values).split(' ')]] : [],
   );
   const nodes = topology.processes.filter(({ kind }) => kind === 'redis');
   /** The only node that gets the random directives, in a third of the deployments. Null if all nodes get them. */
   const only = oneIn(3) ? pick(nodes).name : null;
-  const ofSentinels = OF_SENTINELS.flatMap(([option, values]) =>
+  const ofSentinels = SENTINEL_CHOICES.flatMap(([option, values]) =>
     oneIn(2) ? [['sentinel', option, PRIMARY_NAME, pick(values)]] : [],
   );
   const processes = topology.processes.map((process) => {

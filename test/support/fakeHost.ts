@@ -20,7 +20,7 @@ import type { Reply } from '../../engine/protocol/reply.ts';
 import { RequestDecoder } from '../../engine/protocol/requestDecoder.ts';
 
 /** A fake peer: returns the reply to a command, or null to send no reply. */
-export type Answer = (argv: readonly Bytes[], connection: FakeConnection) => Reply | null;
+export type FakeResponder = (argv: readonly Bytes[], connection: FakeConnection) => Reply | null;
 
 interface Waiting {
   readonly dueMs: number;
@@ -43,10 +43,10 @@ export class FakeConnection implements Connection {
   isOpen = true;
   private readonly host: FakeHost;
   private readonly handlers: ConnectionHandlers;
-  private readonly answer: Answer;
+  private readonly answer: FakeResponder;
   private readonly decoder: RequestDecoder = new RequestDecoder();
 
-  constructor(host: FakeHost, address: Bytes, port: number, answer: Answer, handlers: ConnectionHandlers) {
+  constructor(host: FakeHost, address: Bytes, port: number, answer: FakeResponder, handlers: ConnectionHandlers) {
     this.host = host;
     this.remoteAddress = address;
     this.remotePort = port;
@@ -105,7 +105,7 @@ export class FakeHost implements Host {
   exitStatus: number | null = null;
   readonly connections: FakeConnection[] = [];
   /** The fake peers by `address:port`. A connection to any other address is refused. */
-  readonly answerers: Map<string, Answer> = new Map();
+  readonly responders: Map<string, FakeResponder> = new Map();
   readonly names: Map<string, string> = new Map();
   private waiting: Waiting[] = [];
   private ordinal = 0;
@@ -181,7 +181,7 @@ export class FakeHost implements Host {
     opened: (result: Connection | NetError) => void,
   ): { cancel(): void } {
     const attempt = this.later(0, () => {
-      const answer = this.answerers.get(`${address}:${port}`);
+      const answer = this.responders.get(`${address}:${port}`);
       if (answer === undefined) {
         opened('refused');
         return;

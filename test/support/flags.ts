@@ -1,7 +1,7 @@
 /** Parses the flags of the development tools. An invalid flag prints one line and exits with status 2. */
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 
-export const refuse = (message: string): never => {
+export const exitWithUsageError = (message: string): never => {
   process.stderr.write(`${message.replace(/\s*\n\s*/g, ' ')}\n`);
   process.exit(2);
 };
@@ -17,7 +17,7 @@ const usageOf = ({ options = {} }: ParseArgsConfig): string =>
   ].join('\n');
 
 /** Like `parseArgs`, but exits the process on an invalid command line or `--help`. */
-export const flagsOf = <Config extends ParseArgsConfig>(
+export const parseFlags = <Config extends ParseArgsConfig>(
   config: Config,
   help: string = usageOf(config),
 ): ReturnType<typeof parseArgs<Config>> => {
@@ -28,7 +28,7 @@ export const flagsOf = <Config extends ParseArgsConfig>(
   try {
     return parseArgs(config);
   } catch (error) {
-    return refuse(error instanceof Error ? error.message : String(error));
+    return exitWithUsageError(error instanceof Error ? error.message : String(error));
   }
 };
 
@@ -37,11 +37,13 @@ export const countOf = (name: string, text: string): number => {
   const value = Number(text);
   return Number.isSafeInteger(value) && value >= 1
     ? value
-    : refuse(`--${name}: '${text}' is not a whole number from 1`);
+    : exitWithUsageError(`--${name}: '${text}' is not a whole number from 1`);
 };
 
 /** Parses a flag's value as a positive number, or exits with an error. */
 export const positiveOf = (name: string, text: string): number => {
   const value = Number(text);
-  return Number.isFinite(value) && value > 0 ? value : refuse(`--${name}: '${text}' is not a number above 0`);
+  return Number.isFinite(value) && value > 0
+    ? value
+    : exitWithUsageError(`--${name}: '${text}' is not a number above 0`);
 };

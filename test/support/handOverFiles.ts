@@ -2,7 +2,7 @@ import { withDirectory } from './clusterNodes.ts';
 import { type ServerProcess, eventually, startServerProcess } from './redisServer.ts';
 import type { VersionedKind } from './versionPrograms.ts';
 
-type OfKey = (server: ServerProcess, key: string) => void;
+type KeyAction = (server: ServerProcess, key: string) => void;
 
 /**
  * Starts `reader` on the data files that `writer` leaves, and checks one key from before the last AOF rewrite and one
@@ -12,8 +12,8 @@ export const handOverFiles = async (
   writer: VersionedKind,
   reader: VersionedKind,
   appendonly: 'no' | 'yes',
-  fill: OfKey,
-  check: OfKey,
+  fill: KeyAction,
+  check: KeyAction,
 ): Promise<void> => {
   await withDirectory(async (directory) => {
     const options = ['--appendonly', appendonly, '--aof-use-rdb-preamble', 'no', '--save', '3600', '1'];

@@ -15,7 +15,7 @@ import { type PoolOptions, WorkerPool } from '../../scenarios/node/io/workerPool
 import { loadCustomModules } from '../../scenarios/node/runner/ownModules.ts';
 import { type SeedTask, runSeedJob } from '../../scenarios/node/runner/seedJobs.ts';
 import type { SeedSetup } from '../../scenarios/node/runner/seedPool.ts';
-import { COMMAND, type Said } from './programs.ts';
+import { COMMAND, type CliResult } from './programs.ts';
 
 export interface CommandEnvironment {
   readonly cwd?: string;
@@ -92,13 +92,13 @@ const onThisThread = <Result>(use: () => Promise<Result>): Promise<Result> => {
 
 export const checkDeployment: typeof checkOnWorkers = (...given) => onThisThread(() => checkOnWorkers(...given));
 
-const spawned = (program: string, words: readonly string[], { cwd, env, input }: CommandEnvironment): Said => {
+const spawned = (program: string, words: readonly string[], { cwd, env, input }: CommandEnvironment): CliResult => {
   const options = { cwd, input, env: { ...process.env, ...env }, maxBuffer: Infinity };
   const { status, stdout, stderr } = spawnSync(program, words, { ...options, encoding: 'utf8', maxBuffer: Infinity });
   return { status, out: stdout, errors: stderr };
 };
 
-const captured = async (words: readonly string[], { cwd = '.', env = {} }: CommandEnvironment): Promise<Said> => {
+const captured = async (words: readonly string[], { cwd = '.', env = {} }: CommandEnvironment): Promise<CliResult> => {
   const said = { out: '', errors: '' };
   const [directory, variables] = [process.cwd(), process.env];
   const spies = (['out', 'errors'] as const).map((name) =>
@@ -125,29 +125,29 @@ const captured = async (words: readonly string[], { cwd = '.', env = {} }: Comma
   }
 };
 
-export const faultlineAt = async (place: CommandEnvironment, ...words: readonly string[]): Promise<Said> =>
+export const faultlineAt = async (environment: CommandEnvironment, ...words: readonly string[]): Promise<CliResult> =>
   NEEDS_PROCESS.test(words.join(' '))
-    ? spawned(process.execPath, [COMMAND, ...words], place)
-    : onThisThread(() => captured(words, place));
+    ? spawned(process.execPath, [COMMAND, ...words], environment)
+    : onThisThread(() => captured(words, environment));
 
-export const faultline = (...words: readonly string[]): Promise<Said> => faultlineAt({}, ...words);
+export const faultline = (...words: readonly string[]): Promise<CliResult> => faultlineAt({}, ...words);
 
 /** Runs the `faultline` command, and parses its output as JSON. */
 export const faultlineJson = async (...words: readonly string[]): Promise<Record<string, unknown>> =>
   JSON.parse((await faultline(...words)).out) as Record<string, unknown>;
 
 /** Runs a command line exactly as printed. A real shell parses it, so its quoting is tested too. */
-export const typeLine = async (line: string, place: CommandEnvironment = {}): Promise<Said> => {
+export const runShellLine = async (line: string, environment: CommandEnvironment = {}): Promise<CliResult> => {
   const [, rest] = PLAIN_LINE.exec(line) ?? [];
   if (rest === undefined)
     return spawned(
       'sh',
       ['-c', line.replace(/npx (?:--no -- )?faultline/, `'${process.execPath}' '${COMMAND}'`)],
-      place,
+      environment,
     );
-  const options = { cwd: place.cwd, env: { ...process.env, ...place.env }, encoding: 'utf8' } as const;
+  const options = { cwd: environment.cwd, env: { ...process.env, ...environment.env }, encoding: 'utf8' } as const;
   return faultlineAt(
-    place,
+    environment,
     ...execFileSync('sh', ['-c', `printf '%s\\0' ${rest}`], options)
       .split('\0')
       .slice(0, -1),

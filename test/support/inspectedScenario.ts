@@ -5,7 +5,7 @@ import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts
 import type { RunReport, VerdictReport } from '../../sim/report.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 
-export interface Inspected {
+export interface InspectedScenarioOptions {
   readonly version?: VersionName;
   readonly hasReplica?: boolean;
   /** Commands for n1, sent 10 ms apart from 1 s on. An underscore represents a space within an argument. */
@@ -29,7 +29,7 @@ export const inspectedScenario = ({
   steps,
   waits,
   later = [],
-}: Inspected): ResolvedScenario => {
+}: InspectedScenarioOptions): ResolvedScenario => {
   const directives = [
     ['appendonly', 'yes'],
     ['repl-diskless-sync-delay', '0'],

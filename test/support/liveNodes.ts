@@ -16,7 +16,7 @@ import type { World } from '../../sim/run/world.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 
 /** The private fields of a data server. */
-export interface ServerInside {
+export interface ServerInternals {
   readonly config: Config;
   readonly keyspace: Keyspace;
   readonly state: ServerState;
@@ -24,7 +24,7 @@ export interface ServerInside {
   readonly clusterMode: { readonly cluster: { readonly state: ClusterState } } | null;
 }
 
-interface WorldInside {
+interface WorldInternals {
   readonly processes: ReadonlyMap<string, SimProcess>;
   readonly machines: ReadonlyMap<string, Machine>;
 }
@@ -39,7 +39,7 @@ export class LiveNodes {
   readonly world: World;
   readonly log: LogLine[] = [];
   private readonly visit: SteppedRun;
-  private readonly inside: WorldInside;
+  private readonly inside: WorldInternals;
   private readonly sentinels: Map<SimProcess, { readonly sentinel: Sentinel; readonly start: number }> = new Map();
   /** The sentinel that is logging an event. */
   private readonly announcing: Sentinel[] = [];
@@ -49,7 +49,7 @@ export class LiveNodes {
   constructor(scenario: ResolvedScenario, seed: number) {
     this.visit = new SteppedRun(scenario, seed);
     this.world = this.visit.world;
-    this.inside = this.world as unknown as WorldInside;
+    this.inside = this.world as unknown as WorldInternals;
     for (const process of [
       ...[...this.world.views, ...this.world.sentinels].map((view) => view.process),
       ...this.world.proxies.processes,
@@ -93,8 +93,8 @@ export class LiveNodes {
     return this.inside.processes.get(name)?.machine ?? this.inside.machines.get(name) ?? this.process(name).machine;
   }
 
-  server(name: string): ServerInside | null {
-    return this.process(name).server as unknown as ServerInside | null;
+  server(name: string): ServerInternals | null {
+    return this.process(name).server as unknown as ServerInternals | null;
   }
 
   cluster(name: string): ClusterState | null {

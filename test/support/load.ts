@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { ErrorReply } from '../../engine/protocol/reply.ts';
 import { sleep } from './machine/testMachine.ts';
 import { RawClient } from './rawClient.ts';
-import { type Words, anySelect, anyShortLived, anyTransaction, anyWrite } from './randomCommands.ts';
+import { type CommandArgv, anySelect, anyShortLived, anyTransaction, anyWrite } from './randomCommands.ts';
 
 /** The number of connections. They use consecutive seeds, starting with the load's seed. */
 export const CONNECTIONS = 3;
@@ -15,13 +15,13 @@ const COMMANDS = 2000;
 /** The number of commands that are pipelined before waiting for replies. */
 const BATCH = 20;
 
-const anyBatch: fc.Arbitrary<readonly Words[]> = fc.oneof(
+const anyBatch: fc.Arbitrary<readonly CommandArgv[]> = fc.oneof(
   { weight: 12, arbitrary: fc.oneof({ weight: 8, arbitrary: anyWrite }, anySelect).map((argv) => [argv]) },
   { weight: 3, arbitrary: anyTransaction },
   { weight: 1, arbitrary: anyShortLived },
   {
     weight: 2,
-    arbitrary: fc.nat({ max: 5000 }).map((size): Words[] => [['SET', `filler:${size % 50}`, 'z'.repeat(size)]]),
+    arbitrary: fc.nat({ max: 5000 }).map((size): CommandArgv[] => [['SET', `filler:${size % 50}`, 'z'.repeat(size)]]),
   },
 );
 
@@ -53,7 +53,7 @@ export class Load {
     await Promise.all(this.ends);
   }
 
-  private async send(port: number, index: number, commands: readonly Words[]): Promise<void> {
+  private async send(port: number, index: number, commands: readonly CommandArgv[]): Promise<void> {
     const client = await RawClient.open(port);
     for (let at = 0; !this.isOver; at = at + BATCH < commands.length ? at + BATCH : 0) {
       const replies = await Promise.all(commands.slice(at, at + BATCH).map((argv) => client.run(...argv)));

@@ -44,7 +44,7 @@ const longScenario = (): string => {
 };
 
 /** Uploads the long scenario to the web UI, which starts running it. */
-export const handOverLongRun = (page: Page): Promise<void> =>
+export const uploadLongRun = (page: Page): Promise<void> =>
   page.setInputFiles('input[type=file]', {
     name: 'long.json',
     mimeType: 'application/json',
@@ -53,7 +53,7 @@ export const handOverLongRun = (page: Page): Promise<void> =>
 
 /** Opens the long run, and resolves with its number of events once the web UI shows it. */
 export const openLongRun = async (page: Page): Promise<number> => {
-  await handOverLongRun(page);
+  await uploadLongRun(page);
   await page.waitForFunction(() => (globalThis as unknown as PageGlobals).faultline.current !== null, null, {
     timeout: OPENING_MS_MAX,
   });

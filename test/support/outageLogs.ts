@@ -9,7 +9,7 @@
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Files, Line } from '../gate/logs/collectors.ts';
+import type { CollectedFiles, ServerLogLine } from '../gate/logs/collectors.ts';
 import { ROOT } from './sources.ts';
 
 export const outageFolder = (name: string): string => join(ROOT, 'test/unit/sim/logs/outages', name);
@@ -19,13 +19,13 @@ export const outageFolder = (name: string): string => join(ROOT, 'test/unit/sim/
  */
 export const caseFolder = (name: string): string => join(ROOT, 'test/unit/sim/logs/cases', name);
 
-export const filesIn = (folder: string): Files =>
+export const filesIn = (folder: string): CollectedFiles =>
   Object.fromEntries(readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
 
-export const outageFiles = (name: string): Files => filesIn(outageFolder(name));
+export const outageFiles = (name: string): CollectedFiles => filesIn(outageFolder(name));
 
 /** Returns the log lines of all servers in an outage, sorted by time. */
-export const outageLines = (name: string): Line[] =>
+export const outageLines = (name: string): ServerLogLine[] =>
   Object.entries(outageFiles(name))
     .flatMap(([file, all]) => {
       let ms = 0;

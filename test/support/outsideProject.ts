@@ -11,7 +11,7 @@ import { COMMAND } from './programs.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
-export interface Said {
+export interface ShellLineResult {
   readonly status: number | null;
   readonly out: string;
   readonly errors: string;
@@ -20,7 +20,7 @@ export interface Said {
 export interface OutsideProject {
   readonly directory: string;
   /** Runs a command line in a shell, in the project's directory. */
-  type(line: string): Said;
+  type(line: string): ShellLineResult;
 }
 
 export const outsideProject = (): OutsideProject => {

@@ -14,14 +14,14 @@ export const COMMAND: string = join(ROOT, 'bin/faultline');
 export const SERVER: string = join(ROOT, 'bin/redis-server');
 export const SENTINEL: string = join(ROOT, 'bin/redis-sentinel');
 
-export interface Said {
+export interface CliResult {
   readonly status: number | null;
   readonly out: string;
   readonly errors: string;
 }
 
 /** Runs the `faultline` command, and waits for it to exit. */
-export const faultline = (...words: readonly string[]): Said => {
+export const faultline = (...words: readonly string[]): CliResult => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...words], {
     encoding: 'utf8',
     maxBuffer: Infinity,

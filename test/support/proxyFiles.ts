@@ -30,7 +30,7 @@ export const composeWith = (lb: string = MOUNTED, options: string = ''): string 
 `;
 
 /** Imports the first `given` files; they may refer to the others. */
-export const imported = (files: Readonly<Record<string, string>>, given: number = 1): Topology =>
+export const importFiles = (files: Readonly<Record<string, string>>, given: number = 1): Topology =>
   importDeployment(
     Object.entries(files)
       .slice(0, given)

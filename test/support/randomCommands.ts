@@ -4,23 +4,25 @@
  */
 import fc from 'fast-check';
 
-export type Words = readonly string[];
+export type CommandArgv = readonly string[];
 /** The number of databases that the commands use, starting at database 0. */
 export const DATABASES = 3;
 
-type Part = string | fc.Arbitrary<string> | fc.Arbitrary<Words>;
+type Part = string | fc.Arbitrary<string> | fc.Arbitrary<CommandArgv>;
 
 /** Returns the number of runs of a property test: `usual` multiplied by FAULTLINE_INTEROP_RUNS. */
 export const runsOf = (usual: number): number => usual * Number(process.env['FAULTLINE_INTEROP_RUNS'] ?? 1);
 
-const command = (...parts: readonly Part[]): fc.Arbitrary<Words> =>
+const command = (...parts: readonly Part[]): fc.Arbitrary<CommandArgv> =>
   fc
     .tuple(
-      ...parts.map((part) => (typeof part === 'string' ? fc.constant(part) : (part as fc.Arbitrary<string | Words>))),
+      ...parts.map((part) =>
+        typeof part === 'string' ? fc.constant(part) : (part as fc.Arbitrary<string | CommandArgv>),
+      ),
     )
     .map((words) => words.flat());
-const maybe = (...words: readonly string[]): fc.Arbitrary<Words> =>
-  fc.constantFrom<Words[]>([], ...words.map((word) => [word]));
+const maybe = (...words: readonly string[]): fc.Arbitrary<CommandArgv> =>
+  fc.constantFrom<CommandArgv[]>([], ...words.map((word) => [word]));
 
 /** Generates a key of the type with this prefix letter, or occasionally a key of another type. */
 const keyOf = (letter: string): fc.Arbitrary<string> =>
@@ -59,26 +61,26 @@ const end = fc.constantFrom('MIN', 'max');
 const database = fc.nat({ max: DATABASES - 1 }).map(String);
 
 /** An expiry option that is far in the future or already past, so that no key expires during a test. */
-const longAfter = fc.oneof(
+const distantExpiry = fc.oneof(
   { weight: 4, arbitrary: command(fc.constantFrom('EX', 'ex'), fc.constantFrom('1000', '2000')) },
   { weight: 4, arbitrary: command('PX', fc.constantFrom('1000000', '2000000')) },
   command('EXAT', fc.constantFrom('4000000000', '1')),
   command('PXAT', fc.constantFrom('4000000000000', '1')),
 );
 
-const strings: readonly fc.Arbitrary<Words>[] = [
+const strings: readonly fc.Arbitrary<CommandArgv>[] = [
   command('SET', text, value),
-  command('set', text, value, longAfter),
+  command('set', text, value, distantExpiry),
   command('SET', text, value, maybe('KEEPTTL', 'NX', 'XX', 'GET')),
-  command('SET', text, value, 'GET', longAfter),
+  command('SET', text, value, 'GET', distantExpiry),
   command('SET', text, value, 'KEEPTTL', 'GET'),
-  command('SET', text, value, 'XX', longAfter),
+  command('SET', text, value, 'XX', distantExpiry),
   command('SETEX', text, '1000', value),
   command('PSETEX', text, '1000000', value),
   command('SETNX', text, value),
   command('GETSET', text, value),
   command('GETDEL', text),
-  command('GETEX', text, longAfter),
+  command('GETEX', text, distantExpiry),
   command('GETEX', text, maybe('PERSIST')),
   command('APPEND', text, value),
   command('SETRANGE', text, fc.constantFrom('0', '3', '80'), value),
@@ -90,7 +92,7 @@ const strings: readonly fc.Arbitrary<Words>[] = [
   command('MSETNX', text, value, text, value),
 ];
 
-const lists: readonly fc.Arbitrary<Words>[] = [
+const lists: readonly fc.Arbitrary<CommandArgv>[] = [
   command('RPUSH', list, members),
   command('LPUSH', list, members),
   command('RPUSHX', list, member),
@@ -110,7 +112,7 @@ const lists: readonly fc.Arbitrary<Words>[] = [
   command('BRPOPLPUSH', list, list, '0.001'),
 ];
 
-const sets: readonly fc.Arbitrary<Words>[] = [
+const sets: readonly fc.Arbitrary<CommandArgv>[] = [
   command('SADD', set, members),
   command('SADD', set, members),
   command('SREM', set, members),
@@ -122,7 +124,7 @@ const sets: readonly fc.Arbitrary<Words>[] = [
   command('SDIFFSTORE', set, set, set),
 ];
 
-const hashes: readonly fc.Arbitrary<Words>[] = [
+const hashes: readonly fc.Arbitrary<CommandArgv>[] = [
   command('HSET', hash, member, value, member, value),
   command('HMSET', hash, member, value),
   command('HSETNX', hash, member, value),
@@ -131,7 +133,7 @@ const hashes: readonly fc.Arbitrary<Words>[] = [
   command('HINCRBYFLOAT', hash, member, decimal),
 ];
 
-const sortedSets: readonly fc.Arbitrary<Words>[] = [
+const sortedSets: readonly fc.Arbitrary<CommandArgv>[] = [
   command('ZADD', sorted, score, member, score, member),
   command('ZADD', sorted, maybe('NX', 'XX', 'GT', 'LT'), maybe('CH'), score, member),
   command('ZADD', sorted, 'INCR', score, member),
@@ -161,7 +163,7 @@ const openId = fc.integer({ min: 1, max: 9 }).map((ms) => `${ms}-*`);
 const group = fc.constantFrom('g', 'g', 'h');
 const consumer = fc.constantFrom('c', 'd');
 
-const streams: readonly fc.Arbitrary<Words>[] = [
+const streams: readonly fc.Arbitrary<CommandArgv>[] = [
   command('XADD', stream, openId, 'f', value),
   command('XADD', stream, openId, 'f', value, member, value),
   command('XADD', stream, 'MAXLEN', '~', count, openId, 'f', value),
@@ -200,7 +202,7 @@ const streams: readonly fc.Arbitrary<Words>[] = [
   command('XRANGE', stream, '-', '+'),
 ];
 
-const generic: readonly fc.Arbitrary<Words>[] = [
+const generic: readonly fc.Arbitrary<CommandArgv>[] = [
   command('DEL', any, any),
   command('UNLINK', any, any),
   command('RENAME', any, any),
@@ -219,14 +221,14 @@ const generic: readonly fc.Arbitrary<Words>[] = [
   command('DBSIZE'),
 ];
 
-const rare: readonly fc.Arbitrary<Words>[] = [
+const rare: readonly fc.Arbitrary<CommandArgv>[] = [
   command('SWAPDB', database, database),
   command('FLUSHDB', maybe('ASYNC', 'sync')),
   command('FLUSHALL'),
 ];
 
 /** Generates one write, or a read that may delete an expired key. Never generates `SELECT`. */
-export const anyWrite: fc.Arbitrary<Words> = fc.oneof(
+export const anyWrite: fc.Arbitrary<CommandArgv> = fc.oneof(
   ...[strings, lists, sets, hashes, sortedSets, streams].map((family) => ({
     weight: 5,
     arbitrary: fc.oneof(...family),
@@ -238,17 +240,17 @@ export const anyWrite: fc.Arbitrary<Words> = fc.oneof(
 export const anyKey: fc.Arbitrary<string> = any;
 
 /** A SCAN of all keys, which deletes the expired ones in the order of the server's hash table. */
-export const anyScan: fc.Arbitrary<Words> = command('SCAN', '0', 'COUNT', '1000');
+export const anyScan: fc.Arbitrary<CommandArgv> = command('SCAN', '0', 'COUNT', '1000');
 
-export const anyWatch: fc.Arbitrary<Words> = fc.oneof(
+export const anyWatch: fc.Arbitrary<CommandArgv> = fc.oneof(
   { weight: 4, arbitrary: command('WATCH', any, any) },
   { weight: 1, arbitrary: command('UNWATCH') },
 );
 
-export const anySelect: fc.Arbitrary<Words> = command('SELECT', database);
+export const anySelect: fc.Arbitrary<CommandArgv> = command('SELECT', database);
 
 /** Generates a transaction of several commands. Some transactions are empty, aborted or discarded. */
-export const anyTransaction: fc.Arbitrary<readonly Words[]> = fc
+export const anyTransaction: fc.Arbitrary<readonly CommandArgv[]> = fc
   .tuple(
     fc.array(
       fc.oneof(
@@ -271,7 +273,7 @@ const awaitedSorted = fc.constantFrom('z1', 'z2', 'z3', 'l1');
 const awaitedStream = fc.constantFrom('x1', 'x2', 'x3');
 
 /** Generates a blocking command. It never waits for a key that is created together with a short TTL. */
-export const anyWait: fc.Arbitrary<Words> = fc.oneof(
+export const anyBlockingCommand: fc.Arbitrary<CommandArgv> = fc.oneof(
   command('BLPOP', awaitedList, awaitedList, '0'),
   command('BRPOP', awaitedList, '0'),
   command('BLMOVE', awaitedList, awaitedList, side, side, '0'),
@@ -306,7 +308,7 @@ const SHORT_LIFE = String(SHORT_LIFE_MS);
  * Generates commands that make a key expire within `SHORT_LIFE_MS`. Part of that time may pass between two of the
  * server's clock reads.
  */
-export const anyShortLived: fc.Arbitrary<readonly Words[]> = fc.oneof(
+export const anyShortLived: fc.Arbitrary<readonly CommandArgv[]> = fc.oneof(
   command('SET', text, value, 'PX', SHORT_LIFE).map((one) => [one]),
   command('GETEX', text, 'PX', SHORT_LIFE).map((one) => [one]),
   any.map((key) => [['PEXPIRE', key, SHORT_LIFE]]),

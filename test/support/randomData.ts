@@ -1,7 +1,7 @@
 /** Generates commands that build random datasets: every type, every encoding, and sizes on both sides of each limit. */
 import fc from 'fast-check';
 
-type Words = readonly string[];
+type DataCommand = readonly string[];
 
 const byte = fc.integer({ min: 0, max: 255 }).map((code) => String.fromCharCode(code));
 const binary = fc.array(byte, { maxLength: 40 }).map((parts) => parts.join(''));
@@ -67,33 +67,34 @@ const many = <Item>(item: fc.Arbitrary<Item>, unique: boolean): fc.Arbitrary<Ite
     },
   );
 
-const made = (name: string, key: string, parts: readonly (string | readonly string[])[]): Words => [
+const buildCommand = (name: string, key: string, parts: readonly (string | readonly string[])[]): DataCommand => [
   name,
   key,
   ...parts.flat(),
 ];
 
-const value = (key: string): fc.Arbitrary<Words> =>
+const value = (key: string): fc.Arbitrary<DataCommand> =>
   fc.oneof(
     anyText.map((text) => ['SET', key, text]),
-    many(anyText, false).map((elements) => made('RPUSH', key, elements)),
-    many(anyText, true).map((members) => made('SADD', key, members)),
-    many(integer, true).map((members) => made('SADD', key, members)),
-    many(fc.tuple(anyText, anyText), true).map((pairs) => made('HSET', key, pairs)),
-    many(fc.tuple(score, anyText), true).map((pairs) => made('ZADD', key, pairs)),
+    many(anyText, false).map((elements) => buildCommand('RPUSH', key, elements)),
+    many(anyText, true).map((members) => buildCommand('SADD', key, members)),
+    many(integer, true).map((members) => buildCommand('SADD', key, members)),
+    many(fc.tuple(anyText, anyText), true).map((pairs) => buildCommand('HSET', key, pairs)),
+    many(fc.tuple(score, anyText), true).map((pairs) => buildCommand('ZADD', key, pairs)),
   );
 
-const entries = (key: string): fc.Arbitrary<readonly Words[]> =>
+const entries = (key: string): fc.Arbitrary<readonly DataCommand[]> =>
   many(fc.tuple(fc.integer({ min: 1, max: 9 }), fc.constantFrom(['f'], ['f', 'g'], ['1', '']), anyText), false).map(
-    (all) => all.map(([ms, fields, text]) => made('XADD', key, [`${ms}-*`, ...fields.map((field) => [field, text])])),
+    (all) =>
+      all.map(([ms, fields, text]) => buildCommand('XADD', key, [`${ms}-*`, ...fields.map((field) => [field, text])])),
   );
 const id = fc.tuple(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 0, max: 5 })).map(([ms, seq]) => `${ms}-${seq}`);
 
 /** Generates commands that build a stream, with some deleted entries and, optionally, consumer groups. */
-const stream = (key: string): fc.Arbitrary<readonly Words[]> =>
+const stream = (key: string): fc.Arbitrary<readonly DataCommand[]> =>
   fc.tuple(entries(key), fc.array(id, { maxLength: 3 }), fc.boolean()).map(([adds, deleted, hasGroup]) => [
     ...adds,
-    ...deleted.map((one): Words => ['XDEL', key, one]),
+    ...deleted.map((one): DataCommand => ['XDEL', key, one]),
     ...(hasGroup
       ? [
           ['XGROUP', 'CREATE', key, 'group', '0'],
@@ -104,13 +105,13 @@ const stream = (key: string): fc.Arbitrary<readonly Words[]> =>
       : []),
   ]);
 
-const expiry = (key: string): fc.Arbitrary<readonly Words[]> =>
+const expiry = (key: string): fc.Arbitrary<readonly DataCommand[]> =>
   fc.oneof(
     { weight: 3, arbitrary: fc.constant([]) },
     fc.constantFrom('4000000000000', '9223372036854775807', '2524608000123').map((when) => [['PEXPIREAT', key, when]]),
   );
 
-const entry = (key: string): fc.Arbitrary<readonly Words[]> =>
+const entry = (key: string): fc.Arbitrary<readonly DataCommand[]> =>
   fc
     .tuple(
       fc.oneof({ weight: 6, arbitrary: value(key).map((one) => [one]) }, { weight: 1, arbitrary: stream(key) }),
@@ -119,7 +120,7 @@ const entry = (key: string): fc.Arbitrary<readonly Words[]> =>
     .map(([make, expire]) => [...make, ...expire]);
 
 /** Commands that fill an empty node; keys are k0, k1, … */
-export const randomData = (keysMax: number): fc.Arbitrary<readonly Words[]> =>
+export const randomData = (keysMax: number): fc.Arbitrary<readonly DataCommand[]> =>
   fc
     .integer({ min: 1, max: keysMax })
     .chain((count) => fc.tuple(...Array.from({ length: count }, (_, index) => entry(`k${index}`))))

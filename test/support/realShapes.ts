@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { follow, makeCluster, untilServing, withNodes } from './clusterNodes.ts';
 import { type ServerProcess, eventually } from './redisServer.ts';
-import { Deployment, NAME } from './sentinelDeployment.ts';
+import { NAME, SentinelDeployment } from './sentinelDeployment.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -65,7 +65,7 @@ const untilStreaming = (primary: ServerProcess, replica: ServerProcess): Promise
 
 const withSentinels = (use: Use): Promise<void> => {
   const three = ['redis', 'redis', 'redis'] as const;
-  return Deployment.with(
+  return SentinelDeployment.with(
     { servers: three, sentinels: three, quorum: 2, downAfterMs: DETECTION_MS, failoverTimeoutMs: FAILOVER_TIMEOUT_MS },
     ({ servers, sentinels }) =>
       withControl(servers, { REDIS_SENTINELS: addresses(sentinels), REDIS_SENTINEL_NAME: NAME }, use),

@@ -4,14 +4,14 @@
  */
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { type Started, machine, sleep } from './machine/testMachine.ts';
+import { type StartedProcess, machine, sleep } from './machine/testMachine.ts';
 import { COMMAND } from './programs.ts';
 import { missingTools } from './tools.ts';
 import { type ServerKind, type VersionedKind } from './versionPrograms.ts';
 
 const START_MS_MAX = 15_000;
 
-export interface ServerProcess extends Started {
+export interface ServerProcess extends StartedProcess {
   readonly port: number;
   readonly directory: string;
   /** Returns the output of redis-cli for a command, without the final line feed. */
@@ -40,7 +40,7 @@ export const startServerProcess = async (
   const port = fixedPort ?? (await on.freePort());
   const directory = ownDirectory ?? on.files.temporary(kind);
   const logFile = join(directory, 'server.log');
-  const place = on.placeDirectives(directory, logFile).flatMap(([name, value]) => [`--${name}`, value]);
+  const place = on.pathDirectives(directory, logFile).flatMap(([name, value]) => [`--${name}`, value]);
   const words = [...files, '--port', String(port), '--bind', '127.0.0.1', ...place, '--save', '', ...directives];
   const started = on.start({ kind, role: 'server', directory, logFile, words, nodeOptions });
   const log = (): string => (on.files.exists(logFile) ? on.files.read(logFile) : '');
@@ -110,10 +110,10 @@ export const freePort = (): Promise<number> => machine().freePort();
 /** Returns whether no process listens on the port. */
 export const isFree = (port: number): Promise<boolean> => machine().isFree(port);
 
-const waitUntilReady = async (started: Started, port: number): Promise<void> => {
+const waitUntilReady = async (started: StartedProcess, port: number): Promise<void> => {
   const until = machine().nowMs() + START_MS_MAX;
   while (!(await answersPing(port))) {
-    if (started.how() !== null) throw new Error(`exited with status ${started.how()}`);
+    if (started.exitStatus() !== null) throw new Error(`exited with status ${started.exitStatus()}`);
     if (machine().nowMs() > until) throw new Error(`no reply within ${START_MS_MAX} ms`);
     await sleep(20);
   }

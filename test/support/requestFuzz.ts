@@ -23,14 +23,14 @@ export interface FuzzOptions {
   readonly commands: readonly string[];
 }
 
-type Draw = (below: number) => number;
+type RandomBelow = (below: number) => number;
 
 const CONNECTIONS = 8;
 const REQUESTS_PER_CONNECTION = 60;
 /** How long to wait for outstanding replies before closing a connection. */
 const DRAIN_MS = 300;
 /** Commands that the fuzzer skips, because they stop, block or silence the server by design. */
-const LEFT_OUT: readonly string[] = [
+const SKIPPED_COMMANDS: readonly string[] = [
   'shutdown',
   'debug',
   'monitor',
@@ -91,23 +91,23 @@ const WORDS = [
   'x'.repeat(5000),
 ];
 
-const pick = <Item>(items: readonly Item[], draw: Draw): Item => items[draw(items.length)] as Item;
+const pick = <Item>(items: readonly Item[], draw: RandomBelow): Item => items[draw(items.length)] as Item;
 
 const bulk = (word: string): string => `$${word.length}\r\n${word}\r\n`;
 
-const words = (commands: readonly string[], draw: Draw): string[] => {
+const words = (commands: readonly string[], draw: RandomBelow): string[] => {
   const name = pick(commands, draw);
   const rest = Array.from({ length: draw(7) }, () => pick(draw(2) === 0 ? KEYS : WORDS, draw));
   return [...name.split('|'), ...rest];
 };
 
-const request = (commands: readonly string[], draw: Draw): string => {
+const request = (commands: readonly string[], draw: RandomBelow): string => {
   const list = words(commands, draw);
   return `*${list.length}\r\n${list.map(bulk).join('')}`;
 };
 
 /** Returns the text with some bytes changed, dropped, inserted or repeated. */
-const mutated = (text: string, draw: Draw): string => {
+const mutated = (text: string, draw: RandomBelow): string => {
   let result = text;
   for (let count = 1 + draw(4); count > 0; count--) {
     const at = draw(result.length + 1);
@@ -121,7 +121,7 @@ const mutated = (text: string, draw: Draw): string => {
   return result;
 };
 
-const LIES: readonly string[] = [
+const MALFORMED_REQUESTS: readonly string[] = [
   '*-1\r\n',
   '*0\r\n',
   '*1\r\n$-1\r\n',
@@ -141,12 +141,12 @@ const LIES: readonly string[] = [
 ];
 
 /** Generates one random request, valid or not. */
-const noise = (commands: readonly string[], draw: Draw): string => {
+const noise = (commands: readonly string[], draw: RandomBelow): string => {
   const kind = draw(20);
   if (kind < 11) return request(commands, draw);
   if (kind < 15) return mutated(request(commands, draw), draw);
   if (kind < 17) return `${words(commands, draw).join(' ')}\r\n`;
-  if (kind < 18) return pick(LIES, draw);
+  if (kind < 18) return pick(MALFORMED_REQUESTS, draw);
   if (kind < 19) return `MULTI\r\n${request(commands, draw)}${request(commands, draw)}EXEC\r\n`;
   return Array.from({ length: draw(400) }, () => String.fromCharCode(draw(256))).join('');
 };
@@ -163,7 +163,7 @@ const open = (port: number): Promise<Socket> =>
   });
 
 /** Sends the requests on one connection, split at random points, and discards the replies. */
-const shout = async (port: number, texts: readonly string[], draw: Draw): Promise<void> => {
+const sendRequests = async (port: number, texts: readonly string[], draw: RandomBelow): Promise<void> => {
   const socket = await open(port);
   socket.on('error', () => undefined);
   socket.resume();
@@ -203,7 +203,9 @@ const pingMs = async (port: number): Promise<number> => {
 
 /** Fuzzes the server until `isOver`. Throws an error with the seed if the server stops replying. */
 export const fuzz = async ({ port, seed, isOver, commands }: FuzzOptions): Promise<FuzzReport> => {
-  const used = commands.filter((name) => !LEFT_OUT.includes(name) && !LEFT_OUT.includes(name.split('|')[0] as string));
+  const used = commands.filter(
+    (name) => !SKIPPED_COMMANDS.includes(name) && !SKIPPED_COMMANDS.includes(name.split('|')[0] as string),
+  );
   const streams = new RandomStreams(seed);
   const report = { requests: 0, bytes: 0, connections: 0, slowestPingMs: 0 };
   try {
@@ -211,12 +213,12 @@ export const fuzz = async ({ port, seed, isOver, commands }: FuzzOptions): Promi
       await Promise.all(
         Array.from({ length: CONNECTIONS }, async (_, ordinal) => {
           const stream = streams.named(`${round}/${ordinal}`);
-          const draw: Draw = (below) => stream.below(below);
+          const draw: RandomBelow = (below) => stream.below(below);
           const texts = Array.from({ length: 1 + draw(REQUESTS_PER_CONNECTION) }, () => noise(used, draw));
           report.connections++;
           report.requests += texts.length;
           report.bytes += texts.reduce((sum, text) => sum + text.length, 0);
-          await shout(port, texts, draw);
+          await sendRequests(port, texts, draw);
         }),
       );
       report.slowestPingMs = Math.max(report.slowestPingMs, await pingMs(port));

@@ -12,9 +12,9 @@ export interface ScriptFuzzOptions {
   readonly scripts: number;
 }
 
-type Draw = (below: number) => number;
+type RandomIndex = (below: number) => number;
 
-const pick = <Item>(items: readonly Item[], draw: Draw): Item => items[draw(items.length)] as Item;
+const pick = <Item>(items: readonly Item[], draw: RandomIndex): Item => items[draw(items.length)] as Item;
 
 const FUNCTIONS: readonly string[] = [
   ...[
@@ -154,13 +154,13 @@ const EVENTS: readonly string[] = [
   '__gc',
 ];
 
-const list = (most: number, draw: Draw, make: () => string): string =>
+const list = (most: number, draw: RandomIndex, make: () => string): string =>
   Array.from({ length: draw(most + 1) }, make).join(', ');
 
-const call = (depth: number, draw: Draw): string =>
+const call = (depth: number, draw: RandomIndex): string =>
   `${pick(FUNCTIONS, draw)}(${list(4, draw, () => value(depth - 1, draw))})`;
 
-const value = (depth: number, draw: Draw): string => {
+const value = (depth: number, draw: RandomIndex): string => {
   if (depth <= 0) return pick(ATOMS, draw);
   switch (draw(9)) {
     case 0:
@@ -182,7 +182,7 @@ const value = (depth: number, draw: Draw): string => {
   }
 };
 
-const statement = (depth: number, draw: Draw): string => {
+const statement = (depth: number, draw: RandomIndex): string => {
   if (depth <= 0) return `u = ${pick(ATOMS, draw)}`;
   switch (draw(8)) {
     case 0:
@@ -204,11 +204,11 @@ const statement = (depth: number, draw: Draw): string => {
   }
 };
 
-const body = (draw: Draw): string =>
+const body = (draw: RandomIndex): string =>
   `local t, u, f = {}, {}, function(...) return ... end ${Array.from({ length: draw(4) }, () => statement(3, draw)).join(' ')} return ${value(3, draw)}`;
 
 /** Generates the commands of one round: an EVAL, or a FUNCTION LOAD and an FCALL. */
-const conversation = (draw: Draw): readonly (readonly string[])[] => {
+const conversation = (draw: RandomIndex): readonly (readonly string[])[] => {
   if (draw(5) > 0) return [['EVAL', body(draw), '1', 'key', 'argument']];
   const before = draw(3) === 0 ? `local t, u, f = {}, {}, type ${statement(3, draw)}` : '';
   return [
@@ -223,17 +223,17 @@ const conversation = (draw: Draw): readonly (readonly string[])[] => {
 };
 
 /** How long a script may run before the fuzzer sends SCRIPT KILL and FUNCTION KILL. */
-const PATIENCE_MS = 400;
+const KILL_AFTER_MS = 400;
 const ANSWER_MS_MAX = 60_000;
 
-const ended = async (port: number, answer: Promise<string>): Promise<void> => {
+const awaitScript = async (port: number, answer: Promise<string>): Promise<void> => {
   const killer = await RawClient.open(port);
   const started = Date.now();
   try {
     for (;;) {
       const isOver = await Promise.race([
         answer.then(() => true),
-        new Promise<false>((resolve) => setTimeout(() => resolve(false), PATIENCE_MS)),
+        new Promise<false>((resolve) => setTimeout(() => resolve(false), KILL_AFTER_MS)),
       ]);
       if (isOver) return;
       if (Date.now() - started > ANSWER_MS_MAX) throw new Error('a script holds the server');
@@ -251,7 +251,7 @@ export const fuzzScripts = async ({ port, seed, scripts }: ScriptFuzzOptions): P
     const stream = streams.named(`script ${count}`);
     const commands = conversation((below) => stream.below(below));
     try {
-      for (const words of commands) await ended(port, wireText(port, words));
+      for (const words of commands) await awaitScript(port, wireText(port, words));
     } catch (failure) {
       throw new Error(`seed ${seed}, script ${count} was not answered: ${JSON.stringify(commands)}`, {
         cause: failure,

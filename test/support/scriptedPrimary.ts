@@ -28,7 +28,7 @@ export interface ScriptedPrimary {
 
 const MARK = 'f0e1'.repeat(10);
 /** The command that a replica falls back to if its primary does not support PSYNC. */
-const OLD = 'SYNC';
+const LEGACY_SYNC = 'SYNC';
 
 /** Starts the fake primary. `id` supplies its replication ID at each PSYNC. Its replication offset is 1000. */
 export const startScriptedPrimary = async (
@@ -50,7 +50,7 @@ export const startScriptedPrimary = async (
       socket.write("-ERR unknown command 'PSYNC'\r\n", done);
       return;
     }
-    socket.write(`${request === OLD ? '' : `+FULLRESYNC ${id()} 1000\r\n`}$EOF:${MARK}\r\n`);
+    socket.write(`${request === LEGACY_SYNC ? '' : `+FULLRESYNC ${id()} 1000\r\n`}$EOF:${MARK}\r\n`);
     if (step === 'half') {
       socket.write(snapshot.subarray(0, snapshot.length >> 1), () =>
         sleep(100).then(() => {
@@ -81,7 +81,7 @@ export const startScriptedPrimary = async (
       for (let argv = decoder.next(); argv !== null; argv = decoder.next()) {
         const name = (argv[0] as string).toUpperCase();
         if (name === 'PSYNC') synchronise(socket, argv.slice(1).join(' '));
-        else if (name === OLD) synchronise(socket, OLD);
+        else if (name === LEGACY_SYNC) synchronise(socket, LEGACY_SYNC);
         else if (name === 'PING') socket.write('+PONG\r\n');
         else if ((argv[1] as string).toUpperCase() !== 'ACK') socket.write('+OK\r\n');
       }

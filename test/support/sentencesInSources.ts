@@ -12,13 +12,13 @@ interface Node {
   readonly [field: string]: unknown;
 }
 
-export interface Sentence {
+export interface SourceMessage {
   readonly code: string;
   readonly file: string;
 }
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const ROOMS: readonly string[] = ['engine', 'sim', 'scenarios', 'viz'];
+const SOURCE_FOLDERS: readonly string[] = ['engine', 'sim', 'scenarios', 'viz'];
 const TAGS: readonly string[] = ['said', 'say'];
 
 const isNode = (value: unknown): value is Node => typeof value === 'object' && value !== null && 'type' in value;
@@ -72,9 +72,9 @@ const codesIn = (node: Node, isCommand: boolean): readonly string[] => {
 };
 
 /** Returns each message once, with the first file that uses it. Skips messages of only placeholders and punctuation. */
-export const sentencesInSources = (): readonly Sentence[] => {
+export const messagesInSources = (): readonly SourceMessage[] => {
   const found = new Map<string, string>();
-  const files = ROOMS.flatMap((room) =>
+  const files = SOURCE_FOLDERS.flatMap((room) =>
     readdirSync(join(ROOT, room), { recursive: true, encoding: 'utf8' }).map((file) => `${room}/${file}`),
   )
     .filter((file) => file.endsWith('.ts'))

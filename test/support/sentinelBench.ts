@@ -19,8 +19,8 @@ export const OWN_ID: Bytes = bytes('a'.repeat(40));
 export const PRIMARY = '10.0.1.1:6379';
 
 /** A Redis node as a sentinel sees it. */
-export class FakeNode {
-  readonly said: string[] = [];
+export class BenchNode {
+  readonly received: string[] = [];
   role: 'primary' | 'replica';
   runId: string;
   /** Whether the node receives commands without replying. */
@@ -34,7 +34,7 @@ export class FakeNode {
   failoverState: string | null = null;
   priority = 100;
   offset = 1000;
-  hearers: FakeConnection[] = [];
+  subscribers: FakeConnection[] = [];
 
   constructor(runId: string, follows: string | null) {
     this.runId = runId.padEnd(40, '0');
@@ -43,7 +43,7 @@ export class FakeNode {
   }
 
   answer(argv: readonly Bytes[], connection: FakeConnection): Reply | null {
-    this.said.push(argv.join(' '));
+    this.received.push(argv.join(' '));
     if (this.isSilent) return null;
     switch (lower(argv[0] as Bytes)) {
       case 'ping':
@@ -51,11 +51,11 @@ export class FakeNode {
       case 'info':
         return bytes(this.info());
       case 'subscribe':
-        this.hearers.push(connection);
+        this.subscribers.push(connection);
         return [bytes('subscribe'), argv[1] as Bytes, 1];
       case 'publish':
         this.hello(argv[2] as Bytes);
-        return this.hearers.length;
+        return this.subscribers.length;
       default:
         return OK;
     }
@@ -63,7 +63,7 @@ export class FakeNode {
 
   /** Delivers a message to the subscribers of `__sentinel__:hello`. */
   hello(text: string): void {
-    for (const connection of this.hearers)
+    for (const connection of this.subscribers)
       connection.deliver([bytes('message'), bytes('__sentinel__:hello'), bytes(text)]);
   }
 
@@ -131,7 +131,7 @@ export class SentinelBench {
   readonly published: string[] = [];
   /** The sentinel's deferred replies, which it sent after the command had returned. */
   readonly answered: Reply[] = [];
-  readonly nodes: Map<string, FakeNode> = new Map();
+  readonly nodes: Map<string, BenchNode> = new Map();
   saves = 0;
   canSave = true;
   private readonly rows: ReadonlyMap<string, CommandRow>;
@@ -183,15 +183,15 @@ export class SentinelBench {
     this.host.advance(1500);
   }
 
-  node(at: string, follows: string | null): FakeNode {
-    const node = new FakeNode(at.replaceAll(/\D/g, ''), follows);
+  node(at: string, follows: string | null): BenchNode {
+    const node = new BenchNode(at.replaceAll(/\D/g, ''), follows);
     this.nodes.set(at, node);
-    this.host.answerers.set(at, (argv, connection) => node.answer(argv, connection));
+    this.host.responders.set(at, (argv, connection) => node.answer(argv, connection));
     return node;
   }
 
   /** Adds a fake primary and `count` replicas, at addresses from 10.0.1.2 up. */
-  group(count: number): { readonly primary: FakeNode; readonly replicas: readonly FakeNode[] } {
+  group(count: number): { readonly primary: BenchNode; readonly replicas: readonly BenchNode[] } {
     const primary = this.node(PRIMARY, null);
     const places = Array.from({ length: count }, (_, index) => `10.0.1.${index + 2}:6379`);
     primary.replicas = places;
@@ -203,7 +203,7 @@ export class SentinelBench {
     const id = digit.repeat(40);
     const at = `10.0.2.${Number.parseInt(digit, 16)}`;
     const peer = new FakePeer(id);
-    this.host.answerers.set(`${at}:26379`, (argv) => peer.answer(argv));
+    this.host.responders.set(`${at}:26379`, (argv) => peer.answer(argv));
     this.configure(`known-sentinel one ${at} 26379 ${id}`);
     return peer;
   }

@@ -20,7 +20,7 @@ export interface DeploymentPlan {
   readonly lines?: readonly string[];
 }
 
-export class Deployment {
+export class SentinelDeployment {
   readonly servers: ServerProcess[];
   /** The sentinel processes. A test that swaps a sentinel replaces its element of this array. */
   readonly sentinels: SentinelProcess[];
@@ -31,8 +31,8 @@ export class Deployment {
   }
 
   /** Starts all processes, waits until the sentinels have discovered them, calls `use`, and stops them. */
-  static async with(plan: DeploymentPlan, use: (deployment: Deployment) => Promise<void>): Promise<void> {
-    const deployment = new Deployment([], []);
+  static async with(plan: DeploymentPlan, use: (deployment: SentinelDeployment) => Promise<void>): Promise<void> {
+    const deployment = new SentinelDeployment([], []);
     try {
       await deployment.start(plan);
       await use(deployment);
@@ -68,11 +68,11 @@ export class Deployment {
       this.sentinels,
       plan.sentinels.map((kind) => startSentinelProcess(kind, lines)),
     );
-    await this.everybodyKnown(plan.servers.length - 1);
+    await this.untilDiscovered(plan.servers.length - 1);
   }
 
   /** Waits until every sentinel knows all other sentinels, and has the INFO of `replicas` replicas. */
-  async everybodyKnown(replicas: number): Promise<void> {
+  async untilDiscovered(replicas: number): Promise<void> {
     for (const sentinel of this.sentinels) {
       await eventually(
         () => fields(sentinel.cli('SENTINEL', 'MASTER', NAME)),
@@ -95,7 +95,7 @@ export class Deployment {
   }
 
   /** Waits until all running sentinels agree on a primary port other than `old`, and returns it. */
-  async switched(old: number, withinMs = 30_000): Promise<number> {
+  async untilSwitched(old: number, withinMs = 30_000): Promise<number> {
     const running = this.sentinels.filter((sentinel) => sentinel.isRunning());
     const ports = await eventually(
       () => running.map((sentinel) => this.primaryPort(sentinel)),

@@ -49,7 +49,7 @@ export const startSentinelProcess = async (
   const directory = machine().files.temporary(`sentinel-${kind}`);
   const file = join(directory, 'sentinel.conf');
   const place = machine()
-    .placeDirectives(directory, join(directory, LOG_FILE))
+    .pathDirectives(directory, join(directory, LOG_FILE))
     .map((words) => words.join(' '));
   machine().files.write(file, [`port ${port}`, 'bind 127.0.0.1', ...place, ...lines, ''].join('\n'));
   return run(kind, port, directory, file, password);
@@ -70,10 +70,10 @@ const run = async (
   const recorder = new Recorder();
   try {
     await eventually(
-      () => started.how() !== null || cli('PING').startsWith('PONG'),
+      () => started.exitStatus() !== null || cli('PING').startsWith('PONG'),
       (isSettled) => isSettled,
     );
-    if (started.how() !== null) throw new Error(`exited with status ${started.how()}\n${log()}`);
+    if (started.exitStatus() !== null) throw new Error(`exited with status ${started.exitStatus()}\n${log()}`);
     await recorder.open(port, password);
   } catch (error) {
     started.signal('SIGKILL');
@@ -88,7 +88,7 @@ const run = async (
     pid: started.pid,
     cli,
     configuration: () => on.files.read(file),
-    isRunning: () => started.how() === null,
+    isRunning: () => started.exitStatus() === null,
     stop: async (signal) => {
       recorder.close();
       await started.stop(signal);

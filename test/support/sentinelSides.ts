@@ -119,7 +119,7 @@ export class Side {
   }
 
   /** Replaces `{name}` placeholders with their values on this side. */
-  filled(text: string): string {
+  expandPlaceholders(text: string): string {
     return text.replace(/\{(\w+)\}/g, (all, name: string) => {
       switch (name) {
         case 'primary':
@@ -142,7 +142,7 @@ export class Side {
    * Replaces this side's ports, paths and IDs with placeholders, so that both sides' texts can be compared. An ID of
    * one repeated digit comes from the test, and is kept.
    */
-  plain(text: string): string {
+  withPlaceholders(text: string): string {
     const names = ['primary', 'replica', 'second'];
     let result = text.replace(/\b(?!(.)\1{39})[0-9a-f]{40}\b/g, '{runid}');
     for (const [index, { port, directory }] of this.servers.entries()) {
@@ -175,7 +175,7 @@ export class Side {
     ];
     this.watcher = await startSentinelProcess(
       this.kind,
-      lines.map((line) => this.filled(line)),
+      lines.map((line) => this.expandPlaceholders(line)),
     );
     if (plan.isReady === null) return;
     const isReady = plan.isReady ?? ((side: Side): boolean => side.knowsReplicas(plan.replicas ?? 1));
@@ -201,7 +201,7 @@ export class Side {
 
   /** Returns the sentinel's events from index `from` on, with placeholders for ports, paths and IDs. */
   published(from = 0): readonly string[] {
-    return this.sentinel.events.slice(from).map(({ event, text }) => this.plain(`${event} ${text}`));
+    return this.sentinel.events.slice(from).map(({ event, text }) => this.withPlaceholders(`${event} ${text}`));
   }
 
   /** Waits until the sentinel has published an event that starts with each of the given prefixes. */

@@ -9,7 +9,7 @@ interface Listening {
 }
 
 const WITHIN_MS = 20_000;
-const AGAIN_MS = 20;
+const POLL_MS = 20;
 
 /** Polls `ask` until `isRight` accepts its result. On timeout, throws an error that includes the last result. */
 export const until = async <Value>(ask: () => Promise<Value>, isRight: (value: Value) => boolean): Promise<Value> => {
@@ -18,11 +18,11 @@ export const until = async <Value>(ask: () => Promise<Value>, isRight: (value: V
     const value = await ask();
     if (isRight(value)) return value;
     if (machine().nowMs() > end) throw new Error(`still not so after ${WITHIN_MS} ms: ${JSON.stringify(value)}`);
-    await sleep(AGAIN_MS);
+    await sleep(POLL_MS);
   }
 };
 
-const asking = async <Value>(server: Listening, ask: (client: RawClient) => Promise<Value>): Promise<Value> => {
+const withClient = async <Value>(server: Listening, ask: (client: RawClient) => Promise<Value>): Promise<Value> => {
   const client = await RawClient.open(server.port);
   try {
     return await ask(client);
@@ -33,7 +33,7 @@ const asking = async <Value>(server: Listening, ask: (client: RawClient) => Prom
 
 /** Returns the values of the named INFO fields, in order. A missing field yields an empty string. */
 export const fields = (server: Listening, ...names: readonly string[]): Promise<readonly string[]> =>
-  asking(server, async (client) => {
+  withClient(server, async (client) => {
     const info = String(await client.run('INFO', 'everything'));
     return names.map((name) => new RegExp(`^${name}:([^\r\n]*)`, 'm').exec(info)?.[1] ?? '');
   });
@@ -57,17 +57,17 @@ export const areExpiredGone = async (client: RawClient): Promise<boolean> => {
 };
 
 /** Waits until all short-lived keys on an idle primary have expired and been deleted, so that its data is stable. */
-export const untilNothingRunsOut = async (server: Listening): Promise<void> => {
+export const untilKeysExpired = async (server: Listening): Promise<void> => {
   await sleep(SHORT_LIFE_MS + 2);
   await until(
-    () => asking(server, areExpiredGone),
+    () => withClient(server, areExpiredGone),
     (areGone) => areGone,
   );
 };
 
 /** Returns the DEBUG DIGEST of a server. Redis and Faultline give the same digest for equal data. */
 export const digest = (server: Listening): Promise<string> =>
-  asking(server, async (client) => ((await client.run('DEBUG', 'DIGEST')) as Status).text);
+  withClient(server, async (client) => ((await client.run('DEBUG', 'DIGEST')) as Status).text);
 
 export const untilLinked = (replica: Listening): Promise<string> =>
   until(
@@ -78,8 +78,8 @@ export const untilLinked = (replica: Listening): Promise<string> =>
 /**
  * Waits until every replica's link is up and its offset equals the primary's. The primary must get no writes meanwhile.
  */
-export const untilInStep = async (primary: Listening, replicas: readonly Listening[]): Promise<void> => {
-  await untilNothingRunsOut(primary);
+export const untilInSync = async (primary: Listening, replicas: readonly Listening[]): Promise<void> => {
+  await untilKeysExpired(primary);
   for (const replica of replicas) {
     await untilLinked(replica);
     await until(

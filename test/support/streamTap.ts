@@ -70,13 +70,13 @@ export class StreamTap {
 
   private take(chunk: string): void {
     this.text += chunk;
-    if (this.answered < HANDSHAKE.length - 1) this.introduce();
+    if (this.answered < HANDSHAKE.length - 1) this.continueHandshake();
     else if (!this.isOnline) this.skipSnapshot();
     if (this.isOnline) this.arrived();
   }
 
   /** Sends the next handshake command once the previous has a reply. PSYNC is rejected while a reply is pending. */
-  private introduce(): void {
+  private continueHandshake(): void {
     if (!this.text.endsWith('\r\n')) return;
     if (!this.text.startsWith('+')) return this.end(new Error(`${HANDSHAKE[this.answered]}: ${this.text}`));
     this.text = '';

@@ -21,7 +21,7 @@ export class TcpProxy {
   }
 
   /** Sends `text` to every connected client, as if it came from the target server. */
-  say(text: string): void {
+  sendToClients(text: string): void {
     for (const caller of this.callers) caller.write(text, 'latin1');
   }
 

@@ -2,7 +2,7 @@
  * Helpers for testing migrating slots in a mixed cluster of Valkey and Faultline, on the real or a simulated machine.
  */
 import { expect } from 'vitest';
-import { type ClusterProcess, follow, lineOf, makeCluster, untilServing, withNodes } from './clusterNodes.ts';
+import { type ClusterProcess, clusterNodesLine, follow, makeCluster, untilServing, withNodes } from './clusterNodes.ts';
 import { eventually } from './redisServer.ts';
 import type { VersionedKind } from './versionPrograms.ts';
 
@@ -38,17 +38,17 @@ export const keepOpenSlot = (first: VersionedKind, second: VersionedKind): Promi
     replica.cli('CLUSTER', 'MEET', '127.0.0.1', String(source.port));
     await untilServing(nodes, 4);
     await follow(replica, source);
-    expect(lineOf(replica, replica)).toContain(`[1->-${target.name}]`);
+    expect(clusterNodesLine(replica, replica)).toContain(`[1->-${target.name}]`);
     await untilOnline(source);
     source.cli('SET', '{b}moved', 'value');
     expect(target.cli('CLUSTER', 'SETSLOT', SLOT, 'IMPORTING', source.name)).toBe('OK');
     expect(source.cli('CLUSTER', 'SETSLOT', SLOT, 'MIGRATING', target.name, 'TIMEOUT', '30000')).toBe('OK');
-    expect(lineOf(replica, replica)).toContain(`[${SLOT}->-${target.name}]`);
+    expect(clusterNodesLine(replica, replica)).toContain(`[${SLOT}->-${target.name}]`);
     expect(replica.cli('CLUSTER', 'SETSLOT', SLOT, 'STABLE')).toMatch(/only with masters/);
     expect(source.cli('MIGRATE', '127.0.0.1', String(target.port), '{b}moved', '0', '30000')).toBe('OK');
     await untilIncludes(() => replica.cli('CLUSTER', 'COUNTKEYSINSLOT', SLOT), '1');
     await source.stop('SIGKILL');
     expect(replica.cli('CLUSTER', 'FAILOVER', 'TAKEOVER')).toBe('OK');
-    await untilIncludes(() => lineOf(target, target), `[${SLOT}-<-${replica.name}]`);
+    await untilIncludes(() => clusterNodesLine(target, target), `[${SLOT}-<-${replica.name}]`);
     await untilIncludes(() => replica.cli('GET', '{b}moved'), `ASK ${SLOT} 127.0.0.1:${target.port}`);
   });

@@ -28,11 +28,11 @@ const OPTIONAL: VersionName = 'redis-8.2';
 const hasOptional = existsSync(serverOf(OPTIONAL));
 
 /** Returns `versions` without `OPTIONAL` if that server is missing. `versions.test.ts` then reports a skipped test. */
-export const supplied = (versions: readonly VersionName[]): readonly VersionName[] =>
+export const availableVersions = (versions: readonly VersionName[]): readonly VersionName[] =>
   versions.filter((version) => hasOptional || version !== OPTIONAL);
 
 /** The versions of the real servers available to tests. Redis 7.0 is taken from the PATH. */
-export const REAL_VERSIONS = supplied(VERSION_NAMES);
+export const REAL_VERSIONS = availableVersions(VERSION_NAMES);
 
 /** The oldest available version that has the features of Redis 8. */
 export const REDIS_8: VersionName = hasOptional ? OPTIONAL : 'redis-8.8';

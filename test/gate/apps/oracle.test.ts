@@ -1,7 +1,7 @@
 /** The downtime of generated programs, with and without `--progress`, agrees with what they count themselves. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { alone, isHealthy, kindOf, patternOf, programs } from './programs.ts';
+import { WORK_ONLY, isHealthy, kindOf, patternOf, programs } from './programs.ts';
 import { run, tryProgram } from './simulated.ts';
 import { HAS_FIXED_CASES } from '../../support/seed.ts';
 import { fewerInCi } from '../../support/tiers.ts';
@@ -27,7 +27,7 @@ test('the reported downtime of generated applications matches their own counts',
 test('an application that stops using one shard is not reported as recovered', { timeout: 3_600_000 }, async () => {
   const inCluster = programs.filter(({ place }) => place.shape === 'cluster');
   for (const one of fc.sample(inCluster, { numRuns: fewerInCi(20, 3), unbiased: true })) {
-    const { problems, observed } = await tryProgram({ ...one, ...alone, reaction: 'abandons' });
+    const { problems, observed } = await tryProgram({ ...one, ...WORK_ONLY, reaction: 'abandons' });
     expect([observed.truth.isStopped, problems], JSON.stringify(one)).toEqual([true, []]);
   }
 });
@@ -40,7 +40,7 @@ test(
     const kinds: string[] = [];
     for (const one of fc.sample(killed, { numRuns: fewerInCi(150, 30), unbiased: true })) {
       const work = { ...one.work, everyMs: 1000, waits: true, isRandom: true };
-      const { lines, result } = await run({ ...one, ...alone, work, reaction: 'resumes' }, [patternOf(one)]);
+      const { lines, result } = await run({ ...one, ...WORK_ONLY, work, reaction: 'resumes' }, [patternOf(one)]);
       kinds.push(kindOf(result));
       if (kindOf(result) !== 'figure') continue;
       // The old primary is back as a replica ten seconds after the kill.

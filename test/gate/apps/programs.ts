@@ -7,7 +7,7 @@ export const FILE = 'test/support/apps/generated.cjs';
 
 const optional = <const Value>(...values: Value[]) => fc.constantFrom<Value | null>(null, null, ...values);
 
-const PLACES = [
+const FAULT_SETUPS = [
   { shape: 'standalone', fault: { do: 'kill', target: 'n1', forMs: 2500 } },
   { shape: 'standalone', fault: { do: 'kill', target: 'n1', forMs: 400 } },
   { shape: 'standalone', fault: { do: 'pause', target: 'n1', forMs: 4000 } },
@@ -21,7 +21,7 @@ const PLACES = [
 
 export const programs = fc
   .record({
-    place: fc.constantFrom(...PLACES),
+    place: fc.constantFrom(...FAULT_SETUPS),
     faultAtMs: fc.integer({ min: 9000, max: 11_000 }),
     // The delay before the fault is repeated. It applies only to standalone deployments.
     againMs: optional(1500, 8000),
@@ -63,15 +63,15 @@ export const programs = fc
     return { ...found, work, worker: null, subscriber: found.subscriber === 'dies' ? null : found.subscriber };
   });
 
-export type Program = typeof programs extends fc.Arbitrary<infer One> ? One : never;
+export type GeneratedProgram = typeof programs extends fc.Arbitrary<infer One> ? One : never;
 
 /** Overrides that reduce a generated application to its main work and a single fault. */
-export const alone = { heartbeat: null, subscriber: null, worker: null, againMs: null, exitsAtMs: null };
+export const WORK_ONLY = { heartbeat: null, subscriber: null, worker: null, againMs: null, exitsAtMs: null };
 
-export const patternOf = ({ work }: Program) =>
+export const patternOf = ({ work }: GeneratedProgram) =>
   `${{ set: 'SET', get: 'GET', transaction: 'SET', script: 'EVAL' }[work.command]} order:*`;
 
-export interface Line {
+export interface ProgramLogLine {
   readonly what: string;
   readonly number: number;
   readonly atMs: number;
@@ -81,7 +81,11 @@ export interface Line {
  * Derives what really happened from the application's output. A gap is a pause that exceeds the work interval by half,
  * clamped to 0.1 to 1 s. `endMs` is when the application was last seen running.
  */
-export const truthOf = ({ work, place, subscriber }: Program, all: readonly Line[], endMs: number) => {
+export const truthOf = (
+  { work, place, subscriber }: GeneratedProgram,
+  all: readonly ProgramLogLine[],
+  endMs: number,
+) => {
   const of = (what: string) => all.filter((line) => line.what === what);
   const shards = place.shape === 'cluster' ? 3 : 1;
   const intervalMs = work.everyMs * shards;
@@ -120,7 +124,7 @@ export const truthOf = ({ work, place, subscriber }: Program, all: readonly Line
   };
 };
 
-export type Truth = ReturnType<typeof truthOf>;
+export type ProgramTruth = ReturnType<typeof truthOf>;
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 
@@ -139,7 +143,7 @@ export const kindOf = ({ downtime }: Result) =>
  * Returns what is wrong with a result obtained with `--progress`, or null. `slackMs` is the allowed difference between
  * the application's clock and the simulated clock.
  */
-export const declaredProblem = (truth: Truth, result: Result, slackMs = 10): string | null => {
+export const declaredProblem = (truth: ProgramTruth, result: Result, slackMs = 10): string | null => {
   const kind = kindOf(result);
   if (truth.isStopped) return kind === 'never' ? null : `the work has stopped, but the downtime is ${kind}`;
   if (kind !== 'figure') return truth.isOpen ? null : `the work goes on, but the downtime is ${kind}`;
@@ -149,20 +153,20 @@ export const declaredProblem = (truth: Truth, result: Result, slackMs = 10): str
   return isNear ? null : `${result.app.outageMs} ms, but its gaps were ${truth.gaps.join(', ')} ms`;
 };
 
-export const isBroken = ({ isStopped, isOpen, isFailing, hasLostOther }: Truth): boolean =>
+export const isBroken = ({ isStopped, isOpen, isFailing, hasLostOther }: ProgramTruth): boolean =>
   isStopped || isOpen || isFailing || hasLostOther;
 
 /**
  * Returns whether the whole application should recover. Its heartbeat, subscriber and worker have no timeout, so they
  * hang on an unresponsive server and stay connected to a demoted primary.
  */
-export const isHealthy = ({ place, heartbeat, subscriber, worker }: Program, truth: Truth): boolean =>
+export const isHealthy = ({ place, heartbeat, subscriber, worker }: GeneratedProgram, truth: ProgramTruth): boolean =>
   !isBroken(truth) &&
   subscriber !== 'dies' &&
   (place.fault.do === 'kill' || place.fault.do === 'pause' || !(heartbeat || subscriber || worker));
 
 /** Returns what is wrong with a result obtained without `--progress`, or null. */
-export const observedProblem = (program: Program, truth: Truth, result: Result): string | null => {
+export const observedProblem = (program: GeneratedProgram, truth: ProgramTruth, result: Result): string | null => {
   const kind = kindOf(result);
   // An application that recovers only after the faults have ended has no `totalMs`, so it cannot meet any limit.
   const mayPass = result.downtime.measured && 'totalMs' in result.downtime.value;
@@ -170,7 +174,7 @@ export const observedProblem = (program: Program, truth: Truth, result: Result):
   return kind === 'never' && isHealthy(program, truth) ? 'a healthy program is said not to have recovered' : null;
 };
 
-export const lineOf = (text: string, atMs?: number): readonly Line[] => {
+export const lineOf = (text: string, atMs?: number): readonly ProgramLogLine[] => {
   const [, what, number, ownMs] = /^(\w+) (\d+) (\d+)$/.exec(text) ?? [];
   return what === undefined ? [] : [{ what, number: Number(number), atMs: atMs ?? Number(ownMs) }];
 };

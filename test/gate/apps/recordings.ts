@@ -10,7 +10,7 @@ import { expect } from 'vitest';
 import { type SavedRun, readSavedRun } from '../../../scenarios/index.ts';
 import { type AppReport, type RunReport, type Step, runScenario } from '../../../sim/index.ts';
 import {
-  type Program,
+  type GeneratedProgram,
   declaredProblem,
   isHealthy,
   kindOf,
@@ -49,7 +49,7 @@ export const replay = <Run extends RecordedRun>(name: string): readonly Run[] =>
   });
 
 export interface GeneratedRun extends RecordedRun {
-  readonly program: Program;
+  readonly program: GeneratedProgram;
   readonly output: string;
 }
 

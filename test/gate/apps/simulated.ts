@@ -6,8 +6,8 @@ import { CompiledModules } from '../../../scenarios/node/app/js/modules/compiled
 import { type PlanEntry, idleScenario, runScenario } from '../../../sim/index.ts';
 import {
   FILE,
-  type Line,
-  type Program,
+  type GeneratedProgram,
+  type ProgramLogLine,
   declaredProblem,
   isBroken,
   kindOf,
@@ -20,13 +20,13 @@ import {
 
 const compiled = new CompiledModules();
 
-export const run = async (program: Program, progress: readonly string[]) => {
+export const run = async (program: GeneratedProgram, progress: readonly string[]) => {
   const { place, faultAtMs, againMs, exitsAtMs, seed } = program;
   const restart = exitsAtMs === null ? 'always' : 'on-failure';
   const app = await loadApp(FILE, { env: { PROGRAM: JSON.stringify(program) }, restart, progress });
   const times = againMs === null || !('forMs' in place.fault) ? [0] : [0, place.fault.forMs + againMs];
   const plan = times.map((ms) => ({ when: { atMs: faultAtMs + ms }, ...place.fault }) as PlanEntry);
-  const lines: Line[] = [];
+  const lines: ProgramLogLine[] = [];
   const report = runScenario(
     { ...idleScenario(shapeTopology(place.shape)), plan, durationMs: 35_000, settlingMs: 5000 },
     seed,
@@ -35,7 +35,7 @@ export const run = async (program: Program, progress: readonly string[]) => {
   return { lines, truth: truthOf(program, lines, report.virtualMs), result: resultOf(report) };
 };
 
-export const tryProgram = async (program: Program) => {
+export const tryProgram = async (program: GeneratedProgram) => {
   const [declared, observed] = [await run(program, [patternOf(program)]), await run(program, [])];
   const { truth, result } = observed;
   const crashes = result.app.crashes?.reduce((sum, { count }) => sum + count, 0) ?? 0;

@@ -1,5 +1,5 @@
 /** Known configuration mistakes that `--why` must find. `laterDefects.ts` has more. */
-import { type Defect, type ScenarioFile, dataNodes, replicas, sentinels, set } from './healthy.ts';
+import { type ScenarioDefect, type ScenarioFile, dataNodes, replicas, sentinels, set } from './healthy.ts';
 
 const step = (seconds: number, what: string, target: string, rest: object = {}) => ({
   when: { atMs: seconds * 1000 },
@@ -32,7 +32,7 @@ const liveness = (everyMs: number, failures: number) => ({
   },
 });
 
-export const DEFECTS: readonly Defect[] = [
+export const DEFECTS: readonly ScenarioDefect[] = [
   {
     name: 'CONFIG is renamed',
     shape: 'sentinel',

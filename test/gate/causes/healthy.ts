@@ -4,7 +4,7 @@
  */
 import seedrandom from 'seedrandom';
 
-export type Shape = 'single' | 'replicated' | 'sentinel' | 'cluster' | 'proxy';
+export type DeploymentShape = 'single' | 'replicated' | 'sentinel' | 'cluster' | 'proxy';
 
 export interface Process {
   name: string;
@@ -22,9 +22,9 @@ export interface ScenarioFile {
 }
 
 /** A mistake in a deployment, with a fault that exposes it. */
-export interface Defect {
+export interface ScenarioDefect {
   readonly name: string;
-  readonly shape: Shape;
+  readonly shape: DeploymentShape;
   /** Adds the defect's preconditions, such as passwords. The deployment must still survive `plan` afterwards. */
   readonly prepare?: (scenario: ScenarioFile) => void;
   readonly plant: (scenario: ScenarioFile) => void;
@@ -79,7 +79,7 @@ export const set = (processes: readonly Process[], line: string | string[], keyW
 };
 
 /** Generates a healthy deployment. n1 at 10.0.0.1 is always a primary, and sentinels monitor it as `main`. */
-export const healthy = (shape: Shape, seed: number, harmless = 4): ScenarioFile => {
+export const healthy = (shape: DeploymentShape, seed: number, harmless = 4): ScenarioFile => {
   const random = seedrandom(`${shape} ${seed}`);
   const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(random() * items.length)] as Item;
   const noise = HARMLESS.map((line) => ({ line, rank: random() }))
@@ -133,7 +133,11 @@ export const healthy = (shape: Shape, seed: number, harmless = 4): ScenarioFile 
 };
 
 /** Returns a scenario with the defect's plan. It also has the defect itself unless `isPlanted` is false. */
-export const withDefect = ({ shape, prepare, plant, plan }: Defect, seed: number, isPlanted = true): ScenarioFile => {
+export const withDefect = (
+  { shape, prepare, plant, plan }: ScenarioDefect,
+  seed: number,
+  isPlanted = true,
+): ScenarioFile => {
   const scenario = structuredClone(healthy(shape, seed));
   scenario.plan = structuredClone([...plan]);
   prepare?.(scenario);

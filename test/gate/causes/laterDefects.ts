@@ -1,5 +1,5 @@
 /** More configuration mistakes, which were held out as a test set during the development of `--why`. */
-import { type Defect, type ScenarioFile, dataNodes, replicas, sentinels, set } from './healthy.ts';
+import { type ScenarioDefect, type ScenarioFile, dataNodes, replicas, sentinels, set } from './healthy.ts';
 
 const step = (seconds: number, what: string, target: string, rest: object = {}) => ({
   when: { atMs: seconds * 1000 },
@@ -21,7 +21,7 @@ const editProxies = (scenario: ScenarioFile, edit: (config: string[]) => string[
 const SENTINEL_USER =
   'user sentinel on >hunter2 allchannels +multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill';
 
-export const LATER_DEFECTS: readonly Defect[] = [
+export const LATER_DEFECTS: readonly ScenarioDefect[] = [
   {
     name: 'the grace period ends before the final save',
     shape: 'single',

@@ -3,11 +3,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { topologyOf } from '../../../scenarios/authoring/topologies.ts';
 import { type PlanEntry, type RunReport, runScenario } from '../../../sim/index.ts';
-import { linesOf, programs, scenario } from '../../support/appRun.ts';
+import { createAppDirectory, linesOf, scenario } from '../../support/appRun.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 import { step } from '../../unit/sim/operators/operatedRun.ts';
 
-const apps = programs();
+const apps = createAppDirectory();
 
 /** Command sequences that create a key and may change its expiry. `K` is the key, and `T` a TTL in seconds. */
 const LIVES = [

@@ -6,11 +6,11 @@ import { appWorkloads } from '../../../scenarios/node/app/js/appWorkload.ts';
 import { loadApp } from '../../../scenarios/node/app/js/loadApp.ts';
 import { type PlanEntry, runScenario } from '../../../sim/index.ts';
 import type { Span } from '../../../sim/results/outcome.ts';
-import { programs, scenario } from '../../support/appRun.ts';
+import { createAppDirectory, scenario } from '../../support/appRun.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 import { step } from '../../unit/sim/operators/operatedRun.ts';
 
-const apps = programs();
+const apps = createAppDirectory();
 
 const SETUP = fc.record({
   syncSeconds: fc.integer({ min: 2, max: 12 }),

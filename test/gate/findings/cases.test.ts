@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { checkDeployment, faultlineAt } from '../../support/inProcess.ts';
-import { planted } from './planted.ts';
+import { deploymentWithDefects } from './planted.ts';
 
 const OLD = '--baseline baseline-0.10.json --fail-on high';
 
@@ -64,7 +64,7 @@ test.each<[folder: string, line: string, status: number, says: RegExp, omits?: R
 );
 
 test('data loss that no rule explains is a critical finding, unless the deployment is a cache', async () => {
-  const { files } = planted('standalone', []);
+  const { files } = deploymentWithDefects('standalone', []);
   const wiping = files.map((one) => ({ ...one, text: one.text.replace('exec ', 'rm -rf /data/appendonlydir; exec ') }));
   const criticalIn = async (cache: boolean) =>
     (await checkDeployment(wiping, { only: 'kill', cache })).findings.filter(({ severity }) => severity === 'critical');
@@ -75,7 +75,7 @@ test('data loss that no rule explains is a critical finding, unless the deployme
 });
 
 test('a fix that cannot be made by editing the files is recommended as manual and not written', async () => {
-  const { files, ...others } = planted('standalone', ['noAof'], 'build');
+  const { files, ...others } = deploymentWithDefects('standalone', ['noAof'], 'build');
   const { findings, fixed } = await checkDeployment(files, { ...others, fix: true, migrate: true });
   expect(findings[0]?.mend).toMatchObject({ isManual: true, edits: [], decision: { kind: 'recommended' } });
   expect(findings[0]?.mend?.rollout?.steps.join()).toContain('up -d --build');
@@ -88,7 +88,7 @@ test.each([
 ] as const)(
   'in a %s deployment with %s, the fault case %s leads to the finding %s',
   async (kind, defect, only, id, severity) => {
-    const { findings } = await checkDeployment(planted(kind, [defect]).files, { only });
+    const { findings } = await checkDeployment(deploymentWithDefects(kind, [defect]).files, { only });
     expect(findings.find(({ first }) => first !== undefined)).toMatchObject({ id, severity, first: { helps: only } });
   },
   600_000,
@@ -103,6 +103,6 @@ test.each([
     text: `apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: data }\nspec: { accessModes: [${mode}] }\n`,
   };
   const options = { only: 'power', seeds: 1, findings: false, withinMs: 400_000 };
-  const { report } = await checkDeployment([...planted('deployment', []).files, claim], options);
+  const { report } = await checkDeployment([...deploymentWithDefects('deployment', []).files, claim], options);
   expect(report.faults).toMatchObject([{ availability }]);
 });

@@ -7,10 +7,18 @@ import type { CheckRow } from '../../../scenarios/check/table.ts';
 import { checkDeployment } from '../../support/inProcess.ts';
 import { SEED } from '../../support/seed.ts';
 import { fewerInCi } from '../../support/tiers.ts';
-import { DEFECTS, type Defect, FIXES, type Kind, SPELLINGS, type Spelling, planted } from './planted.ts';
+import {
+  CONFIG_FORMS,
+  type ConfigForm,
+  DEFECTS,
+  type DefectName,
+  FIXES,
+  type Kind,
+  deploymentWithDefects,
+} from './planted.ts';
 
-const check = (kind: Kind, defects: readonly Defect[], options = {}, spelling?: Spelling) => {
-  const { files, ...others } = planted(kind, defects, spelling);
+const check = (kind: Kind, defects: readonly DefectName[], options = {}, spelling?: ConfigForm) => {
+  const { files, ...others } = deploymentWithDefects(kind, defects, spelling);
   return checkDeployment(files, { ...others, ...options });
 };
 
@@ -42,9 +50,9 @@ const gravityOf = (findings: DeploymentCheck['findings']) =>
     ),
   );
 
-const drawn = (kind: Kind, all: number, first: number): [Kind, Defect[]][] =>
+const drawn = (kind: Kind, all: number, first: number): [Kind, DefectName[]][] =>
   fc
-    .sample(fc.shuffledSubarray<Defect>(DEFECTS[kind], { minLength: 1, maxLength: 4 }), {
+    .sample(fc.shuffledSubarray<DefectName>(DEFECTS[kind], { minLength: 1, maxLength: 4 }), {
       seed: SEED ^ fc.hash(kind),
       numRuns: fewerInCi(all, first),
       unbiased: true,
@@ -52,7 +60,7 @@ const drawn = (kind: Kind, all: number, first: number): [Kind, Defect[]][] =>
     .map((defects) => [kind, defects]);
 
 /** Cases in which the last defect is known to make some fault worse and none better, and a fix is known to help. */
-const KNOWN: [Kind, Defect[]][] = [
+const KNOWN: [Kind, DefectName[]][] = [
   ['standalone', ['noAof', 'noRestart']],
   ['standalone', ['noFsync']],
   ['standalone', ['noAof', 'noExec']],
@@ -64,7 +72,7 @@ const CASES = [
   ...KNOWN,
   ...drawn('standalone', 10, 2),
   ...drawn('pod', 6, 1),
-  ['deployment', ['surge']] as [Kind, Defect[]],
+  ['deployment', ['surge']] as [Kind, DefectName[]],
   ...drawn('deployment', 5, 0),
   ...drawn('replication', 4, 0),
   ...drawn('sentinel', 6, 0),
@@ -101,7 +109,7 @@ describe.each(CASES)('a %s deployment with the defects %j', { timeout: 1_800_000
     const lead = rankedRows(report)[0] ?? expect.fail('no fault does harm');
     const [lostMs, downMs] = amountsOf(lead);
     const told = [...(lostMs > 5000 ? [0 as const] : []), ...(lostMs <= 5000 || downMs === 4e7 ? [1 as const] : [])];
-    const helps = async (left: readonly Defect[]) =>
+    const helps = async (left: readonly DefectName[]) =>
       exceeds([lead], (await check(kind, left, { only: lead.cell, findings: false })).report.faults, told);
     const canHelp = await helps([]);
     expect(canHelp || !isKnown).toBe(true);
@@ -115,7 +123,7 @@ describe.each(CASES)('a %s deployment with the defects %j', { timeout: 1_800_000
     expect(exceeds(whole.report.faults, (await check(kind, defects)).report.faults)).toBe(false);
   });
 
-  const spellings = ['pod', 'deployment', 'cluster'].includes(kind) ? [] : SPELLINGS.slice(1);
+  const spellings = ['pod', 'deployment', 'cluster'].includes(kind) ? [] : CONFIG_FORMS.slice(1);
   const chosen = kind === 'standalone' ? spellings : spellings.filter((_, index) => index === defects.length % 3);
   test.each(chosen)('the same settings in the %s form give the same findings and fixes', async (spelling) => {
     const of = ({ findings }: DeploymentCheck) =>

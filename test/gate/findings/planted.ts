@@ -22,7 +22,7 @@ export const FIXES = {
   noPriority: /replica-priority/,
   slowDetection: /down-after|node-timeout/,
 };
-export type Defect = keyof typeof FIXES;
+export type DefectName = keyof typeof FIXES;
 
 const OF_DATA = ['noAof', 'noSnapshots', 'noFsync', 'noVolume'] as const;
 export const DEFECTS = {
@@ -30,20 +30,20 @@ export const DEFECTS = {
   pod: [...OF_DATA, 'noExec'],
   deployment: [...OF_DATA, 'surge'],
   replication: [...OF_DATA, 'noRestart', 'oneReplica'],
-  sentinel: Object.keys(FIXES).filter((name) => name !== 'surge') as Defect[],
+  sentinel: Object.keys(FIXES).filter((name) => name !== 'surge') as DefectName[],
   cluster: [...OF_DATA, 'noRestart', 'slowDetection'],
-} satisfies Record<string, Defect[]>;
+} satisfies Record<string, DefectName[]>;
 export type Kind = keyof typeof DEFECTS;
 
-export const SPELLINGS = ['flags', 'file', 'build', 'anchors'] as const;
-export type Spelling = (typeof SPELLINGS)[number];
+export const CONFIG_FORMS = ['flags', 'file', 'build', 'anchors'] as const;
+export type ConfigForm = (typeof CONFIG_FORMS)[number];
 
 const IMAGE = 'redis:7.4';
 
 const numbered = (prefix: string, count: number) => Array.from({ length: count }, (_, index) => prefix + (index + 1));
 
-export const planted = (kind: Kind, defects: readonly Defect[], spelling: Spelling = 'flags') => {
-  const has = (defect: Defect) => defects.includes(defect);
+export const deploymentWithDefects = (kind: Kind, defects: readonly DefectName[], spelling: ConfigForm = 'flags') => {
+  const has = (defect: DefectName) => defects.includes(defect);
   const isPod = kind === 'pod' || kind === 'deployment';
   const timeout = has('slowDetection') ? 35_000 : 3000;
   const settings = [

@@ -9,7 +9,7 @@ import { LogCollector } from '../../../sim/logs/read/logCollector.ts';
 import { type LogReport, analyseLogs } from '../../../sim/logs/logReport.ts';
 import type { Recording } from './recording.ts';
 
-export interface Line {
+export interface ServerLogLine {
   readonly server: string;
   readonly text: string;
   /** The time of the line on its server's clock, in Unix milliseconds. */
@@ -18,32 +18,34 @@ export interface Line {
   readonly atMs?: number;
 }
 
-export type Files = Record<string, string>;
+export type CollectedFiles = Record<string, string>;
 
 const CORE = /^(\d+):([MSCX]) (\d+ \w+ \d+ [\d:.]+) (.) (.*)$/s;
 const iso = (ms: number) => new Date(ms).toISOString();
 const syslogTime = (ms: number) => new Date(ms).toUTCString().replace(/^\w+, (\d+) (\w+) \d+ (\S+) GMT$/, '$2 $1 $3');
 const ownDate = (ms: number) => `${new Date(ms).toUTCString().slice(5, 25)}.${iso(ms).slice(20, 23)}`;
-const rewritten = (line: Line, write: (pid: string, role: string, level: string, message: string) => string) =>
+const rewritten = (line: ServerLogLine, write: (pid: string, role: string, level: string, message: string) => string) =>
   line.text.replace(CORE, (_, pid, role, __, level, message) => write(pid, role, level, message));
 const ROLES: Record<string, string> = { M: 'primary', S: 'replica', X: 'sentinel', C: 'RDB/AOF' };
 
 const separate =
-  (write: (line: Line) => string) =>
-  (lines: readonly Line[]): Files => {
-    const files: Files = {};
+  (write: (line: ServerLogLine) => string) =>
+  (lines: readonly ServerLogLine[]): CollectedFiles => {
+    const files: CollectedFiles = {};
     for (const line of lines)
       files[`logs/${line.server}.log`] = `${files[`logs/${line.server}.log`] ?? ''}${write(line)}\n`;
     return files;
   };
 const merged =
-  (write: (line: Line) => string, order: 1 | -1 = 1) =>
-  (lines: readonly Line[]): Files => ({ 'all.log': (order > 0 ? lines : lines.toReversed()).map(write).join('\n') });
-const inContainer = ({ text }: Line) =>
+  (write: (line: ServerLogLine) => string, order: 1 | -1 = 1) =>
+  (lines: readonly ServerLogLine[]): CollectedFiles => ({
+    'all.log': (order > 0 ? lines : lines.toReversed()).map(write).join('\n'),
+  });
+const inContainer = ({ text }: ServerLogLine) =>
   text.replace(/^\d+:([MSX]|signal-handler) /, '1:$1 ').replace(/^\d+:C (.*(?:is starting|just started))/, '1:C $1');
 
 /** Functions that format lines as each log collector does. `lines` must be sorted by their true time. */
-export const COLLECTORS: Record<string, (lines: readonly Line[]) => Files> = {
+export const COLLECTORS: Record<string, (lines: readonly ServerLogLine[]) => CollectedFiles> = {
   files: separate(({ text }) => text),
   compose: merged((line) => `\x1b[36m${line.server.padEnd(20)} | \x1b[0m${inContainer(line)}`),
   'compose -t': merged((line) => `${line.server}  | ${iso(line.ms)} ${inContainer(line)}`),
@@ -133,7 +135,7 @@ export const linesOf = ({ logs }: Recording, damage: Damage, seed: string) => {
   return { lines: lines.sort((left, right) => left.atMs - right.atMs), skews };
 };
 
-export const configurationOf = ({ scenario }: Recording): Files =>
+export const configurationOf = ({ scenario }: Recording): CollectedFiles =>
   Object.fromEntries(
     scenario.topology.processes.map(({ name, directives }) => [
       `conf/${name}.conf`,
@@ -141,7 +143,7 @@ export const configurationOf = ({ scenario }: Recording): Files =>
     ]),
   );
 
-export const analysed = (files: Files) => {
+export const analysed = (files: CollectedFiles) => {
   const collector = new LogCollector();
   for (const [file, text] of Object.entries(files)) {
     collector.begin(file);

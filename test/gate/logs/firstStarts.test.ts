@@ -5,9 +5,9 @@ import { simulatedTest } from '../../support/machine/simulatedTest.ts';
 import { machine } from '../../support/machine/testMachine.ts';
 import { REAL_VERSIONS, requireVersions } from '../../support/versionPrograms.ts';
 import { analysed, printed } from './collectors.ts';
-import { Subject } from './messages/processCases.ts';
+import { ServerUnderTest } from './messages/processCases.ts';
 
-const expectNoAlarm = async (server: Subject): Promise<void> => {
+const expectNoAlarm = async (server: ServerUnderTest): Promise<void> => {
   const log = await server.prints(/(^.*(?:Ready to accept|\+monitor).*\n)/s);
   expect(printed(analysed({ 'a.log': log }).report), log).toMatch(/^No incident/);
 };
@@ -18,7 +18,7 @@ requireVersions(() =>
     // started by a script.
     if (version !== 'valkey-8.1')
       simulatedTest('no incident is reported for a server started without arguments', async () => {
-        const server = new Subject(version, 6379);
+        const server = new ServerUnderTest(version, 6379);
         server.launch([]);
         await expectNoAlarm(server);
       });
@@ -32,7 +32,7 @@ requireVersions(() =>
         'sentinel monitor orders 127.0.0.1 PORT 2\nsentinel down-after-milliseconds orders 999999',
       ],
     ])('no incident is reported for a server started with %s', async (_, file) => {
-      const server = new Subject(version, await machine().freePort());
+      const server = new ServerUnderTest(version, await machine().freePort());
       const path = `${server.directory}/server.conf`;
       const isSentinel = file?.startsWith('sentinel') === true;
       try {

@@ -11,14 +11,22 @@ import type {
 } from '../../../sim/logs/incidents/finding.ts';
 import { headlineOf } from '../../../sim/logs/incidentLines.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
-import { COLLECTORS, type Damage, type Files, type Line, analysed, configurationOf, linesOf } from './collectors.ts';
+import {
+  COLLECTORS,
+  type CollectedFiles,
+  type Damage,
+  type ServerLogLine,
+  analysed,
+  configurationOf,
+  linesOf,
+} from './collectors.ts';
 import { ASSUMED, CERTAIN, INFERRED, UNKNOWN, isHiddenReboot } from './inferredChecks.ts';
 import type { Recording } from './recording.ts';
 import { SHOWN } from './shownChecks.ts';
-import { type Claim, TOLERANCE_MS, type TrueLine, Truth } from './truth.ts';
+import { type Claim, LogGroundTruth, TOLERANCE_MS, type TrueLine } from './truth.ts';
 
 /** The verdict on a statement. `conditional` means that the conclusion is wrong, but so is a stated assumption. */
-export type Verdict = 'true' | 'false' | 'conditional';
+export type StatementVerdict = 'true' | 'false' | 'conditional';
 
 /** Matches the log lines that a report must cite or list. It is independent of the patterns in `explain`. */
 const NOTABLE =
@@ -40,18 +48,18 @@ const shapeOf = (text: string): string =>
     .slice(0, 40);
 
 export class Judge {
-  readonly truth: Truth;
+  readonly truth: LogGroundTruth;
   readonly report: LogReport;
 
   constructor(
     run: Recording,
     damage: Damage,
     seed: string,
-    collect: (lines: readonly Line[]) => Files = COLLECTORS['files'] ?? (() => ({})),
+    collect: (lines: readonly ServerLogLine[]) => CollectedFiles = COLLECTORS['files'] ?? (() => ({})),
   ) {
     const { lines } = linesOf(run, damage, seed);
     const files = { ...collect(lines), ...(damage.lacksConfiguration === true ? {} : configurationOf(run)) };
-    this.truth = new Truth(run, lines, files, damage);
+    this.truth = new LogGroundTruth(run, lines, files, damage);
     this.report = analysed(files).report;
   }
 
@@ -61,7 +69,7 @@ export class Judge {
     );
   }
 
-  verdictOf(claim: Claim): Verdict {
+  verdictOf(claim: Claim): StatementVerdict {
     const { incident, statement, lines, truth } = claim;
     const { kind, basis, event, assumes = [] } = statement;
     const isCited =

@@ -1,11 +1,11 @@
 /** Measures whether `explain` mentions every total data loss and every outage longer than the detection timeout. */
 import type { Judge } from './judgement.ts';
-import type { Truth } from './truth.ts';
+import type { LogGroundTruth } from './truth.ts';
 
 export type Mention = 'reported' | 'listed' | 'missed';
 
 /** Returns the failure detection timeout. Without sentinels or a cluster, that is the replicas' `repl-timeout`. */
-const detectionMsOf = ({ run }: Truth): number => {
+const detectionMsOf = ({ run }: LogGroundTruth): number => {
   const text = JSON.stringify(run.scenario.topology);
   const [, ms] = /(?:down-after-milliseconds","[^"]+|cluster-node-timeout)","(\d+)/.exec(text) ?? [];
   return ms === undefined ? 1000 * Number(/repl-timeout","(\d+)/.exec(text)?.[1] ?? 60) : Number(ms);
@@ -15,7 +15,7 @@ const detectionMsOf = ({ run }: Truth): number => {
  * Returns the periods in which a probe's writes failed because its shard had no serving primary: it was down, paused, a
  * replica, refusing writes or partitioned. A client that is slow to find the new primary does not count.
  */
-const outagesOf = (truth: Truth): { fromMs: number; toMs: number }[] => {
+const outagesOf = (truth: LogGroundTruth): { fromMs: number; toMs: number }[] => {
   const { failing, served, states } = truth.run;
   const all = failing.flatMap(({ probe, fromMs, toMs }) => {
     const own = served.filter((one) => one.probe === probe);

@@ -12,7 +12,7 @@ import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { serverOf } from '../../support/versionPrograms.ts';
 
 /** An acknowledged write, and the server that executed it. */
-export interface Served {
+export interface ServedWrite {
   readonly node: string;
   readonly fromMs: number;
   readonly toMs: number;
@@ -30,14 +30,14 @@ export interface Recording {
   readonly states: readonly NodeHistory[];
   /** The number of slots that each cluster node considers its own, from `atMs` on. */
   readonly slots: readonly { readonly node: string; readonly atMs: number; readonly count: number }[];
-  readonly served: readonly Served[];
+  readonly served: readonly ServedWrite[];
   /** The periods in which each availability probe's writes failed. */
   readonly failing: readonly { readonly probe: string; readonly fromMs: number; readonly toMs: number }[];
   readonly endMs: number;
   readonly report: Pick<RunReport, 'strikes' | 'ledger' | 'outcome' | 'operator'>;
 }
 
-const servedIn = ({ history, observers, probes, probeWrites }: World): Served[] => [
+const servedIn = ({ history, observers, probes, probeWrites }: World): ServedWrite[] => [
   ...history.operations.flatMap((operation) => {
     const write = operation.outcome === 'ok' ? observers.ledger.write(operation) : undefined;
     if (write === undefined) return [];

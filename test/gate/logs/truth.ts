@@ -2,7 +2,7 @@
 import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
 import type { Citation, LogIncident, LogStatement } from '../../../sim/logs/incidents/finding.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
-import { type Damage, type Files, type Line, START_MS } from './collectors.ts';
+import { type CollectedFiles, type Damage, START_MS, type ServerLogLine } from './collectors.ts';
 import type { Recording } from './recording.ts';
 
 export const TOLERANCE_MS = 350;
@@ -10,13 +10,13 @@ export const NETWORK = /^(?:partition|clog|lossy|slow|jitter|bandwidth|reset|new
 const YEAR_SHIFT_MS = START_MS - new Date(START_MS).setUTCFullYear(2000);
 const NAME = /[\w.-]+:\d{2,5}\b|[\w-]+/g;
 
-export interface TrueLine extends Line {
+export interface TrueLine extends ServerLogLine {
   readonly atMs: number;
 }
 
 /** A statement of the report, with the context needed to check it. */
 export interface Claim {
-  readonly truth: Truth;
+  readonly truth: LogGroundTruth;
   readonly incident: LogIncident;
   readonly statement: LogStatement;
   readonly text: string;
@@ -33,17 +33,17 @@ export interface Claim {
   readonly latest: (reportMs: number) => number;
 }
 
-export class Truth {
+export class LogGroundTruth {
   readonly run: Recording;
   readonly lines: readonly TrueLine[];
-  readonly files: Files;
+  readonly files: CollectedFiles;
   readonly isWhole: boolean;
   /** Whether the logs are complete or one contiguous excerpt. Inferences are checked only in that case. */
   readonly isUnbroken: boolean;
   /** Whether a step moved a clock by more than the tolerance. */
   readonly hasWrongClock: boolean;
 
-  constructor(run: Recording, lines: readonly TrueLine[], files: Files, damage: Damage) {
+  constructor(run: Recording, lines: readonly TrueLine[], files: CollectedFiles, damage: Damage) {
     [this.run, this.lines, this.files, this.isWhole] = [run, lines, files, Object.keys(damage).length === 0];
     this.isUnbroken = this.isWhole || damage.window !== undefined;
     this.hasWrongClock = Object.values(run.logs).some((own) => {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { editFiles } from '../../../sim/importers/fix/editFiles.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 import { load } from '../../unit/sim/operators/operatedRun.ts';
-import { type Servers, type StorageKind, manifestsOf } from './manifests.ts';
+import { type ManifestOptions, type StorageKind, manifestsOf } from './manifests.ts';
 
 const fixed = (text: string): string | undefined => {
   const directory = load(text).processes[0]?.dataDirectory?.path;
@@ -28,7 +28,7 @@ const SERVERS = fc
     place: fc.constantFrom<StorageKind | object>('layer', 'emptyDir', { emptyDir: { sizeLimit: '20Gi' } }),
     other: fc.constantFrom('layer', 'emptyDir', 'claim'),
   })
-  .map(({ kind, start, path, isAbove, place, other }): Servers => {
+  .map(({ kind, start, path, isAbove, place, other }): ManifestOptions => {
     const directory = start === 'bitnami' ? '/bitnami/redis/data' : path;
     const target = isAbove ? directory.replace(/(?<=.)\/\w+$/, '') : directory;
     const options = start === 'bitnami' ? '' : `--dir ${path}`;

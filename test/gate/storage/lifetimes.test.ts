@@ -7,7 +7,7 @@ import { validateTopology } from '../../../sim/topology/validateTopology.ts';
 import { falseSteps } from '../../support/stepFacts.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 import { load, step } from '../../unit/sim/operators/operatedRun.ts';
-import { FAULTS, type Fault, PLACES, manifestsOf, survives } from './manifests.ts';
+import { FAULTS, type Fault, STORAGE_KINDS, manifestsOf, survives } from './manifests.ts';
 
 const run = (imported: Topology, plan: readonly PlanEntry[]): RunReport => {
   const whole = baselineScenario(validateTopology(JSON.parse(JSON.stringify(imported)), 'topology'));
@@ -29,7 +29,7 @@ const rulesOf = ({ ledger }: RunReport): readonly unknown[] => [
 
 describe('a single server with appendfsync always', () => {
   const cases = (['arguments', 'script', 'bitnami'] as const).flatMap((start) =>
-    PLACES.flatMap((place) => FAULTS.map((fault) => ({ start, place, fault }))),
+    STORAGE_KINDS.flatMap((place) => FAULTS.map((fault) => ({ start, place, fault }))),
   );
 
   test.each(fewerInCi(cases, { every: 3 }))(
@@ -57,7 +57,9 @@ describe('a single server with appendfsync always', () => {
 
 describe('a node of a cluster', () => {
   const cases = (['arguments', 'script'] as const).flatMap((start) =>
-    PLACES.flatMap((data) => PLACES.flatMap((nodes) => FAULTS.map((fault) => ({ start, data, nodes, fault })))),
+    STORAGE_KINDS.flatMap((data) =>
+      STORAGE_KINDS.flatMap((nodes) => FAULTS.map((fault) => ({ start, data, nodes, fault }))),
+    ),
   );
 
   test.each(fewerInCi(cases, { every: 7 }))(

@@ -2,8 +2,8 @@
 import { stringify } from 'yaml';
 
 /** The kinds of storage. `layer` is the container's own file system. */
-export const PLACES = ['layer', 'emptyDir', 'claim'] as const;
-export type StorageKind = (typeof PLACES)[number];
+export const STORAGE_KINDS = ['layer', 'emptyDir', 'claim'] as const;
+export type StorageKind = (typeof STORAGE_KINDS)[number];
 
 export const FAULTS = ['kill', 'terminate', 'power', 'deletePod'] as const;
 export type Fault = (typeof FAULTS)[number];
@@ -12,7 +12,7 @@ export type Fault = (typeof FAULTS)[number];
 export const survives = (place: StorageKind, fault: Fault): boolean =>
   place === 'claim' || (place === 'emptyDir' && fault !== 'deletePod');
 
-export interface Servers {
+export interface ManifestOptions {
   readonly kind?: 'StatefulSet' | 'Deployment' | 'Pod';
   readonly replicas?: number;
   readonly start?: 'arguments' | 'script' | 'bitnami';
@@ -24,7 +24,7 @@ export interface Servers {
   readonly metadata?: object;
 }
 
-const startOf = ({ start = 'arguments', options = '' }: Servers): object => {
+const startOf = ({ start = 'arguments', options = '' }: ManifestOptions): object => {
   const flags = `--appendonly yes --appendfsync always ${options}`.trim();
   if (start === 'arguments') return { image: 'redis:7.4', args: flags.split(' ') };
   if (start === 'script') {
@@ -38,7 +38,7 @@ const startOf = ({ start = 'arguments', options = '' }: Servers): object => {
   return { image: 'bitnami/redis:7.4', env };
 };
 
-export const manifestsOf = (servers: Servers, style: 'block' | 'flow' = 'block'): string => {
+export const manifestsOf = (servers: ManifestOptions, style: 'block' | 'flow' = 'block'): string => {
   const { kind = 'StatefulSet', replicas = 1, places = {} } = servers;
   const mounted = Object.entries(places)
     .filter(([, place]) => place !== 'layer')

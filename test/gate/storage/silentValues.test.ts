@@ -4,11 +4,11 @@
  */
 import { describe, expect, test } from 'vitest';
 import { load, opstree, run, step } from '../../unit/sim/operators/operatedRun.ts';
-import { type Servers, manifestsOf } from './manifests.ts';
+import { type ManifestOptions, manifestsOf } from './manifests.ts';
 
 const omissionsOf = (text: string): readonly string[] => (load(text).omissions ?? []).map(({ name }) => name);
 
-const CLUSTER: Servers = { replicas: 3, options: '--cluster-enabled yes' };
+const CLUSTER: ManifestOptions = { replicas: 3, options: '--cluster-enabled yes' };
 const claim = (claimName: string): object => ({ persistentVolumeClaim: { claimName } });
 
 describe('a primary and its replica', () => {
@@ -44,7 +44,8 @@ describe('a primary and its replica', () => {
   });
 });
 
-const data = (volume: object, more: Servers = {}): string => manifestsOf({ ...more, places: { '/data': volume } });
+const data = (volume: object, more: ManifestOptions = {}): string =>
+  manifestsOf({ ...more, places: { '/data': volume } });
 const probed = (port: string | number, containerPort = 6379, kind = 'livenessProbe'): string =>
   manifestsOf({ container: { ports: [{ name: 'redis', containerPort }], [kind]: { tcpSocket: { port } } } });
 const marked = (kind: string, key: string, value: string): string =>

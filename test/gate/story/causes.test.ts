@@ -10,7 +10,7 @@ import { harmsIn, observe } from '../../../sim/why/observation.ts';
 import { resolvedScenario } from '../../simulation/resolved.ts';
 import { HAS_FIXED_CASES, SEED } from '../../support/seed.ts';
 import { loaded } from '../causes/search.ts';
-import { isHarmed, isSameHarm, namedIn, toldBy } from './oracle.ts';
+import { blamedSteps, isHarmed, isSameHarm, reportedCauses } from './oracle.ts';
 import { generatedScenarios, withHarmlessStep } from './plans.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 
@@ -47,7 +47,7 @@ describe('explanations after adding a harmless plan step', () => {
       const other = runScenario(longer, SEED);
       if (!isSameHarm(report, other)) continue;
       compared++;
-      expect.soft(toldBy(other, added), shown(longer)).toEqual(toldBy(report, added));
+      expect.soft(reportedCauses(other, added), shown(longer)).toEqual(reportedCauses(report, added));
     }
     expect(harmed.length).toBeGreaterThan(all.length / 2);
     expect(compared).toBeGreaterThan(harmed.length * 0.75);
@@ -56,7 +56,7 @@ describe('explanations after adding a harmless plan step', () => {
 
 test('a single fault that causes loss or downtime is named in at least 95 % of the runs', TIMEOUT, () => {
   const single = generated.filter((scenario) => scenario.plan.length === 1 && isHarmed(reportOf(scenario)));
-  const missed = single.filter((scenario) => !namedIn(reportOf(scenario)).includes(0));
+  const missed = single.filter((scenario) => !blamedSteps(reportOf(scenario)).includes(0));
   expect(single.length).toBeGreaterThan(generated.length / 5);
   expect(missed.length, missed.map(shown).join('\n')).toBeLessThanOrEqual(single.length * MISSED_MAX);
 });
@@ -68,7 +68,7 @@ test('among several faults, each one needed for the damage is named in at least 
       .filter((index) => !isHarmed(runScenario({ ...scenario, plan: scenario.plan.toSpliced(index, 1) }, SEED)))
       .map((index) => ({ scenario, index })),
   );
-  const missed = needed.filter(({ scenario, index }) => !namedIn(reportOf(scenario)).includes(index));
+  const missed = needed.filter(({ scenario, index }) => !blamedSteps(reportOf(scenario)).includes(index));
   expect(needed.length).toBeGreaterThan(several.length / 10);
   expect(
     missed.length,
@@ -114,8 +114,8 @@ describe('the explanation of a run', () => {
   });
 
   test('the explanation blames file damage only if the server exits at start-up', () => {
-    expect(namedIn(runOf('undone-rename'))).toEqual([0]);
-    expect(namedIn(runOf('damaged-snapshot'))).toEqual([0, 1]);
+    expect(blamedSteps(runOf('undone-rename'))).toEqual([0]);
+    expect(blamedSteps(runOf('damaged-snapshot'))).toEqual([0, 1]);
   });
 
   test('the summary quotes the last value of a repeated setting, which is the one in effect', () => {

@@ -34,7 +34,7 @@ export const isHarmed = ({ ledger, outcome }: RunReport): boolean =>
   ledger.lost > 0 || (outcome?.availability.groups ?? []).some(({ outages }) => outages.length > 0);
 
 /** Returns the causes and consequences that a report gives, without the events of the plan step at index `added`. */
-export const toldBy = (report: RunReport, added: number): Readonly<Record<string, unknown>> => {
+export const reportedCauses = (report: RunReport, added: number): Readonly<Record<string, unknown>> => {
   const steps = stepsOf(report);
   const { why = [], account, accounts } = report.explanation ?? {};
   const nameOf = (index: number): string => `${steps[index]?.code} ${steps[index]?.planIndexes.join()}`.trim();
@@ -53,7 +53,7 @@ export const toldBy = (report: RunReport, added: number): Readonly<Record<string
 };
 
 /** Returns the indexes of the plan steps that the explanation blames for the data loss or the downtime. */
-export const namedIn = (report: RunReport): readonly number[] => {
+export const blamedSteps = (report: RunReport): readonly number[] => {
   const { loss = [], downtime = [] } = report.explanation?.account?.faults ?? {};
   return [...new Set([...loss, ...downtime].flatMap((index) => stepsOf(report)[index]?.planIndexes ?? []))];
 };

@@ -80,7 +80,7 @@ export const realMachine: TestMachine = {
   },
   cli: (port, words) =>
     execFileSync('redis-cli', ['-p', String(port), ...words], { encoding: 'latin1', stdio: 'pipe' }).replace(/\n$/, ''),
-  placeDirectives: (directory, logFile) => [
+  pathDirectives: (directory, logFile) => [
     ['dir', directory],
     ['logfile', logFile],
   ],
@@ -93,7 +93,7 @@ export const realMachine: TestMachine = {
     });
     return {
       pid: child.pid ?? 0,
-      how: () => child.exitCode ?? child.signalCode,
+      exitStatus: () => child.exitCode ?? child.signalCode,
       signal: (name) => void child.kill(name),
       stop: (signal = 'SIGKILL') => stop(child, signal),
     };

@@ -3,9 +3,9 @@ import { type Bytes, bytes } from '../../../engine/index.ts';
 import type { SimDirectory } from '../../../sim/disk/dataDirectory.ts';
 import type { Disk } from '../../../sim/disk/disk.ts';
 import { writeAtStart } from '../../../sim/machine/configFile.ts';
-import type { Files } from './testMachine.ts';
+import type { MachineFiles } from './testMachine.ts';
 
-export class SimulatedFiles implements Files {
+export class SimulatedFiles implements MachineFiles {
   readonly disk: Disk;
   private directories = 0;
 

@@ -17,7 +17,7 @@ import { PORT_FIRST } from './realMachine.ts';
 import { SimulatedFiles } from './simulatedFiles.ts';
 import { serverProgram } from './simulatedServer.ts';
 import { type Owner, SimulatedWire } from './simulatedWire.ts';
-import type { Program, Started, TestMachine, Wire } from './testMachine.ts';
+import type { ServerLaunch, StartedProcess, TestMachine, Wire } from './testMachine.ts';
 
 /** The limit on a test's simulated time. A test that exceeds it is assumed to hang. */
 const TEST_MICROS_MAX = 1_200_000_000;
@@ -124,11 +124,11 @@ export class SimulatedMachine implements TestMachine, Owner {
     throw new Error(`redis-cli -p ${port} ${words.join(' ').slice(0, 100)}: ${end}`);
   }
 
-  placeDirectives(): readonly [] {
+  pathDirectives(): readonly [] {
     return [];
   }
 
-  start(program: Program): Started {
+  start(program: ServerLaunch): StartedProcess {
     const started: SimProcess = new SimProcess(this.machine, {
       name: `${program.kind} ${this.machine.processes.length}`,
       directory: this.files.locate(program.directory)[0].name,
@@ -155,7 +155,7 @@ export class SimulatedMachine implements TestMachine, Owner {
         });
       return started.lastEnd?.kind === 'exit' ? started.lastEnd.status : null;
     };
-    return { pid: started.pid ?? 0, how, signal, stop };
+    return { pid: started.pid ?? 0, exitStatus: how, signal, stop };
   }
 
   /**

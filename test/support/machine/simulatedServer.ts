@@ -22,7 +22,7 @@ import type { SimProcess } from '../../../sim/machine/simProcess.ts';
 import { parseKind, serverOf } from '../versionPrograms.ts';
 import type { VersionName } from '../../../engine/versions.ts';
 import type { SimulatedFiles } from './simulatedFiles.ts';
-import type { Program } from './testMachine.ts';
+import type { ServerLaunch } from './testMachine.ts';
 
 interface Start {
   readonly host: Host;
@@ -86,7 +86,7 @@ const startEngine = ({ host, process, version, words, log }: Start): void => {
 
 /** Returns the entry point that starts a server in `process`. The server logs to `logFile`. */
 export const serverProgram =
-  ({ kind, directory, logFile, words }: Program, files: SimulatedFiles, process: () => SimProcess) =>
+  ({ kind, directory, logFile, words }: ServerLaunch, files: SimulatedFiles, process: () => SimProcess) =>
   (host: Host): void => {
     const { isReal, version } = parseKind(kind);
     (isReal ? startBinary : startEngine)({

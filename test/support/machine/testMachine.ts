@@ -12,7 +12,7 @@ export interface Wire extends Duplex {
   resetAndDestroy(): unknown;
 }
 
-export interface Program {
+export interface ServerLaunch {
   readonly kind: VersionedKind;
   readonly role: 'server' | 'sentinel';
   /** The server's working directory. In the simulation, its configuration file must be there too. */
@@ -24,10 +24,10 @@ export interface Program {
   readonly nodeOptions?: readonly string[];
 }
 
-export interface Started {
+export interface StartedProcess {
   readonly pid: number;
   /** Returns the process's exit status, the signal that terminated it, or null while it is running. */
-  how(): number | string | null;
+  exitStatus(): number | string | null;
   signal(name: NodeJS.Signals): void;
   /**
    * Sends the signal (SIGKILL by default). Resolves with the exit status, or null if a signal terminated the process.
@@ -35,7 +35,7 @@ export interface Started {
   stop(signal?: NodeJS.Signals): Promise<number | null>;
 }
 
-export interface Files {
+export interface MachineFiles {
   /** Creates an empty directory, whose name begins with `prefix`. */
   temporary(prefix: string): string;
   exists(path: string): boolean;
@@ -49,7 +49,7 @@ export interface Files {
 }
 
 export interface TestMachine {
-  readonly files: Files;
+  readonly files: MachineFiles;
   /** Returns the machine's wall-clock time, which its servers also use. */
   nowMs(): number;
   sleep(durationMs: number): Promise<void>;
@@ -62,8 +62,8 @@ export interface TestMachine {
   /** Returns the output of redis-cli for a command, without the final line feed. Throws if the connection fails. */
   cli(port: number, words: readonly string[]): string;
   /** The directives that give a server this directory and log file. */
-  placeDirectives(directory: string, logFile: string): readonly (readonly [name: string, value: string])[];
-  start(program: Program): Started;
+  pathDirectives(directory: string, logFile: string): readonly (readonly [name: string, value: string])[];
+  start(program: ServerLaunch): StartedProcess;
 }
 
 const inUse: { machine: TestMachine } = { machine: realMachine };

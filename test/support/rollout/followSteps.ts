@@ -8,35 +8,35 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { Texts } from '../deploymentTexts.ts';
 import { type Shell, definedByCompose, definedByFiles } from './definitions.ts';
-import { NoReplyError, type Servers, forAll, until } from './servers.ts';
-import type { Writer } from './writer.ts';
+import { NoReplyError, type RolloutServers, forAll, until } from './servers.ts';
+import type { RolloutWriter } from './writer.ts';
 
-export interface Site {
-  readonly servers: Servers;
-  readonly writer: Writer;
+export interface RolloutEnvironment {
+  readonly servers: RolloutServers;
+  readonly writer: RolloutWriter;
   /** The changed files. `shell` runs in the folder that contains them. */
   readonly changed: Texts;
   readonly shell: Shell;
 }
 
 /** The state of a rollout. `last` has the servers of the previous sentence, to resolve "it" and "another address". */
-type Context = Site & { last: readonly string[] };
-type Reading = readonly [RegExp, (context: Context, ...parts: string[]) => unknown];
+type Context = RolloutEnvironment & { last: readonly string[] };
+type SentenceRule = readonly [RegExp, (context: Context, ...parts: string[]) => unknown];
 
-export const followSteps = async (steps: readonly string[], site: Site): Promise<void> => {
+export const followSteps = async (steps: readonly string[], site: RolloutEnvironment): Promise<void> => {
   const context: Context = { ...site, last: [] };
   const actions = steps.flatMap((step) => step.split(/(?<=\.) (?=[A-Z])/)).map(actionOf);
   for (const action of actions) await action(context);
 };
 
 const actionOf = (sentence: string): ((context: Context) => unknown) => {
-  const [reading, other] = READINGS.filter(([pattern]) => pattern.test(sentence));
+  const [reading, other] = SENTENCE_RULES.filter(([pattern]) => pattern.test(sentence));
   if (reading === undefined || other !== undefined) throw new Error(`the operator does not understand: ${sentence}`);
   const [pattern, act] = reading;
   return (context) => act(context, ...(pattern.exec(sentence)?.slice(1) ?? []));
 };
 
-const called = async ({ servers }: Context, words: string): Promise<readonly string[]> => {
+const resolveServers = async ({ servers }: Context, words: string): Promise<readonly string[]> => {
   if (words === 'every data node') return servers.nodes;
   if (words === 'every sentinel') return servers.sentinels;
   if (words === 'the current primary') {
@@ -54,7 +54,7 @@ const called = async ({ servers }: Context, words: string): Promise<readonly str
  * reconfigures a replica disconnects its clients.
  */
 const send = async (context: Context, commands: readonly string[], whom: string): Promise<void> => {
-  context.last = await called(context, whom);
+  context.last = await resolveServers(context, whom);
   for (const name of context.last) {
     for (const command of commands) {
       const run = (): Promise<unknown> => context.servers.run(name, command);
@@ -72,7 +72,7 @@ const replicasShow = ({ servers }: Context, line: string): Promise<void> =>
 
 const seconds = (text: string | undefined): Promise<void> => sleep(Number(text ?? 0) * 1000);
 
-const READINGS: readonly Reading[] = [
+const SENTENCE_RULES: readonly SentenceRule[] = [
   [
     /^Run (.*docker compose .*) up -d(?: --no-deps (.+))?\.$/,
     async (context, invocation, named?: string) => {
@@ -162,7 +162,7 @@ const READINGS: readonly Reading[] = [
       writer.start();
     },
   ],
-  // The following sentences need no action now, or describe what `send` and `Servers` already do.
+  // The following sentences need no action now, or describe what `send` and `RolloutServers` already do.
   [/^Writes now wait until the end of the next step, so use a script\.$/, () => undefined],
   [/^Repeat a command if a sentinel disconnects you\.$/, () => undefined],
   [/^Edit a sentinel's file instead of overwriting it, since it holds the sentinel's ID\.$/, () => undefined],

@@ -48,7 +48,7 @@ interface Running {
   readonly file: string;
 }
 
-export class Servers {
+export class RolloutServers {
   /** The log lines of all servers. */
   readonly log: string[] = [];
   private readonly folder: string;
@@ -140,11 +140,11 @@ export class Servers {
     const file = join(directory, 'server.conf');
     mkdirSync(directory, { recursive: true });
     if (definition.file !== null && !(definition.file.isWrittenOnce && existsSync(file)))
-      writeFileSync(file, this.local(definition.file.text));
+      writeFileSync(file, this.withLocalAddresses(definition.file.text));
     const words = [
       ...(definition.file === null ? [] : [file]),
       ...(isSentinel ? ['--sentinel'] : []),
-      ...(options.length === 0 ? [] : this.local(options.join('\0')).split('\0')),
+      ...(options.length === 0 ? [] : this.withLocalAddresses(options.join('\0')).split('\0')),
     ];
     const place = ['--bind', '127.0.0.1', '--port', String(this.portOf(name)), '--dir', directory];
     const { file: program } = programOf(`real ${this.version}`, 'server');
@@ -154,7 +154,7 @@ export class Servers {
   }
 
   /** Replaces each primary's address in directives or options with its real local address. */
-  private local(text: string): string {
+  private withLocalAddresses(text: string): string {
     return text.replace(
       /\b((?:replicaof|slaveof|monitor \S+)([ \0]))([^\s\0]+)\2\d+/g,
       (_all, directive: string, space: string, host: string) => `${directive}127.0.0.1${space}${this.portOf(host)}`,

@@ -7,7 +7,7 @@ export const WRITTEN_KEY = 'written';
 const PAUSE_MS = 5;
 const GAP_MS_MIN = 250;
 
-export class Writer {
+export class RolloutWriter {
   readonly acknowledged: string[] = [];
   /** The gaps of at least `GAP_MS_MIN` between acknowledgements, excluding time in which the writer was stopped. */
   readonly gapsMs: number[] = [];

@@ -21,7 +21,7 @@ interface Result {
   readonly files: Readonly<Record<string, string>>;
 }
 
-export type Verdict =
+export type ShellComparison =
   | { readonly kind: 'equal' }
   | { readonly kind: 'reported'; readonly report: string }
   | { readonly kind: 'different'; readonly ours: Result; readonly real: Result };
@@ -106,7 +106,7 @@ const interpreted = (shell: ShellName, script: string, mode: Mode): Result | str
   }
 };
 
-export const verdictOf = (shell: ShellName, script: string, mode: Mode, real: Result): Verdict => {
+export const verdictOf = (shell: ShellName, script: string, mode: Mode, real: Result): ShellComparison => {
   const ours = interpreted(shell, script, mode);
   if (typeof ours === 'string') return { kind: 'reported', report: ours };
   return isDeepStrictEqual(ours, real) ? { kind: 'equal' } : { kind: 'different', ours, real };

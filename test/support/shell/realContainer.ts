@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Wrapper } from '../../../sim/topology/platform.ts';
 
-export interface Start {
+export interface ContainerStart {
   readonly shell: 'dash' | 'bash' | 'ash';
   readonly script: string;
   /** How the shell gets the script: with `-c`, as a file, or as a file that `sh -c` calls. */
@@ -49,13 +49,13 @@ int main(int count, char **words) {
   return creat("saved", 0600) < 0;
 }`;
 
-export const commandOf = ({ shell, script, form }: Start): readonly string[] => {
+export const commandOf = ({ shell, script, form }: ContainerStart): readonly string[] => {
   const name = shell === 'bash' ? 'bash' : 'sh';
   return form === 'file' ? [name, 'start.sh'] : [name, '-c', form === 'inline' ? script : `${name} start.sh`];
 };
 
 /** Reads a process's file in /proc. Returns an empty string if the process is gone. */
-const about = (pid: number, file: string): string => {
+const readProcFile = (pid: number, file: string): string => {
   try {
     return readFileSync(`/proc/${pid}/${file}`, 'utf8');
   } catch {
@@ -63,9 +63,9 @@ const about = (pid: number, file: string): string => {
   }
 };
 
-const family = (pid: number): readonly number[] => [
+const processTree = (pid: number): readonly number[] => [
   pid,
-  ...(about(pid, `task/${pid}/children`).match(/\d+/g) ?? []).map(Number).flatMap(family),
+  ...(readProcFile(pid, `task/${pid}/children`).match(/\d+/g) ?? []).map(Number).flatMap(processTree),
 ];
 
 export class RealContainers {
@@ -83,7 +83,7 @@ export class RealContainers {
   }
 
   /** Starts the container and returns its reaction to `event`, or `leaves` if it exits before the event. */
-  async run(start: Start, event: keyof Wrapper): Promise<Wrapper[keyof Wrapper] | 'leaves'> {
+  async run(start: ContainerStart, event: keyof Wrapper): Promise<Wrapper[keyof Wrapper] | 'leaves'> {
     const cwd = mkdtempSync(join(this.root, 'data-'));
     writeFileSync(join(cwd, 'start.sh'), start.script);
     const PATH = `${start.shell === 'ash' ? `${this.root}/busybox:` : ''}${this.root}/bin:/usr/bin:/bin`;
@@ -96,11 +96,11 @@ export class RealContainers {
     /** Waits until the container has exited, or all its processes sleep and none has run since the last poll. */
     const settled = async (): Promise<void> => {
       for (let before = ''; !isOver(); await delay(2)) {
-        const now = family(pid)
-          .map((one) => about(one, 'status').match(/^(?:State|Pid|\w+_switches):.*/gm) ?? 'State:\tgone')
+        const now = processTree(pid)
+          .map((one) => readProcFile(one, 'status').match(/^(?:State|Pid|\w+_switches):.*/gm) ?? 'State:\tgone')
           .join();
         // Process 1 also sleeps during its exit, when it has no command line any more.
-        const isAlive = about(family(pid)[1] ?? 0, 'cmdline') !== '';
+        const isAlive = readProcFile(processTree(pid)[1] ?? 0, 'cmdline') !== '';
         if (now === before && isAlive && !/State:\t[^SZ]/.test(now)) return;
         before = now;
       }
@@ -110,7 +110,7 @@ export class RealContainers {
       await settled();
     };
     const server = (): number | undefined =>
-      family(pid).find((one) => about(one, 'cmdline').startsWith('redis-server'));
+      processTree(pid).find((one) => readProcFile(one, 'cmdline').startsWith('redis-server'));
     try {
       await settled();
       if (isOver()) return 'leaves';
@@ -118,7 +118,7 @@ export class RealContainers {
         await signal(server(), 'SIGKILL');
         return isOver() ? (child.exitCode === 0 ? 'succeeds' : 'exits') : 'stays';
       }
-      await signal(family(pid)[1], 'SIGTERM');
+      await signal(processTree(pid)[1], 'SIGTERM');
       await signal(server(), 'SIGUSR1');
       return existsSync(join(cwd, 'saved')) ? 'forwards' : isOver() ? 'exits' : 'ignores';
     } finally {

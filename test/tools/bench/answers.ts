@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { commandTimes } from './commandTimes.ts';
-import { release } from './release.ts';
+import { buildRelease } from './release.ts';
 import type { Progress } from './scenario.ts';
 import type { BenchRow } from './server.ts';
 
@@ -21,7 +21,7 @@ const PAIRS = 5;
 
 /** Runs the benchmark. Each row's ratio is `against / value`, so higher is better. */
 export const answersBench = (onProgress: Progress): readonly BenchRow[] => {
-  const old = release(RELEASE);
+  const old = buildRelease(RELEASE);
   const row = (name: string, target: number, value: number, against: number, unit = 'CPU s'): BenchRow => {
     onProgress(`${name}: ${value.toFixed(2)} against ${against.toFixed(2)} ${unit}`);
     return { name: `${name}, against ${RELEASE}`, unit, target, value, against, ratio: against / value };

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import { release } from './release.ts';
+import { buildRelease } from './release.ts';
 import type { Progress } from './scenario.ts';
 import type { BenchRow } from './server.ts';
 
@@ -38,7 +38,10 @@ const runsPerCpuHour = (folder: string, scenario: string): number => {
 export const binarySearchBench = (progress: Progress): readonly BenchRow[] =>
   ['sentinel/chaos', 'cluster/chaos'].map((scenario) => {
     const name = `explore ${scenario} --binary, against ${BASELINE}`;
-    const [value, against] = [runsPerCpuHour(packageRoot(), scenario), runsPerCpuHour(release(BASELINE), scenario)];
+    const [value, against] = [
+      runsPerCpuHour(packageRoot(), scenario),
+      runsPerCpuHour(buildRelease(BASELINE), scenario),
+    ];
     progress(`${name}: ${Math.round(value)} runs per CPU hour against ${Math.round(against)}`);
     return { name, unit: 'runs/CPU h', value, against, ratio: value / against, target: TARGET };
   });

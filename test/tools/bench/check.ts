@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import { release } from './release.ts';
+import { buildRelease } from './release.ts';
 import type { Progress } from './scenario.ts';
 import type { BenchRow } from './server.ts';
 import { commandTimes } from './commandTimes.ts';
@@ -66,7 +66,7 @@ export const checkBench = (onProgress: Progress): readonly BenchRow[] => {
     ...CAMPAIGNS.map(([scenario, commit]) => {
       const campaign = (folder: string) => (): number =>
         cpuSeconds(folder, ['run', scenario, '--seeds', '60', '--workers', '1']);
-      return row(`60 seeds of ${scenario}, against ${commit}`, 1, 3, campaign(ROOT), campaign(release(commit)));
+      return row(`60 seeds of ${scenario}, against ${commit}`, 1, 3, campaign(ROOT), campaign(buildRelease(commit)));
     }),
   ];
 };

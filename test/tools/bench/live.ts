@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { COMMAND } from '../../support/programs.ts';
-import { Deployment } from '../../support/sentinelDeployment.ts';
+import { SentinelDeployment } from '../../support/sentinelDeployment.ts';
 import type { Progress } from './scenario.ts';
 import type { BenchRow } from './server.ts';
 
@@ -56,7 +56,7 @@ const round = async (): Promise<Record<string, number>> => {
     }
     figures['reset'] = median(resets);
     began = performance.now();
-    await Deployment.with({ servers: THREE, sentinels: THREE, quorum: 2 }, async ({ servers: [primary] }) => {
+    await SentinelDeployment.with({ servers: THREE, sentinels: THREE, quorum: 2 }, async ({ servers: [primary] }) => {
       figures['realReady'] = performance.now() - began;
       for (const command of ['get', 'set']) {
         figures[command] = latencyOf(Number(clients[0].addresses.n1.split(':')[1]), command);

@@ -7,7 +7,7 @@ import { launchChromium } from '../../support/inChromium.ts';
 import { openLongRun } from '../../support/longRun.ts';
 import { servePage } from '../../support/pageServer.ts';
 import type { BenchRow } from './server.ts';
-import { release } from './release.ts';
+import { buildRelease } from './release.ts';
 
 const FRAMES = 60;
 const BASELINE = '07b7139e';
@@ -143,7 +143,7 @@ const gestureMs = async (page: Page, address: string, enlarge: string): Promise<
 };
 
 const timelineRows = async (page: Page, address: string): Promise<readonly BenchRow[]> => {
-  const released = await servePage(undefined, undefined, join(release(BASELINE), 'dist/page'));
+  const released = await servePage(undefined, undefined, join(buildRelease(BASELINE), 'dist/page'));
   const before = await gestureMs(page, released.address, '#every').finally(() => released.close());
   const rows = (await gestureMs(page, address, '#full')).map((ms, index) =>
     row(

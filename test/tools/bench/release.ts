@@ -7,7 +7,7 @@ import { packageRoot } from '../../../engine/node/packageRoot.ts';
 const ROOT = packageRoot();
 
 /** Builds the given commit unless it is already built, and returns its folder. */
-export const release = (commit: string): string => {
+export const buildRelease = (commit: string): string => {
   const folder = join(ROOT, 'build/releases', commit);
   if (existsSync(join(folder, 'dist'))) return folder;
   mkdirSync(folder, { recursive: true });

@@ -35,7 +35,7 @@ const setOf = (key: number, valueBytes: number): string => {
 /** Writes the keys cyclically while `isWanted` returns true for the numbers of commands and bytes sent so far. */
 const write = async (
   server: ServerProcess,
-  { keys, valueBytes }: Shape,
+  { keys, valueBytes }: DatasetShape,
   isWanted: (count: number, bytes: number) => Promise<boolean> | boolean,
 ): Promise<void> => {
   const socket = connect(server.port, '127.0.0.1').resume();
@@ -50,7 +50,7 @@ const write = async (
   await once(socket, 'close');
 };
 
-export interface Shape {
+export interface DatasetShape {
   readonly keys: number;
   readonly valueBytes: number;
 }
@@ -68,7 +68,7 @@ export interface RealTimes {
 }
 
 /** Seconds between the last lines of a log that contain these texts. */
-const between = (log: string, from: string, to: string): number => {
+const secondsBetween = (log: string, from: string, to: string): number => {
   const timeOf = (text: string): number =>
     Date.parse(
       /^\S+ (\d+ \w+ \d+ [\d:.]+)/.exec(log.split('\n').findLast((line) => line.includes(text)) ?? '')?.[1] ?? '',
@@ -80,7 +80,7 @@ const between = (log: string, from: string, to: string): number => {
 
 /** Fills a primary, saves it, loads a replica from that snapshot, and makes the replica do a full sync. */
 export const withRealPair = async <Result>(
-  shape: Shape,
+  shape: DatasetShape,
   use: (times: RealTimes, primary: ServerProcess, replica: ServerProcess) => Promise<Result> | Result,
 ): Promise<Result> => {
   const primary = await startServerProcess('redis', DIRECTIVES);
@@ -97,7 +97,7 @@ export const withRealPair = async <Result>(
     replica = started;
     copyFileSync(join(primary.directory, 'dump.rdb'), join(started.directory, 'dump.rdb'));
     started.cli('DEBUG', 'RELOAD', 'NOSAVE');
-    const loadSeconds = between(started.log(), 'Loading RDB produced', 'Done loading RDB');
+    const loadSeconds = secondsBetween(started.log(), 'Loading RDB produced', 'Done loading RDB');
     started.cli('REPLICAOF', '127.0.0.1', String(primary.port));
     await until(() => started.log().includes('Finished with success'));
     const times = {
@@ -105,10 +105,10 @@ export const withRealPair = async <Result>(
       writtenBytes,
       writeSeconds,
       forkSeconds,
-      saveSeconds: between(primary.log(), 'Background saving started', 'DB saved on disk'),
+      saveSeconds: secondsBetween(primary.log(), 'Background saving started', 'DB saved on disk'),
       loadSeconds,
-      syncSeconds: between(started.log(), 'Full resync from master', 'Finished with success'),
-      flushSeconds: between(started.log(), 'Flushing old data', 'Loading DB in memory'),
+      syncSeconds: secondsBetween(started.log(), 'Full resync from master', 'Finished with success'),
+      flushSeconds: secondsBetween(started.log(), 'Flushing old data', 'Loading DB in memory'),
     };
     return await use(times, primary, started);
   } finally {
@@ -120,7 +120,7 @@ export const withRealPair = async <Result>(
 export const loopsOnReal = async (
   primary: ServerProcess,
   replica: ServerProcess,
-  shape: Shape,
+  shape: DatasetShape,
   { writeRate, limitBytes }: { readonly writeRate: number; readonly limitBytes: number },
 ): Promise<boolean> => {
   const drops = (): number => primary.log().split('overcoming of output buffer limits').length;

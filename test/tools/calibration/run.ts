@@ -11,17 +11,17 @@ import { styleFor, table } from '../../../scenarios/node/io/tables.ts';
 import type { SizeOutcome } from '../../../sim/results/outcome.ts';
 import { SPEED_NAMES, type Speeds } from '../../../sim/topology/size.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { type RealTimes, type Shape, loopsOnReal, withRealPair } from './realSizes.ts';
+import { type DatasetShape, type RealTimes, loopsOnReal, withRealPair } from './realSizes.ts';
 
 const MIB = 1024 * 1024;
 const SAMPLES = 5;
 const ERROR_MAX = 0.25;
 const WRITE_RATE = 10 * MIB;
 /** The output buffer limits to try on real servers, as multiples of the predicted limit. */
-const SIDES = [0.7, 1.4];
+const LIMIT_FACTORS = [0.7, 1.4];
 
 /** Returns the key count and value size for a dataset of this size, at about 1 KB per key. */
-const shapeOf = (gibibytes: number): Shape => ({ keys: Math.round(gibibytes * MIB), valueBytes: 880 });
+const shapeOf = (gibibytes: number): DatasetShape => ({ keys: Math.round(gibibytes * MIB), valueBytes: 880 });
 
 /** Derives speeds from measured times. Network and disk are set high: loopback and the page cache outpace the CPU. */
 const speedsOf = (real: RealTimes): Speeds => ({
@@ -116,7 +116,7 @@ process.stdout.write(`keys of 1 KB: --speeds ${speedsFlag(speeds)}\n`);
 await withRealPair(shapeOf(1), async (real, primary, replica) => {
   compareTimes('1 GB', real, speeds);
   const limit = predictedLimit(real.dataBytes, speeds);
-  for (const side of SIDES) {
+  for (const side of LIMIT_FACTORS) {
     const limitBytes = Math.round(limit * side);
     const loops = await loopsOnReal(primary, replica, shapeOf(1), { writeRate: WRITE_RATE, limitBytes });
     const word = (isLoop: boolean): string => (isLoop ? 'loops' : 'converges');

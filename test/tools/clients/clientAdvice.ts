@@ -2,26 +2,26 @@
  * Recommended and discouraged client settings, each with the metrics that justify the advice. The manual page takes the
  * numbers from the measurements, and a test compares each with the defaults.
  */
-import type { Count } from './clientFigures.ts';
+import type { ClientMetricName } from './clientFigures.ts';
 import type { ClientSetting } from './clientRows.ts';
 
 /** A metric under one fault, which is shown for both a setting and the defaults. */
-export interface Shown {
+export interface CitedMetric {
   readonly failure: string;
-  readonly figure: Count;
+  readonly figure: ClientMetricName;
 }
 
 export interface Advice extends ClientSetting {
   readonly because: string;
   /** The metrics in which the setting is better than the defaults. */
-  readonly better: readonly Shown[];
+  readonly better: readonly CitedMetric[];
   /** The metrics in which the setting is worse than the defaults. */
-  readonly worse: readonly Shown[];
+  readonly worse: readonly CitedMetric[];
 }
 
-const shown = (failure: string, figure: Count): Shown => ({ failure, figure });
+const cite = (failure: string, figure: ClientMetricName): CitedMetric => ({ failure, figure });
 
-export const TAKE: readonly Advice[] = [
+export const RECOMMENDED: readonly Advice[] = [
   {
     library: 'ioredis',
     way: 'sentinels',
@@ -29,11 +29,11 @@ export const TAKE: readonly Advice[] = [
     because:
       "ioredis then subscribes to the sentinels' failover events. Otherwise it keeps a connection until it breaks, and a machine that loses power never closes its connections. `disconnectTimeout` is how long it waits for the old primary to close its side: 2 s by default.",
     better: [
-      shown('power', 'outageMs'),
-      shown('paused', 'outageMs'),
-      shown('paused', 'lost'),
-      shown('isolated', 'lost'),
-      shown('failover', 'lost'),
+      cite('power', 'outageMs'),
+      cite('paused', 'outageMs'),
+      cite('paused', 'lost'),
+      cite('isolated', 'lost'),
+      cite('failover', 'lost'),
     ],
     worse: [],
   },
@@ -44,15 +44,15 @@ export const TAKE: readonly Advice[] = [
       'failoverDetector: true, disconnectTimeout: 100, autoResendUnfulfilledCommands: false, commandTimeout: 10_000',
     because:
       'Use this for writes that must not be duplicated. Commands that got no reply fail instead of being retried, and the application decides what to do. The timeout is longer than a failover, so commands that are still queued do not fail.',
-    better: [shown('resets', 'twice'), shown('power', 'outageMs')],
-    worse: [shown('resets', 'failed'), shown('power', 'failed')],
+    better: [cite('resets', 'twice'), cite('power', 'outageMs')],
+    worse: [cite('resets', 'failed'), cite('power', 'failed')],
   },
   {
     library: 'bullmq',
     way: 'sentinels',
     settings: 'failoverDetector: true, disconnectTimeout: 100',
     because: 'Set these as options of the BullMQ connection, which is an ioredis connection.',
-    better: [shown('power', 'outageMs'), shown('paused', 'outageMs')],
+    better: [cite('power', 'outageMs'), cite('paused', 'outageMs')],
     worse: [],
   },
   {
@@ -61,8 +61,8 @@ export const TAKE: readonly Advice[] = [
     settings: 'retryDelayOnFailover: 2000, retryDelayOnClusterDown: 2000',
     because:
       'ioredis makes sixteen attempts per call and exhausts them long before a replica is elected. With longer delays, most calls wait instead of failing.',
-    better: [shown('cluster-killed', 'failed')],
-    worse: [shown('cluster-killed', 'longestMs')],
+    better: [cite('cluster-killed', 'failed')],
+    worse: [cite('cluster-killed', 'longestMs')],
   },
 ];
 
@@ -73,8 +73,8 @@ export const LEAVE: readonly Advice[] = [
     settings: 'commandTimeout: 2000',
     because:
       'On its own, this does not reduce downtime. Calls fail sooner, but their commands stay in the queue and are executed later, so an application that retries duplicates them.',
-    better: [shown('power', 'longestMs')],
-    worse: [shown('power', 'failed'), shown('power', 'failedAndDone')],
+    better: [cite('power', 'longestMs')],
+    worse: [cite('power', 'failed'), cite('power', 'failedAndDone')],
   },
   {
     library: 'ioredis',
@@ -82,23 +82,23 @@ export const LEAVE: readonly Advice[] = [
     settings: 'socketTimeout: 2000',
     because:
       'ioredis drops connections to a server that is only paused and resends every pending command, so the server executes them twice.',
-    better: [shown('power', 'outageMs')],
-    worse: [shown('hiccups', 'twice'), shown('resets', 'twice')],
+    better: [cite('power', 'outageMs')],
+    worse: [cite('hiccups', 'twice'), cite('resets', 'twice')],
   },
   {
     library: 'ioredis',
     way: 'sentinels',
     settings: 'autoResendUnfulfilledCommands: false',
     because: 'Without a `commandTimeout`, calls whose reply was lost never settle.',
-    better: [shown('resets', 'twice')],
-    worse: [shown('resets', 'neverSettled'), shown('power', 'neverSettled')],
+    better: [cite('resets', 'twice')],
+    worse: [cite('resets', 'neverSettled'), cite('power', 'neverSettled')],
   },
   {
     library: 'node-redis',
     way: 'sentinels',
     settings: 'scanInterval: 1000',
     because: 'It loses no writes in a manual failover, but only because it sends none during that time.',
-    better: [shown('failover', 'lost')],
-    worse: [shown('failover', 'outageMs')],
+    better: [cite('failover', 'lost')],
+    worse: [cite('failover', 'outageMs')],
   },
 ];

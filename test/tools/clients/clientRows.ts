@@ -6,22 +6,22 @@
 export type ClientLibrary = 'ioredis' | 'node-redis' | 'bullmq';
 
 /** How an application connects to Redis: through Sentinel or to a cluster. */
-export type ClientWay = 'sentinels' | 'cluster';
+export type ConnectionMode = 'sentinels' | 'cluster';
 
 /** The names of the fault scenarios in `scenarios/clients`, for Sentinel and for Cluster. */
-export const FAILURES: Readonly<Record<ClientWay, readonly string[]>> = {
+export const FAILURES: Readonly<Record<ConnectionMode, readonly string[]>> = {
   sentinels: ['killed', 'power', 'paused', 'hiccups', 'isolated', 'failover', 'resets'],
   cluster: ['cluster-killed', 'cluster-failover'],
 };
 
 export interface ClientSetting {
   readonly library: ClientLibrary;
-  readonly way: ClientWay;
+  readonly way: ConnectionMode;
   /** The client options other than addresses, as source code. Empty for the defaults. */
   readonly settings: string;
 }
 
-const list = (library: ClientLibrary, way: ClientWay, ...settings: readonly string[]): readonly ClientSetting[] =>
+const list = (library: ClientLibrary, way: ConnectionMode, ...settings: readonly string[]): readonly ClientSetting[] =>
   ['', ...settings].map((text) => ({ library, way, settings: text }));
 
 export const CLIENT_SETTINGS: readonly ClientSetting[] = [
@@ -55,7 +55,7 @@ export const CLIENT_SETTINGS: readonly ClientSetting[] = [
 ];
 
 /** The cases that are also measured on real Redis, in the format of `nameOf`. */
-export const CELLS_ON_REAL_REDIS: readonly string[] = [
+export const CASES_ON_REAL_REDIS: readonly string[] = [
   ...['killed', 'power', 'paused', 'isolated', 'failover', 'resets'].map((failure) => `ioredis defaults ${failure}`),
   'ioredis failoverDetector: true power',
   'ioredis failoverDetector: true paused',

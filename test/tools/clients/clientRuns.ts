@@ -14,7 +14,7 @@ import { findPrograms } from '../../../scenarios/node/real/programs.ts';
 import { checkPrerequisites, runTogether } from '../../../scenarios/node/real/realRunner.ts';
 import { networkKindOf } from '../../../scenarios/node/real/net/worldNetwork.ts';
 import { WorkerPool } from '../../../scenarios/node/io/workerPool.ts';
-import { type ClientCell, type ClientFigures, type MeasuredCell, nameOf } from './clientFigures.ts';
+import { type ClientCase, type ClientMetrics, type MeasuredClientCase, nameOf } from './clientFigures.ts';
 import { type ClientLibrary, FAILURES } from './clientRows.ts';
 import type { PageFacts } from './clientsPage.ts';
 import { readRecoveries } from './recoverySection.ts';
@@ -52,9 +52,9 @@ export const pageFacts = (): PageFacts => {
 
 /** Simulates each case with seeds from 1 up. Rejects with a `ScenarioError` if an application does not finish. */
 export const runVirtual = async (
-  cells: readonly ClientCell[],
+  cells: readonly ClientCase[],
   { runs, parallel, onProgress }: ClientRunOptions,
-): Promise<readonly MeasuredCell[]> => {
+): Promise<readonly MeasuredClientCase[]> => {
   const jobs = (await jobsOf(cells)).flatMap((job) =>
     Array.from({ length: runs }, (_, index): ClientJob => ({ ...job, seed: index + 1 })),
   );
@@ -66,15 +66,15 @@ export const runVirtual = async (
   return cells.map((cell, index) => ({
     ...cell,
     world: 'virtual',
-    runs: lines.slice(index * runs, (index + 1) * runs).map((line) => figuresIn(line, cell)),
+    runs: lines.slice(index * runs, (index + 1) * runs).map((line) => parseMetrics(line, cell)),
   }));
 };
 
 /** Runs each case on real Redis. Rejects if this machine cannot make real runs. */
 export const runReal = async (
-  cells: readonly ClientCell[],
+  cells: readonly ClientCase[],
   { runs, parallel, onProgress }: ClientRunOptions,
-): Promise<readonly MeasuredCell[]> => {
+): Promise<readonly MeasuredClientCase[]> => {
   const network = networkKindOf(undefined);
   await checkPrerequisites(network);
   const programs = findPrograms(null, null);
@@ -105,11 +105,11 @@ export const runReal = async (
   return cells.map((cell, index) => ({
     ...cell,
     world: 'real',
-    runs: lines.slice(index * runs, (index + 1) * runs).map((line) => figuresIn(line, cell)),
+    runs: lines.slice(index * runs, (index + 1) * runs).map((line) => parseMetrics(line, cell)),
   }));
 };
 
-export const jobsOf = async (cells: readonly ClientCell[]): Promise<readonly ClientJob[]> => {
+export const jobsOf = async (cells: readonly ClientCase[]): Promise<readonly ClientJob[]> => {
   const apps = new Map<ClientLibrary, AppSpec>();
   const scenarios = new Map<string, ResolvedScenario>();
   const jobs: ClientJob[] = [];
@@ -125,7 +125,7 @@ export const jobsOf = async (cells: readonly ClientCell[]): Promise<readonly Cli
   return jobs;
 };
 
-const figuresIn = (line: string, cell: ClientCell): ClientFigures => {
-  if (line.startsWith('{"asked":')) return JSON.parse(line) as ClientFigures;
+const parseMetrics = (line: string, cell: ClientCase): ClientMetrics => {
+  if (line.startsWith('{"asked":')) return JSON.parse(line) as ClientMetrics;
   throw new ScenarioError(`${nameOf(cell)}: exited without reporting its metrics: ${line || 'no output'}`);
 };

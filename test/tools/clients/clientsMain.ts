@@ -10,9 +10,9 @@ import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { WORKERS_MAX, parseCount } from '../../../scenarios/cli/options/options.ts';
 import { progressBar } from '../../../scenarios/cli/output/progress.ts';
-import { CELLS, type ClientCell, type MeasuredCell, isSameCell, nameOf } from './clientFigures.ts';
+import { CLIENT_CASES, type ClientCase, type MeasuredClientCase, isSameCase, nameOf } from './clientFigures.ts';
 import { pageFacts, runReal, runVirtual } from './clientRuns.ts';
-import { CELLS_ON_REAL_REDIS } from './clientRows.ts';
+import { CASES_ON_REAL_REDIS } from './clientRows.ts';
 import { clientsPage } from './clientsPage.ts';
 import { readRecord, recordText } from './clientsRecord.ts';
 
@@ -38,11 +38,12 @@ const work = async ({ world, runs, parallel, only, page = false }: Flags): Promi
     runs: parseCount(runs, '--runs', RUNS_MAX),
     parallel: parallel === undefined ? availableParallelism() : parseCount(parallel, '--parallel', WORKERS_MAX),
   };
-  const all = world === 'virtual' ? CELLS : CELLS.filter((cell) => CELLS_ON_REAL_REDIS.includes(nameOf(cell)));
+  const all =
+    world === 'virtual' ? CLIENT_CASES : CLIENT_CASES.filter((cell) => CASES_ON_REAL_REDIS.includes(nameOf(cell)));
   const cells = all.filter((cell) => nameOf(cell).includes(only));
   if (cells.length === 0)
     throw new ConfigError(
-      `--only: no measurement name contains '${only}'; names look like '${nameOf(all[0] as ClientCell)}'`,
+      `--only: no measurement name contains '${only}'; names look like '${nameOf(all[0] as ClientCase)}'`,
     );
   if (page) {
     write([]);
@@ -66,11 +67,11 @@ const work = async ({ world, runs, parallel, only, page = false }: Flags): Promi
 };
 
 /** Merges new results into the record and regenerates the page. Drops results of cases that are no longer listed. */
-const write = (measured: readonly MeasuredCell[]): void => {
+const write = (measured: readonly MeasuredClientCase[]): void => {
   const known = readRecord(readFileSync(RECORD, 'utf8'));
   const cells = (['virtual', 'real'] as const).flatMap((world) =>
-    CELLS.flatMap((cell) => {
-      const isIt = (other: MeasuredCell): boolean => other.world === world && isSameCell(cell)(other);
+    CLIENT_CASES.flatMap((cell) => {
+      const isIt = (other: MeasuredClientCase): boolean => other.world === world && isSameCase(cell)(other);
       return measured.find(isIt) ?? known.find(isIt) ?? [];
     }),
   );

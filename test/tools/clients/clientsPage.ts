@@ -1,15 +1,15 @@
 /** Renders `docs/reference/clients.md`. The same metrics always give the same text. */
 import { isWithin } from '../../../scenarios/cli/compare/comparison.ts';
-import { type Advice, LEAVE, type Shown, TAKE } from './clientAdvice.ts';
+import { type Advice, type CitedMetric, LEAVE, RECOMMENDED } from './clientAdvice.ts';
 import {
-  type ClientCell,
-  type Count,
-  type MeasuredCell,
+  type ClientCase,
+  type ClientMetricName,
+  type MeasuredClientCase,
   differencesOf,
-  isSameCell,
+  isSameCase,
   medianOf,
 } from './clientFigures.ts';
-import { type ClientLibrary, type ClientWay, FAILURES } from './clientRows.ts';
+import { type ClientLibrary, type ConnectionMode, FAILURES } from './clientRows.ts';
 import { type Recoveries, recoverySection } from './recoverySection.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 
@@ -26,9 +26,9 @@ const TITLES: Readonly<Record<ClientLibrary, string>> = {
   'node-redis': 'node-redis',
   bullmq: 'BullMQ',
 };
-const WAYS: Readonly<Record<ClientWay, string>> = { sentinels: 'with Sentinel', cluster: 'with Cluster' };
+const WAYS: Readonly<Record<ConnectionMode, string>> = { sentinels: 'with Sentinel', cluster: 'with Cluster' };
 
-const COLUMNS: readonly { readonly title: string; readonly figure: Count }[] = [
+const COLUMNS: readonly { readonly title: string; readonly figure: ClientMetricName }[] = [
   { title: 'downtime', figure: 'outageMs' },
   { title: 'longest call', figure: 'longestMs' },
   { title: 'lost', figure: 'lost' },
@@ -38,10 +38,13 @@ const COLUMNS: readonly { readonly title: string; readonly figure: Count }[] = [
   { title: 'never settled', figure: 'neverSettled' },
 ];
 
-const written = (figure: Count, value: number): string =>
+const written = (figure: ClientMetricName, value: number): string =>
   figure.endsWith('Ms') ? `${msAsSeconds(value, 1)} s` : String(value);
 
-export const clientsPage = (cells: readonly MeasuredCell[], { versions, failures, recoveries }: PageFacts): string => {
+export const clientsPage = (
+  cells: readonly MeasuredClientCase[],
+  { versions, failures, recoveries }: PageFacts,
+): string => {
   const virtual = cells.filter(({ world }) => world === 'virtual');
   const real = cells.filter(({ world }) => world === 'real');
   const page: Page = { virtual, real };
@@ -59,7 +62,7 @@ export const clientsPage = (cells: readonly MeasuredCell[], { versions, failures
       .join(
         ', ',
       )}.\nTo see the full report for one row, run this in a checkout:\n\n\`\`\`\nnpx faultline run scenarios/clients/power.json --app scenarios/clients/ioredis.mjs --env 'SETTINGS=failoverDetector: true'\n\`\`\`\n\nFor redis-py, go-redis and Lettuce, see [Python, Go and Java](#python-go-and-java).\n\n## Recommended settings`,
-    ...TAKE.map((advice) => advised(page, advice)),
+    ...RECOMMENDED.map((advice) => advised(page, advice)),
     "\n**node-redis with Sentinel: keep the defaults.** It already subscribes to the sentinels' failover events, and no setting below made it faster.\n`commandsQueueMaxLength` limits how many calls wait during a failover; the rest fail immediately.\n\n## Settings that help less than expected",
     ...LEAVE.map((advice) => advised(page, advice)),
     `\n## Faults\n\n| | |\n|---|---|\n${Object.values(FAILURES)
@@ -80,20 +83,20 @@ export const clientsPage = (cells: readonly MeasuredCell[], { versions, failures
 };
 
 interface Page {
-  readonly virtual: readonly MeasuredCell[];
-  readonly real: readonly MeasuredCell[];
+  readonly virtual: readonly MeasuredClientCase[];
+  readonly real: readonly MeasuredClientCase[];
 }
 
-const runsOf = ({ virtual }: Page, cell: ClientCell): MeasuredCell['runs'] =>
-  virtual.find(isSameCell(cell))?.runs ?? [];
+const runsOf = ({ virtual }: Page, cell: ClientCase): MeasuredClientCase['runs'] =>
+  virtual.find(isSameCase(cell))?.runs ?? [];
 
-const runsIn = (cells: readonly MeasuredCell[]): number => Math.min(...cells.map(({ runs }) => runs.length));
+const runsIn = (cells: readonly MeasuredClientCase[]): number => Math.min(...cells.map(({ runs }) => runs.length));
 
-const titleOf = ({ library, settings }: Pick<ClientCell, 'library' | 'settings'>): string =>
+const titleOf = ({ library, settings }: Pick<ClientCase, 'library' | 'settings'>): string =>
   `${TITLES[library]}, ${settings === '' ? 'defaults' : `\`${settings}\``}`;
 
 const advised = (page: Page, { because, better, worse, ...setting }: Advice): string => {
-  const compared = ({ failure, figure }: Shown): string => {
+  const compared = ({ failure, figure }: CitedMetric): string => {
     const [usual, own] = ['', setting.settings].map((settings) =>
       written(figure, medianOf(runsOf(page, { ...setting, settings, failure }), figure)),
     );
@@ -102,7 +105,7 @@ const advised = (page: Page, { because, better, worse, ...setting }: Advice): st
   return `\n**${TITLES[setting.library]} ${WAYS[setting.way]}: \`${setting.settings}\`**\n\n${because}\n\n| | defaults | with setting |\n|---|---|---|\n${[...better, ...worse].map(compared).join('\n')}`;
 };
 
-const section = (page: Page, library: ClientLibrary, way: ClientWay): string => {
+const section = (page: Page, library: ClientLibrary, way: ConnectionMode): string => {
   const cells = page.virtual.filter((cell) => cell.library === library && cell.way === way);
   return `\n### ${TITLES[library]} ${WAYS[way]}\n\n| fault | settings | ${COLUMNS.map(({ title }) => title).join(' | ')} | real |\n|---|---|${COLUMNS.map(() => '---|').join('')}---|\n${FAILURES[
     way
@@ -117,14 +120,14 @@ const section = (page: Page, library: ClientLibrary, way: ClientWay): string => 
 };
 
 /** Returns table rows: one for the defaults, one for each setting with other results, and one listing the rest. */
-const rows = (page: Page, cells: readonly MeasuredCell[]): readonly string[] => {
+const rows = (page: Page, cells: readonly MeasuredClientCase[]): readonly string[] => {
   const usual = cells.find(({ settings }) => settings === '');
   if (usual === undefined) return [];
   const others = cells.filter((cell) => cell !== usual);
-  const isTheSame = ({ runs, ...cell }: MeasuredCell): boolean =>
+  const isTheSame = ({ runs, ...cell }: MeasuredClientCase): boolean =>
     differencesOf(usual.runs, runs).length === 0 &&
     isWithin(medianOf(usual.runs, 'longestMs'), medianOf(runs, 'longestMs'), 'ms') &&
-    !page.real.some(isSameCell(cell));
+    !page.real.some(isSameCase(cell));
   const same = others.filter(isTheSame);
   return [
     row(page, usual, `\`${usual.failure}\``, 'defaults'),
@@ -137,8 +140,8 @@ const rows = (page: Page, cells: readonly MeasuredCell[]): readonly string[] => 
   ];
 };
 
-const row = ({ real }: Page, { runs, ...cell }: MeasuredCell, failure: string, settings: string): string => {
-  const there = real.find(isSameCell(cell));
+const row = ({ real }: Page, { runs, ...cell }: MeasuredClientCase, failure: string, settings: string): string => {
+  const there = real.find(isSameCase(cell));
   const sign = there === undefined ? '' : differencesOf(runs, there.runs).length === 0 ? '✓' : 'differs';
   const figures = COLUMNS.map(({ figure }) => {
     const [median, worst] = [medianOf(runs, figure), Math.max(...runs.map((run) => run[figure]))].map((value) =>

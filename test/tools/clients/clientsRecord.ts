@@ -1,15 +1,15 @@
 /**
  * Reads and writes `test/measurements/clients.jsonl`: one line per setting, fault and environment (simulated or real).
  */
-import type { MeasuredCell } from './clientFigures.ts';
+import type { MeasuredClientCase } from './clientFigures.ts';
 
-export const readRecord = (text: string): readonly MeasuredCell[] =>
+export const readRecord = (text: string): readonly MeasuredClientCase[] =>
   text
     .split('\n')
     .filter((line) => line !== '')
-    .map((line) => JSON.parse(line) as MeasuredCell);
+    .map((line) => JSON.parse(line) as MeasuredClientCase);
 
-export const recordText = (cells: readonly MeasuredCell[]): string =>
+export const recordText = (cells: readonly MeasuredClientCase[]): string =>
   cells
     .map(({ world, library, way, settings, failure, runs }) =>
       JSON.stringify({ world, library, way, settings, failure, runs }),

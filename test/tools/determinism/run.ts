@@ -8,13 +8,13 @@ import { availableParallelism } from 'node:os';
 import { describeDifference } from '../../../scenarios/node/runner/verify.ts';
 import { WorkerPool } from '../../../scenarios/node/io/workerPool.ts';
 import { verifyScenario } from '../../../sim/index.ts';
-import { countOf, flagsOf } from '../../support/flags.ts';
+import { countOf, parseFlags } from '../../support/flags.ts';
 import type { TwoRuns } from './twice.ts';
-import { drawnWorld } from './worlds.ts';
+import { determinismScenario } from './worlds.ts';
 
 const PROGRESS_STEP = 50;
 
-const { values } = flagsOf({
+const { values } = parseFlags({
   options: {
     runs: { type: 'string', default: '1000' },
     first: { type: 'string', default: '1' },
@@ -40,7 +40,7 @@ for (const [topology, count] of [...byTopology].sort(([left], [right]) => (left 
   process.stdout.write(`${String(count).padStart(6)}  ${topology}\n`);
 }
 for (const { seed } of differing) {
-  const verified = verifyScenario(drawnWorld(seed), seed);
+  const verified = verifyScenario(determinismScenario(seed), seed);
   process.stdout.write(
     `seed ${seed}: ${verified.equal ? 'differed, and does not any more' : describeDifference(verified)}\n`,
   );

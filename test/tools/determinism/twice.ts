@@ -2,7 +2,7 @@
  * Runs one random scenario twice. If the simulator throws in the first run, it must throw the same error in the second.
  */
 import { runScenario } from '../../../sim/index.ts';
-import { drawnWorld } from './worlds.ts';
+import { determinismScenario } from './worlds.ts';
 
 export interface TwoRuns {
   readonly seed: number;
@@ -12,14 +12,14 @@ export interface TwoRuns {
 }
 
 export const runTwice = (seed: number): TwoRuns => {
-  const world = drawnWorld(seed);
+  const world = determinismScenario(seed);
   const once = outcome(seed);
   return { seed, topology: world.topology.name, events: once.events, hashes: [once.hash, outcome(seed).hash] };
 };
 
 const outcome = (seed: number): { readonly hash: string; readonly events: number } => {
   try {
-    const { traceHash, events } = runScenario(drawnWorld(seed), seed);
+    const { traceHash, events } = runScenario(determinismScenario(seed), seed);
     return { hash: traceHash, events };
   } catch (failure) {
     if (!(failure instanceof Error)) throw failure;

@@ -40,7 +40,7 @@ const ZONES: readonly (readonly string[])[] = [['zone-a'], ['zone-a', 'zone-b', 
 const DURATION_MS = 20_000;
 const SETTLING_MS = 20_000;
 
-export const drawnWorld = (seed: number): ResolvedScenario => {
+export const determinismScenario = (seed: number): ResolvedScenario => {
   const draws = new RandomStream(`determinism/${seed}`);
   const topology = drawnTopology(draws);
   return {

@@ -66,7 +66,7 @@ export const VERSION_SCENARIOS: readonly string[] = [
 ];
 
 /** Built-in scenarios that cannot run on real processes, or would take too long, with the reasons. */
-export const LEFT_OUT: readonly { readonly scenarios: string; readonly why: string }[] = [
+export const OMITTED_SCENARIOS: readonly { readonly scenarios: string; readonly why: string }[] = [
   { scenarios: '`persistence/slow-disk-primary`', why: 'real disks cannot be slowed down here' },
   { scenarios: '`sentinel/clock-jump`', why: 'processes on the same kernel share one clock' },
   { scenarios: '`sentinel/haproxy-*`', why: 'HAProxy runs only in the simulation' },

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import { VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
 import type { EnvironmentComparison } from '../../../scenarios/cli/documents/compareDocument.ts';
-import { LEFT_OUT } from './fidelityList.ts';
+import { OMITTED_SCENARIOS } from './fidelityList.ts';
 import { LIMITS } from './fidelityRemarks.ts';
 import { type FinishedRun, STALL_MS_MAX, kindOf } from './fidelityState.ts';
 import { differencesOf, fidelityTable, isMeasured } from './fidelityTable.ts';
@@ -41,7 +41,7 @@ export const fidelityPage = (
     '## Scenarios not compared',
     '',
     ...notDone(comparisons),
-    ...LEFT_OUT.map(({ scenarios, why }) => `- ${scenarios}: ${why}.`),
+    ...OMITTED_SCENARIOS.map(({ scenarios, why }) => `- ${scenarios}: ${why}.`),
     '',
     '## Measurements',
     '',

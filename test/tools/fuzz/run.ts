@@ -2,11 +2,11 @@
  * `npm run fuzz`: sends random and mutated requests to a Faultline server on a real socket for several minutes. It
  * fails if the server exits, does not reply to PING, logs a crash or grows in memory without bound.
  */
-import { countOf, flagsOf, positiveOf } from '../../support/flags.ts';
+import { countOf, parseFlags, positiveOf } from '../../support/flags.ts';
 import { fuzz } from '../../support/requestFuzz.ts';
 import { startFuzzedServer } from '../../support/fuzzedServer.ts';
 
-const { values } = flagsOf({
+const { values } = parseFlags({
   options: {
     seed: { type: 'string', default: String(Date.now() % 1_000_000_000) },
     minutes: { type: 'string', default: '3' },

@@ -5,7 +5,7 @@
 import { Campaign, type CampaignSetup } from '../../../sim/explore/campaign.ts';
 import { scenarioOf } from '../../../sim/explore/candidate.ts';
 import { type RunSummary, summaryOf } from '../../../sim/explore/runSummary.ts';
-import { type Hunted, tryAgainst } from './search.ts';
+import { type BugSearchTarget, tryAgainst } from './search.ts';
 
 /** The runs per search round. Few, so that guidance starts early: the first round uses only new seeds. */
 const ROUND_RUNS = 8;
@@ -19,7 +19,7 @@ export interface Guidance {
 }
 
 /** Returns the number of runs until the bug is detected, or `runsMax` + 1 if it is not. */
-const runsUntilSeen = (hunted: Hunted, setup: CampaignSetup, runsMax: number): number => {
+const runsUntilSeen = (hunted: BugSearchTarget, setup: CampaignSetup, runsMax: number): number => {
   const campaign = new Campaign(setup);
   for (let runs = 0; ;) {
     const round = campaign.nextRound(runsMax);
@@ -46,7 +46,7 @@ const median = (values: readonly number[]): number => {
     : ((sorted[middle - 1] as number) + (sorted[middle] as number)) / 2;
 };
 
-export const guidanceFor = (hunted: Hunted, searches: number, runsMax: number): Guidance => {
+export const guidanceFor = (hunted: BugSearchTarget, searches: number, runsMax: number): Guidance => {
   const runs = (mutates: boolean): number =>
     median(
       Array.from({ length: searches }, (_, ordinal) =>

@@ -7,14 +7,14 @@
  * With `--searches N`, it instead prints the median number of runs that N searches need, with and without guidance.
  */
 import Table from 'cli-table3';
-import { countOf, flagsOf } from '../../support/flags.ts';
+import { countOf, parseFlags } from '../../support/flags.ts';
 import { guidanceFor } from './guidance.ts';
-import { hunt } from './search.ts';
+import { findDetectingSeed } from './search.ts';
 import { MUTANTS, type Mutant } from './table.ts';
 
 const SEEDS_DEFAULT = '100';
 
-const { values, positionals } = flagsOf({
+const { values, positionals } = parseFlags({
   options: { seeds: { type: 'string', default: SEEDS_DEFAULT }, searches: { type: 'string' } },
   allowPositionals: true,
 });
@@ -26,18 +26,18 @@ if (unknown !== undefined) {
   process.exit(2);
 }
 const chosen = positionals.length === 0 ? MUTANTS : MUTANTS.filter(({ bug }) => positionals.includes(bug));
-const told = (runs: number): string => (runs > seedsMax ? `more than ${seedsMax}` : String(runs));
+const formatRuns = (runs: number): string => (runs > seedsMax ? `more than ${seedsMax}` : String(runs));
 
 /** Searches for a bug, and returns its table cells: the first seed that detects it, and the violated invariants. */
 const seeds = (mutant: Mutant): readonly string[] => {
-  const found = hunt(mutant, seedsMax);
+  const found = findDetectingSeed(mutant, seedsMax);
   if (found === null) process.exitCode = 1;
   return [found === null ? `none of ${seedsMax}` : String(found.seed), found?.checks.join('\n') ?? '-'];
 };
 
 const guidance = (mutant: Mutant, count: number): readonly string[] => {
   const { fresh, guided } = guidanceFor(mutant, count, seedsMax);
-  return [told(fresh), told(guided)];
+  return [formatRuns(fresh), formatRuns(guided)];
 };
 
 const head = searches === null ? ['seeds', 'seen by'] : ['runs with fresh seeds', 'guided'];

@@ -15,7 +15,7 @@ const LIVENESS: readonly string[] = [
   'model-agrees',
 ];
 
-export interface Catch {
+export interface Detection {
   readonly seed: number;
   /** The names of the invariants that detected the bug. An exception in the engine appears as `crash: …`. */
   readonly checks: readonly string[];
@@ -27,19 +27,19 @@ const violated = (report: RunReport): readonly string[] =>
     .map(({ name }) => name);
 
 /** A bug to search for, with its scenario and any custom workloads and invariants. */
-export interface Hunted {
+export interface BugSearchTarget {
   readonly bug: string;
   readonly scenario: ResolvedScenario;
   readonly own?: OwnParts;
 }
 
 /** The result of a run with the bug: the violated invariants, and the report, or null if the run threw. */
-interface Tried {
+interface MutantRun {
   readonly checks: readonly string[];
   readonly report: RunReport | null;
 }
 
-const tryWith = ({ scenario, bug, own = {} }: Hunted, seed: number): Tried => {
+const tryWith = ({ scenario, bug, own = {} }: BugSearchTarget, seed: number): MutantRun => {
   try {
     const report = runScenario(scenario, seed, { ...own, bugs: [bug] });
     return { checks: violated(report), report };
@@ -50,17 +50,17 @@ const tryWith = ({ scenario, bug, own = {} }: Hunted, seed: number): Tried => {
 };
 
 /** Returns the safety invariants that are violated at this seed with the bug injected. */
-export const checksWith = (hunted: Hunted, seed: number): readonly string[] => tryWith(hunted, seed).checks;
+export const checksWith = (hunted: BugSearchTarget, seed: number): readonly string[] => tryWith(hunted, seed).checks;
 
 /** Runs a seed with the bug, and keeps only the violations that do not also occur without it. */
-export const tryAgainst = (hunted: Hunted, seed: number): Tried => {
+export const tryAgainst = (hunted: BugSearchTarget, seed: number): MutantRun => {
   const { checks, report } = tryWith(hunted, seed);
   const without = checks.length === 0 ? [] : violated(runScenario(hunted.scenario, seed, hunted.own));
   return { checks: checks.filter((name) => !without.includes(name)), report };
 };
 
 /** Returns the first seed at which the bug is detected, or null if there is none up to `seedsMax`. */
-export const hunt = (hunted: Hunted, seedsMax: number): Catch | null => {
+export const findDetectingSeed = (hunted: BugSearchTarget, seedsMax: number): Detection | null => {
   for (let seed = 1; seed <= seedsMax; seed++) {
     const { checks } = tryAgainst(hunted, seed);
     if (checks.length > 0) return { seed, checks };

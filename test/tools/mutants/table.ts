@@ -13,9 +13,9 @@ import { clusterTopology } from '../../../scenarios/authoring/topologies.ts';
 import type { ResolvedScenario, WorkloadSpec } from '../../../sim/index.ts';
 import type { Bugs } from '../../../sim/machine/serverProgram.ts';
 import { expiringKeys, pairWriter, wholePairs } from './ownParts.ts';
-import type { Hunted } from './search.ts';
+import type { BugSearchTarget } from './search.ts';
 
-export interface Mutant extends Hunted {
+export interface Mutant extends BugSearchTarget {
   readonly bug: keyof Bugs;
   /** A seed at which the invariant `caughtBy` detects the bug. */
   readonly seed: number;

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { VERSION_NAMES } from '../../../engine/versions.ts';
 import { shownPath } from '../../../scenarios/node/io/files.ts';
-import { flagsOf, positiveOf, refuse } from '../../support/flags.ts';
+import { exitWithUsageError, parseFlags, positiveOf } from '../../support/flags.ts';
 import { SEED } from '../../support/seed.ts';
 import { serverOf } from '../../support/versionPrograms.ts';
 import { AREAS, type Area, isArea } from './areas.ts';
@@ -38,7 +38,7 @@ Options:
 
 Example: npm run nightly -- web explain`;
 
-const { values, positionals } = flagsOf(
+const { values, positionals } = parseFlags(
   {
     allowPositionals: true,
     options: {
@@ -54,7 +54,7 @@ const { values, positionals } = flagsOf(
 );
 const seconds = positiveOf('budget', values.budget) * SECONDS_PER_MINUTE;
 const areas = (positionals.length === 0 ? Object.keys(AREAS) : positionals).map((name) =>
-  isArea(name) ? name : refuse(`unknown area '${name}'; the areas are ${Object.keys(AREAS).join(', ')}`),
+  isArea(name) ? name : exitWithUsageError(`unknown area '${name}'; the areas are ${Object.keys(AREAS).join(', ')}`),
 );
 
 const testFiles = (config: string): readonly string[] => {
@@ -133,6 +133,6 @@ const parts: readonly (readonly [name: string, isSelected: boolean, run: () => b
 ];
 const outcomes = parts.filter(([, isSelected]) => isSelected).map(([name, , run]) => ({ name, hasPassed: run() }));
 night.finish();
-if (outcomes.length === 0) refuse('these options leave nothing to run');
+if (outcomes.length === 0) exitWithUsageError('these options leave nothing to run');
 for (const { name, hasPassed } of outcomes) process.stdout.write(`${hasPassed ? 'passed' : 'FAILED'}: ${name}\n`);
 process.exitCode = outcomes.every(({ hasPassed }) => hasPassed) ? 0 : 1;

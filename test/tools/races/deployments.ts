@@ -7,7 +7,7 @@ import { stringify } from 'yaml';
 import type { DeploymentFile } from '../../../sim/index.ts';
 import { composeFile } from '../../gate/deployments.ts';
 
-export interface Generated {
+export interface RaceDeployment {
   readonly file: DeploymentFile;
   /** The faults to check: a restart of the primary, its replacement, and a rolling update if the platform has one. */
   readonly faults: readonly string[];
@@ -98,14 +98,14 @@ const manifests = (pods: Pods): string => {
     .join('---\n');
 };
 
-const ofManifests = anyPods.map((pods): Generated => ({
+const ofManifests = anyPods.map((pods): RaceDeployment => ({
   file: { file: 'pods.yaml', text: manifests(pods) },
   faults: ['mem-0/restart', 'mem-0/replace', 'mem/rolling-update'],
 }));
 
 const ofChart = fc
   .record({ downAfterMilliseconds: fc.constantFrom(1000, 2000, 5000), enabled: fc.boolean(), aof: fc.boolean() })
-  .map(({ downAfterMilliseconds, enabled, aof }): Generated => ({
+  .map(({ downAfterMilliseconds, enabled, aof }): RaceDeployment => ({
     file: {
       file: 'values.yaml',
       text: stringify({
@@ -126,13 +126,13 @@ const ofCompose = fc
     replicas: fc.constantFrom(1, 2),
     downAfterMs: fc.constantFrom(200, 300, 500, 1000, 2000, 5000),
   })
-  .map((settings): Generated => {
+  .map((settings): RaceDeployment => {
     const primary = settings.kind === 'cluster' ? 'node1' : 'main';
     return { file: composeFile(settings), faults: [`${primary}/restart`, `${primary}/replace`] };
   });
 
 /** Generates a deployment deterministically from its number. */
-export const deploymentNumber = (number: number): Generated => {
+export const deploymentNumber = (number: number): RaceDeployment => {
   const source = number % 2 === 1 ? ofCompose : number % 10 === 8 ? ofChart : ofManifests;
-  return fc.sample(source, { seed: fc.hash(`race ${number}`), numRuns: 1, unbiased: true })[0] as Generated;
+  return fc.sample(source, { seed: fc.hash(`race ${number}`), numRuns: 1, unbiased: true })[0] as RaceDeployment;
 };

@@ -17,7 +17,7 @@ const SEEDS = 30;
 const REQUIREMENTS: readonly string[] = ['rpo<=2s', 'rto<=5s', 'rto<=20s'];
 
 /** The result of checking a fault with one method. */
-export interface Answer {
+export interface RaceCheckResult {
   /** Whether the method finds the loss of a whole shard or dataset when no requirement is given. */
   readonly losesAll: boolean;
   /** For each requirement, whether no run breaks it. */
@@ -25,19 +25,19 @@ export interface Answer {
   readonly runs: number;
 }
 
-export interface Answers {
-  readonly byDefault: Answer;
-  readonly bySeeds: Answer;
-  readonly plain: Answer;
+export interface RaceCheckResults {
+  readonly byDefault: RaceCheckResult;
+  readonly bySeeds: RaceCheckResult;
+  readonly plain: RaceCheckResult;
   /** The results of a released `checkDeployment`, by default and with `--seeds 30`. */
-  readonly released?: { readonly byDefault: Answer; readonly bySeeds: Answer };
+  readonly released?: { readonly byDefault: RaceCheckResult; readonly bySeeds: RaceCheckResult };
 }
 
-export const answersFor = async (
+export const checkResultsFor = async (
   file: DeploymentFile,
   fault: string,
   released?: typeof checkDeployment,
-): Promise<Answers> => {
+): Promise<RaceCheckResults> => {
   const known = new Map<string, CaseOutcome>();
   // The reference runs also end early, but their clients skip no operations.
   const run = ({ scenario, seed, endsEarly = false, sendsAll }: Omit<CheckJob, 'hasApps'>): CaseOutcome => {
@@ -53,7 +53,7 @@ export const answersFor = async (
     await new Promise(setImmediate);
   };
   const options = { runner, only: fault, findings: false };
-  const answerOf = async (check: typeof checkDeployment, more: object): Promise<Answer> => {
+  const answerOf = async (check: typeof checkDeployment, more: object): Promise<RaceCheckResult> => {
     const [row] = (await check([file], { ...options, ...more })).report.faults;
     if (row === undefined) throw new Error(`${fault} was not run in\n${file.text}`);
     const passes: boolean[] = [];
@@ -91,7 +91,7 @@ export interface Rates {
   readonly falsePasses: number;
 }
 
-export const ratesOf = (pairs: readonly (readonly [own: Answer, reference: Answer])[]): Rates => {
+export const ratesOf = (pairs: readonly (readonly [own: RaceCheckResult, reference: RaceCheckResult])[]): Rates => {
   const requirements = pairs.flatMap(([own, reference]) =>
     reference.passes.map((passes, index) => [own.passes[index], passes] as const),
   );

@@ -8,18 +8,18 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import type { checkDeployment } from '../../../scenarios/check/checkDeployment.ts';
-import { flagsOf, positiveOf } from '../../support/flags.ts';
+import { parseFlags, positiveOf } from '../../support/flags.ts';
 import { deploymentNumber } from './deployments.ts';
-import { type Answer, type Answers, type Rates, answersFor, ratesOf } from './oracle.ts';
+import { type RaceCheckResult, type RaceCheckResults, type Rates, checkResultsFor, ratesOf } from './oracle.ts';
 
 const PASSED_MIN = 0.95;
 
-interface Line extends Answers {
+interface Line extends RaceCheckResults {
   readonly number: number;
   readonly fault: string;
 }
 
-const { values } = flagsOf({
+const { values } = parseFlags({
   options: {
     count: { type: 'string', default: '100' },
     state: { type: 'string', default: 'faultline-nightly/races.jsonl' },
@@ -46,16 +46,16 @@ for (let number = 0; number < count; number++) {
   if (Math.floor(number / 2) % shards !== shard - 1) continue;
   const { file, faults } = deploymentNumber(number);
   for (const fault of faults.filter((name) => !done.has(`${number} ${name}`))) {
-    const line: Line = { number, fault, ...(await answersFor(file, fault, released?.checkDeployment)) };
+    const line: Line = { number, fault, ...(await checkResultsFor(file, fault, released?.checkDeployment)) };
     appendFileSync(values.state, `${JSON.stringify(line)}\n`);
-    const told = (answer: Answer): string =>
+    const told = (answer: RaceCheckResult): string =>
       `${answer.losesAll ? 'loses all' : 'keeps the data'} (${answer.runs} runs)`;
     process.stdout.write(`${number} ${fault}: ${told(line.byDefault)}; with --seeds 30, ${told(line.bySeeds)}\n`);
   }
 }
 
 const lines = stored();
-const print = (title: string, pairs: readonly (readonly [Answer, Answer])[]): Rates => {
+const print = (title: string, pairs: readonly (readonly [RaceCheckResult, RaceCheckResult])[]): Rates => {
   const rates = ratesOf(pairs);
   const { losses, found, passes, passed, falsePasses } = rates;
   if (pairs.length > 0)

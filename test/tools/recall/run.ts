@@ -8,7 +8,7 @@
  */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { flagsOf, positiveOf, refuse } from '../../support/flags.ts';
+import { exitWithUsageError, parseFlags, positiveOf } from '../../support/flags.ts';
 import { BUGS, type Bug, type Family, UNSEEN_BUGS } from './bugs.ts';
 import { binariesFor, scenarioFor, searchSeed } from './search.ts';
 
@@ -24,7 +24,7 @@ interface Line {
   readonly found: readonly string[];
 }
 
-const { values } = flagsOf({
+const { values } = parseFlags({
   options: {
     minutes: { type: 'string', default: '60' },
     state: { type: 'string', default: 'faultline-nightly/recall' },
@@ -43,9 +43,9 @@ const bugs = values.unseen ? UNSEEN_BUGS : BUGS;
 const searchOf = ({ issue, affected }: Bug): string => (values.unseen ? issue : affected);
 const searches = new Set(bugs.map(searchOf));
 for (const name of values.only ?? [])
-  if (!searches.has(name)) refuse(`--only must be one of ${[...searches].join(', ')}`);
+  if (!searches.has(name)) exitWithUsageError(`--only must be one of ${[...searches].join(', ')}`);
 if (!bugs.some(({ family }) => family === (values.family ?? family)))
-  refuse('--family must be replication, persistence, sentinel or cluster');
+  exitWithUsageError('--family must be replication, persistence, sentinel or cluster');
 
 const stored = (searchName: string): Line[] =>
   (existsSync(stateFile) ? readFileSync(stateFile, 'utf8').split('\n').slice(0, -1) : [])

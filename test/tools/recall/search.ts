@@ -25,7 +25,7 @@ export const binariesFor = ({ affected, upgradedFrom }: Bug, release: string = a
     ? [releasePath(release)]
     : [releasePath(upgradedFrom), `${affected.replace(/\.\d+$/, '')}=${releasePath(release)}`];
 
-export interface Find {
+export interface FoundBug {
   readonly issue: string;
   readonly seed: number;
   readonly scenario: ExpandedScenario;
@@ -69,14 +69,14 @@ export const searchSeed = (
   given: ResolvedScenario,
   seed: number,
   { binaries, shrinkRuns }: { readonly binaries: BinaryFlags; readonly shrinkRuns: number },
-): { readonly failures: readonly FailureClass[]; readonly finds: readonly Find[] } => {
+): { readonly failures: readonly FailureClass[]; readonly finds: readonly FoundBug[] } => {
   const scenario = expandScenario(given, seed);
   const excused = runOn(binaries, { ...scenario, excuses: true }, seed);
   const met = (excused.defects ?? []).map(({ issue }) => issue);
   const report = bugs.some(({ issue }) => met.includes(issue)) ? runOn(binaries, given, seed) : excused;
   const failures = candidateFailures(given, { seed }, report);
   const remaining = candidateFailures(given, { seed }, excused).map(({ check }) => check);
-  const finds = bugs.flatMap((bug): readonly Find[] => {
+  const finds = bugs.flatMap((bug): readonly FoundBug[] => {
     const shows = (failure: FailureClass): boolean =>
       bug.symptom?.test(detailOf(report, failure)?.detail ?? '') ??
       (met.includes(bug.issue) && !remaining.includes(failure.check));

@@ -1,7 +1,7 @@
 /** Generates `docs/reference/json.md` from the documents in `JsonDocuments` and every type that they contain. */
 import { type Declaration, Module } from './declarations.ts';
 import { code, link, page, pageHead, prose, table } from './markdown.ts';
-import { type Field, type Shape, definitionOf, fieldsOf } from './shapes.ts';
+import { type Field, type TypeShape, definitionOf, fieldsOf } from './shapes.ts';
 
 /** Returns the fields of `JsonDocuments`: one per document, named after the command that prints it. */
 export const jsonDocuments = (): readonly Field[] => {
@@ -11,17 +11,18 @@ export const jsonDocuments = (): readonly Field[] => {
 
 const HEAD: readonly string[] = ['field', 'type', 'description'];
 
-const partsOf = (shape: Shape): readonly Shape[] => ('parts' in shape ? shape.parts : 'of' in shape ? [shape.of] : []);
+const partsOf = (shape: TypeShape): readonly TypeShape[] =>
+  'parts' in shape ? shape.parts : 'of' in shape ? [shape.of] : [];
 
 /** Returns whether a declaration is an alias of a plain type such as `string`. The page inlines such aliases. */
 const isPlain = (declaration: Declaration): boolean => definitionOf(declaration).kind === 'text';
 
-class Writer {
+class JsonPageWriter {
   /** The heading of each type that has been mentioned. Iteration also visits those that are added meanwhile. */
   readonly headings: Map<Declaration, string> = new Map();
 
   /** Renders a type's description and the tables of its fields. */
-  body(shape: Shape): readonly string[] {
+  body(shape: TypeShape): readonly string[] {
     const objects = shape.kind === 'union' ? shape.parts.filter(({ kind }) => kind === 'object') : [];
     if (objects.length < 2)
       return [shape.kind === 'object' ? '' : `Type: ${this.text(shape)}`, table(HEAD, this.rows(shape, ''))];
@@ -51,7 +52,7 @@ class Writer {
     return heading;
   }
 
-  private text(shape: Shape): string {
+  private text(shape: TypeShape): string {
     switch (shape.kind) {
       case 'text':
         return /^\w+$/.test(shape.text) ? shape.text : code(shape.text.replaceAll("'", '"'));
@@ -77,7 +78,7 @@ class Writer {
   }
 
   /** Returns a table row per field. The fields of anonymous objects follow their parent field, with dotted paths. */
-  private rows(shape: Shape, path: string): readonly (readonly string[])[] {
+  private rows(shape: TypeShape, path: string): readonly (readonly string[])[] {
     if (shape.kind !== 'object') {
       const step = { list: '[]', tuple: '[]', record: '.*', union: '', text: '', named: '' }[shape.kind];
       const rows = partsOf(shape).flatMap((part) => this.rows(part, path + step));
@@ -91,7 +92,7 @@ class Writer {
 }
 
 export const jsonPage = (): string => {
-  const writer = new Writer();
+  const writer = new JsonPageWriter();
   const documents = jsonDocuments();
   // A type that is a whole document is described in that document's section, not under "Types".
   const shapes = documents.map(({ name, comment, shape: lazy }) => {

@@ -2,11 +2,11 @@
 import type { ESTree } from 'rolldown/utils';
 import { type Declaration, type Module, nameOf } from './declarations.ts';
 
-export type Shape =
+export type TypeShape =
   | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'named'; readonly declaration: Declaration; readonly typeArguments: readonly Shape[] }
-  | { readonly kind: 'list' | 'record'; readonly of: Shape }
-  | { readonly kind: 'union' | 'tuple'; readonly parts: readonly Shape[] }
+  | { readonly kind: 'named'; readonly declaration: Declaration; readonly typeArguments: readonly TypeShape[] }
+  | { readonly kind: 'list' | 'record'; readonly of: TypeShape }
+  | { readonly kind: 'union' | 'tuple'; readonly parts: readonly TypeShape[] }
   | { readonly kind: 'object'; readonly fields: readonly Field[] };
 
 export interface Field {
@@ -17,18 +17,18 @@ export interface Field {
   readonly written: string;
   readonly isMethod: boolean;
   /** Returns the field's evaluated type. It is lazy because types can be recursive. */
-  readonly shape: () => Shape;
+  readonly shape: () => TypeShape;
 }
 
-const UNKNOWN: Shape = { kind: 'text', text: 'unknown' };
+const UNKNOWN: TypeShape = { kind: 'text', text: 'unknown' };
 
-const union = (parts: readonly Shape[]): Shape => {
+const union = (parts: readonly TypeShape[]): TypeShape => {
   const flat = parts.flatMap((part) => (part.kind === 'union' ? part.parts : [part]));
   return flat.length === 1 ? (flat[0] ?? UNKNOWN) : { kind: 'union', parts: flat };
 };
 
 /** Builds an object type. A later field replaces an earlier one of the same name, and inherits a missing comment. */
-const object = (fields: readonly Field[]): Shape => {
+const object = (fields: readonly Field[]): TypeShape => {
   const byName = new Map<string, Field>();
   for (const field of fields)
     byName.set(field.name, { ...field, comment: field.comment || (byName.get(field.name)?.comment ?? '') });
@@ -36,8 +36,8 @@ const object = (fields: readonly Field[]): Shape => {
 };
 
 /** Replaces the type parameters in a type with the types in `values`. */
-const substituted = (shape: Shape, values: ReadonlyMap<string, Shape | undefined>): Shape => {
-  const inner = (part: Shape): Shape => substituted(part, values);
+const substituted = (shape: TypeShape, values: ReadonlyMap<string, TypeShape | undefined>): TypeShape => {
+  const inner = (part: TypeShape): TypeShape => substituted(part, values);
   if (shape.kind === 'text') return values.get(shape.text) ?? shape;
   if (shape.kind === 'named') return { ...shape, typeArguments: shape.typeArguments.map(inner) };
   if (shape.kind === 'object')
@@ -46,7 +46,7 @@ const substituted = (shape: Shape, values: ReadonlyMap<string, Shape | undefined
 };
 
 /** Returns the members of a union, with type names resolved to their definitions. */
-export const alternativesOf = (shape: Shape): readonly Shape[] => {
+export const alternativesOf = (shape: TypeShape): readonly TypeShape[] => {
   if (shape.kind === 'named') {
     const { node } = shape.declaration;
     const parameters = ('typeParameters' in node ? node.typeParameters?.params : undefined) ?? [];
@@ -57,14 +57,14 @@ export const alternativesOf = (shape: Shape): readonly Shape[] => {
 };
 
 /** Returns the fields of a type. For a union, returns the fields of all its members. */
-export const fieldsOf = (shape: Shape): readonly Field[] =>
+export const fieldsOf = (shape: TypeShape): readonly Field[] =>
   alternativesOf(shape).flatMap((one) => (one.kind === 'object' ? one.fields : []));
 
-const keysIn = (shape: Shape): readonly string[] =>
+const keysIn = (shape: TypeShape): readonly string[] =>
   alternativesOf(shape).flatMap((one) => (one.kind === 'text' ? (/^'(.*)'$/.exec(one.text)?.slice(1) ?? []) : []));
 
 /** Evaluates a `Record` or mapped type. If all keys are string literals, the result is an object with those fields. */
-const record = (keys: Shape, of: Shape, isOptional: boolean): Shape =>
+const record = (keys: TypeShape, of: TypeShape, isOptional: boolean): TypeShape =>
   keysIn(keys).length < alternativesOf(keys).length
     ? { kind: 'record', of }
     : object(
@@ -93,7 +93,7 @@ const membersOf = (members: readonly (ESTree.TSSignature | ESTree.ClassElement)[
   });
 
 /** Returns the type that a declaration defines, or the type of a constant. */
-export const definitionOf = ({ node, module }: Declaration): Shape => {
+export const definitionOf = ({ node, module }: Declaration): TypeShape => {
   switch (node.type) {
     case 'TSTypeAliasDeclaration':
       return shapeOf(node.typeAnnotation, module);
@@ -116,12 +116,16 @@ export const definitionOf = ({ node, module }: Declaration): Shape => {
 export const typeOfConstant = ({ id }: ESTree.VariableDeclarator): ESTree.TSType | undefined =>
   (id as { readonly typeAnnotation?: ESTree.TSTypeAnnotation | null }).typeAnnotation?.typeAnnotation;
 
-const reference = (node: ESTree.TSTypeReference | ESTree.TSInterfaceHeritage, name: string, module: Module): Shape => {
+const reference = (
+  node: ESTree.TSTypeReference | ESTree.TSInterfaceHeritage,
+  name: string,
+  module: Module,
+): TypeShape => {
   const declaration = module.find(name);
   const typeArguments = node.typeArguments?.params.map((one) => shapeOf(one, module)) ?? [];
   if (declaration !== undefined) return { kind: 'named', declaration, typeArguments };
   const [first = UNKNOWN, second = UNKNOWN] = typeArguments;
-  const changed = (change: (fields: readonly Field[]) => readonly Field[]): Shape =>
+  const changed = (change: (fields: readonly Field[]) => readonly Field[]): TypeShape =>
     union(alternativesOf(first).map((one) => object(change(fieldsOf(one)))));
   switch (name) {
     case 'Readonly':
@@ -155,7 +159,7 @@ const reference = (node: ESTree.TSTypeReference | ESTree.TSInterfaceHeritage, na
 };
 
 /** Evaluates an indexed access type: `Type['field']` or `Type[number]`. */
-const lookUp = (container: Shape, index: Shape): readonly Shape[] =>
+const lookUp = (container: TypeShape, index: TypeShape): readonly TypeShape[] =>
   alternativesOf(container).flatMap((one) => {
     if (one.kind === 'list' || one.kind === 'record') return [one.of];
     if (one.kind === 'tuple') return one.parts;
@@ -163,7 +167,7 @@ const lookUp = (container: Shape, index: Shape): readonly Shape[] =>
   });
 
 /** Evaluates an intersection, distributed over unions: `A & (B | C)` is `A & B | A & C`. */
-const intersection = (left: Shape, right: Shape): Shape =>
+const intersection = (left: TypeShape, right: TypeShape): TypeShape =>
   union(
     alternativesOf(left).flatMap((one) =>
       alternativesOf(right).map((other) =>
@@ -173,10 +177,10 @@ const intersection = (left: Shape, right: Shape): Shape =>
   );
 
 /** Evaluates a type node. A type that cannot be evaluated is kept as source text. */
-export const shapeOf = (node: ESTree.Node, module: Module): Shape => {
-  const inner = (other: ESTree.Node): Shape => shapeOf(other, module);
-  const written: Shape = { kind: 'text', text: module.textOf(node) };
-  const anyOf = (parts: readonly Shape[]): Shape => (parts.length === 0 ? written : union(parts));
+export const shapeOf = (node: ESTree.Node, module: Module): TypeShape => {
+  const inner = (other: ESTree.Node): TypeShape => shapeOf(other, module);
+  const written: TypeShape = { kind: 'text', text: module.textOf(node) };
+  const anyOf = (parts: readonly TypeShape[]): TypeShape => (parts.length === 0 ? written : union(parts));
   switch (node.type) {
     case 'TSTypeLiteral': {
       const index = node.members.find((member) => member.type === 'TSIndexSignature');

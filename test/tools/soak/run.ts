@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ErrorReply } from '../../../engine/protocol/reply.ts';
-import { flagsOf, positiveOf } from '../../support/flags.ts';
+import { parseFlags, positiveOf } from '../../support/flags.ts';
 import { RawClient } from '../../support/rawClient.ts';
 import { type ServerProcess, freePort, startServerProcess } from '../../support/redisServer.ts';
 import { KINDS, type StepKey, requestOf, verify } from './acknowledged.ts';
@@ -29,7 +29,7 @@ const DIRECTIVES: readonly string[] = [
 const MS_PER_SECOND = 1000;
 const SECONDS_PER_MINUTE = 60;
 
-const { values } = flagsOf({
+const { values } = parseFlags({
   options: { minutes: { type: 'string', default: '10' }, every: { type: 'string', default: '10' } },
 });
 const durationMs = positiveOf('minutes', values.minutes) * SECONDS_PER_MINUTE * MS_PER_SECOND;
@@ -69,7 +69,7 @@ interface Total {
 }
 
 /** Verifies a newly started server's data, writes to it for `lifeMs`, and kills it. */
-const live = async (
+const runUntilKill = async (
   server: ServerProcess,
   writers: readonly (readonly StepKey[])[],
   lifeMs: number,
@@ -81,16 +81,16 @@ const live = async (
     if (problem !== null) total.wrong.push(problem);
   }
   client.close();
-  let tell: () => void = () => {};
+  let signalGone: () => void = () => {};
   const gone = new Promise<void>((resolve) => {
-    tell = resolve;
+    signalGone = resolve;
   });
   const writing = writers.map((keys) => write(server.port, keys, gone));
   // Also wait on the writers, so that an error reply fails the test before the kill.
   await Promise.race([after(lifeMs), Promise.all(writing)]);
   total.rewrites += (server.log().match(/Background AOF rewrite finished successfully/g) ?? []).length;
   await server.stop('SIGKILL');
-  tell();
+  signalGone();
   for (const count of await Promise.all(writing)) total.acknowledged += count;
   total.kills++;
 };
@@ -118,13 +118,13 @@ const main = async (): Promise<void> => {
     );
   while (Date.now() < until && total.wrong.length === 0) {
     rmSync(join(directory, 'server.log'), { force: true });
-    await live(await start(), writers, Math.min(everyMs, Math.max(1, until - Date.now())), total);
+    await runUntilKill(await start(), writers, Math.min(everyMs, Math.max(1, until - Date.now())), total);
     process.stderr.write(
       `${total.kills} kills, ${total.acknowledged} writes acknowledged, ${total.rewrites} rewrites, ${total.wrong.length} wrong\n`,
     );
   }
   // Start once more, to verify the data after the last kill.
-  if (total.wrong.length === 0) await live(await start(), writers, 1, total);
+  if (total.wrong.length === 0) await runUntilKill(await start(), writers, 1, total);
   if (total.wrong.length === 0) {
     rmSync(directory, { recursive: true, force: true });
     process.stdout.write(

@@ -2,7 +2,7 @@
 import type { Tolerance } from '../../../sim/scenario.ts';
 import { isWithin, marginsOf, medianOf, rounded } from '../../../scenarios/cli/compare/comparison.ts';
 import { slowRunsLine, slowRunsOf } from '../../../scenarios/cli/compare/slowRuns.ts';
-import type { SweepFigures, SweepRun } from './sweepRun.ts';
+import type { SweepMetrics, SweepRun } from './sweepRun.ts';
 
 /** The engine's run and the binary's run with the same seed. */
 export interface Pair {
@@ -18,13 +18,13 @@ export type RowResult =
 /** The minimum number of seeds for a meaningful median. */
 export const SEEDS_MIN = 3;
 
-type Sides = readonly [engine: readonly SweepFigures[], binary: readonly SweepFigures[]];
+type Sides = readonly [engine: readonly SweepMetrics[], binary: readonly SweepMetrics[]];
 
 const medianDifference = (
   sides: Sides,
   name: string,
   unit: 'ms' | '%',
-  of: (run: SweepFigures) => number | null,
+  of: (run: SweepMetrics) => number | null,
   tolerance: Tolerance,
 ): readonly string[] => {
   const [engine = null, binary = null] = sides.map((runs) => {
@@ -39,7 +39,7 @@ const medianDifference = (
 
 /** Compares the promoted nodes. The choice among equal replicas is random, so only "always" versus "never" counts. */
 const promotionDifferences = ([engine, binary]: Sides): readonly string[] => {
-  const only = (world: string, own: readonly SweepFigures[], other: readonly SweepFigures[]): readonly string[] => {
+  const only = (world: string, own: readonly SweepMetrics[], other: readonly SweepMetrics[]): readonly string[] => {
     if (own.every(({ promoted }) => promoted.length > 0) && other.every(({ promoted }) => promoted.length === 0))
       return [`only the ${world} promotes a replica`];
     return (own[0]?.promoted ?? [])
@@ -60,7 +60,7 @@ const downtimeDifferences = (sides: Sides, tolerance: Tolerance): readonly strin
     runs: runs.map(({ downtimeMs }) => ({ figures: { unavailableMs: downtimeMs ?? 0 } })),
   }));
   const slow = slowRunsOf(columns, slowMs);
-  const fast = ({ downtimeMs }: SweepFigures): number | null => ((downtimeMs ?? 0) > slowMs ? null : downtimeMs);
+  const fast = ({ downtimeMs }: SweepMetrics): number | null => ((downtimeMs ?? 0) > slowMs ? null : downtimeMs);
   return [...medianDifference(sides, 'downtime', 'ms', fast, tolerance), ...(slow.differs ? [slowRunsLine(slow)] : [])];
 };
 

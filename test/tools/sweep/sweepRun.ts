@@ -17,7 +17,7 @@ export interface SweepJob {
   readonly binaries: Binaries | null;
 }
 
-export interface SweepFigures {
+export interface SweepMetrics {
   readonly lostPercent: number;
   /** The downtime, or null if it was not measured. */
   readonly downtimeMs: number | null;
@@ -26,7 +26,7 @@ export interface SweepFigures {
 }
 
 /** The metrics of a run, or the reason why the run was not possible. */
-export type SweepRun = SweepFigures | { readonly refused: string };
+export type SweepRun = SweepMetrics | { readonly refused: string };
 
 const wasPromoted = ({ states }: NodeHistory): boolean => {
   const replica = states.findIndex(({ state }) => state === 'replica' || state === 'stale');

@@ -2,11 +2,11 @@
 import { beforeEach, expect, test } from 'vitest';
 import { bytes } from '../../../engine/index.ts';
 import { VERSION_NAMES, type VersionName, versionOf } from '../../../engine/versions.ts';
-import { Deployment, PORT, textOf } from './server/deployment.ts';
+import { EngineDeployment, PORT, textOf } from './server/deployment.ts';
 
-let deployment: Deployment;
+let deployment: EngineDeployment;
 beforeEach(() => {
-  deployment = new Deployment();
+  deployment = new EngineDeployment();
 });
 
 test('a behaviour change in Redis 7.2 applies to all later Redis versions and to Valkey', () => {

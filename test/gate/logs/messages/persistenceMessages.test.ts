@@ -5,11 +5,11 @@ import { explanationOf, rowOf } from '../../../../sim/logs/messages/messageTable
 import { PERSISTENCE_MESSAGES } from '../../../../sim/logs/messages/persistenceMessages.ts';
 import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { machine, sleep } from '../../../support/machine/testMachine.ts';
-import { type Case, Subject, simulatedDisk, testRows } from './processCases.ts';
+import { type Case, ServerUnderTest, simulatedDisk, testRows } from './processCases.ts';
 
 /** Saves one key, and restarts the server on a changed snapshot or AOF. */
 const restartOn = async (
-  server: Subject,
+  server: ServerUnderTest,
   kind: 'rdb' | 'aof',
   change: (text: string) => string,
   directives = '',
@@ -29,7 +29,7 @@ const restartOn = async (
 };
 
 /** Starts a background save or rewrite and signals its child, which sleeps for two minutes after its first key. */
-const signalChild = async (server: Subject, command: string, signal: NodeJS.Signals): Promise<void> => {
+const signalChild = async (server: ServerUnderTest, command: string, signal: NodeJS.Signals): Promise<void> => {
   await server.start('--appendonly yes --rdb-key-save-delay 120000000 --crash-log-enabled no');
   server.cli('SET k v');
   server.cli(command);
@@ -244,7 +244,7 @@ const CASES: readonly Case[] = [
     rows: ['rdb-version-in-sync'],
     except: 'redis-8.8',
     run: async (server) => {
-      const primary = new Subject('redis-8.8', await machine().freePort());
+      const primary = new ServerUnderTest('redis-8.8', await machine().freePort());
       await primary.start();
       await server.start(`--replicaof 127.0.0.1 ${primary.port}`);
       await server.logs('rdb-version-in-sync', 'replica');

@@ -11,7 +11,7 @@ import { explanationOf, knownPart, rowOf } from '../../../../sim/logs/messages/m
 import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { SimulatedFiles } from '../../../support/machine/simulatedFiles.ts';
 import { simulatedTest } from '../../../support/machine/simulatedTest.ts';
-import { type Started, machine } from '../../../support/machine/testMachine.ts';
+import { type StartedProcess, machine } from '../../../support/machine/testMachine.ts';
 import { eventually } from '../../../support/redisServer.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
 import { REAL_VERSIONS, requireVersions, serverOf } from '../../../support/versionPrograms.ts';
@@ -33,13 +33,13 @@ export const simulatedDisk = (): Disk => {
 };
 
 /** A real server under test, which can be restarted on the same files. */
-export class Subject {
+export class ServerUnderTest {
   readonly version: VersionName;
   readonly port: number;
   readonly directory: string = machine().files.temporary('messages');
   /** The IDs of the message table rows that `logs` has matched. */
   readonly found: Set<string> = new Set();
-  private started: (Pick<Started, 'how' | 'signal'> & { stop(): Promise<unknown> }) | null = null;
+  private started: (Pick<StartedProcess, 'exitStatus' | 'signal'> & { stop(): Promise<unknown> }) | null = null;
   private log: () => string = () => '';
 
   constructor(version: VersionName, port: number) {
@@ -68,7 +68,7 @@ export class Subject {
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => chunks.push(String(chunk)));
     this.log = () => chunks.join('');
     this.started = {
-      how: () => child.exitCode ?? child.signalCode,
+      exitStatus: () => child.exitCode ?? child.signalCode,
       signal: (name) => void child.kill(name),
       stop: () => {
         child.kill('SIGKILL');
@@ -126,7 +126,7 @@ export class Subject {
   /** Waits until the server exits, and returns its exit status or signal. */
   end(): Promise<number | string | null> {
     return eventually(
-      () => this.started?.how() ?? null,
+      () => this.started?.exitStatus() ?? null,
       (how) => how !== null,
       HANG_MS,
     );
@@ -144,14 +144,14 @@ export interface Case {
   readonly isReal?: boolean;
   /** A version to skip because it does not log the message. */
   readonly except?: VersionName;
-  readonly run: (server: Subject) => Promise<void>;
+  readonly run: (server: ServerUnderTest) => Promise<void>;
 }
 
 /** The table rows that no case can trigger, by ID, each with the reason and a string that the binary must contain. */
 type Unproduced = Readonly<Record<string, { readonly reason: string; readonly text: string }>>;
 
 const produce = async ({ rows, run }: Case, version: VersionName): Promise<void> => {
-  const server = new Subject(version, await machine().freePort());
+  const server = new ServerUnderTest(version, await machine().freePort());
   try {
     await run(server);
     expect(server.found).toEqual(new Set(rows));

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { knownPart, rowOf } from '../../../../sim/logs/messages/messageTable.ts';
 import { PROCESS_MESSAGES } from '../../../../sim/logs/messages/processMessages.ts';
 import { machine, sleep } from '../../../support/machine/testMachine.ts';
-import { type Case, Subject, simulatedDisk, testRows } from './processCases.ts';
+import { type Case, ServerUnderTest, simulatedDisk, testRows } from './processCases.ts';
 
 const CASES: readonly Case[] = [
   {
@@ -81,7 +81,7 @@ const CASES: readonly Case[] = [
     rows: ['replica-disk-panic'],
     except: 'redis-6.2',
     run: async (server) => {
-      const primary = new Subject(server.version, await machine().freePort());
+      const primary = new ServerUnderTest(server.version, await machine().freePort());
       await primary.start();
       await server.start(`--replicaof 127.0.0.1 ${primary.port}`);
       await server.prints(/Finished with success/);
@@ -97,7 +97,7 @@ const CASES: readonly Case[] = [
     title: 'a server exits if its port is in use',
     rows: ['address-in-use', 'listen-failed'],
     run: async (server) => {
-      await new Subject(server.version, server.port).start();
+      await new ServerUnderTest(server.version, server.port).start();
       server.launch();
       expect(await server.logs('address-in-use', 'starting')).toContain(`127.0.0.1:${server.port},`);
       await server.logs('listen-failed', 'starting');

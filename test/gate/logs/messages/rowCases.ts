@@ -7,7 +7,7 @@ import type { MessageRow, WriterState } from '../../../../sim/logs/messages/mess
 import { explanationOf, knownPart, rowOf } from '../../../../sim/logs/messages/messageTable.ts';
 import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { simulatedTest } from '../../../support/machine/simulatedTest.ts';
-import { type Started, machine, sleep } from '../../../support/machine/testMachine.ts';
+import { type StartedProcess, machine, sleep } from '../../../support/machine/testMachine.ts';
 import { type ServerProcess, eventually } from '../../../support/redisServer.ts';
 import { requireTool } from '../../../support/requireTool.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
@@ -75,17 +75,18 @@ export const untilReply = (server: Pick<ServerProcess, 'cli'>, command: string, 
   );
 
 /** Starts a server with only these arguments, and does not wait for it. */
-export const launch = (kind: VersionedKind, directory: string, words: readonly string[]): Started & Logging => {
+export const launch = (kind: VersionedKind, directory: string, words: readonly string[]): StartedProcess & Logging => {
   const on = machine();
   const logFile = join(directory, 'launched.log');
-  const place = on.placeDirectives(directory, logFile).flatMap(([name, value]) => [`--${name}`, value]);
+  const place = on.pathDirectives(directory, logFile).flatMap(([name, value]) => [`--${name}`, value]);
   return {
     ...on.start({ kind, role: 'server', directory, logFile, words: [...words, ...place] }),
     log: () => (on.files.exists(logFile) ? on.files.read(logFile) : ''),
   };
 };
 
-export const exitStatusOf = ({ how }: Started): Promise<unknown> => eventually(how, (status) => status !== null);
+export const exitStatusOf = ({ exitStatus }: StartedProcess): Promise<unknown> =>
+  eventually(exitStatus, (status) => status !== null);
 
 export const testRows = (
   section: readonly MessageRow[],

@@ -9,7 +9,7 @@ import { type WriterSpec, workloadClient } from '../../../../sim/client/workload
 import { runScenario } from '../../../../sim/run/run.ts';
 import type { PlanEntry, ResolvedScenario } from '../../../../sim/scenario.ts';
 import type { Locator } from '../../../../sim/topology/serviceWay.ts';
-import { Deployment, type Node, PORT } from '../../../unit/engine/server/deployment.ts';
+import { EngineDeployment, type Node, PORT } from '../../../unit/engine/server/deployment.ts';
 import { SECOND } from '../../../unit/sim/echo.ts';
 import { SERVICE } from '../../../unit/sim/client/fakeServers.ts';
 
@@ -19,7 +19,7 @@ const PASSWORD = 'of-nodes';
 const SENTINEL_PASSWORD = 'of-sentinels';
 const LAST = 20;
 
-const startSentinels = (deployment: Deployment, primary: Node): readonly string[] =>
+const startSentinels = (deployment: EngineDeployment, primary: Node): readonly string[] =>
   ['s1', 's2', 's3'].map((name) => {
     const text = [
       `port ${SENTINEL_PORT}`,
@@ -43,7 +43,7 @@ const startSentinels = (deployment: Deployment, primary: Node): readonly string[
 
 describe("built-in clients with the engine's sentinels", () => {
   test('writers follow a failover unless they ask Sentinel only once, and readers use the other replica', () => {
-    const deployment = new Deployment();
+    const deployment = new EngineDeployment();
     const { world } = deployment;
     const auth = `requirepass ${PASSWORD}\nmasterauth ${PASSWORD}`;
     const main = deployment.server('main', auth);

@@ -2,15 +2,15 @@
 import { describe, expect, test } from 'vitest';
 import type { LogIncident, TimeBounds } from '../../../../sim/logs/incidents/finding.ts';
 import { bySeverity } from '../../../../sim/logs/incidentLines.ts';
-import { COLLECTORS, type Files, analysed } from '../../../gate/logs/collectors.ts';
+import { COLLECTORS, type CollectedFiles, analysed } from '../../../gate/logs/collectors.ts';
 import { outageFiles, outageLines, timeOf } from '../../../support/outageLogs.ts';
 
-const first = (files: Files): LogIncident =>
+const first = (files: CollectedFiles): LogIncident =>
   bySeverity(analysed(files).report.incidents)[0] ?? expect.fail('no incident');
 const textsOf = ({ statements }: LogIncident) => statements.map(({ text }) => text);
 const kindsOf = ({ statements }: LogIncident, topic: string) =>
   statements.filter((one) => one.topic === topic).map(({ kind, basis }) => `${basis} ${kind}`);
-const only = (files: Files, names: RegExp): Files =>
+const only = (files: CollectedFiles, names: RegExp): CollectedFiles =>
   Object.fromEntries(Object.entries(files).filter(([name]) => names.test(name)));
 
 const expectWithin = (bounds: TimeBounds | null | undefined, clock: string, widthMs: number) => {
@@ -82,7 +82,7 @@ describe.each(['killed', 'paused', 'buffer', 'forgotten'])('the logs of the outa
         [`${file}.1`, lines.slice(0, 15).join('\n')],
       ];
     });
-    expect(textsOf(first(Object.fromEntries(rotated) as Files))).toEqual(textsOf(expected));
+    expect(textsOf(first(Object.fromEntries(rotated) as CollectedFiles))).toEqual(textsOf(expected));
   });
 
   test('the outage and loss are the same if all logs are pasted into one text', () => {

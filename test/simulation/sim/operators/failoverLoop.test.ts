@@ -1,6 +1,6 @@
 /** Tests the model of spotahome's redis-operator by the state of the servers after its reconcile passes. */
 import { describe, expect, test } from 'vitest';
-import { did, failover, roles, run, step } from '../../../unit/sim/operators/operatedRun.ts';
+import { failover, operatorActions, roles, run, step } from '../../../unit/sim/operators/operatedRun.ts';
 
 const SHOP = failover('redis: { replicas: 2 }');
 
@@ -15,7 +15,7 @@ describe('the operator of a RedisFailover', () => {
 
   test('the operator updates one pod at a time, waits for its sync, and updates the primary last', () => {
     const report = run(SHOP, [step(20, 'rollingUpdate', 'rfr-a-0')], 220);
-    expect(did(report, 'delete', 'attach')).toEqual([
+    expect(operatorActions(report, 'delete', 'attach')).toEqual([
       'deleted rfr-a-1 to update it',
       'made rfr-a-1 a replica of rfr-a-0',
       'deleted rfr-a-0, the primary, to update it',
@@ -38,7 +38,9 @@ describe('the operator of a RedisFailover', () => {
 
   test('the operator configures replaced sentinels, so that a later failover still works', () => {
     const report = run(SHOP, [step(20, 'rollingUpdate', 'rfs-a-0'), step(230, 'power', 'rfr-a-0')], 260);
-    expect(did(report, 'monitor')).toEqual([2, 1, 0].map((index) => `pointed rfs-a-${index}-new at rfr-a-0`));
+    expect(operatorActions(report, 'monitor')).toEqual(
+      [2, 1, 0].map((index) => `pointed rfs-a-${index}-new at rfr-a-0`),
+    );
     expect(roles(report)['rfr-a-1']).toBe('primary');
     expect(report.unavailableMs).toBeLessThan(10_000);
   });
@@ -54,7 +56,7 @@ describe('the operator of a RedisFailover', () => {
   test("the operator promotes the oldest pod after all have restarted, and is named as the loss's cause", () => {
     const plan = [step(20, 'deletePod', 'rfr-a-1'), step(22, 'kill', 'rfr-a-0')];
     const report = run(SHOP, [step(16, 'pause', 'redis-operator', { forMs: 14_000 }), ...plan], 70);
-    expect(did(report, 'promote')).toEqual([
+    expect(operatorActions(report, 'promote')).toEqual([
       'promoted rfr-a-0, the oldest reachable pod, because all servers had restarted',
     ]);
     expect(report.ledger.bugs).toBe(0);
@@ -66,8 +68,8 @@ describe('the operator of a RedisFailover', () => {
       'redis: { replicas: 2 }, sentinel: { tolerations: [{ operator: Exists, tolerationSeconds: 0 }] }',
     );
     const report = run(text, [step(20, 'power', 'rfs-a-2'), step(100, 'deletePod', 'rfr-a-1')], 170);
-    expect(did(report, 'wait').at(-1)).toBe('waits: rfs-a-2 is terminating');
-    expect(did(report, 'attach')).toEqual([]);
+    expect(operatorActions(report, 'wait').at(-1)).toBe('waits: rfs-a-2 is terminating');
+    expect(operatorActions(report, 'attach')).toEqual([]);
   });
 
   test('the operator reapplies customConfig to a restarted server only at its next reconcile pass', () => {

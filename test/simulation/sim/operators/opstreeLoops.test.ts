@@ -1,6 +1,6 @@
 /** Tests the model of OT-CONTAINER-KIT's operator, with the probes and hooks of its pods. */
 import { describe, expect, test } from 'vitest';
-import { did, opstree, roles, run, step } from '../../../unit/sim/operators/operatedRun.ts';
+import { operatorActions, opstree, roles, run, step } from '../../../unit/sim/operators/operatedRun.ts';
 
 const replication = (spec: string): string => opstree('RedisReplication', 'a', `clusterSize: 2, ${spec}`);
 
@@ -9,7 +9,10 @@ describe('a RedisReplication', () => {
     const down = step(20, 'kill', 'redis-operator', { forMs: 15_000 });
     const promotion = step(21, 'promote', 'a-1');
     const report = run(replication(''), [down, promotion, step(22, 'deletePod', 'a-0')], 80);
-    expect(did(report, 'attach', 'label')).toEqual(['made a-1 a replica of a-0', 'added a-0 to the Service a-master']);
+    expect(operatorActions(report, 'attach', 'label')).toEqual([
+      'made a-1 a replica of a-0',
+      'added a-0 to the Service a-master',
+    ]);
     expect(report.outcome?.data).toMatchObject({ value: { extent: 'dataset' } });
     expect(report.ledger.lostWrites[0]?.cause).toContain('redis-operator made a-1 a replica of a-0');
   });
@@ -39,7 +42,7 @@ describe('a RedisReplication', () => {
     const report = run(opstree('RedisReplication', 'a', 'sentinel: { size: 3 }'), [step(20, 'deletePod', 'a-0')], 100);
     expect(report.failovers?.[0]?.atMs).toBeLessThan(20_100);
     expect(roles(report)['a-0']).toMatch(/^a-[12]$/);
-    expect(did(report, 'reset')).toContain('reset a-s-0: it knew 3 replicas instead of 2');
+    expect(operatorActions(report, 'reset')).toContain('reset a-s-0: it knew 3 replicas instead of 2');
   });
 });
 
@@ -48,14 +51,14 @@ const WATCHED = `${replication('storage: {}')}---\n${opstree('RedisSentinel', 'w
 test('a RedisSentinel finds the primary after a rolling update has changed all addresses', () => {
   const report = run(WATCHED, [step(20, 'rollingUpdate', 'a-0')], 120);
   expect(report.verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('holds');
-  expect(did(report, 'monitor')).toContain('pointed w-sentinel-2 at a-0');
+  expect(operatorActions(report, 'monitor')).toContain('pointed w-sentinel-2 at a-0');
 });
 
 test('a RedisSentinel is reset when one of its pods changes, and not before', () => {
   const report = run(WATCHED, [step(60, 'deletePod', 'w-sentinel-2')], 100);
   expect(report.operator?.actions[0]?.atMs).toBeGreaterThan(60_000);
-  expect(did(report, 'monitor')).toEqual(['pointed w-sentinel-2 at a-0']);
-  expect(new Set(did(report, 'reset')).size).toBe(3);
+  expect(operatorActions(report, 'monitor')).toEqual(['pointed w-sentinel-2 at a-0']);
+  expect(new Set(operatorActions(report, 'reset')).size).toBe(3);
   expect(report.sentinels?.map(({ watched }) => watched[0]?.primary)).toEqual(Array(3).fill('10.0.0.1:6379'));
 });
 
@@ -75,13 +78,13 @@ describe('a RedisCluster', () => {
       ['leader', 'follower'].flatMap((set) => [0, 1, 2].map((index) => step(20, 'deletePod', `a-${set}-${index}`))),
       90,
     );
-    expect(did(report, 'meet').length).toBeGreaterThanOrEqual(5);
+    expect(operatorActions(report, 'meet').length).toBeGreaterThanOrEqual(5);
     expect(report.verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('holds');
   });
 
   test('the operator does not repair a RedisCluster after a pod has lost its nodes.conf', () => {
     const report = run(cluster(false), [step(20, 'deletePod', 'a-follower-1')], 100);
-    expect(did(report, 'wait').at(-1)).toBe('waits: a-leader-0 lists 7 nodes instead of 6');
+    expect(operatorActions(report, 'wait').at(-1)).toBe('waits: a-leader-0 lists 7 nodes instead of 6');
     // The new pod claims the slots of the keys on its volume, loses them to their primary, and becomes its replica.
     expect(roles(report)['a-follower-1']).toBe('a-leader-1');
   });

@@ -5,10 +5,10 @@ import { operationText } from '../../../../sim/client/operationText.ts';
 import type { ExplanationStep } from '../../../../sim/results/explanation.ts';
 import { type RunReport, runScenario } from '../../../../sim/index.ts';
 import { resolvedScenario, withPlan } from '../../resolved.ts';
-import { rememberedRuns } from '../../everyScenario.ts';
+import { cachedRuns } from '../../everyScenario.ts';
 import { falseSteps } from '../../../support/stepFacts.ts';
 
-const run = rememberedRuns();
+const run = cachedRuns();
 
 const whyOf = ({ explanation }: RunReport): readonly ExplanationStep[] =>
   explanation?.why.flatMap((index) => explanation.steps[index] ?? []) ?? [];

@@ -3,10 +3,10 @@ import { buildPrimaryViews } from '../../../../viz/model/beliefs.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../resolved.ts';
 import { finished } from '../../../support/finished.ts';
-import { played } from '../../../unit/viz/model/played.ts';
+import { cachedRun } from '../../../unit/viz/model/played.ts';
 
 test('nodes and clients see the old primary before a failover, and no longer after it', () => {
-  const { recording, scenario } = played('sentinel/primary-killed');
+  const { recording, scenario } = cachedRun('sentinel/primary-killed');
   const { topology } = scenario;
   const addressOf = (name: string): string | null => {
     const process = topology.processes.find((one) => one.name === name);

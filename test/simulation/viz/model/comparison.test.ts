@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { compareReports } from '../../../../viz/model/comparison.ts';
 import { renderMessage } from '../../../../sim/text/phrase.ts';
-import { played } from '../../../unit/viz/model/played.ts';
+import { cachedRun } from '../../../unit/viz/model/played.ts';
 
 describe('compareReports', () => {
-  const { report } = played('sentinel/primary-killed');
+  const { report } = cachedRun('sentinel/primary-killed');
 
   test('compareReports picks the better run for each metric, whether higher or lower is better', () => {
     const other = {
@@ -30,7 +30,7 @@ describe('compareReports', () => {
 
   test('compareReports compares the same clients even if the two runs group them differently', () => {
     expect(compareReports(report, report).downtimes).toMatchObject([{ clients: null, part: 'down', better: null }]);
-    const split = played('sentinel/minority-primary').report;
+    const split = cachedRun('sentinel/minority-primary').report;
     const moved = JSON.parse(JSON.stringify(split), (key, value: string[]) =>
       key === 'members' ? value.map((name) => (name === 'C2' ? 'C3' : name === 'C3' ? 'C2' : name)) : value,
     ) as typeof split;
@@ -52,8 +52,8 @@ describe('compareReports', () => {
 
   test('compareReports does not treat unmeasured data loss as zero loss', () => {
     const { figures } = compareReports(
-      played('sentinel/two-sentinels').report,
-      played('sentinel/certificate-expires').report,
+      cachedRun('sentinel/two-sentinels').report,
+      cachedRun('sentinel/certificate-expires').report,
     );
     expect(figures.find(({ name }) => name === 'lost')).toMatchObject({ left: 6, right: null, better: null });
   });

@@ -7,10 +7,10 @@ import {
   buildOperations,
   worstOperation,
 } from '../../../../viz/model/operations.ts';
-import { played } from '../../../unit/viz/model/played.ts';
+import { cachedRun } from '../../../unit/viz/model/played.ts';
 
 test('buildOperations marks lost writes, and links them to the events that caused the loss', () => {
-  const { recording, report } = played('sentinel/minority-primary');
+  const { recording, report } = cachedRun('sentinel/minority-primary');
   const { columns, losses, strip } = buildOperations(recording, report);
   const lost = OPERATION_RESULTS.indexOf('lost');
   expect(report.ledger.lost).toBeGreaterThan(0);

@@ -5,9 +5,9 @@ import { observe } from '../../../../sim/why/observation.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../resolved.ts';
 import { finished } from '../../../support/finished.ts';
-import { played } from '../../../unit/viz/model/played.ts';
+import { cachedRun } from '../../../unit/viz/model/played.ts';
 
-const adviceFor = (name: string): Advice => finished(advise(played(name).scenario, played(name).report));
+const adviceFor = (name: string): Advice => finished(advise(cachedRun(name).scenario, cachedRun(name).report));
 
 test('the advice for an isolated primary is to require more replicas than it could reach', { tags: 'nightly' }, () => {
   const runStore = new RunStore();

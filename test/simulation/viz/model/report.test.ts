@@ -9,7 +9,7 @@ import { decisionsOf, describe as described, why } from '../../../../viz/model/s
 import { buildMoments } from '../../../../viz/model/moments.ts';
 import { phrasesKorean } from '../../../../scenarios/locale/ko/phrases.ts';
 import { SENTENCES } from '../../../../viz/texts/sentences.ts';
-import { played } from '../../../unit/viz/model/played.ts';
+import { cachedRun } from '../../../unit/viz/model/played.ts';
 
 /** Scenarios that produce a wide range of messages: sentinels, a cluster, losses, disks and consistency checks. */
 const RUNS: readonly string[] = [
@@ -36,7 +36,7 @@ const saidIn = ({ verdicts, ledger, strikes, failures, failurePhrases = [] }: Ru
 ];
 
 describe.each(RUNS)('the Korean translation of %s', (name) => {
-  const run = played(name);
+  const run = cachedRun(name);
   const { recording, report } = run;
 
   test('every message of the report is translated into Korean', () => {

@@ -6,11 +6,11 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
 import { bytes } from '../../../../engine/index.ts';
 import { NULL_ARRAY } from '../../../../engine/protocol/reply.ts';
-import { Deployment, type Node, PORT, type Session, textOf } from '../server/deployment.ts';
+import { EngineDeployment, type Node, PORT, type Session, textOf } from '../server/deployment.ts';
 
-let deployment: Deployment;
+let deployment: EngineDeployment;
 beforeEach(() => {
-  deployment = new Deployment();
+  deployment = new EngineDeployment();
 });
 
 /** Enough keys for the snapshot to exceed both socket buffers, so that the link can break mid-transfer. */

@@ -5,12 +5,12 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
 import type { TraceRecord } from '../../../../sim/time/traceEvent.ts';
-import { Deployment, type Node, PORT, type Session, textOf } from '../server/deployment.ts';
+import { EngineDeployment, type Node, PORT, type Session, textOf } from '../server/deployment.ts';
 
-let deployment: Deployment;
+let deployment: EngineDeployment;
 let log: string[];
 beforeEach(() => {
-  deployment = new Deployment();
+  deployment = new EngineDeployment();
   log = [];
   deployment.world.kernel.attach({
     record: (record: TraceRecord) => log.push(String(record.detail?.['message'] ?? '')),
@@ -212,7 +212,7 @@ test('a replica that connects during an rdb-only sync still gets the writes made
   for (let key = 0; key < 300; key++) one.ask('SET', `k${key}`, 'v');
   const backup = deployment.session(primary);
   backup.ask('REPLCONF', 'rdb-only', '1');
-  backup.tell('SYNC');
+  backup.send('SYNC');
   run(0.2);
   one.ask('SET', 'late', '1');
   const replica = replicaOf(primary, 'replica');

@@ -4,11 +4,11 @@
  */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HistoryNote } from '../../../../engine/index.ts';
-import { Deployment, type Node, PORT, type Session, textOf } from '../server/deployment.ts';
+import { EngineDeployment, type Node, PORT, type Session, textOf } from '../server/deployment.ts';
 
-let deployment: Deployment;
+let deployment: EngineDeployment;
 beforeEach(() => {
-  deployment = new Deployment();
+  deployment = new EngineDeployment();
 });
 
 const run = (seconds: number): void => deployment.world.run(seconds);

@@ -51,7 +51,7 @@ describe('subjectively down', () => {
       primary.ping = error(text);
       bench.host.advance(30_000);
       expect(bench.primary.isSdown).toBe(true);
-      expect(primary.said.filter((said) => said === 'SCRIPT KILL')).toHaveLength(text.startsWith('BUSY') ? 1 : 0);
+      expect(primary.received.filter((said) => said === 'SCRIPT KILL')).toHaveLength(text.startsWith('BUSY') ? 1 : 0);
       expect(bench.host.connections).toHaveLength(2);
     },
   );

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { sentinelCommands } from '../../../../engine/sentinel/sentinelCommands.ts';
 import {
+  type BenchNode,
   type BenchOptions,
-  type FakeNode,
   type FakePeer,
   OWN_ID,
   PRIMARY,
@@ -16,8 +16,8 @@ const OTHER = '10.0.1.3:6379';
 
 interface Deployment {
   readonly bench: SentinelBench;
-  readonly primary: FakeNode;
-  readonly replicas: readonly [FakeNode, FakeNode];
+  readonly primary: BenchNode;
+  readonly replicas: readonly [BenchNode, BenchNode];
   readonly peers: readonly FakePeer[];
 }
 
@@ -29,7 +29,7 @@ const deploy = (options: BenchOptions = {}): Deployment => {
   const {
     primary,
     replicas: [first, second],
-  } = bench.group(2) as { primary: FakeNode; replicas: [FakeNode, FakeNode] };
+  } = bench.group(2) as { primary: BenchNode; replicas: [BenchNode, BenchNode] };
   first.offset = 2000;
   const peers = ['1', '2'].map((digit) => bench.peer(digit));
   bench.start();
@@ -54,8 +54,8 @@ const runUntil = (bench: SentinelBench, isDone: () => boolean, limitMs = 60_000)
 };
 
 /** Applies the last SLAVEOF command that a fake node received. */
-const obey = (node: FakeNode, from: string): void => {
-  const command = [...node.said].reverse().find((said) => said.startsWith('slaveof '));
+const obey = (node: BenchNode, from: string): void => {
+  const command = [...node.received].reverse().find((said) => said.startsWith('slaveof '));
   if (command === undefined) return;
   node.role = command === 'slaveof NO ONE' ? 'primary' : 'replica';
   node.follows = command === 'slaveof NO ONE' ? null : command.replace('slaveof ', '').replace(' ', ':');
@@ -73,8 +73,8 @@ describe('a failover', () => {
     expect(bench.sentinel.currentEpoch).toBe(1);
     runUntil(bench, () => bench.primary.failoverState === 'wait-promotion');
     expect(
-      first.said
-        .slice(first.said.indexOf('MULTI'))
+      first.received
+        .slice(first.received.indexOf('MULTI'))
         .filter((said) => said !== 'PING' && said !== 'INFO')
         .slice(0, 6),
     ).toEqual([
@@ -92,7 +92,7 @@ describe('a failover', () => {
     // From now on, the sentinel gives clients the new address, and has the new config epoch.
     expect(bench.primary.configEpoch).toBe(1);
     expect(bench.run('sentinel', 'get-master-addr-by-name', 'one')).toEqual(['10.0.1.2', '6379']);
-    runUntil(bench, () => second.said.includes('slaveof 10.0.1.2 6379'));
+    runUntil(bench, () => second.received.includes('slaveof 10.0.1.2 6379'));
     obey(second, REPLICA);
     runUntil(bench, () => bench.primary.address.ip === '10.0.1.2');
     expect(bench.primary.failoverState).toBe('none');
@@ -139,7 +139,9 @@ describe('a failover', () => {
     obey(first, REPLICA);
     runUntil(bench, () => bench.primary.failoverState === 'reconf-replicas');
     bench.host.advance(200);
-    expect(second.said.some((said) => said.startsWith('PUBLISH') && said.endsWith(',one,10.0.1.2,6379,1'))).toBe(true);
+    expect(second.received.some((said) => said.startsWith('PUBLISH') && said.endsWith(',one,10.0.1.2,6379,1'))).toBe(
+      true,
+    );
   });
 });
 
@@ -187,7 +189,7 @@ describe('an aborted failover', () => {
     kill(deployment);
     runUntil(bench, () => bench.primary.failoverState === 'send-replicaof-noone');
     if (state === 'send-replicaof-noone') {
-      bench.host.answerers.delete(REPLICA);
+      bench.host.responders.delete(REPLICA);
       for (const connection of bench.host.connections)
         if (connection.remoteAddress === '10.0.1.2') connection.drop('reset');
     } else runUntil(bench, () => bench.primary.failoverState === state);
@@ -216,7 +218,7 @@ describe('the reconfiguration of the other replicas', () => {
     const second = replicas[1];
     runUntil(bench, () => bench.replica(OTHER)?.reconf === 'sent');
     runUntil(bench, () => bench.primary.address.ip === '10.0.1.2');
-    expect(second.said.filter((said) => said === 'slaveof 10.0.1.2 6379')).toHaveLength(2);
+    expect(second.received.filter((said) => said === 'slaveof 10.0.1.2 6379')).toHaveLength(2);
     const names = bench.eventNames();
     expect(names).toContain('-slave-reconf-sent-timeout');
     expect(names).not.toContain('+failover-end-for-timeout');
@@ -287,7 +289,7 @@ describe('SENTINEL FAILOVER', () => {
 });
 
 describe('SENTINEL FAILOVER … COORDINATED', () => {
-  const said = ({ said: all }: FakeNode): readonly string[] =>
+  const said = ({ received: all }: BenchNode): readonly string[] =>
     all.slice(all.indexOf('MULTI')).filter((words) => !/^(PING|INFO|PUBLISH)/.test(words));
   const begin = (options: BenchOptions = {}): Deployment => {
     const deployment = deploy({ version: 'valkey-9', ...options });
@@ -313,7 +315,7 @@ describe('SENTINEL FAILOVER … COORDINATED', () => {
       'EXEC',
     ]);
     expect(said(first)).not.toContain('slaveof NO ONE');
-    primary.said.length = 0;
+    primary.received.length = 0;
     first.role = 'primary';
     runUntil(bench, () => bench.primary.failoverState === 'reconf-replicas');
     for (const node of [primary, first]) {
@@ -326,7 +328,7 @@ describe('SENTINEL FAILOVER … COORDINATED', () => {
         'EXEC',
       ]);
     }
-    expect(primary.said.filter((words) => words.startsWith('PUBLISH'))).toEqual([]);
+    expect(primary.received.filter((words) => words.startsWith('PUBLISH'))).toEqual([]);
   });
 
   test('a coordinated failover needs an election', () => {

@@ -23,11 +23,11 @@ describe('published hello messages', () => {
     const { primary, replicas } = bench.group(1);
     bench.start();
     bench.host.advance(20_000);
-    const said = primary.said.filter((line) => line.startsWith('PUBLISH'));
+    const said = primary.received.filter((line) => line.startsWith('PUBLISH'));
     expect(said[0]).toBe(`PUBLISH __sentinel__:hello 10.0.0.1,5000,${OWN_ID},4,one,10.0.1.1,6379,3`);
     expect(said.length).toBeGreaterThanOrEqual(9);
     expect(said.length).toBeLessThanOrEqual(11);
-    expect(replicas[0]?.said.some((line) => line.startsWith('PUBLISH'))).toBe(true);
+    expect(replicas[0]?.received.some((line) => line.startsWith('PUBLISH'))).toBe(true);
   });
 });
 
@@ -38,7 +38,7 @@ test('an empty announce-ip is announced if set by SENTINEL CONFIG SET, but ignor
     if (lines.length === 0) bench.run('sentinel', 'config', 'set', 'announce-ip', '');
     bench.start();
     bench.host.advance(5000);
-    return primary.said.find((line) => line.startsWith('PUBLISH'))?.split(',')[0];
+    return primary.received.find((line) => line.startsWith('PUBLISH'))?.split(',')[0];
   };
   expect(said()).toBe('PUBLISH __sentinel__:hello ');
   expect(said('announce-ip ')).toBe('PUBLISH __sentinel__:hello 10.0.0.1');

@@ -2,17 +2,17 @@
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { refreshInfo } from '../../../../engine/sentinel/infoReply.ts';
-import { type FakeNode, PRIMARY, SentinelBench } from '../../../support/sentinelBench.ts';
+import { type BenchNode, PRIMARY, SentinelBench } from '../../../support/sentinelBench.ts';
 
 const REPLICA = '10.0.1.2:6379';
 
-const deploy = (lines: readonly string[] = []): { bench: SentinelBench; primary: FakeNode; replica: FakeNode } => {
+const deploy = (lines: readonly string[] = []): { bench: SentinelBench; primary: BenchNode; replica: BenchNode } => {
   const bench = new SentinelBench({ lines });
   const { primary, replicas } = bench.group(1);
   bench.start();
   bench.host.advance(2000);
   bench.events();
-  return { bench, primary, replica: replicas[0] as FakeNode };
+  return { bench, primary, replica: replicas[0] as BenchNode };
 };
 
 test("a sentinel discovers replicas from the primary's INFO, and saves them", () => {
@@ -30,7 +30,7 @@ test("a sentinel discovers replicas from the primary's INFO, and saves them", ()
 
 test('a sentinel sends INFO every 10 s, and every second to a replica whose link is down', () => {
   const { bench, replica } = deploy();
-  const count = (): number => replica.said.filter((said) => said === 'INFO').length;
+  const count = (): number => replica.received.filter((said) => said === 'INFO').length;
   bench.host.advance(10_500);
   const before = count();
   bench.host.advance(20_000);
@@ -69,7 +69,7 @@ describe('misconfigured replicas', () => {
     replica.role = 'primary';
     while (bench.replica(REPLICA).roleReported === 'replica') bench.host.advance(100);
     const sinceMs = bench.host.nowMs;
-    while (!replica.said.includes('slaveof 10.0.1.1 6379')) bench.host.advance(100);
+    while (!replica.received.includes('slaveof 10.0.1.1 6379')) bench.host.advance(100);
     expect(bench.host.nowMs - sinceMs).toBeGreaterThan(8000);
     expect(bench.eventNames()).toContain('+convert-to-slave');
   });
@@ -79,7 +79,7 @@ describe('misconfigured replicas', () => {
     replica.follows = '10.0.1.7:6379';
     while (bench.replica(REPLICA).primaryHost === '10.0.1.1') bench.host.advance(100);
     const sinceMs = bench.host.nowMs;
-    while (!replica.said.includes('slaveof 10.0.1.1 6379')) bench.host.advance(100);
+    while (!replica.received.includes('slaveof 10.0.1.1 6379')) bench.host.advance(100);
     expect(bench.host.nowMs - sinceMs).toBeGreaterThan(20_000);
     expect(bench.eventNames()).toContain('+fix-slave-config');
   });
@@ -89,6 +89,6 @@ describe('misconfigured replicas', () => {
     bench.silence(PRIMARY);
     replica.role = 'primary';
     bench.host.advance(60_000);
-    expect(replica.said.some((said) => said.startsWith('slaveof'))).toBe(false);
+    expect(replica.received.some((said) => said.startsWith('slaveof'))).toBe(false);
   });
 });

@@ -285,7 +285,7 @@ describe('SENTINEL subcommands that change state', () => {
       bench.host.advance(1500);
       expect(bench.primary.link.isDisconnected).toBe(false);
       const auth = option === 'auth-user' ? 'AUTH word secret' : 'AUTH secret';
-      expect([primary, replicas[0]].map((node) => node?.said.includes(auth))).toEqual([true, true]);
+      expect([primary, replicas[0]].map((node) => node?.received.includes(auth))).toEqual([true, true]);
     },
   );
 

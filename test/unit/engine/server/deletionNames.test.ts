@@ -1,9 +1,9 @@
 /** Tests that a deletion is propagated as UNLINK if its lazyfree setting is on, and as DEL otherwise, as in Redis. */
 import { expect, test } from 'vitest';
-import { Deployment, type Node, type Session, takeStream } from './deployment.ts';
+import { EngineDeployment, type Node, type Session, takeStream } from './deployment.ts';
 
-const withReplica = (configuration: string): { deployment: Deployment; node: Node; session: Session } => {
-  const deployment = new Deployment();
+const withReplica = (configuration: string): { deployment: EngineDeployment; node: Node; session: Session } => {
+  const deployment = new EngineDeployment();
   const node = deployment.server('node', configuration);
   deployment.server('replica', `replicaof ${node.machine.address} 6379`);
   deployment.world.run(5);

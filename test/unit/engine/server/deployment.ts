@@ -74,7 +74,7 @@ export class Session {
   }
 
   /** Sends a command without waiting for a reply. */
-  tell(...words: readonly string[]): void {
+  send(...words: readonly string[]): void {
     this.process.submit(() =>
       must(this.client).send(
         words.map((word) => bytes(word)),
@@ -91,7 +91,7 @@ export class Session {
   }
 }
 
-export class Deployment {
+export class EngineDeployment {
   readonly world: World;
   private sessions = 0;
 

@@ -1,9 +1,9 @@
 /** Tests command dispatch: the order of its checks, EXEC after a role change, and what is propagated to replicas. */
 import { describe, expect, test } from 'vitest';
-import { Deployment, type Node, type Session, takeStream, textOf, writesOf } from './deployment.ts';
+import { EngineDeployment, type Node, type Session, takeStream, textOf, writesOf } from './deployment.ts';
 
-const single = (configuration = ''): { deployment: Deployment; node: Node; session: Session } => {
-  const deployment = new Deployment();
+const single = (configuration = ''): { deployment: EngineDeployment; node: Node; session: Session } => {
+  const deployment = new EngineDeployment();
   const node = deployment.server('node', configuration);
   return { deployment, node, session: deployment.session(node) };
 };
@@ -67,8 +67,8 @@ describe('rejected commands', () => {
 
   test('a client that has sent PSYNC is disconnected if it tries to read a key', () => {
     const { session } = single();
-    session.tell('PSYNC', '?', '-1');
-    session.tell('GET', 'a');
+    session.send('PSYNC', '?', '-1');
+    session.send('GET', 'a');
     expect(session.isLost).toBe(true);
   });
 });

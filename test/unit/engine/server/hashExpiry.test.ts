@@ -1,13 +1,13 @@
 /** Tests hash field expiry: what is propagated, and what replicas return before they receive the deletion. */
 import { beforeEach, expect, test } from 'vitest';
-import { Deployment, type Node, PORT, type Session, takeStream } from './deployment.ts';
+import { EngineDeployment, type Node, PORT, type Session, takeStream } from './deployment.ts';
 
 const FAR = 4_102_444_800_000;
-let deployment: Deployment;
+let deployment: EngineDeployment;
 let primary: Node;
 let session: Session;
 beforeEach(() => {
-  deployment = new Deployment();
+  deployment = new EngineDeployment();
   primary = deployment.server('primary', '', undefined, 'redis-8.2');
   deployment.server('replica', `replicaof ${primary.machine.address} ${PORT}`, undefined, 'redis-8.2');
   deployment.world.run(2);

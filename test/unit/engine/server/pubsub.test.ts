@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
-import { Deployment, type Node, PORT, takeStream, textOf, writesOf } from './deployment.ts';
+import { EngineDeployment, type Node, PORT, takeStream, textOf, writesOf } from './deployment.ts';
 
 /** Opens a connection and sends `line`. Returns an array that collects the chunks that it receives. */
-const listen = (deployment: Deployment, node: Node, line: string): string[] => {
+const listen = (deployment: EngineDeployment, node: Node, line: string): string[] => {
   const heard: string[] = [];
   deployment.world
     .process('listener', (host) => {
@@ -21,7 +21,7 @@ const listen = (deployment: Deployment, node: Node, line: string): string[] => {
 
 describe('PUBLISH', () => {
   test('PUBLISH is propagated only if there is a backlog, and never counts as a write', () => {
-    const deployment = new Deployment();
+    const deployment = new EngineDeployment();
     const primary = deployment.server('primary');
     const session = deployment.session(primary);
     session.ask('PUBLISH', 'c', 'one');
@@ -42,7 +42,7 @@ describe('PUBLISH', () => {
   });
 
   test('a subscriber on a replica receives messages published on the primary', () => {
-    const deployment = new Deployment();
+    const deployment = new EngineDeployment();
     const primary = deployment.server('primary');
     const replica = deployment.server('replica', `replicaof ${primary.machine.address} 6379`);
     deployment.world.run(2);
@@ -63,10 +63,10 @@ describe('PUBLISH', () => {
   });
 
   test('a killed client leaves no subscription behind', () => {
-    const deployment = new Deployment();
+    const deployment = new EngineDeployment();
     const node = deployment.server('node');
     const [killed, gone] = [deployment.session(node), deployment.session(node)];
-    for (const session of [killed, gone]) session.tell('SSUBSCRIBE', 'c');
+    for (const session of [killed, gone]) session.send('SSUBSCRIBE', 'c');
     const asker = deployment.session(node);
     expect(asker.ask('PUBSUB', 'SHARDNUMSUB', 'c')).toEqual(['c', 2]);
     expect(asker.ask('CLIENT', 'KILL', 'TYPE', 'pubsub')).toBe(2);
@@ -77,7 +77,7 @@ describe('PUBLISH', () => {
 });
 
 test('SCRIPT KILL and FUNCTION KILL reply NOTBUSY when no script is running', () => {
-  const deployment = new Deployment();
+  const deployment = new EngineDeployment();
   const session = deployment.session(deployment.server('node'));
   expect(textOf(session.ask('SCRIPT', 'KILL'))).toBe('NOTBUSY No scripts in execution right now.');
   expect(textOf(session.ask('FUNCTION', 'KILL'))).toBe('NOTBUSY No scripts in execution right now.');
@@ -88,7 +88,7 @@ test('SCRIPT KILL and FUNCTION KILL reply NOTBUSY when no script is running', ()
 });
 
 test('a renamed command works only under its new name, and renaming it to "" disables it', () => {
-  const deployment = new Deployment();
+  const deployment = new EngineDeployment();
   const session = deployment.session(
     deployment.server('node', 'rename-command CONFIG hidden\nrename-command FLUSHALL ""'),
   );

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { ErrorReply, type Reply, Status } from '../../../../engine/protocol/reply.ts';
-import { Deployment, type Node, type Session, takeStream } from './deployment.ts';
+import { EngineDeployment, type Node, type Session, takeStream } from './deployment.ts';
 
 const LOOP = 'while true do end';
 const SLOW = 'busy-reply-threshold 5';
@@ -15,8 +15,8 @@ const textOf = (reply: Reply | undefined): string =>
 
 const started = (
   configuration = '',
-): { readonly deployment: Deployment; readonly node: Node; readonly session: Session } => {
-  const deployment = new Deployment();
+): { readonly deployment: EngineDeployment; readonly node: Node; readonly session: Session } => {
+  const deployment = new EngineDeployment();
   const node = deployment.server('node', configuration);
   return { deployment, node, session: deployment.session(node) };
 };
@@ -42,7 +42,7 @@ describe('a long-running script', () => {
   test('other clients get BUSY during a long script, and never see its partial writes', () => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
-    session.tell(
+    session.send(
       'EVAL',
       'redis.call("set", "a", 1) local n = 0 while n < 400000 do n = n + 1 end redis.call("set", "a", 2) return n',
       '0',
@@ -59,7 +59,7 @@ describe('a long-running script', () => {
   test('SCRIPT KILL stops a script that has not written', () => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
-    session.tell('EVAL', LOOP, '0');
+    session.send('EVAL', LOOP, '0');
     expect(textOf(other.ask('SCRIPT', 'KILL'))).toBe('OK');
     expect(textOf(other.ask('PING'))).toBe('PONG');
     expect(textOf(session.ask('PING'))).toBe('PONG');
@@ -76,7 +76,7 @@ describe('a long-running script', () => {
   ])('SCRIPT KILL stops a loop inside %s', (_name, script) => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
-    session.tell('EVAL', script, '0');
+    session.send('EVAL', script, '0');
     expect(textOf(other.ask('PING'))).toBe(BUSY);
     expect(textOf(other.ask('SCRIPT', 'KILL'))).toBe('OK');
     expect(textOf(other.ask('PING'))).toBe('PONG');
@@ -90,7 +90,7 @@ describe('a long-running script', () => {
     session.ask('EVAL', LOOP, '0');
     session.ask('EVAL', 'local n = 0 while n < 400000 do n = n + 1 end return n', '0');
     session.ask('SET', 'after', '1');
-    session.tell('EXEC');
+    session.send('EXEC');
     expect(textOf(other.ask('GET', 'before'))).toBe(BUSY);
     expect(textOf(other.ask('SCRIPT', 'KILL'))).toMatch(/^UNKILLABLE |^OK$/);
     deployment.world.run(1);
@@ -101,17 +101,17 @@ describe('a long-running script', () => {
   test('during a long script, SHUTDOWN is accepted only with NOSAVE', () => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
-    session.tell('EVAL', `redis.call("set", "a", 1) ${LOOP}`, '0');
+    session.send('EVAL', `redis.call("set", "a", 1) ${LOOP}`, '0');
     expect(textOf(other.ask('SHUTDOWN'))).toBe(BUSY);
     expect(textOf(other.ask('SHUTDOWN', 'SAVE'))).toBe(BUSY);
-    other.tell('SHUTDOWN', 'NOSAVE');
+    other.send('SHUTDOWN', 'NOSAVE');
     expect(other.isLost).toBe(true);
   });
 
   test('during a long EVAL, CLIENT LIST and FUNCTION KILL get BUSY, but SCRIPT KILL works', () => {
     const { deployment, session, node } = started(SLOW);
     const other = deployment.session(node);
-    session.tell('EVAL', LOOP, '0');
+    session.send('EVAL', LOOP, '0');
     expect(textOf(other.ask('CLIENT', 'LIST'))).toBe(BUSY);
     expect(textOf(other.ask('FUNCTION', 'KILL'))).toBe(BUSY);
     expect(textOf(other.ask('SCRIPT', 'KILL'))).toBe('OK');
@@ -124,7 +124,7 @@ describe('a long-running script', () => {
     deployment.world.run(3);
     const reader = deployment.session(replica);
     const other = deployment.session(replica);
-    reader.tell('EVAL', LOOP, '0');
+    reader.send('EVAL', LOOP, '0');
     session.ask('SET', 'late', '1');
     deployment.world.run(0.1);
     expect(textOf(other.ask('GET', 'late'))).toBe(BUSY);
@@ -137,7 +137,7 @@ describe('a long-running script', () => {
 test('a client blocked on a list is served only after the script that pushed to it has ended', () => {
   const { deployment, session, node } = started();
   const waiting = deployment.session(node);
-  waiting.tell('BLPOP', 'list', '0');
+  waiting.send('BLPOP', 'list', '0');
   expect(session.ask('EVAL', 'redis.call("rpush", "list", "a", "b") return redis.call("llen", "list")', '0')).toBe(2);
   expect(session.ask('LRANGE', 'list', '0', '-1')).toEqual(['b']);
 });

@@ -4,14 +4,14 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { InvariantError } from '../../../../engine/core/errors.ts';
 import { Database } from '../../../../engine/keyspace/database.ts';
-import { Deployment } from './deployment.ts';
+import { EngineDeployment } from './deployment.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
 });
 
 test('an unexpected exception in a command is thrown to the caller of the simulation', () => {
-  const deployment = new Deployment();
+  const deployment = new EngineDeployment();
   const session = deployment.session(deployment.server('node'));
   vi.spyOn(Database.prototype, 'randomEntry').mockImplementation(() => {
     throw new InvariantError('planted');

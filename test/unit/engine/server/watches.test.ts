@@ -1,14 +1,14 @@
 /** Tests which operations count as a change to a key under WATCH. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { NULL_ARRAY } from '../../../../engine/index.ts';
-import { Deployment, type Session, textOf } from './deployment.ts';
+import { EngineDeployment, type Session, textOf } from './deployment.ts';
 
-let deployment: Deployment;
+let deployment: EngineDeployment;
 let watcher: Session;
 let other: Session;
 
 beforeEach(() => {
-  deployment = new Deployment();
+  deployment = new EngineDeployment();
   const node = deployment.server('node');
   watcher = deployment.session(node);
   other = deployment.session(node);

@@ -6,11 +6,11 @@ import { relative } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import * as library from '../../../../scenarios/api/library.ts';
-import { programs } from '../../../support/appRun.ts';
+import { createAppDirectory } from '../../../support/appRun.ts';
 import { LOGGER, SHORT } from '../../../support/shortScenario.ts';
 
 const { app, defineScenario, expandScenario, expectHolds, explore, runScenario, shrink, withProperty } = library;
-const { write } = programs();
+const { write } = createAppDirectory();
 const scenario = defineScenario(SHORT);
 const file = (name: string, text: string): string => relative('.', write(name, text));
 const run = (options: object): Promise<library.Exploration> =>

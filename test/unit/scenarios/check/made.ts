@@ -10,7 +10,7 @@ import { type LossExtent, measured, notMeasured } from '../../../../sim/results/
 import { phrase } from '../../../../sim/text/phrase.ts';
 import type { Topology } from '../../../../sim/topology/topology.ts';
 
-export const cell = (
+export const faultCaseOf = (
   name: string,
   kinds: readonly ComponentKind[] = ['machine'],
   more: Partial<Component> = {},
@@ -22,9 +22,9 @@ export const cell = (
   })),
 });
 
-type Given = Partial<Omit<CaseOutcome, 'outcome'>> & { readonly outcome?: Partial<RowOutcome> };
+type CaseOutcomeOverrides = Partial<Omit<CaseOutcome, 'outcome'>> & { readonly outcome?: Partial<RowOutcome> };
 
-export const run = ({ outcome, ...given }: Given = {}): CaseOutcome => ({
+export const run = ({ outcome, ...given }: CaseOutcomeOverrides = {}): CaseOutcome => ({
   seed: 1,
   availability: 'serves on',
   acknowledged: 1000,
@@ -111,4 +111,4 @@ export const report = (
   };
 };
 
-export const row = (name: string, ...runs: readonly CaseOutcome[]): CheckRow => rowOf(cell(name), runs);
+export const row = (name: string, ...runs: readonly CaseOutcome[]): CheckRow => rowOf(faultCaseOf(name), runs);

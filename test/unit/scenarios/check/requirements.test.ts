@@ -7,7 +7,7 @@ import { rowOf } from '../../../../scenarios/check/table.ts';
 import { type AppHarms, HARM_NAMES } from '../../../../sim/outcome/appFigures.ts';
 import { measured, notMeasured } from '../../../../sim/results/outcome.ts';
 import { phrase } from '../../../../sim/text/phrase.ts';
-import { TOPOLOGY, cell, down, losing, recovering, report, run, unverified } from './made.ts';
+import { TOPOLOGY, down, faultCaseOf, losing, recovering, report, run, unverified } from './made.ts';
 
 const judged = (text: string, ...rows: readonly (readonly [FaultCase, CaseOutcome])[]) =>
   judgeRequirements(
@@ -15,7 +15,7 @@ const judged = (text: string, ...rows: readonly (readonly [FaultCase, CaseOutcom
     report(rows.map(([one, outcome]) => rowOf(one, [outcome]))),
     rows.map(([one]) => one),
   );
-const meets = (text: string, outcome: CaseOutcome) => judged(text, [cell('a/power'), outcome]).ok;
+const meets = (text: string, outcome: CaseOutcome) => judged(text, [faultCaseOf('a/power'), outcome]).ok;
 
 const APP: CaseApp = {
   name: 'worker',
@@ -53,17 +53,18 @@ describe('requirements', () => {
   });
 
   test('survives=1machine is broken by an outage after a machine fault, but not after a process fault', () => {
-    expect(judged('survives=1machine', [cell('a/power'), run()], [cell('a/kill', ['process']), down()]).ok).toBe(true);
-    expect(judged('survives=1machine', [cell('a/power'), run()], [cell('b/power'), down()])).toMatchObject({
-      ok: false,
-      broken: ['b/power'],
-    });
+    expect(
+      judged('survives=1machine', [faultCaseOf('a/power'), run()], [faultCaseOf('a/kill', ['process']), down()]).ok,
+    ).toBe(true);
+    expect(
+      judged('survives=1machine', [faultCaseOf('a/power'), run()], [faultCaseOf('b/power'), down()]),
+    ).toMatchObject({ ok: false, broken: ['b/power'] });
   });
 
   test('two simultaneous machine faults count for survives=2machine, but not for survives=1machine', () => {
     const rows = [
-      [cell('a/power'), run()],
-      [cell('a/power + b/power', ['machine', 'machine']), down()],
+      [faultCaseOf('a/power'), run()],
+      [faultCaseOf('a/power + b/power', ['machine', 'machine']), down()],
     ] as const;
     expect([judged('survives=1machine', ...rows).ok, judged('survives=2machine', ...rows).ok]).toEqual([true, false]);
   });
@@ -104,7 +105,7 @@ describe('requirements', () => {
       const others = Object.fromEntries(HARM_NAMES.map((other) => [other, 9]));
       const judgedRuns = (limit: number, ...counts: readonly (number | null)[]) => {
         const runs = counts.map((count) => withHarms({ ...others, [name]: count }));
-        const one = cell('a/power');
+        const one = faultCaseOf('a/power');
         return judgeRequirements(parseRequirements(`${name}<=${limit}`), report([rowOf(one, runs)]), [one]);
       };
       expect(judgedRuns(2, 0, 2).ok).toBe(true);
@@ -116,9 +117,9 @@ describe('requirements', () => {
   );
 
   test('a shared-host fault counts for survives and rpo alone, but not for rto with or without rpo', () => {
-    const host = cell('docker-host/power', ['machine'], { isSharedHost: true });
+    const host = faultCaseOf('docker-host/power', ['machine'], { isSharedHost: true });
     const rows = [
-      [cell('a/power'), run()],
+      [faultCaseOf('a/power'), run()],
       [host, { ...down(), lost: 10, outcome: { ...down().outcome, data: losing('recent', 900).outcome.data } }],
     ] as const;
     expect(
@@ -128,7 +129,7 @@ describe('requirements', () => {
   });
 
   test('a fault that was not run fails only the requirements that cover it', () => {
-    const faultCases = [cell('a/power'), cell('a/kill', ['process'])] as const;
+    const faultCases = [faultCaseOf('a/power'), faultCaseOf('a/kill', ['process'])] as const;
     for (const coverage of [{ notRun: ['a/kill'] }, { partlyRun: ['a/kill'] }]) {
       const partial = report([rowOf(faultCases[0], [run()])], coverage);
       expect(
@@ -137,15 +138,15 @@ describe('requirements', () => {
         ),
       ).toEqual([false, true]);
     }
-    expect(judged('survives=1zone', [cell('a/power'), run()]).ok).toBe(false);
+    expect(judged('survives=1zone', [faultCaseOf('a/power'), run()]).ok).toBe(false);
   });
 
   test('an unmodelled part of the deployment fails the requirements until it is accepted by name', () => {
-    const made = report([rowOf(cell('a/power'), [run()])], {
+    const made = report([rowOf(faultCaseOf('a/power'), [run()])], {
       topology: { ...TOPOLOGY, omissions: [{ name: 'proxy', text: 'haproxy is left out' }] },
     });
     const given = (...accepted: ('proxy' | 'patch')[]) =>
-      judgeRequirements(parseRequirements('rto<=1s'), made, [cell('a/power')], accepted);
+      judgeRequirements(parseRequirements('rto<=1s'), made, [faultCaseOf('a/power')], accepted);
     expect([given().ok, given('patch').ok, given('proxy').ok]).toEqual([false, false, true]);
     expect(given().reasons[0]?.text).toContain('--accept proxy');
     expect(given('proxy').line).toContain('not modelled: proxy');

@@ -24,7 +24,7 @@ import { targetPhrase } from '../../../../sim/fault/targetWords.ts';
 import { runScenario } from '../../../../sim/index.ts';
 import { ENGLISH } from '../../../../sim/text/phrase.ts';
 import { readSeed, resolvedScenario } from '../../../simulation/resolved.ts';
-import { sentencesInSources } from '../../../support/sentencesInSources.ts';
+import { messagesInSources } from '../../../support/sentencesInSources.ts';
 import { RELEASED_ENGLISH, releasedMessage } from '../../../../scenarios/locale/released.ts';
 
 const placesOf = (template: string): readonly string[] =>
@@ -39,7 +39,7 @@ const differing = (
     .filter(([code, template]) => placesOf(template).join() !== placesOf(said[code] ?? '').join())
     .map(([code]) => code);
 
-const sentences = sentencesInSources();
+const sentences = messagesInSources();
 
 /** The descriptions in the tables of invariants, targets, faults, actions and their parameters. */
 const FAULT_SENTENCES = [

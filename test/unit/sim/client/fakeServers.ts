@@ -65,7 +65,9 @@ export const serve = (world: World, name: string, respond: Respond): FakeServer 
  * Returns a filter that handles AUTH and rejects other commands until AUTH succeeds. The filter returns null to let the
  * server handle a command.
  */
-const guard = (password: string | undefined): ((argv: readonly Bytes[], connection: Connection) => Reply | null) => {
+const authFilter = (
+  password: string | undefined,
+): ((argv: readonly Bytes[], connection: Connection) => Reply | null) => {
   const known = new Set<Connection>();
   return (argv, connection) => {
     if (argv[0] === 'AUTH') {
@@ -77,14 +79,19 @@ const guard = (password: string | undefined): ((argv: readonly Bytes[], connecti
   };
 };
 
-export interface FakeNode extends FakeServer {
+export interface FakeDataNode extends FakeServer {
   role: 'primary' | 'replica';
   readonly address: string;
 }
 
 /** Starts a fake data node. It supports ROLE, refuses SET as a replica, and replies to other commands with its name. */
-export const fakeNode = (world: World, name: string, role: 'primary' | 'replica', password?: string): FakeNode => {
-  const check = guard(password);
+export const fakeDataNode = (
+  world: World,
+  name: string,
+  role: 'primary' | 'replica',
+  password?: string,
+): FakeDataNode => {
+  const check = authFilter(password);
   const server = serve(world, name, (argv, connection) => {
     const refused = check(argv, connection);
     if (refused !== null) return refused;
@@ -97,26 +104,31 @@ export const fakeNode = (world: World, name: string, role: 'primary' | 'replica'
         return bytes(name);
     }
   });
-  const node: FakeNode = { ...server, role, address: server.process.machine.address };
+  const node: FakeDataNode = { ...server, role, address: server.process.machine.address };
   return node;
 };
 
 export interface FakeSentinel extends FakeServer {
   /** The primary that the sentinel reports, or null if it does not know the service name. */
-  primary: FakeNode | null;
-  replicas: readonly FakeNode[];
+  primary: FakeDataNode | null;
+  replicas: readonly FakeDataNode[];
   /** The flags that the sentinel reports for replicas, by name, where they differ from the default. */
   readonly flags: Map<string, string>;
   readonly subscribers: Set<Connection>;
   /** Publishes `+switch-master` to the subscribers, and reports `primary` as the primary from then on. */
-  announce(primary: FakeNode): void;
+  announce(primary: FakeDataNode): void;
 }
 
 export const SERVICE = 'mymain';
 
 /** Starts a fake sentinel that supports only the commands that clients use. */
-export const fakeSentinel = (world: World, name: string, primary: FakeNode | null, password?: string): FakeSentinel => {
-  const check = guard(password);
+export const fakeSentinel = (
+  world: World,
+  name: string,
+  primary: FakeDataNode | null,
+  password?: string,
+): FakeSentinel => {
+  const check = authFilter(password);
   const subscribers = new Set<Connection>();
   const server = serve(world, name, (argv, connection) => {
     const refused = check(argv, connection);

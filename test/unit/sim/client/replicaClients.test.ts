@@ -8,12 +8,12 @@ import { readerClient } from '../../../../sim/client/reader.ts';
 import { REPLICAS_REFRESH_MS } from '../../../../sim/client/replicaClients.ts';
 import { SENTINEL_RETRY_MS } from '../../../../sim/client/sentinels.ts';
 import { SECOND, type World, makeWorld, must } from '../echo.ts';
-import { type FakeNode, type FakeSentinel, SERVICE, fakeNode, fakeSentinel } from './fakeServers.ts';
+import { type FakeDataNode, type FakeSentinel, SERVICE, fakeDataNode, fakeSentinel } from './fakeServers.ts';
 
 interface Setup {
   readonly world: World;
-  readonly nodes: readonly FakeNode[];
-  readonly primary: FakeNode;
+  readonly nodes: readonly FakeDataNode[];
+  readonly primary: FakeDataNode;
   readonly sentinels: readonly FakeSentinel[];
   /** Runs for `forMs`, and returns the name of the node that served each read, or null for a failed read. */
   reads(forMs: number): readonly (string | null)[];
@@ -26,8 +26,8 @@ const PERIOD_MS = 50;
  */
 const setUp = (listens = false, nodePassword?: string): Setup => {
   const world = makeWorld(1);
-  const primary = fakeNode(world, 'main', 'primary', nodePassword);
-  const nodes = ['r1', 'r2', 'r3'].map((name) => fakeNode(world, name, 'replica', nodePassword));
+  const primary = fakeDataNode(world, 'main', 'primary', nodePassword);
+  const nodes = ['r1', 'r2', 'r3'].map((name) => fakeDataNode(world, name, 'replica', nodePassword));
   const sentinels = ['s1', 's2'].map((name) => fakeSentinel(world, name, primary));
   for (const sentinel of sentinels) sentinel.replicas = nodes.slice(0, 2);
   const history = new History();
@@ -65,7 +65,7 @@ const setUp = (listens = false, nodePassword?: string): Setup => {
 
 const lists = ({ sentinels }: Setup): number =>
   sentinels[0]?.got.filter((line) => line === `SENTINEL REPLICAS ${SERVICE}`).length ?? 0;
-const list = ({ sentinels }: Setup, nodes: readonly (FakeNode | undefined)[]): void => {
+const list = ({ sentinels }: Setup, nodes: readonly (FakeDataNode | undefined)[]): void => {
   for (const sentinel of sentinels) sentinel.replicas = nodes.map((node) => must(node));
 };
 

@@ -11,14 +11,14 @@ import { LISTENER_PING_PERIOD_MS } from '../../../../sim/client/switchListener.t
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 import type { Locator } from '../../../../sim/topology/serviceWay.ts';
 import { PORT, type World, makeWorld, must } from '../echo.ts';
-import { type FakeNode, type FakeSentinel, SERVICE, fakeNode, fakeSentinel } from './fakeServers.ts';
+import { type FakeDataNode, type FakeSentinel, SERVICE, fakeDataNode, fakeSentinel } from './fakeServers.ts';
 
 const CONNECT_TIMEOUT_MS = 1000;
 
 interface Setup {
   readonly world: World;
-  readonly a: FakeNode;
-  readonly b: FakeNode;
+  readonly a: FakeDataNode;
+  readonly b: FakeDataNode;
   readonly sentinels: readonly [FakeSentinel, FakeSentinel, FakeSentinel];
   readonly process: SimProcess;
   readonly client: ServerClient;
@@ -45,8 +45,8 @@ const locatorOf = (kind: Kind, sentinels: readonly string[], password: string | 
 /** Starts primary a, replica b and three sentinels that report a as the primary, then opens the client. */
 const setUp = (kind: Kind, options: Options = {}): Setup => {
   const world = makeWorld(1);
-  const a = fakeNode(world, 'a', 'primary', options.nodePassword);
-  const b = fakeNode(world, 'b', 'replica', options.nodePassword);
+  const a = fakeDataNode(world, 'a', 'primary', options.nodePassword);
+  const b = fakeDataNode(world, 'b', 'replica', options.nodePassword);
   const makeSentinel = (name: string): FakeSentinel => fakeSentinel(world, name, options.primary === 'none' ? null : a);
   const sentinels: Setup['sentinels'] = [makeSentinel('s1'), makeSentinel('s2'), makeSentinel('s3')];
   const log: { what: string; atMs: number }[] = [];
@@ -79,7 +79,7 @@ const failOver = ({ a, b, sentinels }: Setup): void => {
 };
 
 const whats = ({ log }: Setup): readonly string[] => log.map(({ what }) => what);
-const opened = ({ address }: FakeNode): string => `opened ${address}:${PORT}`;
+const opened = ({ address }: FakeDataNode): string => `opened ${address}:${PORT}`;
 const questions = ({ sentinels }: Setup): readonly number[] =>
   sentinels.map(({ got }) => got.filter((line) => line.startsWith('SENTINEL ')).length);
 

@@ -4,11 +4,11 @@ import { type Host, bytes } from '../../../../engine/index.ts';
 import type { ServerName } from '../../../../sim/client/redisClient.ts';
 import { SENTINEL_TIMEOUT_MS, Sentinels } from '../../../../sim/client/sentinels.ts';
 import { PORT, type World, makeWorld, must } from '../echo.ts';
-import { type FakeNode, type FakeSentinel, SERVICE, fakeNode, fakeSentinel, serve } from './fakeServers.ts';
+import { type FakeDataNode, type FakeSentinel, SERVICE, fakeDataNode, fakeSentinel, serve } from './fakeServers.ts';
 
 interface Setup {
   readonly world: World;
-  readonly node: FakeNode;
+  readonly node: FakeDataNode;
   readonly sentinels: readonly FakeSentinel[];
   /** Runs one query. Returns its result and duration in ms, or undefined if there is no result within 5 s. */
   ask<Value>(
@@ -21,7 +21,7 @@ const setUp = (
   options: { places?: readonly string[]; name?: string; password?: string; wanted?: string } = {},
 ): Setup => {
   const world = makeWorld(1);
-  const node = fakeNode(world, 'node', 'primary');
+  const node = fakeDataNode(world, 'node', 'primary');
   const sentinels = ['s1', 's2', 's3'].map((name) => fakeSentinel(world, name, node, options.wanted));
   let asker: Sentinels | null = null;
   const client = world.process('client', (host: Host) => {
@@ -127,7 +127,7 @@ describe('Sentinels', () => {
 
   test('askReplicas returns the listed replicas, except those that are down or disconnected', () => {
     const setup = setUp();
-    const nodes = ['r1', 'r2', 'r3', 'r4'].map((name) => fakeNode(setup.world, name, 'replica'));
+    const nodes = ['r1', 'r2', 'r3', 'r4'].map((name) => fakeDataNode(setup.world, name, 'replica'));
     const sentinel = must(setup.sentinels[0]);
     sentinel.replicas = nodes;
     sentinel.flags.set('r2', 's_down,slave,disconnected');

@@ -6,7 +6,7 @@ import { readerClient, readerLocators } from '../../../../sim/client/reader.ts';
 import { type Recorder, isWriter, workloadClient, workloadKeys } from '../../../../sim/client/workload.ts';
 import type { ClientSpec, ClientWork } from '../../../../sim/scenario.ts';
 import { PORT, SECOND, makeWorld } from '../echo.ts';
-import { type Respond, SERVICE, fakeNode, fakeSentinel, serve } from './fakeServers.ts';
+import { type Respond, SERVICE, fakeDataNode, fakeSentinel, serve } from './fakeServers.ts';
 
 const spec = (fields: Partial<ClientWork>): ClientSpec => ({
   name: 'C1',
@@ -115,8 +115,8 @@ describe('a writer with sentinels', () => {
   ): { beliefs: readonly string[]; outcomes: readonly string[]; atEnd: readonly string[] } => {
     const world = makeWorld(1);
     const history = new History();
-    const a = fakeNode(world, 'a', 'primary');
-    const b = fakeNode(world, 'b', 'replica');
+    const a = fakeDataNode(world, 'a', 'primary');
+    const b = fakeDataNode(world, 'b', 'replica');
     const sentinel = fakeSentinel(world, 's1', a);
     const service = { name: SERVICE, sentinels: [sentinel.place] };
     const choice = kind === 'sentinel' ? { sentinel: { ...service, listens: false } } : { sentinelOnce: service };

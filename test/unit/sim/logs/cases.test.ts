@@ -6,12 +6,12 @@ import { expect, test } from 'vitest';
 import { reportText } from '../../../../scenarios/cli/explain/explainText.ts';
 import { styleFor } from '../../../../scenarios/node/io/tables.ts';
 import { shownMessages } from '../../../../sim/logs/messages/shownMessages.ts';
-import { type Files, analysed } from '../../../gate/logs/collectors.ts';
+import { type CollectedFiles, analysed } from '../../../gate/logs/collectors.ts';
 import { caseFolder, filesIn, outageFiles } from '../../../support/outageLogs.ts';
 
-const caseFiles = (name: string): Files => filesIn(caseFolder(name));
+const caseFiles = (name: string): CollectedFiles => filesIn(caseFolder(name));
 /** Returns the short report as one line, without evidence references or general explanations of messages. */
-const printed = (files: Files): string =>
+const printed = (files: CollectedFiles): string =>
   reportText(styleFor({}), { ...analysed(files).report, messages: [] }, false)
     .replaceAll(/\s\[\S+\]/g, '')
     .replaceAll(/ +\S+\.(?:log|txt):\d+$/gm, '')
@@ -92,7 +92,7 @@ test('the last log line of a failed start does not establish when the outage beg
 });
 
 const UNKNOWN = '205:M 14 Mar 2026 13:00:00.500 # The volume went away while a file was open';
-const orderly = (...more: readonly string[]): Files => {
+const orderly = (...more: readonly string[]): CollectedFiles => {
   const [first = '', ...rest] = caseFiles('stale-aof')['cache-1.log']?.split('\n') ?? [];
   return {
     'a.log': [first, '205:M 14 Mar 2026 13:00:00.300 * Calling fsync() on the AOF file.', ...more, ...rest].join('\n'),

@@ -1,13 +1,13 @@
 /** Tests how servers in logs are named, and how addresses and node IDs are matched to them. */
 import { expect, test } from 'vitest';
-import { type Files, analysed } from '../../../gate/logs/collectors.ts';
+import { type CollectedFiles, analysed } from '../../../gate/logs/collectors.ts';
 import { A, B, C } from './excerpt.ts';
 
 /** Builds a log from lines of the form `SECOND ROLE MESSAGE`. */
 const log = (...lines: readonly string[]): string =>
   lines.map((line) => line.replace(/^(\d\d) (\w) /, '7:$2 03 Mar 2025 02:11:$1.000 * ')).join('\n');
-const namesIn = (files: Files) => analysed(files).report.nodes.map(({ name }) => name);
-const ownerOf = (alias: string, files: Files) => analysed(files).history.aliases.owner(alias);
+const namesIn = (files: CollectedFiles) => analysed(files).report.nodes.map(({ name }) => name);
+const ownerOf = (alias: string, files: CollectedFiles) => analysed(files).history.aliases.owner(alias);
 
 const [FIRST, SECOND, THIRD] = ['10.0.0.1:6379', '10.0.0.2:6379', '10.0.0.3:6379'];
 const CREATED = `10 M Replication backlog created, my new replication IDs are '${A}' and '${'0'.repeat(40)}'`;

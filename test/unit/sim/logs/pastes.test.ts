@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { MESSAGE_SECTIONS } from '../../../../sim/logs/messages/messageTable.ts';
 import { isWorthTrying, unsupportedFault } from '../../../../sim/logs/scenario/unsimulated.ts';
-import { type Files, analysed, printed } from '../../../gate/logs/collectors.ts';
+import { type CollectedFiles, analysed, printed } from '../../../gate/logs/collectors.ts';
 import { filesIn, outageFiles } from '../../../support/outageLogs.ts';
 
-const pasteOf = (name: string): Files => filesIn(join(import.meta.dirname, 'pastes', name));
+const pasteOf = (name: string): CollectedFiles => filesIn(join(import.meta.dirname, 'pastes', name));
 /** Returns the report as one line, without its evidence column. */
-const textOf = (files: Files): string =>
+const textOf = (files: CollectedFiles): string =>
   printed(analysed(files).report)
     .replaceAll(/ +\S+\.log:\d+$/gm, '')
     .replaceAll(/\s+/g, ' ');
@@ -37,7 +37,7 @@ test.each<[string, RegExp, RegExp]>([
 });
 
 test('a scenario is suggested only if the logs show enough, and not for a crashed child process', () => {
-  const isSuggested = (files: Files) => {
+  const isSuggested = (files: CollectedFiles) => {
     const { primaries, report } = analysed(files);
     return primaries.some((one) => isWorthTrying(one, report.nodes.length));
   };

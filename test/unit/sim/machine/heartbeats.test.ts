@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { recoveryWindowMs } from '../../../../scenarios/check/caseScenario.ts';
 import type { PlanEntry, RunReport } from '../../../../sim/index.ts';
-import { did, load, opstree, run, step } from '../operators/operatedRun.ts';
+import { load, operatorActions, opstree, run, step } from '../operators/operatedRun.ts';
 
 const manifests = (kind: string, pod: string = ''): string => `
 apiVersion: apps/v1
@@ -63,6 +63,6 @@ test('a StatefulSet replaces an evicted pod only when its node is back', () => {
 
 test('a partitioned pod counts as ready for 50 s', () => {
   const report = run(opstree('RedisReplication', 'a', 'clusterSize: 2'), [partition('a-1', 120_000)], 120);
-  expect(did(report, 'wait')).toEqual(['waits: a-1 did not reply to INFO', 'waits: a-1 is not ready']);
+  expect(operatorActions(report, 'wait')).toEqual(['waits: a-1 did not reply to INFO', 'waits: a-1 is not ready']);
   expect(report.operator?.actions[1]?.atMs).toBeGreaterThan(60_000);
 });

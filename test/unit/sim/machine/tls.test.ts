@@ -4,13 +4,13 @@ import { bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
 import type { Connection, NetError } from '../../../../engine/host.ts';
 import { SimProcess } from '../../../../sim/machine/simProcess.ts';
-import { Deployment, type Node, PORT } from '../../engine/server/deployment.ts';
+import { EngineDeployment, type Node, PORT } from '../../engine/server/deployment.ts';
 
 const SECURE = `port 0\ntls-port ${PORT}\ntls-cert-file a\ntls-key-file b\ntls-auth-clients no`;
 
-let deployment: Deployment;
+let deployment: EngineDeployment;
 beforeEach(() => {
-  deployment = new Deployment();
+  deployment = new EngineDeployment();
 });
 
 interface Attempt {

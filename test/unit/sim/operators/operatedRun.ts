@@ -34,7 +34,7 @@ export const run = (text: string, plan: readonly PlanEntry[], seconds: number, s
 };
 
 /** Returns the descriptions of the Kubernetes operator's actions of the given kinds. */
-export const did = ({ operator }: RunReport, ...kinds: readonly string[]): readonly string[] =>
+export const operatorActions = ({ operator }: RunReport, ...kinds: readonly string[]): readonly string[] =>
   (operator?.actions ?? []).filter(({ kind }) => kinds.includes(kind)).map(({ text }) => text);
 
 /** Maps each data node to the name of its primary at the end of the run, or to its role if it has no primary. */

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { sweepPage } from '../../../tools/sweep/sweepPage.ts';
 import { rowResult } from '../../../tools/sweep/sweepRow.ts';
-import type { SweepFigures, SweepRun } from '../../../tools/sweep/sweepRun.ts';
+import type { SweepMetrics, SweepRun } from '../../../tools/sweep/sweepRun.ts';
 import { SweepState } from '../../../tools/sweep/sweepState.ts';
 
-const RUN: SweepFigures = { lostPercent: 2, downtimeMs: 4000, promoted: ['n2'] };
-const against = (...binaries: readonly (Partial<SweepFigures> | SweepRun)[]) =>
+const RUN: SweepMetrics = { lostPercent: 2, downtimeMs: 4000, promoted: ['n2'] };
+const against = (...binaries: readonly (Partial<SweepMetrics> | SweepRun)[]) =>
   rowResult(binaries.map((binary) => ({ engine: RUN, binary: { ...RUN, ...binary } })));
-const thrice = (binary: Partial<SweepFigures>) => against(binary, binary, binary);
+const thrice = (binary: Partial<SweepMetrics>) => against(binary, binary, binary);
 
 test.each([
   [{ downtimeMs: 4400, lostPercent: 2.9 }, []],

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { FIRST_PRIMARY, onDown, onNote, onStep } from '../../../../scenarios/catalog/lessons/lesson.ts';
 import { findAnchors } from '../../../../viz/model/anchors.ts';
-import { played } from './played.ts';
+import { cachedRun } from './played.ts';
 
-const { recording } = played('lessons/two-sentinels');
+const { recording } = cachedRun('lessons/two-sentinels');
 
 test('findAnchors locates an executed plan step by its index in the plan', () => {
   const [power, boot, none] = findAnchors(recording, [onStep(0), onStep(1), onStep(2)]);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { firstDifference } from '../../../../viz/model/difference.ts';
 import { play } from '../../../../viz/model/play.ts';
-import { played } from './played.ts';
+import { cachedRun } from './played.ts';
 import { finished } from '../../../support/finished.ts';
 
 test("a run does not differ from itself, and first differs from a fork at the fork's new step", () => {
-  const { recording, scenario } = played('sentinel/primary-killed');
+  const { recording, scenario } = cachedRun('sentinel/primary-killed');
   expect(firstDifference(recording, recording)).toBeNull();
   const atMicros = 15_000_001;
   const fork = finished(

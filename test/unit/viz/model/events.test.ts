@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { EVENTS_MAX, EventList, type EventRequest, messageWords } from '../../../../viz/model/events.ts';
-import { played } from './played.ts';
+import { cachedRun } from './played.ts';
 
 const ALL: EventRequest = { node: '', kind: '', word: '', text: '', from: 0, around: 0, count: 20 };
 
 describe('EventList', () => {
-  const { recording } = played('sentinel/primary-killed');
+  const { recording } = cachedRun('sentinel/primary-killed');
   const list = new EventList(recording);
 
   test('the event list returns a window of events from an index or around a time', () => {

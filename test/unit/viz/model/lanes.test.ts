@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { type Lane, buildLanes } from '../../../../viz/model/lanes.ts';
-import { played } from './played.ts';
+import { cachedRun } from './played.ts';
 
 const statesOf = (lanes: readonly Lane[], name: string): readonly string[] =>
   lanes.find((lane) => lane.name === name)?.spans.map(({ state }) => state) ?? [];
 
 describe('timeline lanes', () => {
-  const { recording, scenario } = played('sentinel/primary-killed');
+  const { recording, scenario } = cachedRun('sentinel/primary-killed');
   const lanes = buildLanes(recording, scenario);
 
   test('the lane of a killed primary shows it dead, and ends with it as a replica', () => {

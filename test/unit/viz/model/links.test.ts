@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { SENTINEL_EVENT } from '../../../../engine/protocol/sentinelNames.ts';
 import { CausalLinks } from '../../../../viz/model/links.ts';
-import { played } from './played.ts';
+import { cachedRun } from './played.ts';
 
 describe('Links', () => {
-  const { recording } = played('sentinel/primary-killed');
+  const { recording } = cachedRun('sentinel/primary-killed');
   const links = new CausalLinks(recording);
   const rowOf = (kind: string, note?: string): number => {
     for (let row = 0; row < recording.count; row++) {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { bySeverity } from '../../../../sim/logs/incidentLines.ts';
 import { logBars } from '../../../../viz/model/logBars.ts';
-import { type Files, analysed } from '../../../gate/logs/collectors.ts';
+import { type CollectedFiles, analysed } from '../../../gate/logs/collectors.ts';
 import { outageFiles } from '../../../support/outageLogs.ts';
 
-const drawn = (files: Files) => {
+const drawn = (files: CollectedFiles) => {
   const { incidents, nodes } = analysed(files).report;
   const { servers, rivals } = logBars(bySeverity(incidents)[0] ?? expect.fail('no incident'), nodes);
   return {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { buildMoments } from '../../../../viz/model/moments.ts';
-import { played } from './played.ts';
+import { cachedRun } from './played.ts';
 
 test('a failover produces timeline markers for SDOWN, ODOWN, leader, promotion and switch, in order', () => {
-  const { recording, report } = played('sentinel/primary-killed');
+  const { recording, report } = cachedRun('sentinel/primary-killed');
   const moments = buildMoments(recording, report);
   const first = (kind: string, label: string): number =>
     moments.findIndex((moment) => moment.kind === kind && moment.label.includes(label));
@@ -20,7 +20,7 @@ test('a failover produces timeline markers for SDOWN, ODOWN, leader, promotion a
 });
 
 test("a violation's timeline marker is placed at the trace record that it refers to", () => {
-  const { recording, report } = played('sentinel/primary-killed');
+  const { recording, report } = cachedRun('sentinel/primary-killed');
   const verdict = { name: 'made-up', verdict: 'violated' as const, expected: null, detail: 'so it is', event: 1234 };
   const moment = buildMoments(recording, { ...report, verdicts: [verdict] }).find(({ kind }) => kind === 'violation');
   expect(moment).toMatchObject({ row: 1233, label: 'made-up: so it is', at: recording.rows.at[1233] });

@@ -5,7 +5,7 @@ import { finished } from '../../../support/finished.ts';
 
 const made = new Map<string, PlayedRun>();
 
-export const played = (name: string, seed: number = 1): PlayedRun => {
+export const cachedRun = (name: string, seed: number = 1): PlayedRun => {
   const key = `${name}/${seed}`;
   const known = made.get(key);
   if (known !== undefined) return known;

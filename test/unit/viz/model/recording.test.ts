@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { KIND } from '../../../../sim/time/kinds.ts';
 import { NONE, RECORDS_MAX, Recording } from '../../../../viz/model/recording.ts';
-import { played } from './played.ts';
+import { cachedRun } from './played.ts';
 
 describe('Recording', () => {
-  const { recording, report } = played('sentinel/primary-killed');
+  const { recording, report } = cachedRun('sentinel/primary-killed');
 
   test('a recording has a row for each trace record, with parents before their children', () => {
     const { rows, count } = recording;

@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { MATCHES_MAX, parseQuery, search } from '../../../../viz/model/search.ts';
 import { Recording } from '../../../../viz/model/recording.ts';
 import { describe as describeRow } from '../../../../viz/model/story/why.ts';
-import { played } from './played.ts';
+import { cachedRun } from './played.ts';
 
 const find = (recording: Recording, query: string): readonly number[] => [...search(recording, parseQuery(query)).rows];
 
 describe('event search', () => {
-  const { recording } = played('sentinel/primary-killed');
+  const { recording } = cachedRun('sentinel/primary-killed');
 
   test('the event search supports the filters node:, kind: and word:', () => {
     const votes = find(recording, 'word:VOTE node:redis-sentinel-2');

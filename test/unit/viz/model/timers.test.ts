@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { buildTimers } from '../../../../viz/model/timers.ts';
-import { played } from './played.ts';
+import { cachedRun } from './played.ts';
 
 test("the timeline's timers last for down-after-milliseconds and failover-timeout", () => {
-  const { recording, scenario } = played('sentinel/primary-killed');
+  const { recording, scenario } = cachedRun('sentinel/primary-killed');
   const timers = buildTimers(recording, scenario);
   const down = timers.filter(({ kind }) => kind === 'down-after');
   expect(down.length).toBeGreaterThanOrEqual(3);

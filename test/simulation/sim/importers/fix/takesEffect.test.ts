@@ -11,24 +11,24 @@ import type { Fix } from '../../../../../sim/importers/fix/fix.ts';
 import { takesEffect } from '../../../../../sim/importers/fix/takesEffect.ts';
 import { chartChoiceOf } from '../../../../../sim/importers/helm/chartNaming.ts';
 import { type Topology, directiveOf } from '../../../../../sim/topology/topology.ts';
-import { DEPLOYMENTS, type Sample } from '../../../../unit/sim/importers/fix/deployments.ts';
+import { DEPLOYMENTS, type SampleDeployment } from '../../../../unit/sim/importers/fix/deployments.ts';
 
 const readerOf =
-  ({ beside = {} }: Sample) =>
+  ({ beside = {} }: SampleDeployment) =>
   (file: string): string => {
     const text = beside[file];
     if (text === undefined) throw new ScenarioError(`${file}: file not found`);
     return text;
   };
 
-const filesOf = ({ files }: Sample): readonly DeploymentFile[] =>
+const filesOf = ({ files }: SampleDeployment): readonly DeploymentFile[] =>
   Object.entries(files).map(([file, text]) => ({ file, text }));
 
-const load = (sample: Sample, files: readonly DeploymentFile[] = filesOf(sample)): Topology =>
+const load = (sample: SampleDeployment, files: readonly DeploymentFile[] = filesOf(sample)): Topology =>
   importDeployment(files, readerOf(sample), [], sample.chart === undefined ? {} : { chart: sample.chart });
 
 const fixed = (
-  sample: Sample,
+  sample: SampleDeployment,
   fix: Fix,
   files: readonly DeploymentFile[] = filesOf(sample),
 ): readonly DeploymentFile[] => {
@@ -114,16 +114,16 @@ describe.each(Object.entries(DEPLOYMENTS))('fixes to the deployment: %s', (_name
 });
 
 /** Returns the lines that the fix adds and removes, prefixed with `+` and `-`. */
-const changeOf = (sample: Sample, fix: Fix): string =>
+const changeOf = (sample: SampleDeployment, fix: Fix): string =>
   fixed(sample, fix)
     .flatMap(({ file, text }) => diffLines(sample.files[file] ?? '', text))
     .map(({ added, removed, value }) => (added || removed ? value.replace(/^(?=.)/gm, added ? '+' : '-') : ''))
     .join('');
 
-const values = (text: string, chart: string): Sample => ({ files: { 'v.yaml': text }, chart });
-const sampleNamed = (name: string): Sample => DEPLOYMENTS[name] ?? { files: {} };
+const values = (text: string, chart: string): SampleDeployment => ({ files: { 'v.yaml': text }, chart });
+const sampleNamed = (name: string): SampleDeployment => DEPLOYMENTS[name] ?? { files: {} };
 
-test.each<[string, Sample, Fix, string]>([
+test.each<[string, SampleDeployment, Fix, string]>([
   [
     'the default of commonConfiguration, which may load modules',
     values('architecture: standalone\n', 'bitnami/redis@24.0.4'),

@@ -4,7 +4,7 @@ import { perfettoText } from '../../../../../viz/model/export/exportPerfetto.ts'
 import { buildFaults } from '../../../../../viz/model/faults.ts';
 import { buildLanes } from '../../../../../viz/model/lanes.ts';
 import { buildMoments } from '../../../../../viz/model/moments.ts';
-import { played } from '../../../../unit/viz/model/played.ts';
+import { cachedRun } from '../../../../unit/viz/model/played.ts';
 
 interface TraceEvent {
   readonly ph: string;
@@ -17,7 +17,7 @@ interface TraceEvent {
   readonly args?: { readonly name: string };
 }
 
-const run = played('sentinel/primary-killed');
+const run = cachedRun('sentinel/primary-killed');
 const { recording, report, scenario } = run;
 const lanes = buildLanes(recording, scenario);
 

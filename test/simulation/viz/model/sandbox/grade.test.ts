@@ -4,7 +4,14 @@ import { grade } from '../../../../../viz/model/sandbox/grade.ts';
 import { Sandbox } from '../../../../../viz/model/sandbox/sandbox.ts';
 import { type Script, newScript, readScript } from '../../../../../viz/model/sandbox/script.ts';
 import { SETUP_PRESETS, type Setup } from '../../../../../viz/model/sandbox/setup.ts';
-import { HEAL, type Line, isolate, kill, played, restart } from '../../../../unit/viz/model/sandbox/playing.ts';
+import {
+  HEAL,
+  type SandboxScriptLine,
+  isolate,
+  kill,
+  restart,
+  runSandboxScript,
+} from '../../../../unit/viz/model/sandbox/playing.ts';
 import { fewerInCi } from '../../../../support/tiers.ts';
 
 const named = (name: Challenge['name']): Challenge => CHALLENGES.find((one) => one.name === name) as Challenge;
@@ -14,7 +21,7 @@ const unmet = (name: Challenge['name'], script: Script): readonly string[] =>
 const BUSY = 'n1 EVAL while(true)do\tend 0';
 
 /** Attempts at challenges: the challenge, a description, the moves, and the conditions that remain unmet. */
-const PLAYS: readonly (readonly [Challenge['name'], string, readonly Line[], readonly string[]])[] = [
+const PLAYS: readonly (readonly [Challenge['name'], string, readonly SandboxScriptLine[], readonly string[]])[] = [
   ['failover', 'a kill', ['n1 SET a 1', kill('n1'), 6, 'n2 SET b 1', 'n3 SET b 1'], []],
   ['failover', 'no first write', [kill('n1'), 6, 'n2 SET b 1', 'n3 SET b 1'], ['wroteFirst', 'readBack']],
   ['failover', 'only a read afterwards', ['n1 SET a 1', kill('n1'), 6, 'n2 GET a', 'n3 GET a'], ['wroteAfter']],
@@ -79,7 +86,7 @@ describe('the grading of sandbox challenges', () => {
   test.each(fewerInCi(PLAYS, { every: 5 }))(
     'the challenge %s reports the right unmet conditions for %s',
     (name, _what, lines, missed) => {
-      expect(unmet(name, played(named(name).setup, ...lines).script)).toEqual(missed);
+      expect(unmet(name, runSandboxScript(named(name).setup, ...lines).script)).toEqual(missed);
     },
   );
 
@@ -97,8 +104,8 @@ describe('the grading of sandbox challenges', () => {
 
   test('a challenge is not solved on a different deployment, or by moves that were rewound', () => {
     const lines = ['n1 SET a 1', 1, restart('n1'), 5];
-    expect(unmet('wipe', played(SETUP_PRESETS.replication, ...lines).script)).toEqual(['sameSetup']);
-    expect(unmet('wipe', { ...played(SETUP_PRESETS.sentinel, ...lines).script, now: 15_500_000 })).toContain(
+    expect(unmet('wipe', runSandboxScript(SETUP_PRESETS.replication, ...lines).script)).toEqual(['sameSetup']);
+    expect(unmet('wipe', { ...runSandboxScript(SETUP_PRESETS.sentinel, ...lines).script, now: 15_500_000 })).toContain(
       'everywhereLost',
     );
   });

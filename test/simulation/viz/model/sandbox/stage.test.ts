@@ -9,7 +9,14 @@ import { readScript } from '../../../../../viz/model/sandbox/script.ts';
 import { SETUP_PRESETS } from '../../../../../viz/model/sandbox/setup.ts';
 import { Board } from '../../../../../viz/model/story/boardState.ts';
 import type { Flight } from '../../../../../viz/model/story/flights.ts';
-import { HEAL, isolate, kill, playOn, played, restart } from '../../../../unit/viz/model/sandbox/playing.ts';
+import {
+  HEAL,
+  continueSandboxScript,
+  isolate,
+  kill,
+  restart,
+  runSandboxScript,
+} from '../../../../unit/viz/model/sandbox/playing.ts';
 
 const stateOf = (sandbox: Sandbox) => new Board(sandbox.frames.scene().board).stateAt(sandbox.run.nowMicros);
 const serversOf = (sandbox: Sandbox) => stateOf(sandbox).servers;
@@ -28,7 +35,7 @@ const lastReply = (sandbox: Sandbox) => sandbox.frames.scene().exchanges.at(-1)?
 
 describe('the card of a node', () => {
   test("a node's card lists the node's data, with the latest change first", () => {
-    const sandbox = played(
+    const sandbox = runSandboxScript(
       SETUP_PRESETS.replication,
       'n1 SET a 1',
       'n1 RPUSH l p q',
@@ -41,22 +48,22 @@ describe('the card of a node', () => {
   });
 
   test("a node's card shows keys as deleted after FLUSHALL or expiry", () => {
-    const sandbox = played(SETUP_PRESETS.replication, 'n1 SET a 1', 'n1 FLUSHALL');
+    const sandbox = runSandboxScript(SETUP_PRESETS.replication, 'n1 SET a 1', 'n1 FLUSHALL');
     expect(cardOf(sandbox, 'n2')).toEqual(['a=1 deleted']);
     expect(serversOf(sandbox).map(({ card }) => card?.isEmpty)).toEqual([true, true, true]);
-    expect(cardOf(playOn(sandbox, 6, 'n1 SET b 1 PX 500', 1), 'n2')).toEqual(['b=1 deleted']);
+    expect(cardOf(continueSandboxScript(sandbox, 6, 'n1 SET b 1 PX 500', 1), 'n2')).toEqual(['b=1 deleted']);
   });
 
   test("a node's card marks the keys on disk, which are those that survive a restart", () => {
-    const sandbox = played(SETUP_PRESETS.standalone, 'n1 SET a 1', 'n1 SAVE', 1, 'n1 SET b 2', 1);
+    const sandbox = runSandboxScript(SETUP_PRESETS.standalone, 'n1 SET a 1', 'n1 SAVE', 1, 'n1 SET b 2', 1);
     expect(cardOf(sandbox, 'n1')).toEqual(['b=2 held', 'a=1 held disk']);
-    expect(cardOf(playOn(sandbox, kill('n1'), 1), 'n1')).toEqual(['b=2 erased', 'a=1 held disk']);
-    playOn(sandbox, 6, { do: 'start', target: 'n1' }, 6, 'n1 KEYS *');
+    expect(cardOf(continueSandboxScript(sandbox, kill('n1'), 1), 'n1')).toEqual(['b=2 erased', 'a=1 held disk']);
+    continueSandboxScript(sandbox, 6, { do: 'start', target: 'n1' }, 6, 'n1 KEYS *');
     expect([lastReply(sandbox), cardOf(sandbox, 'n1')]).toEqual(['1) "a"', ['a=1 held disk']]);
   });
 
   test("a node's card strikes out the keys and hash fields that a restart or a full sync erases", () => {
-    const sandbox = played(
+    const sandbox = runSandboxScript(
       SETUP_PRESETS.replication,
       'n1 HSET h f 1',
       'n1 SAVE',
@@ -71,7 +78,7 @@ describe('the card of a node', () => {
   });
 
   test('reading the data for the node cards does not change the trace hash', () => {
-    const { run } = played(SETUP_PRESETS.sentinel, 'n1 SADD s 2 1', 'n1 SET e 1 PX 10', 'n1 ZADD z 1 m', 2);
+    const { run } = runSandboxScript(SETUP_PRESETS.sentinel, 'n1 SADD s 2 1', 'n1 SET e 1 PX 10', 'n1 ZADD z 1 m', 2);
     const unwatched = new InteractiveRun(run.recording() as never, 1);
     unwatched.advance(run.nowMicros);
     expect(unwatched.world.kernel.hash).toBe(run.world.kernel.hash);
@@ -83,7 +90,7 @@ describe('a message drawn in the sandbox', () => {
     flightsOf(sandbox).findLast(({ kind, to }) => kind === 'copy' && to === 'n2') as Flight;
 
   test('a drawn message shows its command, even after a SELECT, and redacts passwords', () => {
-    const flights = flightsOf(played(SETUP_PRESETS.replication, 'n1 SET x 5', 'n1 AUTH secret')).filter(
+    const flights = flightsOf(runSandboxScript(SETUP_PRESETS.replication, 'n1 SET x 5', 'n1 AUTH secret')).filter(
       ({ at }) => at > 15e6,
     );
     expect(flights.slice(0, 4).map(({ from, to, text }) => `${from} ${to} ${text}`)).toEqual(
@@ -93,16 +100,16 @@ describe('a message drawn in the sandbox', () => {
   });
 
   test('a delayed message is shown in transit, and is still delayed when the session is reopened', () => {
-    const sandbox = played(SETUP_PRESETS.replication, 'n1 SET x 5', 0.2);
+    const sandbox = runSandboxScript(SETUP_PRESETS.replication, 'n1 SET x 5', 0.2);
     sandbox.disruptMessage(copy(sandbox), 'delay');
     expect([cardOf(sandbox, 'n2'), cardOf(sandbox, 'n3')]).toEqual([[], ['x=5 held']]);
     expect(copy(sandbox).at - copy(sandbox).sentAt).toBeGreaterThan(5e6);
     expect(new Sandbox(readScript(sandbox.script)).run.world.kernel.hash).toBe(sandbox.run.world.kernel.hash);
-    expect(cardOf(playOn(sandbox, 5), 'n2')).toEqual(['x=5 held']);
+    expect(cardOf(continueSandboxScript(sandbox, 5), 'n2')).toEqual(['x=5 held']);
   });
 
   test('a message in transit is lost if its connection is reset', () => {
-    const sandbox = played(SETUP_PRESETS.replication, 'n1 SET x 5');
+    const sandbox = runSandboxScript(SETUP_PRESETS.replication, 'n1 SET x 5');
     sandbox.disruptMessage(flightsOf(sandbox).findLast(({ kind }) => kind === 'ask') as Flight, 'reset');
     expect([cardOf(sandbox, 'n1'), sandbox.frames.scene().exchanges[0]?.state]).toEqual([[], 'closed']);
   });
@@ -110,7 +117,7 @@ describe('a message drawn in the sandbox', () => {
 
 describe('voters', () => {
   test('the majority of a cluster is that of its primaries, not of its machines', () => {
-    const sandbox = played(SETUP_PRESETS.cluster, isolate('n1', 'n2'), 1);
+    const sandbox = runSandboxScript(SETUP_PRESETS.cluster, isolate('n1', 'n2'), 1);
     expect(
       [
         ['n1', 'n2'],
@@ -123,18 +130,18 @@ describe('voters', () => {
   });
 
   test('a replaced primary no longer counts as a voter on its side of a partition', () => {
-    const state = stateOf(played(SETUP_PRESETS.cluster, isolate('n1'), 10));
+    const state = stateOf(runSandboxScript(SETUP_PRESETS.cluster, isolate('n1'), 10));
     expect([['n1'], ['n2', 'n3', 'n4', 'n5', 'n6']].map((side) => votersOf(side, state)?.count)).toEqual([0, 3]);
   });
 
   test('a dead sentinel is not counted as a voter, and plain replication has no voters', () => {
-    const state = stateOf(played(SETUP_PRESETS.sentinel, kill('s2')));
+    const state = stateOf(runSandboxScript(SETUP_PRESETS.sentinel, kill('s2')));
     expect(votersOf(['n3', 's2', 's3'], state)).toEqual({ kind: 'sentinels', count: 1, all: 3, isMajority: false });
-    expect(votersOf(['n1'], stateOf(played(SETUP_PRESETS.replication)))).toBeNull();
+    expect(votersOf(['n1'], stateOf(runSandboxScript(SETUP_PRESETS.replication)))).toBeNull();
   });
 
   test('the tally of a cluster election names the voters', () => {
-    const sandbox = played(SETUP_PRESETS.cluster, kill('n1'));
+    const sandbox = runSandboxScript(SETUP_PRESETS.cluster, kill('n1'));
     const promoted = forecast(sandbox.script).steps.find(({ code }) => code.startsWith('promoted'));
     sandbox.goTo((promoted?.at ?? 0) + 100_000);
     const tally = tallyOf(serversOf(sandbox));
@@ -149,7 +156,7 @@ describe('voters', () => {
 });
 
 test('a forecast event happens at the announced time, and a discarded write is shown as erased', () => {
-  const sandbox = played(SETUP_PRESETS.sentinel, isolate('n1', 'cli1'), 6, 'n1 SET mine hello', HEAL, 0.5);
+  const sandbox = runSandboxScript(SETUP_PRESETS.sentinel, isolate('n1', 'cli1'), 6, 'n1 SET mine hello', HEAL, 0.5);
   const { steps } = forecast(sandbox.script);
   const pending = pendingOf(steps, sandbox.run.nowMicros);
   expect([latestOf(steps, sandbox.run.nowMicros)?.code, pending?.code]).toEqual(['healed', 'demoted']);
@@ -166,7 +173,7 @@ test('a forecast event happens at the announced time, and a discarded write is s
 });
 
 test.each([0.1, 2.9, 3.8])('the sync after a promotion does not displace its caption (fault after %d s)', (seconds) => {
-  const { steps } = forecast(played(SETUP_PRESETS.sentinel, seconds, isolate('n1', 'cli1')).script);
+  const { steps } = forecast(runSandboxScript(SETUP_PRESETS.sentinel, seconds, isolate('n1', 'cli1')).script);
   const synced = steps.find(({ code }) => code === 'partialSync');
   expect(latestOf(steps, synced?.at ?? 0)?.code).toBe('promoted.rival.two');
 });

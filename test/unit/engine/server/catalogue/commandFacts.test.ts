@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { factOf } from '../../../../../engine/server/catalogue/commandFactReader.ts';
 import type { Reply } from '../../../../../engine/index.ts';
-import { Deployment } from '../deployment.ts';
+import { EngineDeployment } from '../deployment.ts';
 
 interface Row {
   readonly name: string;
@@ -24,7 +24,7 @@ const readRow = (reply: Reply): readonly Row[] => {
   ];
 };
 
-const deployment = new Deployment();
+const deployment = new EngineDeployment();
 const rows = (deployment.session(deployment.server('node')).ask('COMMAND') as readonly Reply[]).flatMap(readRow);
 
 /** Pairs of a command flag and its equivalent ACL category. */

@@ -1,11 +1,11 @@
 /** Tests WAIT and the REPLCONF GETACK that it adds to the replication stream. */
 import { expect, test } from 'vitest';
-import { Deployment, takeStream } from '../deployment.ts';
+import { EngineDeployment, takeStream } from '../deployment.ts';
 
 const GETACK = 'REPLCONF GETACK *';
 
 test('GETACK is sent when CLIENT PAUSE ends, even if the WAIT timed out during the pause', () => {
-  const deployment = new Deployment();
+  const deployment = new EngineDeployment();
   const node = deployment.server('node');
   deployment.server('replica', `replicaof ${node.machine.address} 6379`);
   deployment.world.run(5);

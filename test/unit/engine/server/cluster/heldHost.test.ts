@@ -156,7 +156,7 @@ describe('HeldHost', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
-    inner.answerers.set('10.0.0.9:1', () => OK);
+    inner.responders.set('10.0.0.9:1', () => OK);
     host.hold();
     const options = { keepAliveMs: ms(0), bind: null };
     host.connect(bytes('10.0.0.9'), 1, options, recorder(heard, 'held'), () => heard.push('held opened'));
@@ -190,7 +190,7 @@ describe('HeldHost', () => {
     const inner = new Listened();
     const host = new HeldHost(inner);
     const heard: string[] = [];
-    inner.answerers.set('10.0.0.9:1', () => OK);
+    inner.responders.set('10.0.0.9:1', () => OK);
     const attempt = host.connect(bytes('10.0.0.9'), 1, { keepAliveMs: ms(0), bind: null }, recorder(heard, 'x'), () =>
       heard.push('opened'),
     );

@@ -8,18 +8,18 @@ import {
   MigrateSocket,
   MigrateSockets,
 } from '../../../../../engine/server/cluster/migrateSocket.ts';
-import { type Answer, FakeHost } from '../../../../support/fakeHost.ts';
+import { FakeHost, type FakeResponder } from '../../../../support/fakeHost.ts';
 
 const NODE = bytes('10.0.0.9');
 const PORT = bytes('7000');
 const command = (...words: readonly string[]): Bytes => encodeCommand(words.map(bytes));
 
 const bench = (
-  answer: Answer,
+  answer: FakeResponder,
 ): { host: FakeHost; sockets: MigrateSockets; get: (port?: Bytes) => MigrateSocket | NetError | undefined } => {
   const host = new FakeHost();
   host.names.set(NODE, NODE);
-  host.answerers.set(`${NODE}:${PORT}`, answer);
+  host.responders.set(`${NODE}:${PORT}`, answer);
   const sockets = new MigrateSockets(host, () => false);
   const get = (port: Bytes = PORT): MigrateSocket | NetError | undefined => {
     let got: MigrateSocket | NetError | undefined;
@@ -97,7 +97,7 @@ describe('the connections of MIGRATE', () => {
   it('MigrateSockets keeps at most 64 connections', () => {
     const { host, sockets, get } = bench(() => OK);
     for (let port = 1; port <= 70; port++) {
-      host.answerers.set(`${NODE}:${port}`, () => OK);
+      host.responders.set(`${NODE}:${port}`, () => OK);
       socketOf(get(bytes(String(port))));
     }
     expect(sockets.size).toBe(64);

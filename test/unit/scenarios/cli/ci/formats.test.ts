@@ -12,14 +12,14 @@ import { markdownText } from '../../../../../scenarios/cli/ci/markdownText.ts';
 import { sarifText } from '../../../../../scenarios/cli/ci/sarifText.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { type DeploymentFile, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
-import { COMPOSE, baselineOf, finding, judged, row } from './handBuilt.ts';
+import { COMPOSE, baselineOf, finding, judgeFixture, row } from './handBuilt.ts';
 
 const AWKWARD =
   'a|b `c` <img src=x> 100% [x](https://e.example) @me\n::error::forged\u001b[31m {0} ##[error] ]]> ]]><img>';
 const FILE = 'my dir/a,b%#.yaml';
 
 const formats = (text: string = COMPOSE, down: number = 63_000) => {
-  const { printed, gate } = judged(
+  const { printed, gate } = judgeFixture(
     {
       rows: [row('main/power', { down }), row('copy/kill')],
       findings: [
@@ -110,7 +110,7 @@ describe('SARIF output', () => {
   ] as const)(
     'a %s finding with failOn %s and %o is a SARIF error only if it fails the check',
     (severity, failOn, more, level) => {
-      const { printed, gate } = judged({ findings: [finding('no-volume', severity, more)] }, { failOn });
+      const { printed, gate } = judgeFixture({ findings: [finding('no-volume', severity, more)] }, { failOn });
       const locator = new Locator([{ file: 'compose.yaml', text: COMPOSE }], noOtherFiles);
       const diagnostics = diagnosticsOf(printed, gate, { locator, config: null, root: '.' });
       expect(gate.ok).toBe(level !== 'error');

@@ -9,14 +9,23 @@ import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { applySize } from '../../../../../sim/importers/deployment/applySize.ts';
 import { phrase } from '../../../../../sim/text/phrase.ts';
 import type { WrittenSize } from '../../../../../sim/topology/sizeFields.ts';
-import { type Harm, type Made, baselineOf, finding, jsonOf, judged, row, topologyOf } from './handBuilt.ts';
+import {
+  type CheckResultSpec,
+  type Harm,
+  baselineOf,
+  finding,
+  jsonOf,
+  judgeFixture,
+  row,
+  topologyOf,
+} from './handBuilt.ts';
 
 const NO_VOLUME = finding('no-volume', 'critical');
 const NO_SENTINELS = finding('no-sentinels', 'medium');
 
 const texts = (all: readonly { readonly text: string }[] = []): readonly string[] => all.map(({ text }) => text);
-const against = (then: Made, now: Made, rules: Partial<GateRules> = {}): GateDecision =>
-  judged(now, { baseline: baselineOf(then), ...rules }).gate;
+const against = (then: CheckResultSpec, now: CheckResultSpec, rules: Partial<GateRules> = {}): GateDecision =>
+  judgeFixture(now, { baseline: baselineOf(then), ...rules }).gate;
 const gapsOf = ({ comparison }: GateDecision): object =>
   Object.fromEntries(comparison?.gaps.map(({ kind, names }) => [kind, names]) ?? []);
 
@@ -28,7 +37,7 @@ describe('--fail-on', () => {
     ['medium', false],
     ['low', false],
   ] as const)('with --fail-on %s, a check with a medium finding has ok set to %s', (failOn, ok) => {
-    expect(judged({ findings: [NO_SENTINELS] }, { failOn }).gate.ok).toBe(ok);
+    expect(judgeFixture({ findings: [NO_SENTINELS] }, { failOn }).gate.ok).toBe(ok);
   });
 
   test('the report shows why a finding is accepted, and warns of accepted findings that were not found', () => {
@@ -36,28 +45,30 @@ describe('--fail-on', () => {
       { id: 'no-volume', reason: 'a cache' },
       { id: 'single-node', reason: 'cheap' },
     ];
-    const { gate } = judged({ findings: [NO_VOLUME] }, { failOn: 'low', acceptances });
+    const { gate } = judgeFixture({ findings: [NO_VOLUME] }, { failOn: 'low', acceptances });
     expect(gateText(styleFor({}), gate).split('\n')).toEqual([
       'Accepted: no-volume: a cache',
       '! the accepted finding single-node was not found; remove it from accept.findings',
       'Passed: no unaccepted finding has the severity low or higher',
     ]);
-    expect(judged({ asked: { findings: false } }, { acceptances }).gate.unused).toEqual([]);
+    expect(judgeFixture({ asked: { findings: false } }, { acceptances }).gate.unused).toEqual([]);
   });
 
   test('--fail-on fails if findings of that severity were disabled or not fully evaluated', () => {
-    const unfinished = (id: string): Made => ({ coverage: { unfinishedFindings: [id] } });
-    expect(judged({ asked: { findings: false } }, { failOn: 'high' }).gate.ok).toBe(false);
-    expect(judged(unfinished('no-volume'), { failOn: 'high' }).gate.ok).toBe(false);
-    expect(judged(unfinished('no-sentinels'), { failOn: 'high' }).gate.ok).toBe(true);
-    expect(judged(unfinished('no-volume')).gate.ok).toBe(true);
+    const unfinished = (id: string): CheckResultSpec => ({ coverage: { unfinishedFindings: [id] } });
+    expect(judgeFixture({ asked: { findings: false } }, { failOn: 'high' }).gate.ok).toBe(false);
+    expect(judgeFixture(unfinished('no-volume'), { failOn: 'high' }).gate.ok).toBe(false);
+    expect(judgeFixture(unfinished('no-sentinels'), { failOn: 'high' }).gate.ok).toBe(true);
+    expect(judgeFixture(unfinished('no-volume')).gate.ok).toBe(true);
   });
 
   test('without --fail-on, the CI gate adds no text and keeps the result of the check', () => {
-    expect(gateText(styleFor({}), judged({ findings: [NO_VOLUME] }).gate)).toBe('');
-    expect(judged({ rows: [], unserved: 'no primary' }).gate.ok).toBe(false);
-    expect(judged({ rows: [row('main/kill', {}, { problems: ['diverged'] })] }).gate.ok).toBe(false);
-    expect(judged({ rows: [row('main/kill', { down: 9000 })], asked: { require: 'rto<=5s' } }).gate.ok).toBe(false);
+    expect(gateText(styleFor({}), judgeFixture({ findings: [NO_VOLUME] }).gate)).toBe('');
+    expect(judgeFixture({ rows: [], unserved: 'no primary' }).gate.ok).toBe(false);
+    expect(judgeFixture({ rows: [row('main/kill', {}, { problems: ['diverged'] })] }).gate.ok).toBe(false);
+    expect(judgeFixture({ rows: [row('main/kill', { down: 9000 })], asked: { require: 'rto<=5s' } }).gate.ok).toBe(
+      false,
+    );
   });
 });
 
@@ -126,7 +137,7 @@ describe('faults that are only in the baseline or only in the current report', (
   const then = { rows: [row('main/power', { down: 6000 }), row('copy/power'), row('main/kill', { down: 'never' })] };
 
   test('renaming a node neither hides nor causes a regression', () => {
-    const renamed = (down: number): Made => ({ rows: [row('db/power', { down }), ...then.rows.slice(1)] });
+    const renamed = (down: number): CheckResultSpec => ({ rows: [row('db/power', { down }), ...then.rows.slice(1)] });
     expect(against(then, renamed(6000)).ok).toBe(true);
     expect(gapsOf(against(then, renamed(6000)))).toEqual({ added: ['db/power'], removed: ['main/power'] });
     expect(against(then, renamed(63_000)).comparison?.regressions).toMatchObject([{ subject: 'db/power' }]);
@@ -194,7 +205,7 @@ describe('comparison of findings and requirements with a baseline', () => {
 
   test('each requirement is compared with the baseline separately, even if the baseline required none', () => {
     const asked = { require: 'survives=1machine,rpo<=1s,rto<=15s' };
-    const made = (down: number): Made => ({ rows: [row('main/power', { loss: 'dataset', down })] });
+    const made = (down: number): CheckResultSpec => ({ rows: [row('main/power', { loss: 'dataset', down })] });
     const same = against(made(14_000), { ...made(14_000), asked });
     expect(same).toMatchObject({ ok: true, isUnmetAsBefore: true, failingFaults: [] });
     expect(texts(against(made(14_000), { ...made(15_500), asked }).comparison?.regressions)).toEqual([
@@ -219,7 +230,7 @@ describe('the baseline file', () => {
     const json = JSON.stringify({ ...report, gist: [], findings, required: null, ok: true });
     const baseline = parseBaseline('base.json', json, topologyOf());
     const gate = (pause: Harm): GateDecision =>
-      judged(
+      judgeFixture(
         {
           rows: [
             row('cache/kill', { down: 'never', loss: 'dataset' }),
@@ -252,8 +263,9 @@ describe('the baseline file', () => {
 });
 
 test('a baseline with a different declared dataset size is still compared, with a warning', () => {
-  const at = (size: Partial<WrittenSize>): Made => ({ topology: applySize(topologyOf(), { size }) });
-  const warnings = (then: Made, now: Made): readonly string[] => texts(against(then, now).comparison?.gaps);
+  const at = (size: Partial<WrittenSize>): CheckResultSpec => ({ topology: applySize(topologyOf(), { size }) });
+  const warnings = (then: CheckResultSpec, now: CheckResultSpec): readonly string[] =>
+    texts(against(then, now).comparison?.gaps);
   const small = { data: '1GB', keys: 1000, writeRate: '1MB/s' };
   expect(warnings(at(small), at(small))).toEqual([]);
   expect(warnings(at(small), {})).toEqual([
@@ -269,22 +281,22 @@ describe('a baseline written by version 0.9.0', () => {
   const text = readFileSync(new URL('../../../../compat/v4/baselines/project.json', import.meta.url), 'utf8');
   const baseline = parseBaseline('project.json', text, topologyOf());
   const [own] = baseline.report.faults;
-  const violating = (check: string): Made => {
+  const violating = (check: string): CheckResultSpec => {
     const problem = phrase('failure.ofSeed', { seed: 1, failure: phrase('failure.violated', { check, detail: 'x' }) });
     const more = { problems: ['x'], problemPhrases: [problem] };
     return { rows: [row('primary/kill', {}, own), row('primary/power', {}, more)] };
   };
 
   test('a check against a 0.9.0 baseline does not fail for an invariant that 0.9.0 lacked', () => {
-    const { gate } = judged(violating('no-crash'), { baseline });
+    const { gate } = judgeFixture(violating('no-crash'), { baseline });
     expect(gate.reasons).toEqual([]);
     expect(gapsOf(gate)).toMatchObject({ invariants: ['primary/power'] });
-    expect(judged(violating('ledger-no-bugs'), { baseline }).gate.ok).toBe(false);
+    expect(judgeFixture(violating('ledger-no-bugs'), { baseline }).gate.ok).toBe(false);
   });
 
   test('a check against a 0.9.0 baseline does not fail for a kind of finding that 0.9.0 lacked', () => {
     const made = { rows: [row('primary/kill', {}, own)], findings: [finding('added-later', 'critical')] };
-    const { gate } = judged(made, { baseline, failOn: 'high' });
+    const { gate } = judgeFixture(made, { baseline, failOn: 'high' });
     expect(gate.reasons).toEqual([]);
     expect(gapsOf(gate)).toMatchObject({ findings: ['added-later'] });
   });

@@ -90,7 +90,7 @@ export const finding = (id: string, severity: FindingSeverity, more: Partial<Fin
   ...more,
 });
 
-export interface Made {
+export interface CheckResultSpec {
   readonly rows?: readonly CheckRow[];
   readonly findings?: readonly Finding[];
   readonly coverage?: Partial<FaultCoverage>;
@@ -99,7 +99,7 @@ export interface Made {
   readonly topology?: Topology;
 }
 
-const printedOf = (made: Made): PrintableCheck => {
+const printedOf = (made: CheckResultSpec): PrintableCheck => {
   const { rows = [row('main/kill')], findings = [], unserved, asked = {}, topology = topologyOf() } = made;
   const counts = { all: rows.length, selected: rows.length };
   const coverage = { only: null, ...counts, notRun: [], partlyRun: [], unfinishedFindings: [], ...made.coverage };
@@ -135,20 +135,23 @@ const printedOf = (made: Made): PrintableCheck => {
   };
 };
 
-export const judged = (made: Made, rules: Partial<GateRules> = {}): { printed: PrintableCheck; gate: GateDecision } => {
+export const judgeFixture = (
+  made: CheckResultSpec,
+  rules: Partial<GateRules> = {},
+): { printed: PrintableCheck; gate: GateDecision } => {
   const printed = printedOf(made);
   const gate = judgeCheck(printed, made.asked ?? {}, { failOn: null, acceptances: [], baseline: null, ...rules });
   return { printed: { ...printed, opening: gateOpening(printed, gate, made.asked?.require) }, gate };
 };
 
 /** Returns the output of `check --json` for the described result. */
-export const jsonOf = (made: Made): string => {
-  const { printed, gate } = judged(made);
+export const jsonOf = (made: CheckResultSpec): string => {
+  const { printed, gate } = judgeFixture(made);
   return checkJson(printed, gateJson(printed, gate));
 };
 
 /**
  * Returns the described result as a baseline. Its deployment differs from the default, unless `made` sets a topology.
  */
-export const baselineOf = (made: Made): Baseline =>
+export const baselineOf = (made: CheckResultSpec): Baseline =>
   parseBaseline('base.json', jsonOf({ topology: topologyOf(1), ...made }), topologyOf());

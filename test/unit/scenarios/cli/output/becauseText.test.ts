@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { failoverCauseLines } from '../../../../../scenarios/cli/output/becauseText.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
-import { rememberedRuns } from '../../../../simulation/everyScenario.ts';
+import { cachedRuns } from '../../../../simulation/everyScenario.ts';
 
 const style = { ...styleFor({}), width: 400 };
-const run = rememberedRuns();
+const run = cachedRuns();
 
 const attempts = (name: string): readonly (readonly string[])[] =>
   run(name, 1).failovers?.map((failover) => failoverCauseLines(style, run(name, 1), failover)) ?? [];

@@ -6,9 +6,9 @@ import { loadApp } from '../../../../../scenarios/node/app/js/loadApp.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/js/appWorkload.ts';
 import { withBreakOnStart } from '../../../../../scenarios/cli/run/inspect.ts';
 import { runScenario } from '../../../../../sim/index.ts';
-import { linesOf, programs, scenario } from '../../../../support/appRun.ts';
+import { createAppDirectory, linesOf, scenario } from '../../../../support/appRun.ts';
 
-const { write } = programs();
+const { write } = createAppDirectory();
 
 test("--inspect pauses on line 1 of the first start only, with the file's URL and source map", async () => {
   const file = write(

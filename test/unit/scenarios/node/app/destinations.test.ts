@@ -5,9 +5,9 @@ import { appWorkloads } from '../../../../../scenarios/node/app/js/appWorkload.t
 import { loadApp } from '../../../../../scenarios/node/app/js/loadApp.ts';
 import { runScenario } from '../../../../../sim/index.ts';
 import { resolvedScenario } from '../../../../simulation/resolved.ts';
-import { linesOf, programs, scenario } from '../../../../support/appRun.ts';
+import { createAppDirectory, linesOf, scenario } from '../../../../support/appRun.ts';
 
-const { write } = programs();
+const { write } = createAppDirectory();
 const COMPOSE = 'replication/primary-power-loss';
 const SENTINELS = 'sentinel/primary-killed';
 

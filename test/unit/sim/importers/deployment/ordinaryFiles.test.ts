@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
 import type { Topology } from '../../../../../sim/topology/topology.ts';
-import { type Texts, linesOf, loadTexts, processNamed, whatRuns } from '../../../../support/deploymentTexts.ts';
+import { type Texts, linesOf, loadTexts, processNamed, withoutOrigins } from '../../../../support/deploymentTexts.ts';
 import { refusalOf } from '../../topology/refusalOf.ts';
 
 const compose = (...services: readonly string[]): string =>
@@ -45,8 +45,8 @@ describe('a Bitnami image', () => {
     ['a mounted script that calls the entrypoint', 'entrypoint: /start.sh, volumes: ["./start.sh:/start.sh"]'],
   ])('a Bitnami image still runs its setup when started with %s', (_what, start) => {
     const script = `export REDIS_EXTRA_FLAGS="--maxmemory 1gb"\nexec ${SCRIPTS}/entrypoint.sh ${SCRIPTS}/run.sh\n`;
-    expect(whatRuns(one(`${OPEN}, ${start}`, { 'start.sh': script }))).toEqual(
-      whatRuns(one(`${OPEN}, command: /run.sh --maxmemory 1gb`)),
+    expect(withoutOrigins(one(`${OPEN}, ${start}`, { 'start.sh': script }))).toEqual(
+      withoutOrigins(one(`${OPEN}, command: /run.sh --maxmemory 1gb`)),
     );
   });
 
@@ -262,7 +262,7 @@ describe('an aclfile that was not provided', () => {
 
 test('the redis-ha value sentinel.bind is supported only if it binds to all addresses', () => {
   const bound = (bind: string): unknown =>
-    whatRuns(loadTexts({ 'v.yaml': `hardAntiAffinity: true\nreplicas: 3\nsentinel: { bind: ${bind} }\n` }));
+    withoutOrigins(loadTexts({ 'v.yaml': `hardAntiAffinity: true\nreplicas: 3\nsentinel: { bind: ${bind} }\n` }));
   for (const bind of ['0.0.0.0', '"* -::*"', '"0.0.0.0 ::"']) expect(bound(bind)).toEqual(bound('null'));
   expect(refusalOf(() => bound('127.0.0.1'))).toContain('sentinel.bind: is not supported yet');
 });

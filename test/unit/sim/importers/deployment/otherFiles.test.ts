@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { readInfoSize } from '../../../../../sim/importers/deployment/infoSize.ts';
 import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
-import { loadTexts, whatRuns } from '../../../../support/deploymentTexts.ts';
+import { loadTexts, withoutOrigins } from '../../../../support/deploymentTexts.ts';
 import { refusalOf } from '../../topology/refusalOf.ts';
 
 const FORMATS =
@@ -99,7 +99,7 @@ describe.each([
     'port 7000\n',
     'apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [{ name: r, image: redis }] }\n',
   ])('shell prompts are skipped around the pasted text %j', (text) => {
-    expect(whatRuns(loadTexts({ pasted: pasted(text) }))).toEqual(whatRuns(loadTexts({ pasted: text })));
+    expect(withoutOrigins(loadTexts({ pasted: pasted(text) }))).toEqual(withoutOrigins(loadTexts({ pasted: text })));
   });
 
   test('a skipped prompt counts for line numbers, is kept by a fix, and does not affect --info', () => {

@@ -1,17 +1,20 @@
 /** Sample deployments in every format that fixes can edit. Many already set `appendfsync no` or sentinel timeouts. */
-export interface Sample {
+export interface SampleDeployment {
   readonly files: Readonly<Record<string, string>>;
   /** Files that the deployment refers to, but that the user does not pass. */
   readonly beside?: Readonly<Record<string, string>>;
   readonly chart?: string;
 }
 
-const one = (text: string, beside: Sample['beside'] = {}): Sample => ({ files: { 'a.yaml': text }, beside });
-const values = (chart: string, text: string): Sample => ({ ...one(text), chart });
+const one = (text: string, beside: SampleDeployment['beside'] = {}): SampleDeployment => ({
+  files: { 'a.yaml': text },
+  beside,
+});
+const values = (chart: string, text: string): SampleDeployment => ({ ...one(text), chart });
 
 const WATCH = 'sentinel resolve-hostnames yes\nsentinel monitor m a 6379 1\n';
 
-const COMPOSE: Readonly<Record<string, Sample>> = {
+const COMPOSE: Readonly<Record<string, SampleDeployment>> = {
   'Compose, every form of command': one(
     `services:
   a: { image: 'redis:7.4' }
@@ -112,7 +115,7 @@ services:
 
 const SENTINELS = 'sentinel:\n  enabled: true\n';
 
-const CHARTS: Readonly<Record<string, Sample>> = {
+const CHARTS: Readonly<Record<string, SampleDeployment>> = {
   'bitnami/redis': values('bitnami/redis', '# defaults\n'),
   'bitnami/redis, its own lines': values(
     'bitnami/redis',
@@ -160,7 +163,7 @@ const flux = (rest: string): string =>
 const OWN_LINES = `${SENTINELS}replica:\n  configuration: |\n    maxmemory 1gb\n`;
 const IN_REPOSITORY = argo('source: { repoURL: "https://git.example", path: charts/cache }');
 
-const RELEASES: Readonly<Record<string, Sample>> = {
+const RELEASES: Readonly<Record<string, SampleDeployment>> = {
   'Argo CD, no helm block': one(chart('redis', '')),
   'Argo CD, parameters': one(
     chart(
@@ -210,7 +213,7 @@ spec:
       containers:
 ${containers.replace(/^(?=.)/gm, '      ')}${rest}`;
 
-const PODS: Readonly<Record<string, Sample>> = {
+const PODS: Readonly<Record<string, SampleDeployment>> = {
   'pods, scripts': one(
     set(`- name: redis
   image: redis:7.4
@@ -256,7 +259,7 @@ const PODS: Readonly<Record<string, Sample>> = {
 const opstree = (kind: string, spec: string): string =>
   `apiVersion: redis.redis.opstreelabs.in/v1beta2\nkind: ${kind}\nmetadata: { name: a }\nspec: ${spec}\n`;
 
-const OPERATORS: Readonly<Record<string, Sample>> = {
+const OPERATORS: Readonly<Record<string, SampleDeployment>> = {
   RedisFailover: one(
     'apiVersion: databases.spotahome.com/v1\nkind: RedisFailover\nmetadata: { name: a }\nspec:\n  redis: { customConfig: [appendfsync no] }\n  sentinel: { customConfig: [] }\n',
   ),
@@ -270,7 +273,7 @@ const OPERATORS: Readonly<Record<string, Sample>> = {
   ),
 };
 
-const CONFS: Readonly<Record<string, Sample>> = {
+const CONFS: Readonly<Record<string, SampleDeployment>> = {
   'configuration files': {
     files: {
       'a.conf': 'bind 10.0.0.1\r\nprotected-mode no\r\nappendfsync no\r\ninclude more.conf\r\n',
@@ -282,7 +285,7 @@ const CONFS: Readonly<Record<string, Sample>> = {
   },
 };
 
-export const DEPLOYMENTS: Readonly<Record<string, Sample>> = {
+export const DEPLOYMENTS: Readonly<Record<string, SampleDeployment>> = {
   ...COMPOSE,
   ...CHARTS,
   ...RELEASES,

@@ -4,7 +4,7 @@ import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
 import type { Fix } from '../../../../../sim/importers/fix/fix.ts';
 import { chartChoiceOf } from '../../../../../sim/importers/helm/chartNaming.ts';
 import type { Topology } from '../../../../../sim/topology/topology.ts';
-import { linesOf, loadTexts, processNamed, whatRuns } from '../../../../support/deploymentTexts.ts';
+import { linesOf, loadTexts, processNamed, withoutOrigins } from '../../../../support/deploymentTexts.ts';
 import { refusalOf } from '../../topology/refusalOf.ts';
 
 const load = (text: string, chart?: string): Topology =>
@@ -172,7 +172,7 @@ describe('rendered manifests compared with values', () => {
       config: { content: maxmemory 1gb }, extraConfig: appendonly yes, extraFlags: [--maxclients 50],
       sentinel: { ${SETTINGS}, masterName: shop, config: { announceHostnames: false }, preStop: { enabled: false } } }`;
     const conf = object(chart, 'ConfigMap', 'mine', { data: { 'redis.conf': 'maxmemory 1gb\nport 6379\nsave ""\n' } });
-    expect(whatRuns(load(rendered + conf))).toEqual(whatRuns(load(values)));
+    expect(withoutOrigins(load(rendered + conf))).toEqual(withoutOrigins(load(values)));
     expect(refusalOf(() => load(rendered))).toMatch(/ConfigMap mine is not in these files/);
   });
 
@@ -189,7 +189,7 @@ describe('rendered manifests compared with values', () => {
       ].join('');
     const values = `{ replica: { enabled: true, replicas: 2, minReplicasToWrite: 1 }, ${OFF},
       sentinel: { ${SETTINGS}, masterSet: shop, replicas: 5, password: s, preStopFailover: false } }`;
-    expect(whatRuns(load(rendered(WATCH)))).toEqual(whatRuns(load(values)));
+    expect(withoutOrigins(load(rendered(WATCH)))).toEqual(withoutOrigins(load(values)));
     expect(refusalOf(() => load(rendered('true')))).toMatch(/do not show sentinel\.masterSet; pass the chart's values/);
   });
 });

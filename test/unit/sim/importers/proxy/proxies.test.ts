@@ -4,13 +4,13 @@ import { serviceEnv } from '../../../../../scenarios/node/app/serviceEnv.ts';
 import { redactTopology } from '../../../../../sim/secrets/placeholders.ts';
 import { serversBehind } from '../../../../../sim/topology/proxies.ts';
 import type { Topology } from '../../../../../sim/topology/topology.ts';
-import { MOUNTED, ROLE_CHECK, composeWith, haproxyCfg, imported, podsWith } from '../../../../support/proxyFiles.ts';
+import { MOUNTED, ROLE_CHECK, composeWith, haproxyCfg, importFiles, podsWith } from '../../../../support/proxyFiles.ts';
 
 const BOTH = ['main:6379', 'copy:6379'];
 const CONFIG = haproxyCfg(BOTH);
 
 const compose = (config: string, lb?: string, more: Readonly<Record<string, string>> = {}): Topology =>
-  imported({ 'compose.yaml': composeWith(lb), 'haproxy.cfg': config, ...more });
+  importFiles({ 'compose.yaml': composeWith(lb), 'haproxy.cfg': config, ...more });
 const routes = (topology: Topology): readonly string[] =>
   (topology.proxies ?? []).map(
     (proxy) => `${proxy.name}:${proxy.port} ${serversBehind(topology, proxy).map(({ name }) => name)}`,
@@ -77,7 +77,7 @@ describe('HAProxy in a Compose file', () => {
   test.each([String.raw`"AUTH $PW"\r\n`, String.raw`AUTH\ hunter22\r\n`, 'AUTH\\ \n  tcp-check send hunter22\\r\\n'])(
     "the password in the HAProxy check %s is redacted to the same placeholder as the servers'",
     (sent) => {
-      const topology = imported({
+      const topology = importFiles({
         'compose.yaml': composeWith(
           `${MOUNTED}, environment: {PW: hunter22}`,
           '--requirepass hunter22 --masterauth hunter22',
@@ -94,7 +94,7 @@ describe('HAProxy in a Compose file', () => {
 });
 
 test("clients reach HAProxy pods through their Service, and the pods' HTTP probes are imported", () => {
-  const topology = imported({ 'pods.yaml': podsWith(haproxyCfg(['store:6379'])) });
+  const topology = importFiles({ 'pods.yaml': podsWith(haproxyCfg(['store:6379'])) });
   expect([routes(topology), omissions(topology)]).toEqual([['lb-0:6379 store-0', 'lb-1:6379 store-0'], []]);
   expect(serviceEnv(topology)['REDIS_HOST']).toBe('front');
   expect(topology.proxies?.[0]?.probes?.liveness).toMatchObject({
@@ -112,7 +112,7 @@ spec: {chart: {spec: {chart: redis, sourceRef: {name: bitnami}}}, values: {fulln
 ---
 `;
   const beside = (servers: readonly string[]): Topology =>
-    imported({ 'all.yaml': release + podsWith(haproxyCfg(servers)).split('---\n').slice(2).join('---\n') });
+    importFiles({ 'all.yaml': release + podsWith(haproxyCfg(servers)).split('---\n').slice(2).join('---\n') });
   expect(routes(beside([0, 1].map((pod) => `redis-node-${pod}.redis-headless.prod.svc.cluster.local:6379`)))[0]).toBe(
     'lb-0:6379 redis-node-0,redis-node-1',
   );
@@ -123,7 +123,7 @@ describe('HAProxy with redis.conf files', () => {
   const servers = { 'one.conf': 'protected-mode no\n', 'two.conf': 'protected-mode no\nreplicaof 192.0.2.1 6379\n' };
 
   test('an HAProxy backend address that no file declares is assumed to be the remaining server', () => {
-    const topology = imported({ ...servers, 'haproxy.cfg': haproxyCfg(['192.0.2.1:6379', '192.0.2.2:6379']) }, 3);
+    const topology = importFiles({ ...servers, 'haproxy.cfg': haproxyCfg(['192.0.2.1:6379', '192.0.2.2:6379']) }, 3);
     expect([routes(topology), omissions(topology)]).toEqual([['haproxy:6379 one,two'], []]);
     expect(topology.warnings.at(-1)).toMatch(/^haproxy.cfg:10: server: assuming that 192.0.2.2:6379 is two/);
   });
@@ -134,17 +134,17 @@ describe('HAProxy with redis.conf files', () => {
       'two.conf': `protected-mode no\nport 7002\nreplicaof 127.0.0.1 ${port}\n`,
       'haproxy.cfg': haproxyCfg([`127.0.0.1:${port}`, 'localhost:7002']),
     });
-    expect(routes(imported(local(7001), 3))).toEqual(['haproxy:6379 one,two']);
-    expect(() => imported(local(6379), 3)).toThrow('haproxy.cfg:1: file: haproxy cannot use localhost:6379');
+    expect(routes(importFiles(local(7001), 3))).toEqual(['haproxy:6379 one,two']);
+    expect(() => importFiles(local(6379), 3)).toThrow('haproxy.cfg:1: file: haproxy cannot use localhost:6379');
   });
 
   test("an haproxy.cfg without the servers' configuration files is rejected", () =>
-    expect(() => imported({ 'haproxy.cfg': CONFIG })).toThrow('pass it with the redis.conf files of its servers'));
+    expect(() => importFiles({ 'haproxy.cfg': CONFIG })).toThrow('pass it with the redis.conf files of its servers'));
 });
 
 describe('HAProxy in the redis-ha chart', () => {
   const chart = (haproxy: string): Topology =>
-    imported({ 'values.yaml': `hardAntiAffinity: true\nhaproxy: {enabled: true, ${haproxy}}\n` });
+    importFiles({ 'values.yaml': `hardAntiAffinity: true\nhaproxy: {enabled: true, ${haproxy}}\n` });
   const PODS = 'redis-ha-server-0,redis-ha-server-1,redis-ha-server-2';
 
   test('redis-ha runs three HAProxy pods that health-check both the servers and the sentinels', () => {

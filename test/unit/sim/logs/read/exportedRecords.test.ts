@@ -4,14 +4,15 @@ import { expect, test } from 'vitest';
 import { type LogReport, analyseLogs } from '../../../../../sim/logs/logReport.ts';
 import { RECORD_LENGTH_MAX } from '../../../../../sim/logs/read/exportedRecords.ts';
 import { LogCollector } from '../../../../../sim/logs/read/logCollector.ts';
-import { type Line, analysed } from '../../../../gate/logs/collectors.ts';
+import { type ServerLogLine, analysed } from '../../../../gate/logs/collectors.ts';
 import { outageFiles, outageLines } from '../../../../support/outageLogs.ts';
 
 const LINES = outageLines('killed').map((line) => ({ ...line, text: line.text.replace(/^\d+:(?=[MSX])/, '1:') }));
-const iso = ({ ms }: Line) => new Date(ms).toISOString();
+const iso = ({ ms }: ServerLogLine) => new Date(ms).toISOString();
 const quoted = (cell: string) => `"${cell.replaceAll('"', '""')}"`;
-const rows = (header: string, write: (line: Line) => string) => [header, ...LINES.map(write)].join('\r\n');
-const jsonLines = (write: (line: Line) => object) => LINES.map((line) => JSON.stringify(write(line))).join('\n');
+const rows = (header: string, write: (line: ServerLogLine) => string) => [header, ...LINES.map(write)].join('\r\n');
+const jsonLines = (write: (line: ServerLogLine) => object) =>
+  LINES.map((line) => JSON.stringify(write(line))).join('\n');
 
 const EXPORTS: Record<string, string> = {
   'Logs Insights, CSV': rows(

@@ -3,7 +3,7 @@ import { NO_CAUSE, bytes, micros } from '../../../../../engine/index.ts';
 import type { Model } from '../../../../../sim/verify/consistency/model.ts';
 import type { Call, CallKind, CallResult, DataModel } from '../../../../../sim/client/call.ts';
 
-export interface Line {
+export interface CallSpec {
   readonly client?: string;
   readonly key?: string;
   readonly model: DataModel;
@@ -17,12 +17,12 @@ export interface Line {
   readonly leaseMs?: number;
 }
 
-export const resultOf = (result: Line['result']): CallResult => {
+export const resultOf = (result: CallSpec['result']): CallResult => {
   if (result === undefined || result === null) return null;
   return typeof result === 'string' ? bytes(result) : result.map((item) => bytes(item));
 };
 
-export const callsOf = (lines: readonly Line[]): readonly Call[] =>
+export const callsOf = (lines: readonly CallSpec[]): readonly Call[] =>
   lines.map((line, index) => ({
     index,
     client: line.client ?? `C${index}`,

@@ -12,11 +12,12 @@ import { modelOf } from '../../../../../sim/verify/consistency/models.ts';
 import { search } from '../../../../../sim/verify/consistency/search.ts';
 import type { DataModel } from '../../../../../sim/client/call.ts';
 import { History } from '../../../../../sim/client/history.ts';
-import { type Line, callsOf, resultOf } from './histories.ts';
+import { type CallSpec, callsOf, resultOf } from './histories.ts';
 
-type Short = Omit<Line, 'model'>;
+type Short = Omit<CallSpec, 'model'>;
 
-const of = (model: DataModel, lines: readonly Short[]): readonly Line[] => lines.map((line) => ({ ...line, model }));
+const of = (model: DataModel, lines: readonly Short[]): readonly CallSpec[] =>
+  lines.map((line) => ({ ...line, model }));
 const w = (argument: string, from: number, to: number | null, more: Partial<Short> = {}): Short => ({
   what: 'write',
   argument,
@@ -194,7 +195,7 @@ describe('linearizability', () => {
 });
 
 /** Returns the result of the check `name` for a history of these calls. `end` is the value of the final read. */
-const say = (name: string, model: DataModel, lines: readonly Short[], end?: Line['result']): CheckResult => {
+const say = (name: string, model: DataModel, lines: readonly Short[], end?: CallSpec['result']): CheckResult => {
   const history = new History();
   for (const { client, key, what, argument, leaseMs, invokedAt, completedAt, outcome, result } of callsOf(
     of(model, lines),

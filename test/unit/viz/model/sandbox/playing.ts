@@ -7,9 +7,9 @@ import type { Setup } from '../../../../../viz/model/sandbox/setup.ts';
 /**
  * A number of seconds to wait, a plan step, or `NODE COMMAND…` for the first console (prefix `cli2` for the second).
  */
-export type Line = number | Step | string;
+export type SandboxScriptLine = number | Step | string;
 
-export const playOn = (sandbox: Sandbox, ...lines: readonly Line[]): Sandbox => {
+export const continueSandboxScript = (sandbox: Sandbox, ...lines: readonly SandboxScriptLine[]): Sandbox => {
   for (const line of lines) {
     if (typeof line === 'number') sandbox.goTo(sandbox.run.nowMicros + line * 1e6);
     else if (typeof line !== 'string') sandbox.act({ step: line });
@@ -21,8 +21,8 @@ export const playOn = (sandbox: Sandbox, ...lines: readonly Line[]): Sandbox => 
   return sandbox;
 };
 
-export const played = (setup: Setup, ...lines: readonly Line[]): Sandbox =>
-  playOn(new Sandbox(newScript(setup)), ...lines);
+export const runSandboxScript = (setup: Setup, ...lines: readonly SandboxScriptLine[]): Sandbox =>
+  continueSandboxScript(new Sandbox(newScript(setup)), ...lines);
 
 export const kill = (target: string): Step => ({ do: 'kill', target });
 export const restart = (target: string): Step => ({ do: 'kill', target, forMs: 100 });

@@ -10,14 +10,14 @@ import {
   sliceOperations,
 } from '../../../../../viz/model/window/slice.ts';
 import { KIND } from '../../../../../sim/time/kinds.ts';
-import { played } from '../played.ts';
+import { cachedRun } from '../played.ts';
 
 const COLUMNS = 100;
 
 const edgesOf = (from: number, to: number): Float64Array =>
   Float64Array.from({ length: COLUMNS + 1 }, (_, edge) => from + (edge * (to - from)) / COLUMNS);
 
-const { recording, scenario, report } = played('sentinel/primary-killed');
+const { recording, scenario, report } = cachedRun('sentinel/primary-killed');
 const lanes = buildLanes(recording, scenario).map(({ name }) => name);
 const window = (from: number, to: number, shown: (word: string) => boolean = () => true): SliceRequest => ({
   edges: edgesOf(from, to),

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { appWorkloads } from '../../../../../../scenarios/node/app/js/appWorkload.ts';
 import { type AppOptions, loadApp } from '../../../../../../scenarios/node/app/js/loadApp.ts';
 import { runScenario } from '../../../../../../sim/index.ts';
-import { linesOf, programs, scenario } from '../../../../../support/appRun.ts';
+import { createAppDirectory, linesOf, scenario } from '../../../../../support/appRun.ts';
 
-const { write } = programs();
+const { write } = createAppDirectory();
 let count = 0;
 
 /** Writes the files to a new directory, runs the first as an application, and returns its output lines. */

@@ -5,9 +5,9 @@ import { describe, expect, test } from 'vitest';
 import { appsOf } from '../../../../../../scenarios/cli/options/appFlags.ts';
 import { loadApp } from '../../../../../../scenarios/node/app/js/loadApp.ts';
 import { at, kill } from '../../../../../../scenarios/authoring/plan.ts';
-import { linesOf, programs } from '../../../../../support/appRun.ts';
+import { createAppDirectory, linesOf } from '../../../../../support/appRun.ts';
 
-const { run, write } = programs();
+const { run, write } = createAppDirectory();
 
 describe('an application that exits', () => {
   test('an uncaught error is reported with its location, and the application restarts', async () => {

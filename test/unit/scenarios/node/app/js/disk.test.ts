@@ -4,9 +4,9 @@ import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { at, kill } from '../../../../../../scenarios/authoring/plan.ts';
-import { linesOf, programs } from '../../../../../support/appRun.ts';
+import { createAppDirectory, linesOf } from '../../../../../support/appRun.ts';
 
-const { run, write } = programs();
+const { run, write } = createAppDirectory();
 const real = write('data/real.txt', 'real');
 const HEAD = `const fs = require('fs'); const at = (name) => ${JSON.stringify(dirname(real))} + '/' + name;`;
 const installed = (name: string): string => JSON.stringify(createRequire(import.meta.url).resolve(name));

@@ -4,9 +4,9 @@
  */
 import { expect, test } from 'vitest';
 import { at, pause } from '../../../../../../scenarios/authoring/plan.ts';
-import { linesOf, programs } from '../../../../../support/appRun.ts';
+import { createAppDirectory, linesOf } from '../../../../../support/appRun.ts';
 
-const { run } = programs();
+const { run } = createAppDirectory();
 const PROGRAM = `
   const socket = require('node:net').connect(6379, 'redis');
   socket.on('data', (data) => console.log(String(data).trim()));

@@ -9,9 +9,9 @@ import { loadApp } from '../../../../../../scenarios/node/app/js/loadApp.ts';
 import { appWorkloads } from '../../../../../../scenarios/node/app/js/appWorkload.ts';
 import { describeDifference } from '../../../../../../scenarios/node/runner/verify.ts';
 import { runScenario, verifyScenario } from '../../../../../../sim/index.ts';
-import { linesOf, programs, scenario } from '../../../../../support/appRun.ts';
+import { createAppDirectory, linesOf, scenario } from '../../../../../support/appRun.ts';
 
-const { run, write } = programs();
+const { run, write } = createAppDirectory();
 
 test('stack traces of a bundled application show only the original source files and lines', async () => {
   const failing = write(

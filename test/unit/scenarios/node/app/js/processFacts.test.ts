@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { linesOf, programs } from '../../../../../support/appRun.ts';
+import { createAppDirectory, linesOf } from '../../../../../support/appRun.ts';
 
-const { run } = programs();
+const { run } = createAppDirectory();
 
 test("an application's process object reports constant resource usage in the format of Node.js", async () => {
   const report = await run(`

@@ -6,10 +6,10 @@ import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
 import { at, terminate } from '../../../../../../scenarios/authoring/plan.ts';
 import type { RunReport } from '../../../../../../sim/index.ts';
-import { linesOf, programs } from '../../../../../support/appRun.ts';
+import { createAppDirectory, linesOf } from '../../../../../support/appRun.ts';
 
 const IOREDIS = JSON.stringify(createRequire(import.meta.url).resolve('ioredis'));
-const { run, write } = programs();
+const { run, write } = createAppDirectory();
 const outcomeOf = ({ strikes }: RunReport): string => strikes.map(({ outcome }) => outcome).join();
 
 test('on SIGTERM, a worker finishes its job, closes its connection, exits and is restarted', async () => {

@@ -7,9 +7,9 @@ import { loadApp } from '../../../../../../scenarios/node/app/js/loadApp.ts';
 import { appWorkloads } from '../../../../../../scenarios/node/app/js/appWorkload.ts';
 import { at } from '../../../../../../scenarios/authoring/plan.ts';
 import { runScenario } from '../../../../../../sim/index.ts';
-import { linesOf, programs, scenario } from '../../../../../support/appRun.ts';
+import { createAppDirectory, linesOf, scenario } from '../../../../../support/appRun.ts';
 
-const { run, write } = programs();
+const { run, write } = createAppDirectory();
 const support = (file: string): string =>
   fileURLToPath(new URL(`../../../../../support/apps/${file}`, import.meta.url));
 

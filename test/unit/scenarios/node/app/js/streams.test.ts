@@ -1,8 +1,8 @@
 /** Tests that the stream and promise APIs of Node.js work in the simulation, in simulated time. */
 import { expect, test } from 'vitest';
-import { linesOf, programs } from '../../../../../support/appRun.ts';
+import { createAppDirectory, linesOf } from '../../../../../support/appRun.ts';
 
-const { run } = programs();
+const { run } = createAppDirectory();
 
 /** Runs `body` as an async function in an application, and returns its result or error text, passed through JSON. */
 const told = async (body: string): Promise<unknown> => {
