@@ -86,16 +86,16 @@ export class Aof {
   private manifest: AofManifest = EMPTY_MANIFEST;
   private selectedDatabase = -1;
   private lastTimestamp = 0;
-  protected readonly parts: AofDependencies;
+  protected readonly deps: AofDependencies;
 
-  constructor(parts: AofDependencies) {
-    this.parts = parts;
-    this.limit = new RewriteLimit(parts.host);
-    this.writer = new AofWriter(parts.host, parts.settings, {
-      annotates: parts.annotates,
-      bugs: parts.bugs,
-      hasChild: () => parts.saver.activeKind !== null,
-      offset: () => parts.offset(),
+  constructor(deps: AofDependencies) {
+    this.deps = deps;
+    this.limit = new RewriteLimit(deps.host);
+    this.writer = new AofWriter(deps.host, deps.settings, {
+      annotates: deps.annotates,
+      bugs: deps.bugs,
+      hasChild: () => deps.saver.activeKind !== null,
+      offset: () => deps.offset(),
     });
   }
 
@@ -104,7 +104,7 @@ export class Aof {
   }
 
   get directory(): Bytes {
-    return this.parts.settings.text('appenddirname');
+    return this.deps.settings.text('appenddirname');
   }
 
   /** The replication offset up to which the AOF is on disk, or null if the AOF is off. */
@@ -125,7 +125,7 @@ export class Aof {
 
   /** Reads the manifest if there is one. Returns null on success, or the log lines of a fatal error. */
   readManifest(): readonly string[] | null {
-    const { host } = this.parts;
+    const { host } = this.deps;
     const path = this.path(manifestName(this.fileName));
     this.manifest = EMPTY_MANIFEST;
     if (!host.files.exists(path)) return null;
@@ -147,7 +147,7 @@ export class Aof {
 
   /** Moves the single file of an older Redis into the directory, as the base. Throws `HostFileError`. */
   upgradeOldFile(): void {
-    const { host } = this.parts;
+    const { host } = this.deps;
     const name = this.fileName;
     if (!host.files.exists(name)) return;
     const { base, increments } = this.manifest;
@@ -167,7 +167,7 @@ export class Aof {
 
   /** Opens the last incremental file after loading, and creates a base for a new AOF. Throws `HostFileError`. */
   openAtStart(totalBytes: number, baseBytes: number): void {
-    const { host, saver } = this.parts;
+    const { host, saver } = this.deps;
     this.state = 'on';
     this.makeDirectory();
     let next = this.manifest;
@@ -186,13 +186,13 @@ export class Aof {
     host.log('notice', `${isNew ? 'Creating' : 'Opening'} AOF incr file ${name} on server start`);
     this.currentBytesBefore = totalBytes;
     this.baseBytes = baseBytes;
-    this.writer.markValid(this.parts.position(), false);
+    this.writer.markValid(this.deps.position(), false);
     this.removeHistory();
   }
 
   /** Appends an execution unit of the replication stream to the AOF buffer. `seal` sets its position later. */
   feed(unit: StreamUnit): void {
-    const { settings, host, saver } = this.parts;
+    const { settings, host, saver } = this.deps;
     const gathers = this.state === 'on' || (this.state === 'waitRewrite' && saver.activeKind === 'rewrite');
     if (!gathers) return;
     const { text, database } = unit.encode(this.selectedDatabase);
@@ -206,7 +206,7 @@ export class Aof {
 
   /** Enables the AOF, for CONFIG SET appendonly yes or after a full sync. On failure, logs why and returns false. */
   start(isInTransaction: boolean): boolean {
-    const { host, saver } = this.parts;
+    const { host, saver } = this.deps;
     assert(this.state === 'off', 'the append-only file must be off before it is switched on');
     this.state = 'waitRewrite';
     if (saver.activeKind !== null && saver.activeKind !== 'rewrite') {
@@ -250,7 +250,7 @@ export class Aof {
    * been moved. Returns false on a disk error.
    */
   startFrom(snapshot: Bytes, renamed: () => void): boolean {
-    const { host } = this.parts;
+    const { host } = this.deps;
     assert(this.state === 'off', 'the append-only file must be off before it is switched on');
     const next = withRewrittenIncrements(
       withNewIncrement(withNewBase(this.manifest, this.fileName, true), this.fileName),
@@ -272,7 +272,7 @@ export class Aof {
     }
     this.state = 'on';
     this.writer.forgetErrors();
-    this.writer.markValid(this.parts.position(), true);
+    this.writer.markValid(this.deps.position(), true);
     this.removeHistory();
     host.log('notice', `Reused RDB file from primary sync as AOF base file: ${name}`);
     return true;
@@ -281,7 +281,7 @@ export class Aof {
   /** Disables the AOF, for CONFIG SET appendonly no or before a full sync. */
   stop(): void {
     this.writer.finish();
-    this.writer.markStopped(this.parts.position());
+    this.writer.markStopped(this.deps.position());
     this.writer.close();
     this.selectedDatabase = -1;
     this.state = 'off';
@@ -291,7 +291,7 @@ export class Aof {
 
   /** Starts a background rewrite. Returns false if a child is already running, or after logging a disk error. */
   rewrite(): boolean {
-    const { host, saver } = this.parts;
+    const { host, saver } = this.deps;
     if (saver.activeKind !== null) return false;
     // The next write may be the first in a new incremental file, so it must start with SELECT.
     this.selectedDatabase = -1;
@@ -315,15 +315,15 @@ export class Aof {
 
   /** Ends a running rewrite whose result is not needed any more. */
   abandonRewrite(): void {
-    if (this.parts.saver.activeKind !== 'rewrite') return;
-    this.parts.host.log('notice', `Killing running AOF rewrite child: ${this.parts.saver.child?.pid ?? 0}`);
-    this.parts.saver.abandon('rewrite');
+    if (this.deps.saver.activeKind !== 'rewrite') return;
+    this.deps.host.log('notice', `Killing running AOF rewrite child: ${this.deps.saver.child?.pid ?? 0}`);
+    this.deps.saver.abandon('rewrite');
     this.rewriteStats.startedUnixSeconds = -1;
   }
 
   /** Returns the AOF's growth in percent if an automatic rewrite is due, otherwise null. */
   dueGrowth(): number | null {
-    const { settings, saver } = this.parts;
+    const { settings, saver } = this.deps;
     const percentage = settings.number('auto-aof-rewrite-percentage');
     if (
       this.state !== 'on' ||
@@ -338,7 +338,7 @@ export class Aof {
 
   /** Opens the incremental file for the writes that follow the rewrite's snapshot. Throws `HostFileError`. */
   protected prepareRewrite(): void {
-    const { host } = this.parts;
+    const { host } = this.deps;
     this.makeDirectory();
     if (this.state === 'off') return;
     let name = temporaryIncrementName(this.fileName);
@@ -354,7 +354,7 @@ export class Aof {
   }
 
   private rewriteEnded(ok: boolean, path: Bytes, at: NotePosition): void {
-    const { host } = this.parts;
+    const { host } = this.deps;
     if (ok) this.installBase(path, at);
     else {
       mark(host, 'aofRewriteFailed');
@@ -375,7 +375,7 @@ export class Aof {
 
   /** Makes a rewritten file the new base, in place of the old files that it covers. */
   protected installBase(path: Bytes, at: NotePosition): void {
-    const { host } = this.parts;
+    const { host } = this.deps;
     let next = withNewBase(this.manifest, this.fileName, this.usesRdb);
     const { name } = next.base as AofFile;
     try {
@@ -405,7 +405,7 @@ export class Aof {
 
   /** Records a successful rewrite. `tailBytes` is the size of the writes that arrived during the rewrite. */
   protected rewriteSucceeded(at: NotePosition, tailBytes: number): void {
-    const { host } = this.parts;
+    const { host } = this.deps;
     this.rewriteStats.lastOk = true;
     this.limit.failures = 0;
     host.log('notice', 'Background AOF rewrite finished successfully');
@@ -417,7 +417,7 @@ export class Aof {
   }
 
   private measure(baseName: Bytes): void {
-    const file = this.parts.host.files.open(this.path(baseName), 'read');
+    const file = this.deps.host.files.open(this.path(baseName), 'read');
     this.baseBytes = file.size() + (file.ballastBytes?.() ?? 0) + this.writer.incrementSize;
     file.close();
     this.currentBytesBefore = this.baseBytes - this.writer.totalBytes;
@@ -425,7 +425,7 @@ export class Aof {
 
   /** Removes the files that a rewrite has replaced, and takes them out of the manifest. */
   removeHistory(): void {
-    const { host, settings } = this.parts;
+    const { host, settings } = this.deps;
     if (settings.flag('aof-disable-auto-gc') || this.manifest.history.length === 0) return;
     for (const { name } of this.manifest.history) {
       host.log('notice', `Removing the history file ${name} in the background`);
@@ -441,23 +441,23 @@ export class Aof {
 
   private removeTemporaryIncrement(): void {
     const name = temporaryIncrementName(this.fileName);
-    if (!this.parts.host.files.exists(this.path(name))) return;
-    this.parts.host.log('notice', `Removing the temp incr aof file ${name} in the background`);
+    if (!this.deps.host.files.exists(this.path(name))) return;
+    this.deps.host.log('notice', `Removing the temp incr aof file ${name} in the background`);
     this.removeLogged(this.path(name));
   }
 
   private removeLogged(path: Bytes): void {
     try {
-      this.parts.host.files.remove(path);
+      this.deps.host.files.remove(path);
     } catch (failure) {
       if (failure instanceof HostFileError && failure.code === 'notFound') return;
-      this.parts.host.log('warning', `Error removing ${path}: ${fileProblem(failure)}`);
+      this.deps.host.log('warning', `Error removing ${path}: ${fileProblem(failure)}`);
     }
   }
 
   /** Atomically replaces the manifest on disk. If it throws `HostFileError`, the old manifest is still valid. */
   private persist(next: AofManifest): void {
-    const { host } = this.parts;
+    const { host } = this.deps;
     assert(
       next.baseSequence >= this.manifest.baseSequence && next.incrementSequence >= this.manifest.incrementSequence,
       'sequence numbers of a manifest must not decrease',
@@ -478,15 +478,15 @@ export class Aof {
   }
 
   private makeDirectory(): void {
-    if (!this.parts.host.files.exists(this.directory)) this.parts.host.files.makeDirectory(this.directory);
+    if (!this.deps.host.files.exists(this.directory)) this.deps.host.files.makeDirectory(this.directory);
   }
 
   private get usesRdb(): boolean {
-    return this.parts.settings.flag('aof-use-rdb-preamble');
+    return this.deps.settings.flag('aof-use-rdb-preamble');
   }
 
   protected get fileName(): Bytes {
-    return this.parts.settings.text('appendfilename');
+    return this.deps.settings.text('appendfilename');
   }
 
   private path(name: Bytes): Bytes {

@@ -66,11 +66,11 @@ const COMMANDS_PER_SLICE = 1024;
 
 /** Loads all AOF files. Each `next()` performs one slice of the work. */
 export function* loadAofFiles(
-  parts: AofLoadDependencies,
+  deps: AofLoadDependencies,
   directory: Bytes,
   manifest: AofManifest,
 ): Generator<void, AofLoadResult> {
-  const loading = new AofLoading(parts, directory);
+  const loading = new AofLoading(deps, directory);
   const files = filesToLoad(manifest);
   if (isEmptyManifest(manifest)) return { ok: true, exists: false, position: null, totalBytes: 0, baseBytes: 0 };
   let totalBytes = 0;
@@ -81,15 +81,15 @@ export function* loadAofFiles(
     totalBytes += size;
     if (file === manifest.base) baseBytes = size;
   }
-  const filled = totalBytes === 0 ? [] : parts.bugs.incrementNotLoaded ? files.slice(0, -1) : files;
+  const filled = totalBytes === 0 ? [] : deps.bugs.incrementNotLoaded ? files.slice(0, -1) : files;
   for (const [index, file] of filled.entries()) {
     const isBase = file === manifest.base;
-    const startedMicros = parts.host.monotonicMicros();
+    const startedMicros = deps.host.monotonicMicros();
     const outcome = yield* loading.load(file, isBase, index === files.length - 1);
     if (outcome === 'failed') return { ok: false };
-    const seconds = (parts.host.monotonicMicros() - startedMicros) / 1_000_000;
-    if (outcome !== 'empty' && parts.settings.version.behaviour.splitsAof) {
-      parts.host.log(
+    const seconds = (deps.host.monotonicMicros() - startedMicros) / 1_000_000;
+    if (outcome !== 'empty' && deps.settings.version.behaviour.splitsAof) {
+      deps.host.log(
         'notice',
         `DB loaded from ${isBase ? 'base' : 'incr'} file ${file.name}: ${seconds.toFixed(3)} seconds`,
       );
@@ -106,11 +106,11 @@ const badFormat = ({ name }: AofFile): string =>
 
 class AofLoading {
   position: NotePosition | null = null;
-  private readonly parts: AofLoadDependencies;
+  private readonly deps: AofLoadDependencies;
   private readonly directory: Bytes;
 
-  constructor(parts: AofLoadDependencies, directory: Bytes) {
-    this.parts = parts;
+  constructor(deps: AofLoadDependencies, directory: Bytes) {
+    this.deps = deps;
     this.directory = directory;
   }
 
@@ -121,16 +121,13 @@ class AofLoading {
       file.close();
       return size;
     } catch (failure) {
-      this.parts.host.log(
-        'warning',
-        `Unable to obtain the AOF file ${info.name} length. stat: ${fileProblem(failure)}`,
-      );
+      this.deps.host.log('warning', `Unable to obtain the AOF file ${info.name} length. stat: ${fileProblem(failure)}`);
       return null;
     }
   }
 
   *load(info: AofFile, isBase: boolean, isLast: boolean): Generator<void, FileOutcome> {
-    const { host } = this.parts;
+    const { host } = this.deps;
     let file: File;
     try {
       file = this.open(info, 'read');
@@ -158,7 +155,7 @@ class AofLoading {
 
   /** Loads the RDB part of a file. Returns the offset after it, or null if it cannot be read. */
   private *loadPreamble(info: AofFile, source: RdbSource): Generator<void, number | null> {
-    const { host, keyspace, settings } = this.parts;
+    const { host, keyspace, settings } = this.deps;
     const isOld = info.name === settings.text('appendfilename');
     host.log('notice', isOld ? 'Reading RDB preamble from AOF file...' : 'Reading RDB base file on AOF loading...');
     try {
@@ -166,9 +163,9 @@ class AofLoading {
         version: settings.version,
         skipExpiredBeforeMs: null,
         checksum: settings.flag('rdbchecksum'),
-        ...this.parts.pace,
+        ...this.deps.pace,
       });
-      this.parts.countKeys(contents.keys, contents.expired);
+      this.deps.countKeys(contents.keys, contents.expired);
       const problem = keyspace.libraries.replaceAll(contents.libraries);
       if (problem !== null) throw new RdbError(`Failed loading functions: ${problem}`, contents.end);
       const id = contents.auxiliary.get(bytes(AUX_NOTE_ID));
@@ -198,7 +195,7 @@ class AofLoading {
     isBase: boolean,
     isLast: boolean,
   ): Generator<void, FileOutcome> {
-    const { replay, host } = this.parts;
+    const { replay, host } = this.deps;
     const reader = new AofReader(source, start);
     replay.begin();
     let validUpTo = start;
@@ -245,13 +242,13 @@ class AofLoading {
 
   /** Logs that a file is invalid. The reason is logged last, where tools that read Redis's log expect it. */
   private refuse(info: AofFile, offset: number, reason: string = badFormat(info)): 'failed' {
-    this.parts.host.log('warning', `AOF ${info.name}: the command that cannot be used begins at offset ${offset}`);
-    this.parts.host.log('warning', reason);
+    this.deps.host.log('warning', `AOF ${info.name}: the command that cannot be used begins at offset ${offset}`);
+    this.deps.host.log('warning', reason);
     return 'failed';
   }
 
   private truncateFile(info: AofFile, validUpTo: number, isLast: boolean): FileOutcome {
-    const { host, settings } = this.parts;
+    const { host, settings } = this.deps;
     if (!settings.flag('aof-load-truncated')) {
       mark(host, 'aofTailRefused');
       host.log(
@@ -262,7 +259,7 @@ class AofLoading {
       );
       return 'failed';
     }
-    this.parts.replay.begin();
+    this.deps.replay.begin();
     host.log('warning', `!!! Warning: short read while loading the AOF file ${info.name}!!!`);
     host.log('warning', `!!! Truncating the AOF ${info.name} at offset ${validUpTo} !!!`);
     try {
@@ -283,7 +280,7 @@ class AofLoading {
   }
 
   private open(info: AofFile, mode: 'read' | 'append'): File {
-    return this.parts.host.files.open(
+    return this.deps.host.files.open(
       this.directory === '.' ? info.name : bytes(`${this.directory}/${info.name}`),
       mode,
     );

@@ -25,7 +25,7 @@ export class SingleFileAof extends Aof {
   /** A manifest that lists the single AOF as an incremental file, which may start with an RDB and end truncated. */
   override get files(): AofManifest {
     const name = this.fileName;
-    return this.parts.host.files.exists(name)
+    return this.deps.host.files.exists(name)
       ? { ...EMPTY_MANIFEST, increments: [{ name, sequence: 1 }] }
       : EMPTY_MANIFEST;
   }
@@ -36,7 +36,7 @@ export class SingleFileAof extends Aof {
 
   /** The size of the writes since the rewrite began, which Redis 6.2 and its child hold in memory until it ends. */
   override get rewriteBufferBytes(): number {
-    const isRewriting = this.state === 'on' && this.parts.saver.activeKind === 'rewrite';
+    const isRewriting = this.state === 'on' && this.deps.saver.activeKind === 'rewrite';
     return isRewriting ? Math.max(0, this.writer.totalBytes - this.totalBeforeTail) : 0;
   }
 
@@ -48,9 +48,9 @@ export class SingleFileAof extends Aof {
 
   override openAtStart(): void {
     this.state = 'on';
-    this.writer.open(this.parts.host.files.open(this.fileName, 'append'));
+    this.writer.open(this.deps.host.files.open(this.fileName, 'append'));
     this.measureFile();
-    this.writer.markValid(this.parts.position(), false);
+    this.writer.markValid(this.deps.position(), false);
   }
 
   protected override prepareRewrite(): void {
@@ -59,7 +59,7 @@ export class SingleFileAof extends Aof {
   }
 
   protected override installBase(path: Bytes, at: NotePosition): void {
-    const { host } = this.parts;
+    const { host } = this.deps;
     const { writer } = this;
     let file: File | null = null;
     let tailBytes = 0;
@@ -92,7 +92,7 @@ export class SingleFileAof extends Aof {
     this.writer.flush(true);
     const end = this.writer.incrementBytes;
     if (end < this.tailOffset) throw new HostFileError('io', 'the old file lacks writes from before the rewrite');
-    const old = this.parts.host.files.open(this.fileName, 'read');
+    const old = this.deps.host.files.open(this.fileName, 'read');
     try {
       for (let from = this.tailOffset; from < end; from += COPIED_BYTES_MAX)
         target.append(old.read(from, Math.min(COPIED_BYTES_MAX, end - from)));
@@ -111,7 +111,7 @@ export class SingleFileAof extends Aof {
 
   /** Fsyncs the directory after the rename. A failure is only logged, because the new file is already in place. */
   private syncRename(): void {
-    const { host } = this.parts;
+    const { host } = this.deps;
     try {
       host.files.syncDirectory(DATA_DIRECTORY);
     } catch (failure) {

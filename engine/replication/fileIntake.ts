@@ -26,16 +26,16 @@ const UNWANTED = 'Removing the RDB file obtained from the master. This replica h
 export class FileIntake implements SnapshotIntake {
   hasAll = false;
   readonly ballastBytes = 0;
-  private readonly parts: IntakeDependencies;
+  private readonly deps: IntakeDependencies;
   private readonly transfer: SnapshotTransfer;
   private isAnnounced = false;
   /** The timer that resumes the connection once the disk has written the last chunk's simulated data volume. */
   private diskTimer: Timer | null = null;
 
   /** Opens the temporary snapshot file. Throws `HostFileError` if that fails. */
-  constructor(parts: IntakeDependencies) {
-    this.parts = parts;
-    this.transfer = new SnapshotTransfer(parts.services.host);
+  constructor(deps: IntakeDependencies) {
+    this.deps = deps;
+    this.transfer = new SnapshotTransfer(deps.services.host);
   }
 
   receive(chunk: Bytes): void {
@@ -43,7 +43,7 @@ export class FileIntake implements SnapshotIntake {
     const {
       owner,
       services: { host },
-    } = this.parts;
+    } = this.deps;
     const { framing } = this.transfer;
     try {
       const result = this.transfer.receive(chunk);
@@ -77,7 +77,7 @@ export class FileIntake implements SnapshotIntake {
     const {
       connection,
       services: { host },
-    } = this.parts;
+    } = this.deps;
     const waitMs = host.ballast?.begin('store', ballastBytes(chunk));
     if (waitMs === undefined || waitMs === 0) return;
     this.stopWaiting();
@@ -86,11 +86,11 @@ export class FileIntake implements SnapshotIntake {
   }
 
   private stopWaiting(): void {
-    if (this.diskTimer !== null) this.parts.services.host.clearTimer(this.diskTimer);
+    if (this.diskTimer !== null) this.deps.services.host.clearTimer(this.diskTimer);
   }
 
   private load(rest: Bytes): void {
-    const { services, owner, connection, id, offset } = this.parts;
+    const { services, owner, connection, id, offset } = this.deps;
     const { host, settings } = services;
     const path = settings.text('dbfilename');
     this.stopWaiting();
@@ -104,7 +104,7 @@ export class FileIntake implements SnapshotIntake {
     }
     host.note({ kind: 'saved', id, offset: replOffset(offset) });
     owner.discardHistory();
-    if (refusesFormat(this.parts, this.transfer.framing.signature)) {
+    if (refusesFormat(this.deps, this.transfer.framing.signature)) {
       removeSyncFile(services, UNWANTED);
       return;
     }
@@ -119,7 +119,7 @@ export class FileIntake implements SnapshotIntake {
     const {
       services: { host, keyspace, settings },
       owner,
-    } = this.parts;
+    } = this.deps;
     owner.discardHistory();
     host.log('notice', FLUSHING);
     keyspace.flush(-1, settings.flag('replica-lazy-flush'));
@@ -128,7 +128,7 @@ export class FileIntake implements SnapshotIntake {
   }
 
   private loadFile(path: Bytes, rest: Bytes): void {
-    const { services, owner, connection } = this.parts;
+    const { services, owner, connection } = this.deps;
     const { host } = services;
     host.log('notice', LOADING);
     services.load(

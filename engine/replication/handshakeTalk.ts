@@ -42,18 +42,18 @@ export type HandshakeResult =
   | { readonly kind: 'psync'; readonly answer: PsyncReply; readonly rest: Bytes };
 
 export class HandshakeSession {
-  private readonly parts: HandshakeDependencies;
+  private readonly deps: HandshakeDependencies;
   private readonly decoder: ReplyDecoder = new ReplyDecoder();
   private step: HandshakeStep = 'ping';
   private commands: readonly HandshakeCommand[] = [];
   private answered = 0;
 
-  constructor(parts: HandshakeDependencies) {
-    this.parts = parts;
+  constructor(deps: HandshakeDependencies) {
+    this.deps = deps;
   }
 
   begin(): void {
-    this.sendStep(this.parts.introduction === undefined ? 'ping' : 'introduce');
+    this.sendStep(this.deps.introduction === undefined ? 'ping' : 'introduce');
   }
 
   receive(chunk: Bytes): HandshakeResult {
@@ -69,11 +69,11 @@ export class HandshakeSession {
       const command = this.commands[this.answered] as HandshakeCommand;
       const reason = handshakeProblem(command, answer);
       if (reason !== null) {
-        this.parts.host.log('warning', reason);
+        this.deps.host.log('warning', reason);
         return { kind: 'problem', reason };
       }
       if (command.onError === 'ignored' && answer instanceof ErrorReply) {
-        this.parts.host.log(
+        this.deps.host.log(
           'notice',
           '(Non critical) Master does not understand ' +
             `${command.argv[0] as Bytes} ${command.argv[1] as Bytes}: -${answer.text}`,
@@ -81,19 +81,19 @@ export class HandshakeSession {
       }
       this.answered++;
       if (this.answered < this.commands.length) continue;
-      if (this.step === 'ping') this.parts.host.log('notice', 'Master replied to PING, replication can continue...');
+      if (this.step === 'ping') this.deps.host.log('notice', 'Master replied to PING, replication can continue...');
       this.sendStep(this.step === 'ping' ? 'introduce' : 'psync');
     }
   }
 
   private sendStep(step: HandshakeStep): void {
-    const { introduction, connection, settings, nodeId = null } = this.parts;
+    const { introduction, connection, settings, nodeId = null } = this.deps;
     this.step = step;
     this.answered = 0;
     if (step === 'ping') this.commands = pingCommands();
     else if (step === 'introduce') this.commands = introduction ?? introductionCommands(settings, nodeId);
-    else this.commands = [{ argv: this.parts.psync(), onError: 'fatal' }];
-    this.parts.entered(step);
+    else this.commands = [{ argv: this.deps.psync(), onError: 'fatal' }];
+    this.deps.entered(step);
     connection.write(bytes(this.commands.map((command) => encodeCommand(command.argv)).join('')));
   }
 }

@@ -81,12 +81,12 @@ const sync = ({ failover, primarySide, replicaSide }: ReplicationCommandDependen
   return primarySide.sync(client);
 };
 
-const psync = (parts: ReplicationCommandDependencies, argv: readonly Bytes[], client: Client): Reply => {
-  const { failover, primarySide, replicaSide } = parts;
+const psync = (deps: ReplicationCommandDependencies, argv: readonly Bytes[], client: Client): Reply => {
+  const { failover, primarySide, replicaSide } = deps;
   const [, id, wanted, option] = argv as readonly [Bytes, Bytes, Bytes, Bytes?];
   if (failover.state !== 'no-failover') return FAILING_OVER;
   if (option !== undefined && lower(option) === 'failover') {
-    const refusal = promoteByRequest(parts, id, client);
+    const refusal = promoteByRequest(deps, id, client);
     if (refusal !== null) return refusal;
   }
   if (replicaSide.primary !== null && replicaSide.state !== 'connected') return NO_LINK;
@@ -146,14 +146,14 @@ export const replicationCommands = (
   replicaSide: ReplicaSide,
   failover: Failover,
 ): readonly CommandRow[] => {
-  const parts: ReplicationCommandDependencies = { services, primarySide, replicaSide, failover };
+  const deps: ReplicationCommandDependencies = { services, primarySide, replicaSide, failover };
   const follow = (name: string, since: string): CommandRow => ({
     name,
     arity: 3,
     flags: ['admin', 'noscript', 'stale', 'no_async_loading'],
     keys: NO_KEYS,
     since,
-    handler: (call, argv) => replicaof(parts, argv, call.client),
+    handler: (call, argv) => replicaof(deps, argv, call.client),
   });
   return [
     follow(COMMAND_REPLICAOF, '5.0.0'),
@@ -164,7 +164,7 @@ export const replicationCommands = (
       flags: ['admin', 'noscript', 'stale'],
       keys: NO_KEYS,
       since: '6.2.0',
-      handler: (_call, argv) => failoverCommand(parts, argv),
+      handler: (_call, argv) => failoverCommand(deps, argv),
     },
     {
       name: 'psync',
@@ -172,7 +172,7 @@ export const replicationCommands = (
       flags: ['admin', 'noscript', 'no_async_loading', 'no_multi'],
       keys: NO_KEYS,
       since: '2.8.0',
-      handler: (call, argv) => psync(parts, argv, call.client),
+      handler: (call, argv) => psync(deps, argv, call.client),
     },
     {
       name: 'sync',
@@ -180,7 +180,7 @@ export const replicationCommands = (
       flags: ['admin', 'noscript', 'no_async_loading', 'no_multi'],
       keys: NO_KEYS,
       since: '1.0.0',
-      handler: (call) => sync(parts, call.client),
+      handler: (call) => sync(deps, call.client),
     },
     {
       name: 'replconf',
@@ -188,7 +188,7 @@ export const replicationCommands = (
       flags: ['admin', 'noscript', 'loading', 'stale', 'allow_busy'],
       keys: NO_KEYS,
       since: '3.0.0',
-      handler: (call, argv) => replconf(parts, argv, call.client),
+      handler: (call, argv) => replconf(deps, argv, call.client),
     },
     {
       name: 'role',
@@ -196,7 +196,7 @@ export const replicationCommands = (
       flags: ['noscript', 'loading', 'stale', 'fast'],
       keys: NO_KEYS,
       since: '2.8.12',
-      handler: () => role(parts),
+      handler: () => role(deps),
     },
   ];
 };

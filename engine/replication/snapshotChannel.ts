@@ -50,7 +50,7 @@ export interface SnapshotChannelDependencies {
 }
 
 export class SnapshotChannel {
-  private readonly parts: SnapshotChannelDependencies;
+  private readonly deps: SnapshotChannelDependencies;
   private stream: Bytes[] = [];
   /** The size of `stream`. */
   streamBytes = 0;
@@ -69,12 +69,12 @@ export class SnapshotChannel {
     },
   };
 
-  constructor(parts: SnapshotChannelDependencies) {
-    this.parts = parts;
+  constructor(deps: SnapshotChannelDependencies) {
+    this.deps = deps;
   }
 
   open(): void {
-    const { host, address } = this.parts;
+    const { host, address } = this.deps;
     const attempt = connectToPrimary(host, address, this.handlers, (result) => this.opened(result));
     this.cancel = attempt.cancel;
     attempt.begin();
@@ -84,14 +84,14 @@ export class SnapshotChannel {
   bufferStream(chunk: Bytes): void {
     if (this.rejoining !== null) return this.rejoined(this.rejoining, chunk);
     this.stream.push(chunk);
-    this.streamBytes += sizeOf(chunk, this.parts.host.ballast !== undefined);
-    if (this.streamBytes > this.parts.streamBytesMax) this.parts.main.pause();
+    this.streamBytes += sizeOf(chunk, this.deps.host.ballast !== undefined);
+    if (this.streamBytes > this.deps.streamBytesMax) this.deps.main.pause();
   }
 
   /** Closes the channel and returns the buffered stream. Called once the snapshot is loaded. */
   takeStream(): Bytes {
     this.close();
-    if (this.streamBytes > this.parts.streamBytesMax) this.parts.main.resume();
+    if (this.streamBytes > this.deps.streamBytesMax) this.deps.main.resume();
     return this.stream.length === 0 ? EMPTY : join(this.stream);
   }
 
@@ -103,7 +103,7 @@ export class SnapshotChannel {
   }
 
   private opened(result: Connection | NetError | 'unknownName'): void {
-    const { host, settings, id } = this.parts;
+    const { host, settings, id } = this.deps;
     if (typeof result === 'string') {
       this.end(result === 'unknownName' ? 'name not found' : netErrorText(result));
       return;
@@ -121,9 +121,9 @@ export class SnapshotChannel {
   }
 
   private received(chunk: Bytes): void {
-    this.parts.onInput();
+    this.deps.onInput();
     if (this.session === null) {
-      if (this.rejoining === null) this.parts.received(chunk);
+      if (this.rejoining === null) this.deps.received(chunk);
       else this.rejoining.snapshot.push(chunk);
       return;
     }
@@ -133,12 +133,12 @@ export class SnapshotChannel {
     this.session = null;
     const { answer } = result;
     if (answer.kind !== 'full') this.end('reason' in answer ? answer.reason : 'no snapshot was offered');
-    else if (answer.channelId === undefined) this.parts.begun(this.connection, answer.id, answer.offset, result.rest);
+    else if (answer.channelId === undefined) this.deps.begun(this.connection, answer.id, answer.offset, result.rest);
     else this.rejoin(answer.channelId, answer.id, answer.offset, result.rest);
   }
 
   private rejoin(channelId: Bytes, id: Bytes, offset: number, rest: Bytes): void {
-    const { host, settings, main } = this.parts;
+    const { host, settings, main } = this.deps;
     const talk = new HandshakeSession({
       host,
       settings,
@@ -160,13 +160,13 @@ export class SnapshotChannel {
     this.rejoining = null;
     if (result.rest.length > 0) this.bufferStream(result.rest);
     this.connection.resume();
-    this.parts.begun(this.connection, id, offset, join(snapshot));
+    this.deps.begun(this.connection, id, offset, join(snapshot));
     if (closed !== null) this.end(closed);
   }
 
   private end(reason: string): void {
     if (this.isOver) return;
-    this.parts.host.log('warning', `The connection for the snapshot failed: ${reason}`);
-    this.parts.failed(reason);
+    this.deps.host.log('warning', `The connection for the snapshot failed: ${reason}`);
+    this.deps.failed(reason);
   }
 }

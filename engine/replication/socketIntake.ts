@@ -40,7 +40,7 @@ export const loadsFromSocket = ({ settings, keyspace }: ReplicationServices): bo
 
 export class SocketIntake implements SnapshotIntake {
   hasAll = false;
-  private readonly parts: IntakeDependencies;
+  private readonly deps: IntakeDependencies;
   private readonly framing: SnapshotFraming;
   private readonly swaps: boolean;
   private readonly target: Keyspace;
@@ -57,9 +57,9 @@ export class SocketIntake implements SnapshotIntake {
   /** The snapshot position at which loading next yields to serve other clients. */
   private servesAt: number;
 
-  constructor(parts: IntakeDependencies) {
-    const { keyspace, settings } = parts.services;
-    this.parts = parts;
+  constructor(deps: IntakeDependencies) {
+    const { keyspace, settings } = deps.services;
+    this.deps = deps;
     this.swaps = settings.text('repl-diskless-load') === 'swapdb';
     this.target = this.swaps ? keyspace.emptyTwin() : keyspace;
     this.reader = new RdbStreamReader(this.target, {
@@ -85,22 +85,22 @@ export class SocketIntake implements SnapshotIntake {
     if (!this.isLoading && this.framing.announced !== null) {
       const { signature } = this.framing;
       const isKnown = signature.length === SIGNATURE_BYTES || result.state === 'done';
-      if (!isKnown && this.parts.services.settings.version.behaviour.checksFormatFirst) return;
-      if (refusesFormat(this.parts, signature)) return;
+      if (!isKnown && this.deps.services.settings.version.behaviour.checksFormatFirst) return;
+      if (refusesFormat(this.deps, signature)) return;
       this.begin(this.framing.announced);
     }
     if (result.state === 'done') {
       this.hasAll = true;
       this.rest = result.rest;
       this.end = this.reader.size - result.excess;
-      this.parts.connection.pause();
+      this.deps.connection.pause();
     }
     this.reading?.resetTimeout();
     if (!this.isBusy) this.slice();
   }
 
   abandon(): void {
-    const { services } = this.parts;
+    const { services } = this.deps;
     this.endReading();
     if (!this.isLoading) return;
     this.isLoading = false;
@@ -110,7 +110,7 @@ export class SocketIntake implements SnapshotIntake {
   }
 
   private begin(announced: string): void {
-    const { services, owner, id } = this.parts;
+    const { services, owner, id } = this.deps;
     const { host, history, keyspace, settings } = services;
     this.isLoading = true;
     host.log('notice', `MASTER <-> REPLICA sync: ${announced} to parser`);
@@ -126,7 +126,7 @@ export class SocketIntake implements SnapshotIntake {
     const isAsync = this.swaps && history.id === id && settings.version.behaviour.servesWhileSwapping;
     if (isAsync) mark(host, 'servedWhileSwapping');
     services.startLoading(isAsync);
-    this.reading = services.blockOn(this.parts.connection, () => this.fail('Connection timed out'));
+    this.reading = services.blockOn(this.deps.connection, () => this.fail('Connection timed out'));
   }
 
   private endReading(): void {
@@ -136,13 +136,13 @@ export class SocketIntake implements SnapshotIntake {
   }
 
   private interval(): number {
-    const bytes = this.parts.services.settings.number('loading-process-events-interval-bytes');
+    const bytes = this.deps.services.settings.number('loading-process-events-interval-bytes');
     return bytes === 0 ? Infinity : bytes;
   }
 
   /** Parses one slice of the snapshot data that has arrived. */
   private slice(): void {
-    const { services, connection } = this.parts;
+    const { services, connection } = this.deps;
     const { ballastBytes } = this.target;
     let slice: StreamSlice;
     try {
@@ -182,14 +182,14 @@ export class SocketIntake implements SnapshotIntake {
     this.isBusy = true;
     if (this.reader.position < this.servesAt && waitMs === 0) this.reading?.continueNextTurn(read);
     else {
-      this.parts.owner.progress();
+      this.deps.owner.progress();
       while (this.servesAt <= this.reader.position) this.servesAt += this.interval();
       this.reading?.serveOthers(read, waitMs);
     }
   }
 
   private finish(): void {
-    const { services, owner, connection } = this.parts;
+    const { services, owner, connection } = this.deps;
     const { host, keyspace } = services;
     const { contents } = this;
     assert(contents !== null, 'a snapshot that has arrived must be read to its end, or have failed');
@@ -216,20 +216,20 @@ export class SocketIntake implements SnapshotIntake {
   }
 
   private fail(reason: string): void {
-    const { host } = this.parts.services;
+    const { host } = this.deps.services;
     if (this.isLoading) mark(host, 'disklessLoadFailed');
     host.log(
       'warning',
       this.isLoading ? `Failed trying to load the MASTER synchronization DB from socket: ${reason}` : reason,
     );
     this.hasAll = false;
-    this.parts.owner.failed(reason);
+    this.deps.owner.failed(reason);
   }
 
   /** Stops receiving and exits the process, because the snapshot is corrupt. */
   private stopForDamage(reason: string): void {
     this.hasAll = true;
-    this.parts.connection.pause();
-    exitForDamage(this.parts.services, reason);
+    this.deps.connection.pause();
+    exitForDamage(this.deps.services, reason);
   }
 }

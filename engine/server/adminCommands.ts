@@ -5,11 +5,11 @@ import { VerbatimReply } from '../protocol/reply.ts';
 import { productName } from '../versions.ts';
 import { type InfoDependencies, infoText } from './observe/info.ts';
 
-export const adminCommands = (parts: InfoDependencies): readonly CommandRow[] => {
+export const adminCommands = (deps: InfoDependencies): readonly CommandRow[] => {
   const {
     host,
     config: { version },
-  } = parts;
+  } = deps;
   return [
     {
       name: 'info',
@@ -17,7 +17,7 @@ export const adminCommands = (parts: InfoDependencies): readonly CommandRow[] =>
       flags: ['loading', 'stale'],
       keys: NO_KEYS,
       since: '1.0.0',
-      handler: (_call, argv) => new VerbatimReply('txt', infoText(parts, argv.slice(1))),
+      handler: (_call, argv) => new VerbatimReply('txt', infoText(deps, argv.slice(1))),
     },
     {
       name: 'time',

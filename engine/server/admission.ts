@@ -50,20 +50,20 @@ export const isQueued = (client: Client, command: Command): boolean =>
   client.transaction !== null && !RUNS_IN_MULTI.includes(command.name);
 
 export class Admission {
-  private readonly parts: AdmissionDependencies;
+  private readonly deps: AdmissionDependencies;
   private readonly suspension: Suspension;
   /** Reads the wall clock. The closure is created once, because it is passed as an argument on every request. */
-  private readonly wallMs = (): number => this.parts.host.wallMs();
+  private readonly wallMs = (): number => this.deps.host.wallMs();
 
-  constructor(parts: AdmissionDependencies, suspension: Suspension) {
-    this.parts = parts;
+  constructor(deps: AdmissionDependencies, suspension: Suspension) {
+    this.deps = deps;
     this.suspension = suspension;
   }
 
   /** Returns whether CLIENT PAUSE delays the request. The primary's stream is delayed too. Only replicas are exempt. */
   mustWait(client: Client, command: Command, effects: RequestEffects): boolean {
-    if (client.kind === 'replica' || !this.parts.pause.isActive) return false;
-    const scope = this.parts.pause.scope(this.parts.host.wallMs());
+    if (client.kind === 'replica' || !this.deps.pause.isActive) return false;
+    const scope = this.deps.pause.scope(this.deps.host.wallMs());
     if (scope === null) return false;
     return (
       scope === 'all' ||
@@ -76,18 +76,18 @@ export class Admission {
   refusal(client: Client, command: Command, argv: readonly Bytes[]): ErrorReply | null {
     const wrong = arityError(command, argv.length);
     if (wrong !== null) return wrong;
-    if (command.name === 'debug' && !isEnabledForClient(this.parts.config, 'enable-debug-command', client))
+    if (command.name === 'debug' && !isEnabledForClient(this.deps.config, 'enable-debug-command', client))
       return DEBUG_REFUSED;
-    if (!command.needsNoAuth && this.parts.config.acl.mustAuthenticate(client)) return NO_AUTH;
+    if (!command.needsNoAuth && this.deps.config.acl.mustAuthenticate(client)) return NO_AUTH;
     if (client.transaction !== null && !command.allowedInMulti) return NOT_IN_MULTI;
-    return refusalByAcl(this.parts.config.acl, client, command, argv, this.wallMs);
+    return refusalByAcl(this.deps.config.acl, client, command, argv, this.wallMs);
   }
 
   /**
    * Returns an error if the node's current state forbids the command, or null. EXEC is judged by its queued commands.
    */
   refusalByState(client: Client, command: Command, effects: RequestEffects): ErrorReply | null {
-    const { config, replicaSide, primarySide, persistence, state, bugs } = this.parts;
+    const { config, replicaSide, primarySide, persistence, state, bugs } = this.deps;
     const queued = command.name === 'exec' ? client.transaction : null;
     const writes = effects.isWrite || queued?.writes === true;
     const isReplica = replicaSide.primary !== null;
@@ -123,7 +123,7 @@ export class Admission {
    * `replica-ignore-maxmemory no`, this also rejects the primary's commands, so the replica misses data.
    */
   refusalForMemory(client: Client, command: Command, effects: RequestEffects): ErrorReply | null {
-    const { config, eviction } = this.parts;
+    const { config, eviction } = this.deps;
     if (!eviction.isOn || this.suspension.isActive || eviction.makeRoom()) return null;
     const isQueued = client.transaction !== null && !ENDS_MULTI.includes(command.name);
     const needsMemory =
@@ -134,13 +134,13 @@ export class Admission {
   }
 
   private marked(name: MarkName, refusal: ErrorReply): ErrorReply {
-    mark(this.parts.host, name);
+    mark(this.deps.host, name);
     return refusal;
   }
 
   /** Returns whether a command from the primary may run despite disk errors. If it may not, the process exits. */
   mayWriteStream(command: Command): boolean {
-    const { persistence } = this.parts;
+    const { persistence } = this.deps;
     const isPing = command.name === 'ping';
     return (!command.isWrite && !isPing) || persistence.denial() === null || persistence.toleratesStream(isPing);
   }

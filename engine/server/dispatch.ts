@@ -86,7 +86,7 @@ export class Dispatch {
   readonly suspension: Suspension = new Suspension();
   readonly propagation: Propagation;
   private readonly admission: Admission;
-  private readonly parts: DispatchDependencies;
+  private readonly deps: DispatchDependencies;
   private table: CommandTable = new CommandTable([]);
   /** One reusable `CallContext` for each nesting depth, because commands such as EXEC run other commands. */
   private readonly contexts: CallContext[] = [];
@@ -99,12 +99,11 @@ export class Dispatch {
   /** Redirects requests for other nodes' slots, or null outside cluster mode. */
   private readonly gate: ClusterGate | null;
 
-  constructor(parts: DispatchDependencies, cluster: ClusterState | null) {
-    this.parts = parts;
-    this.propagation = new Propagation(parts);
-    this.admission = new Admission(parts, this.suspension);
-    this.gate =
-      cluster === null ? null : new ClusterGate(cluster, parts.host, parts.keyspace, (argv) => this.find(argv));
+  constructor(deps: DispatchDependencies, cluster: ClusterState | null) {
+    this.deps = deps;
+    this.propagation = new Propagation(deps);
+    this.admission = new Admission(deps, this.suspension);
+    this.gate = cluster === null ? null : new ClusterGate(cluster, deps.host, deps.keyspace, (argv) => this.find(argv));
   }
 
   get commands(): ReadonlyMap<string, Command> {
@@ -123,7 +122,7 @@ export class Dispatch {
 
   /** Checks and executes one request and sends the reply, then serves the clients blocked on keys that it changed. */
   handle(client: Client, argv: readonly Bytes[]): void {
-    this.parts.keyspace.isChanged = false;
+    this.deps.keyspace.isChanged = false;
     this.isUnanswered = true;
     try {
       this.serve(client, argv);
@@ -135,27 +134,27 @@ export class Dispatch {
   private serve(client: Client, argv: readonly Bytes[]): void {
     const reply = this.process(client, argv);
     // The command has completed, so no data is half changed.
-    this.parts.keyspace.isChanged = false;
+    this.deps.keyspace.isChanged = false;
     this.isUnanswered = false;
     if (client.kind === 'replica' && reply !== NO_REPLY) {
       // A replica's connection carries the replication stream, which a reply would corrupt.
-      this.parts.host.log(
+      this.deps.host.log(
         'warning',
         `Replica generated a reply to command '${lastCommandForLog(client)}', disconnecting it: ` +
-          describeClient(client, this.parts.host.wallMs()),
+          describeClient(client, this.deps.host.wallMs()),
       );
-      this.parts.drop(client, 'replica asked for a reply');
+      this.deps.drop(client, 'replica asked for a reply');
     } else if (client.imported === null) client.reply(reply);
     else client.imported(argv, reply);
     if (reply instanceof ErrorReply) this.countError(reply, client);
-    this.parts.observation.monitors.flush();
-    this.parts.tracking.end(client);
+    this.deps.observation.monitors.flush();
+    this.deps.tracking.end(client);
     if (client.tracking?.caching === true) this.endCaching(client, client.tracking);
     if (client.isAsking) this.endAsking(client);
     // Blocked clients must not see the writes of a script that is still running.
     if (this.suspension.isActive) return;
     this.servesStream = client.kind === 'primary';
-    this.parts.blocked.serveReadyKeys();
+    this.deps.blocked.serveReadyKeys();
     this.servesStream = false;
   }
 
@@ -164,7 +163,7 @@ export class Dispatch {
    * reply. A command from the primary must not be skipped, so in that case the process exits.
    */
   private fail(client: Client, failure: unknown): void {
-    const { drop, keyspace, tracking } = this.parts;
+    const { drop, keyspace, tracking } = this.deps;
     const reply = this.handleUnexpectedError(failure, keyspace.isChanged || client.kind === 'primary');
     tracking.end(client);
     if (client.lastCommand === 'exec') this.discard(client);
@@ -181,11 +180,11 @@ export class Dispatch {
    */
   handleUnexpectedError(failure: unknown, isChanged: boolean): ErrorReply {
     const { propagation, suspension } = this;
-    if (!this.parts.outlivesErrors || isChanged) throw failure;
+    if (!this.deps.outlivesErrors || isChanged) throw failure;
     suspension.forget();
     propagation.unit.depth = suspension.depth;
     propagation.flushUnit(true);
-    const reply = reportInternalError(this.parts.host, failure);
+    const reply = reportInternalError(this.deps.host, failure);
     this.countError(reply);
     return reply;
   }
@@ -206,7 +205,7 @@ export class Dispatch {
     if (client.blocked?.kind !== 'host') return;
     if (reply instanceof ErrorReply) this.countError(reply);
     client.reply(reply);
-    this.parts.blocked.release(client);
+    this.deps.blocked.release(client);
   }
 
   /** Runs the rest of a command that waited for a `Host` operation, in its own execution unit, then sends the reply. */
@@ -214,19 +213,19 @@ export class Dispatch {
     const command = this.find(argv);
     if (command === undefined) throw new InvariantError('a client waits for the host in an unknown command');
     this.replyAndUnblock(client, this.run(client, command, argv, { blocking: { retry: rest }, key: EMPTY }));
-    this.parts.blocked.serveReadyKeys();
+    this.deps.blocked.serveReadyKeys();
   }
 
   /** Sends a redirection error to clients that are blocked on keys which this node no longer serves. */
   redirectWaiting(): void {
-    if (this.gate === null || this.parts.blocked.size === 0) return;
-    for (const client of this.parts.blocked.waiting()) {
+    if (this.gate === null || this.deps.blocked.size === 0) return;
+    for (const client of this.deps.blocked.waiting()) {
       const redirection = this.gate.redirectionOfWaiting(client);
       if (redirection === null) continue;
-      mark(this.parts.host, 'clusterBlockedClientRedirected');
+      mark(this.deps.host, 'clusterBlockedClientRedirected');
       this.countError(redirection);
       client.reply(redirection);
-      this.parts.blocked.release(client);
+      this.deps.blocked.release(client);
     }
   }
 
@@ -234,19 +233,19 @@ export class Dispatch {
   retry(client: Client, blocking: Blocking, argv: readonly Bytes[], key: Bytes): boolean {
     const command = this.find(argv);
     if (command === undefined) throw new InvariantError('a blocked client waits in an unknown command');
-    this.parts.tracking.begin(client);
+    this.deps.tracking.begin(client);
     const reply = this.run(client, command, argv, { blocking, key });
     if (reply instanceof ErrorReply) this.countError(reply);
     client.reply(reply);
-    this.parts.tracking.end(client);
+    this.deps.tracking.end(client);
     if (reply === NO_REPLY) return false;
-    this.parts.observation.monitors.flush();
+    this.deps.observation.monitors.flush();
     return true;
   }
 
   /** Runs a command that has passed its checks, directly or from EXEC, and collects its writes for propagation. */
   call(client: Client, command: Command, argv: readonly Bytes[]): Reply {
-    const { bugs } = this.parts;
+    const { bugs } = this.deps;
     command.calls++;
     if (
       bugs.acknowledgedWriteDropped &&
@@ -260,9 +259,9 @@ export class Dispatch {
 
   /** Runs a command's handler, or the continuation `retry` if the command was blocked. */
   private run(client: Client, command: Command, argv: readonly Bytes[], retry: Retry | null): Reply {
-    const { host, keyspace, state } = this.parts;
+    const { host, keyspace, state } = this.deps;
     const { unit } = this.propagation;
-    const context = (this.contexts[unit.depth] ??= new CallContext(host, keyspace, this.parts.random, client));
+    const context = (this.contexts[unit.depth] ??= new CallContext(host, keyspace, this.deps.random, client));
     const startedMicros = host.turnMicros?.() ?? host.monotonicMicros();
     host.cost('command', 1);
     const nowMs = unit.depth === 0 ? (host.wallMsAt?.(startedMicros) ?? host.wallMs()) : keyspace.nowMs;
@@ -272,18 +271,18 @@ export class Dispatch {
     context.begin(client, nowMs);
     if (!this.isReplaying) state.stats.commands++;
     unit.depth++;
-    if (command.effects !== undefined) this.parts.observation.scriptBegins(client, argv);
+    if (command.effects !== undefined) this.deps.observation.scriptBegins(client, argv);
     const reply =
       retry === null ? command.handler(context, argv) : (retry.blocking.retry(context, retry.key) ?? NO_REPLY);
     const begun = { client, command, argv, context, startedMicros };
     if (this.suspension.suspendIfRequested(begun)) return NO_REPLY;
-    if (context.blocking !== null) this.parts.blocked.blockOnKeys(client, context.blocking, argv, nowMs);
+    if (context.blocking !== null) this.deps.blocked.blockOnKeys(client, context.blocking, argv, nowMs);
     return this.end(begun, reply, retry !== null ? 'resumed' : client.blocked === null ? 'whole' : 'begun');
   }
 
   /** Returns how the client's command treats expired keys. Nothing expires while data is loading. */
   private expiryMode(client: Client, nowMs: number): ExpiryMode {
-    const { config, pause, replicaSide, state } = this.parts;
+    const { config, pause, replicaSide, state } = this.deps;
     if (client.kind === 'primary' || client.imported !== null || this.servesStream || state.loading) return 'ignore';
     const isPaused = pause.scope(nowMs) !== null;
     if (replicaSide.primary === null) return isPaused ? 'pause' : 'delete';
@@ -296,11 +295,11 @@ export class Dispatch {
     reply: Reply,
     step: 'whole' | 'begun' | 'resumed',
   ): Reply {
-    const { host, state, observation } = this.parts;
+    const { host, state, observation } = this.deps;
     const { propagation } = this;
     propagation.unit.depth--;
     if (reply instanceof ErrorReply) command.failed++;
-    if (client.tracking !== null && command.isTracked) this.parts.tracking.remember(client, keysOf(command, argv));
+    if (client.tracking !== null && command.isTracked) this.deps.tracking.remember(client, keysOf(command, argv));
     state.dirty(context.changes);
     if (host.ballast !== undefined && context.changes > 0 && !this.isReplaying) {
       const written = ballastBytes(argv.at(-1) as Bytes, 'written');
@@ -328,8 +327,8 @@ export class Dispatch {
     if (woken === null) return;
     this.isReplaying = false;
     this.replyAndUnblock(woken.client, woken.reply);
-    this.parts.observation.monitors.flush();
-    this.parts.blocked.serveReadyKeys();
+    this.deps.observation.monitors.flush();
+    this.deps.blocked.serveReadyKeys();
   }
 
   /**
@@ -372,7 +371,7 @@ export class Dispatch {
     const wrong = this.admission.refusal(client, command, argv);
     const redirection = wrong === null && this.gate !== null ? this.gate.redirection(client, command, argv) : null;
     if (redirection !== null) return this.redirect(client, command, redirection);
-    const isLimited = this.parts.state.limitsClients || this.parts.tracking.hasKeys;
+    const isLimited = this.deps.state.limitsClients || this.deps.tracking.hasKeys;
     if (isLimited && wrong === null && !this.enforceLimits(client)) return NO_REPLY;
     const effects = wrong === null ? command.effectsOf(argv) : command;
     const refusal =
@@ -382,14 +381,14 @@ export class Dispatch {
         : this.admission.refusalByState(client, command, effects));
     if (refusal !== null) {
       command.rejected++;
-      if (wrong === null && client.kind === 'primary') this.parts.replicaSide.appliedStream.leaveOut();
+      if (wrong === null && client.kind === 'primary') this.deps.replicaSide.appliedStream.leaveOut();
       return this.reject(client, command, refusal);
     }
     if (client.kind === 'primary' && !this.admission.mayWriteStream(command)) return NO_REPLY;
     // A pause also delays commands that MULTI would only queue.
     if (this.admission.mustWait(client, command, effects)) {
-      mark(this.parts.host, 'writeHeldByPause');
-      this.parts.blocked.blockOnPause(client, argv);
+      mark(this.deps.host, 'writeHeldByPause');
+      this.deps.blocked.blockOnPause(client, argv);
       return NO_REPLY;
     }
     const { transaction } = client;
@@ -406,15 +405,15 @@ export class Dispatch {
       return QUEUED;
     }
     // Begin only now, so that invalidations for keys evicted before the command precede its reply.
-    this.parts.tracking.begin(client);
+    this.deps.tracking.begin(client);
     const reply = this.call(client, command, argv);
-    if (!this.parts.behaviour.waitsForOwnWrites) client.wroteUpTo(this.parts.state.history);
+    if (!this.deps.behaviour.waitsForOwnWrites) client.wroteUpTo(this.deps.state.history);
     return reply;
   }
 
   /** Enforces the limits on clients and on the tracking table. Returns false if this client was evicted. */
   private enforceLimits(client: Client): boolean {
-    const { config, eviction, tracking } = this.parts;
+    const { config, eviction, tracking } = this.deps;
     tracking.limit(config.number('tracking-table-max-keys'));
     eviction.clients.enforce();
     return !client.closed;
@@ -431,7 +430,7 @@ export class Dispatch {
     const {
       config: { acl },
       host,
-    } = this.parts;
+    } = this.deps;
     return refusalInExec(acl, client, command, argv, host.wallMs()) ?? this.call(client, command, argv);
   }
 
@@ -447,7 +446,7 @@ export class Dispatch {
   private redirect(client: Client, command: Command, redirection: ErrorReply): ErrorReply {
     command.rejected++;
     const reached = REDIRECTION_MARKS[redirection.code];
-    if (reached !== undefined) mark(this.parts.host, reached);
+    if (reached !== undefined) mark(this.deps.host, reached);
     if (command.name === 'exec') this.discard(client);
     else if (client.transaction !== null) client.transaction.aborted = true;
     return redirection;
@@ -455,14 +454,14 @@ export class Dispatch {
 
   private discard(client: Client): void {
     client.transaction = null;
-    this.parts.watches.unwatch(client);
+    this.deps.watches.unwatch(client);
   }
 
   /** Counts an error reply. Pass `client` if it may be the primary or a replica, whose errors are also reported. */
   countError(reply: ErrorReply, client?: Client): void {
-    if (!(reply instanceof CountedError)) this.parts.state.countError(reply);
+    if (!(reply instanceof CountedError)) this.deps.state.countError(reply);
     if (client !== undefined && client.kind !== 'normal')
-      reportStrayError(this.parts, this.isReplaying ? 'file' : client.kind, client, reply);
+      reportStrayError(this.deps, this.isReplaying ? 'file' : client.kind, client, reply);
   }
 }
 

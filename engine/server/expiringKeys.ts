@@ -18,17 +18,17 @@ type ExpiringKeysDependencies = Pick<
 const KEPT_MAX = 3;
 
 export class ExpiringKeys {
-  private readonly parts: ExpiringKeysDependencies;
+  private readonly deps: ExpiringKeysDependencies;
   private readonly expiry: ActiveExpiry = new ActiveExpiry();
 
-  constructor(parts: ExpiringKeysDependencies) {
-    this.parts = parts;
+  constructor(deps: ExpiringKeysDependencies) {
+    this.deps = deps;
   }
 
   /** Runs an expiry cycle: `slow` in the cron, or `fast` after an event-loop turn if the last slow cycle left work. */
   cycle(kind: 'slow' | 'fast'): void {
     if (kind === 'fast' && !this.expiry.hasWorkLeft) return;
-    const { host, keyspace, state, observation, pause } = this.parts;
+    const { host, keyspace, state, observation, pause } = this.deps;
     if (!state.activeExpiry || state.loading) return;
     if (!this.isPrimary) {
       if (kind === 'slow' && keyspace.ownExpiring.size > 0) this.expireReplicaLocalKeys();
@@ -46,13 +46,13 @@ export class ExpiringKeys {
   }
 
   private get pace(): ExpiryPace {
-    const { config } = this.parts;
+    const { config } = this.deps;
     return { effort: config.number('active-expire-effort'), hz: config.number('hz') };
   }
 
   /** Whether this node is a primary. The cluster role counts too: a replica may not know its primary's address yet. */
   private get isPrimary(): boolean {
-    const { replicaSide, clusterMode } = this.parts;
+    const { replicaSide, clusterMode } = this.deps;
     return replicaSide.primary === null && clusterMode?.cluster.state.myself.isPrimary !== false;
   }
 
@@ -62,7 +62,7 @@ export class ExpiringKeys {
       host,
       keyspace,
       dispatch: { propagation },
-    } = this.parts;
+    } = this.deps;
     const own = keyspace.ownExpiring;
     keyspace.nowMs = host.wallMs();
     propagation.unit.depth++;

@@ -38,17 +38,17 @@ export class Propagation {
   readonly unit: ExecutionUnit;
   /** Receives each command that has entered our replication stream, while slots are being exported. */
   streamListener: ((argv: readonly Bytes[]) => void) | null = null;
-  private readonly parts: PropagationDependencies;
+  private readonly deps: PropagationDependencies;
   private units = 0;
 
-  constructor(parts: PropagationDependencies) {
-    this.parts = parts;
-    this.unit = new ExecutionUnit(parts.behaviour.selectsInTransactions);
+  constructor(deps: PropagationDependencies) {
+    this.deps = deps;
+    this.unit = new ExecutionUnit(deps.behaviour.selectsInTransactions);
   }
 
   /** Propagates the deletion of an expired key. */
   expired(database: number, key: Bytes): void {
-    if (!this.parts.bugs.expiryNotPropagated) this.deleted(database, key, this.parts.keyspace.deletionNames.expire);
+    if (!this.deps.bugs.expiryNotPropagated) this.deleted(database, key, this.deps.keyspace.deletionNames.expire);
   }
 
   /** Propagates a deletion that the server made itself, as the command `name` (DEL or UNLINK). */
@@ -66,7 +66,7 @@ export class Propagation {
   /** Propagates writes that were collected outside any command, such as the deletions of an expiry cycle. */
   flushUnit(wrap: boolean): void {
     if (this.unit.isEmpty || this.unit.depth > 0) return;
-    const { replicaSide, persistence } = this.parts;
+    const { replicaSide, persistence } = this.deps;
     const unit = this.unit.take(wrap);
     if (replicaSide.primary === null) this.feed(unit);
     persistence.propagate(unit);
@@ -74,7 +74,7 @@ export class Propagation {
   }
 
   private feed(unit: StreamUnit): void {
-    this.parts.primarySide.feed(unit);
+    this.deps.primarySide.feed(unit);
     if (this.streamListener !== null) for (const { argv } of unit.commands) this.streamListener(argv);
   }
 
@@ -102,7 +102,7 @@ export class Propagation {
     { databaseId, scriptTargets }: Client,
   ): void {
     const isForFile = scriptTargets === REPLICATE_TO_AOF;
-    if (scriptTargets === 0 || !(isForFile ? this.parts.persistence.aof.state !== 'off' : this.hasStream)) return;
+    if (scriptTargets === 0 || !(isForFile ? this.deps.persistence.aof.state !== 'off' : this.hasStream)) return;
     const commands = context.substitutes ?? (context.changes > 0 && command.isWrite ? [argv] : []);
     for (const words of commands) {
       if (isForFile) this.unit.addForFile(databaseId, words);
@@ -112,7 +112,7 @@ export class Propagation {
 
   /** Whether propagated writes have a consumer: the backlog, the AOF, a slot export or instrumentation events. */
   private get hasConsumer(): boolean {
-    const { ignoresNotes, state, persistence } = this.parts;
+    const { ignoresNotes, state, persistence } = this.deps;
     return (
       !ignoresNotes || this.streamListener !== null || state.history.backlog !== null || persistence.aof.state !== 'off'
     );
@@ -120,13 +120,13 @@ export class Propagation {
 
   /** Whether we are a primary and have a replication stream. */
   private get hasStream(): boolean {
-    return this.parts.replicaSide.primary === null && this.parts.state.history.backlog !== null;
+    return this.deps.replicaSide.primary === null && this.deps.state.history.backlog !== null;
   }
 
   /** Propagates the execution unit after its outermost command returns, unless it was replayed from the AOF. */
   endUnit(client: Client, command: Command, isReplaying: boolean): void {
     if (this.unit.isEmpty) return;
-    const { host, replicaSide, persistence, state, bugs, behaviour, ignoresNotes } = this.parts;
+    const { host, replicaSide, persistence, state, bugs, behaviour, ignoresNotes } = this.deps;
     const unit = this.unit.take(!command.touchesArbitraryKeys && !bugs.transactionSplit);
     if (isReplaying) return;
     const isFed =

@@ -39,7 +39,7 @@ export interface ShutdownDependencies {
 const FAILED = error('ERR Errors trying to SHUTDOWN. Check logs.');
 
 export class Shutdown {
-  private readonly parts: ShutdownDependencies;
+  private readonly deps: ShutdownDependencies;
   private waiting: { readonly options: ShutdownOptions; readonly untilMs: number } | null = null;
   /**
    * The shutdown requested by a signal during DEBUG PAUSE-CRON. It waits, because Redis handles signals in its cron.
@@ -50,18 +50,18 @@ export class Shutdown {
   /** The clients that requested the shutdown. They are blocked, and get a reply only if it fails. */
   private readonly clients: Set<Client> = new Set();
 
-  constructor(parts: ShutdownDependencies) {
-    this.parts = parts;
+  constructor(deps: ShutdownDependencies) {
+    this.deps = deps;
   }
 
   signal(options: ShutdownOptions): void {
-    if (this.parts.state.isCronPaused) this.scheduled = options;
+    if (this.deps.state.isCronPaused) this.scheduled = options;
     else this.request(options, null);
   }
 
   /** Starts a shutdown. `client` gets an error if it fails, and is null if a signal requested it. */
   request(options: ShutdownOptions, client: Client | null): void {
-    const { host, config, pause, requestReplicaAcks } = this.parts;
+    const { host, config, pause, requestReplicaAcks } = this.deps;
     if (client !== null) this.clients.add(client);
     if (this.waiting !== null) {
       this.block(client);
@@ -84,7 +84,7 @@ export class Shutdown {
   abort(): boolean {
     if (!this.isWaiting) return false;
     this.cancel();
-    this.parts.host.log('notice', 'Shutdown manually aborted.');
+    this.deps.host.log('notice', 'Shutdown manually aborted.');
     return true;
   }
 
@@ -95,7 +95,7 @@ export class Shutdown {
 
   /** Returns how much longer the shutdown may wait for replicas, or null if it is not waiting. */
   leftMs(): number | null {
-    return this.waiting === null ? null : Math.max(0, this.waiting.untilMs - this.parts.host.wallMs());
+    return this.waiting === null ? null : Math.max(0, this.waiting.untilMs - this.deps.host.wallMs());
   }
 
   cron(): void {
@@ -103,16 +103,16 @@ export class Shutdown {
     this.scheduled = null;
     if (scheduled !== null) this.request(scheduled, null);
     if (waiting === null) return;
-    if (this.parts.host.wallMs() >= waiting.untilMs || this.haveReplicasCaughtUp()) this.finish(waiting.options);
+    if (this.deps.host.wallMs() >= waiting.untilMs || this.haveReplicasCaughtUp()) this.finish(waiting.options);
   }
 
   private block(client: Client | null): void {
-    if (client !== null) this.parts.blocked.blockOnHost(client);
+    if (client !== null) this.deps.blocked.blockOnHost(client);
   }
 
   private finish(options: ShutdownOptions): void {
-    const { host, persistence } = this.parts;
-    if (this.parts.config.version.behaviour.waitsAtShutdown) this.reportReplicas();
+    const { host, persistence } = this.deps;
+    if (this.deps.config.version.behaviour.waitsAtShutdown) this.reportReplicas();
     if (this.refusesAsVoter(options)) return this.fail();
     const saved = (): void => {
       this.isSaving = false;
@@ -124,15 +124,15 @@ export class Shutdown {
   }
 
   private fail(): void {
-    this.parts.host.log('warning', 'Errors trying to shut down the server. Check the logs for more information.');
+    this.deps.host.log('warning', 'Errors trying to shut down the server. Check the logs for more information.');
     this.cancel();
   }
 
   private exit(options: ShutdownOptions): void {
-    const { host, closeListeners } = this.parts;
+    const { host, closeListeners } = this.deps;
     this.waiting = null;
-    if (options.failsOver) this.parts.cluster()?.handOver();
-    this.parts.cluster()?.saveAtExit();
+    if (options.failsOver) this.deps.cluster()?.handOver();
+    this.deps.cluster()?.saveAtExit();
     closeListeners();
     host.log('warning', 'Redis is now ready to exit, bye bye...');
     host.exit(0);
@@ -141,8 +141,8 @@ export class Shutdown {
   }
 
   private refusesAsVoter({ isSafe, isForced }: ShutdownOptions): boolean {
-    if (!isSafe || this.parts.cluster()?.isVoter !== true) return false;
-    this.parts.host.log(
+    if (!isSafe || this.deps.cluster()?.isVoter !== true) return false;
+    this.deps.host.log(
       'warning',
       `This is a voting primary. Shutting down may cause the cluster to go down. ${isForced ? 'Exit anyway' : "Can't exit"}.`,
     );
@@ -152,23 +152,23 @@ export class Shutdown {
   private cancel(): void {
     this.waiting = null;
     this.scheduled = null;
-    this.parts.pause.end('shutdown');
+    this.deps.pause.end('shutdown');
     for (const client of this.clients) {
       if (client.closed) continue;
-      this.parts.state.countError(FAILED);
+      this.deps.state.countError(FAILED);
       client.reply(FAILED);
-      this.parts.blocked.release(client);
+      this.deps.blocked.release(client);
     }
     this.clients.clear();
   }
 
   private haveReplicasCaughtUp(): boolean {
-    const { primarySide, state } = this.parts;
+    const { primarySide, state } = this.deps;
     return primarySide.replicas().every((link) => link.ackOffset === state.history.offset);
   }
 
   private reportReplicas(): void {
-    const { host, primarySide, state } = this.parts;
+    const { host, primarySide, state } = this.deps;
     const replicas = primarySide.replicas();
     if (replicas.length === 0) return;
     const lagging = replicas.filter((link) => link.ackOffset !== state.history.offset);

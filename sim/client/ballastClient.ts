@@ -83,20 +83,20 @@ const storedKeys = (topology: Topology, count: number): Bytes[] => {
 };
 
 /** Returns the client that stores and updates the declared dataset, as a program to run on a Host. */
-export const ballastClient = (parts: BallastDependencies): ((host: Host) => void) => {
-  const { topology, size, filling } = parts;
+export const ballastClient = (deps: BallastDependencies): ((host: Host) => void) => {
+  const { topology, size, filling } = deps;
   const count = grainsPerShard(topology, size);
   const keys = storedKeys(topology, count);
   const tickBytes = (size.writeBytesPerSecond * TICK_MS) / MS_PER_SECOND;
   // The repeatedly overwritten key is part of the dataset, so subtract its size.
   const grain = grainOf('stored', Math.max(GRAIN_BYTES_MIN, (size.dataBytes - tickBytes) / count));
   filling.missing = keys.length;
-  return (host) => new BallastClient(host, parts, keys, grain).tick();
+  return (host) => new BallastClient(host, deps, keys, grain).tick();
 };
 
 class BallastClient {
   private readonly host: Host;
-  private readonly parts: BallastDependencies;
+  private readonly deps: BallastDependencies;
   private readonly client: ServerClient;
   private readonly unsent: Bytes[];
   private readonly grain: Bytes;
@@ -106,27 +106,27 @@ class BallastClient {
   /** The bytes of write load owed to each shard that are still too few to send as a grain (placeholder value). */
   private dueBytes = 0;
 
-  constructor(host: Host, parts: BallastDependencies, keys: Bytes[], grain: Bytes) {
-    const tags = shardHashTags(parts.topology);
+  constructor(host: Host, deps: BallastDependencies, keys: Bytes[], grain: Bytes) {
+    const tags = shardHashTags(deps.topology);
     this.host = host;
-    this.parts = parts;
+    this.deps = deps;
     this.unsent = keys;
     this.grain = grain;
     this.shards = (tags.length === 0 ? [''] : tags).map((tag) => ({ key: bytes(`ballast:written${tag}`), sentAt: [] }));
-    this.client = locatedClient(host, parts.locator, TIMEOUT_MS, { opened: () => this.fill() });
+    this.client = locatedClient(host, deps.locator, TIMEOUT_MS, { opened: () => this.fill() });
   }
 
   tick(): void {
-    const { client, parts } = this;
-    if (parts.now() >= parts.stopAt()) return client.end('workload over');
+    const { client, deps } = this;
+    if (deps.now() >= deps.stopAt()) return client.end('workload over');
     this.host.setTimer(ms(TICK_MS), () => this.tick());
     if (!client.isOpen) client.open();
-    else if (parts.now() < parts.size.warmMicros) this.fill();
+    else if (deps.now() < deps.size.warmMicros) this.fill();
     else this.write();
   }
 
   private fill(): void {
-    const { filling, now, size } = this.parts;
+    const { filling, now, size } = this.deps;
     while (this.fills < FILLS_AT_ONCE && this.client.isOpen && now() < size.warmMicros) {
       const key = this.unsent.pop();
       if (key === undefined) return;
@@ -145,18 +145,18 @@ class BallastClient {
   }
 
   private write(): void {
-    const { client, parts } = this;
-    this.dueBytes += (parts.size.writeBytesPerSecond * TICK_MS) / MS_PER_SECOND;
+    const { client, deps } = this;
+    this.dueBytes += (deps.size.writeBytesPerSecond * TICK_MS) / MS_PER_SECOND;
     if (this.dueBytes < GRAIN_BYTES_MIN) return;
     const grain = grainOf('written', this.dueBytes);
     this.dueBytes -= sizeOf(grain, true);
     for (const { key, sentAt } of this.shards) {
       if (!client.isOpen) return;
-      if (parts.now() - (sentAt[0] ?? Infinity) > TIMEOUT_MS * MICROS_PER_MS) {
+      if (deps.now() - (sentAt[0] ?? Infinity) > TIMEOUT_MS * MICROS_PER_MS) {
         client.close('no answer in time', key);
         continue;
       }
-      sentAt.push(parts.now());
+      sentAt.push(deps.now());
       client.send([SET, key, grain], (reply) => {
         sentAt.shift();
         this.leaveReplica(reply instanceof ErrorReply ? reply : null, key);

@@ -49,7 +49,7 @@ export const checkForm = (entry: PlanEntry, stepPath: string, problems: Problems
 
 /** Like `checkForm`, and also checks that every name in the step exists in the simulation. */
 export const checkEntry = (
-  parts: FaultDependencies,
+  deps: FaultDependencies,
   entry: PlanEntry,
   stepPath: string,
   problems: Problems,
@@ -57,12 +57,12 @@ export const checkEntry = (
   const row = checkForm(entry, stepPath, problems);
   if (row === null) return null;
   const node = 'after' in entry.when ? entry.when.after.node : undefined;
-  if (node !== undefined) checkAtPath(`${stepPath}.when.after.node`, problems, () => checkProcess(parts, node));
+  if (node !== undefined) checkAtPath(`${stepPath}.when.after.node`, problems, () => checkProcess(deps, node));
   for (const [path, target] of targetsOf(row, entry))
-    if (target !== THE_OTHERS) checkAtPath(`${stepPath}.${path}`, problems, () => checkTarget(parts, target));
+    if (target !== THE_OTHERS) checkAtPath(`${stepPath}.${path}`, problems, () => checkTarget(deps, target));
   for (const [index, word] of argvOf(entry).entries()) {
     if (isNodeIdOf(word))
-      checkAtPath(`${stepPath}.with.argv[${index}].idOf`, problems, () => checkClusterNode(parts, word.idOf));
+      checkAtPath(`${stepPath}.with.argv[${index}].idOf`, problems, () => checkClusterNode(deps, word.idOf));
   }
   return row;
 };

@@ -72,8 +72,8 @@ const optionsIn = (entry: PlanEntry): Omit<MoveOptions, 'password'> => ({
 });
 
 /** `address:port` of a data node. */
-const endpointOf = (parts: FaultDependencies, process: SimProcess | null): Bytes | null => {
-  const view = parts.views.find((one) => one.process === process);
+const endpointOf = (deps: FaultDependencies, process: SimProcess | null): Bytes | null => {
+  const view = deps.views.find((one) => one.process === process);
   return view === undefined ? null : bytes(`${view.process.machine.address}:${view.port}`);
 };
 
@@ -84,14 +84,14 @@ export interface AdminDependencies {
   readonly clusterPassword: string | undefined;
 }
 
-const adminDependencies = (parts: FaultDependencies): AdminDependencies => ({
-  resolveEndpoint: (name) => endpointOf(parts, resolveProcess(parts, name)),
-  clusterPassword: parts.clusterPassword,
+const adminDependencies = (deps: FaultDependencies): AdminDependencies => ({
+  resolveEndpoint: (name) => endpointOf(deps, resolveProcess(deps, name)),
+  clusterPassword: deps.clusterPassword,
 });
 
 /** Builds the admin script for a plan step. Returns null if the step names a node that does not exist. */
 type AdminScriptFactory = (
-  parts: AdminDependencies,
+  deps: AdminDependencies,
   entry: PlanEntry,
   target: Bytes,
 ) => (() => AdminScript<Wording | AdminFailure>) | null;
@@ -99,12 +99,12 @@ type AdminScriptFactory = (
 const clusterAction = (name: ActionName, scriptOf: AdminScriptFactory, traits: KindTraits): KindRow =>
   action(
     name,
-    (parts, entry, report) => {
-      const process = resolveProcess(parts, entry.target as string);
-      const endpoint = endpointOf(parts, process);
-      const script = endpoint === null ? null : scriptOf(adminDependencies(parts), entry, endpoint);
+    (deps, entry, report) => {
+      const process = resolveProcess(deps, entry.target as string);
+      const endpoint = endpointOf(deps, process);
+      const script = endpoint === null ? null : scriptOf(adminDependencies(deps), entry, endpoint);
       if (process === null || script === null) return null;
-      const tool = parts.startTool({ name, password: parts.clusterPassword, script, ended: report });
+      const tool = deps.startTool({ name, password: deps.clusterPassword, script, ended: report });
       return { targets: [process.name], outcome: phrase('strike.begun', { tool: tool.name }) };
     },
     traits,
@@ -117,38 +117,38 @@ const OPTIONS: Parameters = {
   replace: yesOrNo('replace keys that already exist on the destination'),
 };
 
-const withPassword = (parts: AdminDependencies, entry: PlanEntry): MoveOptions => ({
+const withPassword = (deps: AdminDependencies, entry: PlanEntry): MoveOptions => ({
   ...optionsIn(entry),
-  password: parts.clusterPassword,
+  password: deps.clusterPassword,
 });
 
-const moveSlots: AdminScriptFactory = (parts, entry, from) => {
-  const to = parts.resolveEndpoint(nameIn(entry, 'to') ?? '');
+const moveSlots: AdminScriptFactory = (deps, entry, from) => {
+  const to = deps.resolveEndpoint(nameIn(entry, 'to') ?? '');
   const isAtomic = flag(entry, 'atomic');
   return to === null
     ? null
-    : () => reshard({ from, to, slots: slotsIn(entry), options: withPassword(parts, entry), isAtomic });
+    : () => reshard({ from, to, slots: slotsIn(entry), options: withPassword(deps, entry), isAtomic });
 };
 
-const fix: AdminScriptFactory = (parts, entry, first) => () =>
-  fixSlots({ first, options: withPassword(parts, entry), withUnreachable: flag(entry, 'withUnreachable') });
+const fix: AdminScriptFactory = (deps, entry, first) => () =>
+  fixSlots({ first, options: withPassword(deps, entry), withUnreachable: flag(entry, 'withUnreachable') });
 
-const add: AdminScriptFactory = (parts, entry, node) => {
-  const member = parts.resolveEndpoint(nameIn(entry, 'member') ?? '');
+const add: AdminScriptFactory = (deps, entry, node) => {
+  const member = deps.resolveEndpoint(nameIn(entry, 'member') ?? '');
   const primary = nameIn(entry, 'follows');
-  const follows = primary === null ? null : parts.resolveEndpoint(primary);
+  const follows = primary === null ? null : deps.resolveEndpoint(primary);
   return member === null || (primary !== null && follows === null) ? null : () => addNode({ node, member, follows });
 };
 
-const move: AdminScriptFactory = (parts, entry, replica) => {
-  const to = parts.resolveEndpoint(nameIn(entry, 'to') ?? '');
+const move: AdminScriptFactory = (deps, entry, replica) => {
+  const to = deps.resolveEndpoint(nameIn(entry, 'to') ?? '');
   return to === null ? null : () => moveReplica(replica, to);
 };
 
-const remove: AdminScriptFactory = (parts, entry, node) => {
+const remove: AdminScriptFactory = (deps, entry, node) => {
   const name = nameIn(entry, 'to');
-  const to = name === null ? null : parts.resolveEndpoint(name);
-  return name !== null && to === null ? null : () => removeNode({ node, to, options: withPassword(parts, entry) });
+  const to = name === null ? null : deps.resolveEndpoint(name);
+  return name !== null && to === null ? null : () => removeNode({ node, to, options: withPassword(deps, entry) });
 };
 
 const SCRIPTS: Readonly<Record<string, AdminScriptFactory>> = {
@@ -163,11 +163,8 @@ const SCRIPTS: Readonly<Record<string, AdminScriptFactory>> = {
 export const isAdminKind = (kind: string): boolean => Object.hasOwn(SCRIPTS, kind);
 
 /** Returns a step's admin script for the caller to run, or null if the step names a node that does not exist. */
-export const adminScript = (
-  parts: AdminDependencies,
-  entry: PlanEntry,
-  target: Bytes,
-): ReturnType<AdminScriptFactory> => SCRIPTS[entry.do]?.(parts, entry, target) ?? null;
+export const adminScript = (deps: AdminDependencies, entry: PlanEntry, target: Bytes): ReturnType<AdminScriptFactory> =>
+  SCRIPTS[entry.do]?.(deps, entry, target) ?? null;
 
 export const CLUSTER_KINDS: readonly KindRow[] = [
   clusterAction('moveSlots', moveSlots, {

@@ -39,10 +39,10 @@ const stop = onProcess((process) => {
 export const GRACE_MS = 10_000;
 
 /** Terminates the process like `docker stop` or a rolling update. It restarts once it has exited and the fault ends. */
-const terminate: KindRow['strike'] = (parts, entry, report) => {
+const terminate: KindRow['strike'] = (deps, entry, report) => {
   const ends: Wording[] = [];
   return combineStrikes(
-    resolveProcesses(parts, entry.target as string).map((process) => ({
+    resolveProcesses(deps, entry.target as string).map((process) => ({
       targets: [process.name],
       ...terminateOne(process, numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), (end) => {
         ends.push(end);
@@ -129,17 +129,17 @@ export const restartUnlessStopped = (process: SimProcess, wasStopped: boolean): 
 };
 
 /** Terminates the container as in a rolling update, and replaces it with another version. */
-const upgrade: KindRow['strike'] = (parts, entry, report) => {
+const upgrade: KindRow['strike'] = (deps, entry, report) => {
   const to = textOf(entry, 'to') as VersionName;
   return combineStrikes(
-    resolveProcesses(parts, entry.target as string).map((process) => {
+    resolveProcesses(deps, entry.target as string).map((process) => {
       const { starts, isStoppedByHand: wasStopped } = process;
       const isRunning = process.state !== 'dead';
       // The new version applies from the next start. The running process is unaffected.
       process.version = to;
       const upgraded = (): void => report(phrase('strike.upgraded', { version: to }));
-      if (parts.pods.isPod(process.machine)) {
-        const isReplaced = parts.pods.replace(process.machine, POD_START_MS, upgraded);
+      if (deps.pods.isPod(process.machine)) {
+        const isReplaced = deps.pods.replace(process.machine, POD_START_MS, upgraded);
         return {
           targets: [process.name],
           outcome: phrase(isReplaced ? 'strike.terminating' : 'strike.notRunning'),
@@ -164,8 +164,8 @@ const upgrade: KindRow['strike'] = (parts, entry, report) => {
 };
 
 /** Powers the machine off and reboots it with a new address. DNS is updated, but configured addresses become stale. */
-const newAddress: KindRow['strike'] = (parts, entry, report) => {
-  const machine = resolveMachine(parts, entry.target as string);
+const newAddress: KindRow['strike'] = (deps, entry, report) => {
+  const machine = resolveMachine(deps, entry.target as string);
   if (machine === null) return null;
   const address = bytes(textOf(entry, 'address'));
   machine.power();
@@ -174,19 +174,19 @@ const newAddress: KindRow['strike'] = (parts, entry, report) => {
     outcome: phrase('strike.newAddress', { address }),
     reach: { machines: [machine], stands: () => !machine.isUp },
     undo: () => {
-      if (!bootAtAddress(parts, machine, address)) report(phrase('strike.sameAddress', { address }));
+      if (!bootAtAddress(deps, machine, address)) report(phrase('strike.sameAddress', { address }));
     },
   };
 };
 
 /** Boots the machine with a new address. Returns false, keeping the old address, if the new one is taken. */
-const bootAtAddress = (parts: FaultDependencies, machine: Machine, address: Bytes): boolean => {
+const bootAtAddress = (deps: FaultDependencies, machine: Machine, address: Bytes): boolean => {
   if (machine.isUp) return true;
-  const { network } = parts;
+  const { network } = deps;
   const isFree = network.stackAt(machine.stack, address) === null;
   if (isFree) network.names.move(machine.address, address);
   machine.boot(isFree ? address : machine.address);
-  parts.bootedByItself(machine);
+  deps.bootedByItself(machine);
   return isFree;
 };
 

@@ -21,8 +21,8 @@ const diskFault = (
 ): KindRow =>
   fault(
     name,
-    (parts, entry): ExecutedStep | null => {
-      const machine = resolveMachine(parts, entry.target as string);
+    (deps, entry): ExecutedStep | null => {
+      const machine = resolveMachine(deps, entry.target as string);
       if (machine === null) return null;
       const { disk } = machine;
       const end = change(disk, entry);
@@ -53,8 +53,8 @@ const ioError = (disk: Disk, entry: PlanEntry): (() => void) => {
   };
 };
 
-const bitRot: KindRow['strike'] = (parts, entry) => {
-  const process = resolveProcess(parts, entry.target as string);
+const bitRot: KindRow['strike'] = (deps, entry) => {
+  const process = resolveProcess(deps, entry.target as string);
   if (process === null) return null;
   const file = textOf(entry, 'file');
   const isHit = process.machine.disk.rot(process.directoryName, bytes(file));

@@ -65,7 +65,7 @@ export interface KindRow {
   readonly example: Omit<PlanEntry, 'when'>;
   /** Validates a step before the run. Throws `PlanError` if its parameters can never work. */
   check?(entry: PlanEntry): void;
-  strike(parts: FaultDependencies, entry: PlanEntry, report: OutcomeReporter): ExecutedStep | null;
+  strike(deps: FaultDependencies, entry: PlanEntry, report: OutcomeReporter): ExecutedStep | null;
 }
 
 /** The target and parameters of a kind. */
@@ -171,24 +171,24 @@ export const combineStrikes = (strikes: readonly ExecutedStep[]): ExecutedStep |
 
 export const onProcess =
   (
-    act: (process: SimProcess, entry: PlanEntry, parts: FaultDependencies) => Omit<ExecutedStep, 'targets'>,
+    act: (process: SimProcess, entry: PlanEntry, deps: FaultDependencies) => Omit<ExecutedStep, 'targets'>,
   ): KindRow['strike'] =>
-  (parts, entry) =>
+  (deps, entry) =>
     combineStrikes(
-      resolveProcesses(parts, entry.target as string).map((process) => ({
+      resolveProcesses(deps, entry.target as string).map((process) => ({
         targets: [process.name],
-        ...act(process, entry, parts),
+        ...act(process, entry, deps),
       })),
     );
 
 export const onMachine =
   (
-    act: (machine: Machine, entry: PlanEntry, parts: FaultDependencies) => Omit<ExecutedStep, 'targets'>,
+    act: (machine: Machine, entry: PlanEntry, deps: FaultDependencies) => Omit<ExecutedStep, 'targets'>,
   ): KindRow['strike'] =>
-  (parts, entry) =>
+  (deps, entry) =>
     combineStrikes(
-      resolveMachines(parts, entry.target as string).map((machine) => ({
+      resolveMachines(deps, entry.target as string).map((machine) => ({
         targets: [machine.name],
-        ...act(machine, entry, parts),
+        ...act(machine, entry, deps),
       })),
     );

@@ -61,17 +61,17 @@ const confirmingExit = (process: SimProcess, report: OutcomeReporter): OutcomeRe
 
 /** Sends one command to the target as the operator, who knows its password. */
 const sendingCommand =
-  (argv: (parts: FaultDependencies, entry: PlanEntry) => readonly string[] | null): KindRow['strike'] =>
-  (parts, entry, report) => {
-    const process = resolveProcess(parts, entry.target as string);
-    const words = argv(parts, entry);
-    const view = [...parts.views, ...parts.sentinels].find((one) => one.process === process);
+  (argv: (deps: FaultDependencies, entry: PlanEntry) => readonly string[] | null): KindRow['strike'] =>
+  (deps, entry, report) => {
+    const process = resolveProcess(deps, entry.target as string);
+    const words = argv(deps, entry);
+    const view = [...deps.views, ...deps.sentinels].find((one) => one.process === process);
     if (process === null || words === null || view === undefined) return null;
-    const { operator, operatorProcess } = parts;
+    const { operator, operatorProcess } = deps;
     const server = {
       address: process.machine.address,
       port: view.port,
-      password: isUnauthenticated(entry) ? null : parts.passwordOf(process),
+      password: isUnauthenticated(entry) ? null : deps.passwordOf(process),
     };
     operatorProcess.submit(() =>
       operator.run(
@@ -91,10 +91,10 @@ const sendingCommand =
  * Returns the REPLICAOF command of a `follow` step. A generated step never points a server at itself, which Redis would
  * accept, leaving no primary.
  */
-const replicaofArgv = (parts: FaultDependencies, entry: PlanEntry): readonly string[] | null => {
-  const primary = resolveProcess(parts, textOf(entry, 'primary'));
-  if (entry.mayMiss === true && primary === resolveProcess(parts, entry.target as string)) return null;
-  const view = parts.views.find((one: NodeView) => one.process === primary);
+const replicaofArgv = (deps: FaultDependencies, entry: PlanEntry): readonly string[] | null => {
+  const primary = resolveProcess(deps, textOf(entry, 'primary'));
+  if (entry.mayMiss === true && primary === resolveProcess(deps, entry.target as string)) return null;
+  const view = deps.views.find((one: NodeView) => one.process === primary);
   return view === undefined ? null : ['REPLICAOF', view.process.machine.address, String(view.port)];
 };
 
@@ -107,7 +107,7 @@ export const REPAIR = 'repair';
 export const KINDS: readonly KindRow[] = [
   fault(
     'power',
-    onMachine((machine, _entry, parts) => {
+    onMachine((machine, _entry, deps) => {
       machine.power();
       return {
         outcome: phrase('strike.power'),
@@ -115,7 +115,7 @@ export const KINDS: readonly KindRow[] = [
         undo: () => {
           if (machine.isUp) return;
           machine.boot();
-          parts.bootedByItself(machine);
+          deps.bootedByItself(machine);
         },
       };
     }),
@@ -240,7 +240,7 @@ export const KINDS: readonly KindRow[] = [
   ),
   action(
     'command',
-    sendingCommand((parts, entry) => {
+    sendingCommand((deps, entry) => {
       const argv = entry.with?.['argv'];
       if (
         !Array.isArray(argv) ||
@@ -250,8 +250,8 @@ export const KINDS: readonly KindRow[] = [
         throw new PlanError(said`'command' requires with.argv, as a list of strings`);
       }
       return resolveArgv(argv as readonly CommandWord[], (target) => {
-        const process = resolveProcess(parts, target);
-        return process === null ? null : parts.cluster.nameOf(process);
+        const process = resolveProcess(deps, target);
+        return process === null ? null : deps.cluster.nameOf(process);
       });
     }),
     {
@@ -286,10 +286,10 @@ export const KINDS: readonly KindRow[] = [
   }),
   action(
     REPAIR,
-    (parts, { target: whom }) => {
+    (deps, { target: whom }) => {
       const outcome = phrase('strike.repaired');
       if (whom === undefined) return { targets: [], resolved: 'world', outcome };
-      const targets = resolveProcesses(parts, whom).map(({ name }) => name);
+      const targets = resolveProcesses(deps, whom).map(({ name }) => name);
       return targets.length === 0 ? null : { targets, outcome };
     },
     {

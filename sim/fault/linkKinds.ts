@@ -25,22 +25,22 @@ const isGroups = (value: PlanValue | undefined): value is readonly (readonly str
   Array.isArray(value) && value.every((group) => Array.isArray(group));
 
 /** Resolves a group's names and roles to network stacks. A role that no node has adds nothing. */
-const stacksOf = (parts: FaultDependencies, words: readonly string[]): NetStack[] => {
+const stacksOf = (deps: FaultDependencies, words: readonly string[]): NetStack[] => {
   const stacks: NetStack[] = [];
   for (const word of words) {
-    for (const { stack } of resolveMachines(parts, word)) if (!stacks.includes(stack)) stacks.push(stack);
+    for (const { stack } of resolveMachines(deps, word)) if (!stacks.includes(stack)) stacks.push(stack);
   }
   return stacks;
 };
 
 const namesOf = (stacks: readonly NetStack[]): readonly string[] => stacks.map(({ name }) => name);
 
-const allStacks = (parts: FaultDependencies): readonly NetStack[] =>
-  [...parts.machines.values()].map((machine) => machine.stack);
+const allStacks = (deps: FaultDependencies): readonly NetStack[] =>
+  [...deps.machines.values()].map((machine) => machine.stack);
 
 /** Resolves the groups of a partition. A machine that matches several groups goes into the first. */
 const groupsOf = (
-  parts: FaultDependencies,
+  deps: FaultDependencies,
   groups: readonly (readonly string[])[],
 ): readonly (readonly NetStack[])[] => {
   const isOthers = (group: readonly string[]): boolean => group.includes(THE_OTHERS);
@@ -48,23 +48,23 @@ const groupsOf = (
   const named = groups.map((group) =>
     isOthers(group)
       ? []
-      : stacksOf(parts, group).filter((stack) => {
+      : stacksOf(deps, group).filter((stack) => {
           if (taken.has(stack)) return false;
           taken.add(stack);
           return true;
         }),
   );
-  const left = allStacks(parts).filter((stack) => !taken.has(stack));
+  const left = allStacks(deps).filter((stack) => !taken.has(stack));
   return groups.map((group, index) => (isOthers(group) ? left : (named[index] ?? [])));
 };
 
-const partition: KindRow['strike'] = (parts, entry) => {
+const partition: KindRow['strike'] = (deps, entry) => {
   const words = entry.with?.['groups'];
   if (!isGroups(words)) throw new PlanError(said`'partition': with.groups must be a list of lists of names`);
-  const groups = groupsOf(parts, words);
+  const groups = groupsOf(deps, words);
   if (groups.some((group) => group.length === 0)) return null;
   const isOneWay = entry.with?.['oneWay'] === true;
-  const cut = isOneWay ? parts.network.cutOneWay(groups[0] ?? [], groups.slice(1).flat()) : parts.network.cut(groups);
+  const cut = isOneWay ? deps.network.cutOneWay(groups[0] ?? [], groups.slice(1).flat()) : deps.network.cut(groups);
   const sides = groups.map(namesOf);
   const paths = groups.map((from, index) => ({
     from,
@@ -91,10 +91,10 @@ interface Sides {
   readonly isBothWays: boolean;
 }
 
-const sidesOf = (parts: FaultDependencies, entry: PlanEntry): Sides | null => {
-  const source = stacksOf(parts, [entry.target ?? textOf(entry, 'from')]);
+const sidesOf = (deps: FaultDependencies, entry: PlanEntry): Sides | null => {
+  const source = stacksOf(deps, [entry.target ?? textOf(entry, 'from')]);
   const to = entry.with?.['to'];
-  const targets = typeof to === 'string' ? stacksOf(parts, [to]) : allStacks(parts);
+  const targets = typeof to === 'string' ? stacksOf(deps, [to]) : allStacks(deps);
   return source.length === 0 || targets.length === 0
     ? null
     : { source, targets, isBothWays: entry.target !== undefined };
@@ -110,13 +110,13 @@ const linkChange =
     change: (entry: PlanEntry) => LinkChange,
     describe: (entry: PlanEntry, links: Phrase) => Phrase,
   ): KindRow['strike'] =>
-  (parts, entry) => {
-    const sides = sidesOf(parts, entry);
+  (deps, entry) => {
+    const sides = sidesOf(deps, entry);
     if (sides === null) return null;
     const { source, targets, isBothWays } = sides;
     const to = entry.with?.['to'] === undefined ? phrase('strike.everyone') : listPhrase(namesOf(targets));
-    const undos = [parts.network.changeLinks(source, targets, change(entry))];
-    if (isBothWays) undos.push(parts.network.changeLinks(targets, source, change(entry)));
+    const undos = [deps.network.changeLinks(source, targets, change(entry))];
+    if (isBothWays) undos.push(deps.network.changeLinks(targets, source, change(entry)));
     return {
       ...endsOf(entry, sides),
       outcome: describe(
@@ -129,10 +129,10 @@ const linkChange =
   };
 
 /** Resets connections: both ends get a RST, and data in flight is lost. */
-const reset: KindRow['strike'] = (parts, entry) => {
-  const sides = sidesOf(parts, entry);
+const reset: KindRow['strike'] = (deps, entry) => {
+  const sides = sidesOf(deps, entry);
   if (sides === null) return null;
-  const count = parts.network.resetConnections(sides.source, sides.targets);
+  const count = deps.network.resetConnections(sides.source, sides.targets);
   return {
     ...endsOf(entry, sides),
     outcome: phrase('strike.reset', { count }),

@@ -35,12 +35,12 @@ const slowNames: KindRow['strike'] = ({ network: { names } }, entry) => {
 };
 
 /** Makes a name resolve to the machine `with.to`, or not resolve at all if that parameter is absent. */
-const wrongName: KindRow['strike'] = (parts, entry) => {
+const wrongName: KindRow['strike'] = (deps, entry) => {
   const name = bytes(textOf(entry, 'name'));
-  const to = entry.with?.['to'] === undefined ? null : resolveMachine(parts, textOf(entry, 'to'));
+  const to = entry.with?.['to'] === undefined ? null : resolveMachine(deps, textOf(entry, 'to'));
   if (to === null && entry.with?.['to'] !== undefined) return null;
   const addresses: readonly Bytes[] = to === null ? [] : [to.address];
-  const lie = parts.network.names.lie(name, addresses);
+  const lie = deps.network.names.lie(name, addresses);
   const outcome =
     to === null
       ? phrase('strike.unresolved', { name })
@@ -48,10 +48,10 @@ const wrongName: KindRow['strike'] = (parts, entry) => {
   return { targets: to === null ? [] : [to.name], resolved: to?.name ?? name, outcome, undo: () => lie.end() };
 };
 
-const point: KindRow['strike'] = (parts, entry) => {
-  const machine = resolveMachine(parts, textOf(entry, 'to'));
+const point: KindRow['strike'] = (deps, entry) => {
+  const machine = resolveMachine(deps, textOf(entry, 'to'));
   if (machine === null) return null;
-  const { names } = parts.network;
+  const { names } = deps.network;
   names.set(bytes(textOf(entry, 'name')), [machine.address], names.ttlMicros ?? 0);
   const outcome = phrase('strike.points', {
     name: textOf(entry, 'name'),

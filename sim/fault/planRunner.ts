@@ -53,15 +53,15 @@ class PlanStep {
 }
 
 export class PlanRunner {
-  private readonly parts: FaultDependencies;
+  private readonly deps: FaultDependencies;
   private readonly steps: PlanStep[];
   private waiting: PlanStep[];
   /** The steps whose time has come, and the state that each waits for. */
   private readonly awaitedStates: Map<PlanStep, StateTime> = new Map();
 
   /** Validates and schedules the plan. Throws a `ScenarioError` that lists every problem. */
-  constructor(parts: FaultDependencies, plan: readonly PlanEntry[]) {
-    this.parts = parts;
+  constructor(deps: FaultDependencies, plan: readonly PlanEntry[]) {
+    this.deps = deps;
     const problems = new Problems();
     const rows = plan.map((entry, ordinal) => this.check(entry, `plan[${ordinal}]`, problems));
     problems.throwAll();
@@ -85,7 +85,7 @@ export class PlanRunner {
 
   /** Returns the processes that currently match a name or role. Throws `PlanError` for an unknown target. */
   resolve(target: string): readonly SimProcess[] {
-    return resolveProcesses(this.parts, target);
+    return resolveProcesses(this.deps, target);
   }
 
   /** Sets `mayMiss` on the last step, so that its failure to find a target does not fail the run. */
@@ -101,12 +101,12 @@ export class PlanRunner {
   /** Cancels the steps that have not been executed yet. */
   cancel(): void {
     this.awaitedStates.clear();
-    for (const { scheduledEvent } of this.steps) if (scheduledEvent !== null) this.parts.kernel.cancel(scheduledEvent);
+    for (const { scheduledEvent } of this.steps) if (scheduledEvent !== null) this.deps.kernel.cancel(scheduledEvent);
   }
 
   /** Validates a step against this simulation, whether or not it is in the plan. */
   check(entry: PlanEntry, path: string, problems: Problems): KindRow | null {
-    return checkEntry(this.parts, entry, path, problems);
+    return checkEntry(this.deps, entry, path, problems);
   }
 
   /** Handles an instrumentation event from a process, and schedules the steps that it triggers. */
@@ -117,7 +117,7 @@ export class PlanRunner {
       if (!('after' in when) || !matchesEventPattern(when.after, process.name, note)) continue;
       step.awaited--;
       if (step.awaited === 0) {
-        this.schedule(step, micros(this.parts.kernel.now + Math.floor((when.delayMs ?? 0) * MICROS_PER_MS)));
+        this.schedule(step, micros(this.deps.kernel.now + Math.floor((when.delayMs ?? 0) * MICROS_PER_MS)));
       }
     }
     this.waiting = this.waiting.filter((step) => step.awaited > 0);
@@ -129,7 +129,7 @@ export class PlanRunner {
     this.awaitedStates.clear();
     for (const step of this.steps)
       if ('waitsFor' in step.entry.when && step.atMicros === null && step.scheduledEvent !== null) {
-        this.parts.kernel.cancel(step.scheduledEvent);
+        this.deps.kernel.cancel(step.scheduledEvent);
         step.scheduledEvent = null;
       }
     for (const step of this.steps) if (step.row.isFault) this.end(step);
@@ -150,13 +150,13 @@ export class PlanRunner {
     return this.steps.map(({ row, undo, disruption, hit }) => {
       if (row.name !== 'pause') return row.isFault && (disruption?.reach.stands?.() ?? undo !== null);
       // A pause ends with its process.
-      return undo !== null && (hit?.targets ?? []).some((name) => this.parts.processes.get(name)?.state === 'paused');
+      return undo !== null && (hit?.targets ?? []).some((name) => this.deps.processes.get(name)?.state === 'paused');
     });
   }
 
   /** When a fault or an action last began or ended, in simulated microseconds. */
   get changedAt(): number {
-    return Math.max(this.parts.hindrances.changes.lastAt, ...this.steps.map(({ atMicros }) => atMicros ?? 0));
+    return Math.max(this.deps.hindrances.changes.lastAt, ...this.steps.map(({ atMicros }) => atMicros ?? 0));
   }
 
   reports(): StrikeReport[] {
@@ -175,9 +175,9 @@ export class PlanRunner {
   }
 
   private execute(step: PlanStep): void {
-    const { kernel } = this.parts;
+    const { kernel } = this.deps;
     step.atMicros = kernel.now;
-    const made = step.row.strike(this.parts, step.entry, (outcome, isRefused = false, reply) => {
+    const made = step.row.strike(this.deps, step.entry, (outcome, isRefused = false, reply) => {
       if (reply !== undefined && step.row.name === 'command')
         step.reply = plainReply(reply, String, (error) => ({ error }));
       step.outcome = outcome;
@@ -185,7 +185,7 @@ export class PlanRunner {
       if (!step.row.isFault) step.endedMicros = kernel.now;
       if (step.row.name === 'moveSlots') step.doneMicros = kernel.now;
     });
-    this.parts.pods.noticeNodes();
+    this.deps.pods.noticeNodes();
     step.resolved = made === null ? null : (made.resolved ?? made.targets.join(' '));
     const kind = step.row.isFault ? KIND.fault : KIND.action;
     const event = kernel.observe(
@@ -203,7 +203,7 @@ export class PlanRunner {
     step.outcome = made.outcome;
     step.undo = made.undo ?? null;
     if (made.reach !== undefined) {
-      step.disruption = this.parts.hindrances.add(
+      step.disruption = this.deps.hindrances.add(
         event,
         kernel.now,
         causePhrase('struck', { what: step.entry.do, whom: step.resolved ?? '' }),
@@ -220,21 +220,21 @@ export class PlanRunner {
   }
 
   private repair(target: string | undefined): void {
-    const { parts } = this;
-    const processes = target === undefined ? [...parts.processes.values()] : resolveProcesses(parts, target);
+    const { deps } = this;
+    const processes = target === undefined ? [...deps.processes.values()] : resolveProcesses(deps, target);
     const names = new Set(processes.flatMap(({ name, machine }) => [name, machine.name]));
     const isRepaired = ({ row, hit }: PlanStep): boolean =>
       target === undefined || (!row.isHealed && (hit?.targets ?? []).some((name) => names.has(name)));
     for (const step of this.steps) if (step.row.isFault && isRepaired(step)) this.end(step);
-    parts.restart(processes);
-    parts.pods.noticeNodes();
+    deps.restart(processes);
+    deps.pods.noticeNodes();
   }
 
   private end(step: PlanStep): void {
     const { undo } = step;
     if (undo === null) return;
     step.undo = null;
-    const { kernel } = this.parts;
+    const { kernel } = this.deps;
     step.endedMicros = kernel.now;
     const event = kernel.observe(
       KIND.fault,
@@ -243,9 +243,9 @@ export class PlanRunner {
       2,
       kernel.tracing ? { do: step.entry.do, ends: true } : null,
     );
-    if (step.disruption !== null) this.parts.hindrances.end(step.disruption, event, kernel.now);
+    if (step.disruption !== null) this.deps.hindrances.end(step.disruption, event, kernel.now);
     undo();
-    this.parts.pods.noticeNodes();
+    this.deps.pods.noticeNodes();
   }
 
   private scheduleIfTimed(step: PlanStep): void {
@@ -258,13 +258,13 @@ export class PlanRunner {
   private awaitState(step: PlanStep, when: StateTime): void {
     step.scheduledEvent = null;
     this.awaitedStates.set(step, when);
-    this.parts.kernel.afterEvent = (): void => this.checkStates();
+    this.deps.kernel.afterEvent = (): void => this.checkStates();
   }
 
   private checkStates(): void {
-    const { kernel } = this.parts;
+    const { kernel } = this.deps;
     for (const [step, { waitsFor, delayMs = 0 }] of this.awaitedStates) {
-      if (nodesInState(this.parts, waitsFor).length === 0) continue;
+      if (nodesInState(this.deps, waitsFor).length === 0) continue;
       this.awaitedStates.delete(step);
       this.schedule(step, micros(kernel.now + delayMs * MICROS_PER_MS));
     }
@@ -273,6 +273,6 @@ export class PlanRunner {
 
   private schedule(step: PlanStep, at: Micros, act: () => void = () => this.execute(step)): void {
     step.scheduledEvent = new ClosureEvent(KIND.plan, 0, step.ordinal, 0, act);
-    this.parts.kernel.schedulePlan(step.scheduledEvent, at, step.ordinal);
+    this.deps.kernel.schedulePlan(step.scheduledEvent, at, step.ordinal);
   }
 }

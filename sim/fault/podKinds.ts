@@ -21,15 +21,15 @@ type PodReplacer = (
 
 const replacing =
   (replacePods: PodReplacer): KindRow['strike'] =>
-  (parts, entry, report) => {
-    const targets = resolveMachines(parts, entry.target as string);
+  (deps, entry, report) => {
+    const targets = resolveMachines(deps, entry.target as string);
     const [first] = targets;
     if (first === undefined) return null;
-    const since = parts.kernel.now;
+    const since = deps.kernel.now;
     const waiting = new Set<Machine>();
-    const pods = replacePods(parts.pods, targets, numberOf(entry, 'startMs', POD_START_MS), (machine) => {
+    const pods = replacePods(deps.pods, targets, numberOf(entry, 'startMs', POD_START_MS), (machine) => {
       waiting.delete(machine);
-      const seconds = microsAsSeconds(parts.kernel.now - since, 1);
+      const seconds = microsAsSeconds(deps.kernel.now - since, 1);
       report(
         waiting.size > 0
           ? phrase('strike.podsWaiting', { count: pods.length - waiting.size, others: namesOf([...waiting]).join(' ') })
@@ -57,11 +57,11 @@ const updateSets = replacing((pods, machines, startMs, replaced) =>
   pods.setsOf(machines).flatMap((set) => pods.update(set, startMs, replaced)),
 );
 
-const rollingUpdate: KindRow['strike'] = (parts, entry, report) => {
-  const sets = parts.pods.setsOf(resolveMachines(parts, entry.target as string));
-  return sets.length > 0 && sets.every((set) => parts.pods.isHeldBack(set))
+const rollingUpdate: KindRow['strike'] = (deps, entry, report) => {
+  const sets = deps.pods.setsOf(resolveMachines(deps, entry.target as string));
+  return sets.length > 0 && sets.every((set) => deps.pods.isHeldBack(set))
     ? { targets: namesOf(sets.flat()), outcome: phrase('strike.notUpdated'), reach: {} }
-    : updateSets(parts, entry, report);
+    : updateSets(deps, entry, report);
 };
 
 const evictPods = replacing((pods, machines, startMs, replaced) => {
@@ -70,16 +70,16 @@ const evictPods = replacing((pods, machines, startMs, replaced) => {
   return evicted;
 });
 
-const drain: KindRow['strike'] = (parts, entry, report) => {
-  const pods = parts.pods.besides(resolveMachines(parts, entry.target as string));
-  return pods.length > 0 && pods.every((pod) => parts.pods.isPinned(pod))
+const drain: KindRow['strike'] = (deps, entry, report) => {
+  const pods = deps.pods.besides(resolveMachines(deps, entry.target as string));
+  return pods.length > 0 && pods.every((pod) => deps.pods.isPinned(pod))
     ? { targets: namesOf(pods), outcome: phrase('strike.notEvicted'), reach: {} }
-    : evictPods(parts, entry, report);
+    : evictPods(deps, entry, report);
 };
 
 /** Scales a StatefulSet. No progress is reported if it already has the requested number of pods. */
-const scale: KindRow['strike'] = (parts, entry, report) => {
-  const sets = parts.pods.setsOf(resolveMachines(parts, entry.target as string));
+const scale: KindRow['strike'] = (deps, entry, report) => {
+  const sets = deps.pods.setsOf(resolveMachines(deps, entry.target as string));
   const [set] = sets;
   if (set === undefined) return null;
   const count = numberOf(entry, 'pods');
@@ -88,7 +88,7 @@ const scale: KindRow['strike'] = (parts, entry, report) => {
     waiting.size === 0
       ? phrase('strike.scaled', { count })
       : phrase('strike.scaling', { count, others: namesOf([...waiting]).join(' ') });
-  const changing = parts.pods.scale(set, count, numberOf(entry, 'startMs', POD_START_MS), (machine) => {
+  const changing = deps.pods.scale(set, count, numberOf(entry, 'startMs', POD_START_MS), (machine) => {
     waiting.delete(machine);
     report(outcome());
   });

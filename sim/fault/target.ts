@@ -38,8 +38,8 @@ const memberOf = ({ process, isAlive }: NodeView | SentinelView): RosterMember =
   isAlive,
 });
 
-const rosterOf = (parts: FaultDependencies): Roster => {
-  const { views, sentinels, beliefs, processes, machines, clients, cluster, proxies = [] } = parts;
+const rosterOf = (deps: FaultDependencies): Roster => {
+  const { views, sentinels, beliefs, processes, machines, clients, cluster, proxies = [] } = deps;
   const zones = new Map([...machines].map(([name, { zone }]) => [name, zone]));
   return {
     nodes: views.map((view) => ({
@@ -52,7 +52,7 @@ const rosterOf = (parts: FaultDependencies): Roster => {
     })),
     sentinels: sentinels.map(memberOf),
     proxies: proxies.map(({ name, machine, state }) => ({ name, machine: machine.name, isAlive: state !== 'dead' })),
-    leader: parts.sentinelLeader()?.process.name ?? null,
+    leader: deps.sentinelLeader()?.process.name ?? null,
     beliefs,
     zones,
     processes: new Map([...processes].map(([name, { machine }]) => [name, machine.name])),
@@ -60,7 +60,7 @@ const rosterOf = (parts: FaultDependencies): Roster => {
     clients: new Map([...clients].map((name) => [name, zones.get(name) ?? ''])),
     inState: (state) => {
       if (!isNodeState(state)) throw new PlanError(unknownName(said`state`, state, Object.keys(NODE_STATES)));
-      return nodesInState(parts, state);
+      return nodesInState(deps, state);
     },
     slots: {
       owner: (slot) => cluster.owner(slot)?.node.process.name ?? null,
@@ -70,20 +70,20 @@ const rosterOf = (parts: FaultDependencies): Roster => {
 };
 
 /** Whether a process or machine has this name. Names take precedence over roles. */
-const isNamed = (parts: FaultDependencies, target: string): boolean =>
-  parts.processes.has(target) || parts.machines.has(target);
+const isNamed = (deps: FaultDependencies, target: string): boolean =>
+  deps.processes.has(target) || deps.machines.has(target);
 
 /** Returns the error for an unknown target, with the names and roles that are valid in this deployment. */
-const unknownTarget = (parts: FaultDependencies, target: string): PlanError => {
-  const names = new Set([...parts.processes.keys(), ...parts.machines.keys()]);
+const unknownTarget = (deps: FaultDependencies, target: string): PlanError => {
+  const names = new Set([...deps.processes.keys(), ...deps.machines.keys()]);
   return new PlanError(
     unknownName(said`process, machine or role`, target, [
       ...names,
       ...[
         ...ROLES,
-        ...(parts.sentinels.length === 0 ? [] : SENTINEL_ROLES),
-        ...(parts.cluster.nodes.length === 0 ? [] : CLUSTER_ROWS),
-        ...((parts.proxies ?? []).length === 0 ? [] : PROXY_ROLES),
+        ...(deps.sentinels.length === 0 ? [] : SENTINEL_ROLES),
+        ...(deps.cluster.nodes.length === 0 ? [] : CLUSTER_ROWS),
+        ...((deps.proxies ?? []).length === 0 ? [] : PROXY_ROLES),
         ...GROUP_ROWS,
       ].map(({ name }) => name),
     ]),
@@ -97,17 +97,17 @@ export const checkProcess = ({ processes }: FaultDependencies, name: string): vo
 };
 
 /** Throws `PlanError` if the target can never match anything. A redis-cli that the plan starts later is allowed. */
-export const checkTarget = (parts: FaultDependencies, target: string): void => {
-  if (isNamed(parts, target)) return;
-  resolveProcesses(parts, target);
+export const checkTarget = (deps: FaultDependencies, target: string): void => {
+  if (isNamed(deps, target)) return;
+  resolveProcesses(deps, target);
   const believer = BELIEF.exec(target)?.[1];
-  if (believer !== undefined && !parts.processes.has(believer)) {
+  if (believer !== undefined && !deps.processes.has(believer)) {
     throw new PlanError(
-      said`'${target}': ${unknownName(said`client or sentinel`, believer, [...parts.clients, ...parts.sentinels.map(({ name }) => name)])}`,
+      said`'${target}': ${unknownName(said`client or sentinel`, believer, [...deps.clients, ...deps.sentinels.map(({ name }) => name)])}`,
     );
   }
   const zone = ZONE.exec(target)?.[2];
-  const zones = new Set([...parts.machines.values()].map((machine) => machine.zone));
+  const zones = new Set([...deps.machines.values()].map((machine) => machine.zone));
   if (zone !== undefined && !zones.has(zone))
     throw new PlanError(said`'${target}': ${unknownName(said`zone`, zone, [...zones])}`);
 };
@@ -127,39 +127,39 @@ const checkClusterRole = ({ cluster }: FaultDependencies, target: string): void 
 };
 
 /** Throws `PlanError` if the target can never match a cluster node. */
-export const checkClusterNode = (parts: FaultDependencies, target: string): void => {
-  checkTarget(parts, target);
-  const { nodes } = parts.cluster;
-  const named = parts.processes.get(target);
+export const checkClusterNode = (deps: FaultDependencies, target: string): void => {
+  checkTarget(deps, target);
+  const { nodes } = deps.cluster;
+  const named = deps.processes.get(target);
   if (nodes.length === 0 || (named !== undefined && nodes.every(({ node }) => node.process !== named))) {
     throw new PlanError(said`'${target}' is not a cluster node, so it has no node ID`);
   }
 };
 
 const resolved = <Found>(
-  parts: FaultDependencies,
+  deps: FaultDependencies,
   target: string,
   namesOf: typeof processNames,
   all: ReadonlyMap<string, Found>,
 ): readonly Found[] => {
-  if (!isNamed(parts, target)) checkClusterRole(parts, fullRole(target));
-  const names = namesOf(rosterOf(parts), target);
-  if (names === null && !isTool(target)) throw unknownTarget(parts, target);
+  if (!isNamed(deps, target)) checkClusterRole(deps, fullRole(target));
+  const names = namesOf(rosterOf(deps), target);
+  if (names === null && !isTool(target)) throw unknownTarget(deps, target);
   return (names ?? []).flatMap((name) => all.get(name) ?? []);
 };
 
 /** Returns the processes that currently match `target`, if any. Throws `PlanError` for an unknown name. */
-export const resolveProcesses = (parts: FaultDependencies, target: string): readonly SimProcess[] =>
-  resolved(parts, target, processNames, parts.processes);
+export const resolveProcesses = (deps: FaultDependencies, target: string): readonly SimProcess[] =>
+  resolved(deps, target, processNames, deps.processes);
 
 /** Returns the first process that currently matches `target`, or null. Throws `PlanError` for an unknown name. */
-export const resolveProcess = (parts: FaultDependencies, target: string): SimProcess | null =>
-  resolveProcesses(parts, target)[0] ?? null;
+export const resolveProcess = (deps: FaultDependencies, target: string): SimProcess | null =>
+  resolveProcesses(deps, target)[0] ?? null;
 
 /** Returns the distinct machines that currently match `target`, if any. */
-export const resolveMachines = (parts: FaultDependencies, target: string): readonly Machine[] =>
-  resolved(parts, target, machineNames, parts.machines);
+export const resolveMachines = (deps: FaultDependencies, target: string): readonly Machine[] =>
+  resolved(deps, target, machineNames, deps.machines);
 
 /** Returns the first machine that currently matches `target`, or null if there is none. */
-export const resolveMachine = (parts: FaultDependencies, target: string): Machine | null =>
-  resolveMachines(parts, target)[0] ?? null;
+export const resolveMachine = (deps: FaultDependencies, target: string): Machine | null =>
+  resolveMachines(deps, target)[0] ?? null;

@@ -35,7 +35,7 @@ export interface AddressBarDependencies {
 }
 
 export class AddressBar {
-  private readonly parts: AddressBarDependencies;
+  private readonly deps: AddressBarDependencies;
   private debounceTimer = 0;
   /** The number of runs being opened. While it is above zero, the URL is ahead of the display. */
   private openings = 0;
@@ -44,8 +44,8 @@ export class AddressBar {
   /** The root run serialised as a saved run, cached for links. A built-in scenario does not need it. */
   private rootText: { readonly root: RunBranch; readonly text: Promise<string> } | null = null;
 
-  constructor(parts: AddressBarDependencies) {
-    this.parts = parts;
+  constructor(deps: AddressBarDependencies) {
+    this.deps = deps;
     addEventListener('popstate', () => void this.onPopState());
   }
 
@@ -76,7 +76,7 @@ export class AddressBar {
       if (hasLesson(location.href)) return location.assign(address);
     }
     const before = location.href;
-    this.parts.stage.client.stop();
+    this.deps.stage.client.stop();
     visit(address.href);
     try {
       await this.opening(() => this.show(opened));
@@ -90,11 +90,11 @@ export class AddressBar {
     this.openings++;
     await work().finally(() => this.openings--);
     this.written = withPage(null);
-    if (this.parts.session.current !== null) await this.write();
+    if (this.deps.session.current !== null) await this.write();
   }
 
   private async show(opened: RootRunSource): Promise<void> {
-    const { session, stage } = this.parts;
+    const { session, stage } = this.deps;
     stage.player.pause();
     stage.say('');
     stage.show(await session.open(opened));
@@ -115,7 +115,7 @@ export class AddressBar {
     const before = location.href;
     const isOurs = (): boolean =>
       this.openings === 0 && location.href === before && !hasLesson(before) && currentPage() === null;
-    if (!isOurs() || this.parts.session.current === null) return before;
+    if (!isOurs() || this.deps.session.current === null) return before;
     const address = await this.address();
     if (!isOurs()) return address;
     history.replaceState(null, '', address ?? withView(bareAddress(before), this.view()));
@@ -124,7 +124,7 @@ export class AddressBar {
   }
 
   private view(): LinkView {
-    const { timeline, player, mode, slots, isFull } = this.parts.stage;
+    const { timeline, player, mode, slots, isFull } = this.deps.stage;
     return {
       ...(isFull && { isFull }),
       ...(timeline.evidence && { evidence: timeline.evidence.key }),
@@ -133,18 +133,18 @@ export class AddressBar {
       now: player.now,
       row: timeline.selected?.row ?? null,
       slot: slots.slot,
-      filter: this.parts.filter(),
+      filter: this.deps.filter(),
     };
   }
 
   private async restore(view: LinkView | null): Promise<void> {
-    const { stage } = this.parts;
+    const { stage } = this.deps;
     const { timeline, selection, player } = stage;
     if (view === null) return;
     timeline.showAll();
     stage.mode = view.mode;
     if (view.slot !== stage.slots.slot) stage.selectSlot(view.slot);
-    this.parts.refilter(view.filter);
+    this.deps.refilter(view.filter);
     if (view.evidence !== undefined) await selection.openEvidence(view.evidence);
     stage.isFull = view.isFull === true;
     if (view.row !== null && view.row < (stage.current()?.records ?? 0)) {
@@ -156,7 +156,7 @@ export class AddressBar {
   }
 
   private async link(): Promise<RunLink | null> {
-    const { current, branches, source } = this.parts.session;
+    const { current, branches, source } = this.deps.session;
     const [root] = branches;
     if (current === null || source === null || root === undefined || root.view.origin.kind === 'traceAlone')
       return null;
@@ -183,7 +183,7 @@ export class AddressBar {
       const {
         session,
         stage: { client },
-      } = this.parts;
+      } = this.deps;
       const saved = session.idOf(root).then((run) => client.ask('export', { run, format: 'run', from: 0, to: 0 }));
       this.rootText = { root, text: saved };
     }
@@ -194,7 +194,7 @@ export class AddressBar {
    * Handles Back, Forward and fragment changes. A URL that names no run, such as the start screen, reloads the page.
    */
   private async onPopState(): Promise<void> {
-    const { stage } = this.parts;
+    const { stage } = this.deps;
     if (this.openings > 0) stage.client.stop();
     const isLesson = hasLesson(location.href);
     const hidesRun = currentPage() === 'check' || ownsAddress(currentPage());
@@ -209,7 +209,7 @@ export class AddressBar {
 
   private async openLink(link: RunLink): Promise<void> {
     const { source, seed, isAligned = false, generator = 1, forks, shown, traceHash, view } = link;
-    const { session, forking, stage } = this.parts;
+    const { session, forking, stage } = this.deps;
     const running = (virtualMs: number): void => stage.showProgress(virtualMs);
     await this.show(
       'scenario' in source

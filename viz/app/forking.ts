@@ -28,17 +28,17 @@ export interface ForkControllerDependencies {
 }
 
 export class ForkController {
-  private readonly parts: ForkControllerDependencies;
+  private readonly deps: ForkControllerDependencies;
   private readonly comparison: HTMLElement = element('div', { class: 'comparison', 'aria-live': 'polite' });
   private stages: SideBySideDialog | null = null;
 
-  constructor(parts: ForkControllerDependencies) {
-    this.parts = parts;
+  constructor(deps: ForkControllerDependencies) {
+    this.deps = deps;
   }
 
   /** Redraws the fork tree. */
   fillTree(): void {
-    const { session, tree } = this.parts;
+    const { session, tree } = this.deps;
     // A new root run has been opened, so clear the old comparison.
     if (session.branches.length === 1) this.comparison.replaceChildren();
     tree.replaceChildren(
@@ -55,7 +55,7 @@ export class ForkController {
       session,
       setting: panel,
       stage: { client },
-    } = this.parts;
+    } = this.deps;
     const servers = session.current?.view.lanes.filter(isDeployed).map(({ name }) => name) ?? [];
     try {
       const presets = await session.ask((run) => client.ask('presets', { run }));
@@ -67,7 +67,7 @@ export class ForkController {
 
   /** Creates a fork, shows it at its parent's playback position, and compares it with the parent. */
   async fork(change: ForkChange, shown?: () => void): Promise<void> {
-    const { session, reveal, stage } = this.parts;
+    const { session, reveal, stage } = this.deps;
     const parent = session.current;
     if (parent === null) return;
     stage.say(text('tool.running'));
@@ -82,7 +82,7 @@ export class ForkController {
 
   /** Forks the run with these plan steps added, and resumes playback from the last of them. */
   async inject(entries: readonly PlanEntry[]): Promise<void> {
-    const { player } = this.parts.stage;
+    const { player } = this.deps.stage;
     await this.fork({ kind: 'plan', entries }, () => {
       player.seek(Math.max(player.now, ...entries.map(({ when }) => ('atMicros' in when ? when.atMicros : 0))));
       if (!prefersReducedMotion()) player.play();
@@ -92,23 +92,23 @@ export class ForkController {
   /** Forks, and plays both runs side by side. */
   async forkAndWatch(change: ForkChange): Promise<void> {
     await this.fork(change);
-    const branch = this.parts.session.current;
+    const branch = this.deps.session.current;
     if (branch?.change === change && branch.parent !== null) this.watch(branch.parent, branch);
   }
 
   private watch(left: RunBranch, right: RunBranch): void {
     const staged = (branch: RunBranch): ComparedRun => ({
-      letter: letterOf(this.parts.session.branches.indexOf(branch)),
+      letter: letterOf(this.deps.session.branches.indexOf(branch)),
       name: changeText(branch.change),
       view: branch.view,
     });
-    this.parts.stage.player.pause();
+    this.deps.stage.player.pause();
     this.stages ??= new SideBySideDialog(document.body);
     this.stages.open(staged(left), staged(right), !prefersReducedMotion());
   }
 
   async showBranch(branch: RunBranch, at: number | null = null): Promise<void> {
-    const { session, stage } = this.parts;
+    const { session, stage } = this.deps;
     const { timeline, player } = stage;
     const { range, isZoomed } = timeline;
     const now = at ?? player.now;
@@ -121,7 +121,7 @@ export class ForkController {
   }
 
   private async compare(left: RunBranch, right: RunBranch): Promise<void> {
-    const { session, stage } = this.parts;
+    const { session, stage } = this.deps;
     const { client } = stage;
     this.comparison.replaceChildren(element('p', {}, text('fork.comparing')));
     const difference = await session.difference(left, right);
@@ -145,6 +145,6 @@ export class ForkController {
 
   /** Lets `work` continue in the background, and shows its error if it fails. */
   private start(work: Promise<void>): void {
-    work.catch(async (error: unknown) => this.parts.stage.say(await messageOf(error)));
+    work.catch(async (error: unknown) => this.deps.stage.say(await messageOf(error)));
   }
 }

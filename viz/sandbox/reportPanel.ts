@@ -79,18 +79,18 @@ export interface ReportPanelDependencies {
 
 export class ReportPanel {
   readonly root: HTMLElement;
-  private readonly parts: ReportPanelDependencies;
+  private readonly deps: ReportPanelDependencies;
   private readonly lines = element('div', { 'aria-live': 'polite' });
 
-  constructor(parts: ReportPanelDependencies) {
-    this.parts = parts;
+  constructor(deps: ReportPanelDependencies) {
+    this.deps = deps;
     const again = action('reportAgain', () => this.update());
     const story = action('story', () => this.openAsStory());
     this.root = element('div', { id: 'outcome' }, this.lines, element('div', { class: 'row' }, again, story));
   }
 
   update(): void {
-    const { client, speak, now, isFixed, attempt } = this.parts;
+    const { client, speak, now, isFixed, attempt } = this.deps;
     const about = (): string =>
       `${sandboxText('reportAbout', { seconds: number(now() / 1e6, 1) })} ${isFixed?.() === true ? sandboxText('reportFixed') : ''}`;
     this.lines.replaceChildren(element('p', { class: 'quiet' }, sandboxText('loading')));
@@ -105,13 +105,13 @@ export class ReportPanel {
   }
 
   save(): void {
-    const { client, attempt } = this.parts;
+    const { client, attempt } = this.deps;
     const saved = (text: string): void => saveFile('sandbox.json', new Blob([text], { type: 'application/json' }));
     attempt(client.ask('scenario', null).then(({ text }) => saved(text)));
   }
 
   openAsStory(): void {
-    const { client, attempt } = this.parts;
+    const { client, attempt } = this.deps;
     const rest = { forks: [], shown: 0, traceHash: null, view: null };
     attempt(
       client

@@ -74,9 +74,9 @@ export class ExportJob extends Job<ExportState> {
   private readonly link: ExportLink;
   private steps = 0;
 
-  constructor(parts: JobDependencies, ranges: readonly SlotRange[], target: ClusterNode) {
-    const { cluster } = parts;
-    super(parts, cluster.randomName(), ranges, { source: cluster.myself.name, target: target.name }, 'connecting');
+  constructor(deps: JobDependencies, ranges: readonly SlotRange[], target: ClusterNode) {
+    const { cluster } = deps;
+    super(deps, cluster.randomName(), ranges, { source: cluster.myself.name, target: target.name }, 'connecting');
     const { host, settings } = cluster.services;
     this.link = new ExportLink(host, addressFor(settings, { host: target.ip, port: target.port }));
   }
@@ -91,7 +91,7 @@ export class ExportJob extends Job<ExportState> {
     if (!STREAMING.includes(this.state) || !this.has(keySlot(keys[0] as Bytes))) return;
     const id = this.nextCommandId();
     this.link.send(argv);
-    this.parts.services.noteKeys(
+    this.deps.services.noteKeys(
       'sent',
       keys,
       keys.map(() => id),
@@ -109,7 +109,7 @@ export class ExportJob extends Job<ExportState> {
         this.fail('Unpaused before migration completed (migration may have succeeded with lost writes)');
     } else if (this.state === 'failover-paused' && !this.isPaused) this.fail('Timed out before streaming completed');
     else if (this.isSilentSince(this.ackReceivedSeconds)) this.fail(SILENCE_MESSAGE);
-    else if (this.link.waiting.stream > this.parts.services.bufferBytesMax()) this.fail(LOST_MESSAGE);
+    else if (this.link.waiting.stream > this.deps.services.bufferBytesMax()) this.fail(LOST_MESSAGE);
     else this.proceed();
   }
 
@@ -131,7 +131,7 @@ export class ExportJob extends Job<ExportState> {
   /** Changes the state, and emits an instrumentation event so that plan steps can wait for that state. */
   protected override transitionTo(state: ExportState | FinalState): void {
     super.transitionTo(state);
-    const { myself, services } = this.parts.cluster;
+    const { myself, services } = this.deps.cluster;
     services.host.note({
       kind: 'step',
       task: 'moveSlots',
@@ -143,12 +143,12 @@ export class ExportJob extends Job<ExportState> {
   }
 
   private get isPaused(): boolean {
-    return this.pauseEndMs !== null && this.parts.cluster.nowMs <= this.pauseEndMs;
+    return this.pauseEndMs !== null && this.deps.cluster.nowMs <= this.pauseEndMs;
   }
 
   private proceed(): void {
     const { link } = this;
-    const { cluster, services, prevented } = this.parts;
+    const { cluster, services, prevented } = this.deps;
     const { settings } = cluster.services;
     if (this.state === 'waiting-to-snapshot' && !services.hasChild()) this.sendSnapshot();
     if (this.state === 'snapshotting' && link.waiting.snapshot === 0) this.transitionTo('replicating');
@@ -168,7 +168,7 @@ export class ExportJob extends Job<ExportState> {
     if (event.kind === 'reply') this.received(event.reply);
     else if (event.kind === 'refused') this.fail(`Unable to connect to target node: ${event.reason}`);
     else if (event.kind === 'opened') {
-      const [auth] = authCommands(this.parts.cluster.services.settings);
+      const [auth] = authCommands(this.deps.cluster.services.settings);
       this.link.send(auth?.argv ?? this.establishCommand());
       this.transitionTo(auth === undefined ? 'reading-establish-response' : 'reading-auth-response');
       // After the grant the target may own the slots, so writes stay paused.
@@ -196,14 +196,14 @@ export class ExportJob extends Job<ExportState> {
 
   private grant(): void {
     if (!this.isPaused) return this.fail('Unpaused before failover completed');
-    this.pauseEndMs = Math.max(this.pauseEndMs ?? 0, this.parts.cluster.nowMs + CLAIM_MS);
+    this.pauseEndMs = Math.max(this.pauseEndMs ?? 0, this.deps.cluster.nowMs + CLAIM_MS);
     this.link.send(syncSlots('FAILOVER-GRANTED'));
     this.transitionTo('failover-granted');
   }
 
   /** Sends all keys of the slots. Valkey forks here; encoding the keys immediately yields the same data. */
   private sendSnapshot(): void {
-    const { services } = this.parts;
+    const { services } = this.deps;
     const { keyspace } = services;
     const keys = slotsIn(this.ranges).flatMap((slot) => keyspace.slotKeys.keys(slot, Infinity));
     for (const key of keys) {

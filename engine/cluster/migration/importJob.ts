@@ -70,14 +70,14 @@ export class ImportJob extends Job<ImportState> {
 
   /** `source` is null if the job comes from the replication stream or the AOF. */
   constructor(
-    parts: JobDependencies,
+    deps: JobDependencies,
     name: Bytes,
     ranges: readonly SlotRange[],
     source: { readonly name: Bytes; readonly client: Client } | null,
   ) {
-    const ends = source === null ? null : { source: source.name, target: parts.cluster.myself.name };
-    super(parts, name, ranges, ends, source === null ? 'occurring-on-primary' : 'waiting-for-ack');
-    this.announcedSnapshots = parts.services.snapshotsBegun();
+    const ends = source === null ? null : { source: source.name, target: deps.cluster.myself.name };
+    super(deps, name, ranges, ends, source === null ? 'occurring-on-primary' : 'waiting-for-ack');
+    this.announcedSnapshots = deps.services.snapshotsBegun();
     this.client = source?.client ?? null;
     if (this.client !== null) this.client.imported = (argv, reply) => this.executed(argv, reply);
   }
@@ -96,7 +96,7 @@ export class ImportJob extends Job<ImportState> {
   }
 
   step(): void {
-    if (!this.parts.cluster.myself.isPrimary) return this.track();
+    if (!this.deps.cluster.myself.isPrimary) return this.track();
     if (this.state === 'occurring-on-primary')
       this.fail(this.wasOnReplica ? 'A failover occurred during slot import' : 'Process restarted');
     else if (this.client !== null) this.proceed(this.client);
@@ -104,7 +104,7 @@ export class ImportJob extends Job<ImportState> {
   }
 
   fail(message: string): void {
-    const { myself, services } = this.parts.cluster;
+    const { myself, services } = this.deps.cluster;
     if (this.state === 'cleaning-up') return;
     if (!myself.isPrimary || services.isLoading()) return this.finish('failed', message);
     this.message = message;
@@ -128,7 +128,7 @@ export class ImportJob extends Job<ImportState> {
   }
 
   private proceed(client: Client): void {
-    const { services, prevented } = this.parts;
+    const { services, prevented } = this.deps;
     const { owner } = this;
     if (owner?.isMyself === true) this.fail('Slots were unexpectedly assigned to myself during import');
     else if (owner?.name !== this.ends?.source) this.fail('Slots are no longer owned by source node');
@@ -144,9 +144,9 @@ export class ImportJob extends Job<ImportState> {
   }
 
   private executed(argv: readonly Bytes[], reply: Reply): void {
-    const { services } = this.parts;
+    const { services } = this.deps;
     if (reply instanceof ErrorReply) {
-      this.parts.cluster.services.host.log('warning', `A command of slot import ${this.name} failed: ${reply.text}`);
+      this.deps.cluster.services.host.log('warning', `A command of slot import ${this.name} failed: ${reply.text}`);
       return this.fail(
         reply.code === 'OOM'
           ? 'Ran out of memory (OOM) during slot import'
@@ -164,7 +164,7 @@ export class ImportJob extends Job<ImportState> {
   }
 
   private takeSlots(): void {
-    const { cluster } = this.parts;
+    const { cluster } = this.deps;
     bumpEpoch(cluster);
     for (const slot of slotsIn(this.ranges)) {
       cluster.commandedSlots.add(slot);
@@ -179,7 +179,7 @@ export class ImportJob extends Job<ImportState> {
   }
 
   private cleanUp(): void {
-    const { cluster, services } = this.parts;
+    const { cluster, services } = this.deps;
     const { keyspace } = services;
     const keys = slotsIn(this.ranges)
       .filter((slot) => cluster.owners[slot] !== cluster.myself)
@@ -196,7 +196,7 @@ export class ImportJob extends Job<ImportState> {
     const { message } = this;
     this.finish(state, message);
     const details = message === '' ? [] : ['MESSAGE', message];
-    this.parts.services.propagate(syncSlots('FINISH', 'STATE', state, 'NAME', this.name, ...details));
+    this.deps.services.propagate(syncSlots('FINISH', 'STATE', state, 'NAME', this.name, ...details));
   }
 
   private send(word: string): void {
@@ -204,7 +204,7 @@ export class ImportJob extends Job<ImportState> {
   }
 
   private disconnect(): void {
-    if (this.client !== null) this.parts.services.drop(this.client, 'its slot import has ended');
+    if (this.client !== null) this.deps.services.drop(this.client, 'its slot import has ended');
     this.client = null;
   }
 }

@@ -69,7 +69,7 @@ export abstract class Job<State extends string = string> {
   state: State | FinalState;
   /** The allowed transitions between non-final states. A final state may follow any of them. */
   protected abstract readonly next: Transitions<State>;
-  protected readonly parts: JobDependencies;
+  protected readonly deps: JobDependencies;
   /** The source and target, or null on a node that only tracks its primary's import. */
   protected ends: MigrationEnds | null;
   protected message = '';
@@ -81,13 +81,13 @@ export abstract class Job<State extends string = string> {
   private knownOwner: { readonly map: unknown; readonly owner: ClusterNode | null } | null = null;
 
   constructor(
-    parts: JobDependencies,
+    deps: JobDependencies,
     name: Bytes,
     ranges: readonly SlotRange[],
     ends: MigrationEnds | null,
     state: State,
   ) {
-    this.parts = parts;
+    this.deps = deps;
     this.name = name;
     this.ranges = ranges;
     this.ends = ends;
@@ -136,12 +136,12 @@ export abstract class Job<State extends string = string> {
   }
 
   protected get seconds(): number {
-    return Math.floor(this.parts.cluster.nowMs / MS_PER_SECOND);
+    return Math.floor(this.deps.cluster.nowMs / MS_PER_SECOND);
   }
 
   /** The node that owns all slots of the job; null if there are several, or none. */
   protected get owner(): ClusterNode | null {
-    const { owners, ownedRanges: map } = this.parts.cluster;
+    const { owners, ownedRanges: map } = this.deps.cluster;
     if (this.knownOwner?.map === map) return this.knownOwner.owner;
     const [owner = null, ...others] = new Set(slotsIn(this.ranges).map((slot) => owners[slot]));
     this.knownOwner = { map, owner: others.length === 0 ? owner : null };
@@ -166,13 +166,13 @@ export abstract class Job<State extends string = string> {
   }
 
   protected isSilentSince(seconds: number): boolean {
-    return this.seconds - seconds > this.parts.cluster.services.settings.number('repl-timeout');
+    return this.seconds - seconds > this.deps.cluster.services.settings.number('repl-timeout');
   }
 
   protected transitionTo(state: State | FinalState): void {
     assert(!this.isFinished, 'a finished migration must not change its state');
     if (!FINAL_STATES.includes(state)) assertTransition(this.next, this.state as State, state as State);
-    const { host } = this.parts.cluster.services;
+    const { host } = this.deps.cluster.services;
     const job = `{name: ${this.name}, operation: ${this.operation.toLowerCase()}, slots: ${this.rangesText}}`;
     host.log('notice', `Slot migration ${job} state transition: ${this.state} -> ${state}`);
     this.state = state;

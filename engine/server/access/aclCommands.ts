@@ -56,17 +56,17 @@ const disconnect = ({ drop }: AclDependencies, client: Client, caller: Client, r
 };
 
 /** Disconnects the clients of removed users. */
-const disconnectClientsOf = (parts: AclDependencies, users: ReadonlySet<unknown>, caller: Client): void => {
-  for (const client of [...parts.state.clients.values()]) {
+const disconnectClientsOf = (deps: AclDependencies, users: ReadonlySet<unknown>, caller: Client): void => {
+  for (const client of [...deps.state.clients.values()]) {
     if (!users.has(client.user)) continue;
-    client.user = parts.config.acl.defaultUser;
+    client.user = deps.config.acl.defaultUser;
     client.authenticated = false;
-    disconnect(parts, client, caller, 'its user is gone');
+    disconnect(deps, client, caller, 'its user is gone');
   }
 };
 
-const setUser = (parts: AclDependencies, { client: caller }: Call, name: Bytes, rules: readonly Bytes[]): Reply => {
-  const { acl } = parts.config;
+const setUser = (deps: AclDependencies, { client: caller }: Call, name: Bytes, rules: readonly Bytes[]): Reply => {
+  const { acl } = deps.config;
   if (hasSpaces(name)) return error("ERR Usernames can't contain spaces or null characters");
   const joined = joinSelectors(rules);
   if ('unclosed' in joined) return error(`ERR Unmatched parenthesis in acl selector starting at '${joined.unclosed}'.`);
@@ -76,22 +76,22 @@ const setUser = (parts: AclDependencies, { client: caller }: Call, name: Bytes, 
   const left = before === null ? null : channelsLeft(before, made);
   const user = acl.set(made);
   if (left === null) return OK;
-  for (const client of [...parts.state.clients.values()]) {
+  for (const client of [...deps.state.clients.values()]) {
     if (client.user === user && hasForbiddenSubscription(client, left))
-      disconnect(parts, client, caller, 'it may not listen to its channels any more');
+      disconnect(deps, client, caller, 'it may not listen to its channels any more');
   }
   return OK;
 };
 
-const deleteUsers = (parts: AclDependencies, { client }: Call, names: readonly Bytes[]): Reply => {
-  const { acl } = parts.config;
+const deleteUsers = (deps: AclDependencies, { client }: Call, names: readonly Bytes[]): Reply => {
+  const { acl } = deps.config;
   let count = 0;
   for (const name of names) {
     if (name === DEFAULT_USER) return error("ERR The 'default' user cannot be removed");
     const user = acl.remove(name);
     if (user === null) continue;
     count++;
-    disconnectClientsOf(parts, new Set([user]), client);
+    disconnectClientsOf(deps, new Set([user]), client);
   }
   return count;
 };
@@ -139,11 +139,11 @@ const DRY_RUN_REFUSALS: Readonly<Record<Denial['reason'], (object: Bytes) => str
   channel: (object) => `This user has no permissions to access the '${object}' channel`,
 };
 
-const dryRun = (parts: AclDependencies, name: Bytes, argv: readonly Bytes[]): Reply => {
-  const { acl } = parts.config;
+const dryRun = (deps: AclDependencies, name: Bytes, argv: readonly Bytes[]): Reply => {
+  const { acl } = deps.config;
   const user = acl.user(name);
   if (user === undefined) return error(`ERR User '${name}' not found`);
-  const found = parts.commands().get(lower(argv[0] as Bytes));
+  const found = deps.commands().get(lower(argv[0] as Bytes));
   const command = found?.subcommands === null || argv[1] === undefined ? found : found?.subcommands.get(lower(argv[1]));
   if (command === undefined) return error(`ERR Command '${argv[0] as Bytes}' not found`);
   if (!hasArity(command, argv.length)) return error(`ERR wrong number of arguments for '${command.name}' command`);
@@ -174,13 +174,13 @@ const generatePassword = ({ host }: AclDependencies, [, subcommand, word, ...oth
   return bytes(toHex(host.entropy(Math.ceil(digits / 2))).slice(0, digits));
 };
 
-const load = (parts: AclDependencies, { client }: Call): Reply => {
-  const { config, host } = parts;
+const load = (deps: AclDependencies, { client }: Call): Reply => {
+  const { config, host } = deps;
   const path = config.text('aclfile');
   if (path === EMPTY) return NO_FILE;
   const users = readAclFile(host, config.acl, path);
   if (typeof users === 'string') return error(`ERR ${users}`);
-  disconnectClientsOf(parts, config.acl.replaceAll(users), client);
+  disconnectClientsOf(deps, config.acl.replaceAll(users), client);
   return OK;
 };
 
@@ -197,8 +197,8 @@ const save = ({ config, host }: AclDependencies): Reply => {
   return OK;
 };
 
-export const aclCommands = (parts: AclDependencies): readonly CommandRow[] => {
-  const { acl } = parts.config;
+export const aclCommands = (deps: AclDependencies): readonly CommandRow[] => {
+  const { acl } = deps.config;
   const row = (
     name: string,
     arity: number,
@@ -215,17 +215,17 @@ export const aclCommands = (parts: AclDependencies): readonly CommandRow[] => {
   });
   return [
     row('whoami', 2, '6.0.0', false, ({ client }) => client.user?.name ?? null),
-    row('setuser', -3, '6.0.0', true, (call, argv) => setUser(parts, call, argv[2] as Bytes, argv.slice(3))),
-    row('deluser', -3, '6.0.0', true, (call, argv) => deleteUsers(parts, call, argv.slice(2))),
-    row('getuser', 3, '6.0.0', true, (_call, argv) => getUser(parts, argv[2] as Bytes)),
+    row('setuser', -3, '6.0.0', true, (call, argv) => setUser(deps, call, argv[2] as Bytes, argv.slice(3))),
+    row('deluser', -3, '6.0.0', true, (call, argv) => deleteUsers(deps, call, argv.slice(2))),
+    row('getuser', 3, '6.0.0', true, (_call, argv) => getUser(deps, argv[2] as Bytes)),
     row('list', 2, '6.0.0', true, () => acl.list().map((user) => bytes(`user ${user.name} ${user.describe()}`))),
     row('users', 2, '6.0.0', true, () => acl.list().map(({ name }) => name)),
-    row('cat', -2, '6.0.0', false, (_call, argv) => categoryCommands(parts, argv)),
-    row('dryrun', -4, '7.0.0', true, (_call, argv) => dryRun(parts, argv[2] as Bytes, argv.slice(3))),
-    row('log', -2, '6.0.0', true, (call, argv) => log(parts, call, argv)),
-    row('genpass', -2, '6.0.0', false, (_call, argv) => generatePassword(parts, argv)),
-    row('load', 2, '6.0.0', true, (call) => load(parts, call)),
-    row('save', 2, '6.0.0', true, () => save(parts)),
+    row('cat', -2, '6.0.0', false, (_call, argv) => categoryCommands(deps, argv)),
+    row('dryrun', -4, '7.0.0', true, (_call, argv) => dryRun(deps, argv[2] as Bytes, argv.slice(3))),
+    row('log', -2, '6.0.0', true, (call, argv) => log(deps, call, argv)),
+    row('genpass', -2, '6.0.0', false, (_call, argv) => generatePassword(deps, argv)),
+    row('load', 2, '6.0.0', true, (call) => load(deps, call)),
+    row('save', 2, '6.0.0', true, () => save(deps)),
     helpRow('acl', '6.0.0'),
   ];
 };

@@ -56,8 +56,8 @@ export interface SessionDependencies {
   forget?(client: Client): void;
 }
 
-const hello = (parts: SessionDependencies, call: Call, argv: readonly Bytes[]): Reply => {
-  const { config } = parts;
+const hello = (deps: SessionDependencies, call: Call, argv: readonly Bytes[]): Reply => {
+  const { config } = deps;
   const { client } = call;
   let protocol = client.protocol;
   let index = 1;
@@ -87,19 +87,19 @@ const hello = (parts: SessionDependencies, call: Call, argv: readonly Bytes[]): 
   if (config.acl.mustAuthenticate(client)) return HELLO_NO_AUTH;
   client.protocol = protocol;
   if (name !== null) client.name = name;
-  const role = parts.role();
+  const role = deps.role();
   return new MapReply([
     [bytes('server'), bytes(config.version.product)],
     [bytes('version'), bytes(config.version.number)],
     [bytes('proto'), protocol],
     [bytes('id'), client.id],
-    [bytes('mode'), bytes(parts.mode)],
+    [bytes('mode'), bytes(deps.mode)],
     ...(role === null ? [] : [[bytes('role'), bytes(role === 'primary' ? roleWord(role) : role)] as const]),
     [bytes('modules'), []],
   ]);
 };
 
-export const sessionCommands = (parts: SessionDependencies): readonly CommandRow[] => [
+export const sessionCommands = (deps: SessionDependencies): readonly CommandRow[] => [
   {
     name: 'ping',
     arity: -1,
@@ -128,7 +128,7 @@ export const sessionCommands = (parts: SessionDependencies): readonly CommandRow
     flags: ['noscript', 'loading', 'stale', 'fast', 'no_auth', 'allow_busy'],
     keys: NO_KEYS,
     since: '6.0.0',
-    handler: (call, argv) => hello(parts, call, argv),
+    handler: (call, argv) => hello(deps, call, argv),
   },
   {
     name: 'auth',
@@ -136,7 +136,7 @@ export const sessionCommands = (parts: SessionDependencies): readonly CommandRow
     flags: ['noscript', 'loading', 'stale', 'fast', 'no_auth', 'allow_busy'],
     keys: NO_KEYS,
     since: '1.0.0',
-    handler: (call, argv) => auth(parts.config, call, argv[0] as Bytes, argv.slice(1)),
+    handler: (call, argv) => auth(deps.config, call, argv[0] as Bytes, argv.slice(1)),
   },
   {
     name: 'quit',
@@ -159,9 +159,9 @@ export const sessionCommands = (parts: SessionDependencies): readonly CommandRow
       const client = call.client;
       if (client.kind !== 'normal') return error('ERR can only reset normal client connections');
       client.transaction = null;
-      parts.watches?.unwatch(client);
-      parts.pubsub.forget(client);
-      parts.forget?.(client);
+      deps.watches?.unwatch(client);
+      deps.pubsub.forget(client);
+      deps.forget?.(client);
       client.databaseId = 0;
       client.isAsking = false;
       client.isReadOnly = false;
@@ -170,7 +170,7 @@ export const sessionCommands = (parts: SessionDependencies): readonly CommandRow
       client.noEvict = false;
       client.noTouch = false;
       client.replyMode = 'on';
-      parts.config.acl.begin(client);
+      deps.config.acl.begin(client);
       return new Status('RESET');
     },
   },

@@ -143,14 +143,14 @@ const pauseCommands = (pause: Pause): readonly CommandRow[] => [
   },
 ];
 
-export const waitCommands = (parts: WaitDependencies): readonly CommandRow[] => [
+export const waitCommands = (deps: WaitDependencies): readonly CommandRow[] => [
   {
     name: 'wait',
     arity: 3,
     flags: ['noscript'],
     keys: NO_KEYS,
     since: '3.0.0',
-    handler: (call, argv) => wait(parts, call, argv),
+    handler: (call, argv) => wait(deps, call, argv),
   },
   {
     name: 'waitaof',
@@ -158,10 +158,10 @@ export const waitCommands = (parts: WaitDependencies): readonly CommandRow[] => 
     flags: ['noscript'],
     keys: NO_KEYS,
     since: '7.2.0',
-    handler: (call, argv) => waitAof(parts, call, argv),
+    handler: (call, argv) => waitAof(deps, call, argv),
   },
-  ...pauseCommands(parts.pause),
-  unblockCommand((argv) => unblock(parts, argv)),
+  ...pauseCommands(deps.pause),
+  unblockCommand((argv) => unblock(deps, argv)),
 ];
 
 /** Defines CLIENT PAUSE, UNPAUSE and UNBLOCK for a sentinel, whose clients are never blocked. */

@@ -48,13 +48,13 @@ export class ClusterMode {
   readonly publish: PublishToPeers = (channel, message, isShard) =>
     (isShard ? publishToShardPeers : broadcastPublish)(this.cluster.state, channel, message);
   private readonly bus: ListeningSockets;
-  private readonly parts: ClusterModeDependencies;
+  private readonly deps: ClusterModeDependencies;
 
   /** Throws `ConfigError` for a damaged nodes.conf. */
-  constructor(parts: ClusterModeDependencies) {
-    const { host, config } = parts;
-    this.parts = parts;
-    this.cluster = new Cluster(servicesOf(parts));
+  constructor(deps: ClusterModeDependencies) {
+    const { host, config } = deps;
+    this.deps = deps;
+    this.cluster = new Cluster(servicesOf(deps));
     for (const name of ANNOUNCED) {
       config.onChange(name, () => {
         this.cluster.updateMyself();
@@ -82,13 +82,13 @@ export class ClusterMode {
 
   /** Asks a replica to take over if this node is a primary. Called just before the process exits. */
   handOver(): void {
-    if (this.cluster.state.myself.isPrimary) handOver(this.parts);
+    if (this.cluster.state.myself.isPrimary) handOver(this.deps);
   }
 
   /** Saves nodes.conf just before the process exits, in versions that do so. A failure does not prevent the exit. */
   saveAtExit(): void {
     if (!this.cluster.state.behaviour.savesNodesAtExit) return;
-    this.parts.host.log('notice', 'Saving the cluster configuration file before exiting.');
+    this.deps.host.log('notice', 'Saving the cluster configuration file before exiting.');
     this.cluster.write(true);
   }
 
@@ -126,7 +126,7 @@ const busSettings = (config: Config): Settings => ({
   text: (name) => (name === 'unixsocket' ? EMPTY : config.text(name)),
 });
 
-const servicesOf = (parts: ClusterModeDependencies): ClusterServices => {
+const servicesOf = (deps: ClusterModeDependencies): ClusterServices => {
   const {
     host,
     config,
@@ -137,18 +137,18 @@ const servicesOf = (parts: ClusterModeDependencies): ClusterServices => {
     replicaSide,
     pause,
     pubsub,
-  } = parts;
+  } = deps;
   return {
     host,
     random,
     settings: config,
-    bugs: parts.bugs ?? NO_CLUSTER_BUGS,
+    bugs: deps.bugs ?? NO_CLUSTER_BUGS,
     isLoading: () => state.loading,
     // A replica that lacks its primary's data reports offset 0, which other nodes interpret as loading.
     offset: () => (replicaSide.primary !== null && !replicaSide.hasHistory ? 0 : state.history.offset),
     followed: () => replicaSide.primary,
     follow: (name, port, keepsHistory = true) => replicaSide.follow({ host: name, port }, keepsHistory),
-    applyAfterReplicas: (call, timeoutMs, apply) => applyAfterReplicas(parts, call, timeoutMs, apply),
+    applyAfterReplicas: (call, timeoutMs, apply) => applyAfterReplicas(deps, call, timeoutMs, apply),
     promote: () => replicaSide.promote(),
     dataAgeMs: () => replicaSide.dataAgeMs,
     keysInSlot: (slot) => slotKeys.count(slot),
@@ -158,10 +158,10 @@ const servicesOf = (parts: ClusterModeDependencies): ClusterServices => {
         keyspace.database(0).remove(key);
         if (!keyspace.version.behaviour.tellsOfLostSlots) continue;
         state.dirty(1);
-        parts.droppedWithSlot(key);
+        deps.droppedWithSlot(key);
       }
       const { id, position } = state.history;
-      const stage = parts.isHandedOver(slot) ? 'deleted' : 'dropped';
+      const stage = deps.isHandedOver(slot) ? 'deleted' : 'dropped';
       host.note({ kind: 'moved', stage, id, offset: position, keys, checksums: [], target: null });
     },
     pauseWrites: (untilMs) => {
@@ -172,6 +172,6 @@ const servicesOf = (parts: ClusterModeDependencies): ClusterServices => {
       if (isShard) pubsub.publishToShard(channel, message);
       else pubsub.publish(channel, message);
     },
-    slotLost: (slot) => parts.slotLost(slot),
+    slotLost: (slot) => deps.slotLost(slot),
   };
 };

@@ -126,12 +126,12 @@ const parse = (argv: readonly Bytes[]): Request | ErrorReply => {
 };
 
 export class Migrations {
-  private readonly parts: MigrateDependencies;
+  private readonly deps: MigrateDependencies;
   private readonly sockets: MigrateSockets;
 
-  constructor(parts: MigrateDependencies) {
-    this.parts = parts;
-    this.sockets = new MigrateSockets(parts.host.inner, () => parts.config.flag('tls-cluster'));
+  constructor(deps: MigrateDependencies) {
+    this.deps = deps;
+    this.sockets = new MigrateSockets(deps.host.inner, () => deps.config.flag('tls-cluster'));
   }
 
   /** The number of cached connections to MIGRATE targets. */
@@ -164,8 +164,8 @@ export class Migrations {
     const keys = request.keys.filter((key) => call.db.lookupRead(key) !== undefined);
     if (keys.length === 0) return NO_KEY;
     if (call.denyBlocking) return NOT_FROM_MULTI;
-    this.parts.blocked.blockOnHost(call.client);
-    this.parts.host.hold();
+    this.deps.blocked.blockOnHost(call.client);
+    this.deps.host.hold();
     this.attempt({ client: call.client, argv, request, keys, mayRetry: true });
     return NO_REPLY;
   }
@@ -208,7 +208,7 @@ export class Migrations {
     });
     this.note('sent', sent, checksums, task);
     const text = join(requests);
-    this.parts.host.cost('element', Math.ceil(text.length / BYTES_PER_ELEMENT));
+    this.deps.host.cost('element', Math.ceil(text.length / BYTES_PER_ELEMENT));
     socket.exchange(text, requests.length, timeoutMs, (result) =>
       this.handleReplies(task, socket, before, sent, result),
     );
@@ -216,7 +216,7 @@ export class Migrations {
 
   /** Builds the RESTORE command for a key. Returns null if the key has expired since MIGRATE started. */
   private restoreCommand({ client, request }: Task, key: Bytes): readonly Bytes[] | null {
-    const { keyspace, host, isClustered } = this.parts;
+    const { keyspace, host, isClustered } = this.deps;
     const entry = keyspace.database(client.databaseId).peek(key);
     assert(entry !== undefined, 'a key of a held process stays');
     const ttlMs = entry.expireAtMs === NO_EXPIRY ? 0 : entry.expireAtMs - host.wallMs();
@@ -259,7 +259,7 @@ export class Migrations {
   }
 
   private finish(task: Task, moved: readonly Bytes[], reply: Reply): void {
-    const { dispatch, host } = this.parts;
+    const { dispatch, host } = this.deps;
     dispatch.complete(task.client, task.argv, (call) => {
       for (const key of moved) if (call.db.remove(key)) call.db.notify('g', 'del', key);
       if (moved.length > 0) {
@@ -281,7 +281,7 @@ export class Migrations {
     const {
       host,
       state: { history },
-    } = this.parts;
+    } = this.deps;
     host.note({
       kind: 'moved',
       stage,

@@ -31,12 +31,12 @@ const majorOf = ({ version }: ReplicaLink): number => Number.parseInt(version ??
  * timeout of 0 means none.
  */
 export const applyAfterReplicas = (
-  parts: ShardReplicaDependencies,
+  deps: ShardReplicaDependencies,
   call: Call,
   timeoutMs: number,
   apply: () => Reply,
 ): Reply => {
-  const { state, primarySide, blocked } = parts;
+  const { state, primarySide, blocked } = deps;
   const count = primarySide
     .replicas()
     .filter((link) => link.state === 'online' && majorOf(link) >= SETSLOT_SINCE).length;

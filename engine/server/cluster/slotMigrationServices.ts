@@ -33,11 +33,11 @@ const servicesOf = (
 
 /** Creates `SlotMigrations`, or returns null outside cluster mode and in versions without atomic slot migration. */
 export const slotMigrationsOf = (
-  parts: DispatchDependencies,
+  deps: DispatchDependencies,
   clusterMode: ClusterMode | null,
   dispatch: Dispatch,
   networking: Networking,
 ): SlotMigrations | null =>
-  clusterMode === null || !parts.behaviour.migratesSlots
+  clusterMode === null || !deps.behaviour.migratesSlots
     ? null
-    : new SlotMigrations(clusterMode.cluster.state, servicesOf(parts, dispatch, networking));
+    : new SlotMigrations(clusterMode.cluster.state, servicesOf(deps, dispatch, networking));

@@ -77,15 +77,15 @@ const resetStatistics = ({
   return OK;
 };
 
-const configSet = (parts: ConfigCommandDependencies, call: Call, argv: readonly Bytes[]): Reply => {
+const configSet = (deps: ConfigCommandDependencies, call: Call, argv: readonly Bytes[]): Reply => {
   if (argv.length % 2 !== 0) return SYNTAX_ERROR;
   const pairs: Pair[] = [];
   for (let index = 2; index < argv.length; index += 2) pairs.push([argv[index] as Bytes, argv[index + 1] as Bytes]);
   const { client } = call;
-  if (!pairs.some(([name]) => isListening(name))) return setNow(parts, client, pairs);
+  if (!pairs.some(([name]) => isListening(name))) return setNow(deps, client, pairs);
   if (call.denyBlocking) return NOT_FROM_MULTI;
-  parts.blocked.blockOnHost(client);
-  parts.listening.whenIdle(() => setListening(parts, client, pairs));
+  deps.blocked.blockOnHost(client);
+  deps.listening.whenIdle(() => setListening(deps, client, pairs));
   return NO_REPLY;
 };
 
@@ -99,10 +99,10 @@ const setNow = ({ config, state }: ConfigCommandDependencies, client: Client, pa
 };
 
 /** Applies a CONFIG SET that may reopen the listening sockets, then replies to the blocked client. */
-const setListening = (parts: ConfigCommandDependencies, client: Client, pairs: readonly Pair[]): void => {
-  const { config, dispatch, listening } = parts;
+const setListening = (deps: ConfigCommandDependencies, client: Client, pairs: readonly Pair[]): void => {
+  const { config, dispatch, listening } = deps;
   const before = pairs.map(([name]): Pair => [name, config.presentText(name) ?? EMPTY]);
-  const reply = setNow(parts, client, pairs);
+  const reply = setNow(deps, client, pairs);
   // An unchanged port needs no new sockets; a new `bind` always does.
   const spelled =
     reply !== OK
@@ -148,10 +148,10 @@ export const rewriteConfigFile = (
   }
 };
 
-const configRewrite = (parts: ConfigCommandDependencies): Reply => {
-  const { host, state } = parts;
+const configRewrite = (deps: ConfigCommandDependencies): Reply => {
+  const { host, state } = deps;
   if (state.configFile === EMPTY) return error('ERR The server is running without a config file');
-  const problem = rewriteConfigFile(parts, false);
+  const problem = rewriteConfigFile(deps, false);
   if (problem !== null) {
     host.log('warning', `CONFIG REWRITE failed: ${problem}`);
     return error(`ERR Rewriting config file: ${problem}`);
@@ -160,7 +160,7 @@ const configRewrite = (parts: ConfigCommandDependencies): Reply => {
   return OK;
 };
 
-export const configCommands = (parts: ConfigCommandDependencies): readonly CommandRow[] => {
+export const configCommands = (deps: ConfigCommandDependencies): readonly CommandRow[] => {
   const row = (name: string, arity: number, since: string, handler: CommandRow['handler']): CommandRow => ({
     name: `config|${name}`,
     arity,
@@ -170,10 +170,10 @@ export const configCommands = (parts: ConfigCommandDependencies): readonly Comma
     handler,
   });
   return [
-    row('get', -3, '2.0.0', (_call, argv) => configGet(parts.config, argv.slice(2))),
-    row('set', -4, '2.0.0', (call, argv) => configSet(parts, call, argv)),
-    row('rewrite', 2, '2.8.0', () => configRewrite(parts)),
-    row('resetstat', 2, '2.0.0', () => resetStatistics(parts)),
+    row('get', -3, '2.0.0', (_call, argv) => configGet(deps.config, argv.slice(2))),
+    row('set', -4, '2.0.0', (call, argv) => configSet(deps, call, argv)),
+    row('rewrite', 2, '2.8.0', () => configRewrite(deps)),
+    row('resetstat', 2, '2.0.0', () => resetStatistics(deps)),
     helpRow('config', '5.0.0'),
   ];
 };

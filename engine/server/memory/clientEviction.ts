@@ -23,21 +23,21 @@ export interface ClientEvictionDependencies {
 }
 
 export class ClientEviction {
-  private readonly parts: ClientEvictionDependencies;
+  private readonly deps: ClientEvictionDependencies;
   private limit = 0;
 
-  constructor(parts: ClientEvictionDependencies) {
-    this.parts = parts;
-    for (const name of ['maxmemory', 'maxmemory-clients']) parts.config.onChange(name, () => this.applySettings());
+  constructor(deps: ClientEvictionDependencies) {
+    this.deps = deps;
+    for (const name of ['maxmemory', 'maxmemory-clients']) deps.config.onChange(name, () => this.applySettings());
     this.applySettings();
   }
 
   enforce(): void {
-    if (this.limit > 0 && this.parts.memory.clients >= this.limit) this.evictLargest();
+    if (this.limit > 0 && this.deps.memory.clients >= this.limit) this.evictLargest();
   }
 
   private evictLargest(): void {
-    const { host, state, drop } = this.parts;
+    const { host, state, drop } = this.deps;
     const held = [...state.clients.values()].filter((client) => client.kind === 'normal' && !client.closing);
     let total = held.reduce((sum, { countedBytes }) => sum + countedBytes, 0);
     // The memory of a client with NO-EVICT still counts.
@@ -54,7 +54,7 @@ export class ClientEviction {
   }
 
   private applySettings(): void {
-    const { config, state } = this.parts;
+    const { config, state } = this.deps;
     const limit = memoryOrPercent(config.text('maxmemory-clients'), config.number('maxmemory')) ?? 0;
     this.limit = limit === 0 ? 0 : Math.max(limit, LIMIT_MIN);
     state.limitsClients = limit > 0;

@@ -61,7 +61,7 @@ interface Candidate {
 
 export class Eviction {
   readonly clients: ClientEviction;
-  private readonly parts: EvictionDependencies;
+  private readonly deps: EvictionDependencies;
   private pool: Candidate[] = [];
   private nextDatabase = 0;
   private limit = 0;
@@ -69,10 +69,10 @@ export class Eviction {
   private samples = 0;
   private isContinuing = false;
 
-  constructor(parts: EvictionDependencies) {
-    this.parts = parts;
-    this.clients = new ClientEviction(parts);
-    const { config } = parts;
+  constructor(deps: EvictionDependencies) {
+    this.deps = deps;
+    this.clients = new ClientEviction(deps);
+    const { config } = deps;
     for (const name of ['maxmemory-policy', 'maxmemory-samples', 'lfu-log-factor', 'lfu-decay-time']) {
       config.onChange(name, () => this.applySettings());
     }
@@ -94,22 +94,22 @@ export class Eviction {
   /** Evicts keys until memory is below the limit. Returns false if that is impossible. */
   makeRoom(): boolean {
     const hasRoom = this.free();
-    if (hasRoom !== this.hasRoom) mark(this.parts.host, hasRoom ? 'memoryFreed' : 'memoryFull');
+    if (hasRoom !== this.hasRoom) mark(this.deps.host, hasRoom ? 'memoryFreed' : 'memoryFull');
     this.hasRoom = hasRoom;
     return hasRoom;
   }
 
   private free(): boolean {
-    const { parts } = this;
-    if (this.limit === 0 || parts.isHeldBack()) return true;
-    let excess = parts.memory.counted() - this.limit;
+    const { deps } = this;
+    if (this.limit === 0 || deps.isHeldBack()) return true;
+    let excess = deps.memory.counted() - this.limit;
     if (excess <= 0) return true;
     if (this.policy === 'noeviction') return false;
-    const startedMicros = parts.host.monotonicMicros();
+    const startedMicros = deps.host.monotonicMicros();
     let chosen = this.choose();
     for (let count = 1; chosen !== null; count++) {
       this.evict(chosen.database, chosen.key);
-      excess = parts.memory.counted() - this.limit;
+      excess = deps.memory.counted() - this.limit;
       if (excess <= 0) break;
       if (count >= KEYS_PER_ROUND_MAX) {
         this.continueSoon();
@@ -117,15 +117,15 @@ export class Eviction {
       }
       chosen = this.choose();
     }
-    parts.latency.record('eviction-cycle', parts.host.monotonicMicros() - startedMicros, parts.host.wallMs());
+    deps.latency.record('eviction-cycle', deps.host.monotonicMicros() - startedMicros, deps.host.wallMs());
     return chosen !== null;
   }
 
   private limitChanged(): void {
     if (this.limit === 0) return;
-    const used = this.parts.memory.counted();
+    const used = this.deps.memory.counted();
     if (used > this.limit) {
-      this.parts.host.log(
+      this.deps.host.log(
         'warning',
         `WARNING: the new maxmemory value set via CONFIG SET (${this.limit}) is smaller than the current memory usage ` +
           `(${used}). This will result in key eviction and/or the inability to accept new write commands depending on the maxmemory-policy.`,
@@ -138,7 +138,7 @@ export class Eviction {
   private continueSoon(): void {
     if (this.isContinuing) return;
     this.isContinuing = true;
-    this.parts.host.setTimer(ms(0), () => {
+    this.deps.host.setTimer(ms(0), () => {
       this.isContinuing = false;
       this.makeRoom();
     });
@@ -146,13 +146,13 @@ export class Eviction {
 
   /** Remeasures client memory, continues eviction and enforces `maxmemory-clients`. */
   cron(): void {
-    this.parts.state.clientsBytes = null;
+    this.deps.state.clientsBytes = null;
     if (this.isOn) this.makeRoom();
     this.clients.enforce();
   }
 
   private applySettings(): void {
-    const { config, keyspace, random } = this.parts;
+    const { config, keyspace, random } = this.deps;
     this.limit = config.number('maxmemory');
     this.hasRoom = true;
     this.policy = config.text('maxmemory-policy');
@@ -170,13 +170,13 @@ export class Eviction {
   }
 
   private evict(database: Database, key: Bytes): void {
-    const { parts } = this;
-    const { ballast, ballastBytes } = parts.keyspace;
-    parts.latency.remove('eviction-del', database, key, parts.keyspace.deletionNames.eviction === UNLINK);
+    const { deps } = this;
+    const { ballast, ballastBytes } = deps.keyspace;
+    deps.latency.remove('eviction-del', database, key, deps.keyspace.deletionNames.eviction === UNLINK);
     database.notify('e', 'evicted', key);
-    parts.state.stats.evictedKeys += Math.max(1, ballast?.keysIn(ballastBytes - parts.keyspace.ballastBytes) ?? 0);
-    parts.host.cost('element', this.samples);
-    parts.evicted(database, key);
+    deps.state.stats.evictedKeys += Math.max(1, ballast?.keysIn(ballastBytes - deps.keyspace.ballastBytes) ?? 0);
+    deps.host.cost('element', this.samples);
+    deps.evicted(database, key);
   }
 
   private choose(): Pick<Candidate, 'database' | 'key'> | null {
@@ -184,7 +184,7 @@ export class Eviction {
       const chosen = this.policy.endsWith('random') ? this.chooseAny() : this.chooseBest();
       if (chosen === null || !chosen.database.isImported(chosen.key)) return chosen;
     }
-    const database = this.parts.keyspace.database(0);
+    const database = this.deps.keyspace.database(0);
     const own = this.entriesOf(database).find(({ key }) => !database.isImported(key));
     return own === undefined ? null : { database, key: own.key };
   }
@@ -195,7 +195,7 @@ export class Eviction {
 
   /** Picks a random key to evict, visiting the databases in round-robin order. */
   private chooseAny(): Pick<Candidate, 'database' | 'key'> | null {
-    const { keyspace, random } = this.parts;
+    const { keyspace, random } = this.deps;
     for (let tries = 0; tries < keyspace.databases.length; tries++) {
       this.nextDatabase = (this.nextDatabase + 1) % keyspace.databases.length;
       const database = keyspace.database(this.nextDatabase);
@@ -208,7 +208,7 @@ export class Eviction {
   private chooseBest(): Candidate | null {
     for (;;) {
       let total = 0;
-      for (const database of this.parts.keyspace.databases) {
+      for (const database of this.deps.keyspace.databases) {
         const entries = this.entriesOf(database);
         total += entries.length;
         if (entries.length > 0) this.sample(database, entries);
@@ -229,7 +229,7 @@ export class Eviction {
       const entry =
         count === entries.length
           ? (entries[drawn] as Entry)
-          : (entries[this.parts.random.below(entries.length)] as Entry);
+          : (entries[this.deps.random.below(entries.length)] as Entry);
       const merit = this.merit(entry);
       if (pool.some((one) => one.key === entry.key && one.database === database)) continue;
       if (pool.length >= POOL_MAX && merit <= (pool[0] as Candidate).merit) continue;
@@ -240,7 +240,7 @@ export class Eviction {
   }
 
   private merit(entry: Readonly<Entry>): number {
-    const { host, keyspace } = this.parts;
+    const { host, keyspace } = this.deps;
     if (this.policy === 'volatile-ttl') return -entry.expireAtMs;
     const nowMs = host.wallMs();
     return keyspace.lfu === null ? nowMs - entry.accessedMs : 255 - keyspace.lfu.frequency(entry.accessedMs, nowMs);

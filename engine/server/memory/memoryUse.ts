@@ -56,15 +56,15 @@ export interface MemoryUseDependencies {
 }
 
 export class MemoryUse {
-  private readonly parts: MemoryUseDependencies;
+  private readonly deps: MemoryUseDependencies;
   private peak = STARTUP_BYTES;
 
-  constructor(parts: MemoryUseDependencies) {
-    this.parts = parts;
+  constructor(deps: MemoryUseDependencies) {
+    this.deps = deps;
   }
 
   stats(): MemoryStats {
-    const { config, keyspace, state, primarySide } = this.parts;
+    const { config, keyspace, state, primarySide } = this.deps;
     const databases = keyspace.databases
       .filter((database) => database.size > 0)
       .map((database) => ({
@@ -80,7 +80,7 @@ export class MemoryUse {
     const replicas = stream - backlog;
     const aofBuffer = this.aofBytes();
     const overhead = STARTUP_BYTES + tables + backlog + replicas + clients + aofBuffer;
-    const total = overhead + entries + this.parts.replicaSide.syncBallastBytes;
+    const total = overhead + entries + this.deps.replicaSide.syncBallastBytes;
     this.peak = Math.max(this.peak, total);
     state.clientsBytes = clients;
     return {
@@ -110,7 +110,7 @@ export class MemoryUse {
 
   /** Returns the machine memory that the process occupies, including copy-on-write pages. Updates no statistics. */
   residentBytes(): number {
-    const { keyspace, state } = this.parts;
+    const { keyspace, state } = this.deps;
     const data = this.dataBytes();
     let clients = 0;
     for (const client of state.clients.values())
@@ -120,7 +120,7 @@ export class MemoryUse {
       data +
       copiedBytes(data, state.saver.changesSinceFork) +
       this.streamBytes() +
-      this.parts.replicaSide.syncBallastBytes +
+      this.deps.replicaSide.syncBallastBytes +
       clients +
       this.aofBytes()
     );
@@ -128,23 +128,23 @@ export class MemoryUse {
 
   /** The memory used by all clients except replicas. */
   get clients(): number {
-    return (this.parts.state.clientsBytes ??= this.measureClients());
+    return (this.deps.state.clientsBytes ??= this.measureClients());
   }
 
   private streamBytes(): number {
-    const { config, primarySide, state } = this.parts;
+    const { config, primarySide, state } = this.deps;
     primarySide.trimBacklog();
     if (config.version.behaviour.sharesStream) return state.history.backlog?.memoryBytes ?? 0;
     return primarySide.replicas().reduce((sum, { client }) => sum + client.outputBytes, this.countedStreamBytes());
   }
 
   private aofBytes(): number {
-    const { aof } = this.parts.persistence;
+    const { aof } = this.deps.persistence;
     return aof.writer.bufferLength + aof.rewriteBufferBytes;
   }
 
   private countedStreamBytes(): number {
-    const { config, state } = this.parts;
+    const { config, state } = this.deps;
     const { backlog } = state.history;
     return backlog === null ? 0 : Math.min(backlog.memoryBytes, countedBytesMax(config.number('repl-backlog-size')));
   }
@@ -153,7 +153,7 @@ export class MemoryUse {
     const {
       keyspace: { nowMs },
       state,
-    } = this.parts;
+    } = this.deps;
     let sum = 0;
     for (const client of state.clients.values()) {
       countClient(client, nowMs);
@@ -165,17 +165,17 @@ export class MemoryUse {
   /** Returns the memory used by all keys and values, including the databases' hash tables. */
   private dataBytes(): number {
     let tables = 0;
-    for (const database of this.parts.keyspace.databases) {
+    for (const database of this.deps.keyspace.databases) {
       if (database.size > 0) tables += tablesBytes(database.size, database.expiringSize);
     }
     return tables + this.entriesBytes();
   }
 
   private entriesBytes(): number {
-    const { ledger } = this.parts.keyspace;
+    const { ledger } = this.deps.keyspace;
     if (ledger !== null) return ledger.total;
     let sum = 0;
-    for (const database of this.parts.keyspace.databases) {
+    for (const database of this.deps.keyspace.databases) {
       const entries = database.entries();
       if (entries.length === 0) continue;
       const step = Math.max(1, Math.floor(entries.length / SAMPLED_KEYS_MAX));

@@ -51,7 +51,7 @@ interface Subcommand {
   readonly least: number;
   readonly most: number;
   readonly help: readonly [syntax: string, summary: string];
-  readonly run: (parts: DebugDependencies, call: Call, words: readonly Bytes[]) => Reply;
+  readonly run: (deps: DebugDependencies, call: Call, words: readonly Bytes[]) => Reply;
 }
 
 const LRU_CLOCK_MODULUS = 0x1000000;
@@ -68,8 +68,8 @@ const changeReplicationId = ({ host, state, primarySide }: DebugDependencies): R
   return OK;
 };
 
-const loadAof = (parts: DebugDependencies, call: Call): Reply => {
-  const { host, persistence, blocked, dispatch } = parts;
+const loadAof = (deps: DebugDependencies, call: Call): Reply => {
+  const { host, persistence, blocked, dispatch } = deps;
   if (call.denyBlocking) return error("ERR DEBUG LOADAOF isn't allowed for DENY BLOCKING client");
   const { client } = call;
   blocked.blockOnHost(client);
@@ -175,8 +175,8 @@ const crash = ({ host, config }: DebugDependencies, reason: string, isPanic: boo
   return NO_REPLY;
 };
 
-const rewriteAll = (parts: DebugDependencies): Reply => {
-  const problem = parts.rewriteConfig(true);
+const rewriteAll = (deps: DebugDependencies): Reply => {
+  const problem = deps.rewriteConfig(true);
   return problem === null ? OK : error(`ERR CONFIG-REWRITE-FORCE-ALL failed: ${problem}`);
 };
 
@@ -190,12 +190,12 @@ const sleep = ({ host }: DebugDependencies, seconds: Bytes): Reply => {
 /** Returns whether an argument is a non-zero integer. As with atoi, anything else counts as 0. */
 const isOn = (word: Bytes | undefined): boolean => word !== undefined && (parseInt64(word) ?? 0n) !== 0n;
 
-const setting = (help: Subcommand['help'], set: (parts: DebugDependencies, on: boolean) => void): Subcommand => ({
+const setting = (help: Subcommand['help'], set: (deps: DebugDependencies, on: boolean) => void): Subcommand => ({
   least: 1,
   most: 1,
   help,
-  run: (parts, _call, [word]) => {
-    set(parts, isOn(word));
+  run: (deps, _call, [word]) => {
+    set(deps, isOn(word));
     return OK;
   },
 });
@@ -213,19 +213,19 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   assert: {
     least: 0,
     most: 0,
-    run: (parts) => crash(parts, '=== ASSERTION FAILED ===', true),
+    run: (deps) => crash(deps, '=== ASSERTION FAILED ===', true),
     help: ['ASSERT', 'Ends the process as a failed assertion does.'],
   },
   'config-rewrite-force-all': {
     least: 0,
     most: 0,
-    run: (parts) => rewriteAll(parts),
+    run: (deps) => rewriteAll(deps),
     help: ['CONFIG-REWRITE-FORCE-ALL', 'CONFIG REWRITE, including directives that have their default.'],
   },
   htstats: {
     least: 1,
     most: 1,
-    run: (parts, _call, [word]) => htstats(parts, word as Bytes),
+    run: (deps, _call, [word]) => htstats(deps, word as Bytes),
     help: ['HTSTATS <dbid>', 'Describes the hash table of a database.'],
   },
   'htstats-key': {
@@ -238,7 +238,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   panic: {
     least: 0,
     most: 0,
-    run: (parts) => crash(parts, 'Guru Meditation: called by user', true),
+    run: (deps) => crash(deps, 'Guru Meditation: called by user', true),
     help: ['PANIC', 'Ends the process as a panic does.'],
   },
   protocol: {
@@ -256,13 +256,13 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   replicate: {
     least: 1,
     most: Infinity,
-    run: (parts, _call, words) => replicate(parts, words),
+    run: (deps, _call, words) => replicate(deps, words),
     help: ['REPLICATE <string>', 'Sends a command to the replicas without running it.'],
   },
   segfault: {
     least: 0,
     most: 0,
-    run: (parts) => crash(parts, 'Redis crashed by signal: 11, si_code: 0', false),
+    run: (deps) => crash(deps, 'Redis crashed by signal: 11, si_code: 0', false),
     help: ['SEGFAULT', 'Ends the process with SIGSEGV.'],
   },
   'set-disable-deny-scripts': setting(
@@ -274,7 +274,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   replybuffer: {
     least: 2,
     most: 2,
-    run: (parts, _call, words) => replyBuffer(parts, words) ?? unknown(bytes('REPLYBUFFER')),
+    run: (deps, _call, words) => replyBuffer(deps, words) ?? unknown(bytes('REPLYBUFFER')),
     help: [
       'REPLYBUFFER (PEAK-RESET-TIME (NEVER|RESET|<milliseconds>)|RESIZING (0|1))',
       'Controls how reply buffers are resized.',
@@ -350,7 +350,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   reload: {
     least: 0,
     most: Infinity,
-    run: (parts, _call, words) => reload(parts, words),
+    run: (deps, _call, words) => reload(deps, words),
     help: [
       'RELOAD [NOSAVE] [NOFLUSH] [MERGE]',
       'Saves a snapshot and loads it. With NOFLUSH, a duplicate key ends the server unless MERGE is given.',
@@ -371,7 +371,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   sleep: {
     least: 1,
     most: 1,
-    run: (parts, _call, [seconds]) => sleep(parts, seconds as Bytes),
+    run: (deps, _call, [seconds]) => sleep(deps, seconds as Bytes),
     help: ['SLEEP <seconds>', 'Blocks the server for this long.'],
   },
   'pause-cron': setting(['PAUSE-CRON <0|1>', 'With 1, periodic tasks do not run.'], ({ state }, on) => {
@@ -382,27 +382,27 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
 const unknown = (spelled: Bytes): Reply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${spelled}'. Try DEBUG HELP.`);
 
-const debug = (parts: DebugDependencies, call: Call, argv: readonly Bytes[]): Reply => {
+const debug = (deps: DebugDependencies, call: Call, argv: readonly Bytes[]): Reply => {
   const name = lower(argv[1] as Bytes) as string;
   const words = argv.slice(2);
   if (name === 'help' && words.length === 0)
     return helpReply('debug', Object.fromEntries(Object.values(SUBCOMMANDS).map(({ help }) => help)));
-  if (name === 'slotmigration' && words.length === 2 && parts.behaviour.migratesSlots)
-    return preventMigrationStep(parts.slotMigrations, words);
+  if (name === 'slotmigration' && words.length === 2 && deps.behaviour.migratesSlots)
+    return preventMigrationStep(deps.slotMigrations, words);
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   if (subcommand === undefined || words.length < subcommand.least || words.length > subcommand.most) {
     return unknown(argv[1] as Bytes);
   }
-  return subcommand.run(parts, call, words);
+  return subcommand.run(deps, call, words);
 };
 
-export const debugCommands = (parts: DebugDependencies): readonly CommandRow[] => [
+export const debugCommands = (deps: DebugDependencies): readonly CommandRow[] => [
   {
     name: 'debug',
     arity: -2,
     flags: ['admin', 'noscript', 'loading', 'stale'],
     keys: NO_KEYS,
     since: '1.0.0',
-    handler: (call, argv) => debug(parts, call, argv),
+    handler: (call, argv) => debug(deps, call, argv),
   },
 ];

@@ -81,10 +81,10 @@ export const sectionsText = (
 };
 
 /** Returns the INFO text of the requested sections, or of the default sections. Unknown names are ignored. */
-export const infoText = (parts: InfoDependencies, requested: readonly Bytes[]): Bytes =>
+export const infoText = (deps: InfoDependencies, requested: readonly Bytes[]): Bytes =>
   sectionsText(requested, DEFAULT_SECTIONS, ALL_SECTIONS, (name) => {
-    const lines = section(parts, name);
-    const { host, keyspace, machine, pace, state } = parts;
+    const lines = section(deps, name);
+    const { host, keyspace, machine, pace, state } = deps;
     return lines === null || machine === null
       ? lines
       : withMachineLines(name, lines, machine(), pace, Math.floor((host.wallMs() - state.startedMs) / 1000), {
@@ -95,49 +95,49 @@ export const infoText = (parts: InfoDependencies, requested: readonly Bytes[]): 
         });
   });
 
-const section = (parts: InfoDependencies, name: string): readonly InfoLine[] | null => {
+const section = (deps: InfoDependencies, name: string): readonly InfoLine[] | null => {
   switch (name) {
     case 'server': {
-      const left = parts.shutdownMs();
+      const left = deps.shutdownMs();
       return [
-        ...serverLines(parts, parts.config.flag('cluster-enabled') ? 'cluster' : 'standalone'),
+        ...serverLines(deps, deps.config.flag('cluster-enabled') ? 'cluster' : 'standalone'),
         ...(left === null ? [] : [['shutdown_in_milliseconds', left] as const]),
       ];
     }
     case 'clients':
-      return clientLines(parts, parts.blocked.size, parts.tracking.counts.clients);
+      return clientLines(deps, deps.blocked.size, deps.tracking.counts.clients);
     case 'memory':
-      return memory(parts);
+      return memory(deps);
     case 'persistence':
-      return persistence(parts);
+      return persistence(deps);
     case 'stats':
-      return stats(parts);
+      return stats(deps);
     case 'replication':
-      return replicationInfo(servicesOf(parts), parts.primarySide, parts.replicaSide, parts.failover);
+      return replicationInfo(servicesOf(deps), deps.primarySide, deps.replicaSide, deps.failover);
     case 'cpu':
     case 'modules':
       return [];
     case 'commandstats':
-      return commandStats(parts.dispatch.commands);
+      return commandStats(deps.dispatch.commands);
     case 'latencystats':
-      return latencyStats(parts.dispatch.commands, parts.config);
+      return latencyStats(deps.dispatch.commands, deps.config);
     case 'errorstats':
-      return [...parts.state.errors]
+      return [...deps.state.errors]
         .sort(([left], [right]) => (left < right ? -1 : 1))
         .map(([code, count]): InfoLine => [`errorstat_${code.replace(/[#:\r\n]/g, '_')}`, `count=${count}`]);
     case 'cluster':
-      return [['cluster_enabled', parts.config.flag('cluster-enabled') ? 1 : 0]];
+      return [['cluster_enabled', deps.config.flag('cluster-enabled') ? 1 : 0]];
     case 'keyspace':
-      return keyspaceLines(parts);
+      return keyspaceLines(deps);
     default:
       return null;
   }
 };
 
-const servicesOf = (parts: InfoDependencies): Pick<ReplicationServices, 'history' | 'settings' | 'host'> => ({
-  history: parts.state.history,
-  settings: parts.config,
-  host: parts.host,
+const servicesOf = (deps: InfoDependencies): Pick<ReplicationServices, 'history' | 'settings' | 'host'> => ({
+  history: deps.state.history,
+  settings: deps.config,
+  host: deps.host,
 });
 
 /** The dependencies of the INFO sections that servers and sentinels share. */

@@ -111,17 +111,17 @@ const advice = ({ monitor, settings }: LatencyDependencies): string => {
     : 'SLOWLOG GET shows the slow commands.\n';
 };
 
-const doctor = (parts: LatencyDependencies, call: Call): string => {
-  const { monitor } = parts;
+const doctor = (deps: LatencyDependencies, call: Call): string => {
+  const { monitor } = deps;
   if (monitor.events.length === 0) return monitor.thresholdMs === 0 ? DISABLED : NO_SPIKES;
   const lines = monitor.events.map((event) => {
     const { samples, averageMs, deviationMs, periodSeconds, highestMs } = monitor.analyse(event, call.nowMs);
     return `${event}: spikes ${samples}, average ${averageMs} ms, mean deviation ${deviationMs} ms, period ${periodSeconds.toFixed(2)} s, longest ${highestMs} ms.\n`;
   });
-  return `${lines.join('')}${advice(parts)}`;
+  return `${lines.join('')}${advice(deps)}`;
 };
 
-export const latencyCommands = (parts: LatencyDependencies): readonly CommandRow[] => {
+export const latencyCommands = (deps: LatencyDependencies): readonly CommandRow[] => {
   const row = (name: string, arity: number, handler: CommandRow['handler'], since = '2.8.13'): CommandRow => ({
     name: `latency|${name}`,
     arity,
@@ -131,14 +131,14 @@ export const latencyCommands = (parts: LatencyDependencies): readonly CommandRow
     handler,
   });
   return [
-    row('latest', 2, () => latest(parts)),
+    row('latest', 2, () => latest(deps)),
     row('history', 3, (_call, argv) =>
-      parts.monitor.samples(argv[2] as Bytes).map(({ unixSeconds, ms }): Reply => [unixSeconds, ms]),
+      deps.monitor.samples(argv[2] as Bytes).map(({ unixSeconds, ms }): Reply => [unixSeconds, ms]),
     ),
-    row('reset', -2, (_call, argv) => reset(parts, argv.slice(2))),
-    row('graph', 3, (call, argv) => graph(parts, call, argv[2] as Bytes)),
-    row('doctor', 2, (call) => new VerbatimReply('txt', bytes(doctor(parts, call)))),
-    row('histogram', -2, (_call, argv) => histogram(parts, argv.slice(2)), '7.0.0'),
+    row('reset', -2, (_call, argv) => reset(deps, argv.slice(2))),
+    row('graph', 3, (call, argv) => graph(deps, call, argv[2] as Bytes)),
+    row('doctor', 2, (call) => new VerbatimReply('txt', bytes(doctor(deps, call)))),
+    row('histogram', -2, (_call, argv) => histogram(deps, argv.slice(2)), '7.0.0'),
     helpRow('latency', '2.8.13'),
   ];
 };

@@ -17,27 +17,27 @@ export interface SentinelInfoDependencies extends ProcessInfoDependencies {
   readonly pace: ThroughputMeter;
 }
 
-export const sentinelInfoText = (parts: SentinelInfoDependencies, asked: readonly Bytes[]): Bytes =>
+export const sentinelInfoText = (deps: SentinelInfoDependencies, asked: readonly Bytes[]): Bytes =>
   sectionsText(asked, SECTIONS, SECTIONS, (name) => {
-    const lines = section(parts, name);
-    const { host, machine, pace, state } = parts;
+    const lines = section(deps, name);
+    const { host, machine, pace, state } = deps;
     return lines === null || machine === null
       ? lines
       : withMachineLines(name, lines, machine(), pace, Math.floor((host.wallMs() - state.startedMs) / 1000), {});
   });
 
-const section = (parts: SentinelInfoDependencies, name: string): readonly InfoLine[] | null => {
+const section = (deps: SentinelInfoDependencies, name: string): readonly InfoLine[] | null => {
   switch (name) {
     case 'server':
-      return serverLines(parts, 'sentinel');
+      return serverLines(deps, 'sentinel');
     case 'clients':
-      return clientLines(parts, 0);
+      return clientLines(deps, 0);
     case 'stats':
-      return stats(parts);
+      return stats(deps);
     case 'cpu':
       return [];
     case 'sentinel':
-      return sentinelInfoLines(parts.sentinel);
+      return sentinelInfoLines(deps.sentinel);
     default:
       return null;
   }

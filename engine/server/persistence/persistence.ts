@@ -50,7 +50,7 @@ export class Persistence {
   readonly aof: Aof;
   /** Whether a BGSAVE has been postponed until no other child process is running. */
   isSaveScheduled = false;
-  private readonly parts: PersistenceDependencies;
+  private readonly deps: PersistenceDependencies;
   private readonly loader: Loader;
   private savePoints: readonly SavePoint[];
   private lastIgnoredErrorMs = 0;
@@ -58,16 +58,16 @@ export class Persistence {
   /** The path of the primary's snapshot immediately after it has been loaded, or null at other times. */
   private received: Bytes | null = null;
 
-  constructor(parts: PersistenceDependencies) {
-    const { host, config, keyspace, state } = parts;
-    this.parts = parts;
-    this.loader = new Loader(host, keyspace, config, state, parts.bugs);
+  constructor(deps: PersistenceDependencies) {
+    const { host, config, keyspace, state } = deps;
+    this.deps = deps;
+    this.loader = new Loader(host, keyspace, config, state, deps.bugs);
     this.aof = new (config.version.behaviour.splitsAof ? Aof : SingleFileAof)({
       host,
       settings: config,
       saver: state.saver,
       annotates: keyspace.keepsDigest,
-      bugs: parts.bugs,
+      bugs: deps.bugs,
       position: () => this.position(),
       offset: () => state.history.logOffset,
     });
@@ -88,7 +88,7 @@ export class Persistence {
    * database the stream had selected there.
    */
   start(ready: (continues: boolean, database: number) => void): void {
-    const { config } = this.parts;
+    const { config } = this.deps;
     if (!this.readManifest()) return;
     if (config.flag('appendonly')) this.startFromAof(() => ready(false, 0));
     else {
@@ -103,7 +103,7 @@ export class Persistence {
   propagate(unit: StreamUnit): void {
     const kept = unit.forFile();
     if (kept === null || this.aof.state === 'off') return;
-    const { config, keyspace } = this.parts;
+    const { config, keyspace } = this.deps;
     if (config.version.behaviour.replicatesAbsoluteExpiry) this.aof.feed(kept);
     else this.aof.feed(kept.rewritten((argv) => withAbsoluteExpiry(argv, keyspace.nowMs)));
   }
@@ -122,7 +122,7 @@ export class Persistence {
   endOfTurn(): boolean {
     const {
       aof,
-      parts: { host, state },
+      deps: { host, state },
     } = this;
     if (aof.state !== 'off' && state.aofFlushSleepMicros > 0 && aof.writer.isWaiting)
       host.block(ms(state.aofFlushSleepMicros / 1000));
@@ -132,7 +132,7 @@ export class Persistence {
 
   /** Starts the saves and AOF rewrites that are due. Called `hz` times a second, with `isSecond` true once a second. */
   cron(isSecond: boolean): void {
-    const { state, host } = this.parts;
+    const { state, host } = this.deps;
     const { saver } = state;
     const { aof } = this;
     if (state.loading) return;
@@ -150,7 +150,7 @@ export class Persistence {
       saver.saveToFile(() => {});
     }
     // A failed full sync leaves the AOF off. Re-enable it if this node has since become a primary.
-    if (isSecond && aof.state === 'off' && this.parts.config.flag('appendonly') && !this.parts.isReplica()) {
+    if (isSecond && aof.state === 'off' && this.deps.config.flag('appendonly') && !this.deps.isReplica()) {
       this.restartAof();
     }
   }
@@ -159,8 +159,8 @@ export class Persistence {
    * Returns the MISCONF error with which writes and PING are refused after a disk error, or null if they are allowed.
    */
   denial(): ErrorReply | null {
-    const { state, config } = this.parts;
-    if (!config.version.behaviour.stopsReplicaOnDiskError && this.parts.isReplica()) return null;
+    const { state, config } = this.deps;
+    if (!config.version.behaviour.stopsReplicaOnDiskError && this.deps.isReplica()) return null;
     if (!state.saver.stats.lastOk && this.savePoints.length > 0 && config.flag('stop-writes-on-bgsave-error')) {
       return productErrors(config.version).notSaved;
     }
@@ -170,7 +170,7 @@ export class Persistence {
 
   /** Whether a command of our primary may run during disk errors. If not, the process exits. */
   toleratesStream(isPing: boolean): boolean {
-    const { host, config } = this.parts;
+    const { host, config } = this.deps;
     if (!config.flag('replica-ignore-disk-write-errors') && !isPing) {
       mark(host, 'replicaEndedByDisk');
       this.abort('Replica was unable to write command to disk.');
@@ -186,10 +186,10 @@ export class Persistence {
   /** Terminates the process immediately, without further work or replies. */
   abort(reason: string): void {
     if (this.hasFailed) return;
-    this.parts.host.log('warning', reason);
-    this.parts.host.obstacle?.({ kind: 'crashed', reason });
+    this.deps.host.log('warning', reason);
+    this.deps.host.obstacle?.({ kind: 'crashed', reason });
     this.aof.writer.hasFailed = true;
-    this.parts.host.exit(ABORTED);
+    this.deps.host.exit(ABORTED);
   }
 
   /** Whether there are save points or an append-only file. */
@@ -202,7 +202,7 @@ export class Persistence {
     const {
       host,
       state: { saver },
-    } = this.parts;
+    } = this.deps;
     if (this.aof.state !== 'off') this.aof.stop();
     else this.aof.abandonRewrite();
     if (saver.activeKind === 'socket') saver.kill();
@@ -244,7 +244,7 @@ export class Persistence {
   finishLoading(loaded: { readonly keys: number; readonly expired: number }, adopt: () => void): void {
     this.loader.end();
     this.loader.countKeys(loaded.keys, loaded.expired);
-    this.parts.state.dirty(1);
+    this.deps.state.dirty(1);
     adopt();
     this.synchronised();
   }
@@ -253,7 +253,7 @@ export class Persistence {
    * Called after FLUSHALL. Cancels any running save of the old dataset, and returns whether the empty one was saved.
    */
   saveEmptied(): boolean {
-    const { saver } = this.parts.state;
+    const { saver } = this.deps.state;
     if (saver.activeKind !== 'rewrite') saver.kill();
     return this.saveIfConfigured();
   }
@@ -263,7 +263,7 @@ export class Persistence {
     const {
       host,
       state: { saver },
-    } = this.parts;
+    } = this.deps;
     if (this.savePoints.length === 0) return false;
     try {
       saver.saveNow();
@@ -280,7 +280,7 @@ export class Persistence {
       host,
       config,
       state: { saver },
-    } = this.parts;
+    } = this.deps;
     try {
       if (saves) saver.saveNow();
     } catch (failure) {
@@ -291,7 +291,7 @@ export class Persistence {
     const isThere = host.files.exists(config.text('dbfilename'));
     this.loader.load(
       config.text('dbfilename'),
-      this.parts.isReplica() ? null : host.wallMs(),
+      this.deps.isReplica() ? null : host.wallMs(),
       (result) => {
         problem = result.ok ? null : 'ERR Error trying to load the RDB dump';
         host.log('warning', result.ok ? 'DB reloaded by DEBUG RELOAD' : result.reason);
@@ -306,7 +306,7 @@ export class Persistence {
 
   /** Reads the AOF manifest. If it is damaged, exits the process and returns false. */
   private readManifest(): boolean {
-    const { host } = this.parts;
+    const { host } = this.deps;
     const problems = this.aof.readManifest();
     for (const line of problems ?? []) host.log('warning', line);
     if (problems !== null) host.exit(1);
@@ -318,7 +318,7 @@ export class Persistence {
    * the process exits and `loaded` is not called.
    */
   reloadAof(loaded: () => void): void {
-    const { host, replay, state } = this.parts;
+    const { host, replay, state } = this.deps;
     const { aof } = this;
     if (aof.state !== 'off') aof.writer.flush(true);
     if (!this.readManifest()) return;
@@ -342,7 +342,7 @@ export class Persistence {
   }
 
   private synchronised(): void {
-    if (this.parts.config.flag('appendonly')) this.restartAof();
+    if (this.deps.config.flag('appendonly')) this.restartAof();
   }
 
   /**
@@ -350,19 +350,19 @@ export class Persistence {
    * that time, so that a process killed meanwhile leaves no new snapshot.
    */
   beginFinalSave(save: boolean | null): number {
-    const { host, keyspace, state } = this.parts;
+    const { host, keyspace, state } = this.deps;
     if (host.ballast === undefined || !this.savesAtExit(save)) return 0;
     state.saver.abandon('disk');
     return host.ballast.begin('save', keyspace.ballastBytes);
   }
 
   private savesAtExit(save: boolean | null): boolean {
-    return !this.parts.state.loading && (save ?? this.savePoints.length > 0);
+    return !this.deps.state.loading && (save ?? this.savePoints.length > 0);
   }
 
   /** Saves before exit, and returns whether the process may exit. A null `save` saves only if there are save points. */
   saveBeforeExit(save: boolean | null, isForced: boolean): boolean {
-    const { host, state } = this.parts;
+    const { host, state } = this.deps;
     const { saver } = state;
     const { aof } = this;
     const saves = this.savesAtExit(save);
@@ -397,7 +397,7 @@ export class Persistence {
   }
 
   private startFromAof(ready: () => void): void {
-    const { host, primarySide, replay, state } = this.parts;
+    const { host, primarySide, replay, state } = this.deps;
     const { aof } = this;
     const startedMicros = host.monotonicMicros();
     const fails = (failure: unknown): void => {
@@ -434,9 +434,9 @@ export class Persistence {
   }
 
   private startFromSnapshot(ready: (continues: boolean, database: number) => void): void {
-    const { host, config, primarySide, state } = this.parts;
+    const { host, config, primarySide, state } = this.deps;
     const path = config.text('dbfilename');
-    const isReplica = this.parts.isReplica() || config.text('replicaof') !== '';
+    const isReplica = this.deps.isReplica() || config.text('replicaof') !== '';
     if (!host.files.exists(path)) {
       primarySide.noteHistory('start', null, 0);
       ready(false, 0);
@@ -460,7 +460,7 @@ export class Persistence {
         Number(auxiliary.get(bytes(AUX_NOTE_POSITION)) ?? state.history.offset),
       );
       // Replicas that continue from this snapshot still have the keys that we skipped as expired.
-      if (continues && !isReplica) for (const { database, key } of result.expired) this.parts.expired(database, key);
+      if (continues && !isReplica) for (const { database, key } of result.expired) this.deps.expired(database, key);
       ready(continues, Number(auxiliary.get(bytes('repl-stream-db')) ?? 0));
     });
   }
@@ -470,7 +470,7 @@ export class Persistence {
    * Returns whether it did.
    */
   private adoptLoadedHistory(auxiliary: ReadonlyMap<Bytes, Bytes>, isReplica: boolean): boolean {
-    if (!isReplica && !this.parts.config.version.behaviour.resumesAfterRestart) return false;
+    if (!isReplica && !this.deps.config.version.behaviour.resumesAfterRestart) return false;
     const id = auxiliary.get(bytes('repl-id'));
     const offsetText = auxiliary.get(bytes('repl-offset'));
     if (
@@ -480,9 +480,9 @@ export class Persistence {
       !/^[0-9]{1,15}$/.test(offsetText)
     )
       return false;
-    const { history } = this.parts.state;
+    const { history } = this.deps.state;
     const offset = replOffset(Number(offsetText));
-    mark(this.parts.host, 'historyTakenFromSnapshot');
+    mark(this.deps.host, 'historyTakenFromSnapshot');
     if (isReplica) {
       history.adopt(id, offset);
       return true;
@@ -496,19 +496,19 @@ export class Persistence {
 
   /** Starts or stops the AOF after CONFIG SET `appendonly`. Returns null on success, or an error message. */
   private switchAof(): string | null {
-    const { aof, parts } = this;
-    const wanted = parts.config.flag('appendonly');
+    const { aof, deps } = this;
+    const wanted = deps.config.flag('appendonly');
     if (wanted === (aof.state !== 'off')) return null;
     if (!wanted) {
       aof.stop();
       return null;
     }
-    return aof.start(parts.isInTransaction()) ? null : 'Unable to turn on AOF. Check server logs.';
+    return aof.start(deps.isInTransaction()) ? null : 'Unable to turn on AOF. Check server logs.';
   }
 
   /** Makes the snapshot that our primary sent the base of the AOF. No command of the stream may have been applied yet. */
   reuseAsBase(): void {
-    const { host, config } = this.parts;
+    const { host, config } = this.deps;
     const path = this.received;
     const isWanted =
       config.version.behaviour.reusesSnapshotAsBase && config.flag('appendonly') && config.flag('aof-use-rdb-preamble');
@@ -517,7 +517,7 @@ export class Persistence {
   }
 
   private restartAof(): void {
-    const { host } = this.parts;
+    const { host } = this.deps;
     if (this.aof.state !== 'off') return;
     if (this.aof.start(false)) {
       this.restartTries = 0;
@@ -544,7 +544,7 @@ export class Persistence {
     const {
       host,
       state: { saver },
-    } = this.parts;
+    } = this.deps;
     const due = this.savePoints.find((point) => savePointReached(point, saver.stats, this.unixSeconds()));
     if (due === undefined) return;
     host.log('notice', `${due.changes} changes in ${due.seconds} seconds. Saving...`);
@@ -552,11 +552,11 @@ export class Persistence {
   }
 
   private position(): NotePosition {
-    const { history } = this.parts.state;
+    const { history } = this.deps.state;
     return { id: history.id, position: history.position };
   }
 
   private unixSeconds(): number {
-    return Math.floor(this.parts.host.wallMs() / MS_PER_SECOND);
+    return Math.floor(this.deps.host.wallMs() / MS_PER_SECOND);
   }
 }

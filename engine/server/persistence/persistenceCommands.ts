@@ -40,12 +40,12 @@ const save = ({ host, saver }: PersistenceCommandDependencies): Reply => {
   }
 };
 
-const bgsave = (parts: PersistenceCommandDependencies, argv: readonly Bytes[]): Reply => {
-  const { saver, persistence } = parts;
+const bgsave = (deps: PersistenceCommandDependencies, argv: readonly Bytes[]): Reply => {
+  const { saver, persistence } = deps;
   const isScheduled = argv.length === 2 && lower(argv[1] as Bytes) === 'schedule';
   if (argv.length > 1 && !isScheduled) return SYNTAX_ERROR;
   if (isRdb(saver)) return SAVE_RUNS;
-  const inTransaction = parts.isInTransaction();
+  const inTransaction = deps.isInTransaction();
   if (saver.activeKind !== null || inTransaction) {
     if (!isScheduled && !inTransaction) {
       return error(
@@ -68,13 +68,13 @@ const flushall = ({ persistence }: PersistenceCommandDependencies, call: Call, a
   return OK;
 };
 
-const bgrewriteaof = (parts: PersistenceCommandDependencies): Reply => {
+const bgrewriteaof = (deps: PersistenceCommandDependencies): Reply => {
   const {
     saver,
     persistence: { aof },
-  } = parts;
+  } = deps;
   if (saver.activeKind === 'rewrite') return error('ERR Background append only file rewriting already in progress');
-  if (saver.activeKind !== null || parts.isInTransaction()) {
+  if (saver.activeKind !== null || deps.isInTransaction()) {
     aof.isRewriteScheduled = true;
     // A manually requested rewrite skips the back-off that follows failed rewrites.
     aof.limit.failures = 0;
@@ -84,7 +84,7 @@ const bgrewriteaof = (parts: PersistenceCommandDependencies): Reply => {
   return error("ERR Can't execute an AOF background rewriting. Please check the server logs for more information.");
 };
 
-const shutdown = (parts: PersistenceCommandDependencies, call: Call, argv: readonly Bytes[]): Reply => {
+const shutdown = (deps: PersistenceCommandDependencies, call: Call, argv: readonly Bytes[]): Reply => {
   const words = argv.slice(1).map((word) => lower(word) as string);
   const has = (word: string): boolean => words.includes(word);
   const later = call.keyspace.version.behaviour.failsOverAtShutdown ? ['safe', 'failover'] : [];
@@ -94,26 +94,26 @@ const shutdown = (parts: PersistenceCommandDependencies, call: Call, argv: reado
   }
   const { waitsAtShutdown } = call.keyspace.version.behaviour;
   if (!waitsAtShutdown && (words.length > 1 || has('now') || has('force') || has('abort'))) return SYNTAX_ERROR;
-  if (has('failover') && !parts.isCluster) return error('ERR SHUTDOWN FAILOVER is only supported in cluster mode.');
-  if (has('abort')) return parts.shutdown.abort() ? OK : error('ERR No shutdown in progress.');
+  if (has('failover') && !deps.isCluster) return error('ERR SHUTDOWN FAILOVER is only supported in cluster mode.');
+  if (has('abort')) return deps.shutdown.abort() ? OK : error('ERR No shutdown in progress.');
   if (waitsAtShutdown && !has('now') && call.denyBlocking) {
     return error("ERR SHUTDOWN without NOW or ABORT isn't allowed for DENY BLOCKING client");
   }
-  const busy = parts.busyReply();
+  const busy = deps.busyReply();
   // Saving is not possible in the middle of a slow script.
   if (busy !== null && !has('nosave')) return busy;
-  parts.shutdown.request({ ...shutdownOptions(words), isNow: has('now') || busy !== null }, call.client);
+  deps.shutdown.request({ ...shutdownOptions(words), isNow: has('now') || busy !== null }, call.client);
   return NO_REPLY;
 };
 
-export const persistenceCommands = (parts: PersistenceCommandDependencies): readonly CommandRow[] => [
+export const persistenceCommands = (deps: PersistenceCommandDependencies): readonly CommandRow[] => [
   {
     name: 'save',
     arity: 1,
     flags: ['admin', 'noscript', 'no_async_loading', 'no_multi'],
     keys: NO_KEYS,
     since: '1.0.0',
-    handler: () => save(parts),
+    handler: () => save(deps),
   },
   {
     name: 'bgsave',
@@ -121,7 +121,7 @@ export const persistenceCommands = (parts: PersistenceCommandDependencies): read
     flags: ['admin', 'noscript', 'no_async_loading'],
     keys: NO_KEYS,
     since: '1.0.0',
-    handler: (_call, argv) => bgsave(parts, argv),
+    handler: (_call, argv) => bgsave(deps, argv),
   },
   {
     name: 'bgrewriteaof',
@@ -129,7 +129,7 @@ export const persistenceCommands = (parts: PersistenceCommandDependencies): read
     flags: ['admin', 'noscript', 'no_async_loading'],
     keys: NO_KEYS,
     since: '1.0.0',
-    handler: () => bgrewriteaof(parts),
+    handler: () => bgrewriteaof(deps),
   },
   {
     name: 'lastsave',
@@ -137,7 +137,7 @@ export const persistenceCommands = (parts: PersistenceCommandDependencies): read
     flags: ['loading', 'stale', 'fast'],
     keys: NO_KEYS,
     since: '1.0.0',
-    handler: () => parts.saver.stats.lastSaveUnixSeconds,
+    handler: () => deps.saver.stats.lastSaveUnixSeconds,
   },
   {
     name: 'flushall',
@@ -145,7 +145,7 @@ export const persistenceCommands = (parts: PersistenceCommandDependencies): read
     flags: ['write'],
     keys: NO_KEYS,
     since: '1.0.0',
-    handler: (call, argv) => flushall(parts, call, argv),
+    handler: (call, argv) => flushall(deps, call, argv),
   },
   {
     name: 'shutdown',
@@ -153,6 +153,6 @@ export const persistenceCommands = (parts: PersistenceCommandDependencies): read
     flags: ['admin', 'noscript', 'loading', 'stale', 'no_multi', 'allow_busy'],
     keys: NO_KEYS,
     since: '1.0.0',
-    handler: (call, argv) => shutdown(parts, call, argv),
+    handler: (call, argv) => shutdown(deps, call, argv),
   },
 ];

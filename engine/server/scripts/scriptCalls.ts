@@ -64,7 +64,7 @@ const NON_LOCAL_KEY = error('ERR Script attempted to access a non local key in a
 export class ScriptCalls implements ScriptServices {
   /** Whether the script has run a write command, even one that failed. */
   hasWritten = false;
-  private readonly parts: ScriptCallDependencies;
+  private readonly deps: ScriptCallDependencies;
   private client: Client = scriptClient();
   /** The client that started the script. `keys` holds the keys that it declared. */
   private caller: Client = this.client;
@@ -73,8 +73,8 @@ export class ScriptCalls implements ScriptServices {
   private isFromPrimary = false;
   private slot = -1;
 
-  constructor(parts: ScriptCallDependencies) {
-    this.parts = parts;
+  constructor(deps: ScriptCallDependencies) {
+    this.deps = deps;
   }
 
   /** Prepares to run a script for `caller`, with the declared `keys`. */
@@ -96,10 +96,10 @@ export class ScriptCalls implements ScriptServices {
   }
 
   call(argv: readonly Bytes[], protocol: 2 | 3): Reply {
-    const { dispatch } = this.parts;
+    const { dispatch } = this.deps;
     const { client } = this;
     client.protocol = protocol;
-    const command = this.parts.dispatch.lookUp(argv);
+    const command = this.deps.dispatch.lookUp(argv);
     const refusal = command instanceof ErrorReply ? UNKNOWN : this.refusal(command, argv);
     if (refusal !== null || command instanceof ErrorReply) {
       const answer = refusal ?? UNKNOWN;
@@ -110,22 +110,22 @@ export class ScriptCalls implements ScriptServices {
     if (command.isWrite) this.hasWritten = true;
     const reply = dispatch.call(client, command, argv);
     // Client tracking records the script's declared keys, not the keys that it actually read.
-    if (this.caller.tracking !== null && command.isTracked) this.parts.tracking.remember(this.caller, this.keys);
+    if (this.caller.tracking !== null && command.isTracked) this.deps.tracking.remember(this.caller, this.keys);
     if (reply instanceof ErrorReply) dispatch.countError(reply);
     return reply === NO_REPLY ? null : reply;
   }
 
   get version(): Version {
-    return this.parts.config.version;
+    return this.deps.config.version;
   }
 
   mayCall(argv: readonly Bytes[]): boolean | null {
-    const command = this.parts.dispatch.lookUp(argv);
-    return command instanceof ErrorReply ? null : this.parts.config.acl.mayRun(this.client, command, argv);
+    const command = this.deps.dispatch.lookUp(argv);
+    return command instanceof ErrorReply ? null : this.deps.config.acl.mayRun(this.client, command, argv);
   }
 
   log(level: ScriptLogLevel, message: Bytes): void {
-    this.parts.host.log(level, message);
+    this.deps.host.log(level, message);
   }
 
   setReplication(flags: number): void {
@@ -133,20 +133,20 @@ export class ScriptCalls implements ScriptServices {
   }
 
   cost(instructions: number): void {
-    this.parts.host.cost('instruction', instructions);
+    this.deps.host.cost('instruction', instructions);
   }
 
   private refusal(command: Command, argv: readonly Bytes[]): ErrorReply | null {
-    const { config, replicaSide } = this.parts;
+    const { config, replicaSide } = this.deps;
     if (!hasArity(command, argv.length)) return WRONG_ARITY;
-    if (command.flags.includes('noscript') && !this.parts.state.scriptsMayRunAll) return NOT_ALLOWED;
+    if (command.flags.includes('noscript') && !this.deps.state.scriptsMayRunAll) return NOT_ALLOWED;
     const isStale =
       replicaSide.primary !== null && replicaSide.state !== 'connected' && !config.flag('replica-serve-stale-data');
     if (isStale && !command.allowedWhenStale) return STALE;
-    const denial = config.acl.refusalOf(this.caller, this.client, command, argv, 'lua', this.parts.host.wallMs());
+    const denial = config.acl.refusalOf(this.caller, this.client, command, argv, 'lua', this.deps.host.wallMs());
     if (denial !== null) return DENIALS[denial.reason];
     const lacksMemory =
-      command.deniesOom && !this.parts.eviction.hasRoom && !this.rights.mayExceedMemory && !this.isFromPrimary;
+      command.deniesOom && !this.deps.eviction.hasRoom && !this.rights.mayExceedMemory && !this.isFromPrimary;
     // A script that has already written must not be stopped halfway by an OOM error.
     if (lacksMemory && !this.hasWritten && !this.rights.isReadOnly) return OUT_OF_MEMORY;
     // In a read-only script, any command that may be replicated counts as a write.
@@ -155,7 +155,7 @@ export class ScriptCalls implements ScriptServices {
   }
 
   private writeRefusal(): ErrorReply | null {
-    const { config, persistence, primarySide, replicaSide } = this.parts;
+    const { config, persistence, primarySide, replicaSide } = this.deps;
     if (this.isFromPrimary) return null;
     const isReplica = replicaSide.primary !== null;
     if (isReplica && config.flag('replica-read-only')) return READ_ONLY_REPLICA;
@@ -165,7 +165,7 @@ export class ScriptCalls implements ScriptServices {
   }
 
   private slotRefusal(command: Command, argv: readonly Bytes[]): ErrorReply | null {
-    const { dispatch, isClustered } = this.parts;
+    const { dispatch, isClustered } = this.deps;
     if (!isClustered || this.isFromPrimary) return null;
     const elsewhere = dispatch.redirection(this.client, command, argv);
     if (elsewhere !== null) return REDIRECTIONS.get(elsewhere) ?? NON_LOCAL_KEY;

@@ -86,12 +86,12 @@ const NO_REPLICAS = error('NOREPLICAS Not enough good replicas to write.');
 const NO_MEMORY = error("OOM allow-oom flag is not set on the script, can not run it when used memory > 'maxmemory'");
 
 export class ScriptRunner {
-  private readonly parts: ScriptRunnerDependencies;
+  private readonly deps: ScriptRunnerDependencies;
   /** The slow script that is making the server reply BUSY, if any. */
   private running: RunningScript | null = null;
 
-  constructor(parts: ScriptRunnerDependencies) {
-    this.parts = parts;
+  constructor(deps: ScriptRunnerDependencies) {
+    this.deps = deps;
   }
 
   /** Runs a script from a command handler. Returns its reply, or `NO_REPLY` if it is slow and continues in slices. */
@@ -99,7 +99,7 @@ export class ScriptRunner {
     assert(this.running === null, 'one script at a time');
     const refusal = this.refusal(request);
     if (refusal !== null) return refusal;
-    const { calls, host } = this.parts;
+    const { calls, host } = this.deps;
     calls.begin(
       request.client,
       {
@@ -122,8 +122,8 @@ export class ScriptRunner {
     const { running } = this;
     if (running === null) return NOT_BUSY;
     if (running.client.kind === 'primary') return OF_PRIMARY;
-    if (this.parts.calls.hasWritten) return HAS_WRITTEN;
-    if (running.kind !== kind) return productErrors(this.parts.config.version).busy[running.kind];
+    if (this.deps.calls.hasWritten) return HAS_WRITTEN;
+    if (running.kind !== kind) return productErrors(this.deps.config.version).busy[running.kind];
     running.isKilled = true;
     running.run.kill('Script killed by user with SCRIPT KILL...');
     return OK;
@@ -144,7 +144,7 @@ export class ScriptRunner {
 
   /** Runs the script without serving other clients, until it finishes or reaches `busy-reply-threshold`. */
   private firstSteps(running: RunningScript): Reply {
-    const { blocked, config, host, suspension } = this.parts;
+    const { blocked, config, host, suspension } = this.deps;
     const { kind, closed } = running.client;
     // The AOF replay client also has the kind `primary`, but is not among the connected clients.
     const maySuspend = !closed && (kind === 'normal' || (kind === 'primary' && this.primaries().length === 0));
@@ -169,7 +169,7 @@ export class ScriptRunner {
   }
 
   private slice(running: RunningScript): void {
-    const { host } = this.parts;
+    const { host } = this.deps;
     const step = this.nextStep(running);
     if (!step.done) {
       host.setTimer(ms(0), () => this.slice(running));
@@ -177,29 +177,29 @@ export class ScriptRunner {
     }
     this.running = null;
     if (running.isKilled) host.log('notice', 'Lua script killed by user with SCRIPT KILL.');
-    for (const link of this.primaries()) this.parts.blocked.release(link);
-    this.parts.wake(step.reply);
+    for (const link of this.primaries()) this.deps.blocked.release(link);
+    this.deps.wake(step.reply);
   }
 
   private nextStep({ run }: RunningScript): RunStep {
     try {
       return run.step(SLICE_INSTRUCTIONS);
     } catch (failure) {
-      return { done: true, reply: this.parts.handleUnexpectedError(failure, this.parts.calls.hasWritten) };
+      return { done: true, reply: this.deps.handleUnexpectedError(failure, this.deps.calls.hasWritten) };
     }
   }
 
   private primaries(): readonly Client[] {
-    return [...this.parts.state.clients.values()].filter(({ kind }) => kind === 'primary');
+    return [...this.deps.state.clients.values()].filter(({ kind }) => kind === 'primary');
   }
 
   private elapsedMs({ startedMicros }: RunningScript): number {
-    return Math.floor((this.parts.host.monotonicMicros() - startedMicros) / MICROS_PER_MS);
+    return Math.floor((this.deps.host.monotonicMicros() - startedMicros) / MICROS_PER_MS);
   }
 
   /** Returns an error if the script's flags do not let it run in the node's current state, or else null. */
   private refusal({ client, flags, isReadOnlyCommand }: ScriptRequest): ErrorReply | null {
-    const { config, eviction, isClustered, persistence, primarySide, replicaSide } = this.parts;
+    const { config, eviction, isClustered, persistence, primarySide, replicaSide } = this.deps;
     const isReplica = replicaSide.primary !== null;
     const isStale = isReplica && replicaSide.state !== 'connected' && !config.flag('replica-serve-stale-data');
     if (flags === COMPATIBLE) return isStale ? STALE_COMPATIBLE : null;

@@ -17,17 +17,12 @@ export class Scripting {
   private createdEngine: ScriptEngine | null = null;
 
   /** `create` is null in a build without scripting. */
-  constructor(
-    parts: DispatchDependencies,
-    dispatch: Dispatch,
-    isClustered: boolean,
-    create: CreateScriptEngine | null,
-  ) {
+  constructor(deps: DispatchDependencies, dispatch: Dispatch, isClustered: boolean, create: CreateScriptEngine | null) {
     this.create = create;
-    this.calls = new ScriptCalls({ ...parts, dispatch, isClustered });
+    this.calls = new ScriptCalls({ ...deps, dispatch, isClustered });
     const engine = (): ScriptEngine | null => this.engine();
     const runner = new ScriptRunner({
-      ...parts,
+      ...deps,
       suspension: dispatch.suspension,
       isClustered,
       calls: this.calls,
@@ -36,7 +31,7 @@ export class Scripting {
     });
     this.cache = new ScriptCache(engine);
     this.libraries = new FunctionLibraries(engine);
-    parts.keyspace.libraries = this.libraries;
+    deps.keyspace.libraries = this.libraries;
     this.commands = [
       ...scriptCommands(this.cache, runner, engine),
       ...functionCommands(this.libraries, runner, engine),

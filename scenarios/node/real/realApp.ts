@@ -95,13 +95,13 @@ const esProgramIn = (directory: string, file: string, bundle: string): string =>
 
 export class RealApp extends SupervisedProcess {
   private readonly spec: AppSpec;
-  private readonly parts: RealAppDependencies;
+  private readonly deps: RealAppDependencies;
   private readonly output = new AppOutput();
 
-  constructor(name: string, spec: AppSpec, parts: RealAppDependencies) {
-    super({ name, restart: spec.restart, isContainer: true, keepsData: false }, parts);
+  constructor(name: string, spec: AppSpec, deps: RealAppDependencies) {
+    super({ name, restart: spec.restart, isContainer: true, keepsData: false }, deps);
     this.spec = spec;
-    this.parts = parts;
+    this.deps = deps;
   }
 
   report(): RealAppReport {
@@ -109,9 +109,9 @@ export class RealApp extends SupervisedProcess {
   }
 
   protected override prepare(): void {
-    const directory = join(this.parts.directory, this.name);
+    const directory = join(this.deps.directory, this.name);
     mkdirSync(directory, { recursive: true });
-    const { network, env } = this.parts;
+    const { network, env } = this.deps;
     this.launch({
       words: [process.execPath, '--enable-source-maps', this.fileIn(directory)],
       directory,
@@ -120,15 +120,15 @@ export class RealApp extends SupervisedProcess {
   }
 
   protected override loseData(): void {
-    rmSync(join(this.parts.directory, this.name), { recursive: true, force: true });
+    rmSync(join(this.deps.directory, this.name), { recursive: true, force: true });
   }
 
   protected override printed(line: string): void {
-    this.output.add({ atMs: this.parts.nowMs(), text: withoutAnsi(line) });
+    this.output.add({ atMs: this.deps.nowMs(), text: withoutAnsi(line) });
   }
 
   protected override onPidChanged(pid: number | null): void {
-    this.parts.network.setClientPid(this.machine, pid);
+    this.deps.network.setClientPid(this.machine, pid);
   }
 
   protected override onExited(status: number | null, signal: string | null): void {

@@ -59,7 +59,7 @@ export interface RealFaultDependencies {
   readonly clusterPassword: string | undefined;
 }
 
-type RealFaultHandler = (parts: RealFaultDependencies, entry: PlanEntry, report: OutcomeReporter) => InjectionResult;
+type RealFaultHandler = (deps: RealFaultDependencies, entry: PlanEntry, report: OutcomeReporter) => InjectionResult;
 
 /** Returns a handler that skips a fault that cannot be injected in a real run, with the given reason. */
 const unsupported =
@@ -83,18 +83,18 @@ const onProcesses =
   (
     act: (process: SupervisedProcess, entry: PlanEntry, report: OutcomeReporter) => Omit<RealInjection, 'resolved'>,
   ): RealFaultHandler =>
-  (parts, entry, report) => {
-    const found = parts.everyProcess(entry.target ?? '');
+  (deps, entry, report) => {
+    const found = deps.everyProcess(entry.target ?? '');
     if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
     return combineInjections(found.map((process) => ({ resolved: process.name, ...act(process, entry, report) })));
   };
 
 const onMachines =
   (act: (machine: RealMachineState, entry: PlanEntry) => Omit<RealInjection, 'resolved'>): RealFaultHandler =>
-  (parts, entry) => {
-    const names = parts.machineNames(entry.target ?? '');
+  (deps, entry) => {
+    const names = deps.machineNames(entry.target ?? '');
     if (names === null) return UNKNOWN_ROLE(entry.target ?? '');
-    const machines = names.map((name) => parts.machine(name));
+    const machines = names.map((name) => deps.machine(name));
     if (machines.some((machine) => machine === undefined))
       return { notDone: "a client's machine cannot be powered on or off in a real run" };
     return combineInjections(
@@ -112,10 +112,10 @@ const combineInjections = (strikes: readonly RealInjection[]): InjectionResult =
   };
 };
 
-const namesOf = (parts: RealFaultDependencies, words: readonly string[]): readonly string[] | NotDone => {
+const namesOf = (deps: RealFaultDependencies, words: readonly string[]): readonly string[] | NotDone => {
   const names: string[] = [];
   for (const word of words) {
-    const found = parts.machineNames(word);
+    const found = deps.machineNames(word);
     if (found === null) return UNKNOWN_ROLE(word);
     names.push(...found.filter((name) => !names.includes(name)));
   }
@@ -129,33 +129,33 @@ const isNotDone = (value: object): value is NotDone => 'notDone' in value;
  * with `THE_OTHERS` gets all remaining machines.
  */
 const groupsOf = (
-  parts: RealFaultDependencies,
+  deps: RealFaultDependencies,
   words: readonly (readonly string[])[],
 ): readonly (readonly string[])[] | NotDone => {
   const taken = new Set<string>();
   const groups: (readonly string[])[] = [];
   for (const group of words) {
-    const names = group.includes(THE_OTHERS) ? [] : namesOf(parts, group);
+    const names = group.includes(THE_OTHERS) ? [] : namesOf(deps, group);
     if (isNotDone(names)) return names;
     const own = names.filter((name) => !taken.has(name));
     for (const name of own) taken.add(name);
     groups.push(own);
   }
-  const left = parts.everyone.filter((name) => !taken.has(name));
+  const left = deps.everyone.filter((name) => !taken.has(name));
   return groups.map((group, index) => (words[index]?.includes(THE_OTHERS) === true ? left : group));
 };
 
-const partition: RealFaultHandler = (parts, entry) => {
+const partition: RealFaultHandler = (deps, entry) => {
   const words = entry.with?.['groups'];
   if (!Array.isArray(words)) throw new ScenarioError(said`plan: 'partition' requires with.groups, as lists of names`);
-  const groups = groupsOf(parts, words as readonly (readonly string[])[]);
+  const groups = groupsOf(deps, words as readonly (readonly string[])[]);
   if (isNotDone(groups)) return groups;
   if (groups.some((group) => group.length === 0)) return 'nobody';
   const resolved = groups.map((group) => group.join(' ')).join(' | ');
   const cut: LinkEffect = { isCut: true };
   const others = (index: number): readonly string[] => groups.filter((_, other) => other !== index).flat();
   const directed = entry.with?.['oneWay'] === true ? groups.slice(0, 1) : groups;
-  const undos = directed.map((from, index) => parts.addEffect(from, others(index), cut));
+  const undos = directed.map((from, index) => deps.addEffect(from, others(index), cut));
   return { resolved, outcome: 'links cut', undo: () => undos.forEach((undo) => undo()) };
 };
 
@@ -164,9 +164,9 @@ interface Sides {
   readonly to: readonly string[];
 }
 
-const sidesOf = (parts: RealFaultDependencies, entry: PlanEntry): Sides | NotDone | 'nobody' => {
-  const from = namesOf(parts, [entry.target ?? String(entry.with?.['from'] ?? '')]);
-  const to = entry.with?.['to'] === undefined ? parts.everyone : namesOf(parts, [String(entry.with['to'])]);
+const sidesOf = (deps: RealFaultDependencies, entry: PlanEntry): Sides | NotDone | 'nobody' => {
+  const from = namesOf(deps, [entry.target ?? String(entry.with?.['from'] ?? '')]);
+  const to = entry.with?.['to'] === undefined ? deps.everyone : namesOf(deps, [String(entry.with['to'])]);
   if (isNotDone(from)) return from;
   if (isNotDone(to)) return to;
   return from.length === 0 || to.length === 0 ? 'nobody' : { from, to };
@@ -174,73 +174,73 @@ const sidesOf = (parts: RealFaultDependencies, entry: PlanEntry): Sides | NotDon
 
 const linkChange =
   (effectOf: (entry: PlanEntry) => LinkEffect): RealFaultHandler =>
-  (parts, entry) => {
-    const sides = sidesOf(parts, entry);
+  (deps, entry) => {
+    const sides = sidesOf(deps, entry);
     if (sides === 'nobody' || isNotDone(sides)) return sides;
     const { from, to } = sides;
     const effect = effectOf(entry);
     const undos = [
-      parts.addEffect(from, to, effect),
-      ...(entry.target === undefined ? [] : [parts.addEffect(to, from, effect)]),
+      deps.addEffect(from, to, effect),
+      ...(entry.target === undefined ? [] : [deps.addEffect(to, from, effect)]),
     ];
     return { resolved: from.join(' '), outcome: 'links changed', undo: () => undos.forEach((undo) => undo()) };
   };
 
-const reset: RealFaultHandler = (parts, entry) => {
-  const sides = sidesOf(parts, entry);
+const reset: RealFaultHandler = (deps, entry) => {
+  const sides = sidesOf(deps, entry);
   if (sides === 'nobody' || isNotDone(sides)) return sides;
-  return { resolved: sides.from.join(' '), outcome: parts.network.reset(sides.from, sides.to) };
+  return { resolved: sides.from.join(' '), outcome: deps.network.reset(sides.from, sides.to) };
 };
 
 /** Makes a DNS name resolve to the machine `with.to`, or to nothing if `with.to` is absent. */
-const wrongName: RealFaultHandler = (parts, entry) => {
+const wrongName: RealFaultHandler = (deps, entry) => {
   const name = String(entry.with?.['name'] ?? '');
   const target = entry.with?.['to'];
   if (target === undefined)
-    return { resolved: name, outcome: `${name} does not resolve`, undo: parts.network.names.overrideName(name, []) };
-  const found = parts.machineNames(String(target));
+    return { resolved: name, outcome: `${name} does not resolve`, undo: deps.network.names.overrideName(name, []) };
+  const found = deps.machineNames(String(target));
   if (found === null) return UNKNOWN_ROLE(String(target));
-  const machine = found[0] === undefined ? undefined : parts.machine(found[0]);
+  const machine = found[0] === undefined ? undefined : deps.machine(found[0]);
   if (machine === undefined) return 'nobody';
   const { address } = machine.real;
   return {
     resolved: machine.real.name,
     outcome: `${name} resolves to ${machine.real.name} (${address})`,
-    undo: parts.network.names.overrideName(name, [address]),
+    undo: deps.network.names.overrideName(name, [address]),
   };
 };
 
 const operatorCommand =
   (
-    wordsOf: (parts: RealFaultDependencies, entry: PlanEntry) => readonly string[] | NotDone | 'nobody',
+    wordsOf: (deps: RealFaultDependencies, entry: PlanEntry) => readonly string[] | NotDone | 'nobody',
   ): RealFaultHandler =>
-  (parts, entry, report) => {
-    const found = parts.processes(entry.target ?? '');
+  (deps, entry, report) => {
+    const found = deps.processes(entry.target ?? '');
     if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
     const [process] = found;
-    const words = wordsOf(parts, entry);
+    const words = wordsOf(deps, entry);
     if (words === 'nobody' || process === undefined) return 'nobody';
     if (isNotDone(words)) return words;
-    parts.operate(process, words, isUnauthenticated(entry) ? null : passwordOf(process.spec), report);
+    deps.operate(process, words, isUnauthenticated(entry) ? null : passwordOf(process.spec), report);
     return { resolved: process.name, outcome: `${words.join(' ')}: no reply yet` };
   };
 
-const replicaOfArgv = (parts: RealFaultDependencies, entry: PlanEntry): readonly string[] | NotDone | 'nobody' => {
+const replicaOfArgv = (deps: RealFaultDependencies, entry: PlanEntry): readonly string[] | NotDone | 'nobody' => {
   const target = String(entry.with?.['primary'] ?? '');
-  const found = parts.processes(target);
+  const found = deps.processes(target);
   if (found === null) return UNKNOWN_ROLE(target);
   const [primary] = found;
   return primary === undefined ? 'nobody' : ['REPLICAOF', primary.machine.address, String(primary.spec.port)];
 };
 
-const point: RealFaultHandler = (parts, entry) => {
+const point: RealFaultHandler = (deps, entry) => {
   const name = String(entry.with?.['name'] ?? '');
   const target = String(entry.with?.['to'] ?? '');
-  const found = parts.machineNames(target);
+  const found = deps.machineNames(target);
   if (found === null) return UNKNOWN_ROLE(target);
-  const machine = found[0] === undefined ? undefined : parts.machine(found[0]);
+  const machine = found[0] === undefined ? undefined : deps.machine(found[0]);
   if (machine === undefined) return 'nobody';
-  parts.network.names.set(name, [machine.real.address]);
+  deps.network.names.set(name, [machine.real.address]);
   return {
     resolved: machine.real.name,
     outcome: `${name} now points to ${machine.real.name} (${machine.real.address})`,
@@ -249,28 +249,28 @@ const point: RealFaultHandler = (parts, entry) => {
 
 const placeOf = ({ machine, spec }: RealProcess): string => `${machine.address}:${spec.port}`;
 
-const clusterAction: RealFaultHandler = (parts, entry, report) => {
-  const found = parts.processes(entry.target ?? '');
+const clusterAction: RealFaultHandler = (deps, entry, report) => {
+  const found = deps.processes(entry.target ?? '');
   if (found === null) return UNKNOWN_ROLE(entry.target ?? '');
   const [process] = found;
   if (process === undefined) return 'nobody';
   const placeCalled = (name: string): ReturnType<typeof bytes> | null => {
-    const called = parts.processes(name)?.[0];
+    const called = deps.processes(name)?.[0];
     return called === undefined ? null : bytes(placeOf(called));
   };
   const script = adminScript(
-    { resolveEndpoint: placeCalled, clusterPassword: parts.clusterPassword },
+    { resolveEndpoint: placeCalled, clusterPassword: deps.clusterPassword },
     entry,
     bytes(placeOf(process)),
   );
   if (script === null) return 'nobody';
-  const tool = parts.startTool({ name: entry.do, password: parts.clusterPassword, script, ended: report });
+  const tool = deps.startTool({ name: entry.do, password: deps.clusterPassword, script, ended: report });
   return { resolved: process.name, outcome: `${tool} started` };
 };
 
-const kill: RealFaultHandler = (parts, entry, report) => {
+const kill: RealFaultHandler = (deps, entry, report) => {
   const target = entry.target ?? '';
-  return parts.killTool(target) ? { resolved: target, outcome: 'killed' } : killProcess(parts, entry, report);
+  return deps.killTool(target) ? { resolved: target, outcome: 'killed' } : killProcess(deps, entry, report);
 };
 
 const killProcess: RealFaultHandler = onProcesses((process, { forMs, mayMiss }) => {
@@ -334,11 +334,11 @@ const FAULTS: Readonly<Record<StepKindName, RealFaultHandler>> = {
     machine.losePower(address);
     return { outcome: `goes down and returns as ${address}`, undo: () => machine.powerOn('by itself') };
   }),
-  fullDisk: (parts, entry, report) =>
-    parts.network.hasOwnDisks
-      ? fullDisk(parts, entry, report)
+  fullDisk: (deps, entry, report) =>
+    deps.network.hasOwnDisks
+      ? fullDisk(deps, entry, report)
       : { notDone: "without root, a machine's disk is a directory with no size limit" },
-  silentNames: (parts) => ({ resolved: 'the name server', outcome: 'silent', undo: parts.network.names.silence() }),
+  silentNames: (deps) => ({ resolved: 'the name server', outcome: 'silent', undo: deps.network.names.silence() }),
   wrongName,
   reset,
   bandwidth: linkChange((entry) => ({ bytesPerSecond: Math.max(1, number(entry, 'bytesPerSecond')) })),
@@ -354,17 +354,17 @@ const FAULTS: Readonly<Record<StepKindName, RealFaultHandler>> = {
     process.start();
     return { outcome: 'started' };
   }),
-  command: operatorCommand((parts, entry) => {
+  command: operatorCommand((deps, entry) => {
     const words = entry.with?.['argv'];
     if (!Array.isArray(words)) return { notDone: "'command' requires with.argv, as a list of strings" };
     const unknown = (words as readonly CommandWord[]).find(
-      (word) => isNodeIdOf(word) && parts.processes(word.idOf) === null,
+      (word) => isNodeIdOf(word) && deps.processes(word.idOf) === null,
     );
     if (isNodeIdOf(unknown)) return UNKNOWN_ROLE(unknown.idOf);
     return (
       resolveArgv(words as readonly CommandWord[], (target) => {
-        const process = parts.processes(target)?.[0];
-        return process === undefined ? null : parts.nodeIdOf(process);
+        const process = deps.processes(target)?.[0];
+        return process === undefined ? null : deps.nodeIdOf(process);
       }) ?? 'nobody'
     );
   }),
@@ -398,7 +398,7 @@ const FAULTS: Readonly<Record<StepKindName, RealFaultHandler>> = {
 };
 
 /** Executes a plan step immediately. */
-export const inject = (parts: RealFaultDependencies, entry: PlanEntry, report: OutcomeReporter): InjectionResult => {
+export const inject = (deps: RealFaultDependencies, entry: PlanEntry, report: OutcomeReporter): InjectionResult => {
   const kind = findKind(entry.do);
-  return (kind === undefined ? simulatedOnly : FAULTS[kind.name])(parts, entry, report);
+  return (kind === undefined ? simulatedOnly : FAULTS[kind.name])(deps, entry, report);
 };

@@ -28,14 +28,14 @@ export class RealMachineState {
   readonly disk: RealDisk;
   readonly processes: SupervisedProcess[] = [];
   readonly scripts: ScriptState = new ScriptState();
-  private readonly parts: RealMachineDependencies;
+  private readonly deps: RealMachineDependencies;
   private isOn = true;
   private work: Promise<void> = Promise.resolve();
 
-  constructor(real: RealMachine, parts: RealMachineDependencies) {
+  constructor(real: RealMachine, deps: RealMachineDependencies) {
     this.real = real;
-    this.parts = parts;
-    this.disk = parts.disk;
+    this.deps = deps;
+    this.disk = deps.disk;
   }
 
   get isUp(): boolean {
@@ -45,7 +45,7 @@ export class RealMachineState {
   /** Cuts the machine's power. If `address` is given, the machine comes back at that address. */
   losePower(address: string | null = null): void {
     if (!this.isOn) return;
-    const { rules, network, disk } = this.parts;
+    const { rules, network, disk } = this.deps;
     this.isOn = false;
     rules.silence(this.real.name);
     this.scripts.restartPod();
@@ -56,7 +56,7 @@ export class RealMachineState {
       // Prepare the disk and namespace while the machine is silenced. Doing so at boot would be unrealistically slow.
       await disk.powerOn();
       // If another machine has taken the new address by now, this machine keeps its old address.
-      if (address !== null && this.parts.isFree(address)) {
+      if (address !== null && this.deps.isFree(address)) {
         network.names.move(this.real.address, address);
         this.real.address = address;
       }
@@ -69,8 +69,8 @@ export class RealMachineState {
     this.enqueue(() => {
       if (!this.isOn) {
         this.isOn = true;
-        this.parts.network.poweredOn(this.real);
-        this.parts.rules.unsilence(this.real.name);
+        this.deps.network.poweredOn(this.real);
+        this.deps.rules.unsilence(this.real.name);
       } else if (how === 'by itself') return;
       for (const process of this.processes) {
         if (how === 'by hand') process.start();
@@ -91,6 +91,6 @@ export class RealMachineState {
   }
 
   private enqueue(work: () => Promise<void> | void): void {
-    this.work = this.work.then(work).catch((error: unknown) => this.parts.failed(error));
+    this.work = this.work.then(work).catch((error: unknown) => this.deps.failed(error));
   }
 }

@@ -51,12 +51,12 @@ export class RealProcess extends SupervisedProcess {
   readonly lastLines: string[] = [];
   /** Warnings about actions of the start script that are not modelled. */
   readonly omissions: Set<string> = new Set();
-  private readonly parts: RealProcessDependencies;
+  private readonly deps: RealProcessDependencies;
 
-  constructor(spec: ProcessSpec, parts: RealProcessDependencies) {
-    super({ ...spec, isContainer: spec.isContainer ?? false, keepsData: spec.persistentData }, parts);
+  constructor(spec: ProcessSpec, deps: RealProcessDependencies) {
+    super({ ...spec, isContainer: spec.isContainer ?? false, keepsData: spec.persistentData }, deps);
     this.spec = spec;
-    this.parts = parts;
+    this.deps = deps;
   }
 
   /** Whether the server has only just been started for the first time, so that an exit is a setup error. */
@@ -67,15 +67,15 @@ export class RealProcess extends SupervisedProcess {
   protected override prepare({ isCurrent, failed }: PendingStart): void {
     if (this.starts > 1) this.loseFiles('restart');
     const host = new RealHost({
-      address: this.parts.entrypointAddress,
-      lookUp: this.parts.lookUp,
+      address: this.deps.entrypointAddress,
+      lookUp: this.deps.lookUp,
       exited: failed,
       isAlive: isCurrent,
     });
     const launch = (directives: ProcessSpec['directives'], keeping: ReturnType<typeof configPolicyAt>): void => {
       if (isCurrent())
         this.launchWith(
-          this.parts.network.directivesOn(this.machine, this.spec, this.withDefaults(directives)),
+          this.deps.network.directivesOn(this.machine, this.spec, this.withDefaults(directives)),
           keeping,
         );
     };
@@ -92,13 +92,13 @@ export class RealProcess extends SupervisedProcess {
       this.spec,
       {
         address: bytes(this.machine.address),
-        addressOf: this.parts.addressOf,
+        addressOf: this.deps.addressOf,
         read: (file) => this.read(file),
         write: (file, text) => this.write(file, text),
         routedEndpoints: (places) => places,
         sentinelConf: () => {
-          const found = readdirSync(this.parts.directory)
-            .map((name) => join(this.parts.directory, name, 'sentinel.conf'))
+          const found = readdirSync(this.deps.directory)
+            .map((name) => join(this.deps.directory, name, 'sentinel.conf'))
             .find((path) => existsSync(path));
           return found === undefined ? null : bytes(readFileSync(found, 'latin1'));
         },
@@ -109,12 +109,12 @@ export class RealProcess extends SupervisedProcess {
   }
 
   override recreate(): () => void {
-    this.parts.scripts.replaced(this.name, this.keepsData);
+    this.deps.scripts.replaced(this.name, this.keepsData);
     return super.recreate();
   }
 
   private pathOf(file: string): string {
-    return join(this.parts.directory, this.name, file);
+    return join(this.deps.directory, this.name, file);
   }
 
   private read(file: string): Bytes | null {
@@ -127,7 +127,7 @@ export class RealProcess extends SupervisedProcess {
   }
 
   private scriptPlatform(): ScriptPlatform {
-    const { scripts, addressOf, isOfRun } = this.parts;
+    const { scripts, addressOf, isOfRun } = this.deps;
     const address = bytes(this.machine.address);
     return {
       address,
@@ -162,15 +162,15 @@ export class RealProcess extends SupervisedProcess {
   protected override printed(line: string): void {
     this.lastLines.push(line);
     if (this.lastLines.length > LINES_KEPT) this.lastLines.shift();
-    this.parts.logged(line);
+    this.deps.logged(line);
   }
 
   protected override onPidChanged(pid: number | null): void {
-    this.parts.network.setServerPid(this.machine, this.spec, pid);
+    this.deps.network.setServerPid(this.machine, this.spec, pid);
   }
 
   protected override onExited(status: number | null, signal: string | null): void {
-    this.parts.endedByItself(status, signal);
+    this.deps.endedByItself(status, signal);
   }
 
   /**
@@ -187,7 +187,7 @@ export class RealProcess extends SupervisedProcess {
   }
 
   private launchWith(directives: ProcessSpec['directives'], keeping: ReturnType<typeof configPolicyAt>): void {
-    const { programs, directory } = this.parts;
+    const { programs, directory } = this.deps;
     const data = join(directory, this.name);
     mkdirSync(data, { recursive: true });
     const words = [...(this.spec.kind === 'sentinel' ? programs.sentinel : programs.server)];

@@ -52,13 +52,13 @@ export class Script extends Faults implements Simulation {
   readonly #waits: Waits;
   readonly #calls = new NodeCalls();
 
-  constructor(parts: ScriptDependencies) {
+  constructor(deps: ScriptDependencies) {
     super((step) => this.inject(step));
-    this.#parts = parts;
-    this.#run = parts.loop.run;
+    this.#parts = deps;
+    this.#run = deps.loop.run;
     this.#waits = new Waits(this.#run);
     this.seed = this.#run.world.kernel.seed;
-    parts.loop.watchers.push(() => this.#waits.poll());
+    deps.loop.watchers.push(() => this.#waits.poll());
   }
 
   get url(): string {

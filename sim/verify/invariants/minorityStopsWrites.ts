@@ -42,7 +42,7 @@ export class MinorityStopsWrites implements Check {
   readonly name = 'minority-stops-writes';
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['write', 'history'];
-  private readonly parts: MinorityDependencies;
+  private readonly deps: MinorityDependencies;
   /** When each primary lost contact with the majority. */
   private readonly cutOffSince: Map<NodeView, number> = new Map();
   /** The primaries in a minority that could still receive packets from a node that they could not reach. */
@@ -54,8 +54,8 @@ export class MinorityStopsWrites implements Check {
   private readonly worst = { afterMs: 0, limitMs: 0 };
   private readonly violations: Violations = new Violations();
 
-  constructor(parts: MinorityDependencies) {
-    this.parts = parts;
+  constructor(deps: MinorityDependencies) {
+    this.deps = deps;
   }
 
   note(view: NodeView, note: Note, cause: CauseId): void {
@@ -64,24 +64,24 @@ export class MinorityStopsWrites implements Check {
     if (note.kind !== 'write' || WITHOUT_SLOT.includes(lower(note.argv[0] as Bytes))) return;
     this.updateReachability();
     const since = this.cutOffSince.get(view);
-    if (!this.parts.isJudged(view)) return;
+    if (!this.deps.isJudged(view)) return;
     // Recheck the majority: another node may have restarted, or this node may have started in a minority.
-    const own = this.parts.views.find((one) => one.node === view);
+    const own = this.deps.views.find((one) => one.node === view);
     if (own === undefined || this.hasMajority(own)) {
       this.cutOffSince.delete(view);
       this.stillReceiving.delete(view);
       return;
     }
     if (since === undefined) {
-      this.cutOffSince.set(view, this.parts.now());
+      this.cutOffSince.set(view, this.deps.now());
       return;
     }
     this.judged++;
-    const limitMs = this.parts.nodeTimeoutMs(view) * (this.stillReceiving.has(view) ? 2.5 : 1.5) + TICKS_MS + GRACE_MS;
-    const starts = this.parts.views
-      .filter(({ node }) => node === view || this.parts.canTalk(view, node))
+    const limitMs = this.deps.nodeTimeoutMs(view) * (this.stillReceiving.has(view) ? 2.5 : 1.5) + TICKS_MS + GRACE_MS;
+    const starts = this.deps.views
+      .filter(({ node }) => node === view || this.deps.canTalk(view, node))
       .map(({ node }) => node.process.startedAt);
-    const afterMs = (this.parts.now() - Math.max(since, ...starts)) / MICROS_PER_MS;
+    const afterMs = (this.deps.now() - Math.max(since, ...starts)) / MICROS_PER_MS;
     if (afterMs > this.worst.afterMs) Object.assign(this.worst, { afterMs, limitMs });
     if (afterMs > limitMs)
       this.violations.add(phrase('slots.minorityWrote', { node: view.name, afterMs: Math.floor(afterMs) }), cause, [
@@ -111,7 +111,7 @@ export class MinorityStopsWrites implements Check {
       hindrances: { changes },
       views,
       now,
-    } = this.parts;
+    } = this.deps;
     if (!isForced && changes.count === this.seen) return;
     const at = isForced ? now() : changes.lastAt;
     this.seen = changes.count;
@@ -123,12 +123,12 @@ export class MinorityStopsWrites implements Check {
         continue;
       }
       if (!this.cutOffSince.has(view.node)) this.cutOffSince.set(view.node, at);
-      if (views.some(({ node }) => this.parts.isOneWay?.(node, view.node))) this.stillReceiving.add(view.node);
+      if (views.some(({ node }) => this.deps.isOneWay?.(node, view.node))) this.stillReceiving.add(view.node);
     }
   }
 
   private hasMajority(view: ClusterView): boolean {
-    const { views, canTalk } = this.parts;
+    const { views, canTalk } = this.deps;
     let reached = 0;
     for (const id of view.slotOwners.keys()) {
       const owner = clusterNodeById(views, id);

@@ -26,14 +26,14 @@ export class OnlyFreshElected implements Check {
   readonly name = 'only-fresh-replicas-elected';
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['cluster', 'sync', 'history'];
-  private readonly parts: FreshnessDependencies;
+  private readonly deps: FreshnessDependencies;
   /** When each node's replication link went down, or when it started unconnected. Connected nodes have no entry. */
   private readonly downSince: Map<NodeView, number> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
-  constructor(parts: FreshnessDependencies) {
-    this.parts = parts;
+  constructor(deps: FreshnessDependencies) {
+    this.deps = deps;
   }
 
   note(view: NodeView, note: Note, cause: CauseId): void {
@@ -54,7 +54,7 @@ export class OnlyFreshElected implements Check {
   }
 
   private markLinkDown(view: NodeView): void {
-    if (!this.downSince.has(view)) this.downSince.set(view, this.parts.now());
+    if (!this.downSince.has(view)) this.downSince.set(view, this.deps.now());
   }
 
   private markDownAtStart(view: NodeView, reason: string): void {
@@ -62,12 +62,12 @@ export class OnlyFreshElected implements Check {
   }
 
   private judge(view: NodeView, cause: CauseId): void {
-    const limitMs = this.parts.limitMs.get(view);
+    const limitMs = this.deps.limitMs.get(view);
     if (limitMs === undefined || view.process.machine.clockWasWrong) return;
     this.compared++;
     const since = this.downSince.get(view);
     if (since === undefined) return;
-    const ageMs = Math.floor((this.parts.now() - since) / MICROS_PER_MS);
+    const ageMs = Math.floor((this.deps.now() - since) / MICROS_PER_MS);
     if (ageMs <= limitMs + ROUNDING_MS) return;
     const node = view.name;
     this.violations.add(phrase('election.oldData', { node, ageMs, limitMs }), cause, [

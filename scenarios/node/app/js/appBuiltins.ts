@@ -118,10 +118,10 @@ const osOf = (hostname: string): Readonly<Record<string, unknown>> => ({
 });
 
 /** Returns the built-in modules that are created at process start, by name. */
-const eagerModulesOf = (parts: BuiltinDependencies, promising: PromiseHelpers): Readonly<Record<string, unknown>> => {
-  const { realm, timerFunctions, performance, name: hostname, requireFor } = parts;
-  const dns = dnsOf(parts);
-  const records = recordsOf(parts);
+const eagerModulesOf = (deps: BuiltinDependencies, promising: PromiseHelpers): Readonly<Record<string, unknown>> => {
+  const { realm, timerFunctions, performance, name: hostname, requireFor } = deps;
+  const dns = dnsOf(deps);
+  const records = recordsOf(deps);
   const lookup = promising.promisify(withOneResult(dns.lookup));
   return {
     assert,
@@ -138,14 +138,14 @@ const eagerModulesOf = (parts: BuiltinDependencies, promising: PromiseHelpers): 
     'util/types': util.types,
     events: eventsOf(promising),
     util: { ...util, promisify: promising.promisify, callbackify: promising.callbackify },
-    ...netOf(parts),
+    ...netOf(deps),
     dns: { ...dns, ...records, promises: { lookup, ...records } },
     'dns/promises': { lookup, ...records },
-    crypto: cryptoOf(parts),
+    crypto: cryptoOf(deps),
     zlib: zlibOf(realm),
     timers: timerFunctions,
     'timers/promises': promising.timers,
-    process: parts.process,
+    process: deps.process,
     perf_hooks: { performance },
     tty: { isatty: () => false },
     module: {
@@ -159,22 +159,22 @@ const eagerModulesOf = (parts: BuiltinDependencies, promising: PromiseHelpers): 
 };
 
 /** Returns the loader of built-in modules. Some modules are created lazily, on first use. */
-export const builtinsOf = (parts: BuiltinDependencies): ((name: string) => unknown) => {
-  const { realm, timerFunctions, inside, refuse } = parts;
+export const builtinsOf = (deps: BuiltinDependencies): ((name: string) => unknown) => {
+  const { realm, timerFunctions, inside, refuse } = deps;
   const promising = inside('promises') as PromiseHelpers;
   for (const name of ['setTimeout', 'setImmediate'] as const)
     Object.assign(timerFunctions[name] as object, { [promising.custom]: promising.timers[name] });
-  const known = new Map(Object.entries(eagerModulesOf(parts, promising)));
+  const known = new Map(Object.entries(eagerModulesOf(deps, promising)));
   const promisesOf = (name: string): unknown => (builtin(name) as { readonly promises: unknown }).promises;
   const made: Readonly<Record<string, () => unknown>> = {
     stream: () => inside('streams'),
     'stream/promises': () => promisesOf('stream'),
     readline: () => inside('readline'),
     'readline/promises': () => promisesOf('readline'),
-    fs: () => filesOf(parts),
+    fs: () => filesOf(deps),
     'fs/promises': () => promisesOf('fs'),
-    http: () => httpOf(parts, 'http'),
-    https: () => httpOf(parts, 'https'),
+    http: () => httpOf(deps, 'http'),
+    https: () => httpOf(deps, 'https'),
   };
   const builtin = (name: string): unknown => {
     realm.keepsStores ||= name === 'async_hooks';

@@ -34,7 +34,7 @@ const RETRANSMIT_MS_MAX = 120_000;
 export const HELD_BYTES_MAX: number = 256 * 1024;
 
 export class LinkPipe {
-  private readonly parts: LinkPipeDependencies;
+  private readonly deps: LinkPipeDependencies;
   /** The chunks awaiting retransmission: those sent during a partition, and those queued behind them. */
   private waiting: PipeMessage[] = [];
   /** The chunks in flight, each with its arrival time. */
@@ -46,8 +46,8 @@ export class LinkPipe {
   private arrival: NodeJS.Timeout | null = null;
   private lastDue = 0;
 
-  constructor(parts: LinkPipeDependencies) {
-    this.parts = parts;
+  constructor(deps: LinkPipeDependencies) {
+    this.deps = deps;
   }
 
   send(piece: PipeMessage): void {
@@ -93,7 +93,7 @@ export class LinkPipe {
 
   /** Tries to send a chunk over the link. Returns false if the link is partitioned or a machine has no power. */
   private tryTransmit(piece: PipeMessage): boolean {
-    const link = this.parts.link(piece);
+    const link = this.deps.link(piece);
     if (link === null || link.isCut) return false;
     this.retransmitMs = RETRANSMIT_MS;
     const now = performance.now();
@@ -113,7 +113,7 @@ export class LinkPipe {
     if (lossPercent === 0) return 0;
     let againMs = piece.kind === 'open' ? SYN_RETRANSMIT_MS : RETRANSMIT_MS;
     let lateMs = 0;
-    while (lateMs < RETRANSMIT_MS_MAX && this.parts.draw() * PER_CENT < lossPercent) {
+    while (lateMs < RETRANSMIT_MS_MAX && this.deps.draw() * PER_CENT < lossPercent) {
       lateMs += againMs;
       againMs *= 2;
     }
@@ -137,12 +137,12 @@ export class LinkPipe {
 
   private arrive(piece: PipeMessage): void {
     this.heldBytes -= sizeOf(piece);
-    this.parts.deliver(piece);
+    this.deps.deliver(piece);
     this.flow();
   }
 
   private flow(): void {
-    this.parts.flow(!this.isFull && this.heldBytes < HELD_BYTES_MAX);
+    this.deps.flow(!this.isFull && this.heldBytes < HELD_BYTES_MAX);
   }
 }
 

@@ -33,18 +33,18 @@ const HEALTHY_LINK: LinkState = Object.freeze({ isCut: false, delayMs: 0, lossPe
 export class ProxiedConnection {
   readonly from: LinkEnd;
   readonly to: LinkEnd;
-  private readonly parts: ProxiedConnectionDependencies;
+  private readonly deps: ProxiedConnectionDependencies;
   private readonly forth: LinkPipe;
   private readonly back: LinkPipe;
   private serverSocket: Socket | null = null;
   private isCallerLost = false;
   private isCalledLost = false;
 
-  constructor(parts: ProxiedConnectionDependencies) {
-    this.parts = parts;
-    this.from = parts.from;
-    this.to = parts.to;
-    const { caller } = parts;
+  constructor(deps: ProxiedConnectionDependencies) {
+    this.deps = deps;
+    this.from = deps.from;
+    this.to = deps.to;
+    const { caller } = deps;
     this.forth = new LinkPipe({
       link: (piece) => this.link(piece, this.from, this.to),
       draw: Math.random,
@@ -65,7 +65,7 @@ export class ProxiedConnection {
   reset(): void {
     this.forth.clear();
     this.back.clear();
-    this.parts.caller.resetAndDestroy();
+    this.deps.caller.resetAndDestroy();
     this.serverSocket?.resetAndDestroy();
     this.closed();
   }
@@ -77,7 +77,7 @@ export class ProxiedConnection {
     this.back.clear();
     if (this.from.machine === machine) {
       this.isCallerLost = true;
-      this.parts.caller.destroy();
+      this.deps.caller.destroy();
     }
     if (this.to.machine === machine) {
       this.isCalledLost = true;
@@ -90,13 +90,13 @@ export class ProxiedConnection {
   drop(): void {
     this.forth.clear();
     this.back.clear();
-    this.parts.caller.destroy();
+    this.deps.caller.destroy();
     this.serverSocket?.destroy();
   }
 
   private link(piece: PipeMessage, from: LinkEnd, to: LinkEnd): LinkState | null {
     if (from.isObserver || to.isObserver) return HEALTHY_LINK;
-    const { rules } = this.parts;
+    const { rules } = this.deps;
     const link = rules.between(from.machine, to.machine);
     if (piece.kind !== 'open' || link === null) return link;
     // The TCP handshake needs a round trip, so combine the faults of both directions.
@@ -112,7 +112,7 @@ export class ProxiedConnection {
   }
 
   private deliverToServer(piece: PipeMessage): void {
-    const { caller, target } = this.parts;
+    const { caller, target } = this.deps;
     if (piece.kind === 'open') {
       const called = createConnection({ ...target, noDelay: true, allowHalfOpen: true });
       this.serverSocket = called;
@@ -124,7 +124,7 @@ export class ProxiedConnection {
   }
 
   private deliverToClient(piece: PipeMessage): void {
-    const { caller } = this.parts;
+    const { caller } = this.deps;
     if (this.isCallerLost || caller.destroyed) this.serverSocket?.resetAndDestroy();
     else give(caller, piece, this.back);
   }
@@ -139,7 +139,7 @@ export class ProxiedConnection {
   }
 
   private closed(): void {
-    if (this.parts.caller.destroyed && (this.serverSocket === null || this.serverSocket.destroyed)) this.parts.over();
+    if (this.deps.caller.destroyed && (this.serverSocket === null || this.serverSocket.destroyed)) this.deps.over();
   }
 }
 

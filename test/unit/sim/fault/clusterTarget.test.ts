@@ -16,7 +16,7 @@ const idOf = (name: string): Bytes => bytes(name.charAt(1).repeat(40));
 class Clustered {
   readonly claims = new SlotClaims();
   readonly views: readonly ClusterView[];
-  readonly parts: FaultDependencies;
+  readonly deps: FaultDependencies;
 
   constructor(names: readonly string[]) {
     this.views = names.map((name, index) => {
@@ -31,7 +31,7 @@ class Clustered {
       return view;
     });
     const processes = this.views.map(({ node }) => node.process);
-    this.parts = {
+    this.deps = {
       views: this.views.map(({ node }) => node),
       sentinels: [],
       sentinelLeader: () => null,
@@ -75,7 +75,7 @@ class Clustered {
   }
 
   names(target: string): readonly string[] {
-    return resolveProcesses(this.parts, target).map(({ name }) => name);
+    return resolveProcesses(this.deps, target).map(({ name }) => name);
   }
 }
 
@@ -126,7 +126,7 @@ describe('targets by slot or key', () => {
     const made = five();
     made.hear('n1', [3], null, 0, true);
     expect([made.names('the primary of slot 3'), made.names('the replicas of slot 3')]).toEqual([[], []]);
-    expect(resolveProcess(made.parts, 'the primary of slot 4')?.name).toBe('n1');
+    expect(resolveProcess(made.deps, 'the primary of slot 4')?.name).toBe('n1');
   });
 });
 
@@ -140,7 +140,7 @@ describe('targets for groups of primaries', () => {
     made.set('n4', 'dead');
     expect(made.names('a minority of the primaries')).toEqual(['n2']);
     expect(made.names('a majority of the primaries')).toEqual(['n3', 'n5']);
-    expect(resolveMachines(made.parts, 'the primaries').map(({ name }) => name)).toEqual([
+    expect(resolveMachines(made.deps, 'the primaries').map(({ name }) => name)).toEqual([
       'n2-machine',
       'n3-machine',
       'n5-machine',
@@ -166,22 +166,22 @@ describe('cluster targets that can never match', () => {
     ['a replica of slot 999999999', 'slot 999999999 does not exist'],
     ['the primary of key \u20ac', 'the key must contain only single-byte characters'],
   ])('the target "%s" is rejected as invalid', (target, why) => {
-    expect(() => checkTarget(five().parts, target)).toThrow(why);
+    expect(() => checkTarget(five().deps, target)).toThrow(why);
     expect(() => five().names(target)).toThrow(why);
   });
 
   test('cluster targets are rejected if the deployment is not a cluster', () => {
-    const { parts } = new Clustered([]);
+    const { deps } = new Clustered([]);
     for (const target of [
       'the primary of slot 1',
       'the primary of key k',
       'the primaries',
       'a minority of the primaries',
     ]) {
-      expect(() => checkTarget(parts, target)).toThrow(
+      expect(() => checkTarget(deps, target)).toThrow(
         `plan: '${target}' requires a cluster, but the deployment has none`,
       );
     }
-    expect(() => checkTarget(parts, 'the primary')).not.toThrow();
+    expect(() => checkTarget(deps, 'the primary')).not.toThrow();
   });
 });

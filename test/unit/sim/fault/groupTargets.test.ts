@@ -53,10 +53,10 @@ const specs: readonly Spec[] = [
   { name: 'C1', kind: 'client', machine: 'C1', zone: 'east' },
   { name: 'P1', kind: 'client', machine: 'P1', zone: 'west' },
 ];
-const machines = (target: string, parts: FaultDependencies = world(specs)): readonly string[] =>
-  resolveMachines(parts, target).map(({ name }) => name);
-const processes = (target: string, parts: FaultDependencies = world(specs)): readonly string[] =>
-  resolveProcesses(parts, target).map(({ name }) => name);
+const machines = (target: string, deps: FaultDependencies = world(specs)): readonly string[] =>
+  resolveMachines(deps, target).map(({ name }) => name);
+const processes = (target: string, deps: FaultDependencies = world(specs)): readonly string[] =>
+  resolveProcesses(deps, target).map(({ name }) => name);
 
 describe('groups of machines', () => {
   test.each([
@@ -88,7 +88,7 @@ describe('groups of machines', () => {
     [4, 1],
     [5, 2],
   ])('with %i machines the minority has %i, and does not overlap the majority', (count, expected) => {
-    const parts = world(
+    const deps = world(
       Array.from({ length: count }, (_, index): Spec => ({
         name: `n${index}`,
         kind: 'redis',
@@ -96,8 +96,8 @@ describe('groups of machines', () => {
         zone: 'z',
       })),
     );
-    const minority = machines('a minority of the machines', parts);
-    const majority = machines('a majority of the machines', parts);
+    const minority = machines('a minority of the machines', deps);
+    const majority = machines('a majority of the machines', deps);
     expect(minority).toHaveLength(expected);
     expect(new Set([...minority, ...majority]).size).toBe(count);
     expect(majority).toHaveLength(count - expected);

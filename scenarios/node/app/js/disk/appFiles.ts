@@ -30,8 +30,8 @@ const FILE_HANDLE_CALLS: readonly string[] = [
   ...['fchmod', 'fchown', 'fdatasync', 'fstat', 'fsync', 'ftruncate', 'futimes'],
 ];
 
-export const filesOf = (parts: FileDependencies): Functions => {
-  const { host, realm, refuse, inside, disk, say } = parts;
+export const filesOf = (deps: FileDependencies): Functions => {
+  const { host, realm, refuse, inside, disk, say } = deps;
   const files = new FileCalls(disk, () => host.wallMs(), say);
   const calls = new Map<string, Sync>([
     ...FILE_CALLS.map((name) => [name, (Reflect.get(files, name) as Sync).bind(files)] as const),
@@ -65,7 +65,7 @@ export const filesOf = (parts: FileDependencies): Functions => {
     ...Object.fromEntries([...calls].map(([name, call]) => [`${name}Sync`, call])),
     ...callbacks,
     ...{ F_OK, R_OK, W_OK, X_OK, WriteStream },
-    promises: refusing('fs.promises', promisesOf(parts, callbacks, WriteStream), refuse),
+    promises: refusing('fs.promises', promisesOf(deps, callbacks, WriteStream), refuse),
     constants: fs.constants,
     exists: (path: string, done: NodeCallback) => realm.tick(() => done(files.exists(path))),
     createReadStream: (path: string, options?: BufferEncoding) =>

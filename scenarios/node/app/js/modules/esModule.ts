@@ -72,7 +72,7 @@ type Wrapped = (scope: object, importer: object) => (global: object) => () => Bo
 
 export class EsModule implements Importable {
   private readonly text: Omit<EsText, 'code'>;
-  private readonly parts: EsModuleDependencies;
+  private readonly deps: EsModuleDependencies;
   private readonly body: Body;
   private readonly scope: object = Object.create(null) as object;
   private readonly dependencies: Map<string, Importable> = new Map();
@@ -83,20 +83,20 @@ export class EsModule implements Importable {
   private made: object | null = null;
   private required: object | null = null;
 
-  constructor(script: Compiled['script'], text: Omit<EsText, 'code'>, parts: EsModuleDependencies) {
+  constructor(script: Compiled['script'], text: Omit<EsText, 'code'>, deps: EsModuleDependencies) {
     this.text = text;
-    this.parts = parts;
+    this.deps = deps;
     const link = (locals: readonly (readonly [string, Getter])[]): void => {
       this.locals = new Map(locals);
     };
-    const wrapped = script.runInContext(parts.realm.context) as Wrapped;
-    this.body = wrapped(this.scope, Object.assign(parts.importer, { link }))(parts.realm.global)();
+    const wrapped = script.runInContext(deps.realm.context) as Wrapped;
+    this.body = wrapped(this.scope, Object.assign(deps.importer, { link }))(deps.realm.global)();
     void this.body.next();
   }
 
   /** Resolves this module's imports. The module must already be in the cache, since imports can be cyclic. */
   link(): void {
-    for (const [name, line] of this.text.requests) this.dependencies.set(name, this.parts.find(name, line));
+    for (const [name, line] of this.text.requests) this.dependencies.set(name, this.deps.find(name, line));
     for (const [local, imported] of this.text.imports) {
       let get: Getter | null = null;
       Object.defineProperty(this.scope, local, { get: () => (get ??= this.imported(imported))?.() });
@@ -118,7 +118,7 @@ export class EsModule implements Importable {
     this.hasStarted = true;
     try {
       const waits = [...this.dependencies.values()].flatMap((one) => one.evaluate() ?? []);
-      const Own = this.parts.realm.global['Promise'] as PromiseConstructor;
+      const Own = this.deps.realm.global['Promise'] as PromiseConstructor;
       this.pending = waits.length === 0 ? this.run() : Own.all(waits).then(() => this.run());
       return this.pending;
     } catch (error) {
@@ -157,7 +157,7 @@ export class EsModule implements Importable {
 
   private run(): Promise<unknown> | null {
     for (const imported of [...this.text.imports.values(), ...this.text.reexports.values()])
-      if (this.imported(imported) === null) throw this.parts.missing(imported);
+      if (this.imported(imported) === null) throw this.deps.missing(imported);
     const step = this.body.next();
     return this.text.isAsync ? (step as Promise<unknown>) : null;
   }

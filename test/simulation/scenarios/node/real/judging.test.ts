@@ -203,7 +203,7 @@ describe('target resolution in real runs', () => {
 
   test('a partition puts each machine in the first group that matches, and the rest in "the others"', () => {
     const cuts: string[] = [];
-    const parts = {
+    const deps = {
       machineNames: (word: string) => machineNames(known, word),
       everyone: ['m-a', 'm-b', 'm-c', 'C1', 'P1'],
       addEffect: (from: readonly string[], to: readonly string[]) => {
@@ -212,7 +212,7 @@ describe('target resolution in real runs', () => {
       },
     } as unknown as RealFaultDependencies;
     const cut = (groups: readonly (readonly string[])[], oneWay: boolean): unknown =>
-      inject(parts, { when: { atMs: 0 }, do: 'partition', with: { groups, oneWay } }, () => undefined);
+      inject(deps, { when: { atMs: 0 }, do: 'partition', with: { groups, oneWay } }, () => undefined);
     expect(cut([['zone east', 'C1'], ['m-a', 'zone west'], ['the others']], false)).toMatchObject({
       resolved: 'm-a C1 | m-b m-c | P1',
     });

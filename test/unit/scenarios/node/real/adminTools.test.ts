@@ -20,7 +20,7 @@ describe('redis-cli plan steps on real Redis', () => {
   ]);
   const processes = (target: string): readonly RealProcess[] | null =>
     target === 'the owner of slot 7' ? null : [known.get(target) ?? []].flat();
-  const parts: RealFaultDependencies = {
+  const deps: RealFaultDependencies = {
     processes,
     everyProcess: processes,
     machineNames: () => [],
@@ -39,7 +39,7 @@ describe('redis-cli plan steps on real Redis', () => {
   test('moveSlots starts a redis-cli task that contacts the nodes by address and reports its outcome', () => {
     const outcomes: string[] = [];
     const found = inject(
-      parts,
+      deps,
       { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n2', slots: '0-9' } },
       (outcome) => outcomes.push(renderMessage(outcome)),
     );
@@ -53,10 +53,10 @@ describe('redis-cli plan steps on real Redis', () => {
 
   test('a slot step has no target for an unknown name, and is skipped for a role it cannot resolve', () => {
     expect(
-      inject(parts, { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n9', slots: 1 } }, () => undefined),
+      inject(deps, { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n9', slots: 1 } }, () => undefined),
     ).toBe('nobody');
-    expect(inject(parts, { when: at, do: 'fixSlots', target: 'n9' }, () => undefined)).toBe('nobody');
-    expect(inject(parts, { when: at, do: 'fixSlots', target: 'the owner of slot 7' }, () => undefined)).toHaveProperty(
+    expect(inject(deps, { when: at, do: 'fixSlots', target: 'n9' }, () => undefined)).toBe('nobody');
+    expect(inject(deps, { when: at, do: 'fixSlots', target: 'the owner of slot 7' }, () => undefined)).toHaveProperty(
       'notDone',
     );
   });
@@ -64,7 +64,7 @@ describe('redis-cli plan steps on real Redis', () => {
   test('a command step replaces idOf with the node ID, and is not sent if the ID is unknown', () => {
     const replicate = (idOf: string): ReturnType<typeof inject> =>
       inject(
-        parts,
+        deps,
         { when: at, do: 'command', target: 'n1', with: { argv: ['CLUSTER', 'REPLICATE', { idOf }] } },
         () => undefined,
       );
@@ -75,7 +75,7 @@ describe('redis-cli plan steps on real Redis', () => {
   });
 
   test('a kill step can target redis-cli by name', () => {
-    expect(inject(parts, { when: at, do: 'kill', target: 'redis-cli' }, () => undefined)).toEqual({
+    expect(inject(deps, { when: at, do: 'kill', target: 'redis-cli' }, () => undefined)).toEqual({
       resolved: 'redis-cli',
       outcome: 'killed',
     });
