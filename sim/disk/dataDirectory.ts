@@ -154,22 +154,22 @@ export class SimDirectory {
   /**
    * Applies a power loss. If `hasLied` is set (fsync was ignored), a rename does not flush the file's contents either.
    */
-  losePower(draws: RandomStream, isOutOfOrder: boolean, undoesNames = false, hasLied = false): void {
+  losePower(random: RandomStream, isOutOfOrder: boolean, undoesNames = false, hasLied = false): void {
     // Generate this random number even with `undoesNames`, so that the fault does not shift later random values.
-    const kept = this.changes.length > 0 ? draws.below(this.changes.length + 1) : 0;
+    const kept = this.changes.length > 0 ? random.below(this.changes.length + 1) : 0;
     if (!undoesNames) this.commit(kept, !hasLied);
     this.hasLostRename ||= this.changes.some(({ kind }) => kind === 'rename');
     this.changes = [];
     this.files = new Map(this.durableFiles);
-    const keptEnds = isOutOfOrder ? null : this.chooseSurvivingWrites(draws);
+    const keptEnds = isOutOfOrder ? null : this.chooseSurvivingWrites(random);
     for (const inode of this.files.values())
-      inode.losePower(draws, keptEnds === null ? null : (keptEnds.get(inode) ?? inode.durable));
+      inode.losePower(random, keptEnds === null ? null : (keptEnds.get(inode) ?? inode.durable));
   }
 
   /**
    * Chooses a random prefix of the non-durable writes to survive. Returns the end of the surviving data for each file.
    */
-  private chooseSurvivingWrites(draws: RandomStream): ReadonlyMap<Inode, number> {
+  private chooseSurvivingWrites(random: RandomStream): ReadonlyMap<Inode, number> {
     const writes = [...new Set(this.files.values())]
       .flatMap((inode) => inode.pending.map((write) => ({ inode, ...write })))
       .sort((left, right) => left.order - right.order);
@@ -180,7 +180,7 @@ export class SimDirectory {
       ends.set(inode, end);
     }
     ends.clear();
-    let left = total === 0 ? 0 : draws.below(total + 1);
+    let left = total === 0 ? 0 : random.below(total + 1);
     for (const { inode, end } of writes) {
       const from = ends.get(inode) ?? inode.durable;
       ends.set(inode, Math.min(end, from + left));

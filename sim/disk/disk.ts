@@ -226,10 +226,10 @@ export class Disk {
   /** Called when the machine loses power. */
   losePower(): void {
     this.boot++;
-    const draws = this.kernel.streams.named(`disk/${this.name}`);
+    const random = this.kernel.streams.named(`disk/${this.name}`);
     if (this.losesOutOfOrder) this.trouble.tore = true;
     for (const directory of this.directories.values())
-      directory.losePower(draws, this.losesOutOfOrder, this.undoesNames, this.isLying);
+      directory.losePower(random, this.losesOutOfOrder, this.undoesNames, this.isLying);
     this.dirty = [];
     this.stuckSyncs = [];
     this.stuckWaiters = [];
@@ -242,9 +242,9 @@ export class Disk {
   rot(directoryName: string, path: Bytes): boolean {
     const inode = this.directory(directoryName).find(path);
     if (inode === null || inode.size === 0) return false;
-    const draws = this.kernel.streams.named(`rot/${this.name}`);
-    const position = draws.below(inode.size);
-    inode.rot(position, draws.below(8));
+    const random = this.kernel.streams.named(`rot/${this.name}`);
+    const position = random.below(inode.size);
+    inode.rot(position, random.below(8));
     this.trouble.rotted = true;
     this.kernel.observe(
       KIND.disk,

@@ -81,13 +81,13 @@ export class Inode {
    * Keeps the durable data, and the rest up to `keptEnd`, truncated at a sector boundary. If `keptEnd` is `null`, each
    * non-durable sector is randomly kept or zeroed.
    */
-  losePower(draws: RandomStream, keptEnd: number | null): void {
+  losePower(random: RandomStream, keptEnd: number | null): void {
     const size = this.size;
     let kept = this.content.read(0, this.durable);
     for (const { from, to } of this.unwritten) {
       kept = bytes(kept.slice(0, from) + '\0'.repeat(to - from) + kept.slice(to));
     }
-    if (this.durable < size) kept = bytes(kept + (keptEnd === null ? this.scattered(draws) : this.prefix(keptEnd)));
+    if (this.durable < size) kept = bytes(kept + (keptEnd === null ? this.scattered(random) : this.prefix(keptEnd)));
     this.replace(kept);
   }
 
@@ -106,13 +106,13 @@ export class Inode {
     return this.content.read(durable, end);
   }
 
-  private scattered(draws: RandomStream): Bytes {
+  private scattered(random: RandomStream): Bytes {
     const { durable, size } = this;
     let out = '';
     let keptLength = 0;
     for (let from = durable; from < size;) {
       const to = Math.min(size, from - (from % SECTOR_BYTES) + SECTOR_BYTES);
-      const isKept = draws.below(2) === 0;
+      const isKept = random.below(2) === 0;
       out += isKept ? this.content.read(from, to) : '\0'.repeat(to - from);
       if (isKept) keptLength = out.length;
       from = to;

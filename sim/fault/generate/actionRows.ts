@@ -50,13 +50,13 @@ const command = (at: number, target: string, argv: readonly string[]): PlanEntry
 const commands = (
   name: string,
   fits: ChaosRow['fits'],
-  draw: (draws: RandomStream, planContext: PlanContext) => [string, readonly string[]],
+  draw: (random: RandomStream, planContext: PlanContext) => [string, readonly string[]],
 ): ChaosRow => ({
   name,
   fits,
-  draw: (draws, planContext) => {
-    const at = randomTimeMs(draws, planContext);
-    return [command(at, ...draw(draws, planContext))];
+  draw: (random, planContext) => {
+    const at = randomTimeMs(random, planContext);
+    return [command(at, ...draw(random, planContext))];
   },
 });
 
@@ -65,25 +65,25 @@ const dnsUpdateSteps = (at: number, { serverName }: PlanContext): readonly PlanE
   serverName === null ? [] : [entry(at, 'point', { with: { name: serverName, to: 'the primary' } })];
 
 export const ACTION_ROWS: readonly ChaosRow[] = [
-  commands('save', always, (draws, planContext) => [anyNode(draws, planContext), ['BGSAVE']]),
-  commands('rewrite', always, (draws, planContext) => [anyNode(draws, planContext), ['BGREWRITEAOF']]),
-  commands('setting', always, (draws, planContext) => [
-    anyNode(draws, planContext),
-    ['CONFIG', 'SET', ...draws.pick(SETTINGS)],
+  commands('save', always, (random, planContext) => [anyNode(random, planContext), ['BGSAVE']]),
+  commands('rewrite', always, (random, planContext) => [anyNode(random, planContext), ['BGREWRITEAOF']]),
+  commands('setting', always, (random, planContext) => [
+    anyNode(random, planContext),
+    ['CONFIG', 'SET', ...random.pick(SETTINGS)],
   ]),
-  commands('sentinelFailover', isSentinel, (draws, planContext) => [
-    draws.pick(['a sentinel', 'a voter', ...planContext.sentinels]),
-    ['SENTINEL', 'FAILOVER', draws.pick(planContext.primaryNames)],
+  commands('sentinelFailover', isSentinel, (random, planContext) => [
+    random.pick(['a sentinel', 'a voter', ...planContext.sentinels]),
+    ['SENTINEL', 'FAILOVER', random.pick(planContext.primaryNames)],
   ]),
-  commands('clusterFailover', isCluster, (draws, planContext) => [
-    draws.pick(['a replica', ...planContext.nodes]),
-    ['CLUSTER', 'FAILOVER', ...(draws.below(3) === 0 ? ['FORCE'] : [])],
+  commands('clusterFailover', isCluster, (random, planContext) => [
+    random.pick(['a replica', ...planContext.nodes]),
+    ['CLUSTER', 'FAILOVER', ...(random.below(3) === 0 ? ['FORCE'] : [])],
   ]),
   {
     name: 'failover',
     fits: isReplication,
-    draw: (draws, planContext) => {
-      const at = randomTimeMs(draws, planContext);
+    draw: (random, planContext) => {
+      const at = randomTimeMs(random, planContext);
       return [
         command(at, 'the primary', ['FAILOVER', 'TIMEOUT', '1000']),
         ...dnsUpdateSteps(at + 2 * MS_UNTIL_POINTED, planContext),
@@ -93,11 +93,11 @@ export const ACTION_ROWS: readonly ChaosRow[] = [
   {
     name: 'promote',
     fits: isReplication,
-    draw: (draws, planContext) => {
-      const at = randomTimeMs(draws, planContext);
-      const target = draws.pick(['the most advanced replica', 'a replica', 'the least advanced replica']);
+    draw: (random, planContext) => {
+      const at = randomTimeMs(random, planContext);
+      const target = random.pick(['the most advanced replica', 'a replica', 'the least advanced replica']);
       return [
-        entry(at, 'power', { target: 'the primary', forMs: randomDurationMs(draws, 2000) }),
+        entry(at, 'power', { target: 'the primary', forMs: randomDurationMs(random, 2000) }),
         entry(at + MS_UNTIL_POINTED, 'promote', { target }),
         ...dnsUpdateSteps(at + MS_UNTIL_POINTED + CHAOS_BOUNDS.gapMsMin, planContext),
       ];
@@ -106,9 +106,9 @@ export const ACTION_ROWS: readonly ChaosRow[] = [
   {
     name: 'follow',
     fits: isReplication,
-    draw: (draws, planContext) => [
-      entry(randomTimeMs(draws, planContext), 'follow', {
-        target: draws.pick(['a replica', ...planContext.nodes]),
+    draw: (random, planContext) => [
+      entry(randomTimeMs(random, planContext), 'follow', {
+        target: random.pick(['a replica', ...planContext.nodes]),
         with: { primary: 'the primary' },
       }),
     ],
@@ -116,11 +116,11 @@ export const ACTION_ROWS: readonly ChaosRow[] = [
   {
     name: 'stop',
     fits: always,
-    draw: (draws, planContext) => {
-      const at = randomTimeMs(draws, planContext);
-      const stop = entry(at, 'stop', { target: anyServer(draws, planContext) });
-      const startAt = at + randomDurationMs(draws, 1000);
-      return draws.below(3) === 0 ? [stop] : [stop, entry(startAt, 'start', { target: 'the dead nodes' })];
+    draw: (random, planContext) => {
+      const at = randomTimeMs(random, planContext);
+      const stop = entry(at, 'stop', { target: anyServer(random, planContext) });
+      const startAt = at + randomDurationMs(random, 1000);
+      return random.below(3) === 0 ? [stop] : [stop, entry(startAt, 'start', { target: 'the dead nodes' })];
     },
   },
   {

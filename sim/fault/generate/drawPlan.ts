@@ -18,8 +18,8 @@ export const generateFaults = (
   streams: RandomStreams,
 ): readonly GeneratedFault[] =>
   rows.flatMap((row) => {
-    const draws = streams.named(`plan/${row.name}`);
-    return draws.chance(density) ? generateOccurrences(row, draws, planContext) : [];
+    const random = streams.named(`plan/${row.name}`);
+    return random.chance(density) ? generateOccurrences(row, random, planContext) : [];
   });
 
 export const planOf = (drawn: readonly GeneratedFault[], entriesMax: number): readonly PlanEntry[] =>
@@ -27,11 +27,11 @@ export const planOf = (drawn: readonly GeneratedFault[], entriesMax: number): re
 
 export const generateOccurrences = (
   row: ChaosRow,
-  draws: RandomStream,
+  random: RandomStream,
   planContext: PlanContext,
 ): readonly GeneratedFault[] => {
-  const count = 1 + draws.below(CHAOS_BOUNDS.perKindMax);
-  return Array.from({ length: count }, () => ({ rank: draws.integer(), entries: row.draw(draws, planContext) }));
+  const count = 1 + random.below(CHAOS_BOUNDS.perKindMax);
+  return Array.from({ length: count }, () => ({ rank: random.integer(), entries: row.draw(random, planContext) }));
 };
 
 /** Keeps faults in rank order, up to `entriesMax` steps. The steps of one fault are kept or dropped together. */

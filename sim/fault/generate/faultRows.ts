@@ -27,51 +27,51 @@ type RowFactory = (name: string) => ChaosRow;
 
 /** Builds the generator of a fault with a random start time and duration. */
 const lasting =
-  (fits: ChaosRow['fits'], parts: (draws: RandomStream, planContext: PlanContext) => StepFields): RowFactory =>
+  (fits: ChaosRow['fits'], parts: (random: RandomStream, planContext: PlanContext) => StepFields): RowFactory =>
   (name) => ({
     name,
     fits,
-    draw: (draws, planContext) => {
-      const at = randomTimeMs(draws, planContext);
-      const drawn = parts(draws, planContext);
-      return [entry(at, name, { forMs: randomDurationMs(draws), ...drawn })];
+    draw: (random, planContext) => {
+      const at = randomTimeMs(random, planContext);
+      const drawn = parts(random, planContext);
+      return [entry(at, name, { forMs: randomDurationMs(random), ...drawn })];
     },
   });
 
 /** Builds the generator of an instantaneous fault at a random time. */
 const momentary =
-  (fits: ChaosRow['fits'], parts: (draws: RandomStream, planContext: PlanContext) => StepFields): RowFactory =>
+  (fits: ChaosRow['fits'], parts: (random: RandomStream, planContext: PlanContext) => StepFields): RowFactory =>
   (name) => ({
     name,
     fits,
-    draw: (draws, planContext) => [entry(randomTimeMs(draws, planContext), name, parts(draws, planContext))],
+    draw: (random, planContext) => [entry(randomTimeMs(random, planContext), name, parts(random, planContext))],
   });
 
 /** Picks a random target: a machine, a zone or a minority of the machines. */
-const anyMachines = (draws: RandomStream, planContext: PlanContext): string => {
-  const choice = draws.below(6);
-  if (choice === 0 && planContext.zones.length > 1) return `zone ${draws.pick(planContext.zones)}`;
+const anyMachines = (random: RandomStream, planContext: PlanContext): string => {
+  const choice = random.below(6);
+  if (choice === 0 && planContext.zones.length > 1) return `zone ${random.pick(planContext.zones)}`;
   if (choice === 1 && planContext.machines.length > 2) return 'a minority of the machines';
-  return anyServer(draws, planContext);
+  return anyServer(random, planContext);
 };
 
 /** Picks the machines to partition from all others, sometimes with clients on their side. */
-const isolatedGroup = (draws: RandomStream, planContext: PlanContext): readonly string[] => {
-  const app = anyApp(draws, planContext.apps);
+const isolatedGroup = (random: RandomStream, planContext: PlanContext): readonly string[] => {
+  const app = anyApp(random, planContext.apps);
   if (app !== undefined) return [app];
-  const who = anyMachines(draws, planContext);
+  const who = anyMachines(random, planContext);
   const zone = /^zone (.+)$/.exec(who)?.[1];
   if (zone !== undefined) return [who, `the clients of zone ${zone}`];
-  return planContext.clients.length > 0 && draws.below(2) === 0 ? [who, draws.pick(planContext.clients)] : [who];
+  return planContext.clients.length > 0 && random.below(2) === 0 ? [who, random.pick(planContext.clients)] : [who];
 };
 
-const sides = (draws: RandomStream, planContext: PlanContext): StepFields => {
-  const first = isolatedGroup(draws, planContext);
-  const isOneWay = draws.below(4) === 0;
-  const isThree = !isOneWay && planContext.nodes.length > 2 && draws.below(5) === 0;
-  const groups = isThree ? [first, [draws.pick(planContext.nodes)], [THE_OTHERS]] : [first, [THE_OTHERS]];
+const sides = (random: RandomStream, planContext: PlanContext): StepFields => {
+  const first = isolatedGroup(random, planContext);
+  const isOneWay = random.below(4) === 0;
+  const isThree = !isOneWay && planContext.nodes.length > 2 && random.below(5) === 0;
+  const groups = isThree ? [first, [random.pick(planContext.nodes)], [THE_OTHERS]] : [first, [THE_OTHERS]];
   return {
-    with: isOneWay ? { groups: draws.below(2) === 0 ? groups : [...groups].reverse(), oneWay: true } : { groups },
+    with: isOneWay ? { groups: random.below(2) === 0 ? groups : [...groups].reverse(), oneWay: true } : { groups },
   };
 };
 
@@ -82,98 +82,98 @@ const damagedMachine = ({ damaged }: PlanContext): string => damaged.machine;
 const hasNoVotes = ({ hasPlainDisks }: TopologyTraits): boolean => hasPlainDisks;
 
 /** Picks the machine of a data node with no sentinel, so that a disk fault cannot lose a Sentinel vote. */
-const nodeDisk = (draws: RandomStream, planContext: PlanContext): string => draws.pick(planContext.diskMachines);
+const nodeDisk = (random: RandomStream, planContext: PlanContext): string => random.pick(planContext.diskMachines);
 
 const ROW_FACTORIES: Readonly<Record<FaultName, RowFactory | null>> = {
-  power: lasting(always, (draws, planContext) => ({
-    target: anyMachines(draws, planContext),
-    forMs: randomDurationMs(draws, 500),
+  power: lasting(always, (random, planContext) => ({
+    target: anyMachines(random, planContext),
+    forMs: randomDurationMs(random, 500),
   })),
-  kill: momentary(always, (draws, planContext) => ({
-    target: anyApp(draws, planContext.killableApps) ?? anyServer(draws, planContext),
+  kill: momentary(always, (random, planContext) => ({
+    target: anyApp(random, planContext.killableApps) ?? anyServer(random, planContext),
   })),
-  pause: lasting(always, (draws, planContext) => ({
-    target: anyApp(draws, planContext.apps) ?? anyServer(draws, planContext),
+  pause: lasting(always, (random, planContext) => ({
+    target: anyApp(random, planContext.apps) ?? anyServer(random, planContext),
   })),
-  slow: lasting(always, (draws, planContext) => ({
-    target: anyServer(draws, planContext),
-    with: { times: draws.pick([5, 20, 100]) },
+  slow: lasting(always, (random, planContext) => ({
+    target: anyServer(random, planContext),
+    with: { times: random.pick([5, 20, 100]) },
   })),
-  recreate: lasting(always, (draws, planContext) => ({
-    target: anyServer(draws, planContext),
-    forMs: randomDurationMs(draws, 500),
+  recreate: lasting(always, (random, planContext) => ({
+    target: anyServer(random, planContext),
+    forMs: randomDurationMs(random, 500),
   })),
   // If two nodes change their addresses while they cannot reach each other, they never find each other again. Redis 7.0
   // has this flaw.
   newAddress: lasting(
     ({ deployment }) => deployment === 'cluster',
-    (draws, { damaged }) => ({
+    (random, { damaged }) => ({
       target: damaged.machine,
-      forMs: randomDurationMs(draws, 500),
-      with: { address: addressAt(200 + draws.below(50)) },
+      forMs: randomDurationMs(random, 500),
+      with: { address: addressAt(200 + random.below(50)) },
     }),
   ),
   partition: lasting(always, sides),
-  clog: lasting(always, (draws, planContext) => ({
-    target: anyLinkEnd(draws, planContext),
-    with: { delayMs: draws.pick([10, 100, 500, 2000]) },
+  clog: lasting(always, (random, planContext) => ({
+    target: anyLinkEnd(random, planContext),
+    with: { delayMs: random.pick([10, 100, 500, 2000]) },
   })),
-  lossy: lasting(always, (draws, planContext) => ({
-    target: anyLinkEnd(draws, planContext),
-    with: { percent: draws.pick([1, 10, 30, 60]) },
+  lossy: lasting(always, (random, planContext) => ({
+    target: anyLinkEnd(random, planContext),
+    with: { percent: random.pick([1, 10, 30, 60]) },
   })),
-  bandwidth: lasting(always, (draws, planContext) => ({
-    target: anyLinkEnd(draws, planContext),
-    with: { bytesPerSecond: draws.pick([1000, 10_000, 100_000]) },
+  bandwidth: lasting(always, (random, planContext) => ({
+    target: anyLinkEnd(random, planContext),
+    with: { bytesPerSecond: random.pick([1000, 10_000, 100_000]) },
   })),
-  reset: momentary(always, (draws, planContext) => ({ target: anyLinkEnd(draws, planContext) })),
-  clockJump: momentary(always, (draws, planContext) => {
-    const byMs = draws.pick([100, 500, 2000, 10_000, 60_000, CHAOS_BOUNDS.clockJumpMsMax]);
+  reset: momentary(always, (random, planContext) => ({ target: anyLinkEnd(random, planContext) })),
+  clockJump: momentary(always, (random, planContext) => {
+    const byMs = random.pick([100, 500, 2000, 10_000, 60_000, CHAOS_BOUNDS.clockJumpMsMax]);
     return {
-      target: anyApp(draws, planContext.apps) ?? anyServer(draws, planContext),
-      with: { byMs: draws.below(2) === 0 ? byMs : -byMs },
+      target: anyApp(random, planContext.apps) ?? anyServer(random, planContext),
+      with: { byMs: random.below(2) === 0 ? byMs : -byMs },
     };
   }),
-  drift: lasting(always, (draws, planContext) => {
-    const ppm = draws.pick([100, 1000, 10_000, CHAOS_BOUNDS.driftPpmMax]);
+  drift: lasting(always, (random, planContext) => {
+    const ppm = random.pick([100, 1000, 10_000, CHAOS_BOUNDS.driftPpmMax]);
     return {
-      target: anyApp(draws, planContext.apps) ?? anyServer(draws, planContext),
-      with: { ppm: draws.below(2) === 0 ? ppm : -ppm },
+      target: anyApp(random, planContext.apps) ?? anyServer(random, planContext),
+      with: { ppm: random.below(2) === 0 ? ppm : -ppm },
     };
   }),
   silentNames: lasting(always, () => ({})),
-  slowNames: lasting(always, (draws) => ({ with: { delayMs: draws.pick([100, 1000, 4000]) } })),
-  wrongName: lasting(always, (draws, planContext) => {
-    const name = draws.pick([...planContext.nodes, ...planContext.sentinels]);
-    return { with: draws.below(2) === 0 ? { name } : { name, to: draws.pick(planContext.nodes) } };
+  slowNames: lasting(always, (random) => ({ with: { delayMs: random.pick([100, 1000, 4000]) } })),
+  wrongName: lasting(always, (random, planContext) => {
+    const name = random.pick([...planContext.nodes, ...planContext.sentinels]);
+    return { with: random.below(2) === 0 ? { name } : { name, to: random.pick(planContext.nodes) } };
   }),
-  slowDisk: lasting(always, (draws, planContext) => ({
-    target: anyServer(draws, planContext),
-    with: { byMs: draws.pick([50, 500, 3000]) },
+  slowDisk: lasting(always, (random, planContext) => ({
+    target: anyServer(random, planContext),
+    with: { byMs: random.pick([50, 500, 3000]) },
   })),
-  stuckDisk: lasting(always, (draws, planContext) => ({ target: anyServer(draws, planContext) })),
-  fullDisk: lasting(hasDisks, (draws, planContext) => ({
-    target: nodeDisk(draws, planContext),
-    with: { roomBytes: draws.pick([0, 1000]) },
+  stuckDisk: lasting(always, (random, planContext) => ({ target: anyServer(random, planContext) })),
+  fullDisk: lasting(hasDisks, (random, planContext) => ({
+    target: nodeDisk(random, planContext),
+    with: { roomBytes: random.pick([0, 1000]) },
   })),
-  ioError: lasting(hasNoVotes, (draws, planContext) => ({
-    target: nodeDisk(draws, planContext),
-    with: { on: draws.pick(['write', 'sync']) },
+  ioError: lasting(hasNoVotes, (random, planContext) => ({
+    target: nodeDisk(random, planContext),
+    with: { on: random.pick(['write', 'sync']) },
   })),
-  undoneRename: lasting(hasDisks, (draws, planContext) => ({ target: nodeDisk(draws, planContext) })),
+  undoneRename: lasting(hasDisks, (random, planContext) => ({ target: nodeDisk(random, planContext) })),
   lyingFsync: withPower(hasNoVotes),
   tornWrites: withPower(hasDisks),
   bitRot: (name) => ({
     name,
     fits: ({ hasAof }) => hasAof,
-    draw: (draws, planContext) => {
-      const at = randomTimeMs(draws, planContext);
+    draw: (random, planContext) => {
+      const at = randomTimeMs(random, planContext);
       return [
         entry(at, 'bitRot', {
           target: planContext.damaged.node,
           with: { file: 'appendonlydir/appendonly.aof.1.incr.aof' },
         }),
-        entry(at, 'power', { target: damagedMachine(planContext), forMs: randomDurationMs(draws, 500) }),
+        entry(at, 'power', { target: damagedMachine(planContext), forMs: randomDurationMs(random, 500) }),
       ];
     },
   }),
@@ -191,13 +191,13 @@ function withPower(fits: ChaosRow['fits']): RowFactory {
   return (name) => ({
     name,
     fits,
-    draw: (draws, planContext) => {
-      const at = randomTimeMs(draws, planContext);
-      const forMs = randomDurationMs(draws, 1000);
-      const powerAt = at + draws.below(Math.floor(forMs / CHAOS_BOUNDS.gapMsMin)) * CHAOS_BOUNDS.gapMsMin;
+    draw: (random, planContext) => {
+      const at = randomTimeMs(random, planContext);
+      const forMs = randomDurationMs(random, 1000);
+      const powerAt = at + random.below(Math.floor(forMs / CHAOS_BOUNDS.gapMsMin)) * CHAOS_BOUNDS.gapMsMin;
       return [
         entry(at, name, { target: damagedMachine(planContext), forMs }),
-        entry(powerAt, 'power', { target: damagedMachine(planContext), forMs: randomDurationMs(draws, 500) }),
+        entry(powerAt, 'power', { target: damagedMachine(planContext), forMs: randomDurationMs(random, 500) }),
       ];
     },
   });
@@ -205,17 +205,17 @@ function withPower(fits: ChaosRow['fits']): RowFactory {
 
 /** Generates a random fault with a duration, for use in a pair of faults. */
 export const randomLastingFault = (
-  draws: RandomStream,
+  random: RandomStream,
   planContext: PlanContext,
   at: number,
 ): ReturnType<typeof entry> => {
-  const kind = draws.pick(['power', 'pause', 'partition', 'clog']);
-  const forMs = randomDurationMs(draws, 500);
-  if (kind === 'partition') return entry(at, kind, { forMs, ...sides(draws, planContext) });
-  const target = anyServer(draws, planContext);
+  const kind = random.pick(['power', 'pause', 'partition', 'clog']);
+  const forMs = randomDurationMs(random, 500);
+  if (kind === 'partition') return entry(at, kind, { forMs, ...sides(random, planContext) });
+  const target = anyServer(random, planContext);
   return entry(at, kind, {
     target,
     forMs,
-    ...(kind === 'clog' ? { with: { delayMs: draws.pick([100, 500, 2000]) } } : {}),
+    ...(kind === 'clog' ? { with: { delayMs: random.pick([100, 500, 2000]) } } : {}),
   });
 };

@@ -102,9 +102,9 @@ export const planContextOf = (scenario: ResolvedScenario, damage: RandomStream):
 };
 
 export const randomTimeMs = (
-  draws: RandomStream,
+  random: RandomStream,
   { firstMs, lastMs }: Pick<PlanContext, 'firstMs' | 'lastMs'>,
-): number => firstMs + draws.below(Math.floor((lastMs - firstMs) / CHAOS_BOUNDS.gapMsMin) + 1) * CHAOS_BOUNDS.gapMsMin;
+): number => firstMs + random.below(Math.floor((lastMs - firstMs) / CHAOS_BOUNDS.gapMsMin) + 1) * CHAOS_BOUNDS.gapMsMin;
 
 /** The possible durations of a fault, all equally likely. */
 const LENGTHS_MS: readonly number[] = [
@@ -121,38 +121,38 @@ const LENGTHS_MS: readonly number[] = [
   CHAOS_BOUNDS.faultMsMax,
 ];
 
-export const randomDurationMs = (draws: RandomStream, minMs: number = 0): number =>
-  draws.pick(LENGTHS_MS.filter((length) => length >= minMs));
+export const randomDurationMs = (random: RandomStream, minMs: number = 0): number =>
+  random.pick(LENGTHS_MS.filter((length) => length >= minMs));
 
 /** Picks a random data node as a target, by role or by name. */
-export const anyNode = (draws: RandomStream, { deployment, nodes, replicas }: PlanContext): string => {
+export const anyNode = (random: RandomStream, { deployment, nodes, replicas }: PlanContext): string => {
   const roles = deployment === 'cluster' || replicas === 0 ? [] : ['a replica', 'the most advanced replica'];
   // Pick the primary more often, because its failure has the greatest impact.
-  return draws.below(2) === 0 ? 'the primary' : draws.pick([...roles, ...nodes]);
+  return random.below(2) === 0 ? 'the primary' : random.pick([...roles, ...nodes]);
 };
 
 /** Picks a random target: a data node, or one or more sentinels if there are any. */
-export const anyServer = (draws: RandomStream, planContext: PlanContext): string =>
-  planContext.sentinels.length === 0 || draws.below(3) > 0
-    ? anyNode(draws, planContext)
-    : anySentinel(draws, planContext);
+export const anyServer = (random: RandomStream, planContext: PlanContext): string =>
+  planContext.sentinels.length === 0 || random.below(3) > 0
+    ? anyNode(random, planContext)
+    : anySentinel(random, planContext);
 
 /** Picks an application a third of the time. With no applications it uses no randomness, so plans are unaffected. */
-export const anyApp = (draws: RandomStream, apps: readonly string[]): string | undefined =>
-  apps.length > 0 && draws.below(3) === 0 ? draws.pick(apps) : undefined;
+export const anyApp = (random: RandomStream, apps: readonly string[]): string | undefined =>
+  apps.length > 0 && random.below(3) === 0 ? random.pick(apps) : undefined;
 
 /**
  * Picks a server or client for a link fault. A probe is replaced by `the clients`, because a fault on its links alone
  * would report a false outage.
  */
-export const anyLinkEnd = (draws: RandomStream, planContext: PlanContext): string => {
-  if (planContext.clients.length === 0 || draws.below(4) > 0) return anyServer(draws, planContext);
-  const client = draws.pick([...planContext.clients, 'the clients']);
+export const anyLinkEnd = (random: RandomStream, planContext: PlanContext): string => {
+  if (planContext.clients.length === 0 || random.below(4) > 0) return anyServer(random, planContext);
+  const client = random.pick([...planContext.clients, 'the clients']);
   return planContext.probes.includes(client) ? 'the clients' : client;
 };
 
-const anySentinel = (draws: RandomStream, { sentinels }: PlanContext): string =>
-  draws.pick([
+const anySentinel = (random: RandomStream, { sentinels }: PlanContext): string =>
+  random.pick([
     'the sentinel leader',
     'a voter',
     'a sentinel',
@@ -182,5 +182,5 @@ export interface ChaosRow {
   /** Whether the deployment supports this kind of fault. */
   fits(shape: TopologyTraits): boolean;
   /** Generates one occurrence: a plan step, or several that belong together. */
-  draw(draws: RandomStream, planContext: PlanContext): readonly PlanEntry[];
+  draw(random: RandomStream, planContext: PlanContext): readonly PlanEntry[];
 }

@@ -23,10 +23,10 @@ const isSentinel = ({ deployment }: TopologyTraits): boolean => deployment === '
 const failsOver = ({ deployment }: TopologyTraits): boolean => deployment !== 'replication';
 const always = (): boolean => true;
 
-const after = (draws: RandomStream, pattern: EventPattern, nthMax: number = NTH_MAX): PlanTime => ({
+const after = (random: RandomStream, pattern: EventPattern, nthMax: number = NTH_MAX): PlanTime => ({
   after: pattern,
-  nth: 1 + draws.below(nthMax),
-  delayMs: draws.pick(DELAYS_MS),
+  nth: 1 + random.below(nthMax),
+  delayMs: random.pick(DELAYS_MS),
 });
 
 /** Returns the event patterns for the stages of a Sentinel or cluster failover. */
@@ -40,69 +40,69 @@ const decisions = ({ deployment }: PlanContext): readonly EventPattern[] =>
     : [{ kind: 'note.vote' }, { kind: 'note.leader' }, { kind: 'note.selected' }, { kind: 'note.odown' }];
 
 /** The fault that causes the failover. */
-const primaryFailure = (draws: RandomStream, planContext: PlanContext): PlanEntry => {
-  const at = randomTimeMs(draws, planContext);
-  const target = planContext.deployment === 'cluster' ? draws.pick(planContext.nodes) : 'the primary';
-  return entry(at, draws.pick(['power', 'pause']), { target, forMs: randomDurationMs(draws, 8000) });
+const primaryFailure = (random: RandomStream, planContext: PlanContext): PlanEntry => {
+  const at = randomTimeMs(random, planContext);
+  const target = planContext.deployment === 'cluster' ? random.pick(planContext.nodes) : 'the primary';
+  return entry(at, random.pick(['power', 'pause']), { target, forMs: randomDurationMs(random, 8000) });
 };
 
 /** Generates a step that kills a replica, so that it requests a sync after restarting. */
-const resync = (draws: RandomStream, planContext: PlanContext): PlanEntry =>
-  entry(randomTimeMs(draws, planContext), 'kill', { target: 'a replica' });
+const resync = (random: RandomStream, planContext: PlanContext): PlanEntry =>
+  entry(randomTimeMs(random, planContext), 'kill', { target: 'a replica' });
 
 export const PAIR_ROWS: readonly ChaosRow[] = [
   {
     name: 'partitionWhileSyncing',
     fits: hasReplicas,
-    draw: (draws, planContext) => [
-      resync(draws, planContext),
+    draw: (random, planContext) => [
+      resync(random, planContext),
       // Skip each replica's initial full sync at the start of the run.
       entry(
         {
           after: { kind: 'note.sync', fields: { state: 'transfer' } },
           nth: planContext.replicas + 1,
-          delayMs: draws.pick(DELAYS_MS),
+          delayMs: random.pick(DELAYS_MS),
         },
         'partition',
-        { forMs: randomDurationMs(draws), with: { groups: [['a replica'], [THE_OTHERS]] } },
+        { forMs: randomDurationMs(random), with: { groups: [['a replica'], [THE_OTHERS]] } },
       ),
     ],
   },
   {
     name: 'powerInFailover',
     fits: failsOver,
-    draw: (draws, planContext) => [
-      primaryFailure(draws, planContext),
-      entry(after(draws, draws.pick(decisions(planContext))), 'power', {
+    draw: (random, planContext) => [
+      primaryFailure(random, planContext),
+      entry(after(random, random.pick(decisions(planContext))), 'power', {
         target:
           planContext.deployment === 'cluster'
-            ? draws.pick(planContext.nodes)
-            : draws.pick(['the sentinel leader', 'the most advanced replica', 'a voter', 'a replica']),
-        forMs: randomDurationMs(draws, 500),
+            ? random.pick(planContext.nodes)
+            : random.pick(['the sentinel leader', 'the most advanced replica', 'a voter', 'a replica']),
+        forMs: randomDurationMs(random, 500),
       }),
     ],
   },
   {
     name: 'pauseLeader',
     fits: isSentinel,
-    draw: (draws, planContext) => [
-      primaryFailure(draws, planContext),
-      entry(after(draws, { kind: 'note.leader' }, 1), 'pause', {
+    draw: (random, planContext) => [
+      primaryFailure(random, planContext),
+      entry(after(random, { kind: 'note.leader' }, 1), 'pause', {
         target: 'the sentinel leader',
-        forMs: randomDurationMs(draws, 500),
+        forMs: randomDurationMs(random, 500),
       }),
     ],
   },
   {
     name: 'clockJumpOnVoter',
     fits: failsOver,
-    draw: (draws, planContext) => {
-      const byMs = draws.pick([2000, 10_000, 60_000]);
+    draw: (random, planContext) => {
+      const byMs = random.pick([2000, 10_000, 60_000]);
       return [
-        primaryFailure(draws, planContext),
-        entry(after(draws, { kind: 'note.vote' }), 'clockJump', {
-          target: planContext.deployment === 'cluster' ? draws.pick(planContext.nodes) : 'a voter',
-          with: { byMs: draws.below(2) === 0 ? byMs : -byMs },
+        primaryFailure(random, planContext),
+        entry(after(random, { kind: 'note.vote' }), 'clockJump', {
+          target: planContext.deployment === 'cluster' ? random.pick(planContext.nodes) : 'a voter',
+          with: { byMs: random.below(2) === 0 ? byMs : -byMs },
         }),
       ];
     },
@@ -110,33 +110,33 @@ export const PAIR_ROWS: readonly ChaosRow[] = [
   {
     name: 'killAtSave',
     fits: always,
-    draw: (draws, planContext) => {
-      const target = anyNode(draws, planContext);
-      const at = randomTimeMs(draws, planContext);
-      const save = entry(at, 'command', { target, with: { argv: draws.pick([['BGSAVE'], ['BGREWRITEAOF']]) } });
-      const faultAt = at + draws.pick([0, CHAOS_BOUNDS.gapMsMin, 2 * CHAOS_BOUNDS.gapMsMin]);
-      const kind = draws.pick(['kill', 'power']);
-      const forMs = randomDurationMs(draws, 500);
+    draw: (random, planContext) => {
+      const target = anyNode(random, planContext);
+      const at = randomTimeMs(random, planContext);
+      const save = entry(at, 'command', { target, with: { argv: random.pick([['BGSAVE'], ['BGREWRITEAOF']]) } });
+      const faultAt = at + random.pick([0, CHAOS_BOUNDS.gapMsMin, 2 * CHAOS_BOUNDS.gapMsMin]);
+      const kind = random.pick(['kill', 'power']);
+      const forMs = randomDurationMs(random, 500);
       return [save, entry(faultAt, kind, kind === 'power' ? { target, forMs } : { target })];
     },
   },
   {
     name: 'twoAtOnce',
     fits: always,
-    draw: (draws, planContext) => {
-      const at = randomTimeMs(draws, planContext);
-      return [randomLastingFault(draws, planContext, at), randomLastingFault(draws, planContext, at)];
+    draw: (random, planContext) => {
+      const at = randomTimeMs(random, planContext);
+      return [randomLastingFault(random, planContext, at), randomLastingFault(random, planContext, at)];
     },
   },
   {
     // The second fault is injected while the deployment is still recovering from the first.
     name: 'faultInHealing',
     fits: always,
-    draw: (draws, planContext) => {
-      const at = randomTimeMs(draws, planContext);
-      const first = randomLastingFault(draws, planContext, at);
-      const laterMs = draws.below(1 + 2000 / CHAOS_BOUNDS.gapMsMin) * CHAOS_BOUNDS.gapMsMin;
-      return [first, randomLastingFault(draws, planContext, at + (first.forMs ?? 0) + laterMs)];
+    draw: (random, planContext) => {
+      const at = randomTimeMs(random, planContext);
+      const first = randomLastingFault(random, planContext, at);
+      const laterMs = random.below(1 + 2000 / CHAOS_BOUNDS.gapMsMin) * CHAOS_BOUNDS.gapMsMin;
+      return [first, randomLastingFault(random, planContext, at + (first.forMs ?? 0) + laterMs)];
     },
   },
 ];

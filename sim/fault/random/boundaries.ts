@@ -51,13 +51,13 @@ const limitOf = (topology: Topology, [setting, otherwise]: Limit): number =>
 
 /** Picks two value sizes, one on each side of a limit: either the type's encoding limit or a buffer size. */
 export const randomBoundarySizes = (
-  draws: RandomStream,
+  random: RandomStream,
   topology: Topology,
   keyType: string,
 ): readonly [number, number] => {
   const encoding = VALUE_LIMITS[keyType];
-  if (encoding !== undefined && oneIn(draws, 2)) return [limitOf(topology, encoding), limitOf(topology, encoding) + 1];
-  const limit = draws.pick([
+  if (encoding !== undefined && oneIn(random, 2)) return [limitOf(topology, encoding), limitOf(topology, encoding) + 1];
+  const limit = random.pick([
     BLOCK_BYTES,
     ...configured(topology, ...BUFFERS).filter((size) => size <= VALUE_BYTES_MAX),
   ]);
@@ -65,11 +65,11 @@ export const randomBoundarySizes = (
 };
 
 /** Generates a command that fills a key to about its encoding's entry limit, if its type has such a limit. */
-export const randomFillCommand = (draws: RandomStream, topology: Topology, keyType: string): readonly string[] => {
+export const randomFillCommand = (random: RandomStream, topology: Topology, keyType: string): readonly string[] => {
   const row = ENTRY_LIMITS[keyType];
   if (row === undefined) return [];
   const [limit, command, wordsPerEntry] = row;
-  const entries = Math.max(1, limitOf(topology, limit) + draws.pick([-1, 0, 1]));
+  const entries = Math.max(1, limitOf(topology, limit) + random.pick([-1, 0, 1]));
   return [`${command} <${keyType}> <numbers:${entries * wordsPerEntry}>`];
 };
 
@@ -87,14 +87,14 @@ const MARGINS_MS: readonly number[] = [-500, -100, 100, 500, 1100];
 
 /** Changes one in three fault durations to a value near a configured timeout. */
 export const nearTimeouts = (
-  draws: RandomStream,
+  random: RandomStream,
   topology: Topology,
   plan: readonly PlanEntry[],
 ): readonly PlanEntry[] => {
   const timeoutsMs = timeoutsMsOf(topology);
   return plan.map((step) =>
-    step.forMs !== undefined && oneIn(draws, 3)
-      ? { ...step, forMs: draws.pick(timeoutsMs) + draws.pick(MARGINS_MS) }
+    step.forMs !== undefined && oneIn(random, 3)
+      ? { ...step, forMs: random.pick(timeoutsMs) + random.pick(MARGINS_MS) }
       : step,
   );
 };

@@ -8,17 +8,17 @@ const COUNTS: readonly number[] = [1, 2, 2, 3];
 const LENGTHS_MS: readonly number[] = [300, 500, 1000, 2000, 5000];
 const GAPS_MS: readonly number[] = [1000, 3000, 3000, 6000];
 
-export const generateBursts = (draws: RandomStream, fromMs: number): readonly Burst[] => {
+export const generateBursts = (random: RandomStream, fromMs: number): readonly Burst[] => {
   const bursts: Burst[] = [];
-  for (let left = draws.pick(COUNTS), firstMs = fromMs; left > 0; left--) {
-    const lastMs = firstMs + draws.pick(LENGTHS_MS);
+  for (let left = random.pick(COUNTS), firstMs = fromMs; left > 0; left--) {
+    const lastMs = firstMs + random.pick(LENGTHS_MS);
     bursts.push({ firstMs, lastMs });
-    firstMs = lastMs + draws.pick(GAPS_MS);
+    firstMs = lastMs + random.pick(GAPS_MS);
   }
   return bursts;
 };
 
 export const inBursts = (row: ChaosRow, bursts: readonly Burst[]): ChaosRow => ({
   ...row,
-  draw: (draws, planContext) => row.draw(draws, { ...planContext, ...draws.pick(bursts) }),
+  draw: (random, planContext) => row.draw(random, { ...planContext, ...random.pick(bursts) }),
 });

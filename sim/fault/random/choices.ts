@@ -16,14 +16,17 @@ export const since = (first: VersionName): Versioned => ({
 export const isAvailable = ({ versions }: Versioned, used: readonly VersionName[]): boolean =>
   versions === undefined || used.every((version) => versions.includes(version));
 
-export const oneIn = (draws: RandomStream, count: number): boolean => draws.below(count) === 0;
+export const oneIn = (random: RandomStream, count: number): boolean => random.below(count) === 0;
 
 /** Returns a random subset. All items have the same probability, chosen at random from 1/2, 1/4 and 1/8. */
-export const subsetOf = <Item>(draws: RandomStream, items: readonly Item[]): readonly Item[] => {
-  const count = draws.pick([2, 4, 8]);
-  return items.filter(() => oneIn(draws, count));
+export const subsetOf = <Item>(random: RandomStream, items: readonly Item[]): readonly Item[] => {
+  const count = random.pick([2, 4, 8]);
+  return items.filter(() => oneIn(random, count));
 };
 
 /** Returns a shuffled sample of `items`, whose size is picked at random from `counts`. */
-export const someOf = <Item>(draws: RandomStream, items: readonly Item[], counts: readonly number[]): readonly Item[] =>
-  draws.shuffle(items).slice(0, draws.pick(counts));
+export const someOf = <Item>(
+  random: RandomStream,
+  items: readonly Item[],
+  counts: readonly number[],
+): readonly Item[] => random.shuffle(items).slice(0, random.pick(counts));

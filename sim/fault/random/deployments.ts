@@ -36,19 +36,19 @@ export interface DeploymentNeeds {
 const nodeName = (index: number): string => `n${index + 1}`;
 
 const topologyOf = (
-  draws: RandomStream,
+  random: RandomStream,
   { versions: [version] }: DeploymentNeeds,
   servers: readonly Server[],
   cluster?: ClusterSetup,
 ): Topology => {
-  const zones = ZONES.slice(0, draws.pick([1, ZONES.length]));
+  const zones = ZONES.slice(0, random.pick([1, ZONES.length]));
   const common = {
     kind: 'redis',
     port: PORT,
     aliases: [],
     restart: 'always',
     persistentData: true,
-    isContainer: oneIn(draws, 2),
+    isContainer: oneIn(random, 2),
     ...(version === undefined ? {} : { version }),
   } as const;
   return {
@@ -79,30 +79,30 @@ const replicated = (count: number, settings: Directives, usesNames: boolean, isC
     };
   });
 
-const generateReplication = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
-  const count = draws.pick(needs.needsAof ? [0, 0, 1, 1, 2, 3] : [1, 1, 2, 2, 3]);
-  const servers = replicated(count, settings, oneIn(draws, 2), oneIn(draws, 4));
+const generateReplication = (random: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
+  const count = random.pick(needs.needsAof ? [0, 0, 1, 1, 2, 3] : [1, 1, 2, 2, 3]);
+  const servers = replicated(count, settings, oneIn(random, 2), oneIn(random, 4));
   return topologyOf(
-    draws,
+    random,
     needs,
     servers.map((server, index) => (index === 0 ? { ...server, aliases: [SERVICE_NAME] } : server)),
   );
 };
 
-const generateSentinels = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
-  const usesNames = oneIn(draws, 2);
-  const nodes = replicated(draws.pick([1, 1, 2, 2, 3]), settings, usesNames, false);
-  const count = draws.pick([1, 3, 3, 3, 4, 5]);
+const generateSentinels = (random: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
+  const usesNames = oneIn(random, 2);
+  const nodes = replicated(random.pick([1, 1, 2, 2, 3]), settings, usesNames, false);
+  const count = random.pick([1, 3, 3, 3, 4, 5]);
   const hostOf = (index: number): string => (usesNames ? nodeName(index) : addressAt(index));
-  const known = draws.pick([null, null, SENTINEL_DIRECTIVE.knownReplica, SENTINEL_DIRECTIVE.knownReplicaOld]);
+  const known = random.pick([null, null, SENTINEL_DIRECTIVE.knownReplica, SENTINEL_DIRECTIVE.knownReplicaOld]);
   const watch = {
     primaryName: PRIMARY_NAME,
     primaryHost: hostOf(0),
     primaryPort: PORT,
-    quorum: 1 + draws.below(Math.floor(count / 2) + 1),
-    downAfterMs: draws.pick([1500, 2000, 3000]),
-    failoverTimeoutMs: draws.pick([3000, 5000, 8000]),
-    parallelSyncs: draws.pick([1, 3]),
+    quorum: 1 + random.below(Math.floor(count / 2) + 1),
+    downAfterMs: random.pick([1500, 2000, 3000]),
+    failoverTimeoutMs: random.pick([3000, 5000, 8000]),
+    parallelSyncs: random.pick([1, 3]),
     port: SENTINEL_PORT,
     resolvesNames: usesNames,
     announcesNames: usesNames,
@@ -117,7 +117,7 @@ const generateSentinels = (draws: RandomStream, needs: DeploymentNeeds, settings
     port: SENTINEL_PORT,
     directives: sentinelDirectives(watch),
   }));
-  return topologyOf(draws, needs, [...nodes, ...sentinels]);
+  return topologyOf(random, needs, [...nodes, ...sentinels]);
 };
 
 /** Divides the slots among the shards. With `ownsFew` the first has one slot, so a migration can leave it empty. */
@@ -151,12 +151,12 @@ const CLUSTER_SIZES = {
   },
 } as const;
 
-const generateCluster = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
+const generateCluster = (random: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
   const sizes = CLUSTER_SIZES[needs.isFirstVersion ? 'first' : 'later'];
-  const shards = slotsOfShards(draws.pick(sizes.shards), oneIn(draws, 5));
+  const shards = slotsOfShards(random.pick(sizes.shards), oneIn(random, 5));
   const [own, others] = [
-    draws.pick(sizes.ownReplicas),
-    draws.pick(shards.length > 4 ? [0, 0, 1] : sizes.otherReplicas),
+    random.pick(sizes.ownReplicas),
+    random.pick(shards.length > 4 ? [0, 0, 1] : sizes.otherReplicas),
   ];
   const parts: ClusterPart[] = [];
   for (const [index, shard] of shards.entries()) {
@@ -165,9 +165,9 @@ const generateCluster = (draws: RandomStream, needs: DeploymentNeeds, settings: 
     const replicas = index === 0 ? own : index === 1 ? Math.min(own, 1 + others) : others;
     for (let replica = 0; replica < replicas; replica++) parts.push({ kind: 'replica', primary });
   }
-  const usesNames = oneIn(draws, 4) && isAvailable(since('redis-7.0'), needs.versions);
-  const timeoutMs = draws.pick([1000, 2000, 2000, 3000, 5000]);
-  const servers = Array.from({ length: parts.length + draws.pick([0, 0, 1]) }, (_, index): Server => ({
+  const usesNames = oneIn(random, 4) && isAvailable(since('redis-7.0'), needs.versions);
+  const timeoutMs = random.pick([1000, 2000, 2000, 3000, 5000]);
+  const servers = Array.from({ length: parts.length + random.pick([0, 0, 1]) }, (_, index): Server => ({
     name: nodeName(index),
     configFile: 'kept',
     directives: [
@@ -183,14 +183,18 @@ const generateCluster = (draws: RandomStream, needs: DeploymentNeeds, settings: 
     ],
   }));
   const create = parts.map((_, index) => nodeName(index));
-  return topologyOf(draws, needs, servers, { create, replicas: Math.max(own, others), parts, meetsAll: true });
+  return topologyOf(random, needs, servers, { create, replicas: Math.max(own, others), parts, meetsAll: true });
 };
 
 const GENERATORS = { replication: generateReplication, sentinel: generateSentinels, cluster: generateCluster } as const;
 
-export const generateDeployment = (draws: RandomStream, settingDraws: RandomStream, needs: DeploymentNeeds): Topology =>
+export const generateDeployment = (
+  random: RandomStream,
+  settingDraws: RandomStream,
+  needs: DeploymentNeeds,
+): Topology =>
   GENERATORS[needs.deployment](
-    draws,
+    random,
     needs,
     generateSettings(settingDraws, { ...needs, isCluster: needs.deployment === 'cluster' }),
   );

@@ -41,25 +41,25 @@ const EPISODE_ROWS: Readonly<Record<EpisodeKind, Readonly<Record<'changes' | 'en
 };
 
 /** Picks the period in which each episode's changes happen. */
-export const generateEpisodeBursts = (draws: RandomStream, fromMs: number): readonly Burst[] =>
-  Array.from({ length: draws.pick([1, 1, 2]) }, (_, index) => {
-    const firstMs = fromMs + draws.below(10) * STEP_MS + index * EPISODE_MS;
+export const generateEpisodeBursts = (random: RandomStream, fromMs: number): readonly Burst[] =>
+  Array.from({ length: random.pick([1, 1, 2]) }, (_, index) => {
+    const firstMs = fromMs + random.below(10) * STEP_MS + index * EPISODE_MS;
     return { firstMs, lastMs: firstMs + CHANGES_WITHIN_MS };
   });
 
 /** Generates a step that restarts a replica, or partitions it from all nodes or only from the first primary. */
 const generateAbsence = (
-  draws: RandomStream,
+  random: RandomStream,
   { nodes }: PlanContext,
   atMs: number,
   forMs: number,
 ): readonly PlanEntry[] => {
   const [primary = '', ...others] = nodes;
-  if (others.length === 0 || oneIn(draws, 4)) return [];
-  const target = draws.pick(others);
-  return oneIn(draws, 3)
+  if (others.length === 0 || oneIn(random, 4)) return [];
+  const target = random.pick(others);
+  return oneIn(random, 3)
     ? [entry(atMs, 'terminate', { target, forMs })]
-    : [entry(atMs, 'partition', { forMs, with: { groups: [[target], [draws.pick([primary, THE_OTHERS])]] } })];
+    : [entry(atMs, 'partition', { forMs, with: { groups: [[target], [random.pick([primary, THE_OTHERS])]] } })];
 };
 
 /**
@@ -67,20 +67,20 @@ const generateAbsence = (
  * `firstMs` and `lastMs`.
  */
 export const generateEpisode = (
-  draws: RandomStream,
+  random: RandomStream,
   kind: EpisodeKind,
   rows: readonly ChaosRow[],
   planContext: PlanContext,
 ): readonly PlanEntry[] => {
   const named = (names: readonly string[]): readonly ChaosRow[] =>
     names.flatMap((name) => rows.filter((row) => row.name === name));
-  const [leavesMs, awayMs] = [planContext.firstMs - STEP_MS, draws.pick([1000, 2000, 3000])];
-  const endsMs = leavesMs + awayMs + draws.pick([-200, -200, 300, 2000]);
+  const [leavesMs, awayMs] = [planContext.firstMs - STEP_MS, random.pick([1000, 2000, 3000])];
+  const endsMs = leavesMs + awayMs + random.pick([-200, -200, 300, 2000]);
   return [
-    ...generateAbsence(draws, planContext, leavesMs, awayMs),
-    ...someOf(draws, named(EPISODE_ROWS[kind].changes), [1, 1, 2]).flatMap((row) => row.draw(draws, planContext)),
-    ...someOf(draws, named(EPISODE_ROWS[kind].endings), [0, 1, 1, 1, 2]).flatMap((row) =>
-      row.draw(draws, { ...planContext, firstMs: endsMs, lastMs: endsMs }),
+    ...generateAbsence(random, planContext, leavesMs, awayMs),
+    ...someOf(random, named(EPISODE_ROWS[kind].changes), [1, 1, 2]).flatMap((row) => row.draw(random, planContext)),
+    ...someOf(random, named(EPISODE_ROWS[kind].endings), [0, 1, 1, 1, 2]).flatMap((row) =>
+      row.draw(random, { ...planContext, firstMs: endsMs, lastMs: endsMs }),
     ),
   ];
 };

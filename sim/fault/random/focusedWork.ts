@@ -44,53 +44,53 @@ const PREPARATIONS: Readonly<Record<string, string>> = {
 };
 
 /** Picks a key type and commands from those the server describes. Each type is weighted by its number of commands. */
-const pickDerivedCommands = (draws: RandomStream, commands: readonly ServerCommand[]): Focus => {
+const pickDerivedCommands = (random: RandomStream, commands: readonly ServerCommand[]): Focus => {
   const typed = commands.filter((one) => one.keyType !== ANY_TYPE);
   const preferred = typed.filter(({ isPreferred }) => isPreferred === true);
-  const { keyType } = draws.pick(preferred.length > 0 && oneIn(draws, 2) ? preferred : typed);
+  const { keyType } = random.pick(preferred.length > 0 && oneIn(random, 2) ? preferred : typed);
   const ofType = (type: string): readonly ServerCommand[] => commands.filter((one) => one.keyType === type);
-  const chosen = [...someOf(draws, ofType(keyType), [3, 5, 8]), ...someOf(draws, ofType(ANY_TYPE), [0, 0, 1, 2])];
+  const chosen = [...someOf(random, ofType(keyType), [3, 5, 8]), ...someOf(random, ofType(ANY_TYPE), [0, 0, 1, 2])];
   const adding = someOf(
-    draws,
+    random,
     ofType(keyType).filter(({ adds }) => adds),
     [2],
   );
   const lines = [
-    PREPARATIONS[keyType] ?? adding.flatMap(({ forms }) => someOf(draws, forms, [2])),
-    ...chosen.map(({ forms }) => (oneIn(draws, 3) ? forms.slice(0, 1) : someOf(draws, forms, [1, 2]))),
+    PREPARATIONS[keyType] ?? adding.flatMap(({ forms }) => someOf(random, forms, [2])),
+    ...chosen.map(({ forms }) => (oneIn(random, 3) ? forms.slice(0, 1) : someOf(random, forms, [1, 2]))),
   ].flat();
   const dumps = lines.some((line) => line.includes('<reply:DUMP>')) ? [`DUMP <${keyType}>`] : [];
   return { keyType, lines: [...lines, ...dumps].map((line) => line.replaceAll(`<${ANY_TYPE}>`, `<${keyType}>`)) };
 };
 
-const pickListedCommands = (draws: RandomStream, versions: readonly VersionName[]): Focus => {
-  const { commands } = draws.pick(FAMILIES.filter((family) => isAvailable(family, versions)));
+const pickListedCommands = (random: RandomStream, versions: readonly VersionName[]): Focus => {
+  const { commands } = random.pick(FAMILIES.filter((family) => isAvailable(family, versions)));
   const [first = '', ...others] = commands;
   const [, keyType = ''] = /<(\w+)>/.exec(first) ?? [];
   const alike = others.filter((line) => line.includes(`<${keyType}>`));
-  return { keyType, lines: [first, ...someOf(draws, alike, [3, 5, 8])] };
+  return { keyType, lines: [first, ...someOf(random, alike, [3, 5, 8])] };
 };
 
 /** Every key makes snapshots and slot migrations longer, so a client uses only about this many. */
 const keysPerClient = ({ cluster }: Topology): number => (cluster === undefined ? 12 : 4);
 
-const generateClient = (draws: RandomStream, topology: Topology, needs: FocusNeeds): GeneratedClientWork => {
+const generateClient = (random: RandomStream, topology: Topology, needs: FocusNeeds): GeneratedClientWork => {
   const derived = needs.serverCommands.filter(({ forms }) => forms.length > 0);
   const isDerived = derived.some(({ keyType }) => keyType !== ANY_TYPE);
   const { keyType, lines } = isDerived
-    ? pickDerivedCommands(draws, derived)
-    : pickListedCommands(draws, needs.versions);
-  const sizes = oneIn(draws, 4) ? randomBoundarySizes(draws, topology, keyType).map((size) => `<bytes:${size}>`) : [];
-  const values = ['<1|2>', ...(oneIn(draws, 3) ? ['<value>'] : []), ...sizes];
+    ? pickDerivedCommands(random, derived)
+    : pickListedCommands(random, needs.versions);
+  const sizes = oneIn(random, 4) ? randomBoundarySizes(random, topology, keyType).map((size) => `<bytes:${size}>`) : [];
+  const values = ['<1|2>', ...(oneIn(random, 3) ? ['<value>'] : []), ...sizes];
   const members = ['<m0|m1>', ...(keyType.endsWith('set') ? ['<1|m0>', ...sizes] : [])];
-  const filling = oneIn(draws, 6) ? randomFillCommand(draws, topology, keyType) : [];
+  const filling = oneIn(random, 6) ? randomFillCommand(random, topology, keyType) : [];
   // The next command often comes after the key has expired, but before the server has deleted it.
-  const expiry = oneIn(draws, 4) ? [`PEXPIRE <${keyType}> <1|20|100|300>`] : [];
+  const expiry = oneIn(random, 4) ? [`PEXPIRE <${keyType}> <1|20|100|300>`] : [];
   const commands = [...lines, ...filling, ...expiry].map((line) =>
-    line.replace(/<value>|<member>/g, (word) => draws.pick(word === '<value>' ? values : members)),
+    line.replace(/<value>|<member>/g, (word) => random.pick(word === '<value>' ? values : members)),
   );
-  const keys = draws.pick([1, 1, 2]);
-  const newKeysAfter = keys * commands.length * draws.pick([1, 2, 3]);
+  const keys = random.pick([1, 1, 2]);
+  const newKeysAfter = keys * commands.length * random.pick([1, 2, 3]);
   const operations = (newKeysAfter * keysPerClient(topology)) / keys;
   return {
     kind: 'commands',
@@ -112,7 +112,7 @@ const BLOCKING: Readonly<Record<string, readonly string[]>> = {
 
 /** Generates clients that block on the other clients' keys or on WAIT. `no-stuck-clients` checks them at the end. */
 const generateBlockedClients = (
-  draws: RandomStream,
+  random: RandomStream,
   topology: Topology,
   { versions }: FocusNeeds,
   others: readonly GeneratedClientWork[],
@@ -121,9 +121,9 @@ const generateBlockedClients = (
   const waits = ['WAIT 1 0', ...(isAvailable(since('redis-7.2'), versions) ? ['WAITAOF 1 0 0', 'WAITAOF 0 1 0'] : [])];
   return [
     ...Object.entries(BLOCKING).flatMap(([key, lines]) =>
-      sent.includes(key) && oneIn(draws, 2) ? draws.pick(lines) : [],
+      sent.includes(key) && oneIn(random, 2) ? random.pick(lines) : [],
     ),
-    ...(oneIn(draws, 4) ? [`INCR <waited> ; ${draws.pick(waits)}`] : []),
+    ...(oneIn(random, 4) ? [`INCR <waited> ; ${random.pick(waits)}`] : []),
   ].map((line) => ({
     kind: 'commands',
     hashTag: FOCUS_TAG,
@@ -136,10 +136,10 @@ const generateBlockedClients = (
 };
 
 export const generateFocusedWork = (
-  draws: RandomStream,
+  random: RandomStream,
   topology: Topology,
   needs: FocusNeeds,
 ): readonly GeneratedClientWork[] => {
-  const clients = Array.from({ length: draws.pick([1, 2, 3]) }, () => generateClient(draws, topology, needs));
-  return [...clients, ...generateBlockedClients(draws, topology, needs, clients)];
+  const clients = Array.from({ length: random.pick([1, 2, 3]) }, () => generateClient(random, topology, needs));
+  return [...clients, ...generateBlockedClients(random, topology, needs, clients)];
 };

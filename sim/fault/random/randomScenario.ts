@@ -87,12 +87,12 @@ export const randomScenario = (
   const settingDraws = streams.named('random/settings');
   const plain = generateDeployment(streams.named('random/deployment'), settingDraws, needs);
   const topology = isFirstVersion ? plain : withFurtherSettings(settingDraws, plain, versions);
-  const draws = streams.named('random/focus');
+  const random = streams.named('random/focus');
   const firstMs = FIRST_MS[deployment];
-  const hasEpisodes = !isFirstVersion && oneIn(draws, 2);
-  const bursts = (hasEpisodes ? generateEpisodeBursts : generateBursts)(draws, firstMs);
+  const hasEpisodes = !isFirstVersion && oneIn(random, 2);
+  const bursts = (hasEpisodes ? generateEpisodeBursts : generateBursts)(random, firstMs);
   const lastMs = bursts.at(-1)?.lastMs ?? firstMs;
-  const durationMs = lastMs + (hasEpisodes ? EPISODE_TAIL_MS : draws.pick(TAILS_MS));
+  const durationMs = lastMs + (hasEpisodes ? EPISODE_TAIL_MS : random.pick(TAILS_MS));
   const more = isFirstVersion
     ? []
     : generateFocusedWork(streams.named('random/commands'), topology, { versions, durationMs, serverCommands });
@@ -115,12 +115,12 @@ export const randomScenario = (
     const part = topology.cluster?.parts?.[index];
     return topology.cluster === undefined || index === 0 || (part?.kind === 'replica' && part.primary === 0);
   });
-  const victim = draws.pick(shard);
+  const victim = random.pick(shard);
   const planContext: PlanContext = {
     ...whole,
     firstMs,
     lastMs,
-    ...((oneIn(draws, 4) && !hasEpisodes) || topology.cluster === undefined
+    ...((oneIn(random, 4) && !hasEpisodes) || topology.cluster === undefined
       ? {}
       : { nodes: shard, damaged: { machine: victim, node: victim } }),
   };
@@ -128,7 +128,7 @@ export const randomScenario = (
   const stepsOf = (rows: readonly ChaosRow[], densities: readonly number[]): ReturnType<typeof generateFaults> =>
     generateFaults(
       rows.filter((row) => row.fits(planContext)).map((row) => inBursts(row, bursts)),
-      draws.pick(hasEpisodes ? DENSITIES_BESIDE_EPISODES : densities),
+      random.pick(hasEpisodes ? DENSITIES_BESIDE_EPISODES : densities),
       planContext,
       streams,
     );
@@ -137,7 +137,7 @@ export const randomScenario = (
   const kind = needsAof && deployment === 'replication' ? 'persistence' : deployment;
   const steps = [
     ...(hasEpisodes ? bursts : []).map((burst) => ({
-      entries: generateEpisode(draws, kind, fitting, { ...planContext, ...burst }),
+      entries: generateEpisode(random, kind, fitting, { ...planContext, ...burst }),
       rank: -Infinity,
     })),
     ...stepsOf(chaos, DENSITIES.chaos),
@@ -145,9 +145,9 @@ export const randomScenario = (
     ...stepsOf(own, DENSITIES.own),
     ...(isFirstVersion ? [] : stepsOf(stateRows(deployment, fitting), DENSITIES.states)),
   ];
-  const fallback = draws.pick([...general, ...own].filter((row) => row.fits(planContext)));
+  const fallback = random.pick([...general, ...own].filter((row) => row.fits(planContext)));
   const drawn = steps.length > 0 ? steps : generateFaults([fallback], 1_000_000, planContext, streams);
-  const past = { entries: generateEarlierEpochBump(draws, planContext), rank: -Infinity };
+  const past = { entries: generateEarlierEpochBump(random, planContext), rank: -Infinity };
   const kept = planOf([past, ...drawn], generator.entriesMax ?? ENTRIES_MAX);
   const plan = isFirstVersion
     ? kept

@@ -72,26 +72,26 @@ export interface SettingNeeds {
   readonly needsAof: boolean;
 }
 
-export const generateSettings = (draws: RandomStream, { versions, isCluster, needsAof }: SettingNeeds): Directives => {
-  const hasAof = oneIn(draws, 2) || needsAof;
+export const generateSettings = (random: RandomStream, { versions, isCluster, needsAof }: SettingNeeds): Directives => {
+  const hasAof = oneIn(random, 2) || needsAof;
   const always = [
     ['appendonly', hasAof ? 'yes' : 'no'],
-    ['save', ...draws.pick([[''], [''], ['3600', '1'], ['1', '1'], ['5', '20']])],
-    [SAVE_DELAY, draws.pick(SAVE_DELAYS_MICROS)],
-    ['repl-timeout', draws.pick(['6', '10', '15'])],
-    ['repl-ping-replica-period', draws.pick(['1', '2'])],
-    ['repl-diskless-sync-delay', draws.pick(['0', '0', '0', '1', '2'])],
+    ['save', ...random.pick([[''], [''], ['3600', '1'], ['1', '1'], ['5', '20']])],
+    [SAVE_DELAY, random.pick(SAVE_DELAYS_MICROS)],
+    ['repl-timeout', random.pick(['6', '10', '15'])],
+    ['repl-ping-replica-period', random.pick(['1', '2'])],
+    ['repl-diskless-sync-delay', random.pick(['0', '0', '0', '1', '2'])],
   ];
-  return [...always, ...pickSettings(draws, [...SETTINGS, ...(isCluster ? CLUSTER_SETTINGS : [])], versions)];
+  return [...always, ...pickSettings(random, [...SETTINGS, ...(isCluster ? CLUSTER_SETTINGS : [])], versions)];
 };
 
 const pickSettings = (
-  draws: RandomStream,
+  random: RandomStream,
   rows: readonly RandomSetting[],
   versions: readonly VersionName[],
 ): Directives =>
-  subsetOf(draws, rows)
-    .map((row) => [row, draws.pick(row.values)] as const)
+  subsetOf(random, rows)
+    .map((row) => [row, random.pick(row.values)] as const)
     .flatMap(([row, value]) => (isAvailable(row, versions) ? [[row.name, ...value.split(' ')]] : []));
 
 const REDIS_8: Versioned = { versions: ['redis-8.2', 'redis-8.8'] };
@@ -113,19 +113,19 @@ const FURTHER_SETTINGS: readonly RandomSetting[] = [
 
 /** Adds the settings of generator version 2. The settings that rank replicas for failover differ between nodes. */
 export const withFurtherSettings = (
-  draws: RandomStream,
+  random: RandomStream,
   topology: Topology,
   versions: readonly VersionName[],
 ): Topology => {
   const { cluster, processes } = topology;
   // Skip `min-replicas-to-write` in clusters: a generated shard with no replica would never accept a write.
-  const needsReplica = cluster === undefined && processes.length > 1 && oneIn(draws, 8);
+  const needsReplica = cluster === undefined && processes.length > 1 && oneIn(random, 8);
   const common = [
-    ...pickSettings(draws, FURTHER_SETTINGS, versions),
+    ...pickSettings(random, FURTHER_SETTINGS, versions),
     ...(needsReplica
       ? [
           ['min-replicas-to-write', '1'],
-          ['min-replicas-max-lag', draws.pick(['2', '5'])],
+          ['min-replicas-max-lag', random.pick(['2', '5'])],
         ]
       : []),
   ];
@@ -133,12 +133,12 @@ export const withFurtherSettings = (
     cluster === undefined
       ? setting('replica-priority', '0', '1', '100')
       : setting('cluster-replica-no-failover', 'yes', 'no');
-  const isRanked = oneIn(draws, 8);
+  const isRanked = oneIn(random, 8);
   // With this setting, a Redis 6.2 replica partitioned from its primary reconnects in a tight loop, and the run takes
   // minutes.
   const isKept = ([name]: Directives[number]): boolean =>
     name !== 'replica-serve-stale-data' || isAvailable(since('redis-7.0'), versions);
-  const own = (): Directives => (isRanked ? [[rank.name, draws.pick(rank.values)]] : []);
+  const own = (): Directives => (isRanked ? [[rank.name, random.pick(rank.values)]] : []);
   return {
     ...topology,
     processes: processes.map((one) =>

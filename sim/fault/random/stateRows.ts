@@ -62,9 +62,9 @@ export const statePairOf = ({ when, do: kind, target, with: options }: PlanEntry
     ? pairName(when.waitsFor, kind === 'command' ? commandText(options?.['argv']) : kind)
     : null;
 
-const stepOf = (draws: RandomStream, when: PlanTime, step: string, target: string): PlanEntry => {
+const stepOf = (random: RandomStream, when: PlanTime, step: string, target: string): PlanEntry => {
   if (/^[A-Z]/.test(step)) return entry(when, 'command', { target, with: { argv: step.split(' ') } });
-  const length = LASTING_FAULTS.includes(step) ? { forMs: draws.pick([500, 1000, 3000]) } : {};
+  const length = LASTING_FAULTS.includes(step) ? { forMs: random.pick([500, 1000, 3000]) } : {};
   return entry(when, step, {
     ...length,
     ...(step === 'partition' ? { with: { groups: [[target], [THE_OTHERS]] } } : { target }),
@@ -81,7 +81,7 @@ const VICTIMS: readonly (readonly string[])[] = [
 ];
 
 const generateStateSteps = (
-  draws: RandomStream,
+  random: RandomStream,
   { deployment }: PlanContext,
   state: AwaitedState,
   atMs: number,
@@ -89,10 +89,10 @@ const generateStateSteps = (
   const isBrief = state === 'handshake' || (state === 'electing' && deployment === 'cluster');
   // With a slow child, 2500 ms exceeds the two seconds for which `everysec` may postpone an fsync.
   const delaysMs = [2, 20, 200, ...(state === 'saving' ? [2500] : [])];
-  const when = { atMs, waitsFor: state, ...(isBrief || oneIn(draws, 3) ? {} : { delayMs: draws.pick(delaysMs) }) };
-  return draws
+  const when = { atMs, waitsFor: state, ...(isBrief || oneIn(random, 3) ? {} : { delayMs: random.pick(delaysMs) }) };
+  return random
     .pick(VICTIMS)
-    .map((who) => stepOf(draws, when, draws.pick(stepsFor(deployment, state)), `${who} in state ${state}`));
+    .map((who) => stepOf(random, when, random.pick(stepsFor(deployment, state)), `${who} in state ${state}`));
 };
 
 /** Returns one generator per node state. `rows` are all the other generators that suit the deployment. */
@@ -103,10 +103,10 @@ export const stateRows = (deployment: FailoverMode, rows: readonly ChaosRow[]): 
       name: `in state ${state}`,
       fits: ({ replicas }) =>
         causes.length > 0 && (replicas > 0 || !['handshake', 'syncing', 'synced'].includes(state)),
-      draw: (draws, planContext) => {
-        const atMs = randomTimeMs(draws, planContext);
-        const cause = draws.pick(causes).draw(draws, { ...planContext, firstMs: atMs, lastMs: atMs });
-        return [...cause, ...generateStateSteps(draws, planContext, state, atMs)];
+      draw: (random, planContext) => {
+        const atMs = randomTimeMs(random, planContext);
+        const cause = random.pick(causes).draw(random, { ...planContext, firstMs: atMs, lastMs: atMs });
+        return [...cause, ...generateStateSteps(random, planContext, state, atMs)];
       },
     };
   });

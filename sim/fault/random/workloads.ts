@@ -29,34 +29,38 @@ export interface WorkloadNeeds {
 }
 
 const ledgerWork = (
-  draws: RandomStream,
+  random: RandomStream,
   topology: Topology,
   { versions }: WorkloadNeeds,
 ): readonly GeneratedClientWork[] => {
   const hasAof = topology.processes.some((process) => directiveOf(process, 'appendonly')?.[0] === 'yes');
-  const onDisk = oneIn(draws, 2) && hasAof && isAvailable(since('redis-7.2'), versions);
-  const wait = { replicas: draws.pick([1, 1, 2]), timeoutMs: onDisk ? 1500 : 200, ...(onDisk ? { onDisk } : {}) };
+  const onDisk = oneIn(random, 2) && hasAof && isAvailable(since('redis-7.2'), versions);
+  const wait = { replicas: random.pick([1, 1, 2]), timeoutMs: onDisk ? 1500 : 200, ...(onDisk ? { onDisk } : {}) };
   return [
-    { kind: 'setAdd', keys: draws.pick([1, 4]), hashTag: FOCUS_TAG, operationsPerSecond: draws.pick([5, 10, 20]) },
+    { kind: 'setAdd', keys: random.pick([1, 4]), hashTag: FOCUS_TAG, operationsPerSecond: random.pick([5, 10, 20]) },
     { kind: 'register', keys: 6, operationsPerSecond: 5 },
-    ...(oneIn(draws, 3)
+    ...(oneIn(random, 3)
       ? [{ kind: 'setAdd', hashTag: FOCUS_TAG, loop: 'closed', timeoutMs: 2000, wait } as const]
       : []),
   ];
 };
 
-const commandWork = (draws: RandomStream, isCluster: boolean, needs: WorkloadNeeds): readonly GeneratedClientWork[] => {
+const commandWork = (
+  random: RandomStream,
+  isCluster: boolean,
+  needs: WorkloadNeeds,
+): readonly GeneratedClientWork[] => {
   const commandsOf = (families: readonly CommandFamily[]): readonly string[] =>
     families.flatMap((one) => (isAvailable(one, needs.versions) ? one.commands : []));
-  const blocking = BLOCKING.filter(() => oneIn(draws, 4));
+  const blocking = BLOCKING.filter(() => oneIn(random, 4));
   const families = [
-    ...subsetOf(draws, isCluster ? FAMILIES : [...FAMILIES, STANDALONE]),
+    ...subsetOf(random, isCluster ? FAMILIES : [...FAMILIES, STANDALONE]),
     ...blocking.map(({ wakes }) => wakes),
   ];
   const commands = [...new Set([...commandsOf(families), ...needs.commands])];
-  const valueBytes = draws.pick([0, 0, 0, 100, 100, 20_000]);
-  const common = { kind: 'commands', hashTag: FOCUS_TAG, keys: draws.pick([1, 2, 3]) } as const;
-  const operationsPerSecond = valueBytes > 1000 ? 5 : draws.pick([5, 20, 50]);
+  const valueBytes = random.pick([0, 0, 0, 100, 100, 20_000]);
+  const common = { kind: 'commands', hashTag: FOCUS_TAG, keys: random.pick([1, 2, 3]) } as const;
+  const operationsPerSecond = valueBytes > 1000 ? 5 : random.pick([5, 20, 50]);
   return [
     ...(commands.length === 0
       ? []
@@ -70,15 +74,15 @@ const commandWork = (draws: RandomStream, isCluster: boolean, needs: WorkloadNee
   ];
 };
 
-export const generateWorkload = (draws: RandomStream, topology: Topology, needs: WorkloadNeeds): WorkloadSpec => {
+export const generateWorkload = (random: RandomStream, topology: Topology, needs: WorkloadNeeds): WorkloadSpec => {
   const { deployment } = topologyTraitsOf(topology);
   const locator: Locator = deployment === 'replication' ? { server: SERVICE } : locatorOf(topology);
-  const idleMs = oneIn(draws, 3) ? randomTimeMs(draws, draws.pick(needs.bursts)) : null;
-  const resumesMs = (idleMs ?? 0) + draws.pick([3000, 10_000, 60_000]);
+  const idleMs = oneIn(random, 3) ? randomTimeMs(random, random.pick(needs.bursts)) : null;
+  const resumesMs = (idleMs ?? 0) + random.pick([3000, 10_000, 60_000]);
   const works: readonly GeneratedClientWork[] = [
     ...[
-      ...ledgerWork(draws, topology, needs),
-      ...commandWork(draws, deployment === 'cluster', needs),
+      ...ledgerWork(random, topology, needs),
+      ...commandWork(random, deployment === 'cluster', needs),
       ...needs.more,
     ].map((work) => (idleMs === null ? work : { ...work, untilMs: idleMs })),
     ...(idleMs === null || resumesMs >= needs.durationMs

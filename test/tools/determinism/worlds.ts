@@ -41,8 +41,8 @@ const DURATION_MS = 20_000;
 const SETTLING_MS = 20_000;
 
 export const determinismScenario = (seed: number): ResolvedScenario => {
-  const draws = new RandomStream(`determinism/${seed}`);
-  const topology = drawnTopology(draws);
+  const random = new RandomStream(`determinism/${seed}`);
+  const topology = drawnTopology(random);
   return {
     ...chaosOn(topology),
     name: `drawn/${seed}`,
@@ -53,39 +53,39 @@ export const determinismScenario = (seed: number): ResolvedScenario => {
   };
 };
 
-const drawnTopology = (draws: RandomStream): Topology => {
-  const directives = [...draws.pick(PERSISTENCE), ...draws.pick(SYNCING)];
-  const common = { directives, restart: draws.pick(['no', 'always'] as const), zones: draws.pick(ZONES) };
-  switch (draws.below(4)) {
+const drawnTopology = (random: RandomStream): Topology => {
+  const directives = [...random.pick(PERSISTENCE), ...random.pick(SYNCING)];
+  const common = { directives, restart: random.pick(['no', 'always'] as const), zones: random.pick(ZONES) };
+  switch (random.below(4)) {
     case 0:
       return topologyOf('a lone node', [{ name: 'n1', directives }]);
     case 1:
       return topologyOf('a primary and its replicas', [
         { name: 'n1', directives },
-        ...Array.from({ length: draws.between(1, 3) }, (_, index) => ({
+        ...Array.from({ length: random.between(1, 3) }, (_, index) => ({
           name: `n${index + 2}`,
           follows: 'n1',
           directives,
         })),
       ]);
     case 2: {
-      const sentinels = draws.between(1, 5);
-      const replicas = draws.between(1, 3);
+      const sentinels = random.between(1, 5);
+      const replicas = random.between(1, 3);
       return sentinelTopology({
         ...common,
         replicas,
         sentinels,
-        quorum: draws.between(1, sentinels),
+        quorum: random.between(1, sentinels),
         downAfterMs: 2000,
         failoverTimeoutMs: 10_000,
-        placement: sentinels <= replicas + 1 && draws.chance(500_000) ? 'beside' : 'apart',
+        placement: sentinels <= replicas + 1 && random.chance(500_000) ? 'beside' : 'apart',
       });
     }
     default:
       return clusterTopology({
         ...common,
-        primaries: draws.between(3, 4),
-        replicasEach: draws.between(1, 2),
+        primaries: random.between(3, 4),
+        replicasEach: random.between(1, 2),
         nodeTimeoutMs: 2000,
       });
   }

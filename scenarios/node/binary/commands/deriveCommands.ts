@@ -35,8 +35,8 @@ const isExcluded = (command: CommandDoc): boolean =>
   !(command.arguments.some(hasKey) || command.group === 'scripting' || command.name === 'SWAPDB');
 
 /** Generates one random form of a command, or its simplest form if the random stream is null. */
-const formOf = (command: CommandDoc, draws: RandomStream | null): string => {
-  const pick = <Item>(items: readonly Item[]): Item => draws?.pick(items) ?? (items[0] as Item);
+const formOf = (command: CommandDoc, random: RandomStream | null): string => {
+  const pick = <Item>(items: readonly Item[]): Item => random?.pick(items) ?? (items[0] as Item);
   // All repeated arguments share one length, so that they match each other and counts such as `numkeys`.
   const length = pick([1, 1, 2]);
   const optionsOneIn = pick([2, 4]);
@@ -51,7 +51,7 @@ const formOf = (command: CommandDoc, draws: RandomStream | null): string => {
   };
   const wordsOf = (argument: ArgumentDoc): readonly string[] => {
     const { flags, token } = argument;
-    if (flags.includes('optional') && draws?.below(optionsOneIn) !== 0) return [];
+    if (flags.includes('optional') && random?.below(optionsOneIn) !== 0) return [];
     return Array.from({ length: flags.includes('multiple') ? length : 1 }, (_, index) => [
       ...(token !== null && (index === 0 || flags.includes('multiple_token')) ? [token] : []),
       ...valueOf(argument),
@@ -61,9 +61,9 @@ const formOf = (command: CommandDoc, draws: RandomStream | null): string => {
 };
 
 export const deriveCommand = (command: CommandDoc): ServerCommand => {
-  const draws = new RandomStream(`forms/${command.name}`);
+  const random = new RandomStream(`forms/${command.name}`);
   const count = isExcluded(command) ? 0 : FORMS_PER_COMMAND;
-  const forms = Array.from({ length: count }, (_, index) => formOf(command, index === 0 ? null : draws));
+  const forms = Array.from({ length: count }, (_, index) => formOf(command, index === 0 ? null : random));
   return {
     name: command.name,
     keyType: keyTypeOf(command),
