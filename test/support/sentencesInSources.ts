@@ -19,7 +19,7 @@ export interface SourceMessage {
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const SOURCE_FOLDERS: readonly string[] = ['engine', 'sim', 'scenarios', 'viz'];
-const TAGS: readonly string[] = ['said', 'say'];
+const TAGS: readonly string[] = ['said', 'translate'];
 
 const isNode = (value: unknown): value is Node => typeof value === 'object' && value !== null && 'type' in value;
 
@@ -81,7 +81,7 @@ export const messagesInSources = (): readonly SourceMessage[] => {
     .sort();
   for (const file of files) {
     const text = readFileSync(join(ROOT, file), 'utf8');
-    if (!/\b(?:said|say)`|\b(?:plural|table)\(/.test(text)) continue;
+    if (!/\b(?:said|translate)`|\b(?:plural|table)\(/.test(text)) continue;
     for (const code of codesIn(
       parseSync(file, text).program as unknown as Node,
       /^scenarios\/(?:node|api|cli)\//.test(file),

@@ -204,14 +204,14 @@ describe('campaigns', () => {
       processes: scenario.topology.processes.map((one) => ({ ...one, origin: 'x' })),
     };
     expect(
-      today.isOfSetup(
+      today.matchesSetup(
         today.setupDigest(setup, []),
         { ...setup, scenario: { ...scenario, teaches: 'x', topology } },
         [],
       ),
     ).toBe(true);
     expect(
-      today.isOfSetup(today.setupDigest(setup, []), { ...setup, scenario: { ...scenario, durationMs: 1 } }, []),
+      today.matchesSetup(today.setupDigest(setup, []), { ...setup, scenario: { ...scenario, durationMs: 1 } }, []),
     ).toBe(false);
   });
 });
