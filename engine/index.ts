@@ -46,7 +46,7 @@ export {
 } from './versions.ts';
 export { createLuaEngine } from './scripting/luaEngine.ts';
 export type { CreateScriptEngine } from './scripting/scriptEngine.ts';
-export { type KeySpec, factOf, placesOf } from './server/catalogue/commandFactReader.ts';
+export { type KeySpec, factOf, placesOf } from './server/catalogue/commandMetadataReader.ts';
 export { globMatch } from './commands/glob.ts';
 export { encodeCommand, encodeReply } from './protocol/encode.ts';
 export { ReplyDecoder } from './protocol/replyDecoder.ts';

@@ -22,7 +22,7 @@ import { ClusterNode } from './clusterNode.ts';
 import { resetManualFailover } from './manualFailover.ts';
 import { NODE_TIMES, createTimesTable } from './nodeTimes.ts';
 import { SLOTS, SlotSet, slotsOf } from './slots.ts';
-import type { CantFailoverReason } from './standstill.ts';
+import type { CantFailoverReason } from './logCantFailover.ts';
 
 /** Bugs that can be injected into the cluster implementation, to verify that the invariants detect them. */
 export interface ClusterBugs {

@@ -16,7 +16,7 @@ import { resetManualFailover } from './manualFailover.ts';
 import { broadcastAuthRequest, broadcastPong, sendUpdate, sendVote } from './messenger.ts';
 import { firstStaleClaim, noteEpochs } from './slotConfiguration.ts';
 import { slotsOf } from './slots.ts';
-import { logCantFailover } from './standstill.ts';
+import { logCantFailover } from './logCantFailover.ts';
 
 const AUTH_TIMEOUTS = 2;
 const AUTH_MS_MIN = 2000;

@@ -19,14 +19,14 @@ import {
   startServer,
 } from '../index.ts';
 import { COMMAND_DOCS } from '../server/catalogue/commandDocs.ts';
-import { stackTraceOf } from '../server/state/unforeseen.ts';
+import { stackTraceOf } from '../server/state/internalError.ts';
 import { type Version, type VersionName, productName, versionOf } from '../versions.ts';
 import { chosenVersion } from './chosenVersion.ts';
 import { type StartCommand, helpText, parseCommandLine } from './commandLine.ts';
 import { type Configuration, UnreadableFile } from './configReader.ts';
 import { becomeDaemon, forgetDaemon, isDaemon } from './daemon.ts';
 import { systemReason } from './nodeErrors.ts';
-import { machineMetrics } from './machineFigures.ts';
+import { machineMetrics } from './machineMetrics.ts';
 import { NodeHost } from './nodeHost.ts';
 import { formatLogLine, writeLogLine } from './nodeLog.ts';
 import { packageRoot } from './packageRoot.ts';

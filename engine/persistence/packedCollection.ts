@@ -13,7 +13,7 @@ import type { ListValue } from '../keyspace/listValue.ts';
 import type { SortedSetValue } from '../keyspace/sortedSetValue.ts';
 import { scoreOf } from '../keyspace/storedScore.ts';
 import type { EncodingLimits } from '../keyspace/value.ts';
-import { type ElementSource, hashOf, listOf, sortedSetOf } from './collectionsOf.ts';
+import { type ElementSource, hashOf, listOf, sortedSetOf } from './collectionBuilders.ts';
 import { areSameEntries, decodeListpack, entryStarts, isNumberEntry, readEntry } from './listpack.ts';
 import { TYPE_HASH_LISTPACK, TYPE_LIST_QUICKLIST_2, type TYPE_ZSET_LISTPACK } from './rdbFormat.ts';
 

@@ -12,9 +12,9 @@ import { scoreOf } from '../keyspace/storedScore.ts';
 import { StreamValue } from '../keyspace/streamValue.ts';
 import type { Collection, EncodingLimits, Value } from '../keyspace/value.ts';
 import { readDoubleBytes } from './byteOrder.ts';
-import { addMember, addScored, hashOf, listOf, setOf, sortedSetOf } from './collectionsOf.ts';
+import { addMember, addScored, hashOf, listOf, setOf, sortedSetOf } from './collectionBuilders.ts';
 import { decodeListpack } from './listpack.ts';
-import { decodeIntset, decodeZiplist, decodeZipmap } from './oldPacks.ts';
+import { decodeIntset, decodeZiplist, decodeZipmap } from './legacyEncodings.ts';
 import { PackedCollection, type PackedType, canStayPacked, unpackCollection } from './packedCollection.ts';
 import {
   NODE_PACKED,

@@ -3,7 +3,7 @@ import type { Connection } from '../host.ts';
 import type { SyncState } from '../core/notes.ts';
 import type { Transitions } from '../core/transitions.ts';
 import type { Client } from '../commands/client.ts';
-import type { HandshakeSession } from './handshakeTalk.ts';
+import type { HandshakeSession } from './handshakeSession.ts';
 import type { PrimaryAddress } from './primaryConnection.ts';
 import type { SnapshotChannel } from './snapshotChannel.ts';
 import type { SnapshotIntake } from './snapshotIntake.ts';

@@ -1,5 +1,5 @@
 /**
- * The replica's half of replication, from `REPLICAOF host port` to the applied stream. `handshakeTalk.ts` does the
+ * The replica's half of replication, from `REPLICAOF host port` to the applied stream. `handshakeSession.ts` does the
  * handshake, `fileIntake.ts` and `socketIntake.ts` receive the snapshot.
  *
  *   none --REPLICAOF--> connect --attempt--> connecting --open--> handshake --FULLRESYNC--> transfer --loaded--> connected
@@ -24,7 +24,7 @@ import { AppliedStream } from './appliedStream.ts';
 import { catchUp } from './catchUp.ts';
 import { FileIntake } from './fileIntake.ts';
 import { PSYNC_FULL, type PsyncReply } from './handshake.ts';
-import { HandshakeSession } from './handshakeTalk.ts';
+import { HandshakeSession } from './handshakeSession.ts';
 import { type LinkState, NEXT_LINK_STATE } from './linkState.ts';
 import { netErrorText } from './netErrorText.ts';
 import { type PrimaryAddress, addressFor, connectToPrimary } from './primaryConnection.ts';

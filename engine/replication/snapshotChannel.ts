@@ -18,7 +18,7 @@ import type { Connection, ConnectionHandlers, Host, NetError } from '../host.ts'
 import { type Bytes, EMPTY, bytes, join } from '../core/bytes.ts';
 import type { Settings } from '../commands/settings.ts';
 import { PSYNC_FULL, channelCommands, rejoinCommands } from './handshake.ts';
-import { HandshakeSession } from './handshakeTalk.ts';
+import { HandshakeSession } from './handshakeSession.ts';
 import { netErrorText } from './netErrorText.ts';
 import { type PrimaryAddress, connectToPrimary } from './primaryConnection.ts';
 

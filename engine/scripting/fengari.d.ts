@@ -127,13 +127,13 @@ declare module 'fengari/src/luaTypes.js' {
     readonly l_G: LuaGlobals;
     readonly ci: LuaCall;
   }
-  /** The state shared by all Lua threads. `account` is a Faultline addition: see `luaRules.ts`. */
+  /** The state shared by all Lua threads. `account` is a Faultline addition: see `lua51Patches.ts`. */
   export interface LuaGlobals {
     readonly mainthread: LuaState;
     readonly l_registry: Tagged;
     account?: { take(L: LuaState, size: number): void; work(L: LuaState, steps: number): void };
   }
-  /** The call frame of a running function. `depth` is a Faultline addition: see `luaRules.ts`. */
+  /** The call frame of a running function. `depth` is a Faultline addition: see `lua51Patches.ts`. */
   export interface LuaCall {
     depth?: number;
     readonly l_base: number;
@@ -221,7 +221,7 @@ declare module 'fengari/src/ltable.js' {
   interface Table {
     readonly strong: ReadonlyMap<unknown, { readonly key: Tagged; readonly value: Tagged }>;
     metatable: Table | null;
-    /** Fields that Faultline adds to fengari's tables: see `luaRules.ts`. */
+    /** Fields that Faultline adds to fengari's tables: see `lua51Patches.ts`. */
     isReadOnly?: boolean;
     arrayEnd?: number;
   }

@@ -16,7 +16,7 @@ import { luaToString, openBase } from './luaBase.ts';
 import { type SliceState, openCoroutines } from './luaCoroutines.ts';
 import { openLibraries } from './luaLibraries.ts';
 import { lua } from './luaModules.ts';
-import { applyLua51Patches, makeReadOnly, withWritableTable } from './luaRules.ts';
+import { applyLua51Patches, makeReadOnly, withWritableTable } from './lua51Patches.ts';
 import { pushText, raise, raisePlain, setText, tableAt, textAt } from './luaStack.ts';
 import { fromLua, toLua } from './luaText.ts';
 import { pushMessagePackLibrary } from './messagePack.ts';

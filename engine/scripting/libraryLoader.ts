@@ -8,7 +8,7 @@ import { type Bytes, bytes } from '../core/bytes.ts';
 import { type Interpreter, guardMissing } from './interpreter.ts';
 import { loadText } from './luaBase.ts';
 import { lua } from './luaModules.ts';
-import { makeReadOnly, withWritableTable } from './luaRules.ts';
+import { makeReadOnly, withWritableTable } from './lua51Patches.ts';
 import { setFunctions, tableAt, textAt } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 import { pushLogging, pushVersion, raiseError } from './redisLibrary.ts';

@@ -22,7 +22,7 @@ import {
   setNumbers,
 } from './luaStack.ts';
 import { toLua } from './luaText.ts';
-import { STRING_FUNCTIONS, tableConcat } from './luaTexts.ts';
+import { STRING_FUNCTIONS, tableConcat } from './luaStringFunctions.ts';
 
 const LUA_53_MATH: readonly string[] = ['tointeger', 'ult', 'type', 'maxinteger', 'mininteger'];
 /** The most elements that `table.insert` may shift. More would take Redis minutes, and could not be interrupted. */

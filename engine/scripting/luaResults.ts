@@ -21,7 +21,7 @@ import {
   error,
 } from '../protocol/reply.ts';
 import { lua } from './luaModules.ts';
-import { keyOfName } from './luaRules.ts';
+import { keyOfName } from './lua51Patches.ts';
 import { C_SLOTS_MAX, pushText, tableAt, textAt } from './luaStack.ts';
 import { CountedError } from './scriptEngine.ts';
 

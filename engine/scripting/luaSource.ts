@@ -16,7 +16,7 @@ const LONG_OPEN = /\[(=*)\[/y;
 const INTERESTING = /--|["']|\[=*\[|\/\/|<<|>>|::|[&|]|~(?!=)/;
 /**
  * Operators of Lua 5.3 that are invalid in 5.1. They are replaced by the character codes 1, 2 and 3, which are invalid
- * in both. `luaRules.ts` restores them in the error message.
+ * in both. `lua51Patches.ts` restores them in the error message.
  */
 export const LUA53_OPERATORS = '&|~';
 

@@ -20,7 +20,7 @@ import type { Command } from './catalogue/commandTable.ts';
 import type { Pause } from './clients/pause.ts';
 import type { Config } from './config/config.ts';
 import { type Eviction, OUT_OF_MEMORY } from './memory/eviction.ts';
-import { productErrors } from './state/namedErrors.ts';
+import { productErrors } from './state/productErrors.ts';
 import type { Persistence } from './persistence/persistence.ts';
 import type { Suspension } from './scripts/suspension.ts';
 import type { ServerState } from './state/serverState.ts';

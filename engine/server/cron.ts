@@ -5,7 +5,7 @@
 import { ms, MS_PER_SECOND } from '../core/units.ts';
 import type { ExpiringKeys } from './expiringKeys.ts';
 import type { MachineFigures } from './observe/machineInfo.ts';
-import type { ServerComponents } from './serverParts.ts';
+import type { ServerComponents } from './serverComponents.ts';
 
 export class Cron {
   private readonly parts: ServerComponents;

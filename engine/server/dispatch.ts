@@ -45,7 +45,7 @@ import { CallContext } from './state/callContext.ts';
 import { describeClient } from './state/clientDescription.ts';
 import type { ServerState } from './state/serverState.ts';
 import { lastCommandForLog, reportStrayError } from './state/strayErrors.ts';
-import { reportInternalError } from './state/unforeseen.ts';
+import { reportInternalError } from './state/internalError.ts';
 
 /** The injected bug `acknowledgedWriteDropped` drops one write in this many. */
 const DROPPED_WRITE_PERIOD = 50;

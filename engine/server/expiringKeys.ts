@@ -7,7 +7,7 @@
 import { ActiveExpiry, type ExpiryPace } from '../commands/keys/activeExpiry.ts';
 import { NO_EXPIRY } from '../keyspace/entry.ts';
 import { expireFields } from '../keyspace/fieldExpiry.ts';
-import type { ServerComponents } from './serverParts.ts';
+import type { ServerComponents } from './serverComponents.ts';
 
 type ExpiringKeysDependencies = Pick<
   ServerComponents,

@@ -24,7 +24,7 @@ import type { MachineFigures } from './observe/machineInfo.ts';
 import { moduleCommands } from './moduleCommands.ts';
 import { observingCommands } from './observe/observingCommands.ts';
 import { persistenceCommands } from './persistence/persistenceCommands.ts';
-import type { ServerComponents } from './serverParts.ts';
+import type { ServerComponents } from './serverComponents.ts';
 
 export interface CommandServices {
   readonly replication: ReplicationServices;

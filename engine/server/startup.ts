@@ -7,7 +7,7 @@ import { type Host, HostFileError } from '../host.ts';
 import type { Bytes } from '../core/bytes.ts';
 import { REDIS_VERSION } from '../versions.ts';
 import { loadAclAtStart } from './access/aclFile.ts';
-import type { ListeningSockets } from './clients/listening.ts';
+import type { ListeningSockets } from './clients/listeningSockets.ts';
 import type { Config } from './config/config.ts';
 import { startTls } from './config/tls.ts';
 

@@ -5,7 +5,7 @@
  */
 import type { Client } from '../commands/client.ts';
 import type { ExpiringKeys } from './expiringKeys.ts';
-import type { ServerComponents } from './serverParts.ts';
+import type { ServerComponents } from './serverComponents.ts';
 
 export class TurnEnd {
   private readonly parts: ServerComponents;

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Config, directiveProblem } from '../../engine/index.ts';
 import { ErrorReply, type Reply } from '../../engine/protocol/reply.ts';
-import { directivesOf } from '../../engine/server/config/laterParameters.ts';
+import { directivesOf } from '../../engine/server/config/versionDirectives.ts';
 import { VERSION_NAMES, type VersionName, versionOf } from '../../engine/versions.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';

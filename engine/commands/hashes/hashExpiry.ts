@@ -16,7 +16,7 @@ import {
   readConditionalFields,
   readFieldExpiry,
   readFields,
-} from './fieldWords.ts';
+} from './fieldArguments.ts';
 import { readHash, writeHash } from './hashAccess.ts';
 
 export const HDEL: Bytes = bytes('HDEL');

@@ -18,7 +18,7 @@ import {
   readFieldExpiry,
   readFields,
   readTimedFields,
-} from './fieldWords.ts';
+} from './fieldArguments.ts';
 import { writeHash } from './hashAccess.ts';
 import { HDEL, expireFields, finishExpiry, persistFields } from './hashExpiry.ts';
 

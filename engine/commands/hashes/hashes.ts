@@ -12,7 +12,7 @@ import { hashCounterCommands } from './hashCounters.ts';
 import { hashExpiryCommands } from './hashExpiry.ts';
 import { hashFieldSetCommands } from './hashFieldSets.ts';
 import { pairsReply } from '../pairsReply.ts';
-import { PAIRS_COUNT_END, REPEATED_MEMBERS_MAX, randomIndexes } from '../randomPlaces.ts';
+import { PAIRS_COUNT_END, REPEATED_MEMBERS_MAX, randomIndexes } from '../randomIndexes.ts';
 import { removeMembersOf } from '../removeMembers.ts';
 import { readCursor, readScanOptions, scanMatches } from '../keys/scan.ts';
 

@@ -8,7 +8,7 @@ import { SetValue } from '../../keyspace/setValue.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, SetReply, WRONG_TYPE } from '../../protocol/reply.ts';
 import { finishChange, readPositive, readSet, readSignedCount } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
-import { REPEATED_MEMBERS_MAX, distinctIndexes, repeatedIndexes } from '../randomPlaces.ts';
+import { REPEATED_MEMBERS_MAX, distinctIndexes, repeatedIndexes } from '../randomIndexes.ts';
 
 const SREM = bytes('SREM');
 /** The maximum number of members in each SREM that SPOP propagates. */

@@ -10,7 +10,7 @@ import { doubleText, shortDoubleText } from '../../protocol/decimalText.ts';
 import { ErrorReply, NULL_ARRAY, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
 import { isKeyword, readCollection, readSignedCount } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
-import { PAIRS_COUNT_END, REPEATED_MEMBERS_MAX, randomIndexes } from '../randomPlaces.ts';
+import { PAIRS_COUNT_END, REPEATED_MEMBERS_MAX, randomIndexes } from '../randomIndexes.ts';
 import { readCursor, readScanOptions, scanMatches } from '../keys/scan.ts';
 import { scoreReply } from './scoreReply.ts';
 import { sortedSetAddCommands } from './sortedSetAdd.ts';

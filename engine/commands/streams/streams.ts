@@ -3,7 +3,7 @@ import type { CommandRow } from '../command.ts';
 import { streamAddCommands } from './streamAdd.ts';
 import { streamClaimCommands } from './streamClaim.ts';
 import { streamDeleteCommands } from './streamDelete.ts';
-import { streamNackCommands } from './streamGiveBack.ts';
+import { streamNackCommands } from './streamNack.ts';
 import { streamGroupCommands } from './streamGroups.ts';
 import { streamInfoCommands } from './streamInfo.ts';
 import { streamPendingCommands } from './streamPending.ts';

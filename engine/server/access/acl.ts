@@ -14,10 +14,10 @@ import type { Client } from '../../commands/client.ts';
 import type { Settings } from '../../commands/settings.ts';
 import { AclLog, type AclLogEntry } from './aclLog.ts';
 import { type AclContext, type Denial, UNKNOWN_COMMAND, hasSpaces, isChannelAllowed } from './aclSelector.ts';
-import { AclCommandIndex } from './aclUniverse.ts';
+import { AclCommandIndex } from './aclCommandIndex.ts';
 import { User } from './aclUser.ts';
 import { describeClient } from '../state/clientDescription.ts';
-import { keysAndFlags } from '../catalogue/commandFactReader.ts';
+import { keysAndFlags } from '../catalogue/commandMetadataReader.ts';
 import type { Command } from '../catalogue/commandTable.ts';
 
 export const DEFAULT_USER: Bytes = bytes('default');

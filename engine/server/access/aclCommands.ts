@@ -11,7 +11,7 @@ import { MapReply, NOT_AN_INTEGER, OK, type Reply, SetReply, error } from '../..
 import { DEFAULT_USER, channelsLeft, hasForbiddenSubscription, joinSelectors } from './acl.ts';
 import { readAclFile, writeAclFile } from './aclFile.ts';
 import { type Denial, hasSpaces } from './aclSelector.ts';
-import { CATEGORIES } from './aclUniverse.ts';
+import { CATEGORIES } from './aclCommandIndex.ts';
 import { User } from './aclUser.ts';
 import { hasArity } from '../catalogue/commandLookup.ts';
 import type { Command } from '../catalogue/commandTable.ts';

@@ -7,7 +7,7 @@
  * them by name.
  */
 import type { Bytes } from '../../core/bytes.ts';
-import { type AclCommand, type AclCommandIndex, CATEGORIES } from './aclUniverse.ts';
+import { type AclCommand, type AclCommandIndex, CATEGORIES } from './aclCommandIndex.ts';
 
 export interface AllowedCommands {
   /** For each command: 1 if it is allowed. */

@@ -8,7 +8,7 @@
 import { type Bytes, bytes, lower, slice } from '../../core/bytes.ts';
 import type { FlaggedKey, RequestedCommand } from '../../commands/actingUser.ts';
 import { globMatch } from '../../commands/glob.ts';
-import type { AclCommand, AclCommandIndex } from './aclUniverse.ts';
+import type { AclCommand, AclCommandIndex } from './aclCommandIndex.ts';
 import { describeCommands } from './aclDescription.ts';
 
 /** The context that ACL rules can refer to. */

@@ -7,7 +7,7 @@ import { sha256 } from '../../core/sha256.ts';
 import type { ActingUser, RequestedCommand } from '../../commands/actingUser.ts';
 import { splitArguments } from '../../protocol/splitArguments.ts';
 import { type AclContext, type Denial, type DenialReason, RULE_SYNTAX, Selector } from './aclSelector.ts';
-import type { AclCommandIndex } from './aclUniverse.ts';
+import type { AclCommandIndex } from './aclCommandIndex.ts';
 
 const NO_SUCH_PASSWORD = 'The password you are trying to remove from the user does not exist';
 const BAD_HASH = 'The password hash must be exactly 64 characters and contain only lowercase hexadecimal characters';

@@ -1,5 +1,5 @@
 /**
- * COMMAND: describes commands as redis-server does, from the table's rows and `commandFacts.ts`.
+ * COMMAND: describes commands as redis-server does, from the table's rows and `commandMetadata.ts`.
  * Source: server.c and db.c of Redis 7.0 (commandCommand, getKeysFromCommandWithSpecs), for behaviour.
  */
 import { type Bytes, EMPTY, bytes, lower } from '../../core/bytes.ts';
@@ -8,7 +8,7 @@ import { type CommandFlag, type CommandRow, NO_KEYS } from '../../commands/comma
 import { globMatch } from '../../commands/glob.ts';
 import { MapReply, type Reply, SYNTAX_ERROR, SetReply, Status, error } from '../../protocol/reply.ts';
 import { documentation } from './commandDocumentation.ts';
-import { type CommandMetadata, type KeySpec, factOf, keysAndFlags } from './commandFactReader.ts';
+import { type CommandMetadata, type KeySpec, factOf, keysAndFlags } from './commandMetadataReader.ts';
 import { keysOf } from './commandKeys.ts';
 import { hasArity } from './commandLookup.ts';
 import type { Command } from './commandTable.ts';

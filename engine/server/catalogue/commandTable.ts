@@ -9,7 +9,7 @@ import {
 } from '../../commands/command.ts';
 import { type Bytes, EMPTY, detach, lower, upper } from '../../core/bytes.ts';
 import { InvariantError } from '../../core/errors.ts';
-import type { CommandMetadata } from './commandFactReader.ts';
+import type { CommandMetadata } from './commandMetadataReader.ts';
 import type { LatencyHistogram } from './latencyHistogram.ts';
 
 /** Read-only script commands. Client tracking skips them, because only the commands inside the script read keys. */

@@ -7,7 +7,7 @@ import type { CommandFlag, CommandRow } from '../../commands/command.ts';
 import type { Behaviour, ChangeName } from '../../versions.ts';
 import { asInRedis6 } from './redis6Commands.ts';
 
-/** Metadata of the commands that each version change adds, in the line format of `commandFacts.ts`. */
+/** Metadata of the commands that each version change adds, in the line format of `commandMetadata.ts`. */
 const LATER_COMMANDS: Readonly<Partial<Record<ChangeName, readonly string[]>>> = {
   comparesValues: [
     'delex; write string fast; ; RW delete variable_flags > index 1 > range 0 1 0',

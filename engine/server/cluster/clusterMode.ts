@@ -17,7 +17,7 @@ import type { PrimarySide } from '../../replication/primarySide.ts';
 import type { ReplicaSide } from '../../replication/replicaSide.ts';
 import type { Config } from '../config/config.ts';
 import type { BlockedClients } from '../clients/blockedClients.ts';
-import { ListeningSockets } from '../clients/listening.ts';
+import { ListeningSockets } from '../clients/listeningSockets.ts';
 import type { Pause } from '../clients/pause.ts';
 import type { ServerState } from '../state/serverState.ts';
 import { applyAfterReplicas, handOver } from './shardReplicas.ts';

@@ -8,11 +8,11 @@ import type { Settings } from '../../commands/settings.ts';
 import { configAlias, configName } from '../../protocol/wireNames.ts';
 import { type Directive, directiveError } from './configFile.ts';
 import { Acl, userOfLine } from '../access/acl.ts';
-import { COMMAND_METADATA } from '../catalogue/commandFacts.ts';
+import { COMMAND_METADATA } from '../catalogue/commandMetadata.ts';
 import { laterMetadataLines } from '../catalogue/laterCommands.ts';
 import { type DirectiveValue, InvalidValue, parseMemory, parseValue } from './configValues.ts';
 import { formatOutputLimits, parseOutputLimits } from './outputLimitValues.ts';
-import { type VersionDirectives, directivesOf } from './laterParameters.ts';
+import { type VersionDirectives, directivesOf } from './versionDirectives.ts';
 import { PARAMETERS, type Parameter } from './parameters.ts';
 import { ENGINE_DEFAULT_VERSION, type Version } from '../../versions.ts';
 

@@ -11,11 +11,11 @@ import { fileProblem } from '../../persistence/aofLoader.ts';
 import { readWhole, replaceFile, rewriteConfig } from '../../persistence/configRewrite.ts';
 import { MapReply, NO_REPLY, OK, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
 import { isEnabledForClient } from '../catalogue/commandLookup.ts';
-import { productErrors } from '../state/namedErrors.ts';
+import { productErrors } from '../state/productErrors.ts';
 import { type Config, LOADING_PROBLEM } from './config.ts';
 import { configLines, optionOf } from './configLines.ts';
 import type { Dispatch, DispatchDependencies } from '../dispatch.ts';
-import type { ListeningDirective, ListeningSockets } from '../clients/listening.ts';
+import type { ListeningDirective, ListeningSockets } from '../clients/listeningSockets.ts';
 import type { ThroughputMeter } from '../observe/machineInfo.ts';
 import { helpRow } from '../../commands/help.ts';
 

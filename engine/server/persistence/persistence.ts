@@ -20,7 +20,7 @@ import { NO_ID, REPLICATION_ID_LENGTH } from '../../replication/history.ts';
 import type { PrimarySide } from '../../replication/primarySide.ts';
 import type { LoadResult } from '../../replication/services.ts';
 import type { Config } from '../config/config.ts';
-import { productErrors } from '../state/namedErrors.ts';
+import { productErrors } from '../state/productErrors.ts';
 import { type ExistingDataPolicy, IGNORE_PROGRESS, Loader } from './loader.ts';
 import { type SavePoint, mayRetry, parseSavePoints, savePointReached } from './savePoints.ts';
 import type { ServerState } from '../state/serverState.ts';

@@ -8,7 +8,7 @@ import { isKeyword, readInt64 } from '../../commands/arguments.ts';
 import { type Call, type CommandFlag, type CommandRow, type Handler, NO_KEYS } from '../../commands/command.ts';
 import { ErrorReply, OK, type Reply, error } from '../../protocol/reply.ts';
 import type { ScriptEngine } from '../../scripting/scriptEngine.ts';
-import { productErrors } from '../state/namedErrors.ts';
+import { productErrors } from '../state/productErrors.ts';
 import { NO_ENGINE } from './functionLibraries.ts';
 import { type ScriptFlags, effectsOf, readScriptHead } from './scriptFlags.ts';
 import type { ScriptRunner } from './scriptRunner.ts';

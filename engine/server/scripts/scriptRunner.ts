@@ -20,7 +20,7 @@ import type { Config } from '../config/config.ts';
 import type { ScriptCalls } from './scriptCalls.ts';
 import { COMPATIBLE, type ScriptFlags } from './scriptFlags.ts';
 import type { DispatchDependencies } from '../dispatch.ts';
-import { productErrors } from '../state/namedErrors.ts';
+import { productErrors } from '../state/productErrors.ts';
 import type { Suspension } from './suspension.ts';
 
 /** The number of Lua instructions executed between two checks of the clock. */

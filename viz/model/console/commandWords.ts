@@ -1,6 +1,6 @@
 /** Redis command metadata for the console: names for completion, and whether a command changes anything. */
 import { SENTINEL_COMMANDS } from '../../../engine/protocol/sentinelNames.ts';
-import { COMMAND_METADATA } from '../../../engine/server/catalogue/commandFacts.ts';
+import { COMMAND_METADATA } from '../../../engine/server/catalogue/commandMetadata.ts';
 
 /** ACL categories by command name, such as `config|set`. */
 const CATEGORIES: ReadonlyMap<string, readonly string[]> = new Map(

@@ -14,7 +14,7 @@ import {
 } from '../../../../engine/protocol/reply.ts';
 import { sentinelCommands } from '../../../../engine/sentinel/sentinelCommands.ts';
 import { sentinelInfoLines } from '../../../../engine/sentinel/sentinelInfoLines.ts';
-import { knownToSentinels } from '../../../../engine/server/catalogue/sentinelFacts.ts';
+import { knownToSentinels } from '../../../../engine/server/catalogue/sentinelCommandMetadata.ts';
 import { ENGINE_DEFAULT_VERSION } from '../../../../engine/versions.ts';
 import { PRIMARY, SentinelBench } from '../../../support/sentinelBench.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageRoot } from '../../../../../engine/node/packageRoot.ts';
-import { directivesOf } from '../../../../../engine/server/config/laterParameters.ts';
+import { directivesOf } from '../../../../../engine/server/config/versionDirectives.ts';
 import { PARAMETERS } from '../../../../../engine/server/config/parameters.ts';
 import { HARMLESS_SETTINGS, UNMODELLED_SETTINGS } from '../../../../../engine/server/config/settingEffects.ts';
 import { VERSION_NAMES } from '../../../../../engine/versions.ts';

@@ -1,5 +1,5 @@
 /**
- * Reads `commandFacts.ts`: categories, tips and key specifications of a command. From the key specifications it finds
+ * Reads `commandMetadata.ts`: categories, tips and key specifications of a command. From the key specifications it finds
  * the keys in a request and what the command does to them. Source: getKeysUsingKeySpecs in db.c of Redis 7.0, for
  * behaviour.
  */
@@ -7,7 +7,7 @@ import { type Bytes, lower } from '../../core/bytes.ts';
 import type { FlaggedKey } from '../../commands/actingUser.ts';
 import { isKeyword } from '../../commands/arguments.ts';
 import { comparisonKeyword } from '../../commands/strings/valueConditions.ts';
-import { COMMAND_METADATA } from './commandFacts.ts';
+import { COMMAND_METADATA } from './commandMetadata.ts';
 import { keysOf } from './commandKeys.ts';
 import { laterMetadataLineOf } from './laterCommands.ts';
 import type { Command } from './commandTable.ts';

@@ -2,7 +2,7 @@
 import type { SlotMigrations } from '../cluster/migration/slotMigrations.ts';
 import type { MemoryUse } from './memory/memoryUse.ts';
 import type { BlockedClients } from './clients/blockedClients.ts';
-import type { ListeningSockets } from './clients/listening.ts';
+import type { ListeningSockets } from './clients/listeningSockets.ts';
 import type { Networking } from './clients/networking.ts';
 import type { HeldHost } from './cluster/heldHost.ts';
 import type { ClusterMode } from './cluster/clusterMode.ts';

@@ -2,14 +2,14 @@
 import type { CommandRow } from '../../commands/command.ts';
 import { SENTINEL_COMMANDS } from '../../protocol/sentinelNames.ts';
 import type { Behaviour } from '../../versions.ts';
-import { COMMAND_METADATA } from './commandFacts.ts';
+import { COMMAND_METADATA } from './commandMetadata.ts';
 import { knownCommands, laterMetadataLineOf, laterMetadataLines } from './laterCommands.ts';
 
 /** Returns whether a command added after Redis 7.0 is available on sentinels. */
 const isForSentinels = (name: string): boolean => name.startsWith('sentinel|') || name.startsWith('client|setinfo');
 const isLater = (name: string): boolean => laterMetadataLineOf(name) !== undefined;
 
-/** Returns the metadata of a sentinel's commands, in the line format of `commandFacts.ts`. */
+/** Returns the metadata of a sentinel's commands, in the line format of `commandMetadata.ts`. */
 export const sentinelCommandMetadata = (behaviour: Behaviour): readonly string[] => [
   ...laterMetadataLines(behaviour).filter(isForSentinels),
   ...COMMAND_METADATA.filter((fact) => SENTINEL_COMMANDS.includes(fact.slice(0, fact.indexOf(';')))),

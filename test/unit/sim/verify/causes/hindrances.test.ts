@@ -1,8 +1,8 @@
 /** Tests which faults can explain why one process receives nothing from another, by their time, reach and duration. */
 import { describe, expect, test } from 'vitest';
-import { causeId } from '../../../../engine/index.ts';
-import { DisruptionLog, type FaultScope } from '../../../../sim/verify/causes/hindrances.ts';
-import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
+import { causeId } from '../../../../../engine/index.ts';
+import { DisruptionLog, type FaultScope } from '../../../../../sim/verify/causes/hindrances.ts';
+import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
 
 const process = (name: string): SimProcess => ({ name, machine: { name, stack: { name } } }) as unknown as SimProcess;
 const here = process('here');

@@ -2,7 +2,7 @@
  * Tests that the dispatch table (`CommandRow`) agrees with the command metadata that ACLs and COMMAND use (`factOf`).
  */
 import { describe, expect, test } from 'vitest';
-import { factOf } from '../../../../../engine/server/catalogue/commandFactReader.ts';
+import { factOf } from '../../../../../engine/server/catalogue/commandMetadataReader.ts';
 import type { Reply } from '../../../../../engine/index.ts';
 import { EngineDeployment } from '../deployment.ts';
 

@@ -5,7 +5,7 @@
  * release notes.
  */
 import type { Version, VersionName } from '../../versions.ts';
-import { ANNOUNCED_IP, NODE_NAME, SLOT_STATS, clientAddress, eventClasses, powerOfTwo } from './laterValues.ts';
+import { ANNOUNCED_IP, NODE_NAME, SLOT_STATS, clientAddress, eventClasses, powerOfTwo } from './versionValidators.ts';
 import {
   LONG_MAX,
   PARAMETERS,
