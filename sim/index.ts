@@ -7,7 +7,7 @@
  */
 import type { History as RunHistory } from './client/history.ts';
 
-export * from './run/own.ts';
+export * from './run/customCode.ts';
 export type { AppWorkload } from './app/appHost.ts';
 export { type AnyProperty, PROPERTY_CHECK, type Property, type PropertyResult, withProperty } from './run/property.ts';
 export type {
@@ -32,7 +32,7 @@ export * from './scenario.ts';
 export type { CommandWord, NodeIdOf } from './schema/commandWords.ts';
 export type { PlanValue } from './schema/parameters.ts';
 export type { SentinelService } from './topology/sentinelService.ts';
-export type { ClusterService, FollowedService, Locator, ServerChoice } from './topology/serviceWay.ts';
+export type { ClusterService, FollowedService, Locator, ServerChoice } from './topology/serviceLocator.ts';
 export type { ScenarioFile } from './validate/scenarioFile.ts';
 export type { Strike, Target } from './validate/planInput.ts';
 export * from './topology/topology.ts';
@@ -71,13 +71,13 @@ export type { Step } from './live/steps.ts';
 export type { Arrival, OutsideSpec } from './results/recordings.ts';
 export { validateScenario } from './validate/validateScenario.ts';
 export type { Check, CheckResult, FinalState, Observation } from './verify/check.ts';
-export type { Statements } from './verify/statements.ts';
+export type { Statements } from './verify/assertionRecorder.ts';
 export { Violations } from './verify/check.ts';
 export type { Operation } from './client/history.ts';
 /** The history of a run. Exported as a type only, because only the simulator creates one. */
 export type History = RunHistory;
 export { RedisClient } from './client/redisClient.ts';
-export type { Answered, OwnAnswer, OwnClient, OwnClientOptions, OwnReply } from './client/ownClient.ts';
+export type { Answered, OwnAnswer, OwnClient, OwnClientOptions, OwnReply } from './client/customClient.ts';
 export {
   type Coverage,
   type NeverExercised,

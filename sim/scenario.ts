@@ -6,11 +6,11 @@
 import type { VersionName } from '../engine/index.ts';
 import type { DatasetSize } from './topology/size.ts';
 import type { AppRecording, OutsideSpec } from './results/recordings.ts';
-import type { MetricName } from './results/figureName.ts';
+import type { MetricName } from './results/metricName.ts';
 import type { Dns } from './topology/dns.ts';
 import type { Topology } from './topology/topology.ts';
 import type { PlanValue } from './schema/parameters.ts';
-import type { Locator } from './topology/serviceWay.ts';
+import type { Locator } from './topology/serviceLocator.ts';
 
 /** Matches instrumentation events. Every given field must be equal. `node` is a process name. */
 export interface EventPattern {

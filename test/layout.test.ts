@@ -38,7 +38,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'sim/report.ts',
   'sim/secrets',
   'sim/events',
-  'sim/wireWords.ts',
+  'sim/protocolNames.ts',
   'sim/client',
   'sim/trace',
   'sim/shell',

@@ -34,7 +34,7 @@ const WIRE_FILES: Readonly<Record<string, string>> = {
   'sim/importers/images/bitnamiDefaults.ts': "the image's own variables and values",
   'sim/importers/images/bitnamiSentinel.ts': "the image's own variables and values",
   'sim/importers/shell/rehearsal.ts': 'what INFO and ROLE say, word for word',
-  'sim/importers/ownProbes.ts': 'what PING is answered, word for word',
+  'sim/importers/customProbes.ts': 'what PING is answered, word for word',
   'sim/importers/kubernetes/redisFailover.ts': "the operator's own values",
   'sim/importers/kubernetes/redisReplication.ts': "the operator's own values",
   'sim/importers/rendered/renderedChart.ts': "the charts' own values",

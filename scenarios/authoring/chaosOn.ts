@@ -6,7 +6,7 @@
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { CHAOS } from './chaos.ts';
-import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
+import { clientsFor, zonesOf } from '../../sim/client/defaultClients.ts';
 
 /**
  * Creates a chaos scenario for a topology. Throws `ScenarioError` if it is unclear which server the clients should

@@ -12,7 +12,7 @@ import type {
   WorkloadKind,
   WorkloadSpec,
 } from '../../sim/scenario.ts';
-import type { Locator } from '../../sim/topology/serviceWay.ts';
+import type { Locator } from '../../sim/topology/serviceLocator.ts';
 import type { PlanValue } from '../../sim/schema/parameters.ts';
 import type { CommandWord } from '../../sim/schema/commandWords.ts';
 import type { Strike } from '../../sim/validate/planInput.ts';

@@ -3,7 +3,7 @@
  * plan (`sim/fault/random`). The topologies here only select the kind of deployment.
  */
 import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
-import { clientsFor } from '../../sim/client/usualClients.ts';
+import { clientsFor } from '../../sim/client/defaultClients.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { CHAOS } from '../authoring/chaos.ts';

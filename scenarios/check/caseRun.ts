@@ -18,11 +18,11 @@ import {
   notMeasured,
   statement,
 } from '../../sim/results/outcome.ts';
-import { type DowntimeCategory, rowMetricsOf } from '../../sim/outcome/releasedFigures.ts';
+import { type DowntimeCategory, rowMetricsOf } from '../../sim/outcome/releasedMetrics.ts';
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import { statusOf } from '../../sim/text/planPhrases.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
-import { listPhrase } from '../../sim/text/wording.ts';
+import { listPhrase } from '../../sim/text/formatValues.ts';
 import { APPS_CHECK, ASSERTIONS_CHECK } from '../../sim/app/appsServed.ts';
 import { failuresOf } from '../../sim/run/failures.ts';
 import type { Statement } from '../../sim/results/outcome.ts';
@@ -30,7 +30,7 @@ import { lengthWithin } from '../../sim/outcome/spans.ts';
 import { usualError } from '../../sim/story/downtimeAccount.ts';
 import { FAULT_MS, WAITING_CLIENT } from './caseScenario.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { type AppHarms, harmsOf } from '../../sim/outcome/appFigures.ts';
+import { type AppHarms, harmsOf } from '../../sim/outcome/appMetrics.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
 import { runOmissionsOf } from '../../sim/outcome/scope.ts';
 import { type ShortRun, runShort } from '../../sim/run/shortRun.ts';

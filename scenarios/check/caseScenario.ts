@@ -14,7 +14,7 @@ import { type ProcessSpec, type Topology, directiveOf, downAfterMsOf } from '../
 import { type FaultCase, type PlacedApp, faultCaseNamed, isMaintenance, planOf } from './failures.ts';
 import { parseVariedName, varied, variantsOf, variedName } from './variants.ts';
 import { onEveryShard } from './largeClusters.ts';
-import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
+import { clientsFor, zonesOf } from '../../sim/client/defaultClients.ts';
 import { allProcesses, proxiesNoticeWithinMs } from '../../sim/topology/proxies.ts';
 
 /** The time of the fault. By then, sentinels have discovered each other and the replicas, and a cluster has formed. */

@@ -7,7 +7,7 @@
 import { BYTES_PER_MIB } from '../../engine/core/units.ts';
 import { type Measurement, type SizeCause, measured, notMeasured } from '../../sim/results/outcome.ts';
 import { type Phrase, phrase } from '../../sim/text/phrase.ts';
-import { amountText, rateText } from '../../sim/text/wording.ts';
+import { amountText, rateText } from '../../sim/text/formatValues.ts';
 import { type DatasetSize, resized, shardsOf } from '../../sim/topology/size.ts';
 import { replicasPerShard, sizeProblem } from '../../sim/topology/sizeProblem.ts';
 import type { Topology } from '../../sim/topology/topology.ts';

@@ -16,7 +16,7 @@ import { clusterClients } from '../catalog/cluster/deployment.ts';
 import { serviceHolds } from '../authoring/expectations.ts';
 import { at, boot, power, start, threeClientsAt } from '../authoring/plan.ts';
 import { primaryPowerLoss, primaryPowerLossPlan } from '../catalog/replication/primaryPowerLoss.ts';
-import { locatorOf, zonesOf } from '../../sim/client/usualClients.ts';
+import { locatorOf, zonesOf } from '../../sim/client/defaultClients.ts';
 import { phrasesOf } from '../../sim/text/phrase.ts';
 
 /**

@@ -18,7 +18,7 @@ import {
   statement,
 } from '../../sim/results/outcome.ts';
 import { type Severity, compareSeverity, downtimeSeverity, lossSeverity } from '../../sim/outcome/severity.ts';
-import { listPhrase } from '../../sim/text/wording.ts';
+import { listPhrase } from '../../sim/text/formatValues.ts';
 import { downtimePhrase, extentPhrase } from '../../sim/results/outcomeText.ts';
 import { type Phrase, phrase, renderMessage } from '../../sim/text/phrase.ts';
 import type { Omission, OmissionName } from '../../sim/topology/topology.ts';
@@ -26,7 +26,7 @@ import { COMPONENT_KINDS, type ComponentKind } from './components.ts';
 import type { FaultCase } from './failures.ts';
 import { type CheckReport, type CheckRow, isSurvived, lostOf, runsIn } from './table.ts';
 import { MS_PER_SECOND, PER_CENT } from '../../engine/core/units.ts';
-import { type AppHarmName, type AppHarms, HARM_NAMES } from '../../sim/outcome/appFigures.ts';
+import { type AppHarmName, type AppHarms, HARM_NAMES } from '../../sim/outcome/appMetrics.ts';
 
 export interface Requirements {
   readonly text: string;

@@ -7,7 +7,7 @@
 import { type Said, said } from '../../engine/core/said.ts';
 import { type Severity, downtimeSeverity, lossSeverity, worstOf } from '../../sim/outcome/severity.ts';
 import type { Wording } from '../../sim/text/phrase.ts';
-import { duration } from '../../sim/text/wording.ts';
+import { duration } from '../../sim/text/formatValues.ts';
 import { extentPhrase } from '../../sim/results/outcomeText.ts';
 import { PER_CENT } from '../../engine/core/units.ts';
 import { type CheckRow, lostOf } from './table.ts';

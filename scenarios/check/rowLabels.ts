@@ -1,6 +1,6 @@
 /** Short labels for a row's verdict, data loss, downtime and redundancy, for tables in the terminal and the web UI. */
 import type { DataLoss, Downtime, Measurement, Redundancy } from '../../sim/results/outcome.ts';
-import { duration } from '../../sim/text/wording.ts';
+import { duration } from '../../sim/text/formatValues.ts';
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import type { CheckRow, CheckVerdict } from './table.ts';
 

@@ -5,7 +5,7 @@
  */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { type AppHarms, HARM_NAMES, harmsOf, worstHarms } from '../../sim/outcome/appFigures.ts';
+import { type AppHarms, HARM_NAMES, harmsOf, worstHarms } from '../../sim/outcome/appMetrics.ts';
 import { type Downtime, type Measurement, type RunOutcome, notMeasured, statement } from '../../sim/results/outcome.ts';
 import { downtimeSeverity, worstOf } from '../../sim/outcome/severity.ts';
 import type { AppReport, RunReport } from '../../sim/report.ts';

@@ -5,7 +5,7 @@
 import { LATE_MS } from '../../sim/outcome/spans.ts';
 import type { CaseOutcome } from './caseRun.ts';
 import type { Requirements } from './requirements.ts';
-import { HARM_NAMES, harmPhrases } from '../../sim/outcome/appFigures.ts';
+import { HARM_NAMES, harmPhrases } from '../../sim/outcome/appMetrics.ts';
 import { isEmptying } from './races.ts';
 import { HARM_STEPS_MS } from './summary/harms.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';

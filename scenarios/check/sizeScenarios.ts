@@ -2,7 +2,7 @@
 import { said } from '../../engine/core/said.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../../engine/core/units.ts';
 import { directiveBytes } from '../../sim/topology/memorySizes.ts';
-import { duration } from '../../sim/text/wording.ts';
+import { duration } from '../../sim/text/formatValues.ts';
 import { type SizeModel, type SizeTimes, sizeModelIn, sizeTimesOf } from '../../sim/topology/size.ts';
 import { replicasPerShard } from '../../sim/topology/sizeProblem.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../sim/topology/topology.ts';

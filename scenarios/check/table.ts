@@ -28,7 +28,7 @@ import { type Variant, variedName } from './variants.ts';
 import { type RaceSample, type VariedOutcome, countsForDowntime, isEmptying, lossRunsOf } from './races.ts';
 import { PER_CENT } from '../../engine/core/units.ts';
 import type { Twin } from './interchangeable.ts';
-import { type AppHarms, worstHarms } from '../../sim/outcome/appFigures.ts';
+import { type AppHarms, worstHarms } from '../../sim/outcome/appMetrics.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
 import { runOmissionsOf } from '../../sim/outcome/scope.ts';
 import type { CannotStart } from '../../sim/importers/cannotStart.ts';

@@ -5,7 +5,7 @@
 import { type Said, type SaidValue, said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { duration } from '../../sim/text/wording.ts';
+import { duration } from '../../sim/text/formatValues.ts';
 
 /** A start time such as `1.5s`, or `refused`: the address of a deleted pod refuses connections instead of dropping them. */
 export type Variant = `${number}s` | 'refused';

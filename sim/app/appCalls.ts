@@ -5,8 +5,8 @@ import { ErrorCounts } from '../client/errorCounts.ts';
 import type { AppCallsReport } from '../report.ts';
 import { LATE_MICROS, isHousekeepingCommand, mayBlock, unifiedName } from './appCommands.ts';
 import type { CallRole, WatchedCall } from './appHost.ts';
-import { append } from './command.ts';
-import { type WorkRecord, getOrCreateWork } from './work.ts';
+import { append } from './observedCommand.ts';
+import { type WorkRecord, getOrCreateWork } from './workRecord.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** A call that has been pending for this long at the end of the run is reported as never settled. */

@@ -9,7 +9,7 @@ import {
   RequestDecoder,
 } from '../../engine/index.ts';
 import type { AppTraffic, SentCommand } from './appTraffic.ts';
-import { itemsOf, nameOf } from './command.ts';
+import { itemsOf, nameOf } from './observedCommand.ts';
 import type { Subscription } from './uses/messages.ts';
 
 const CONFIRMATION = /^([ps]?)(un)?subscribe$/;

@@ -5,12 +5,12 @@ import { OutageTracker } from '../client/probe.ts';
 import { LATE_MICROS, blockMicrosOf } from './appCommands.ts';
 import type { AppConnectionTraffic } from './appConnection.ts';
 import type { AppTrafficContext, SentCommand } from './appTraffic.ts';
-import { ConnectAttempts } from './connects.ts';
-import { type AppRequestFailure, AppRequestFailures } from './failures.ts';
+import { ConnectAttempts } from './connectAttempts.ts';
+import { type AppRequestFailure, AppRequestFailures } from './appRequestFailures.ts';
 import type { ShardGap, ShardGaps } from './outside/shardGaps.ts';
-import { type AppWait, AppWaits } from './waits.ts';
-import type { WorkRecord } from './work.ts';
-import { WorkTracker } from './works.ts';
+import { type AppWait, AppWaits } from './appWaits.ts';
+import type { WorkRecord } from './workRecord.ts';
+import { WorkTracker } from './workTracker.ts';
 
 /** Matches errors that a fully available server also returns, and that therefore do not indicate an outage. */
 const ORDINARY_ERROR = /^(?:NOSCRIPT|BUSYGROUP|BUSYKEY|WRONGTYPE) /;

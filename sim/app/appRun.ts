@@ -1,6 +1,6 @@
 /** One application instance in a run: its starts, its observed traffic, its output and the outcome of its writes. */
 import { type Host, type Bytes } from '../../engine/index.ts';
-import type { Recorder } from '../client/work/work.ts';
+import type { Recorder } from '../client/work/operationSource.ts';
 import type { AppHost, AppWorkload } from './appHost.ts';
 import type { AppLine, AppReport, LedgerReport } from '../report.ts';
 import { AppCalls } from './appCalls.ts';
@@ -10,16 +10,16 @@ import { type AppActivity, waitingSince } from './appHealth.ts';
 import { AppTraffic } from './appTraffic.ts';
 import type { ClientSecrets } from './clientSecrets.ts';
 import { Crashes, lastErrorOf } from './crashes.ts';
-import type { DeclaredWork, WorkTracker } from './works.ts';
+import type { DeclaredWork, WorkTracker } from './workTracker.ts';
 import { redactingHost } from './redactingHost.ts';
 import type { AppRecording, SkippedPeriod } from '../results/recordings.ts';
-import { RecordingPlayer } from './tapePlayer.ts';
-import type { AppRecorder, Tapes } from './tapeRecorder.ts';
+import { RecordingPlayer } from './recordingPlayer.ts';
+import type { AppRecorder, Tapes } from './appRecorder.ts';
 import { watchedHost } from './watchedHost.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { UsageTrackers } from './uses/uses.ts';
-import type { WriteOutcomes } from './command.ts';
-import type { AppWait } from './waits.ts';
+import type { UsageTrackers } from './uses/usageTrackers.ts';
+import type { WriteOutcomes } from './observedCommand.ts';
+import type { AppWait } from './appWaits.ts';
 import { OutsideClient } from './outside/outsideClient.ts';
 import { ShardGaps, type Shards } from './outside/shardGaps.ts';
 

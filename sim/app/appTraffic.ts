@@ -33,14 +33,14 @@ import {
 import { hashText } from '../../engine/core/hash.ts';
 import type { AppCalls, LibraryCall } from './appCalls.ts';
 import { AppConnectionTraffic } from './appConnection.ts';
-import { type ObservedCommand, itemsOf, nameOf } from './command.ts';
+import { type ObservedCommand, itemsOf, nameOf } from './observedCommand.ts';
 import { Retries } from './retries.ts';
-import { AppScripts } from './scripts.ts';
+import { AppScripts } from './appScripts.ts';
 import { AppHealth } from './appHealth.ts';
 import type { ChannelKind, Subscription } from './uses/messages.ts';
 import { isBullWait } from './uses/queues/bull.ts';
-import type { UsageTrackers } from './uses/uses.ts';
-import type { AppWait } from './waits.ts';
+import type { UsageTrackers } from './uses/usageTrackers.ts';
+import type { AppWait } from './appWaits.ts';
 import type { ShardGaps } from './outside/shardGaps.ts';
 
 const REDIRECTION = /^(?:MOVED|ASK) \d/;

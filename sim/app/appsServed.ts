@@ -1,6 +1,6 @@
 /** Checks that each application completed commands and kept working after errors. Otherwise the run did not test it. */
 import type { AppRun } from './appRun.ts';
-import { instant } from '../text/wording.ts';
+import { instant } from '../text/formatValues.ts';
 import { type Phrase, joinMessages, phrase } from '../text/phrase.ts';
 import { type CheckResult, resultOf } from '../verify/check.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';

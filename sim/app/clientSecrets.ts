@@ -8,7 +8,7 @@
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import type { ResolvedScenario } from '../scenario.ts';
-import { mapCommand } from '../secrets/passwordPlaces.ts';
+import { mapCommand } from '../secrets/mapPasswords.ts';
 import { Placeholders, isPlaceholder } from '../secrets/placeholders.ts';
 import { Redactor, namesIn } from '../secrets/redactor.ts';
 import { type Topology, passwordOf } from '../topology/topology.ts';

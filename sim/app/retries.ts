@@ -8,7 +8,7 @@ import { bytes, toHex } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
 import type { Operation } from '../client/history.ts';
 import type { AppCalls } from './appCalls.ts';
-import { type LogicalRequest, append } from './command.ts';
+import { type LogicalRequest, append } from './observedCommand.ts';
 
 /** The longest command text that is stored in full. Longer texts are stored as a hash. */
 const TEXT_LENGTH_MAX = 200;

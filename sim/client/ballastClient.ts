@@ -16,7 +16,7 @@ import {
 } from '../../engine/index.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { RunSize } from '../net/network.ts';
-import type { Locator } from '../topology/serviceWay.ts';
+import type { Locator } from '../topology/serviceLocator.ts';
 import { clusterRolesOf, shardHashTags } from '../topology/clusterSetup.ts';
 import { type Topology, directiveOf } from '../topology/topology.ts';
 import { locatedClient } from './locate.ts';

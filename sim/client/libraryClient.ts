@@ -8,7 +8,7 @@
  */
 import { type Bytes, type Host, type Timer, ms } from '../../engine/index.ts';
 import type { ClientLibrary } from '../scenario.ts';
-import type { Locator } from '../topology/serviceWay.ts';
+import type { Locator } from '../topology/serviceLocator.ts';
 import { freshLocator, locatedClient } from './locate.ts';
 import type { ReplyCallback } from './redisClient.ts';
 import type { ServerClient, ServerClientEvents } from './serverClient.ts';

@@ -3,7 +3,7 @@
  * not distinguish them.
  */
 import type { Host } from '../../engine/index.ts';
-import type { Locator } from '../topology/serviceWay.ts';
+import type { Locator } from '../topology/serviceLocator.ts';
 import { ClusterClient } from './cluster/clusterClient.ts';
 import { authGreetings } from './greetings.ts';
 import { parseServerName } from './redisClient.ts';

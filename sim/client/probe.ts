@@ -9,7 +9,7 @@ import type { ProbeSpec } from '../scenario.ts';
 import { locatedClient } from './locate.ts';
 import type { ServerClient } from './serverClient.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { RequestThinning } from './pace.ts';
+import type { RequestThinning } from './requestThinning.ts';
 
 export const PROBE_PERIOD_MS = 100;
 const TIMEOUT_MS = 1000;

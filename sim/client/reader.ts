@@ -8,9 +8,9 @@
  */
 import { type Bytes, ErrorReply, type Host, type Reply, bytes, micros, ms } from '../../engine/index.ts';
 import type { ClientSpec } from '../scenario.ts';
-import type { Locator } from '../topology/serviceWay.ts';
+import type { Locator } from '../topology/serviceLocator.ts';
 import { DISCONNECTED } from './clientRecord.ts';
-import { OperationClient } from './heardClient.ts';
+import { OperationClient } from './operationClient.ts';
 import { type Read, recordOf } from './history.ts';
 import { locatedClient } from './locate.ts';
 import { longestPeriodMs, periodMs } from './rates.ts';

@@ -5,7 +5,7 @@
  * Source: "Connecting to replicas" in "Guidelines for Redis clients with support for Redis Sentinel".
  */
 import { type Host, type Timer, ms } from '../../engine/index.ts';
-import type { FollowedService } from '../topology/serviceWay.ts';
+import type { FollowedService } from '../topology/serviceLocator.ts';
 import { authGreetings, roleGreeting } from './greetings.ts';
 import type { Greeting, ServerName } from './redisClient.ts';
 import { SENTINEL_RETRY_MS, Sentinels } from './sentinels.ts';

@@ -11,7 +11,7 @@
  * Source: "Guidelines for Redis clients with support for Redis Sentinel".
  */
 import { type Bytes, type Host, type Timer, ms } from '../../engine/index.ts';
-import type { FollowedService } from '../topology/serviceWay.ts';
+import type { FollowedService } from '../topology/serviceLocator.ts';
 import { authGreetings, roleGreeting } from './greetings.ts';
 import { RedisClient, type ReplyCallback, type ServerName } from './redisClient.ts';
 import { SENTINEL_RETRY_MS, Sentinels, sameServer } from './sentinels.ts';

@@ -5,7 +5,7 @@
  */
 import { type Bytes, type Host, ms } from '../../engine/index.ts';
 import { type ClientRecord, DISCONNECTED } from './clientRecord.ts';
-import { OperationClient } from './heardClient.ts';
+import { OperationClient } from './operationClient.ts';
 import { recordOf } from './history.ts';
 import { LibraryClient } from './libraryClient.ts';
 import { locatedClient } from './locate.ts';
@@ -25,12 +25,12 @@ import type {
   Recorder,
   WorkloadClientContext,
   WorkloadOperation,
-} from './work/work.ts';
+} from './work/operationSource.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { RequestThinning } from './pace.ts';
+import type { RequestThinning } from './requestThinning.ts';
 
 export { type WriterSpec, isWriter, workloadKeys } from './work/keys.ts';
-export type { Recorder } from './work/work.ts';
+export type { Recorder } from './work/operationSource.ts';
 
 /**
  * Returns a workload client as a Host program. `phaseMs` delays its start, so that clients do not send simultaneously.

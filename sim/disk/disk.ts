@@ -14,7 +14,7 @@ import { drawHash } from '../random/drawHash.ts';
 import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import { ClosureEvent, type SimEvent } from '../time/simEvent.ts';
-import { SimDirectory, fileError } from './dataDirectory.ts';
+import { SimDirectory, fileError } from './simDirectory.ts';
 import type { Inode } from './inode.ts';
 
 /** Linux writes a file back once it has been dirty for this long: `vm.dirty_expire_centisecs`. */

@@ -1,13 +1,13 @@
 /**
  * Reduces a failure message to its kind of cause, without the names, numbers and addresses of a particular run.
  *
- * Invariant: rewording a message changes neither its `code` nor, if it is in `releasedWords.ts`, its `cause`.
+ * Invariant: rewording a message changes neither its `code` nor, if it is in `releasedTemplates.ts`, its `cause`.
  */
 import { kindOf, plainFinding } from '../verify/evidence/findings.ts';
 import { lossClass } from '../verify/ledger/lossExplanation.ts';
 import { type Phrase, type Wording, renderMessage } from '../text/phrase.ts';
 import type { LostWrite, RunReport } from '../report.ts';
-import { RELEASED_TEMPLATES } from '../text/releasedWords.ts';
+import { RELEASED_TEMPLATES } from '../text/releasedTemplates.ts';
 
 export interface Cause {
   /** An English pattern, such as `* voted in epoch * for * and for *`. Identifies the cause when there is no `code`. */

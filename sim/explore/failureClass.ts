@@ -5,8 +5,8 @@
  * Invariant: rewording a message affects neither the comparison of failures nor file names derived from `check`.
  */
 import { type ClassifiedFailure, failuresOf, plainFailure } from '../run/failures.ts';
-import { METRICS } from '../outcome/figures.ts';
-import { type MetricName, RELEASED_METRIC_NAMES } from '../results/figureName.ts';
+import { METRICS } from '../outcome/metrics.ts';
+import { type MetricName, RELEASED_METRIC_NAMES } from '../results/metricName.ts';
 import { PROPERTY_CHECK } from '../run/property.ts';
 import { type Wording, renderMessage } from '../text/phrase.ts';
 import { LEDGER_CHECK, followsFromViolation } from '../verify/evidence/failedVerdicts.ts';

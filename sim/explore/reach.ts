@@ -1,5 +1,5 @@
 /** Measures how many of the commands and states that the `random` generator can produce a search has covered. */
-import { topologyTraitsOf } from '../fault/generate/ground.ts';
+import { topologyTraitsOf } from '../fault/generate/planContext.ts';
 import { statePairsOf } from '../fault/random/stateRows.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import type { Coverage } from './coverage.ts';

@@ -5,7 +5,7 @@
  * so those values stay the same.
  */
 import type { ClientSpec, ExpandedScenario, PlanEntry } from '../scenario.ts';
-import type { Locator } from '../topology/serviceWay.ts';
+import type { Locator } from '../topology/serviceLocator.ts';
 import type { PlanValue } from '../schema/parameters.ts';
 import { type Entrypoint, type Topology, isClusterNode, type ClusterSetup } from '../topology/topology.ts';
 import { minimise } from './minimise.ts';

@@ -15,7 +15,7 @@ import { type Parameter, describeParameter, targetsIn, unmetExpectation, withinB
 import { PlanError } from './planError.ts';
 import type { KindRow } from './injection.ts';
 import { checkClusterNode, checkProcess, checkTarget } from './target.ts';
-import type { FaultDependencies } from './worldParts.ts';
+import type { FaultDependencies } from './faultDependencies.ts';
 
 /**
  * Validates a step without reference to a deployment, and returns its kind, or null if the kind is unknown. `stepPath` is

@@ -23,8 +23,8 @@ import {
 import { PlanError } from './planError.ts';
 import { type KindRow, type KindTraits, action } from './injection.ts';
 import { resolveProcess } from './target.ts';
-import type { FaultDependencies } from './worldParts.ts';
-import type { ActionName } from '../text/kindName.ts';
+import type { FaultDependencies } from './faultDependencies.ts';
+import type { ActionName } from '../text/stepKindName.ts';
 
 /** Upper limits of parameters. */
 const PAUSE_MS_MAX = 600_000;

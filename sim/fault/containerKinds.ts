@@ -21,7 +21,7 @@ import {
   textOf,
 } from './injection.ts';
 import { resolveMachine, resolveProcesses } from './target.ts';
-import type { FaultDependencies } from './worldParts.ts';
+import type { FaultDependencies } from './faultDependencies.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** Kills the process like `docker kill`. It stays down until it is started manually. */

@@ -4,7 +4,7 @@
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { commandText } from '../schema/commandWords.ts';
-import type { StepKindName } from '../text/kindName.ts';
+import type { StepKindName } from '../text/stepKindName.ts';
 
 /**
  * The kind of effect that a step has. `stalls` and `slows` affect a running process; `cuts`, `delays` and `resets`

@@ -14,8 +14,8 @@ import { withSuccessors } from '../topology/sparePods.ts';
 import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../scenario.ts';
 import { CHAOS_BOUNDS } from './generate/bounds.ts';
 import { CHAOS_ROWS } from './generate/chaosKinds.ts';
-import { generateFaults, generateOccurrences, planOf } from './generate/drawPlan.ts';
-import { type ChaosRow, type PlanContext, planContextOf } from './generate/ground.ts';
+import { generateFaults, generateOccurrences, planOf } from './generate/generatePlan.ts';
+import { type ChaosRow, type PlanContext, planContextOf } from './generate/planContext.ts';
 import { randomScenario } from './random/randomScenario.ts';
 
 export const isExpanded = (scenario: ResolvedScenario): scenario is ExpandedScenario => Array.isArray(scenario.plan);

@@ -10,12 +10,12 @@ import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { type Wording, joinMessages } from '../text/phrase.ts';
 import type { PlanEntry } from '../scenario.ts';
-import type { FaultScope } from '../verify/causes/hindrances.ts';
+import type { FaultScope } from '../verify/causes/disruptionLog.ts';
 import type { Parameters } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { resolveMachines, resolveProcesses } from './target.ts';
-import type { FaultDependencies } from './worldParts.ts';
-import type { ActionName, FaultName, StepKindName } from '../text/kindName.ts';
+import type { FaultDependencies } from './faultDependencies.ts';
+import type { ActionName, FaultName, StepKindName } from '../text/stepKindName.ts';
 
 /**
  * The result of injecting a fault or performing an action. `null` instead means that the target matched nothing, so

@@ -10,7 +10,7 @@ import { CLUSTER_KINDS } from './clusterKinds.ts';
 import { CONTAINER_KINDS, restartUnlessStopped } from './containerKinds.ts';
 import { DISK_KINDS } from './diskKinds.ts';
 import { LINK_KINDS } from './linkKinds.ts';
-import { DNS_KINDS } from './nameKinds.ts';
+import { DNS_KINDS } from './dnsKinds.ts';
 import { command, flag, number, target } from '../schema/parameters.ts';
 import { POD_KINDS } from './podKinds.ts';
 import { PlanError } from './planError.ts';
@@ -26,7 +26,7 @@ import {
   textOf,
 } from './injection.ts';
 import { resolveProcess, resolveProcesses } from './target.ts';
-import type { FaultDependencies } from './worldParts.ts';
+import type { FaultDependencies } from './faultDependencies.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export type { KindRow } from './injection.ts';

@@ -7,13 +7,13 @@ import { said } from '../../engine/core/said.ts';
 import type { LinkChange } from '../net/link.ts';
 import type { NetStack } from '../net/netStack.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
-import { listPhrase, rateText } from '../text/wording.ts';
+import { listPhrase, rateText } from '../text/formatValues.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { type Parameters, type PlanValue, flag, groups, milliseconds, number, target } from '../schema/parameters.ts';
 import { PlanError } from './planError.ts';
 import { type ExecutedStep, type KindRow, type KindTraits, fault, numberOf, textOf } from './injection.ts';
 import { resolveMachines } from './target.ts';
-import type { FaultDependencies } from './worldParts.ts';
+import type { FaultDependencies } from './faultDependencies.ts';
 import { MS_PER_SECOND, MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** The group of all machines that are in no other group. */

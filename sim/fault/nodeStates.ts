@@ -2,7 +2,7 @@
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 import type { AwaitedState } from '../scenario.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
-import type { FaultDependencies } from './worldParts.ts';
+import type { FaultDependencies } from './faultDependencies.ts';
 
 interface StateRow {
   /** A description of the state that completes the sentence "The node …". */

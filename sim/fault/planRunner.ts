@@ -13,12 +13,12 @@ import { checkEntry } from './checkEntry.ts';
 import { causePhrase } from '../text/causeWords.ts';
 import { Problems } from '../schema/problems.ts';
 import { matchesEventPattern } from './eventPatterns.ts';
-import type { Disruption } from '../verify/causes/hindrances.ts';
+import type { Disruption } from '../verify/causes/disruptionLog.ts';
 import type { ExecutedStep } from './injection.ts';
 import { HEAL, type KindRow, REPAIR } from './kinds.ts';
 import { nodesInState } from './nodeStates.ts';
 import { resolveProcesses } from './target.ts';
-import type { FaultDependencies } from './worldParts.ts';
+import type { FaultDependencies } from './faultDependencies.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { plainReply } from '../client/plainReply.ts';
 

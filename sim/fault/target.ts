@@ -12,7 +12,7 @@ import { unknownName } from '../text/nearest.ts';
 import { NODE_STATES, isNodeState, nodesInState } from './nodeStates.ts';
 import { PlanError } from './planError.ts';
 import { CLUSTER_ROWS, GROUP_ROWS, PROXY_ROLES, ROLES, SENTINEL_ROLES } from './targetRows.ts';
-import type { FaultDependencies } from './worldParts.ts';
+import type { FaultDependencies } from './faultDependencies.ts';
 import {
   BELIEF,
   OF_KEY,

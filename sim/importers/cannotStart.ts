@@ -6,7 +6,7 @@
  * only if the real program is known to exit. A limit of an importer, or a file that was not passed, is a plain error.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
-import { type SourceLocation, asLine, locatedError } from './placed.ts';
+import { type SourceLocation, asLine, locatedError } from './sourceLocation.ts';
 import { ImportError } from './warnings.ts';
 
 /** The reason why a program exits at start-up, and the fix. */

@@ -12,7 +12,7 @@ import { MS_PER_SECOND, PER_CENT } from '../../engine/core/units.ts';
 import type { Pod, PodUpdate } from '../topology/platform.ts';
 import type { MachineSpec } from '../topology/topology.ts';
 import { omitted } from './omitted.ts';
-import { SECONDS_MAX } from './ownProbes.ts';
+import { SECONDS_MAX } from './customProbes.ts';
 
 /** Reads values by dotted path, returning `otherwise` for a missing value. */
 export interface UpdateReader {

@@ -6,7 +6,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, Said, said } from '../../engine/core/said.ts';
 import { type Wording, phrasesOf } from '../text/phrase.ts';
 import { omissionIn, omitted } from './omitted.ts';
-import { asLine } from './placed.ts';
+import { asLine } from './sourceLocation.ts';
 import type { Topology } from '../topology/topology.ts';
 
 const ROUTINE = '{routine}';

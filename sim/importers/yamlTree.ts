@@ -15,7 +15,7 @@ import type { Document, Node, Pair, YAMLMap } from 'yaml';
 import type { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { withoutPrompts } from './pastedText.ts';
-import { type SourceLocation, locatedError } from './placed.ts';
+import { type SourceLocation, locatedError } from './sourceLocation.ts';
 
 /** The maximum size of a YAML file, in characters. */
 export const YAML_SIZE_MAX = 1_048_576;

@@ -3,7 +3,7 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { OUTSIDE_CLIENTS_MAX } from '../app/outside/arrivals.ts';
 import { checkedPatterns } from '../app/progress.ts';
-import { clientsFor, zonesOf } from '../client/usualClients.ts';
+import { clientsFor, zonesOf } from '../client/defaultClients.ts';
 import { SERVED_CHECK, SERVICE_CHECK } from '../run/judge.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { PATTERNS } from '../schema/parameters.ts';

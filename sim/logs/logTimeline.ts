@@ -2,7 +2,7 @@
 import type { Phrase } from '../../engine/core/message.ts';
 import { said } from '../../engine/core/said.ts';
 import { type Statement, statement } from '../results/outcome.ts';
-import { amountText } from '../text/wording.ts';
+import { amountText } from '../text/formatValues.ts';
 import type { LogLocation } from './read/givenSettings.ts';
 import { type LogEvent, type Logged, isRefusal } from './history/logEvent.ts';
 

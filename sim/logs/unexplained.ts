@@ -13,7 +13,7 @@ import { START_MESSAGES } from './history/loggedNodes.ts';
 import { sentenceOf } from './incidents/eventStatements.ts';
 import type { IncidentFindings, LogStatement } from './incidents/finding.ts';
 import { clockText } from './logTime.ts';
-import { RECORD_LENGTH_MAX } from './read/exportedRecords.ts';
+import { RECORD_LENGTH_MAX } from './read/recordSplitter.ts';
 import type { LogLocation } from './read/givenSettings.ts';
 import type { UnorderedLine } from './read/logCollector.ts';
 import { lastBefore, lastUpTo, within } from './within.ts';

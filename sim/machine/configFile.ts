@@ -6,7 +6,7 @@
  * Source for `set`: `redis_conf_set` of the Bitnami images, which replaces existing lines and adds none.
  */
 import { type Bytes, EMPTY, bytes, lower } from '../../engine/index.ts';
-import type { SimDirectory } from '../disk/dataDirectory.ts';
+import type { SimDirectory } from '../disk/simDirectory.ts';
 import { type ConfigFileKeeping, type ProcessSpec, configFileOf } from '../topology/topology.ts';
 
 /** Returns how the configuration file is treated at this start. `isNewPod` is false if only the container restarts. */

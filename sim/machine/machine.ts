@@ -5,7 +5,7 @@
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { hashText } from '../../engine/core/hash.ts';
 import { Disk } from '../disk/disk.ts';
-import { Resolver } from '../net/names.ts';
+import { Resolver } from '../net/dnsServer.ts';
 import type { NetStack } from '../net/netStack.ts';
 import type { Network } from '../net/network.ts';
 import type { Kernel } from '../time/kernel.ts';

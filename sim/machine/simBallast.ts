@@ -6,7 +6,7 @@ import { type Ballast, type BallastWork, type Bytes, type Ms, ballastBytes, ms }
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../engine/core/units.ts';
 import type { RunSize } from '../net/network.ts';
 import { Bandwidth } from '../time/bandwidth.ts';
-import type { Incarnation } from './running.ts';
+import type { Incarnation } from './incarnation.ts';
 
 /** The kernel buffers writes until the disk is this far behind, and then blocks the writer. */
 const WRITE_BEHIND_MICROS = 2 * MICROS_PER_SECOND;

@@ -14,7 +14,7 @@ import { type Bytes, join } from '../../engine/core/bytes.ts';
 import { sizeOf } from '../../engine/core/ballast.ts';
 import { micros } from '../../engine/core/units.ts';
 import { type Child, type ChildResult, type ChildTarget, type FileError, HostFileError } from '../../engine/host.ts';
-import type { SimDirectory } from '../disk/dataDirectory.ts';
+import type { SimDirectory } from '../disk/simDirectory.ts';
 import type { SimSocket } from '../net/simSocket.ts';
 import type { Inode } from '../disk/inode.ts';
 import { KIND } from '../time/kinds.ts';
@@ -26,7 +26,7 @@ import {
   CHILD_SLICE_NANOS_MIN,
   CHILD_START_NANOS,
 } from './costs.ts';
-import { Callback, type Incarnation } from './running.ts';
+import { Callback, type Incarnation } from './incarnation.ts';
 import type { SimBallast } from './simBallast.ts';
 import type { SimProcess } from './simProcess.ts';
 

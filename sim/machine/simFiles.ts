@@ -5,12 +5,12 @@
 import { firstGrain, sizeOf } from '../../engine/core/ballast.ts';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import type { File, FileError, Files } from '../../engine/host.ts';
-import { type SimDirectory, fileError } from '../disk/dataDirectory.ts';
+import { type SimDirectory, fileError } from '../disk/simDirectory.ts';
 import type { Disk } from '../disk/disk.ts';
 import type { Inode } from '../disk/inode.ts';
 import { KIND } from '../time/kinds.ts';
 import { FILE_BYTE_NANOS } from './costs.ts';
-import { Callback, type Incarnation } from './running.ts';
+import { Callback, type Incarnation } from './incarnation.ts';
 import type { SimBallast } from './simBallast.ts';
 
 export class SimFiles implements Files {

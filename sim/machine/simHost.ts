@@ -30,7 +30,7 @@ import { KIND } from '../time/kinds.ts';
 import { isAddress } from '../topology/addresses.ts';
 import { COST_NANOS } from './costs.ts';
 import { observeNote } from './observeNote.ts';
-import { Callback, type Incarnation } from './running.ts';
+import { Callback, type Incarnation } from './incarnation.ts';
 import { SimBallast } from './simBallast.ts';
 import { SimChild } from './simChild.ts';
 import { SimFiles } from './simFiles.ts';

@@ -7,7 +7,7 @@ import { hashText } from '../../engine/core/hash.ts';
 import { micros, MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { RunningScript, ScriptResult, Scripts } from '../../engine/host.ts';
 import { KIND } from '../time/kinds.ts';
-import { Callback, type Incarnation } from './running.ts';
+import { Callback, type Incarnation } from './incarnation.ts';
 
 /** How long a script takes. */
 export const SCRIPT_MS = 20;

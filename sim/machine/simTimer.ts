@@ -4,7 +4,7 @@ import type { Timer } from '../../engine/host.ts';
 import type { TurnWork } from '../net/owner.ts';
 import { KIND } from '../time/kinds.ts';
 import { PENDING, SimEvent } from '../time/simEvent.ts';
-import type { Incarnation } from './running.ts';
+import type { Incarnation } from './incarnation.ts';
 
 export class SimTimer extends SimEvent implements Timer, TurnWork {
   declare cause: CauseId;

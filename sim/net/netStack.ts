@@ -11,7 +11,7 @@ import { KIND } from '../time/kinds.ts';
 import { EPHEMERAL_PORT_FIRST, EPHEMERAL_PORT_LAST } from './limits.ts';
 import type { Link } from './link.ts';
 import type { Network } from './network.ts';
-import { TcpHandshake } from './opening.ts';
+import { TcpHandshake } from './tcpHandshake.ts';
 import type { Owner } from './owner.ts';
 import { SimListener } from './simListener.ts';
 import { SimSocket } from './simSocket.ts';

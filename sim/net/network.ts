@@ -20,7 +20,7 @@ import type { SizeModel } from '../topology/size.ts';
 import type { Distance } from '../topology/topology.ts';
 import type { Dns } from '../topology/dns.ts';
 import { Link, type LinkChange } from './link.ts';
-import { DnsServer } from './names.ts';
+import { DnsServer } from './dnsServer.ts';
 import { NetStack, isLoopback } from './netStack.ts';
 import { NetworkPartition } from './partition.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';

@@ -22,7 +22,7 @@ import type { Flow } from './flow.ts';
 import { KeepAlive } from './keepAlive.ts';
 import { READ_BYTES_MAX } from './limits.ts';
 import type { NetStack } from './netStack.ts';
-import type { TcpHandshake } from './opening.ts';
+import type { TcpHandshake } from './tcpHandshake.ts';
 import type { Owner, TurnWork } from './owner.ts';
 import { ACCEPT, FIN } from './segment.ts';
 import type { SimListener } from './simListener.ts';

@@ -15,7 +15,7 @@ import type { AdminScript } from '../client/cluster/clusterAdmin.ts';
 import { LOOPBACK } from '../net/netStack.ts';
 import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
 import { type ListedPod, type Loop, type ManagedResource, PassError, attempt, infoOf, send } from './pass.ts';
-import { applySettings, countsOf, monitor, primaryNameOf, reset, wrongCount } from './sentinelCare.ts';
+import { applySettings, countsOf, monitor, primaryNameOf, reset, wrongCount } from './sentinelActions.ts';
 
 /** Creates the reconcile loop of spotahome's RedisFailover operator. */
 export const failoverLoop = (managed: ManagedResource): Loop => ({

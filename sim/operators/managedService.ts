@@ -17,7 +17,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { Operator } from '../client/operator.ts';
 import { withPrimary } from '../machine/entrypoint.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
-import type { DnsServer } from '../net/names.ts';
+import type { DnsServer } from '../net/dnsServer.ts';
 import type { EndpointInterruption, ManagedReport } from '../report.ts';
 import { MANAGED_NAME, type ManagedServiceSpec } from '../topology/managed.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../topology/topology.ts';

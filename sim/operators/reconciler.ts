@@ -10,7 +10,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Pods } from '../machine/pods.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import type { OperatorAction, OperatorReport } from '../report.ts';
-import { instant } from '../text/wording.ts';
+import { instant } from '../text/formatValues.ts';
 import { type KubeOperator, RECONCILE_EVERY_MS, operatorSoftware } from '../topology/kubeOperator.ts';
 import type { Topology } from '../topology/topology.ts';
 import { clusterLoop } from './clusterLoop.ts';

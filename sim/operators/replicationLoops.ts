@@ -21,7 +21,7 @@ import type { AdminScript } from '../client/cluster/clusterAdmin.ts';
 import type { ReplicationInfo } from '../client/replicationInfo.ts';
 import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
 import { type ListedPod, type Loop, type ManagedResource, type PassEnd, attempt, infoOf } from './pass.ts';
-import { applySettings, countsOf, monitor, reset, wrongCount } from './sentinelCare.ts';
+import { applySettings, countsOf, monitor, reset, wrongCount } from './sentinelActions.ts';
 
 const SENTINEL_POLL_MS = 10_000;
 const AFTER_FAILED_LINK_MS = 60_000;

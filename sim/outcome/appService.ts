@@ -1,13 +1,13 @@
 /** Computes an application's downtime from the work that it has declared, or else from its observed attempts. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
-import { type AppRequestFailure, commandText } from '../app/failures.ts';
-import type { AppWait } from '../app/waits.ts';
-import type { DeclaredWork } from '../app/works.ts';
+import { type AppRequestFailure, commandText } from '../app/appRequestFailures.ts';
+import type { AppWait } from '../app/appWaits.ts';
+import type { DeclaredWork } from '../app/workTracker.ts';
 import type { Operation } from '../client/history.ts';
 import type { OutageSource } from '../report.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
-import { instant } from '../text/wording.ts';
+import { instant } from '../text/formatValues.ts';
 import { allProcesses } from '../topology/proxies.ts';
 import { type AppService, type ServiceRecord, downtimeOf } from './availability.ts';
 import { declaredWorkDowntime, whyUnmatched } from './declaredWork.ts';

@@ -7,7 +7,7 @@
  */
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { said } from '../../engine/index.ts';
-import { instant } from '../text/wording.ts';
+import { instant } from '../text/formatValues.ts';
 import { groupBy } from '../groupBy.ts';
 import {
   type Availability,

@@ -12,7 +12,7 @@ import { type DataLoss, type Measurement, measured, notMeasured } from '../resul
 import { type PartitionSpan, separates, sideOf } from './partitions.ts';
 import { lossSeverity, worstOf } from './severity.ts';
 import { LATE_MS } from './spans.ts';
-import { listPhrase } from '../text/wording.ts';
+import { listPhrase } from '../text/formatValues.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import { savePointsOf } from '../topology/savePoints.ts';
 

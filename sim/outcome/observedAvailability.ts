@@ -7,7 +7,7 @@
  */
 import { keySlot } from '../../engine/index.ts';
 import { describeOperation } from '../client/history.ts';
-import type { StepKindName } from '../text/kindName.ts';
+import type { StepKindName } from '../text/stepKindName.ts';
 import type { LedgerReport, StrikeReport } from '../report.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { availabilityOf } from './availability.ts';

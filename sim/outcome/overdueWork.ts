@@ -2,7 +2,7 @@
  * Finds application work that was regular until an outage, but not after it. Traffic cannot distinguish failed work
  * from finished work, so a match only marks the downtime as not measured.
  */
-import { GAP_MS } from '../app/work.ts';
+import { GAP_MS } from '../app/workRecord.ts';
 import type { Span } from '../results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin, without } from './spans.ts';
 

@@ -11,7 +11,7 @@ import { scopeOf, withRunOmissions } from './scope.ts';
 import { unmodelledIn } from './unmodelled.ts';
 import { phrase } from '../text/phrase.ts';
 import { statusOf } from '../text/planPhrases.ts';
-import { instant } from '../text/wording.ts';
+import { instant } from '../text/formatValues.ts';
 
 /** The results gathered at the end of a run: the applications' outages, and the servers that were restarted. */
 export interface RunEnd {

@@ -1,6 +1,6 @@
 /**
  * The summary of a run, one line for each topic: what was injected, what was lost, for how long, and what the
- * result assumes. `sim/story/accounts.ts` adds the causes.
+ * result assumes. `sim/story/harmCauses.ts` adds the causes.
  */
 import { type Phrase, type Wording, joinMessages, phrase } from '../text/phrase.ts';
 import type { RunReport } from '../report.ts';
@@ -17,7 +17,7 @@ import {
 import { compareSeverity, downtimeSeverity } from './severity.ts';
 import { probesLostMs } from './availability.ts';
 import { LATE_MS } from './spans.ts';
-import { duration, instant, listPhrase } from '../text/wording.ts';
+import { duration, instant, listPhrase } from '../text/formatValues.ts';
 import {
   describeMeasurement,
   downtimePhrase,
@@ -28,7 +28,7 @@ import {
   speedPhrases,
   unmodelledPhrases,
 } from '../results/outcomeText.ts';
-import { describeHarms, harmsOf, sum } from './appFigures.ts';
+import { describeHarms, harmsOf, sum } from './appMetrics.ts';
 import { quoteArgument } from '../text/command.ts';
 import { runOmissionsOf } from './scope.ts';
 

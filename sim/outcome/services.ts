@@ -11,7 +11,7 @@ import type { ResolvedScenario } from '../scenario.ts';
 import type { AvailabilityEvidence, ClientService, ServiceRecord, ZonedService } from './availability.ts';
 import type { Span } from '../results/outcome.ts';
 import { type Attempt, LATE_MS, after, discardedSpans, outagesOf, unionOf, without } from './spans.ts';
-import type { RequestThinning } from '../client/pace.ts';
+import type { RequestThinning } from '../client/requestThinning.ts';
 
 export interface WriteEvidence {
   readonly history: History;

@@ -1,5 +1,5 @@
 /** The outages of one piece of an application's work: from its failed attempts, and from the gaps between its successes. */
-import { type FailureStreak, GAP_MS, type WorkRecord, mergeFailureStreaks } from '../app/work.ts';
+import { type FailureStreak, GAP_MS, type WorkRecord, mergeFailureStreaks } from '../app/workRecord.ts';
 import type { Span } from '../results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin } from './spans.ts';
 

@@ -2,7 +2,7 @@
 import { type Phrase, joinMessages, phrase } from '../text/phrase.ts';
 import type { DataLoss, Downtime, Measurement, Redundancy, Scope, SyncLoop } from './outcome.ts';
 import { said } from '../../engine/core/said.ts';
-import { amountText, duration, instant, listPhrase, rateText } from '../text/wording.ts';
+import { amountText, duration, instant, listPhrase, rateText } from '../text/formatValues.ts';
 
 export const loopPhrase = ({ node, cause, attempts }: SyncLoop): Phrase =>
   phrase('size.loop', { node, cause: phrase(`size.${cause}`), attempts });

@@ -2,8 +2,8 @@
  * Classifies a report's failures by subject: an invariant, a metric out of bounds, a plan step or a user's property.
  * The message code identifies the subject. Version 1 reports have only English text, which is parsed instead.
  */
-import { type MetricName, RELEASED_METRIC_NAMES } from '../results/figureName.ts';
-import { METRICS } from '../outcome/figures.ts';
+import { type MetricName, RELEASED_METRIC_NAMES } from '../results/metricName.ts';
+import { METRICS } from '../outcome/metrics.ts';
 import { PROPERTY_CHECK } from './property.ts';
 import { type Phrase, type Wording, phrase } from '../text/phrase.ts';
 import { CHECKS } from '../verify/checkRows.ts';

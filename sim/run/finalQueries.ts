@@ -14,7 +14,7 @@ import { NO_SERVING_PRIMARY, type Serving, servedByOne, servedByRanges } from '.
 import { adminProgram, type AdminTask } from '../client/cluster/clusterAdmin.ts';
 import { finalReadKeys } from '../client/work/keys.ts';
 import { isWriter } from '../client/workload.ts';
-import { type Locator, serviceLocator } from '../topology/serviceWay.ts';
+import { type Locator, serviceLocator } from '../topology/serviceLocator.ts';
 import { clusterPassword } from '../topology/clusterSetup.ts';
 import { directiveOf } from '../topology/topology.ts';
 import { type Inspection, inspectionScripts, isInspected, newInspection, passwordsOf } from './inspection.ts';

@@ -9,7 +9,7 @@
 import type { CheckResult } from '../verify/check.ts';
 import { failuresOf } from './failures.ts';
 import { findKind } from '../fault/kinds.ts';
-import { METRICS, type MetricSource } from '../outcome/figures.ts';
+import { METRICS, type MetricSource } from '../outcome/metrics.ts';
 import { downtimeLengths } from '../outcome/availability.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import type { RunOutcome } from '../results/outcome.ts';

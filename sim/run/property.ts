@@ -7,7 +7,7 @@
 import { said } from '../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { ConfigError, NO_CAUSE, ScenarioError } from '../../engine/index.ts';
-import { AssertionRecorder, type Statements } from '../verify/statements.ts';
+import { AssertionRecorder, type Statements } from '../verify/assertionRecorder.ts';
 import type { RunReport, VerdictReport } from '../report.ts';
 import { formatValue } from '../schema/readField.ts';
 import { phrase, renderMessage } from '../text/phrase.ts';

@@ -9,7 +9,7 @@ import type { NodeHistory, NodeState } from '../results/outcome.ts';
 import { TcpProxy } from '../proxy/proxy.ts';
 import { readProxyConfig } from '../proxy/readConfig.ts';
 import { serversBehind } from '../topology/proxies.ts';
-import { proxyAt } from '../topology/serviceWay.ts';
+import { proxyAt } from '../topology/serviceLocator.ts';
 import type { ProcessSpec } from '../topology/topology.ts';
 import type { World } from './world.ts';
 import { LOOPBACK } from '../net/netStack.ts';

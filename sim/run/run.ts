@@ -6,7 +6,7 @@
 import { drawnByVersionOf } from '../fault/random/generatorVersion.ts';
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
-import { type TapeDifference, Tapes } from '../app/tapeRecorder.ts';
+import { type TapeDifference, Tapes } from '../app/appRecorder.ts';
 import type { FinalState } from '../verify/check.ts';
 import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
 import type { History } from '../client/history.ts';
@@ -17,7 +17,7 @@ import { waitingClients } from './inspection.ts';
 import { unknownName } from '../text/nearest.ts';
 import { type Bugs, NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import { SAMPLE_MS } from '../outcome/nodeLog.ts';
-import type { OwnParts } from './own.ts';
+import type { OwnParts } from './customCode.ts';
 import type { AppLine, RunReport } from '../report.ts';
 import { reportOf } from './runReport.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';

@@ -14,7 +14,7 @@ import type { SentinelView } from '../verify/views/sentinelView.ts';
 import { type Call, describeCall } from '../client/call.ts';
 import type { History } from '../client/history.ts';
 import { withExplanation } from '../story/explanation.ts';
-import type { MetricSource } from '../outcome/figures.ts';
+import type { MetricSource } from '../outcome/metrics.ts';
 import {
   boundFailures,
   boundsOf,
@@ -28,7 +28,7 @@ import {
 import type { FinalQueryResults } from './finalQueries.ts';
 import { unknownName } from '../text/nearest.ts';
 import { outcomeOf } from '../outcome/runOutcome.ts';
-import { unavailableMsOf, withDiscarded, zoneOutages } from '../outcome/releasedFigures.ts';
+import { unavailableMsOf, withDiscarded, zoneOutages } from '../outcome/releasedMetrics.ts';
 import { type Wording, renderMessage } from '../text/phrase.ts';
 import type {
   AppReport,

@@ -1,7 +1,7 @@
 /** Gives a server of the topology its DNS records and its resolver's settings. */
 import { bytes } from '../../engine/index.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
-import type { DnsServer } from '../net/names.ts';
+import type { DnsServer } from '../net/dnsServer.ts';
 import { ownNamesOf, resolverOf } from '../topology/dns.ts';
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
 

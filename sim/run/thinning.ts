@@ -6,10 +6,10 @@
  * Invariant: a thinned run is valid only if every failure and every loss falls in a period with no skipped requests.
  */
 import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
-import { RequestThinning } from '../client/pace.ts';
+import { RequestThinning } from '../client/requestThinning.ts';
 import { PROBE_PERIOD_MS } from '../client/probe.ts';
 import { operationsIn } from '../client/rates.ts';
-import { CLIENT_DEFAULTS } from '../client/usualClients.ts';
+import { CLIENT_DEFAULTS } from '../client/defaultClients.ts';
 import type { RunReport } from '../report.ts';
 import type { ClientSpec, ExpandedScenario } from '../scenario.ts';
 import { directiveBytes } from '../topology/memorySizes.ts';

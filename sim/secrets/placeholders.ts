@@ -10,7 +10,7 @@ import { toHex, bytes, isBytes, utf8 } from '../../engine/core/bytes.ts';
 import { sha256 } from '../../engine/core/sha256.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { ASSUMED_PASSWORDS, type Topology } from '../topology/topology.ts';
-import { mapPasswords, passwordsOf } from './passwordPlaces.ts';
+import { mapPasswords, passwordsOf } from './mapPasswords.ts';
 
 export const isPlaceholder = (text: string): boolean => /^redacted-\d+$/.test(text);
 

@@ -4,7 +4,7 @@
  *
  * Source: POSIX, "awk". Debian has mawk. Only in BusyBox does a carriage return separate fields like a blank.
  */
-import { type ShellRegex, compileRegex } from './shellExpressions.ts';
+import { type ShellRegex, compileRegex } from './shellRegex.ts';
 import { decodeToolEscapes, linesOf, textOf } from './shellText.ts';
 import type { ShellWork } from './shellWork.ts';
 import { Options, type Tool, type ToolContext, printed, withText } from './tool.ts';

@@ -10,7 +10,7 @@ import { isAddress } from '../topology/addresses.ts';
 import { TOOL_PROGRAM } from './programs.ts';
 import { runCli } from './redisCli.ts';
 import { textOf } from './shellText.ts';
-import type { Coroutine, ScriptConnection } from './surroundings.ts';
+import type { Coroutine, ScriptConnection } from './scriptEnvironment.ts';
 import { DONE, FAILED, Options, type ToolContext, type ToolResult, printed } from './tool.ts';
 import type { ScriptWaits } from './waits.ts';
 

@@ -7,7 +7,7 @@
 import { ErrorReply, type Reply, Status, type VersionName, bytes, quote, versionOf } from '../../engine/index.ts';
 import { linesOf } from './shellText.ts';
 import { splitShellWords } from './shellWords.ts';
-import type { Coroutine, ScriptConnection } from './surroundings.ts';
+import type { Coroutine, ScriptConnection } from './scriptEnvironment.ts';
 import type { ToolResult } from './tool.ts';
 import type { ScriptWaits } from './waits.ts';
 

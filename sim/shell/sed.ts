@@ -4,7 +4,7 @@
  *
  * Source: POSIX, "sed"; GNU sed for its usual options.
  */
-import { type Match, type ShellRegex, compileRegex } from './shellExpressions.ts';
+import { type Match, type ShellRegex, compileRegex } from './shellRegex.ts';
 import { decodeToolEscapes, linesOf } from './shellText.ts';
 import type { ShellWork } from './shellWork.ts';
 import { DONE, Options, type Tool, type ToolContext, failure, printed, withText } from './tool.ts';

@@ -11,7 +11,7 @@ import { type ScriptFailure, failureOf, isFragment } from './processes/failures.
 import { lastCommands } from './processes/lastCommands.ts';
 import { ProcessTree, isInit, lineageOf } from './processes/processTree.ts';
 import { inForeground, isDaemon } from './processes/serverSettings.ts';
-import { type SignalTrial, isEndless } from './processes/trial.ts';
+import { type SignalTrial, isEndless } from './processes/signalTrial.ts';
 import { SERVER_PROGRAM, TOOL_PROGRAM, withServerProgram } from './programs.ts';
 import { BUILTINS, ControlTransfer, setOptions } from './shellBuiltins.ts';
 import type { ShellExpansion } from './shellExpansion.ts';
@@ -24,7 +24,7 @@ import { QUERIES, TOOLS, WITHOUT_EFFECT } from './shellTools.ts';
 import type { Pipeline, ShellScript } from './shellTree.ts';
 import { BLANKS, ShellValues, exportedVariable } from './shellValues.ts';
 import { ShellWork } from './shellWork.ts';
-import type { Coroutine, ScriptEnvironment } from './surroundings.ts';
+import type { Coroutine, ScriptEnvironment } from './scriptEnvironment.ts';
 import { DONE, type ToolContext, type ToolResult, failure, printed } from './tool.ts';
 import { ScriptWaits } from './waits.ts';
 

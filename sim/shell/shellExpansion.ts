@@ -11,7 +11,7 @@ import { hasWildcard, replacePattern, trimPattern } from './shellPatterns.ts';
 import { notInDialect } from './shellSyntax.ts';
 import { UnknownStatus, isAscii, withoutLineEnds } from './shellText.ts';
 import type { Assignment, ShellScript, ShellWord, WordPart } from './shellTree.ts';
-import type { Coroutine } from './surroundings.ts';
+import type { Coroutine } from './scriptEnvironment.ts';
 import type { ToolContext } from './tool.ts';
 
 type Parameter = Extract<WordPart, { kind: 'variable' }>;

@@ -3,7 +3,7 @@
  *
  * Source: POSIX, "Pattern Matching Notation".
  */
-import { type IsCharacter, bracketOf, characterOf, tokenizePattern } from './shellExpressions.ts';
+import { type IsCharacter, bracketOf, characterOf, tokenizePattern } from './shellRegex.ts';
 import type { ShellWork } from './shellWork.ts';
 
 const STAR = '*';

@@ -25,7 +25,7 @@ import { isLiteralWord } from './shellWords.ts';
 import { evaluateBashTest } from './shellTest.ts';
 import { type Status, UnknownStatus } from './shellText.ts';
 import type { Assignment, Pipeline, Redirection, ShellCommand, ShellScript, ShellWord } from './shellTree.ts';
-import type { Coroutine } from './surroundings.ts';
+import type { Coroutine } from './scriptEnvironment.ts';
 import { type ToolContext, type ToolResult, failure } from './tool.ts';
 
 /** The result of interpreting a container's command. */

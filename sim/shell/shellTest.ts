@@ -4,12 +4,12 @@
  * Source: POSIX, "test"; Bash, "Conditional Constructs".
  */
 import type { ShellExpansion } from './shellExpansion.ts';
-import { compileRegex } from './shellExpressions.ts';
+import { compileRegex } from './shellRegex.ts';
 import { matchesGlob } from './shellPatterns.ts';
 import { isLiteralWord } from './shellWords.ts';
 import { UnknownStatus } from './shellText.ts';
 import type { ShellWord } from './shellTree.ts';
-import type { Coroutine } from './surroundings.ts';
+import type { Coroutine } from './scriptEnvironment.ts';
 import { DONE, FAILED, type ToolContext, type ToolResult, failure } from './tool.ts';
 
 /** For each numeric comparison operator, the signs of the operands' difference for which it is true. */

@@ -14,7 +14,7 @@ import { FILE_TOOLS } from './fileTools.ts';
 import { echo, printfOutput } from './printing.ts';
 import { sed } from './sed.ts';
 import { evaluateArithmetic } from './shellArithmetic.ts';
-import { type ShellRegex, compileRegex } from './shellExpressions.ts';
+import { type ShellRegex, compileRegex } from './shellRegex.ts';
 import { decodeToolEscapes, isAscii, linesOf, textOf } from './shellText.ts';
 import { DONE, FAILED, Options, type Tool, type ToolContext, type ToolResult, printed, withText } from './tool.ts';
 

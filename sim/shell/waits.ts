@@ -2,7 +2,7 @@
 import { said } from '../../engine/core/said.ts';
 import { ShellProblem } from './shellSyntax.ts';
 import type { ShellWork } from './shellWork.ts';
-import type { Cancel, Coroutine, ScriptEnvironment } from './surroundings.ts';
+import type { Cancel, Coroutine, ScriptEnvironment } from './scriptEnvironment.ts';
 
 /** The maximum number of waits in a script. A loop that polls once a second needs hours to reach it. */
 const WAITS_MAX = 200_000;

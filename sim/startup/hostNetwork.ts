@@ -12,7 +12,7 @@ import {
   ms,
   utf8,
 } from '../../engine/index.ts';
-import type { Cancel, ScriptConnection, ScriptEnvironment } from '../shell/surroundings.ts';
+import type { Cancel, ScriptConnection, ScriptEnvironment } from '../shell/scriptEnvironment.ts';
 import { type StartScript, withSecrets } from '../topology/startScript.ts';
 
 export type ScriptNetwork = Pick<ScriptEnvironment, 'nowMs' | 'random' | 'sleep' | 'lookUp' | 'open'>;

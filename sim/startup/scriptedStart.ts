@@ -19,7 +19,7 @@ import {
 } from '../../engine/index.ts';
 import type { ShellRunResult } from '../shell/shellRun.ts';
 import { ShellProblem } from '../shell/shellSyntax.ts';
-import { drive } from '../shell/surroundings.ts';
+import { drive } from '../shell/scriptEnvironment.ts';
 import { ADDRESS_TOKEN, type StartScript } from '../topology/startScript.ts';
 import { type ProcessSpec, VERSION_DEFAULT } from '../topology/topology.ts';
 import type { DataFiles } from './containerFiles.ts';

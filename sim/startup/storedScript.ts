@@ -1,6 +1,6 @@
 /** Runs the containers of a stored start script. The importer does this too, to verify what it has stored. */
 import { ShellRun, type ShellRunResult } from '../shell/shellRun.ts';
-import type { Coroutine, ScriptEnvironment } from '../shell/surroundings.ts';
+import type { Coroutine, ScriptEnvironment } from '../shell/scriptEnvironment.ts';
 import { OWN_ADDRESS, OWN_INDEX, type ScriptContainer, withSecrets } from '../topology/startScript.ts';
 import { type FilesContext, KeptFiles } from './containerFiles.ts';
 import { type Lines, type ServerArguments, serverArguments, serverLines } from './serverLines.ts';

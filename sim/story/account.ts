@@ -9,7 +9,7 @@ import { type RunOutcome, statement } from '../results/outcome.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import { independentViolations } from '../outcome/violations.ts';
 import { type Phrase, joinMessages, phrase } from '../text/phrase.ts';
-import { type RunHistory, isOneOf } from './course.ts';
+import { type RunHistory, isOneOf } from './runHistory.ts';
 import type { RunHarms } from './harms.ts';
 import type { AccountEvent, HarmName, RunAccount } from '../results/explanation.ts';
 import { headlineOf } from './headline.ts';

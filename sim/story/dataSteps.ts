@@ -5,7 +5,7 @@ import type { CauseStep, CopyFate, LostWrite, VerdictReport } from '../report.ts
 import type { LossRule } from '../text/lossPhrases.ts';
 import { phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
-import { type RunHistory, isOneOf } from './course.ts';
+import { type RunHistory, isOneOf } from './runHistory.ts';
 import { addUnsynced } from './obstacleSteps.ts';
 import { operationText } from '../client/operationText.ts';
 import { type DraftStep, draft, justBefore } from './step.ts';

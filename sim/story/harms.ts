@@ -3,7 +3,7 @@ import { worstGroup } from '../outcome/availability.ts';
 import { independentViolations } from '../outcome/violations.ts';
 import type { VerdictReport } from '../report.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
-import type { RunHistory } from './course.ts';
+import type { RunHistory } from './runHistory.ts';
 import { anomaliesOf } from './dataSteps.ts';
 import { type DowntimeExplanation, explainDowntime } from './downtimeAccount.ts';
 import { isAfterFault } from './outageSteps.ts';

@@ -1,7 +1,7 @@
 /** Builds the explanation steps for nodes that exited, restarted, changed role, synced or redirected clients. */
 import { phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
-import { type RunHistory, isOneOf } from './course.ts';
+import { type RunHistory, isOneOf } from './runHistory.ts';
 import type { EventOf } from '../events/domainEvent.ts';
 import { type DraftStep, draft, justBefore } from './step.ts';
 import type { StepFact } from '../results/explanation.ts';

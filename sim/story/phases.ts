@@ -10,7 +10,7 @@ import type { ClientGroup, Span } from '../results/outcome.ts';
 import { LATE_MS, endOf, lengthWithin, without } from '../outcome/spans.ts';
 import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { sentinelTimeoutOf } from '../topology/topology.ts';
-import { type RunHistory, isOneOf } from './course.ts';
+import { type RunHistory, isOneOf } from './runHistory.ts';
 import { faultPeriodsOf } from './outageSteps.ts';
 import { type DraftStep, justBefore, rejectionOf } from './step.ts';
 import { DELAYING_EFFECTS, causesOfExit } from './symptoms.ts';

@@ -3,7 +3,7 @@
  * workload. The step keeps the exact values, for programs and as evidence.
  */
 import { ENGLISH, type Phrase, type PhraseTable, phrase } from '../text/phrase.ts';
-import { duration } from '../text/wording.ts';
+import { duration } from '../text/formatValues.ts';
 
 type Value = Phrase['values'][string] | undefined;
 

@@ -7,7 +7,7 @@ import { commandText } from '../schema/commandWords.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { type StepCode, isStepCode } from '../text/stepPhrases.ts';
 import { allProcesses } from '../topology/proxies.ts';
-import type { RunHistory } from './course.ts';
+import type { RunHistory } from './runHistory.ts';
 import { type DraftStep, draft, justBefore } from './step.ts';
 import type { StepFact } from '../results/explanation.ts';
 import { clientsPhrase, namesPhrase, stepPhrases } from './stepWords.ts';

@@ -6,7 +6,7 @@ import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
 import { independentViolations } from '../outcome/violations.ts';
 import { type Phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
-import { type RunHistory, isOneOf } from './course.ts';
+import { type RunHistory, isOneOf } from './runHistory.ts';
 import { anomaliesOf } from './dataSteps.ts';
 import { REPEAT_MS } from '../events/dataNodeDecoder.ts';
 import { type DomainEvent, REFUSALS, type Refusal } from '../events/domainEvent.ts';

@@ -3,7 +3,7 @@
  * cause.
  */
 import { type Phrase, type Wording, joinMessages, phrase } from '../text/phrase.ts';
-import { duration } from '../text/wording.ts';
+import { duration } from '../text/formatValues.ts';
 import { plainReason } from './plainReason.ts';
 import type { ExplanationStep, StepValue } from '../results/explanation.ts';
 

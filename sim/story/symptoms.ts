@@ -6,7 +6,7 @@
  */
 import type { Effect, EffectKind } from '../fault/effects.ts';
 import { LATE_MS } from '../outcome/spans.ts';
-import type { RunHistory } from './course.ts';
+import type { RunHistory } from './runHistory.ts';
 import { type DraftStep, justBefore } from './step.ts';
 
 /** A plan step or a process exit, with its effect and the nodes that it affected. */

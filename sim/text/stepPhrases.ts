@@ -3,7 +3,7 @@
  * detail or reason. The code of a plan step is the name of its kind. `sim/story/plainReason.ts` replaces the details
  * that quote another message, if `plainPhrases.ts` has a sentence for that message.
  */
-import type { Covering, StepKindName } from './kindName.ts';
+import type { Covering, StepKindName } from './stepKindName.ts';
 
 export const STEPS = {
   'story.begins': '{primaries} is the primary.',

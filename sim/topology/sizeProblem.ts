@@ -1,7 +1,7 @@
 /** Checks whether a deployment can sustain its declared dataset size and write rate, even without faults. */
 import { type Said, said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
-import { amountText, rateText } from '../text/wording.ts';
+import { amountText, rateText } from '../text/formatValues.ts';
 import { directiveBytes, maxmemoryOf } from './memorySizes.ts';
 import { type SizeModel, sizeModelIn, sizeTimesOf } from './size.ts';
 import { type ProcessSpec, type Topology, directiveOf } from './topology.ts';

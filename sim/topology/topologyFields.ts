@@ -18,7 +18,7 @@ import {
   or,
   orNull,
 } from '../schema/field.ts';
-import { type WrittenProcess, type WrittenTopology, expandTopology } from './byHand.ts';
+import { type WrittenProcess, type WrittenTopology, expandTopology } from './expandTopology.ts';
 import { DNS, DOCKER_DNS } from './dns.ts';
 import { KUBE_OPERATOR, operatedTopology } from './kubeOperatorFields.ts';
 import { MANAGED, checkManaged } from './managed.ts';

@@ -8,7 +8,7 @@
 import { ballastBytes } from '../../engine/core/ballast.ts';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { SENTINEL_COMMAND, busText, splitBusMessages } from '../../engine/index.ts';
-import { isPasswordParameter, mapCommand } from '../secrets/passwordPlaces.ts';
+import { isPasswordParameter, mapCommand } from '../secrets/mapPasswords.ts';
 import { Redactor } from '../secrets/redactor.ts';
 import { commandText, decodeUtf8Lossy } from './commandText.ts';
 import { type Frame, FrameReader, NIL } from './frameReader.ts';

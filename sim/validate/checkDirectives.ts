@@ -12,7 +12,7 @@ import {
   versionOf,
 } from '../../engine/index.ts';
 import { trySentinel } from '../importers/conf/trialSentinel.ts';
-import { mapDirective } from '../secrets/passwordPlaces.ts';
+import { mapDirective } from '../secrets/mapPasswords.ts';
 import { REDACTED } from '../secrets/secretNames.ts';
 import type { Problems } from '../schema/problems.ts';
 import { type ProcessKind, VERSION_DEFAULT } from '../topology/topology.ts';

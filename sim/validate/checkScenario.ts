@@ -1,6 +1,6 @@
 /** Checks whether a scenario can be set up, before anything runs. */
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
-import type { OwnParts } from '../run/own.ts';
+import type { OwnParts } from '../run/customCode.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
 import { World } from '../run/world.ts';
 

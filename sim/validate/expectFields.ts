@@ -1,8 +1,8 @@
 /** The schema of a scenario's expectations: verdicts of invariants, and bounds on the run's metrics. */
 import { CHECKS } from '../verify/checkRows.ts';
 import { name, text, whole } from '../schema/parameters.ts';
-import { METRICS } from '../outcome/figures.ts';
-import type { MetricName } from '../results/figureName.ts';
+import { METRICS } from '../outcome/metrics.ts';
+import type { MetricName } from '../results/metricName.ts';
 import type {
   Bounds,
   ClientExpectation,

@@ -28,7 +28,7 @@ import { TEXT, listOf, record } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';
 import { NODE_STATES } from '../fault/nodeStates.ts';
 import { GENERATOR_VERSION } from '../fault/random/generatorVersion.ts';
-import { COMMANDS } from './workFields.ts';
+import { COMMANDS } from './workloadFields.ts';
 
 export const PLAN_ENTRIES_MAX = 1000;
 /** The upper limit of times and durations in a scenario: one simulated day. */

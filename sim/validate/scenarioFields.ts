@@ -8,7 +8,7 @@ import type { Topology } from '../topology/topology.ts';
 import { EXPECTS } from './expectFields.ts';
 import { type EitherField, type ObjectField, either, hasField, needed, object, or } from '../schema/field.ts';
 import { DURATION_MS_MAX, PLAN } from './planFields.ts';
-import { WORKLOAD, type WrittenWorkload } from './workFields.ts';
+import { WORKLOAD, type WrittenWorkload } from './workloadFields.ts';
 
 const FILE: ObjectField = object<Exclude<Scenario['topology'], Topology>>(
   'File',

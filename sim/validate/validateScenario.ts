@@ -6,21 +6,21 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { allOf, said } from '../../engine/core/said.ts';
-import { findClientLocationProblems } from './checkClientPlaces.ts';
+import { findClientLocationProblems } from './checkClientLocations.ts';
 import { type WrittenLines, checkDirectives } from './checkDirectives.ts';
 import { checkExpected } from '../run/checkExpected.ts';
 import { operationsIn } from '../client/rates.ts';
-import { CLIENT_DEFAULTS, clientsFor, zonesOf } from '../client/usualClients.ts';
+import { CLIENT_DEFAULTS, clientsFor, zonesOf } from '../client/defaultClients.ts';
 import { hasField } from '../schema/field.ts';
 import { ENTRY } from './planFields.ts';
 import { Problems, readingFile } from '../schema/problems.ts';
 import { type ReadContext, readField, readFields } from '../schema/readField.ts';
 import { SCENARIO, type WrittenScenario } from './scenarioFields.ts';
-import { LOCATOR_FIELDS, type WrittenClientSpec, type WrittenLocator, type WrittenWorkload } from './workFields.ts';
+import { LOCATOR_FIELDS, type WrittenClientSpec, type WrittenLocator, type WrittenWorkload } from './workloadFields.ts';
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { ClientSpec, PlanEntry, ProbeSpec, ResolvedScenario, Scenario, WorkloadSpec } from '../scenario.ts';
 import { withDns } from '../topology/dns.ts';
-import { serviceLocator } from '../topology/serviceWay.ts';
+import { serviceLocator } from '../topology/serviceLocator.ts';
 import { withSize } from '../topology/size.ts';
 import type { Topology } from '../topology/topology.ts';
 import { World } from '../run/world.ts';

@@ -85,7 +85,7 @@ export interface HistoryCheck extends Check {
   finish(): CheckResult;
 }
 
-/** An assumption that a violated invariant has disproved, and that can no longer explain a loss. See `doubt.ts`. */
+/** An assumption that a violated invariant has disproved, and that can no longer explain a loss. See `disprovedAssumptions.ts`. */
 export interface DisprovedAssumption {
   /** The check that was violated. */
   readonly check: string;

@@ -10,14 +10,14 @@ import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { quoteArgument } from '../text/command.ts';
 import { renderMessage } from '../text/phrase.ts';
-import { describeCost, describeExperiment, describeUndetermined } from './causeWords.ts';
+import { describeCost, describeExperiment, describeUndetermined } from './describeCauses.ts';
 import type { Change, RunEvidence } from './change.ts';
 import { changesOf } from './changes.ts';
-import { ExperimentRunner, type Trials } from './lab.ts';
+import { ExperimentRunner, type Trials } from './experimentRunner.ts';
 import { amountOf, harmsIn, isClearlyLess, observe, worsened } from './observation.ts';
 import type { Causes, ChangeReport, Experiment, RunObservation } from '../results/experiments.ts';
 import { type CauseFinding, Search } from './search.ts';
-import { locateSettings } from './settingPlaces.ts';
+import { locateSettings } from './locateSettings.ts';
 
 export interface CauseOptions {
   /** The deployment files behind the scenario, used to locate settings. */

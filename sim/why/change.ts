@@ -3,7 +3,7 @@ import type { Sentence } from '../../engine/core/said.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import type { Wording } from '../text/phrase.ts';
-import { listPhrase } from '../text/wording.ts';
+import { listPhrase } from '../text/formatValues.ts';
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
 import type { ChangeKind, Harm } from '../results/experiments.ts';
 import type { DirectiveArgs } from '../topology/editProcess.ts';

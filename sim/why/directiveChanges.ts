@@ -13,7 +13,7 @@ import {
 } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { groupBy } from '../groupBy.ts';
-import { mapDirective } from '../secrets/passwordPlaces.ts';
+import { mapDirective } from '../secrets/mapPasswords.ts';
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../topology/sentinelDirectives.ts';
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
 import { type Change, editProcesses, namesOf } from './change.ts';

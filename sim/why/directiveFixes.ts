@@ -3,7 +3,7 @@ import { SENTINEL_DIRECTIVE, versionOf } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { costOfFix } from '../importers/fix/fix.ts';
 import type { RunReport } from '../report.ts';
-import { duration } from '../text/wording.ts';
+import { duration } from '../text/formatValues.ts';
 import { renamesUnknownToSentinels } from '../topology/renamedCommands.ts';
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../topology/sentinelDirectives.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf, sentinelTimeoutOf } from '../topology/topology.ts';

@@ -9,7 +9,7 @@ import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
 import type { RunReport } from '../report.ts';
 import { independentViolations } from '../outcome/violations.ts';
 import { SERVED_CHECK } from '../run/judge.ts';
-import { isOneOf } from '../story/course.ts';
+import { isOneOf } from '../story/runHistory.ts';
 import type { Harm, RunObservation } from '../results/experiments.ts';
 
 /** The largest fraction of the data loss or downtime that may remain for a change to count as an improvement. */

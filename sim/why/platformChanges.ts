@@ -3,7 +3,7 @@ import { said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { costOfFix } from '../importers/fix/fix.ts';
 import type { Wording } from '../text/phrase.ts';
-import { amountText, rateText } from '../text/wording.ts';
+import { amountText, rateText } from '../text/formatValues.ts';
 import { allProcesses } from '../topology/proxies.ts';
 import { type ProcessSpec, type Topology, VERSION_DEFAULT, configFileOf } from '../topology/topology.ts';
 import { type Change, editProcesses, editTopology, namesOf } from './change.ts';

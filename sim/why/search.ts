@@ -8,7 +8,7 @@
 import { LATE_MS } from '../outcome/spans.ts';
 import { minimise } from '../explore/minimise.ts';
 import type { Change } from './change.ts';
-import type { ExperimentRunner, Trials } from './lab.ts';
+import type { ExperimentRunner, Trials } from './experimentRunner.ts';
 import { amountOf, isAffordable, isClearlyLess, isComparable } from './observation.ts';
 import type { Harm, RunObservation } from '../results/experiments.ts';
 

@@ -4,12 +4,12 @@
  */
 import { said } from '../../engine/core/said.ts';
 import { findKind } from '../fault/kinds.ts';
-import { targetPhrase } from '../fault/targetWords.ts';
+import { targetPhrase } from '../fault/targetPhrase.ts';
 import { groupBy } from '../groupBy.ts';
 import type { ExpandedScenario, PlanEntry } from '../scenario.ts';
 import { commandText } from '../schema/commandWords.ts';
 import type { Wording } from '../text/phrase.ts';
-import { instant } from '../text/wording.ts';
+import { instant } from '../text/formatValues.ts';
 import type { Change } from './change.ts';
 
 /** The maximum number of words of a command shown in a step's label. */

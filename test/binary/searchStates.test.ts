@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { at, command } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
-import { clientsFor } from '../../sim/client/usualClients.ts';
+import { clientsFor } from '../../sim/client/defaultClients.ts';
 import type { AwaitedState, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { requireTool } from '../support/requireTool.ts';

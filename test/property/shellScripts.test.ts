@@ -6,7 +6,7 @@ import { interpretStart } from '../../sim/importers/shell/startScript.ts';
 import { UnknownStatus } from '../../sim/shell/shellText.ts';
 import { Rehearsal, Stalled } from '../../sim/importers/shell/rehearsal.ts';
 import { ShellRun } from '../../sim/shell/shellRun.ts';
-import { runSync } from '../../sim/shell/surroundings.ts';
+import { runSync } from '../../sim/shell/scriptEnvironment.ts';
 
 const PIECES = [
   'redis-server',

@@ -12,7 +12,7 @@ import { NodeHost } from '../../engine/node/nodeHost.ts';
 import { History } from '../../sim/client/history.ts';
 import { readerClient } from '../../sim/client/reader.ts';
 import { type Recorder, type WriterSpec, workloadClient } from '../../sim/client/workload.ts';
-import type { Locator } from '../../sim/topology/serviceWay.ts';
+import type { Locator } from '../../sim/topology/serviceLocator.ts';
 import { eventually } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { NAME, SentinelDeployment } from '../support/sentinelDeployment.ts';

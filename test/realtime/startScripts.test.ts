@@ -11,7 +11,7 @@ import { caseScenario } from '../../scenarios/check/caseScenario.ts';
 import { faultCaseNamed } from '../../scenarios/check/failures.ts';
 import { importDeployment, noOtherFiles } from '../../sim/index.ts';
 import { ShellRun, type ShellRunResult } from '../../sim/shell/shellRun.ts';
-import { drive } from '../../sim/shell/surroundings.ts';
+import { drive } from '../../sim/shell/scriptEnvironment.ts';
 import { hostNetwork } from '../../sim/startup/hostNetwork.ts';
 import { eventually, freePort, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';

@@ -8,7 +8,7 @@ import { runScenario } from '../../sim/run/run.ts';
 import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
+import { clientsFor, zonesOf } from '../../sim/client/defaultClients.ts';
 
 const SEED = 1;
 

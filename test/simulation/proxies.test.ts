@@ -6,7 +6,7 @@ import { proxyFailover, proxyTwoPrimaries } from '../../scenarios/catalog/sentin
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
 import { singleFailures } from '../../scenarios/check/failures.ts';
 import { observedLedger } from '../../sim/verify/ledger/observedLedger.ts';
-import { clientsFor } from '../../sim/client/usualClients.ts';
+import { clientsFor } from '../../sim/client/defaultClients.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';

@@ -7,7 +7,7 @@ import { clusterTopology, sentinelTopology } from '../../scenarios/authoring/top
 import { baselineScenario } from '../../scenarios/check/caseScenario.ts';
 import { disconnected } from '../../scenarios/check/sizeScenarios.ts';
 import { runScenario } from '../../sim/index.ts';
-import { SteppedRun, queryServer } from '../../sim/run/visit.ts';
+import { SteppedRun, queryServer } from '../../sim/run/steppedRun.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import type { Speeds } from '../../sim/topology/size.ts';
 import type { Topology } from '../../sim/topology/topology.ts';

@@ -5,7 +5,7 @@ import { korean } from '../../scenarios/locale/ko/index.ts';
 import { stepPhrases } from '../../sim/story/stepWords.ts';
 import { CHAIN_MAX, whyOf } from '../../sim/story/why.ts';
 import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
-import { downtimeMsOf } from '../../sim/outcome/figures.ts';
+import { downtimeMsOf } from '../../sim/outcome/metrics.ts';
 import { renderMessage } from '../../sim/text/phrase.ts';
 import { storyFlaws } from '../support/plainStory.ts';
 import { readingProblems } from '../support/readableReport.ts';

@@ -11,7 +11,7 @@ import type { Config } from '../../engine/server/config/config.ts';
 import type { ServerState } from '../../engine/server/state/serverState.ts';
 import type { Machine } from '../../sim/machine/machine.ts';
 import type { SimProcess } from '../../sim/machine/simProcess.ts';
-import { SteppedRun } from '../../sim/run/visit.ts';
+import { SteppedRun } from '../../sim/run/steppedRun.ts';
 import type { World } from '../../sim/run/world.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 

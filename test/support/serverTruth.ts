@@ -3,9 +3,9 @@ import { type Bytes, bytes } from '../../engine/index.ts';
 import { partition } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { consoleProgram, newConsoleAnswers } from '../../sim/client/console.ts';
-import { SimDirectory } from '../../sim/disk/dataDirectory.ts';
+import { SimDirectory } from '../../sim/disk/simDirectory.ts';
 import type { SimProcess } from '../../sim/machine/simProcess.ts';
-import { SteppedRun, queryServer } from '../../sim/run/visit.ts';
+import { SteppedRun, queryServer } from '../../sim/run/steppedRun.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import { passwordOf } from '../../sim/topology/topology.ts';
 

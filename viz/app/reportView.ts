@@ -2,7 +2,7 @@
  * Renders a run's report in the web UI, with the same facts in the same order as on the terminal. Text is never
  * inserted as HTML.
  */
-import { UNKNOWN, visibleAppMetrics } from '../../sim/outcome/appFigures.ts';
+import { UNKNOWN, visibleAppMetrics } from '../../sim/outcome/appMetrics.ts';
 import { phrase } from '../../sim/text/phrase.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { FAULTLINE, quoteArgument } from '../../sim/text/command.ts';

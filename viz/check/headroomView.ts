@@ -1,6 +1,6 @@
 /** Charts a deployment's headroom: the dataset sizes that it sustains at each write rate, and its current position. */
 import type { Headroom } from '../../scenarios/check/headroom.ts';
-import { amountText, rateText } from '../../sim/text/wording.ts';
+import { amountText, rateText } from '../../sim/text/formatValues.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { svg } from '../ui/svg.ts';

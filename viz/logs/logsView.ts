@@ -16,7 +16,7 @@ import {
   unexplainedPhrase,
   unknownLines,
 } from '../../sim/logs/incidentLines.ts';
-import { eventPhrase } from '../../sim/logs/incidents/summary.ts';
+import { eventPhrase } from '../../sim/logs/incidents/incidentSummary.ts';
 import type { LoggedMessage } from '../../sim/logs/messages/loggedMessages.ts';
 import { opensWithMessages, shownMessages } from '../../sim/logs/messages/shownMessages.ts';
 import type { LogReport } from '../../sim/logs/logReport.ts';

@@ -8,7 +8,7 @@ import { compareSeverity, downtimeSeverity } from '../../sim/outcome/severity.ts
 import { LATE_MS } from '../../sim/outcome/spans.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { Wording } from '../../sim/text/phrase.ts';
-import { listPhrase } from '../../sim/text/wording.ts';
+import { listPhrase } from '../../sim/text/formatValues.ts';
 
 export type Grouped = Pick<RunReport, 'outcome' | 'clients' | 'apps'>;
 

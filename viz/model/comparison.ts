@@ -1,5 +1,5 @@
 /** Compares the metrics and verdicts of two runs, to show the effect of one change. */
-import { METRICS } from '../../sim/outcome/figures.ts';
+import { METRICS } from '../../sim/outcome/metrics.ts';
 import { groupBy } from '../../sim/groupBy.ts';
 import { DOWNTIME_PARTS, type DowntimePart, downtimeParts } from '../../sim/outcome/downtimeParts.ts';
 import type { Downtime } from '../../sim/results/outcome.ts';

@@ -8,7 +8,7 @@
  */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { TraceDetail, TraceSink } from '../../sim/time/traceEvent.ts';
-import { SteppedRun } from '../../sim/run/visit.ts';
+import { SteppedRun } from '../../sim/run/steppedRun.ts';
 import type { Recording } from './recording.ts';
 
 /** The maximum number of paused simulations spaced evenly along a run. */

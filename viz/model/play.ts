@@ -6,7 +6,7 @@ import { runInSteps } from '../../sim/run/run.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../sim/scenario.ts';
 import { Recording } from './recording.ts';
 import { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
-import { passwordsOf } from '../../sim/secrets/passwordPlaces.ts';
+import { passwordsOf } from '../../sim/secrets/mapPasswords.ts';
 
 export interface PlayedRun extends SavedExtras {
   readonly scenario: ExpandedScenario;

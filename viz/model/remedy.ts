@@ -13,7 +13,7 @@ import { searchCauses } from '../../sim/why/causes.ts';
 import type { ChangeReport, RunObservation } from '../../sim/results/experiments.ts';
 import type { Change } from '../../sim/why/change.ts';
 import { changesOf } from '../../sim/why/changes.ts';
-import type { ExperimentRun } from '../../sim/why/lab.ts';
+import type { ExperimentRun } from '../../sim/why/experimentRunner.ts';
 import { observe } from '../../sim/why/observation.ts';
 import { type DowntimePair, compareDowntime } from './comparison.ts';
 import type { ForkChange } from './runStore.ts';

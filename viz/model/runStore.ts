@@ -11,7 +11,7 @@ import type { CauseRecords } from '../../sim/verify/causes/causeRecord.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { validateScenario } from '../../sim/validate/validateScenario.ts';
-import { queryServer } from '../../sim/run/visit.ts';
+import { queryServer } from '../../sim/run/steppedRun.ts';
 import { type PrimaryView, buildPrimaryViews } from './beliefs.ts';
 import { type BoardFacts, buildBoard } from './story/boardFacts.ts';
 import { type ConsoleChange, type ConsoleResult, resultOf, withCommand } from './console/consoleFork.ts';

@@ -4,7 +4,7 @@
  */
 import { describeTarget } from '../../scenarios/authoring/describeEntry.ts';
 import { targetsKorean } from '../../scenarios/locale/ko/targets.ts';
-import { targetPhrase } from '../../sim/fault/targetWords.ts';
+import { targetPhrase } from '../../sim/fault/targetPhrase.ts';
 import { renderMessage } from '../../sim/text/phrase.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
 import type { Action, ActionField } from '../model/actions.ts';

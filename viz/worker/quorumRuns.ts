@@ -1,7 +1,7 @@
 /** The runs of the quorum grid. Loaded when the grid asks for its first cell. */
 import { runCell, scenarioOfCell } from '../../scenarios/catalog/quorum/cellRun.ts';
 import { runClusterCell, scenarioOfClusterCell } from '../../scenarios/catalog/quorum/clusterCellRun.ts';
-import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
+import { clientsFor, zonesOf } from '../../sim/client/defaultClients.ts';
 import { SERVICE_CHECK } from '../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { GRID_SEED, type GridCell, type GridResult, isOfSentinel } from './gridCell.ts';

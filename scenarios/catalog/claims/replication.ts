@@ -1,6 +1,6 @@
 /** The claims about a primary and its replicas. */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { INFO_REPLICATION } from '../../../sim/wireWords.ts';
+import { INFO_REPLICATION } from '../../../sim/protocolNames.ts';
 import { chainedSubtree } from '../replication/chainedSubtree.ts';
 import { linkCut } from '../replication/linkCut.ts';
 import { primaryIsolated } from '../replication/primaryIsolated.ts';

@@ -1,5 +1,5 @@
 /** The scenarios that exist only to test the claims about Sentinel. */
-import { SENTINEL_COMMAND } from '../../../sim/wireWords.ts';
+import { SENTINEL_COMMAND } from '../../../sim/protocolNames.ts';
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { SENTINEL_PORT } from '../../../sim/topology/sentinelDirectives.ts';

@@ -1,6 +1,6 @@
 /** The claim about a standalone node. */
 import { said } from '../../../engine/core/said.ts';
-import { INFO_REPLICATION } from '../../../sim/wireWords.ts';
+import { INFO_REPLICATION } from '../../../sim/protocolNames.ts';
 import type { Claim } from './claim.ts';
 import { oneNodeDies } from './replicationRuns.ts';
 import { infoField, injectedMs, promotions, replyTo, seconds } from './seen.ts';

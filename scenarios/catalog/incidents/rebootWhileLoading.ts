@@ -6,7 +6,7 @@
  *
  * The scenarios mimic a long load by slowing down the whole primary for a while.
  */
-import { SENTINEL_DIRECTIVE } from '../../../sim/wireWords.ts';
+import { SENTINEL_DIRECTIVE } from '../../../sim/protocolNames.ts';
 import type { Scenario } from '../../../sim/scenario.ts';
 import { noVotesRequested, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, client, kill, slow, start } from '../../authoring/plan.ts';

@@ -3,7 +3,7 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { at, boot, power } from '../../authoring/plan.ts';
 import { PERSISTED, sentinelDeployment } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onNote, onStep, scriptedApp } from './lesson.ts';
-import { SENTINEL_EVENT } from '../../../sim/wireWords.ts';
+import { SENTINEL_EVENT } from '../../../sim/protocolNames.ts';
 
 const beside = sentinelDeployment({
   replicas: 2,

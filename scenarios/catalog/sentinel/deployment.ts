@@ -3,7 +3,7 @@
  * primary, two replicas and three sentinels with quorum 2, on separate machines) or built with the same timeouts.
  */
 import type { ClientSpec, ProbeSpec, WorkloadSpec } from '../../../sim/scenario.ts';
-import type { Locator } from '../../../sim/topology/serviceWay.ts';
+import type { Locator } from '../../../sim/topology/serviceLocator.ts';
 import { SENTINEL_PORT } from '../../../sim/topology/sentinelDirectives.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type SentinelClientsOptions, client, sentinelClients } from '../../authoring/plan.ts';

@@ -2,7 +2,7 @@
  * Models a change to a deployment's files as one topology, which starts as the old deployment and includes the new
  * definitions that replaced containers get.
  */
-import { withoutOperatorSettings } from '../../../sim/operators/unmanaged.ts';
+import { withoutOperatorSettings } from '../../../sim/operators/withoutOperatorSettings.ts';
 import { addressAt } from '../../../sim/topology/addresses.ts';
 import {
   type MachineSpec,

@@ -33,7 +33,7 @@ import {
 import { HARM, downtimeHarm, lossHarm } from '../summary/harms.ts';
 import { isLostAtRestart, isSplitBrain } from './harm.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';
-import { listPhrase } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/formatValues.ts';
 import { isMaintenance } from '../failures.ts';
 import { joinMessages } from '../../../sim/text/phrase.ts';
 

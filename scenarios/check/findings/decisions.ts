@@ -8,7 +8,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { statement } from '../../../sim/results/outcome.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
-import { listPhrase } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/formatValues.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { rankedRows } from '../summary/harms.ts';
 import type { CheckReport, CheckRow } from '../table.ts';

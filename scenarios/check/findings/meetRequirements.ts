@@ -9,7 +9,7 @@ import { groupBy } from '../../../sim/groupBy.ts';
 import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
 import { type Statement, statement } from '../../../sim/results/outcome.ts';
 import { joinMessages } from '../../../sim/text/phrase.ts';
-import { listPhrase } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/formatValues.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type Breach, type Requirements, breachesOf } from '../requirements.ts';
 import type { CheckReport, CheckRow } from '../table.ts';

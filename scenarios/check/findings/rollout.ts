@@ -12,7 +12,7 @@ import { passwordlessClients } from '../../../sim/importers/fix/passwordlessClie
 import { type DataLoss, measured } from '../../../sim/results/outcome.ts';
 import { compareSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
 import { phrasesOf, renderMessage } from '../../../sim/text/phrase.ts';
-import { duration, listPhrase } from '../../../sim/text/wording.ts';
+import { duration, listPhrase } from '../../../sim/text/formatValues.ts';
 import { extentPhrase } from '../../../sim/results/outcomeText.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';

@@ -7,7 +7,7 @@ import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import type { Interruption, SizeCause } from '../../../sim/results/outcome.ts';
 import { sizeFacts } from '../../../sim/outcome/runSummary.ts';
-import { amountText, duration, rateText } from '../../../sim/text/wording.ts';
+import { amountText, duration, rateText } from '../../../sim/text/formatValues.ts';
 import { directiveBytes } from '../../../sim/topology/memorySizes.ts';
 import { copiedInSave } from '../../../sim/topology/size.ts';
 import { probeFailureDelayMs } from '../../../sim/topology/platform.ts';

@@ -6,8 +6,8 @@
  * Source: `sentinelReconnectInstance` and `sentinelCheckTiltCondition` in Redis; `test/realtime/silentNames.test.ts`.
  */
 import { said } from '../../../engine/core/said.ts';
-import { duration } from '../../../sim/text/wording.ts';
-import { isForwarded } from '../../../sim/net/names.ts';
+import { duration } from '../../../sim/text/formatValues.ts';
+import { isForwarded } from '../../../sim/net/dnsServer.ts';
 import { resolverOf, withDns } from '../../../sim/topology/dns.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';

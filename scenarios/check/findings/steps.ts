@@ -7,7 +7,7 @@ import { GRACE_MS } from '../../../sim/fault/containerKinds.ts';
 import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
 import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../../sim/scenario.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
-import { SENTINEL_EVENT } from '../../../sim/wireWords.ts';
+import { SENTINEL_EVENT } from '../../../sim/protocolNames.ts';
 import { at } from '../../authoring/plan.ts';
 import {
   FAULT_MS,

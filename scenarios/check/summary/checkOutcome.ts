@@ -25,7 +25,7 @@ import {
   redundancySeverity,
   worstOf,
 } from '../../../sim/outcome/severity.ts';
-import { duration, listPhrase } from '../../../sim/text/wording.ts';
+import { duration, listPhrase } from '../../../sim/text/formatValues.ts';
 import {
   describeMeasurement,
   downtimePhrase,
@@ -44,7 +44,7 @@ import type { Finding } from '../findings/finding.ts';
 import { sizeMessages } from './sizeSummary.ts';
 import type { Headroom } from '../headroom.ts';
 import { type CheckRow, isSurvived } from '../table.ts';
-import { HARM_NAMES, worstHarms } from '../../../sim/outcome/appFigures.ts';
+import { HARM_NAMES, worstHarms } from '../../../sim/outcome/appMetrics.ts';
 import { unmodelledOf } from '../../../sim/outcome/unmodelled.ts';
 
 /** Which faults a deployment check has run. */

@@ -1,6 +1,6 @@
 /** The lines of a check's summary about DNS behaviour, which no deployment file describes. */
 import { type Phrase, phrase } from '../../../sim/text/phrase.ts';
-import { duration } from '../../../sim/text/wording.ts';
+import { duration } from '../../../sim/text/formatValues.ts';
 import { ownNamesOf } from '../../../sim/topology/dns.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';

@@ -8,7 +8,7 @@ import { type Said, said } from '../../../engine/core/said.ts';
 import { type DataLoss, type Statement, type SummaryLine, statement } from '../../../sim/results/outcome.ts';
 import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
 import { type Phrase, type Wording, joinMessages } from '../../../sim/text/phrase.ts';
-import { amountText, duration, listPhrase } from '../../../sim/text/wording.ts';
+import { amountText, duration, listPhrase } from '../../../sim/text/formatValues.ts';
 import { chartPhrases, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';

@@ -3,7 +3,7 @@ import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { DataLoss } from '../../../sim/results/outcome.ts';
 import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
-import { duration } from '../../../sim/text/wording.ts';
+import { duration } from '../../../sim/text/formatValues.ts';
 import { extentPhrase } from '../../../sim/results/outcomeText.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type FailureFault, RESTART_MS } from '../failures.ts';

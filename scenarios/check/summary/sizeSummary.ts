@@ -2,7 +2,7 @@
 import { groupBy } from '../../../sim/groupBy.ts';
 import type { Measurement, SizeCause, SizeOutcome } from '../../../sim/results/outcome.ts';
 import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
-import { listPhrase } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/formatValues.ts';
 import { type Headroom, headroomPhrases } from '../headroom.ts';
 import type { CheckRow } from '../table.ts';
 

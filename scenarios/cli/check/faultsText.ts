@@ -14,7 +14,7 @@ import { variedName } from '../../check/variants.ts';
 import { type CheckReport, type CheckRow, runsIn } from '../../check/table.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
-import { harmPhrases } from '../../../sim/outcome/appFigures.ts';
+import { harmPhrases } from '../../../sim/outcome/appMetrics.ts';
 import { joinMessages } from '../../../sim/text/phrase.ts';
 import { byHarm } from '../../check/summary/harms.ts';
 

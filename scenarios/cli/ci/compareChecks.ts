@@ -7,7 +7,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { type Scope, statement } from '../../../sim/results/outcome.ts';
-import { amountText, duration, listPhrase, rateText } from '../../../sim/text/wording.ts';
+import { amountText, duration, listPhrase, rateText } from '../../../sim/text/formatValues.ts';
 import { SPEED_NAMES } from '../../../sim/topology/size.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import type { Finding } from '../../check/findings/finding.ts';

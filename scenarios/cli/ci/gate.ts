@@ -7,7 +7,7 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type Statement, statement } from '../../../sim/results/outcome.ts';
-import { listPhrase } from '../../../sim/text/wording.ts';
+import { listPhrase } from '../../../sim/text/formatValues.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type Finding, type FindingSeverity, urgencyOf } from '../../check/findings/finding.ts';
 import { FINDING_RULES, isAdvisory } from '../../check/findings/findingRules.ts';

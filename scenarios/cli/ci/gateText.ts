@@ -3,7 +3,7 @@ import { type Said, said } from '../../../engine/core/said.ts';
 import { PER_CENT } from '../../../engine/core/units.ts';
 import type { Statement } from '../../../sim/results/outcome.ts';
 import { joinMessages } from '../../../sim/text/phrase.ts';
-import { duration } from '../../../sim/text/wording.ts';
+import { duration } from '../../../sim/text/formatValues.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, toned, wrap } from '../../node/io/tables.ts';
 import type { BaselineComparison } from '../documents/baselineDocument.ts';

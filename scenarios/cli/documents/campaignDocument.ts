@@ -1,7 +1,7 @@
 /** The JSON documents of `run --seeds` and `run --vary`. */
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
 import type { Distribution } from '../../../sim/explore/histogram.ts';
-import type { MetricName } from '../../../sim/results/figureName.ts';
+import type { MetricName } from '../../../sim/results/metricName.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { LogCollector, type TimeWindow } from '../../../sim/logs/read/logCollector.ts';
-import { isWorthTrying } from '../../../sim/logs/scenario/unsimulated.ts';
+import { isWorthTrying } from '../../../sim/logs/scenario/unsupportedFault.ts';
 import { type LogAnalysis, analyseLogs } from '../../../sim/logs/logReport.ts';
 import { parseWindowBound } from '../../../sim/logs/logTime.ts';
 

@@ -8,8 +8,8 @@ import { type InferredScenario, failureScenario } from '../../../sim/logs/scenar
 import { overflowScenario } from '../../../sim/logs/scenario/overflowScenario.ts';
 import type { LogAnalysis } from '../../../sim/logs/logReport.ts';
 
-import { hasScenario, unsupportedFault } from '../../../sim/logs/scenario/unsimulated.ts';
-import { listPhrase } from '../../../sim/text/wording.ts';
+import { hasScenario, unsupportedFault } from '../../../sim/logs/scenario/unsupportedFault.ts';
+import { listPhrase } from '../../../sim/text/formatValues.ts';
 import { reproduce } from '../../../sim/logs/scenario/reproduction.ts';
 import { statement } from '../../../sim/results/outcome.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';

@@ -18,7 +18,7 @@ import { shrinkLine } from '../../node/io/replayLine.ts';
 import { appFlags } from '../../node/runner/savedOwn.ts';
 import { type Style, grouped, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
-import { duration } from '../../../sim/text/wording.ts';
+import { duration } from '../../../sim/text/formatValues.ts';
 import { unmodelledPhrases } from '../../../sim/results/outcomeText.ts';
 
 const SEEDS_SHOWN_MAX = 8;

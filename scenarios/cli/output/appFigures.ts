@@ -7,7 +7,7 @@ import {
   type Column,
   UNKNOWN,
   visibleAppMetrics,
-} from '../../../sim/outcome/appFigures.ts';
+} from '../../../sim/outcome/appMetrics.ts';
 
 /** Returns a row for each metric worth showing: its title, then its value in each column. */
 export const metricRows = (columns: readonly Column[]): readonly (readonly string[])[] =>

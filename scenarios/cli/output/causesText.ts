@@ -3,8 +3,8 @@
  * that repeat them.
  */
 import type { RunReport } from '../../../sim/report.ts';
-import { duration, listPhrase } from '../../../sim/text/wording.ts';
-import { capitalised } from '../../../sim/why/causeWords.ts';
+import { duration, listPhrase } from '../../../sim/text/formatValues.ts';
+import { capitalised } from '../../../sim/why/describeCauses.ts';
 import type { Causes, ChangeReport, Experiment, RunObservation } from '../../../sim/results/experiments.ts';
 import { worsened } from '../../../sim/why/observation.ts';
 import { lineCount } from '../../node/io/accountText.ts';

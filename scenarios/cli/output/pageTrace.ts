@@ -4,7 +4,7 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { passwordsOf } from '../../../sim/secrets/passwordPlaces.ts';
+import { passwordsOf } from '../../../sim/secrets/mapPasswords.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { MessageDecoder } from '../../../sim/trace/messageDecoder.ts';

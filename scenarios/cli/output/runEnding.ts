@@ -7,7 +7,7 @@ import type { RunReport } from '../../../sim/report.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 import { joinMessages, phrase } from '../../../sim/text/phrase.ts';
-import { amountText } from '../../../sim/text/wording.ts';
+import { amountText } from '../../../sim/text/formatValues.ts';
 import { chartPhrases } from '../../../sim/results/outcomeText.ts';
 import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
 import { harmsIn, observe } from '../../../sim/why/observation.ts';

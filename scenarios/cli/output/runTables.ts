@@ -8,7 +8,7 @@ import { groupBy } from '../../../sim/groupBy.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
 import type { LostWrite, RunReport } from '../../../sim/report.ts';
 import type { ClientSpec, ResolvedScenario, Verdict } from '../../../sim/scenario.ts';
-import type { Locator } from '../../../sim/topology/serviceWay.ts';
+import type { Locator } from '../../../sim/topology/serviceLocator.ts';
 import { clusterRolesOf } from '../../../sim/topology/clusterSetup.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { appsText } from './appText.ts';

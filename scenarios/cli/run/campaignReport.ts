@@ -3,8 +3,8 @@ import { addExcuse } from '../../../sim/explore/campaign.ts';
 import { plainFailure } from '../../../sim/run/failures.ts';
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
 import { distribution, histogram, tallyOf } from '../../../sim/explore/histogram.ts';
-import { METRICS } from '../../../sim/outcome/figures.ts';
-import type { MetricName } from '../../../sim/results/figureName.ts';
+import { METRICS } from '../../../sim/outcome/metrics.ts';
+import type { MetricName } from '../../../sim/results/metricName.ts';
 import { excuseText } from '../output/excuseText.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
@@ -13,9 +13,9 @@ import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import { caveatLines } from '../output/caveatText.ts';
 import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
-import { APP_METRICS, sum } from '../../../sim/outcome/appFigures.ts';
+import { APP_METRICS, sum } from '../../../sim/outcome/appMetrics.ts';
 import { metricText } from '../output/appFigures.ts';
-import { capitalised } from '../../../sim/why/causeWords.ts';
+import { capitalised } from '../../../sim/why/describeCauses.ts';
 import type { CampaignMetric, CampaignReport, SometimesRow, ViolatedCheck } from '../documents/campaignDocument.ts';
 
 /** The maximum number of failed seeds in the text report. The JSON document lists them all. */

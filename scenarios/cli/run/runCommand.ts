@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import { plainFailures } from '../../../sim/run/failures.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { Tapes } from '../../../sim/app/tapeRecorder.ts';
+import { Tapes } from '../../../sim/app/appRecorder.ts';
 import { scenarioForSeed } from '../../../sim/fault/expandPlan.ts';
 import { expandScenario, verifyScenario } from '../../../sim/index.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';

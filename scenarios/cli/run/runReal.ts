@@ -23,7 +23,7 @@ import { findPrograms } from '../../node/real/programs.ts';
 import type { RealReport } from '../../node/real/realReport.ts';
 import { RealRunner, checkPrerequisites } from '../../node/real/realRunner.ts';
 import { networkKindOf } from '../../node/real/net/worldNetwork.ts';
-import { mapPasswords } from '../../../sim/secrets/passwordPlaces.ts';
+import { mapPasswords } from '../../../sim/secrets/mapPasswords.ts';
 import { Placeholders, revealSecrets } from '../../../sim/secrets/placeholders.ts';
 import { Redactor, namesIn } from '../../../sim/secrets/redactor.ts';
 import { appLineText } from '../output/appOutputText.ts';

@@ -6,7 +6,7 @@
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { runScenario } from '../../../sim/index.ts';
-import { METRICS } from '../../../sim/outcome/figures.ts';
+import { METRICS } from '../../../sim/outcome/metrics.ts';
 import { worstDowntime } from '../../../sim/outcome/availability.ts';
 import type { Downtime, Measurement, RunOutcome } from '../../../sim/results/outcome.ts';
 import { compareSeverity, downtimeSeverity } from '../../../sim/outcome/severity.ts';
@@ -36,7 +36,7 @@ import {
   UNKNOWN,
   combineValues,
   sum,
-} from '../../../sim/outcome/appFigures.ts';
+} from '../../../sim/outcome/appMetrics.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 import type { VariedRow } from '../documents/campaignDocument.ts';
 

@@ -1,6 +1,6 @@
 /** What `faultline up` prints: the addresses, then roles and events as they change, and the report. */
 import type { LiveEvent, ServerState } from '../../../sim/index.ts';
-import { locatorProblem } from '../../../sim/topology/serviceWay.ts';
+import { locatorProblem } from '../../../sim/topology/serviceLocator.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { escapeControls, localize, localizeLine, translate } from '../../node/io/language.ts';

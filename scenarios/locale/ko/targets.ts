@@ -1,4 +1,4 @@
-/** Korean translations of the targets of plan steps. See `sim/fault/targetWords.ts`. */
+/** Korean translations of the targets of plan steps. See `sim/fault/targetPhrase.ts`. */
 export const targetsKorean: Readonly<Record<string, string>> = {
   'the primary': '프라이머리',
   'the primary as {0} believes': '{0:이} 아는 프라이머리',

@@ -2,7 +2,7 @@
  * The conventional environment variables that tell an application where Redis is. The user's variables override them.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import { serviceLocator } from '../../../sim/topology/serviceWay.ts';
+import { serviceLocator } from '../../../sim/topology/serviceLocator.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 
 /**

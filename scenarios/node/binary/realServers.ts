@@ -13,7 +13,7 @@ import { sharedLauncher } from './launcher.ts';
 import { DataNode, settingIn } from './notes/dataNode.ts';
 import { type LogLine, parseLogLine } from '../../../engine/core/logLine.ts';
 import type { Binaries } from './binaries.ts';
-import type { BinaryFactory } from '../../../sim/run/own.ts';
+import type { BinaryFactory } from '../../../sim/run/customCode.ts';
 import { unsupportedIn } from './unsupported.ts';
 import { Sentinel } from './notes/sentinel.ts';
 import type { Contents } from './notes/storage.ts';

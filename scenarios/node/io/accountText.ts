@@ -1,7 +1,7 @@
 /** Formats a run's account (its headline, events and causes) as text, for the CLI, the matchers and the control API. */
 import stringWidth from 'string-width';
 import type { AccountEvent, RunAccount } from '../../../sim/results/explanation.ts';
-import { instant } from '../../../sim/text/wording.ts';
+import { instant } from '../../../sim/text/formatValues.ts';
 import { localize, translate } from './language.ts';
 import { type Style, styleFor, toned, wrap } from './tables.ts';
 

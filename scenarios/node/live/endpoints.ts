@@ -4,7 +4,7 @@ import { parseServerName } from '../../../sim/client/redisClient.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { isLoopback } from '../../../sim/topology/addresses.ts';
 import { allProcesses, portsOf } from '../../../sim/topology/proxies.ts';
-import { serviceLocator } from '../../../sim/topology/serviceWay.ts';
+import { serviceLocator } from '../../../sim/topology/serviceLocator.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 
 export interface Endpoint {

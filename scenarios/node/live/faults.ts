@@ -1,6 +1,6 @@
 /** The faults of the scenario language as methods, for `simulate` and `up`. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
-import type { StepKindName } from '../../../sim/text/kindName.ts';
+import type { StepKindName } from '../../../sim/text/stepKindName.ts';
 import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
 import type { InteractiveRun, Step, StrikeReport } from '../../../sim/index.ts';
 import { mapTargets } from '../../../sim/live/steps.ts';

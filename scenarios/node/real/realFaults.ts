@@ -19,7 +19,7 @@ import type { RealMachineState } from './realMachines.ts';
 import type { SupervisedProcess } from './livingProcess.ts';
 import type { RealProcess } from './realProcess.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
-import type { StepKindName } from '../../../sim/text/kindName.ts';
+import type { StepKindName } from '../../../sim/text/stepKindName.ts';
 
 /** The result of an executed plan step. */
 export interface RealInjection {

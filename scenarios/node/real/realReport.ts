@@ -1,13 +1,13 @@
 /** The report of a run on real processes. It has the format of `faultline run`, with unobservable fields left empty. */
 import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
 import { judgeReads, staleness } from '../../../sim/verify/consistency/staleReads.ts';
-import type { MetricSource } from '../../../sim/outcome/figures.ts';
-import type { MetricName } from '../../../sim/results/figureName.ts';
+import type { MetricSource } from '../../../sim/outcome/metrics.ts';
+import type { MetricName } from '../../../sim/results/metricName.ts';
 import type { History } from '../../../sim/client/history.ts';
 import type { ProbeRecord } from '../../../sim/client/probe.ts';
 import { observedAvailability } from '../../../sim/outcome/observedAvailability.ts';
 import type { Availability } from '../../../sim/results/outcome.ts';
-import { unavailableMsOf } from '../../../sim/outcome/releasedFigures.ts';
+import { unavailableMsOf } from '../../../sim/outcome/releasedMetrics.ts';
 import { phrase, renderMessage } from '../../../sim/text/phrase.ts';
 import type {
   BoundReport,

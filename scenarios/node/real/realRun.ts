@@ -16,7 +16,7 @@ import {
 import { observedLedger } from '../../../sim/verify/ledger/observedLedger.ts';
 import { finalReadKeys } from '../../../sim/client/work/keys.ts';
 import { isWriter } from '../../../sim/client/workload.ts';
-import { zoneOutages } from '../../../sim/outcome/releasedFigures.ts';
+import { zoneOutages } from '../../../sim/outcome/releasedMetrics.ts';
 import { ErrorReply, type Reply, micros } from '../../../engine/index.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { FrameSwitch } from './net/frameSwitch.ts';

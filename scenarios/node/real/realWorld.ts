@@ -14,7 +14,7 @@ import { History } from '../../../sim/client/history.ts';
 import { Operator } from '../../../sim/client/operator.ts';
 import { type ProbeRecord, newProbeRecord } from '../../../sim/client/probe.ts';
 import { type AdminTask, adminProgram } from '../../../sim/client/cluster/clusterAdmin.ts';
-import { clientProgramsOf, creatorOf } from '../../../sim/client/users.ts';
+import { clientProgramsOf, creatorOf } from '../../../sim/client/clientPrograms.ts';
 import { isAdminKind } from '../../../sim/fault/clusterKinds.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { clusterPassword } from '../../../sim/topology/clusterSetup.ts';

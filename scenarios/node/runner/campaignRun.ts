@@ -2,13 +2,13 @@
 import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import { sometimesOf } from '../../../sim/explore/coverage.ts';
 import { type Excuse, excusesOf } from '../../../sim/explore/runSummary.ts';
-import { METRICS } from '../../../sim/outcome/figures.ts';
-import type { MetricName } from '../../../sim/results/figureName.ts';
+import { METRICS } from '../../../sim/outcome/metrics.ts';
+import type { MetricName } from '../../../sim/results/metricName.ts';
 import { type Caveat, caveatsOf } from '../../../sim/outcome/caveats.ts';
 import { type RunReport, type AppReport } from '../../../sim/report.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { messageWithLocation } from '../app/js/ownErrors.ts';
-import { APP_METRICS, UNKNOWN, combineValues } from '../../../sim/outcome/appFigures.ts';
+import { APP_METRICS, UNKNOWN, combineValues } from '../../../sim/outcome/appMetrics.ts';
 
 /** One run of a campaign. */
 export interface CampaignRun {

@@ -3,7 +3,7 @@
  * applications.
  */
 import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
-import { Tapes } from '../../../sim/app/tapeRecorder.ts';
+import { Tapes } from '../../../sim/app/appRecorder.ts';
 import { type OwnParts, runScenario } from '../../../sim/index.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../../sim/scenario.ts';
 import { loadCustomModules } from './ownModules.ts';

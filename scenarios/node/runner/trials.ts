@@ -2,7 +2,7 @@
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import type { AsyncRun } from '../../../sim/explore/shrink.ts';
-import type { ExperimentRun, Trials } from '../../../sim/why/lab.ts';
+import type { ExperimentRun, Trials } from '../../../sim/why/experimentRunner.ts';
 import { observe } from '../../../sim/why/observation.ts';
 import type { RunObservation } from '../../../sim/results/experiments.ts';
 import { runAll } from '../io/workerPool.ts';

@@ -14,7 +14,7 @@ import {
   type PlanContext,
   planContextOf,
   randomDurationMs,
-} from '../../../sim/fault/generate/ground.ts';
+} from '../../../sim/fault/generate/planContext.ts';
 import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
 import type { PlanEntry, StrikeReport } from '../../../sim/index.ts';
 import { mapTargets } from '../../../sim/live/steps.ts';

@@ -8,7 +8,7 @@ import type { StrikeReport } from '../../../sim/index.ts';
 import { thrownText, withProperty } from '../../../sim/run/property.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { renderMessage } from '../../../sim/text/phrase.ts';
-import { instant } from '../../../sim/text/wording.ts';
+import { instant } from '../../../sim/text/formatValues.ts';
 import { saveRun } from '../../index.ts';
 import { userFrames } from '../app/js/ownErrors.ts';
 import { quotedAccount } from '../io/accountText.ts';

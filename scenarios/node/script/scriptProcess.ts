@@ -9,7 +9,7 @@ import stream from 'node:stream';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { type Bytes, ScenarioError, type Timer, ms } from '../../../engine/index.ts';
 import type { SimProcess } from '../../../sim/machine/simProcess.ts';
-import { Resolver } from '../../../sim/net/names.ts';
+import { Resolver } from '../../../sim/net/dnsServer.ts';
 import { Destinations } from '../app/destinations.ts';
 import { cryptoOf } from '../app/js/appCrypto.ts';
 import type { SocketDependencies } from '../app/js/appSocket.ts';

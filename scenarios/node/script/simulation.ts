@@ -1,5 +1,5 @@
 /** The API that `simulate` passes to a test body. */
-import type { FaultName } from '../../../sim/text/kindName.ts';
+import type { FaultName } from '../../../sim/text/stepKindName.ts';
 import type { LiveEvent, LiveState, RunReport, StrikeReport } from '../../../sim/index.ts';
 import type { Strike } from '../../../sim/validate/planInput.ts';
 import type { FaultTarget, Faults } from '../live/faults.ts';

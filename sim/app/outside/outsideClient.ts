@@ -23,7 +23,7 @@ import { KIND } from '../../time/kinds.ts';
 import { ClosureEvent } from '../../time/simEvent.ts';
 import type { AppHost } from '../appHost.ts';
 import { PATTERNS_MAX } from '../progress.ts';
-import { DeclaredWork } from '../works.ts';
+import { DeclaredWork } from '../workTracker.ts';
 import { ARRIVALS_MAX } from './arrivals.ts';
 import type { Arrival, OutsideSpec, SkippedPeriod, WorkResult } from '../../results/recordings.ts';
 

@@ -5,7 +5,7 @@
  */
 import { assert } from '../../../engine/index.ts';
 import type { AppJobsReport, AppReport } from '../../report.ts';
-import { IN_FLIGHT_MICROS, type WriteOutcomes } from '../command.ts';
+import { IN_FLIGHT_MICROS, type WriteOutcomes } from '../observedCommand.ts';
 import type { Delivery, Job, QueueRecords } from './queues/job.ts';
 import type { ListRecords } from './queues/lists.ts';
 

@@ -13,7 +13,7 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Operation } from '../../client/history.ts';
 import type { AppLocksReport } from '../../report.ts';
 import { LATE_MICROS } from '../appCommands.ts';
-import { type ObservedCommand, type UsageTracker, type WriteOutcomes, append, nameOf } from '../command.ts';
+import { type ObservedCommand, type UsageTracker, type WriteOutcomes, append, nameOf } from '../observedCommand.ts';
 
 /** Converts a Unix time on a data node's clock to the run's time, in microseconds. */
 export type ToRunTime = (server: string | null, unixMs: number) => number;

@@ -10,7 +10,7 @@ import {
   type ObservedCommand,
   type UsageTracker,
   type WriteOutcomes,
-} from '../command.ts';
+} from '../observedCommand.ts';
 import { scriptChannels } from './scriptChannels.ts';
 
 /** `''` for a channel, `p` for a pattern, `s` for a shard channel. */

@@ -3,7 +3,7 @@
  */
 import type { Bytes } from '../../../engine/index.ts';
 import type { Operation } from '../../client/history.ts';
-import { append } from '../command.ts';
+import { append } from '../observedCommand.ts';
 
 type Change<Entry> = { readonly operation: Operation } & (
   | { readonly kind: 'add'; readonly id: Bytes; readonly entry: Entry }

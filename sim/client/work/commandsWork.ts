@@ -17,7 +17,7 @@ import {
   type WorkloadOperation,
   choose,
   resultOfReply,
-} from './work.ts';
+} from './operationSource.ts';
 
 /** Separates commands that are sent together, as those of a transaction. */
 const SEPARATOR = ' ; ';

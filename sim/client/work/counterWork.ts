@@ -9,7 +9,7 @@ import {
   type WorkloadOperation,
   bulkOf,
   choose,
-} from './work.ts';
+} from './operationSource.ts';
 
 const CHOICES = 3;
 

@@ -5,7 +5,7 @@ import { type Bytes, ErrorReply, type Reply, bytes, micros } from '../../../engi
 import type { ClientSpec, WriteKind } from '../../scenario.ts';
 import type { Operation } from '../history.ts';
 import { type ServerClient, sendBehind } from '../serverClient.ts';
-import type { OperationResult, OperationSource, WorkloadClientContext, WorkloadOperation } from './work.ts';
+import type { OperationResult, OperationSource, WorkloadClientContext, WorkloadOperation } from './operationSource.ts';
 
 /** The character that pads written values. Unpadded values end with a digit, so padding keeps them unique. */
 const PADDING = '.';

@@ -6,7 +6,7 @@
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import type { LockSpec } from '../../scenario.ts';
 import type { ServerClient } from '../serverClient.ts';
-import { compareAndSet } from './exchange.ts';
+import { compareAndSet } from './compareAndSet.ts';
 import {
   CallOperation,
   type OperationResult,
@@ -14,7 +14,7 @@ import {
   SingleRequestOperation,
   type WorkloadClientContext,
   type WorkloadOperation,
-} from './work.ts';
+} from './operationSource.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export const LOCK_DEFAULT: LockSpec = { leaseMs: 5000, holdMs: 2000 };

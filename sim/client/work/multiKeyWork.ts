@@ -5,7 +5,7 @@
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import { type ServerClient, pinnedTo } from '../serverClient.ts';
-import { transact } from './exchange.ts';
+import { transact } from './compareAndSet.ts';
 import { groupKeys } from './keys.ts';
 import {
   CallOperation,
@@ -15,7 +15,7 @@ import {
   type WorkloadClientContext,
   type WorkloadOperation,
   choose,
-} from './work.ts';
+} from './operationSource.ts';
 
 const CHOICES = 4;
 

@@ -1,4 +1,4 @@
-/** Fills the placeholders in the commands of a `commands` client. `sim/validate/workFields.ts` documents them. */
+/** Fills the placeholders in the commands of a `commands` client. `sim/validate/workloadFields.ts` documents them. */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 /** The inputs from which one operation fills its placeholders. */

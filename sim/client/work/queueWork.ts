@@ -16,7 +16,7 @@ import {
   type WorkloadOperation,
   bulkOf,
   resultOfReply,
-} from './work.ts';
+} from './operationSource.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
 export class QueueWork implements OperationSource {

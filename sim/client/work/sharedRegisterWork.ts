@@ -4,7 +4,7 @@
  */
 import { type Bytes, bytes } from '../../../engine/index.ts';
 import type { ServerClient } from '../serverClient.ts';
-import { compareAndSet } from './exchange.ts';
+import { compareAndSet } from './compareAndSet.ts';
 import {
   CallOperation,
   type OperationResult,
@@ -14,7 +14,7 @@ import {
   type WorkloadOperation,
   bulkOf,
   choose,
-} from './work.ts';
+} from './operationSource.ts';
 
 const CHOICES = 4;
 

@@ -14,7 +14,7 @@ import {
   entry,
   randomDurationMs,
   randomTimeMs,
-} from './ground.ts';
+} from './planContext.ts';
 
 const MS_UNTIL_POINTED = 1000;
 

@@ -2,7 +2,7 @@
 import type { Topology } from '../../topology/topology.ts';
 import { ACTION_ROWS } from './actionRows.ts';
 import { FAULT_ROWS } from './faultRows.ts';
-import { type ChaosRow, topologyTraitsOf } from './ground.ts';
+import { type ChaosRow, topologyTraitsOf } from './planContext.ts';
 import { PAIR_ROWS } from './pairRows.ts';
 
 export const CHAOS_ROWS: readonly ChaosRow[] = [...FAULT_ROWS, ...ACTION_ROWS, ...PAIR_ROWS];

@@ -18,8 +18,8 @@ import {
   entry,
   randomDurationMs,
   randomTimeMs,
-} from './ground.ts';
-import type { FaultName } from '../../text/kindName.ts';
+} from './planContext.ts';
+import type { FaultName } from '../../text/stepKindName.ts';
 
 const always = (): boolean => true;
 

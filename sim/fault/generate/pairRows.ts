@@ -12,7 +12,7 @@ import {
   entry,
   randomDurationMs,
   randomTimeMs,
-} from './ground.ts';
+} from './planContext.ts';
 
 const NTH_MAX = 3;
 /** The possible delays between a triggering event and its fault. The short delays hit the protocol's next steps. */

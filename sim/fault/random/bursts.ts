@@ -1,6 +1,6 @@
 /** The timing of steps in `random` plans: a few short bursts, so that some steps race and others hit a stable state. */
 import type { RandomStream } from '../../random/streams.ts';
-import type { ChaosRow, PlanContext } from '../generate/ground.ts';
+import type { ChaosRow, PlanContext } from '../generate/planContext.ts';
 
 export type Burst = Pick<PlanContext, 'firstMs' | 'lastMs'>;
 

@@ -9,7 +9,7 @@ import type { RandomStream } from '../../random/streams.ts';
 import { addressAt } from '../../topology/addresses.ts';
 import { SENTINEL_PORT, sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { ClusterPart, ClusterSetup, ProcessSpec, Topology } from '../../topology/topology.ts';
-import type { FailoverMode } from '../generate/ground.ts';
+import type { FailoverMode } from '../generate/planContext.ts';
 import { isAvailable, oneIn, since } from './choices.ts';
 import { generateSettings } from './settings.ts';
 

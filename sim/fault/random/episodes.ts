@@ -6,7 +6,7 @@
 import type { RandomStream } from '../../random/streams.ts';
 import type { PlanEntry } from '../../scenario.ts';
 import { CHAOS_BOUNDS } from '../generate/bounds.ts';
-import { type ChaosRow, type PlanContext, entry } from '../generate/ground.ts';
+import { type ChaosRow, type PlanContext, entry } from '../generate/planContext.ts';
 import { THE_OTHERS } from '../linkKinds.ts';
 import type { Burst } from './bursts.ts';
 import { oneIn, someOf } from './choices.ts';

@@ -15,7 +15,7 @@ import {
   entry,
   randomDurationMs,
   randomTimeMs,
-} from '../generate/ground.ts';
+} from '../generate/planContext.ts';
 import { isAvailable, oneIn } from './choices.ts';
 import { FOCUS_SLOT } from './deployments.ts';
 import { THE_OTHERS } from '../linkKinds.ts';

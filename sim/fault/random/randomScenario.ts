@@ -16,14 +16,14 @@ import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } fro
 import { VERSION_DEFAULT } from '../../topology/topology.ts';
 import { recoveryMsOf } from '../../verify/invariants/recovery.ts';
 import { CHAOS_ROWS } from '../generate/chaosKinds.ts';
-import { generateFaults, planOf } from '../generate/drawPlan.ts';
+import { generateFaults, planOf } from '../generate/generatePlan.ts';
 import {
   type ChaosRow,
   type FailoverMode,
   type PlanContext,
   planContextOf,
   topologyTraitsOf,
-} from '../generate/ground.ts';
+} from '../generate/planContext.ts';
 import { generateBursts, inBursts } from './bursts.ts';
 import { oneIn } from './choices.ts';
 import { generateDeployment } from './deployments.ts';

@@ -6,7 +6,7 @@ import { CLIENT_TYPE_PRIMARY } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
 import type { AwaitedState, PlanEntry, PlanTime } from '../../scenario.ts';
 import { commandText } from '../../schema/commandWords.ts';
-import { type ChaosRow, type FailoverMode, type PlanContext, entry, randomTimeMs } from '../generate/ground.ts';
+import { type ChaosRow, type FailoverMode, type PlanContext, entry, randomTimeMs } from '../generate/planContext.ts';
 import { THE_OTHERS } from '../linkKinds.ts';
 import { oneIn } from './choices.ts';
 

@@ -3,12 +3,12 @@
  * few families. In one run in three, they all pause for a while and the probes store nothing.
  */
 import type { VersionName } from '../../../engine/index.ts';
-import { CLIENT_DEFAULTS, clusterClients, locatorOf } from '../../client/usualClients.ts';
+import { CLIENT_DEFAULTS, clusterClients, locatorOf } from '../../client/defaultClients.ts';
 import type { RandomStream } from '../../random/streams.ts';
 import type { ClientSpec, WorkloadSpec } from '../../scenario.ts';
-import type { Locator } from '../../topology/serviceWay.ts';
+import type { Locator } from '../../topology/serviceLocator.ts';
 import { type Topology, directiveOf } from '../../topology/topology.ts';
-import { randomTimeMs, topologyTraitsOf } from '../generate/ground.ts';
+import { randomTimeMs, topologyTraitsOf } from '../generate/planContext.ts';
 import { type Burst } from './bursts.ts';
 import { isAvailable, oneIn, since, subsetOf } from './choices.ts';
 import { BLOCKING, type CommandFamily, FAMILIES, STANDALONE } from './commands.ts';

@@ -23,7 +23,7 @@ import {
   ignoreBuiltService,
   ignoredServiceOf,
   warnOfIgnoredServices,
-} from './composeBystander.ts';
+} from './composeIgnoredService.ts';
 import { announceNotes, checkAgainstEachOther, checkNames } from './composeChecks.ts';
 import { clusterOf } from './composeCluster.ts';
 import { withExtended } from './composeExtends.ts';

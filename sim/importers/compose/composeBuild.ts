@@ -6,7 +6,7 @@
  */
 import { textOrNull } from '../images/mounts.ts';
 import { knownImage } from '../images/images.ts';
-import { type LocatedText, resolveFromFile } from '../placed.ts';
+import { type LocatedText, resolveFromFile } from '../sourceLocation.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';

@@ -5,7 +5,7 @@
  * Source: compose-spec, "Compose Deploy Specification".
  */
 import { said } from '../../../engine/core/said.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import type { RestartPolicy } from '../../topology/topology.ts';
 import type { YamlMap } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';

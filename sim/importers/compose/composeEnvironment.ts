@@ -5,7 +5,7 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { type Mount, mountedText, readOrRefuse, textOrNull } from '../images/mounts.ts';
-import { type LocatedText, resolveFromFile } from '../placed.ts';
+import { type LocatedText, resolveFromFile } from '../sourceLocation.ts';
 import { ASSUMED_PASSWORDS, type ReadText } from '../../topology/topology.ts';
 import { type YamlMap, flattenToText } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';

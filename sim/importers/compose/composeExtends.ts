@@ -7,7 +7,7 @@
  * target, the last one counts, wherever it comes from (`composeMounts.ts`).
  */
 import { said } from '../../../engine/core/said.ts';
-import { type LocatedText, resolveFromFile } from '../placed.ts';
+import { type LocatedText, resolveFromFile } from '../sourceLocation.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { YamlEntry, YamlMap } from '../yamlTree.ts';
 import { mergeMaps } from './composeMerge.ts';

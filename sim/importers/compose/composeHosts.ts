@@ -11,7 +11,7 @@ import { joinServers } from '../conf/confTopology.ts';
 import type { ConfLine } from '../conf/redisConf.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { Directives } from '../images/containers.ts';
-import { type LocatedText, locatedError } from '../placed.ts';
+import { type LocatedText, locatedError } from '../sourceLocation.ts';
 import type { ReadText, Topology } from '../../topology/topology.ts';
 import { Warnings, withWarningsOnError } from '../warnings.ts';
 import { readNodes } from './compose.ts';

@@ -5,7 +5,7 @@
  * over earlier ones. It is an error for two files to declare the same name.
  */
 import { said } from '../../../engine/core/said.ts';
-import { type LocatedText, resolveFromFile } from '../placed.ts';
+import { type LocatedText, resolveFromFile } from '../sourceLocation.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
 import { mergeMaps } from './composeMerge.ts';

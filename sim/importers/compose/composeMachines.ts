@@ -8,7 +8,7 @@
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { addressAt, isAddress } from '../../topology/addresses.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import { type MachineSpec, type ProcessSpec, TOPOLOGY_MACHINES_MAX } from '../../topology/topology.ts';
 import { type ComposeNode, containerNames, portOf } from './composeNode.ts';
 import { announcedEndpoint, servedPort } from './composeReach.ts';

@@ -5,7 +5,7 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import type { Mount } from '../images/mounts.ts';
-import { type LocatedText, padToLine } from '../placed.ts';
+import { type LocatedText, padToLine } from '../sourceLocation.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, textAt } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 

@@ -4,7 +4,7 @@
  * Source: compose-spec, "ports", short and long form.
  */
 import { said } from '../../../engine/core/said.ts';
-import type { LocatedText, SourceLocation } from '../placed.ts';
+import type { LocatedText, SourceLocation } from '../sourceLocation.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 

@@ -8,7 +8,7 @@
 import { said } from '../../../engine/core/said.ts';
 import { PORT_MAX } from '../images/bitnamiVariables.ts';
 import type { MonitorDirective, PrimarySettingLocations } from '../images/containers.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import type { Entrypoint } from '../../topology/topology.ts';
 import type { ComposeDataNode, ComposeNode, SentinelNode } from './composeNode.ts';
 import { containerNames, isDataNode, isSentinelNode, portOf } from './composeNode.ts';

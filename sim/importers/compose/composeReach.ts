@@ -10,7 +10,7 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { isAddress, isLoopback } from '../../topology/addresses.ts';
 import type { Directives } from '../images/containers.ts';
 import type { ImageVersions } from '../imageVersions.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import { type ComposeNode, containerNames, namesOf, portOf } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService } from './composeService.ts';

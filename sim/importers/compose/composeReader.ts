@@ -5,7 +5,13 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type LocatedText, type SourceLocation, formatLocation, locatedError, resolveFromFile } from '../placed.ts';
+import {
+  type LocatedText,
+  type SourceLocation,
+  formatLocation,
+  locatedError,
+  resolveFromFile,
+} from '../sourceLocation.ts';
 import { ASSUMED_PASSWORDS, type ReadText, UnreadableFileError } from '../../topology/topology.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, flattenToText } from '../yamlTree.ts';
 import { Warnings, routine } from '../warnings.ts';

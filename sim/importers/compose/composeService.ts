@@ -10,11 +10,11 @@ import { said } from '../../../engine/core/said.ts';
 import type { Mount } from '../images/mounts.ts';
 import type { FirstStart } from '../shell/firstStart.ts';
 import { splitShellWords } from '../../shell/shellWords.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import type { ReadText, RestartPolicy } from '../../topology/topology.ts';
 import { type UnreadKey, unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
 import { type YamlEntry, type YamlMap, flattenToText, peek } from '../yamlTree.ts';
-import { type ContainerSupervision, readSupervision } from './composeCare.ts';
+import { type ContainerSupervision, readSupervision } from './composeSupervision.ts';
 import {
   type ComposePlacement,
   readPlacement,

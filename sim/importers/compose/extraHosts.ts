@@ -7,7 +7,7 @@
 import { said } from '../../../engine/core/said.ts';
 import { isAddress } from '../../topology/addresses.ts';
 import type { Directives } from '../images/containers.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import type { YamlMap } from '../yamlTree.ts';
 import type { ClusterTool, ComposeNode } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';

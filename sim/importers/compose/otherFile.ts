@@ -4,7 +4,7 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { readOrRefuse } from '../images/mounts.ts';
-import { type LocatedText, pathFrom, resolveFromFile } from '../placed.ts';
+import { type LocatedText, pathFrom, resolveFromFile } from '../sourceLocation.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, readStrictYaml, leafAt } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';

@@ -19,8 +19,8 @@ import {
   versionOf,
 } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type LocatedText, formatLocation, locatedError } from '../placed.ts';
-import { mapDirective } from '../../secrets/passwordPlaces.ts';
+import { type LocatedText, formatLocation, locatedError } from '../sourceLocation.ts';
+import { mapDirective } from '../../secrets/mapPasswords.ts';
 import { REDACTED } from '../../secrets/secretNames.ts';
 import { withKnownPassword } from './confPasswords.ts';
 import type { ConfLine } from './redisConf.ts';

@@ -8,7 +8,7 @@ import { protectsWhenBound } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { isLoopback } from '../../topology/addresses.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
-import { type LocatedText, formatLocation, locatedError } from '../placed.ts';
+import { type LocatedText, formatLocation, locatedError } from '../sourceLocation.ts';
 import type { ConfMachines } from './confMachines.ts';
 import { requiredPassword } from './confPasswords.ts';
 import type { ConfServer, Reference } from './confServer.ts';

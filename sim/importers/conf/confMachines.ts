@@ -8,7 +8,7 @@
  */
 import { type Sentence, oneOf, said } from '../../../engine/core/said.ts';
 import { addressAt, isAddress, isLoopback } from '../../topology/addresses.ts';
-import { formatLocation, locatedError } from '../placed.ts';
+import { formatLocation, locatedError } from '../sourceLocation.ts';
 import type { MachineSpec } from '../../topology/topology.ts';
 import type { ConfServer, Reference } from './confServer.ts';
 import { isLocal } from './oneMachine.ts';

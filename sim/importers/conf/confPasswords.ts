@@ -7,7 +7,7 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { toHex, utf8 } from '../../../engine/core/bytes.ts';
 import { sha256 } from '../../../engine/core/sha256.ts';
-import { type LocatedText, formatLocation, locatedError } from '../placed.ts';
+import { type LocatedText, formatLocation, locatedError } from '../sourceLocation.ts';
 import { ASSUMED_PASSWORDS, passwordOf } from '../../topology/topology.ts';
 import type { ConfLine } from './redisConf.ts';
 

@@ -11,7 +11,7 @@ import { isLoopback } from '../../topology/addresses.ts';
 import { serversAt } from '../../topology/proxies.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import type { DeploymentChoice, DeploymentFile } from '../deployment/deploymentFile.ts';
-import { formatLocation } from '../placed.ts';
+import { formatLocation } from '../sourceLocation.ts';
 import { type ProxyGroup, deployProxies, locatedAt } from '../proxy/deployProxies.ts';
 import { type ProxyLine, proxyLines } from '../proxy/proxyFile.ts';
 import { Warnings, withWarnings } from '../warnings.ts';

@@ -7,8 +7,8 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { Sentence } from '../../../engine/core/said.ts';
 import { isAddress, isLoopback } from '../../topology/addresses.ts';
-import type { ContainerSupervision } from '../compose/composeCare.ts';
-import { type LocatedText, locatedError, resolveFromFile } from '../placed.ts';
+import type { ContainerSupervision } from '../compose/composeSupervision.ts';
+import { type LocatedText, locatedError, resolveFromFile } from '../sourceLocation.ts';
 import type { ProcessKind, ProcessSpec, ReadText } from '../../topology/topology.ts';
 import { boundAddresses } from './containerOfLines.ts';
 import { checkLines } from './checkLines.ts';

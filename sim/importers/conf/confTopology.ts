@@ -12,7 +12,7 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { CLUSTER_PRIMARIES_MIN, withClusterRoles } from '../../topology/clusterSetup.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { formatLocation, locatedError } from '../placed.ts';
+import { formatLocation, locatedError } from '../sourceLocation.ts';
 import type { ClusterSetup, ProcessSpec, ReadText, Topology } from '../../topology/topology.ts';
 import { TOPOLOGY_MACHINES_MAX } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';

@@ -8,7 +8,7 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { addressAt, isAddress, isLoopback } from '../../topology/addresses.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { locatedError } from '../placed.ts';
+import { locatedError } from '../sourceLocation.ts';
 import type { ClusterPart, MachineSpec, ProcessSpec, ReadText, Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { type ConfServer, readConfServer } from './confServer.ts';

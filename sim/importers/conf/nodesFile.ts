@@ -7,7 +7,7 @@
 import { SLOTS, roleOfWord } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { type LocatedText, formatLocation, locatedError } from '../placed.ts';
+import { type LocatedText, formatLocation, locatedError } from '../sourceLocation.ts';
 import type { SlotRange } from '../../topology/topology.ts';
 import { TOPOLOGY_MACHINES_MAX } from '../../topology/topology.ts';
 import { CONF_SIZE_MAX } from './redisConf.ts';

@@ -8,7 +8,7 @@
 import { type Directive, ConfigError, parseConfigText, utf8 } from '../../../engine/index.ts';
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type LocatedText, type WrittenBy, locatedError } from '../placed.ts';
+import { type LocatedText, type WrittenBy, locatedError } from '../sourceLocation.ts';
 import { UnreadableFileError } from '../../topology/topology.ts';
 import { canonical } from '../../startup/serverLines.ts';
 import { cannotStart } from '../cannotStart.ts';

@@ -6,7 +6,7 @@
  */
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { locatedError } from '../placed.ts';
+import { locatedError } from '../sourceLocation.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 
 const ANSIBLE_PATTERNS: readonly RegExp[] = [

@@ -17,7 +17,7 @@ import { importKubernetes } from './importKubernetes.ts';
 import { isKustomization } from '../kubernetes/kustomize.ts';
 import { isManifest } from '../kubernetes/manifests.ts';
 import { withPinnedPods } from '../pinnedNode.ts';
-import { asLine, cannotCombineError, formatLocation } from '../placed.ts';
+import { asLine, cannotCombineError, formatLocation } from '../sourceLocation.ts';
 import { SourceTexts } from '../secrets/sourceTexts.ts';
 import { type ReadText, type Topology, VERSION_DEFAULT } from '../../topology/topology.ts';
 import { withWarnings } from '../warnings.ts';

@@ -6,7 +6,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Said, said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, MICROS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
-import { amountText, rateText } from '../../text/wording.ts';
+import { amountText, rateText } from '../../text/formatValues.ts';
 import { type DatasetSize, type Speeds, sizeModelOf } from '../../topology/size.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 

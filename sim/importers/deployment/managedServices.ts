@@ -9,7 +9,7 @@
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { FAULTLINE } from '../../text/command.ts';
-import { locatedError } from '../placed.ts';
+import { locatedError } from '../sourceLocation.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 
 /** The node layout of a Terraform resource. A field is null if it depends on an expression. */

@@ -8,7 +8,7 @@ import { Config, directiveProblem } from '../../../engine/index.ts';
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Said, said } from '../../../engine/core/said.ts';
 import { withoutPrompts } from '../pastedText.ts';
-import { locatedError } from '../placed.ts';
+import { locatedError } from '../sourceLocation.ts';
 import { type DeploymentFile, deploymentKind } from './deploymentFile.ts';
 import { FORMATS, UNSUPPORTED_FORMAT } from '../formats.ts';
 

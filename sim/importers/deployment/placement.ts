@@ -9,7 +9,7 @@
  * a container has its own address on any host.
  */
 import { allOf, said } from '../../../engine/core/said.ts';
-import { type LocatedText, locatedError } from '../placed.ts';
+import { type LocatedText, locatedError } from '../sourceLocation.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { type YamlMap, type YamlValue, readStrictYaml } from '../yamlTree.ts';
 import { allProcesses } from '../../topology/proxies.ts';

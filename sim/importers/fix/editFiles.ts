@@ -19,7 +19,7 @@ import { servicesOf } from './composeServices.ts';
 import { editCompose } from './editCompose.ts';
 import { editRedisConf, editSentinelConf, isSentinelConf } from './editConf.ts';
 import { editHelm } from './editHelm.ts';
-import { editOperatorResource, isOperatorResource } from './editOperated.ts';
+import { editOperatorResource, isOperatorResource } from './editOperatorResource.ts';
 import { editPods } from './editPods.ts';
 import { editRelease } from './editRelease.ts';
 import { manifestEdits } from './manifestEdits.ts';

@@ -16,7 +16,7 @@ import type { HealthQuestion, PreStop } from '../../topology/platform.ts';
 import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { AskSentinels, ClusterSetup, ProcessSpec, Topology } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
-import { ANY_PING_REPLY } from '../ownProbes.ts';
+import { ANY_PING_REPLY } from '../customProbes.ts';
 import { readUpdate, strategyAt } from '../podUpdate.ts';
 import type { Chart } from './helmChart.ts';
 import { PING, type ProbeDefaults, budgetOf, graceMsOf, podOf, probesOf } from './helmHealth.ts';

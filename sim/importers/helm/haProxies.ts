@@ -14,7 +14,7 @@ import { timeMs } from '../../proxy/configValues.ts';
 import { escaped } from '../../proxy/configWords.ts';
 import { type HealthProbe, KUBERNETES_DELAYS } from '../../topology/platform.ts';
 import { pingCheck, roleCheck } from '../../topology/writtenProxies.ts';
-import { padToLine } from '../placed.ts';
+import { padToLine } from '../sourceLocation.ts';
 import { strategyAt } from '../podUpdate.ts';
 import { type Deployed, type ProxyInstance, bypassed, deployProxies, httpHealthCheck } from '../proxy/deployProxies.ts';
 import { type ProxyLine, proxyLines } from '../proxy/proxyFile.ts';

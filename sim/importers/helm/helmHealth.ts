@@ -6,7 +6,7 @@
  * `valkey`; read for their behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
-import { type ProbeReader, readPreStop, readProbe } from '../ownProbes.ts';
+import { type ProbeReader, readPreStop, readProbe } from '../customProbes.ts';
 import { type UpdatedSet, readUpdate, strategyAt } from '../podUpdate.ts';
 import type { HealthProbe, HealthProbes, HealthQuestion, Pod, PreStop } from '../../topology/platform.ts';
 import type { HelmReader } from './helmReader.ts';

@@ -10,7 +10,7 @@ import { checkLines } from '../conf/checkLines.ts';
 import { lineOfWords, readConf } from '../conf/redisConf.ts';
 import { PRIMARY_NAME_DEFAULT } from '../images/bitnamiDefaults.ts';
 import { pinnedHost } from '../pinnedNode.ts';
-import { padToLine } from '../placed.ts';
+import { padToLine } from '../sourceLocation.ts';
 import { routine } from '../warnings.ts';
 import { type YamlMap, type YamlValue, peek } from '../yamlTree.ts';
 import type { HelmReader } from './helmReader.ts';

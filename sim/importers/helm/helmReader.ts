@@ -5,7 +5,7 @@
  */
 import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { type LocatedText, formatLocation, locatedError } from '../placed.ts';
+import { type LocatedText, formatLocation, locatedError } from '../sourceLocation.ts';
 import { Warnings } from '../warnings.ts';
 import { type YamlEntry, type YamlMap, type YamlScalar, type YamlValue, peek } from '../yamlTree.ts';
 import type { Values } from './valuesFiles.ts';

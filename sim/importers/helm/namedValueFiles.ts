@@ -8,7 +8,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { resolveFromFile } from '../placed.ts';
+import { resolveFromFile } from '../sourceLocation.ts';
 
 export interface NearbyFiles {
   /** The files that the user has passed and that are not manifests. */

@@ -9,7 +9,7 @@ import { Said, type SaidValue, said } from '../../../engine/core/said.ts';
 import { FAULTLINE, quoteArgument } from '../../text/command.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { UNSUPPORTED_FORMAT } from '../formats.ts';
-import { resolveFromFile } from '../placed.ts';
+import { resolveFromFile } from '../sourceLocation.ts';
 import { textOrNull } from '../images/mounts.ts';
 import type { ReleasedChart } from './helmChart.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';

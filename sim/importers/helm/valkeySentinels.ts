@@ -14,7 +14,7 @@ import { addressAt } from '../../topology/addresses.ts';
 import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { AskSentinels, MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import { checkLines } from '../conf/checkLines.ts';
-import { SECONDS_MAX } from '../ownProbes.ts';
+import { SECONDS_MAX } from '../customProbes.ts';
 import { LIVENESS_PING, budgetOf, podOf, probesOf } from './helmHealth.ts';
 import { memoryOf } from './helmMemory.ts';
 import { confLines, placementWithoutPreset, podPlacement, readPassword, readQuorum } from './helmPods.ts';

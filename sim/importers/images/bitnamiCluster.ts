@@ -13,7 +13,7 @@ import type { ComposeService } from '../compose/composeService.ts';
 import { requiredPassword } from '../conf/confPasswords.ts';
 import { portOf } from '../conf/containerOfLines.ts';
 import { lastValue } from '../conf/redisConf.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import { type NodeNames, type ReadText, TOPOLOGY_PROCESSES_MAX } from '../../topology/topology.ts';
 import { readBitnamiConf } from './bitnamiConf.ts';
 import { savePoints } from './bitnamiRedis.ts';

@@ -11,7 +11,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { knownImage } from './images.ts';
 import { type ConfLine, readConf } from '../conf/redisConf.ts';
-import { resolveFromFile } from '../placed.ts';
+import { resolveFromFile } from '../sourceLocation.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { findMounted } from './mounts.ts';
 import { omitted } from '../omitted.ts';

@@ -13,7 +13,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { requiredPassword } from '../conf/confPasswords.ts';
 import { containerOfLines } from '../conf/containerOfLines.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { readBitnamiConf } from './bitnamiConf.ts';
 import {

@@ -13,7 +13,7 @@ import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import {

@@ -11,7 +11,7 @@ import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import { withWrapper } from '../shell/wrapperOf.ts';
 import type { KnownImage } from './images.ts';
 import type { Mount } from './mounts.ts';

@@ -14,7 +14,7 @@ import { knownImage } from './images.ts';
 import { serverArguments } from '../../startup/serverLines.ts';
 import { checkArguments } from './serverCommand.ts';
 import type { ConfLine } from '../conf/redisConf.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { PrimarySettingLocations } from './containers.ts';
 import { findMounted } from './mounts.ts';

@@ -3,7 +3,7 @@
  * `bitnamiRedis.ts`, `bitnamiSentinel.ts`, `bitnamiCluster.ts` and `officialImage.ts`.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
-import type { LocatedText, SourceLocation } from '../placed.ts';
+import type { LocatedText, SourceLocation } from '../sourceLocation.ts';
 import type { ConfigFileKeeping, Entrypoint, ProcessSpec, DataDirectory } from '../../topology/topology.ts';
 
 export type Directives = ProcessSpec['directives'];

@@ -8,7 +8,7 @@ import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
 import type { DataContainer } from './containers.ts';
 import type { Mount } from './mounts.ts';
-import { resolveFromFile } from '../placed.ts';
+import { resolveFromFile } from '../sourceLocation.ts';
 import { isWithin } from '../../shell/shellFiles.ts';
 import { NODES_SETTING } from '../../topology/lostFiles.ts';
 import { knownImage } from './images.ts';

@@ -16,7 +16,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import { isSetUpBy } from './bitnamiStart.ts';
 import { alwaysResolves } from './officialImage.ts';
 import { omitted } from '../omitted.ts';
-import type { SourceLocation } from '../placed.ts';
+import type { SourceLocation } from '../sourceLocation.ts';
 import { FirstStart, type Neighbours, Postponed } from '../shell/firstStart.ts';
 import { type NewServer, Stalled } from '../shell/rehearsal.ts';
 import { CannotStartError } from '../cannotStart.ts';

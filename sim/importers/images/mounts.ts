@@ -2,7 +2,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import { type LocatedText, type SourceLocation, type WrittenBy, resolveFromFile } from '../placed.ts';
+import { type LocatedText, type SourceLocation, type WrittenBy, resolveFromFile } from '../sourceLocation.ts';
 import { type ReadText, UnreadableFileError, ASSUMED_PASSWORDS } from '../../topology/topology.ts';
 import { mayNamePassword } from '../../secrets/secretNames.ts';
 

@@ -26,7 +26,7 @@ import {
 } from '../conf/redisConf.ts';
 import { nameOf } from '../imageVersions.ts';
 import { omitted } from '../omitted.ts';
-import { type LocatedText, padToLine, resolveFromFile } from '../placed.ts';
+import { type LocatedText, padToLine, resolveFromFile } from '../sourceLocation.ts';
 import type { ConfigFileKeeping, ReadText } from '../../topology/topology.ts';
 import type {
   ClusterContainer,

@@ -10,7 +10,7 @@ import { Config, type VersionName, versionOf } from '../../../engine/index.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
 import { itemsAt, textAt } from '../yamlTree.ts';
 import { type Manifest, locationIn } from './manifests.ts';
-import type { KubernetesObjects } from './objects.ts';
+import type { KubernetesObjects } from './kubernetesObjects.ts';
 import { confLinesOf } from './operatorPods.ts';
 
 const pathIn = ({ kind }: Manifest): readonly string[] =>

@@ -6,7 +6,7 @@
 import type { ScriptHost } from '../../topology/startScript.ts';
 import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import type { Manifest } from './manifests.ts';
-import type { KubernetesObjects } from './objects.ts';
+import type { KubernetesObjects } from './kubernetesObjects.ts';
 import { type Workload, type WorkloadPod, isSelected, withDomains } from './workloads.ts';
 
 const SERVICES_MAX = 250;

@@ -30,7 +30,7 @@ import { Installation } from '../images/installation.ts';
 import { podServiceHosts, serviceHosts } from './clusterServices.ts';
 import { runInitContainers } from './initContainers.ts';
 import { type Manifest, locationIn } from './manifests.ts';
-import type { KubernetesObjects } from './objects.ts';
+import type { KubernetesObjects } from './kubernetesObjects.ts';
 import { type PodContainer, pathOf, serviceOf } from './podContainer.ts';
 import { preStopOf, probesOf } from './podHealth.ts';
 import { fieldsOf, memberOf, warnOfSharing, zonesOf, hostOfPods } from './podPlacement.ts';

@@ -10,7 +10,7 @@ import { omitted } from '../omitted.ts';
 import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
 import { routine, withWarnings, Warnings } from '../warnings.ts';
 import { itemsAt, entryAt, markRead } from '../yamlTree.ts';
-import { formatLocation } from '../placed.ts';
+import { formatLocation } from '../sourceLocation.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { type Manifest, locationIn, refuse } from './manifests.ts';
 import { type Release, releasesIn } from './release.ts';

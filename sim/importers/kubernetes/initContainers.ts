@@ -6,7 +6,7 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
-import { interpretContainer, warnOfSkipped, writerOf } from '../images/followContainer.ts';
+import { interpretContainer, warnOfSkipped, writerOf } from '../images/interpretContainer.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';

@@ -9,7 +9,7 @@ import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { knownImage } from '../images/images.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import { objectsOf } from './objects.ts';
+import { objectsOf } from './kubernetesObjects.ts';
 import { environmentOf } from './podEnvironment.ts';
 import { zonesOf } from './podPlacement.ts';
 import { pathOf } from './podContainer.ts';

@@ -7,7 +7,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { type LocatedText, formatLocation, locatedError, resolveFromFile } from '../placed.ts';
+import { type LocatedText, formatLocation, locatedError, resolveFromFile } from '../sourceLocation.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import { type YamlMap, type YamlValue, itemsAt, readStrictYaml, textAt } from '../yamlTree.ts';
 import { checkPatches, withChanges } from './kustomizeChanges.ts';

@@ -12,7 +12,7 @@ import type { ReadText } from '../../topology/topology.ts';
 import { isLikeRedis, knownImage } from '../images/images.ts';
 import { mayProxyRedis } from '../images/proxyImages.ts';
 import { omitted } from '../omitted.ts';
-import { formatLocation, locatedError, resolveFromFile } from '../placed.ts';
+import { formatLocation, locatedError, resolveFromFile } from '../sourceLocation.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, readYamlDocuments, textAt } from '../yamlTree.ts';
 import type { Manifest } from './manifests.ts';
 import { isSelected, labelsIn } from './workloads.ts';

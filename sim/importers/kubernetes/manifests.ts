@@ -7,7 +7,7 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
-import { type LocatedText, type SourceLocation, locatedError } from '../placed.ts';
+import { type LocatedText, type SourceLocation, locatedError } from '../sourceLocation.ts';
 import { type YamlMap, type YamlValue, entryAt, readYamlDocuments, textAt, yamlError } from '../yamlTree.ts';
 import { HELM_TEMPLATE_HINT } from '../helm/renderCommand.ts';
 

@@ -7,12 +7,12 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeService, LocatedArgv } from '../compose/composeService.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import type { FirstStart } from '../shell/firstStart.ts';
 import { OWN_ADDRESS, OWN_INDEX } from '../../topology/startScript.ts';
 import { serviceVariables } from './clusterServices.ts';
 import { type YamlMap, entryAt, textAt } from '../yamlTree.ts';
-import type { KubernetesObjects } from './objects.ts';
+import type { KubernetesObjects } from './kubernetesObjects.ts';
 import { memoryMaxOf } from './podMemory.ts';
 import { type Environment, environmentOf, expanded } from './podEnvironment.ts';
 import { type InitContainerFiles, mountsOf } from './podMounts.ts';

@@ -7,10 +7,10 @@
 import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
 import { omitted } from '../omitted.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import { mayNamePassword } from '../../secrets/secretNames.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import { type ConfigObjectKind, type KubernetesObjects, MissingSecret } from './objects.ts';
+import { type ConfigObjectKind, type KubernetesObjects, MissingSecret } from './kubernetesObjects.ts';
 import { commandOf } from './podServers.ts';
 import type { WorkloadPod } from './workloads.ts';
 import { OWN_INDEX } from '../../topology/startScript.ts';

@@ -4,7 +4,7 @@
  * Source: Kubernetes, "Pod Lifecycle".
  */
 import type { ComposeReader } from '../compose/composeReader.ts';
-import { SECONDS_MAX, readPreStop, readProbe } from '../ownProbes.ts';
+import { SECONDS_MAX, readPreStop, readProbe } from '../customProbes.ts';
 import type { HealthProbe, HealthProbes, PreStop } from '../../topology/platform.ts';
 import { type YamlMap, entryAt, textAt } from '../yamlTree.ts';
 import { pathOf } from './podContainer.ts';

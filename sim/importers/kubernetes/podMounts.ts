@@ -7,10 +7,10 @@
 import { said } from '../../../engine/core/said.ts';
 import { FILE_LINES } from '../compose/composeReader.ts';
 import type { Mount } from '../images/mounts.ts';
-import { type LocatedText, type WrittenBy, padToLine } from '../placed.ts';
+import { type LocatedText, type WrittenBy, padToLine } from '../sourceLocation.ts';
 import { mayNamePassword } from '../../secrets/secretNames.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import { type ConfigObjectKind, type KubernetesObjects, MissingSecret } from './objects.ts';
+import { type ConfigObjectKind, type KubernetesObjects, MissingSecret } from './kubernetesObjects.ts';
 import { podField } from './podEnvironment.ts';
 import type { Workload, WorkloadPod } from './workloads.ts';
 import type { UpdatedSet } from '../podUpdate.ts';

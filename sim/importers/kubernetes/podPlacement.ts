@@ -8,13 +8,13 @@
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import { pinnedHost } from '../pinnedNode.ts';
-import { type LocatedText, formatLocation } from '../placed.ts';
+import { type LocatedText, formatLocation } from '../sourceLocation.ts';
 import type { UpdateReader } from '../podUpdate.ts';
 import type { Pod as Member } from '../../topology/platform.ts';
 import type { MachineSpec } from '../../topology/topology.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type Manifest, locationIn } from './manifests.ts';
-import type { KubernetesObjects } from './objects.ts';
+import type { KubernetesObjects } from './kubernetesObjects.ts';
 import { graceOf } from './podHealth.ts';
 import { toleranceOf } from './podTolerations.ts';
 import { type Workload, isSelected } from './workloads.ts';

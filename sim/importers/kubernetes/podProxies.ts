@@ -11,8 +11,8 @@ import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
 import type { ProcessSpec, ReadText, Topology } from '../../topology/topology.ts';
 import { configOf } from '../compose/composeProxies.ts';
 import { omitted } from '../omitted.ts';
-import { probeTiming } from '../ownProbes.ts';
-import { formatLocation } from '../placed.ts';
+import { probeTiming } from '../customProbes.ts';
+import { formatLocation } from '../sourceLocation.ts';
 import { readUpdate, strategyAt } from '../podUpdate.ts';
 import {
   type Deployed,
@@ -25,7 +25,7 @@ import {
 import type { ProxyLine, ResolvedServer } from '../proxy/proxyFile.ts';
 import { withWarnings } from '../warnings.ts';
 import { type YamlMap, entryAt, itemsAt, textAt } from '../yamlTree.ts';
-import type { KubernetesObjects } from './objects.ts';
+import type { KubernetesObjects } from './kubernetesObjects.ts';
 import { pathOf, serviceOf } from './podContainer.ts';
 import { preStopOf, probesOf } from './podHealth.ts';
 import { fieldsOf, memberOf, zonesOf } from './podPlacement.ts';

@@ -7,7 +7,7 @@
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeNode } from '../compose/composeNode.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import type { LocatedText } from '../placed.ts';
+import type { LocatedText } from '../sourceLocation.ts';
 import type { WorkloadPod } from './workloads.ts';
 
 /**

@@ -11,7 +11,7 @@ import type { ClusterPart, ProcessSpec } from '../../topology/topology.ts';
 import { textAt } from '../yamlTree.ts';
 import { appliedLines } from './appliedSettings.ts';
 import { type Manifest, locationIn } from './manifests.ts';
-import type { KubernetesObjects } from './objects.ts';
+import type { KubernetesObjects } from './kubernetesObjects.ts';
 import {
   type OperatorDeployment,
   type OperatorPodSet,

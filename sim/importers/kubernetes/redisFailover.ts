@@ -18,11 +18,11 @@ import {
 import { failoverProbes } from '../../topology/kubeOperator.ts';
 import type { HealthProbes } from '../../topology/platform.ts';
 import type { ProcessKind, ProcessSpec } from '../../topology/topology.ts';
-import { readProbe } from '../ownProbes.ts';
+import { readProbe } from '../customProbes.ts';
 import { entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { appliedLines } from './appliedSettings.ts';
 import { type Manifest, locationIn } from './manifests.ts';
-import type { KubernetesObjects } from './objects.ts';
+import type { KubernetesObjects } from './kubernetesObjects.ts';
 import {
   type OperatorDeployment,
   integerIn,

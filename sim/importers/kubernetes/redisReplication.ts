@@ -14,7 +14,7 @@ import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import { entryAt, textAt } from '../yamlTree.ts';
 import { appliedLines } from './appliedSettings.ts';
 import { type Manifest, locationIn } from './manifests.ts';
-import type { KubernetesObjects } from './objects.ts';
+import type { KubernetesObjects } from './kubernetesObjects.ts';
 import {
   type OperatorDeployment,
   type OperatorPodSet,

@@ -9,7 +9,7 @@ import { type NearbyFiles, findValueFile } from '../helm/namedValueFiles.ts';
 import { findLocalChart } from '../helm/localChart.ts';
 import { type ValuesLayer, readValues } from '../helm/valuesFiles.ts';
 import type { ReleasedChart } from '../helm/helmChart.ts';
-import { type SourceLocation, formatLocation, padToLine } from '../placed.ts';
+import { type SourceLocation, formatLocation, padToLine } from '../sourceLocation.ts';
 import { type YamlEntry, type YamlMap, type YamlValue, entryAt, itemsAt, readYaml, textAt } from '../yamlTree.ts';
 import { type Manifest, locationIn, refuse } from './manifests.ts';
 import { parseSetValue, valuesWith } from './setValues.ts';

@@ -1,13 +1,13 @@
 /** Warns about unread fields in the servers' manifests, and about accompanying objects of unknown kinds. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type Manifest, locationIn } from './manifests.ts';
-import type { KubernetesObjects } from './objects.ts';
+import type { KubernetesObjects } from './kubernetesObjects.ts';
 import { serversIn } from './podServers.ts';
 import { WORKLOAD_KINDS, isSelected, labelsIn } from './workloads.ts';
 import { omitted } from '../omitted.ts';
-import type { SourceLocation } from '../placed.ts';
+import type { SourceLocation } from '../sourceLocation.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
-import { warnOfMesh, warnOfProbePorts } from '../unread/podSurroundings.ts';
+import { warnOfMesh, warnOfProbePorts } from '../unread/meshAndProbeWarnings.ts';
 import { routine } from '../warnings.ts';
 import { type YamlValue, entryAt, itemsAt, markRead, textAt } from '../yamlTree.ts';
 import type { KeyFormat } from '../unread/keyTable.ts';

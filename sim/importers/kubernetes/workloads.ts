@@ -6,10 +6,10 @@
 import { said } from '../../../engine/core/said.ts';
 import { addressAt } from '../../topology/addresses.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
-import type { SourceLocation } from '../placed.ts';
+import type { SourceLocation } from '../sourceLocation.ts';
 import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type Manifest, locationIn } from './manifests.ts';
-import type { KubernetesObjects } from './objects.ts';
+import type { KubernetesObjects } from './kubernetesObjects.ts';
 
 export interface Workload {
   readonly manifest: Manifest;

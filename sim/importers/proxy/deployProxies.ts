@@ -12,7 +12,7 @@ import {
   isClusterNode,
 } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
-import { type SourceLocation, formatLocation, locatedError } from '../placed.ts';
+import { type SourceLocation, formatLocation, locatedError } from '../sourceLocation.ts';
 import { type ProxyLine, type ProxyReading, type ResolvedServer, readProxy } from './proxyFile.ts';
 import type { HealthQuestion } from '../../topology/platform.ts';
 import { routine } from '../warnings.ts';

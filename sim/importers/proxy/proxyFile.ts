@@ -13,7 +13,7 @@ import { PROXY_LINES_MAX, type ParsedProxyConfig, readProxyConfig, serverWords }
 import { TEXT_MAX, WORDS_MAX } from '../../schema/parameters.ts';
 import { type ProcessSpec, directiveOf } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
-import { type SourceLocation, formatLocation, locatedError } from '../placed.ts';
+import { type SourceLocation, formatLocation, locatedError } from '../sourceLocation.ts';
 
 type Words = readonly string[];
 

@@ -15,7 +15,7 @@ import { warnOfUnreadObjects } from '../kubernetes/unreadObjects.ts';
 import { withWarnings } from '../warnings.ts';
 import { type YamlValue, entryAt, itemsAt, textAt, peek } from '../yamlTree.ts';
 import type { Manifest } from '../kubernetes/manifests.ts';
-import type { ConfigObjectValue, KubernetesObjects } from '../kubernetes/objects.ts';
+import type { ConfigObjectValue, KubernetesObjects } from '../kubernetes/kubernetesObjects.ts';
 import { RenderedValues } from './renderedValues.ts';
 import { WORKLOAD_KINDS, type Workload, isSelected, labelsIn, workloadOf } from '../kubernetes/workloads.ts';
 import { groupBy } from '../../groupBy.ts';

@@ -5,7 +5,7 @@
  */
 import { type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { tagOf } from '../proxy/deployProxies.ts';
-import type { ConfigObjectValue, KubernetesObjects } from '../kubernetes/objects.ts';
+import type { ConfigObjectValue, KubernetesObjects } from '../kubernetes/kubernetesObjects.ts';
 import type { RenderedValues } from './renderedValues.ts';
 
 const CHART_HOOK = 'trigger-failover-if-';

@@ -12,7 +12,7 @@ import { chartsNamed } from '../helm/knownCharts.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { type YamlValue, entryAt, itemsAt, textAt } from '../yamlTree.ts';
 import { type Manifest, locationIn } from '../kubernetes/manifests.ts';
-import type { ConfigObjectValue, KubernetesObjects } from '../kubernetes/objects.ts';
+import type { ConfigObjectValue, KubernetesObjects } from '../kubernetes/kubernetesObjects.ts';
 import {
   blankMatchingLines,
   chartNamedBy,

@@ -2,10 +2,10 @@
 import { withLineOffset } from '../compose/composeProject.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import { type Values, type ValuesLayer, mergeValues } from '../helm/valuesFiles.ts';
-import type { SourceLocation } from '../placed.ts';
+import type { SourceLocation } from '../sourceLocation.ts';
 import type { YamlMap, YamlScalar, YamlValue } from '../yamlTree.ts';
 import type { Manifest } from '../kubernetes/manifests.ts';
-import type { KubernetesObjects } from '../kubernetes/objects.ts';
+import type { KubernetesObjects } from '../kubernetes/kubernetesObjects.ts';
 import { valuesWith } from '../kubernetes/setValues.ts';
 
 /** Collects reconstructed values, using the Redis charts' value paths. */

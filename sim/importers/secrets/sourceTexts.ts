@@ -5,7 +5,7 @@ import type { Sentence } from '../../../engine/core/said.ts';
 import { ASSUMED_PASSWORDS, type ReadText, type Topology } from '../../topology/topology.ts';
 import { ImportError } from '../warnings.ts';
 import { namesInFiles, passwordsInText, secretsInFiles } from './findSecrets.ts';
-import { passwordsOf } from '../../secrets/passwordPlaces.ts';
+import { passwordsOf } from '../../secrets/mapPasswords.ts';
 import { realPasswords } from '../../secrets/placeholders.ts';
 import { Redactor, namesIn } from '../../secrets/redactor.ts';
 import { phrasesOf } from '../../text/phrase.ts';

@@ -10,7 +10,7 @@ import { isWithin } from '../../shell/shellFiles.ts';
 import { DATA_FILE } from '../../startup/containerFiles.ts';
 import type { ScriptContainer, ScriptFile, ScriptVolume } from '../../topology/startScript.ts';
 import type { Mount } from '../images/mounts.ts';
-import type { SourceLocation } from '../placed.ts';
+import type { SourceLocation } from '../sourceLocation.ts';
 
 /** A container definition shared by all pods of a set, with placeholders for a pod's ordinal and address. */
 export interface Template {

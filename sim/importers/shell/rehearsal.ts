@@ -5,7 +5,7 @@
  * Source: INFO replication, ROLE and SENTINEL of Redis 7.0.
  */
 import { ErrorReply, OK, PONG, type Reply, type Said, bytes, said } from '../../../engine/index.ts';
-import type { Cancel, ScriptConnection, ScriptEnvironment } from '../../shell/surroundings.ts';
+import type { Cancel, ScriptConnection, ScriptEnvironment } from '../../shell/scriptEnvironment.ts';
 import { outsideLink } from '../../startup/hostNetwork.ts';
 import { askedOutside, skippedProgram } from '../../startup/scriptedStart.ts';
 import { isLoopback } from '../../topology/addresses.ts';

@@ -7,7 +7,7 @@ import { NETWORK_PROGRAMS } from '../../shell/networkTools.ts';
 import type { ShellContainer } from '../../shell/shellCommands.ts';
 import { ShellRun, type ShellRunResult } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
-import { runSync } from '../../shell/surroundings.ts';
+import { runSync } from '../../shell/scriptEnvironment.ts';
 
 /** Thrown when a script's result depends on the files left by an earlier start. */
 export class DiffersLater extends ShellProblem {}

@@ -6,7 +6,7 @@
  */
 import { utf8 } from '../../../engine/core/bytes.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
-import { runSync } from '../../shell/surroundings.ts';
+import { runSync } from '../../shell/scriptEnvironment.ts';
 import { ScriptState } from '../../startup/scriptState.ts';
 import { type Lines, absolute, serverArguments, serverLines } from '../../startup/serverLines.ts';
 import { StoredContainer } from '../../startup/storedScript.ts';
@@ -18,7 +18,7 @@ import {
   secretToken,
 } from '../../topology/startScript.ts';
 import { secretsInFiles, secretsInVariable } from '../secrets/findSecrets.ts';
-import { isPasswordHash, mapDirective, passwordsOf } from '../../secrets/passwordPlaces.ts';
+import { isPasswordHash, mapDirective, passwordsOf } from '../../secrets/mapPasswords.ts';
 import { Redactor } from '../../secrets/redactor.ts';
 import type { RecordedContainer } from './recordedContainer.ts';
 import { type Rehearsal, Stalled } from './rehearsal.ts';

@@ -4,11 +4,11 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { SignalTrial, TrialDecided, type TrialResult } from '../../shell/processes/trial.ts';
+import { SignalTrial, TrialDecided, type TrialResult } from '../../shell/processes/signalTrial.ts';
 import type { ShellContainer } from '../../shell/shellCommands.ts';
 import { ShellRun } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
-import { runSync } from '../../shell/surroundings.ts';
+import { runSync } from '../../shell/scriptEnvironment.ts';
 import { ON_SERVER_EXIT, ON_STOP, type Wrapper } from '../../topology/platform.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService, LocatedArgv } from '../compose/composeService.ts';

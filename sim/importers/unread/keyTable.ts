@@ -130,7 +130,7 @@ const HARMLESS_KEYS: readonly (Row & { readonly why: string })[] = [
     keys: 'podManagementPolicy progressDeadlineSeconds spec.selector updateJob cluster.update unhealthyPodEvictionPolicy',
   },
   {
-    why: 'A probe that only connects succeeds while the server runs. `podSurroundings.ts` checks its port.',
+    why: 'A probe that only connects succeeds while the server runs. `meshAndProbeWarnings.ts` checks its port.',
     formats: KUBERNETES,
     keys: 'tcpSocket.port',
   },

@@ -5,7 +5,7 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { omitted } from '../omitted.ts';
-import type { SourceLocation } from '../placed.ts';
+import type { SourceLocation } from '../sourceLocation.ts';
 import { type YamlValue, entryAt, isUnread, peek } from '../yamlTree.ts';
 import { type KeyEffect, type KeyFormat, effectOf } from './keyTable.ts';
 

@@ -8,7 +8,7 @@ import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
 import { renderMessage } from '../../text/phrase.ts';
-import { amountText, duration } from '../../text/wording.ts';
+import { amountText, duration } from '../../text/formatValues.ts';
 import { type LogEvent, type Logged, isFailedStart, isTransientLinkError, isVote } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { explanationFor } from '../messages/loggedMessages.ts';

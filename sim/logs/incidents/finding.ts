@@ -7,7 +7,7 @@
 import type { Phrase, Wording } from '../../../engine/core/message.ts';
 import { allOf, said } from '../../../engine/core/said.ts';
 import { type Statement, statement } from '../../results/outcome.ts';
-import { listPhrase } from '../../text/wording.ts';
+import { listPhrase } from '../../text/formatValues.ts';
 import type { GivenSetting, LogLocation } from '../read/givenSettings.ts';
 import type { LogEvent } from '../history/logEvent.ts';
 import type { Absence } from '../history/logHistory.ts';

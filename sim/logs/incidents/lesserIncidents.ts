@@ -5,7 +5,7 @@
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
-import { amountText, duration, rateText } from '../../text/wording.ts';
+import { amountText, duration, rateText } from '../../text/formatValues.ts';
 import { UNNAMED, eventStatements } from './eventStatements.ts';
 import { type IncidentFindings, type LogStatement, statementsAbout, withAdvice } from './finding.ts';
 import {

@@ -8,7 +8,7 @@
 import type { Wording } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { duration } from '../../text/wording.ts';
+import { duration } from '../../text/formatValues.ts';
 import { type Episode, endOfTenure, promotionIn } from './episodes.ts';
 import { type LogStatement, type LoggedLoss, namesPhrase, statementsAbout, withAdvice } from './finding.ts';
 import { type LogEvent, type Logged, isKind, isRefusal, isRoleChange } from '../history/logEvent.ts';

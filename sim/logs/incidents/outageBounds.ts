@@ -8,7 +8,7 @@
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND, msAsSeconds } from '../../../engine/core/units.ts';
-import { duration } from '../../text/wording.ts';
+import { duration } from '../../text/formatValues.ts';
 import { ELECTION_MS, type Episode, LATE_MS, type Tenure, eventsBeforeReplacement, promotionIn } from './episodes.ts';
 import {
   type Assumption,

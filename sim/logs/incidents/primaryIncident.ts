@@ -4,7 +4,7 @@
 import type { Wording } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { duration } from '../../text/wording.ts';
+import { duration } from '../../text/formatValues.ts';
 import { type Episode, promotionIn } from './episodes.ts';
 import { UNNAMED, eventStatements } from './eventStatements.ts';
 import { type FaultKind, causeOf } from './failureCause.ts';

@@ -3,7 +3,7 @@
  * logs the message.
  */
 import { said } from '../../../engine/core/said.ts';
-import { amountText } from '../../text/wording.ts';
+import { amountText } from '../../text/formatValues.ts';
 import type { MessageRow } from './messageRow.ts';
 
 const REPORT_CRASH = said`Keep the log from BUG REPORT START on, and search the issues of Redis or Valkey for its stack trace. Upgrade the server and its modules to their latest patch releases.`;

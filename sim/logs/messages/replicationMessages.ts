@@ -1,7 +1,7 @@
 /** Explanations of log messages about replication. Each comment names the C function that logs the message. */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
-import { amountText } from '../../text/wording.ts';
+import { amountText } from '../../text/formatValues.ts';
 import type { MessageRow } from './messageRow.ts';
 
 const UNREACHABLE: Phrase = said`The machine of the primary is down, its address has changed, or a firewall drops the traffic. A primary that hangs can look the same.`;

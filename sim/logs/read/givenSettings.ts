@@ -2,7 +2,7 @@
 import { INSTANCE_WORD } from '../../../engine/index.ts';
 import { Redactor } from '../../secrets/redactor.ts';
 import { REDACTED } from '../../secrets/secretNames.ts';
-import { copyString } from './detached.ts';
+import { copyString } from './copyString.ts';
 
 /** The location of a line in the input. */
 export interface LogLocation {

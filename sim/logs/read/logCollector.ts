@@ -10,12 +10,12 @@ import { MS_PER_DAY, MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { type MessageName, decodeMessage, isMessage } from '../../events/logMessages.ts';
 import type { MessageRow } from '../messages/messageRow.ts';
 import { EXCERPT_LINES_MAX, knownPart, rowOf } from '../messages/messageTable.ts';
-import { copyString } from './detached.ts';
+import { copyString } from './copyString.ts';
 import { GivenSettings, type LogLocation } from './givenSettings.ts';
 import { type WindowBound, ZONE_STEP_MS, hasYear, nearestMultiple, windowBoundMs, yearsLater } from '../logTime.ts';
-import { RecordSplitter } from './exportedRecords.ts';
+import { RecordSplitter } from './recordSplitter.ts';
 import { type LabelCache, type ServerLine, linesIn, readFields, readLine } from './readLine.ts';
-import { classifyUnknownMessage, isFatalText } from './routine.ts';
+import { classifyUnknownMessage, isFatalText } from './unknownMessages.ts';
 
 /** A server's log line, merged with its repeats. */
 export interface Entry extends LogLocation, Pick<ServerLine, 'label' | 'pid' | 'role' | 'message'> {

@@ -6,7 +6,7 @@
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { isMessage } from '../../events/logMessages.ts';
 import { withoutAnsi } from '../../text/withoutAnsi.ts';
-import { copyString } from './detached.ts';
+import { copyString } from './copyString.ts';
 import { type RecordFields, fieldsIn, knownFields } from './recordFields.ts';
 import { MONTHS, NO_YEAR, dayMs, monthOf, timeOfDayMs } from '../logTime.ts';
 

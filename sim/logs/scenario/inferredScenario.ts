@@ -3,7 +3,7 @@ import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { VERSION_NAMES, type VersionName, versionOf } from '../../../engine/index.ts';
-import { duration } from '../../text/wording.ts';
+import { duration } from '../../text/formatValues.ts';
 import { VERSION_DEFAULT } from '../../topology/topology.ts';
 import { eventsBeforeReplacement } from '../incidents/episodes.ts';
 import type { IncidentFindings } from '../incidents/finding.ts';

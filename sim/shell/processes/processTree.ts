@@ -6,7 +6,7 @@
  */
 import type { ShellCommand } from '../shellTree.ts';
 import type { ShellValues } from '../shellValues.ts';
-import type { Coroutine } from '../surroundings.ts';
+import type { Coroutine } from '../scriptEnvironment.ts';
 
 /**
  * The kind of a process. An `init` forwards signals to its child and exits with it. A `groupInit` forwards them to all

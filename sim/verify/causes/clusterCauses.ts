@@ -6,7 +6,7 @@
  * Invariant: records are kept by node ID, so they outlive processes; a node's own suspicions end with its process.
  */
 import { type Bytes, CLUSTER_BY_HAND, type CauseId, type ClusterNote, type Note } from '../../../engine/index.ts';
-import type { DisruptionLog } from './hindrances.ts';
+import type { DisruptionLog } from './disruptionLog.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { ElectionWins } from '../views/electionWins.ts';
 

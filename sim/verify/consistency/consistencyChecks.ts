@@ -4,7 +4,7 @@
  */
 import { History } from '../../client/history.ts';
 import type { HistoryCheck } from '../check.ts';
-import { counterExact, lockExclusion, queueNoDuplicates, queueNoLoss } from './accounts.ts';
+import { counterExact, lockExclusion, queueNoDuplicates, queueNoLoss } from './accountingChecks.ts';
 import { Linearizable } from './linearizable.ts';
 import { GUARANTEES, SessionGuarantee } from './sessions.ts';
 

@@ -6,7 +6,7 @@ import { type Call, describeCall, describeResult } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
-import { ConsistencyFindings } from './findings.ts';
+import { ConsistencyFindings } from './consistencyFindings.ts';
 import { type KeyHistory, keyHistories } from './keyHistories.ts';
 import { judge } from './linearizability.ts';
 import { isOk } from './model.ts';

@@ -16,7 +16,7 @@ import { type Call, describeResult } from '../../client/call.ts';
 import type { History } from '../../client/history.ts';
 import { phrase } from '../../text/phrase.ts';
 import type { Check, CheckResult } from '../check.ts';
-import { ConsistencyFindings } from './findings.ts';
+import { ConsistencyFindings } from './consistencyFindings.ts';
 import { type KeyHistory, keyHistories } from './keyHistories.ts';
 import { endOf, grouped, isOk } from './model.ts';
 import { valueRead, valueWritten } from './models.ts';

@@ -20,7 +20,7 @@ import { directiveOf } from '../../topology/topology.ts';
 import { whyNotInSync } from '../invariants/convergence.ts';
 import { forcedSlotExcuse } from './forcedSlots.ts';
 import { neededReplicas } from './missingReplicas.ts';
-import { refusingPrimaries } from './refusing.ts';
+import { refusingPrimaries } from './refusingPrimaries.ts';
 import { type StalledWorld, clockWentBack } from './stalledWorld.ts';
 import { newerSnapshots } from './versionExcuse.ts';
 import { dataAgeLimitMs } from '../watch/configuredChecks.ts';

@@ -18,7 +18,7 @@ import { IN_TIME_CHECK, SYNCS_CHECK } from '../invariants/recovery.ts';
 import { forgottenByReset } from './eligible.ts';
 import { memoryExcuse } from './memoryExcuse.ts';
 import { missingReplicas, missingReplicasWithoutSentinel } from './missingReplicas.ts';
-import { refusingPrimaries } from './refusing.ts';
+import { refusingPrimaries } from './refusingPrimaries.ts';
 import { sizeExcuse } from './sizeExcuse.ts';
 import { misledByDns, sentinelExcuse } from './sentinelExcuse.ts';
 import {

@@ -4,7 +4,7 @@ import { type Phrase, type Wording, joinMessages, phrase } from '../../text/phra
 import type { FinalState } from '../check.ts';
 import { whyNotInSync } from '../invariants/convergence.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import { refusingPrimaries } from './refusing.ts';
+import { refusingPrimaries } from './refusingPrimaries.ts';
 import type { StalledWorld } from './stalledWorld.ts';
 import { versionOf } from './versionExcuse.ts';
 

@@ -8,7 +8,7 @@ import type { StrikeReport } from '../../report.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
 import { type ClusterView } from '../views/clusterView.ts';
-import type { FindNode } from '../views/namedNodes.ts';
+import type { FindNode } from '../views/monitoredNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { type DefectTracker } from './defects.ts';
 

@@ -7,7 +7,7 @@
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type AdminScript, sleepFor } from '../../client/cluster/clusterAdmin.ts';
-import { SimDirectory } from '../../disk/dataDirectory.ts';
+import { SimDirectory } from '../../disk/simDirectory.ts';
 import { joinMessages, phrase } from '../../text/phrase.ts';
 import type { DefectName, DefectTracker } from '../excuses/defects.ts';
 import type { NamedResult } from '../excuses/excuses.ts';

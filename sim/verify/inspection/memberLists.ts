@@ -13,7 +13,7 @@ import { type ClusterNodeInfo, readMembers } from '../../client/cluster/clusterM
 import { type Phrase, type Wording, phrase } from '../../text/phrase.ts';
 import { type CheckResult, comparedAll, resultOf, violated } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
-import type { EndpointLookup } from '../views/places.ts';
+import type { EndpointLookup } from '../views/endpointLookup.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import { fieldsOf, listOf } from './readContent.ts';
 

@@ -10,7 +10,7 @@
  * clusterCron, clusterLoadConfig and clusterUpdateState in cluster.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, lower } from '../../../engine/index.ts';
-import type { DisruptionLog } from '../causes/hindrances.ts';
+import type { DisruptionLog } from '../causes/disruptionLog.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
 import { type ClusterView, clusterNodeById } from '../views/clusterView.ts';

@@ -6,7 +6,7 @@
 import type { Bytes, Note } from '../../../engine/index.ts';
 import { type Phrase, joinMessages, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
-import type { FindNode, MonitoredNodes } from '../views/namedNodes.ts';
+import type { FindNode, MonitoredNodes } from '../views/monitoredNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { type SentinelView, primaryReportedBy } from '../views/sentinelView.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';

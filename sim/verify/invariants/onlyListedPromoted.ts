@@ -5,7 +5,7 @@
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, Violations } from '../check.ts';
-import type { FindNode, MonitoredNodes } from '../views/namedNodes.ts';
+import type { FindNode, MonitoredNodes } from '../views/monitoredNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import { observe } from '../evidence/observations.ts';

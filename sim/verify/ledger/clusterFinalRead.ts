@@ -4,7 +4,7 @@
  */
 import { ErrorReply, type Host, type Reply, ms } from '../../../engine/index.ts';
 import { ClusterClient } from '../../client/cluster/clusterClient.ts';
-import type { ClusterService, Locator } from '../../topology/serviceWay.ts';
+import type { ClusterService, Locator } from '../../topology/serviceLocator.ts';
 import {
   type FinalReadResult,
   type KeyToRead,

@@ -14,7 +14,7 @@ import {
 } from '../../../engine/index.ts';
 import { freshLocator, locatedClient } from '../../client/locate.ts';
 import type { ServerClient } from '../../client/serverClient.ts';
-import type { Locator } from '../../topology/serviceWay.ts';
+import type { Locator } from '../../topology/serviceLocator.ts';
 
 const CONNECT_TIMEOUT_MS = 1000;
 const RETRY_MS = 100;

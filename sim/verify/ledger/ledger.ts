@@ -12,7 +12,7 @@ import { type History, type Operation, describeOperation, isWaited } from '../..
 import type { LedgerReport, LostWrite } from '../../report.ts';
 import { phrase } from '../../text/phrase.ts';
 import type { DisprovedAssumption, FinalState } from '../check.ts';
-import { unlessDisproved } from './doubt.ts';
+import { unlessDisproved } from './disprovedAssumptions.ts';
 import { type Eviction, Evictions } from './evictions.ts';
 import { Expiries } from './expiries.ts';
 import { type DefectTracker } from '../excuses/defects.ts';

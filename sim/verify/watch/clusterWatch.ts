@@ -3,7 +3,7 @@
  * Deployments without a cluster have none of these invariants.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
-import type { DisruptionLog } from '../causes/hindrances.ts';
+import type { DisruptionLog } from '../causes/disruptionLog.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import type { Check } from '../check.ts';
 import { ClusterFailoverLog } from './clusterFailoverLog.ts';

@@ -3,12 +3,12 @@
  * and creates the Sentinel invariants. Deployments without sentinels have none of these invariants.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
-import type { DisruptionLog } from '../causes/hindrances.ts';
+import type { DisruptionLog } from '../causes/disruptionLog.ts';
 import type { Check } from '../check.ts';
 import { EpochsNeverGoBack } from '../invariants/epochsNeverGoBack.ts';
 import { FailoverLog } from './failoverLog.ts';
 import { FailoverNeedsQuorum } from '../invariants/failoverNeedsQuorum.ts';
-import { type FindNode, MonitoredNodes } from '../views/namedNodes.ts';
+import { type FindNode, MonitoredNodes } from '../views/monitoredNodes.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { OneLeaderPerEpoch } from '../invariants/oneLeaderPerEpoch.ts';
 import { OneVotePerEpoch } from '../invariants/oneVotePerEpoch.ts';

@@ -10,7 +10,7 @@ import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import type { CampaignSetup } from '../../../sim/explore/campaign.ts';
 import type { CampaignState } from '../../../sim/explore/campaignState.ts';
 import type { FailureClass } from '../../../sim/explore/failureClass.ts';
-import { RELEASED_TEMPLATES } from '../../../sim/text/releasedWords.ts';
+import { RELEASED_TEMPLATES } from '../../../sim/text/releasedTemplates.ts';
 import { ENGLISH } from '../../../sim/text/phrase.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { CORPUS, GENERATIONS } from '../generations.ts';
@@ -42,7 +42,7 @@ const loadReworded = async (): Promise<Build> => {
       for (const [code, template] of Object.entries(table)) table[code] = reword(template);
     }
   }
-  for (const figure of (await import('../../../sim/outcome/figures.ts')).METRICS)
+  for (const figure of (await import('../../../sim/outcome/metrics.ts')).METRICS)
     Object.assign(figure, { what: `reworded ${figure.name}` });
   const build = await load();
   vi.resetModules();

@@ -8,7 +8,7 @@ import { Rehearsal } from '../../../sim/importers/shell/rehearsal.ts';
 import type { ShellName } from '../../../sim/shell/dialects.ts';
 import { ShellRun } from '../../../sim/shell/shellRun.ts';
 import { ShellProblem } from '../../../sim/shell/shellSyntax.ts';
-import { runSync } from '../../../sim/shell/surroundings.ts';
+import { runSync } from '../../../sim/shell/scriptEnvironment.ts';
 
 export const MODES = ['importer', 'later start'] as const;
 type Mode = (typeof MODES)[number];

@@ -7,7 +7,7 @@ import { said } from '../../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Arrival } from '../../../sim/results/recordings.ts';
 import { THE_OTHERS } from '../../../sim/fault/linkKinds.ts';
-import type { SteppedRun } from '../../../sim/run/visit.ts';
+import type { SteppedRun } from '../../../sim/run/steppedRun.ts';
 import type { StrikeReport } from '../../../sim/report.ts';
 import type { ExpandedScenario, PlanEntry } from '../../../sim/scenario.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';

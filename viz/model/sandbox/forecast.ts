@@ -4,7 +4,7 @@
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { ExplanationStep } from '../../../sim/results/explanation.ts';
-import { isOneOf } from '../../../sim/story/course.ts';
+import { isOneOf } from '../../../sim/story/runHistory.ts';
 import type { Sentence } from '../story/storyMoment.ts';
 import { Sandbox } from './sandbox.ts';
 import { END_MICROS, type Script, START_MICROS } from './script.ts';

@@ -6,7 +6,7 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import { mapCommand, passwordsOf } from '../../../sim/secrets/passwordPlaces.ts';
+import { mapCommand, passwordsOf } from '../../../sim/secrets/mapPasswords.ts';
 import { Placeholders } from '../../../sim/secrets/placeholders.ts';
 import { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
 import { withRecordedTimers } from '../../../sim/machine/timers.ts';

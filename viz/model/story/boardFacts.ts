@@ -18,7 +18,7 @@ import { type Position, type WriteTree, buildWriteTree } from '../mechanism/writ
 import { buildStory } from './story.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';
 import { type ClientOutcomes, appOutcomes, buildClientOutcomes } from './told.ts';
-import { downtimeMsOf } from '../../../sim/outcome/figures.ts';
+import { downtimeMsOf } from '../../../sim/outcome/metrics.ts';
 
 export interface BoardApp {
   readonly name: string;

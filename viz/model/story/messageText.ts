@@ -1,5 +1,5 @@
 /** The short label that the diagram gives a message, from its first bytes. Passwords are redacted. */
-import { mapCommand } from '../../../sim/secrets/passwordPlaces.ts';
+import { mapCommand } from '../../../sim/secrets/mapPasswords.ts';
 import { BUS_TEXTS, busType } from '../../../engine/cluster/busText.ts';
 import { commandText } from '../../../sim/trace/commandText.ts';
 import { FrameReader } from '../../../sim/trace/frameReader.ts';

@@ -3,7 +3,7 @@
  *
  * Invariant: the story also includes every action of the user.
  */
-import { isOneOf } from '../../../sim/story/course.ts';
+import { isOneOf } from '../../../sim/story/runHistory.ts';
 import type { ExplanationStep } from '../../../sim/results/explanation.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { NONE } from '../recording.ts';

@@ -2,7 +2,7 @@
  * Summarises a run's outcome as short badges (pills). Each renders a value from the report; nothing is measured here.
  */
 import { anomaliesOf } from '../../../sim/story/dataSteps.ts';
-import { harmPhrases, harmsOf } from '../../../sim/outcome/appFigures.ts';
+import { harmPhrases, harmsOf } from '../../../sim/outcome/appMetrics.ts';
 import { CONSOLES } from '../sandbox/setup.ts';
 import { type Cohort, cohortsOf, membersPhrase, recoveryOf } from '../cohorts.ts';
 import { DOWNTIME_PARTS, downtimeParts } from '../../../sim/outcome/downtimeParts.ts';
@@ -10,7 +10,7 @@ import { LATE_MS } from '../../../sim/outcome/spans.ts';
 import type { RunOutcome } from '../../../sim/results/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
-import { duration } from '../../../sim/text/wording.ts';
+import { duration } from '../../../sim/text/formatValues.ts';
 import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
 
 export interface Pill {

@@ -1,5 +1,5 @@
 /** Turns an application into workloads of a run: one for each instance, each on its own machine. */
-import type { WorkloadFactory } from '../../../../sim/run/own.ts';
+import type { WorkloadFactory } from '../../../../sim/run/customCode.ts';
 import { Destinations } from '../destinations.ts';
 import { Watchdog } from '../watchdog/watchdog.ts';
 import { AppDisk } from './disk/appDisk.ts';

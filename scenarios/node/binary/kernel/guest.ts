@@ -6,7 +6,7 @@
  */
 import { assert } from '../../../../engine/core/errors.ts';
 import { type Bytes, EMPTY, type Host, type Timer, ms } from '../../../../engine/index.ts';
-import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
 import type { Disk } from '../../../../sim/disk/disk.ts';
 import type { RandomStream } from '../../../../sim/random/streams.ts';
 import { Printer, descriptorCalls, pipeWith } from './descriptors.ts';

@@ -1,6 +1,6 @@
 /** The state of the simulated kernel: processes, their threads and their descriptors. */
 import type { Bytes, Host } from '../../../../engine/index.ts';
-import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
 import type { Disk } from '../../../../sim/disk/disk.ts';
 import type { RandomStream } from '../../../../sim/random/streams.ts';
 import { ERROR } from './linux.ts';

@@ -11,7 +11,7 @@ import {
   SLOTS,
   bytes,
 } from '../../../../engine/index.ts';
-import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
 import type { ConnectionObserver } from '../kernel/witness.ts';
 import type { LogMessageHandlers } from '../../../../sim/events/logMessages.ts';
 

@@ -16,7 +16,7 @@ import {
   replOffset,
 } from '../../../../engine/index.ts';
 import { parseMemory } from '../../../../engine/server/config/configValues.ts';
-import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
 import { inDataDirectory } from '../kernel/files.ts';
 import type { Task } from '../kernel/task.ts';
 import type { ConnectionObserver, KernelObserver, Position } from '../kernel/witness.ts';

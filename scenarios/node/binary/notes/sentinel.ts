@@ -10,7 +10,7 @@ import {
   bytes,
 } from '../../../../engine/index.ts';
 import { mark } from '../../../../engine/core/marks.ts';
-import type { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
 import { sentinelCommandObserver } from './orders.ts';
 import type { ConnectionObserver, KernelObserver } from '../kernel/witness.ts';
 import type { LogLine } from '../../../../engine/core/logLine.ts';

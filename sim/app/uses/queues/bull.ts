@@ -4,7 +4,14 @@
  */
 import type { Bytes, Reply } from '../../../../engine/index.ts';
 import type { Operation } from '../../../client/history.ts';
-import { type ObservedCommand, RetryDeduplicator, type UsageTracker, append, itemsOf, nameOf } from '../../command.ts';
+import {
+  type ObservedCommand,
+  RetryDeduplicator,
+  type UsageTracker,
+  append,
+  itemsOf,
+  nameOf,
+} from '../../observedCommand.ts';
 import { type Delivery, type Job, type QueueRecords, newJob } from './job.ts';
 
 const HASH_WRITES: ReadonlySet<string> = new Set(['hset', 'hmset']);

@@ -1,5 +1,5 @@
 /** The records that every kind of queue provides: its jobs, and the applications that received them. */
-import type { LogicalRequest, ObservedCommand } from '../../command.ts';
+import type { LogicalRequest, ObservedCommand } from '../../observedCommand.ts';
 
 export interface Job {
   readonly by: string;

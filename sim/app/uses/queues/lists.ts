@@ -19,7 +19,7 @@ import {
   isScript,
   nameOf,
   textsIn,
-} from '../../command.ts';
+} from '../../observedCommand.ts';
 import { type Delivery, type Job, type QueueRecords, newJob } from './job.ts';
 import { type QueueMessage, messageOf } from './listLibraries.ts';
 

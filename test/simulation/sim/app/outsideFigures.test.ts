@@ -5,7 +5,7 @@ import { type Bytes, bytes, encodeCommand } from '../../../../engine/index.ts';
 import { type Shape, shapeTopology } from '../../../../scenarios/authoring/shapes.ts';
 import { assertJobCountsConsistent } from '../../../../sim/app/uses/jobs.ts';
 import { InteractiveRun, idleScenario, openScenario, runScenario } from '../../../../sim/index.ts';
-import { APP_METRICS, UNKNOWN, harmsOf } from '../../../../sim/outcome/appFigures.ts';
+import { APP_METRICS, UNKNOWN, harmsOf } from '../../../../sim/outcome/appMetrics.ts';
 
 const ignore = () => undefined;
 const NEVER = { value: { recovery: 'never' } };

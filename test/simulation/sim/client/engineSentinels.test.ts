@@ -8,7 +8,7 @@ import { readerClient } from '../../../../sim/client/reader.ts';
 import { type WriterSpec, workloadClient } from '../../../../sim/client/workload.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
 import type { PlanEntry, ResolvedScenario } from '../../../../sim/scenario.ts';
-import type { Locator } from '../../../../sim/topology/serviceWay.ts';
+import type { Locator } from '../../../../sim/topology/serviceLocator.ts';
 import { EngineDeployment, type Node, PORT } from '../../../unit/engine/server/deployment.ts';
 import { SECOND } from '../../../unit/sim/echo.ts';
 import { SERVICE } from '../../../unit/sim/client/fakeServers.ts';

@@ -12,7 +12,7 @@ import { importDeployment, noOtherFiles } from '../../../../sim/importers/deploy
 import { type EntrypointContainer, prepareNodes, rememberNodes } from '../../../../sim/topology/nodeAddresses.ts';
 import type { NodeNames } from '../../../../sim/topology/topology.ts';
 import { SECOND, makeWorld } from '../../../unit/sim/echo.ts';
-import { clientsFor, zonesOf } from '../../../../sim/client/usualClients.ts';
+import { clientsFor, zonesOf } from '../../../../sim/client/defaultClients.ts';
 
 const NODES: NodeNames = { names: ['a', 'b', 'c'], tries: 3, pauseMs: 5000, whileRunning: true };
 

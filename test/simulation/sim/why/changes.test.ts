@@ -5,7 +5,7 @@ import { expandScenario } from '../../../../sim/index.ts';
 import { renderMessage } from '../../../../sim/text/phrase.ts';
 import { checkScenario } from '../../../../sim/validate/checkScenario.ts';
 import { changesById, changesOf, withChanges } from '../../../../sim/why/changes.ts';
-import { locateSettings } from '../../../../sim/why/settingPlaces.ts';
+import { locateSettings } from '../../../../sim/why/locateSettings.ts';
 import { healthy, set } from '../../../gate/causes/healthy.ts';
 import { loaded } from '../../../gate/causes/search.ts';
 import { resolvedScenario } from '../../resolved.ts';

@@ -4,7 +4,7 @@ import type { CaseApp, CaseOutcome } from '../../../../scenarios/check/caseRun.t
 import type { FaultCase } from '../../../../scenarios/check/failures.ts';
 import { judgeRequirements, needsPairs, parseRequirements } from '../../../../scenarios/check/requirements.ts';
 import { rowOf } from '../../../../scenarios/check/table.ts';
-import { type AppHarms, HARM_NAMES } from '../../../../sim/outcome/appFigures.ts';
+import { type AppHarms, HARM_NAMES } from '../../../../sim/outcome/appMetrics.ts';
 import { measured, notMeasured } from '../../../../sim/results/outcome.ts';
 import { phrase } from '../../../../sim/text/phrase.ts';
 import { TOPOLOGY, down, faultCaseOf, losing, recovering, report, run, unverified } from './made.ts';

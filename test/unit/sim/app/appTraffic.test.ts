@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { NO_CAUSE, bytes, encodeCommand } from '../../../../engine/index.ts';
 import { AppCalls } from '../../../../sim/app/appCalls.ts';
-import { UsageTrackers } from '../../../../sim/app/uses/uses.ts';
+import { UsageTrackers } from '../../../../sim/app/uses/usageTrackers.ts';
 import { AppTraffic } from '../../../../sim/app/appTraffic.ts';
 import { History } from '../../../../sim/client/history.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { AppCalls } from '../../../../sim/app/appCalls.ts';
-import type { LogicalRequest } from '../../../../sim/app/command.ts';
+import type { LogicalRequest } from '../../../../sim/app/observedCommand.ts';
 import { Retries } from '../../../../sim/app/retries.ts';
 
 test('identical commands of several connections each count as retried, in whatever order they were lost', () => {

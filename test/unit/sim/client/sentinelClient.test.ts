@@ -9,7 +9,7 @@ import { SENTINEL_RETRY_MS, SENTINEL_TIMEOUT_MS } from '../../../../sim/client/s
 import type { ServerClient } from '../../../../sim/client/serverClient.ts';
 import { LISTENER_PING_PERIOD_MS } from '../../../../sim/client/switchListener.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
-import type { Locator } from '../../../../sim/topology/serviceWay.ts';
+import type { Locator } from '../../../../sim/topology/serviceLocator.ts';
 import { PORT, type World, makeWorld, must } from '../echo.ts';
 import { type FakeDataNode, type FakeSentinel, SERVICE, fakeDataNode, fakeSentinel } from './fakeServers.ts';
 

@@ -5,7 +5,7 @@ import { ClusterView } from '../../../../sim/verify/views/clusterView.ts';
 import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { SlotClaims } from '../../../../sim/verify/views/slotClaims.ts';
 import { checkTarget, resolveMachines, resolveProcess, resolveProcesses } from '../../../../sim/fault/target.ts';
-import type { FaultDependencies } from '../../../../sim/fault/worldParts.ts';
+import type { FaultDependencies } from '../../../../sim/fault/faultDependencies.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 
 const HALF = SLOTS / 2;

@@ -4,7 +4,7 @@ import { ScenarioError, bytes } from '../../../../engine/index.ts';
 import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { SentinelView } from '../../../../sim/verify/views/sentinelView.ts';
 import { resolveMachine, resolveMachines, resolveProcess, resolveProcesses } from '../../../../sim/fault/target.ts';
-import type { FaultDependencies } from '../../../../sim/fault/worldParts.ts';
+import type { FaultDependencies } from '../../../../sim/fault/faultDependencies.ts';
 import type { Machine } from '../../../../sim/machine/machine.ts';
 import type { SimProcess } from '../../../../sim/machine/simProcess.ts';
 

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { MESSAGE_SECTIONS } from '../../../../sim/logs/messages/messageTable.ts';
-import { isWorthTrying, unsupportedFault } from '../../../../sim/logs/scenario/unsimulated.ts';
+import { isWorthTrying, unsupportedFault } from '../../../../sim/logs/scenario/unsupportedFault.ts';
 import { type CollectedFiles, analysed, printed } from '../../../gate/logs/collectors.ts';
 import { filesIn, outageFiles } from '../../../support/outageLogs.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/core/bytes.ts';
 import { CONFIG_FILE, configText, prepareConfigFile } from '../../../../sim/machine/configFile.ts';
-import { SimDirectory } from '../../../../sim/disk/dataDirectory.ts';
+import { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
 import { RandomStreams } from '../../../../sim/random/streams.ts';
 
 const DIRECTIVES = [

@@ -4,7 +4,7 @@ import { type Bytes, type Note, SENTINEL_EVENT, bytes, causeId } from '../../../
 import type { Check, FinalState } from '../../../../sim/verify/check.ts';
 import { EpochsNeverGoBack } from '../../../../sim/verify/invariants/epochsNeverGoBack.ts';
 import { FailoverNeedsQuorum } from '../../../../sim/verify/invariants/failoverNeedsQuorum.ts';
-import { MonitoredNodes } from '../../../../sim/verify/views/namedNodes.ts';
+import { MonitoredNodes } from '../../../../sim/verify/views/monitoredNodes.ts';
 import { OneLeaderPerEpoch } from '../../../../sim/verify/invariants/oneLeaderPerEpoch.ts';
 import { OneVotePerEpoch } from '../../../../sim/verify/invariants/oneVotePerEpoch.ts';
 import { OnlyListedPromoted } from '../../../../sim/verify/invariants/onlyListedPromoted.ts';

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { type Bytes, SENTINEL_EVENT, bytes, micros } from '../../../../engine/index.ts';
 import type { FinalState } from '../../../../sim/verify/check.ts';
 import { HistoryTree } from '../../../../sim/verify/views/historyTree.ts';
-import { MonitoredNodes } from '../../../../sim/verify/views/namedNodes.ts';
+import { MonitoredNodes } from '../../../../sim/verify/views/monitoredNodes.ts';
 import type { NodeView } from '../../../../sim/verify/views/nodeView.ts';
 import { OneWritablePrimary, ROLE_CORRECTION_MS_MAX } from '../../../../sim/verify/invariants/oneWritablePrimary.ts';
 import { type SentinelView, primaryReportedBy, watchedNames } from '../../../../sim/verify/views/sentinelView.ts';

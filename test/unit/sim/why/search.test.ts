@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ExpandedScenario } from '../../../../sim/scenario.ts';
 import type { Change } from '../../../../sim/why/change.ts';
-import { ExperimentRunner } from '../../../../sim/why/lab.ts';
+import { ExperimentRunner } from '../../../../sim/why/experimentRunner.ts';
 import { harmsIn } from '../../../../sim/why/observation.ts';
 import type { RunObservation } from '../../../../sim/results/experiments.ts';
 import { Search } from '../../../../sim/why/search.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ENTRIES_MAX, LogCollector } from '../../../../../sim/logs/read/logCollector.ts';
-import { RECORD_LENGTH_MAX } from '../../../../../sim/logs/read/exportedRecords.ts';
+import { RECORD_LENGTH_MAX } from '../../../../../sim/logs/read/recordSplitter.ts';
 import { analyseLogs } from '../../../../../sim/logs/logReport.ts';
 import { dayMs, parseWindowBound } from '../../../../../sim/logs/logTime.ts';
 import { logLineText } from '../../../../../engine/core/logLine.ts';

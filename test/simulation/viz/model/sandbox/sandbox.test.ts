@@ -5,7 +5,7 @@ import { readScenario } from '../../../../../scenarios/index.ts';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
 import { type RecordingPart, incrementAfter } from '../../../../../sim/live/increments.ts';
 import { runScenario } from '../../../../../sim/index.ts';
-import { queryServer } from '../../../../../sim/run/visit.ts';
+import { queryServer } from '../../../../../sim/run/steppedRun.ts';
 import { Mirror } from '../../../../../viz/model/sandbox/mirror.ts';
 import { Sandbox } from '../../../../../viz/model/sandbox/sandbox.ts';
 import { END_MICROS, MOVES_MAX, adaptToSetup, newScript, readScript } from '../../../../../viz/model/sandbox/script.ts';

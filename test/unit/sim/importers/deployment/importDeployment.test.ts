@@ -8,7 +8,7 @@ import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { deploymentKind } from '../../../../../sim/importers/deployment/deploymentFile.ts';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { splitShellWords } from '../../../../../sim/shell/shellWords.ts';
-import { resolveFromFile } from '../../../../../sim/importers/placed.ts';
+import { resolveFromFile } from '../../../../../sim/importers/sourceLocation.ts';
 import { versionNotes } from '../../../../../sim/importers/versionNotes.ts';
 
 const SEEDS = [

@@ -1,7 +1,7 @@
 /** Tests the import of custom resources of the spotahome and OT-CONTAINER-KIT Redis operators. */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
-import { serviceLocator } from '../../../../../sim/topology/serviceWay.ts';
+import { serviceLocator } from '../../../../../sim/topology/serviceLocator.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../../../../../sim/topology/topology.ts';
 import { validateTopology } from '../../../../../sim/topology/validateTopology.ts';
 import { refusalOf } from '../../topology/refusalOf.ts';

@@ -13,7 +13,7 @@ import {
   runScenario,
 } from '../../../../../sim/index.ts';
 import { isSecretName } from '../../../../../sim/secrets/secretNames.ts';
-import { mapCommand, passwordsOf } from '../../../../../sim/secrets/passwordPlaces.ts';
+import { mapCommand, passwordsOf } from '../../../../../sim/secrets/mapPasswords.ts';
 import { revealSecrets } from '../../../../../sim/secrets/placeholders.ts';
 import { Redactor } from '../../../../../sim/secrets/redactor.ts';
 import { MARKER, leakIn } from '../../../../support/marker.ts';

@@ -7,7 +7,7 @@ import { appWorkloads } from '../../../../../../scenarios/node/app/js/appWorkloa
 import { readerIn } from '../../../../../../scenarios/node/io/files.ts';
 import { at } from '../../../../../../scenarios/authoring/plan.ts';
 import { type PlanEntry, type Scenario, runScenario, validateScenario } from '../../../../../../sim/index.ts';
-import { Tapes } from '../../../../../../sim/app/tapeRecorder.ts';
+import { Tapes } from '../../../../../../sim/app/appRecorder.ts';
 import type { ResolvedScenario } from '../../../../../../sim/scenario.ts';
 import { fewerInCi } from '../../../../../support/tiers.ts';
 

@@ -1,0 +1,120 @@
+/**
+ * The clients and probes of a scenario, and the program that creates its cluster. The same programs run on simulated
+ * and on real servers.
+ */
+import { type Host, ms } from '../../engine/index.ts';
+import type { ClientSpec, ExpandedScenario } from '../scenario.ts';
+import { clusterEndpoints, clusterPassword, clusterRolesOf } from '../topology/clusterSetup.ts';
+import { type ClusterCreation, clusterCreator } from './cluster/clusterCreator.ts';
+import type { History } from './history.ts';
+import { type ProbeRecord, probeClient } from './probe.ts';
+import { readerClient } from './reader.ts';
+import { readableKeys } from './work/keys.ts';
+import { type Recorder, isWriter, workloadClient } from './workload.ts';
+import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import type { RequestThinning } from './requestThinning.ts';
+
+/** Availability probes stop this long before the recovery phase ends, so that the nodes can converge. */
+const QUIET_MS = 2000;
+
+export interface ClientProgram {
+  readonly name: string;
+  readonly zone: string;
+  /** The client's entry point, which runs on a Host. */
+  readonly program: (host: Host) => void;
+}
+
+export interface ClientProgramContext {
+  readonly history: History;
+  readonly probes: readonly ProbeRecord[];
+  /** Microseconds since the start of the run. */
+  now(): number;
+  /** The seed for the clients' random choices. */
+  readonly seed?: number;
+  /** The request-skipping state of each client and probe that skips requests in quiet periods, by name. */
+  readonly paces?: ReadonlyMap<string, RequestThinning> | undefined;
+  /** Returns the offset within the first second at which a client starts. */
+  phaseMs(client: ClientSpec): number;
+}
+
+/** The durations of a run's phases. Do not cache them: they grow during a run with a declared data size. */
+type Phases = Pick<ExpandedScenario, 'durationMs' | 'settlingMs'>;
+
+/** Returns the time at which the availability probes stop. */
+export const probesEndMicros = ({ durationMs, settlingMs }: Phases): number =>
+  (durationMs + Math.max(0, settlingMs - QUIET_MS)) * MICROS_PER_MS;
+
+/** Creates the `Recorder` for clients that stop when the fault plan ends. */
+export const recorderOf = (phases: Phases, parts: Omit<Recorder, 'stopAtMicros'>): Recorder => ({
+  ...parts,
+  get stopAtMicros(): number {
+    return phases.durationMs * MICROS_PER_MS;
+  },
+});
+
+/** Returns a scenario's clients, followed by its availability probes, which also run during the recovery phase. */
+export const clientProgramsOf = (
+  scenario: ExpandedScenario,
+  { history, probes, now, seed, phaseMs, paces }: ClientProgramContext,
+): readonly ClientProgram[] => {
+  const { clients } = scenario.workload;
+  const registers = readableKeys(clients);
+  const recorder = recorderOf(scenario, { history, now, ...(seed === undefined ? {} : { seed }) });
+  const probesStopAt = (): number => probesEndMicros(scenario);
+  return [
+    ...clients.map((spec): ClientProgram => ({
+      name: spec.name,
+      zone: spec.zone,
+      program: during(spec, recorder, (until) =>
+        isWriter(spec)
+          ? workloadClient(spec, until, phaseMs(spec), paces?.get(spec.name))
+          : readerClient(spec, registers, until, phaseMs(spec)),
+      ),
+    })),
+    ...probes.map((record): ClientProgram => ({
+      name: record.spec.name,
+      zone: record.spec.zone,
+      program: probeClient(record, now, probesStopAt, paces?.get(record.spec.name)),
+    })),
+  ];
+};
+
+/** Returns the client's program, restricted to the period from `fromMs` to `untilMs`. */
+const during = (
+  { fromMs, untilMs }: ClientSpec,
+  recorder: Recorder,
+  programFor: (recorder: Recorder) => ClientProgram['program'],
+): ClientProgram['program'] => {
+  const program = programFor(
+    untilMs === undefined
+      ? recorder
+      : {
+          ...recorder,
+          get stopAtMicros(): number {
+            return Math.min(recorder.stopAtMicros, untilMs * MICROS_PER_MS);
+          },
+        },
+  );
+  if (fromMs === undefined) return program;
+  return (host) =>
+    void host.setTimer(ms(Math.max(0, fromMs - Math.floor(recorder.now() / MICROS_PER_MS))), () => program(host));
+};
+
+/** Returns the program that creates the topology's cluster. */
+export const creatorOf = (
+  { topology }: ExpandedScenario,
+  callbacks: Pick<ClusterCreation, 'created' | 'waits'>,
+): ClientProgram => {
+  const first = topology.processes.find(({ name }) => name === topology.cluster?.create[0]);
+  return {
+    name: 'cluster-creator',
+    zone: topology.machines.find(({ name }) => name === first?.machine)?.zone ?? 'operator',
+    program: clusterCreator({
+      ...callbacks,
+      nodes: clusterEndpoints(topology),
+      parts: clusterRolesOf(topology),
+      meetsAll: topology.cluster?.meetsAll === true,
+      password: clusterPassword(topology),
+    }),
+  };
+};

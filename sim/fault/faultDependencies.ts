@@ -1,0 +1,55 @@
+/** The parts of a simulation that faults and actions operate on. */
+import type { ClusterWatch } from '../verify/watch/clusterWatch.ts';
+import type { NodeView } from '../verify/views/nodeView.ts';
+import type { SentinelView } from '../verify/views/sentinelView.ts';
+import type { AdminTask } from '../client/cluster/clusterAdmin.ts';
+import type { Operator } from '../client/operator.ts';
+import type { Network } from '../net/network.ts';
+import type { Machine } from '../machine/machine.ts';
+import type { Pods } from '../machine/pods.ts';
+import type { SimProcess } from '../machine/simProcess.ts';
+import type { Kernel } from '../time/kernel.ts';
+import type { DisruptionLog } from '../verify/causes/disruptionLog.ts';
+
+export interface FaultDependencies {
+  readonly kernel: Kernel;
+  readonly network: Network;
+  /** All machines by name, in topology order, including client machines. */
+  readonly machines: ReadonlyMap<string, Machine>;
+  /** All processes by name: data nodes, clients and availability probes. */
+  readonly processes: ReadonlyMap<string, SimProcess>;
+  /** Names of the clients and availability probes. Each runs on a machine of the same name. */
+  readonly clients: ReadonlySet<string>;
+  /** The data nodes, sorted by name. */
+  readonly views: readonly NodeView[];
+  /** The sentinels, sorted by name. */
+  readonly sentinels: readonly SentinelView[];
+  /** Returns the most recently elected sentinel, running or not, or `null` if none has been elected. */
+  sentinelLeader(): SentinelView | null;
+  /** The cluster nodes and slot owners. Empty if there is no cluster. */
+  readonly cluster: Pick<ClusterWatch, 'nodes' | 'nameOf' | 'owner' | 'owners'>;
+  /** Which faults affected which processes. Faults register themselves when injected. */
+  readonly hindrances: DisruptionLog;
+  readonly pods: Pods;
+  readonly proxies?: readonly SimProcess[];
+  readonly operator: Operator;
+  readonly operatorProcess: SimProcess;
+  /** Returns the server's password, or `null` if it has none. */
+  passwordOf(process: SimProcess): string | null;
+  /**
+   * Starts a process that performs a task over the network. The processes are named `redis-cli`, `redis-cli-2`, and so
+   * on.
+   */
+  startTool(task: AdminTask): SimProcess;
+  /** The password of the cluster nodes. */
+  readonly clusterPassword: string | undefined;
+  /**
+   * The primary that each client or sentinel currently sees, as `address:port`. For a sentinel, this is its first
+   * monitored primary.
+   */
+  readonly beliefs: ReadonlyMap<string, string>;
+  /** Called when a machine has powered on again without a plan action. Restart policies then start its processes. */
+  bootedByItself(machine: Machine): void;
+  /** Starts each of the given processes that is down and is a server, a proxy or an outside client. */
+  restart(processes: readonly SimProcess[]): void;
+}

@@ -1,0 +1,90 @@
+/** Tests which faults can explain why one process receives nothing from another, by their time, reach and duration. */
+import { describe, expect, test } from 'vitest';
+import { causeId } from '../../../../../engine/index.ts';
+import { DisruptionLog, type FaultScope } from '../../../../../sim/verify/causes/disruptionLog.ts';
+import type { SimProcess } from '../../../../../sim/machine/simProcess.ts';
+
+const process = (name: string): SimProcess => ({ name, machine: { name, stack: { name } } }) as unknown as SimProcess;
+const here = process('here');
+const there = process('there');
+const aside = process('aside');
+const stack = ({ machine }: SimProcess): SimProcess['machine']['stack'] => machine.stack;
+
+/**
+ * Adds a fault at event 10, and returns whether it explains why `here` has had no message from `there` since the event
+ * `since`.
+ */
+const silenced = (reach: FaultScope, since: number, isLasting = false, endedBy?: number): boolean => {
+  const hindrances = new DisruptionLog();
+  const entry = hindrances.add(causeId(10), 1000, 'it', reach, isLasting);
+  if (endedBy !== undefined) hindrances.end(entry, causeId(endedBy), 2000);
+  return hindrances.whySilent(here, there, causeId(since)).length === 1;
+};
+
+describe('the reach of a fault', () => {
+  test.each([
+    ['the one that is not heard', { processes: [there] }, true],
+    ['its machine', { machines: [there.machine] }, true],
+    ['the listener', { processes: [here] }, true],
+    ['somebody else', { processes: [aside], machines: [aside.machine] }, false],
+    ['the way there', { paths: [{ from: [stack(here)], to: [stack(aside), stack(there)] }] }, true],
+    ['the way back', { paths: [{ from: [stack(there)], to: [stack(here)] }] }, true],
+    [
+      'another way',
+      {
+        paths: [
+          { from: [stack(here)], to: [stack(aside)] },
+          { from: [stack(aside)], to: [stack(there)] },
+        ],
+      },
+      false,
+    ],
+    ['nobody', {}, false],
+  ] as readonly (readonly [string, FaultScope, boolean])[])(
+    'whySilent blames a fault only if it affects either peer or their link: %s',
+    (_, reach, expected) => expect(silenced(reach, 5)).toBe(expected),
+  );
+});
+
+describe('the time of a fault', () => {
+  const reach: FaultScope = { processes: [there] };
+  test("an instantaneous fault explains a peer's silence only if it came after the last message", () => {
+    expect(silenced(reach, 9)).toBe(true);
+    expect(silenced(reach, 11)).toBe(false);
+  });
+
+  test("a lasting fault explains a peer's silence while active, or if it ended after the last message", () => {
+    expect(silenced(reach, 11, true)).toBe(true);
+    expect(silenced(reach, 11, true, 15)).toBe(true);
+    expect(silenced(reach, 20, true, 15)).toBe(false);
+  });
+
+  test("a kill explains a peer's silence until it restarts, even if a message arrived after the kill", () => {
+    expect(silenced({ ...reach, stands: () => true }, 11)).toBe(true);
+    expect(silenced({ ...reach, stands: () => false }, 11)).toBe(false);
+    // A power loss that a boot has already ended, although its plan step is still active.
+    expect(silenced({ ...reach, stands: () => false }, 11, true)).toBe(false);
+  });
+});
+
+describe('lookups of recorded faults', () => {
+  test('recorded faults can be looked up by time, by ID and by the process that they affected', () => {
+    const hindrances = new DisruptionLog();
+    expect(hindrances.lastBefore(5000)).toBe(0);
+    expect(hindrances.lastAt(here, 9000)).toBeNull();
+    hindrances.add(causeId(10), 1000, 'first', { processes: [here] }, false);
+    const cut = hindrances.add(
+      causeId(20),
+      2000,
+      'second',
+      { paths: [{ from: [stack(aside)], to: [stack(here)] }] },
+      true,
+    );
+    expect([hindrances.lastBefore(2000), hindrances.lastBefore(2001)]).toEqual([10, 20]);
+    expect(hindrances.lastOn(here)?.what).toBe('first');
+    expect(hindrances.find(causeId(20))?.what).toBe('second');
+    expect(hindrances.lastAt(here, 9000)).toBe(9000);
+    hindrances.end(cut, causeId(30), 3000);
+    expect([hindrances.lastAt(here, 9000), hindrances.lastAt(there, 9000)]).toEqual([3000, null]);
+  });
+});

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { renderMessage } from '../../../../sim/text/phrase.ts';
+import { describeCost } from '../../../../sim/why/describeCauses.ts';
+import type { RunObservation } from '../../../../sim/results/experiments.ts';
+
+const run = (lost: number, unverified: number) =>
+  ({ lost, unverified, violated: [], missingReplicas: 0 }) as unknown as RunObservation;
+
+test('a change is not blamed for lost writes that the original run could not verify', () => {
+  expect(renderMessage(describeCost([], run(2, 756), run(14, 0), [{ kind: 'loss' }]) ?? '')).toContain(
+    '14 writes are known to be lost instead of 2, with 0 unverified instead of 756',
+  );
+  expect(renderMessage(describeCost([], run(2, 0), run(14, 0), [{ kind: 'loss' }]) ?? '')).toContain(
+    '14 writes are lost instead of 2.',
+  );
+});
