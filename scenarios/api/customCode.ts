@@ -12,7 +12,7 @@ import {
   type LoadedCustomModules,
   NO_CUSTOM_MODULES,
   loadCustomModules,
-} from '../node/runner/ownModules.ts';
+} from '../node/runner/customModules.ts';
 import { App } from './app.ts';
 import { type FilePath, isPath, urlOf } from './paths.ts';
 import { realServers } from '../node/binary/realServers.ts';

@@ -3,7 +3,7 @@ import type { NeverExercised } from '../../sim/explore/coverage.ts';
 import type { RunOutcome } from '../../sim/results/outcome.ts';
 import type { PlanEntry, PlanTime } from '../../sim/scenario.ts';
 import type { RunAccount } from '../../sim/results/explanation.ts';
-import { describeTarget } from '../authoring/describeEntry.ts';
+import { describeTarget } from '../authoring/describeTarget.ts';
 import { guarded } from '../../sim/text/command.ts';
 import { quotedAccount } from '../node/io/accountText.ts';
 import { shrinkLine } from '../node/io/replayLine.ts';

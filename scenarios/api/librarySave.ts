@@ -9,11 +9,11 @@ import { pathFrom } from '../node/io/files.ts';
 import { replayLine } from '../node/io/replayLine.ts';
 import { replayCommandFor, saveUnderFreeName } from '../node/runner/failureFiles.ts';
 import { type SeedResult, runSeed } from '../node/runner/seedResult.ts';
-import { recordLoadedApps } from '../node/runner/taped.ts';
+import { recordLoadedApps } from '../node/runner/recordApps.ts';
 import { type LoadedCode, isFunction, moduleUrlsOf } from './customCode.ts';
 import { isPath, pathOf } from './paths.ts';
 import { savedBinaries } from '../node/binary/binaries.ts';
-import { customModuleFlags } from '../node/runner/savedOwn.ts';
+import { customModuleFlags } from '../node/runner/savedModules.ts';
 
 /** Where runs are saved by default. */
 export const SAVE_DIRECTORY_DEFAULT = 'faultline-failures';

@@ -37,8 +37,8 @@ import {
 import { withSecretNames } from '../node/app/js/appSecrets.ts';
 import { withFittedPlan } from '../node/runner/fittedPlan.ts';
 import { replayLine } from '../node/io/replayLine.ts';
-import { withOrigin } from '../node/runner/reproducible.ts';
-import { customModuleFlags } from '../node/runner/savedOwn.ts';
+import { withOrigin } from '../node/runner/resultOrigin.ts';
+import { customModuleFlags } from '../node/runner/savedModules.ts';
 import {
   BINARY_OPTIONS,
   type BinaryOptions,

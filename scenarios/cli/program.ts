@@ -13,7 +13,7 @@ import type { ExploreFlags } from './options/exploreOptions.ts';
 import type { CheckFlags } from './options/checkOptions.ts';
 import type { ClaimsFlags } from './catalog/claimsCommand.ts';
 import type { CompareFlags } from './compare/compareCommand.ts';
-import { tuneCompiler } from './compiling.ts';
+import { tuneCompiler } from './tuneCompiler.ts';
 import { addSizeOptions } from './sizeOptions.ts';
 import { FAULTLINE } from '../../sim/text/command.ts';
 import { nearest } from '../../sim/text/nearest.ts';

@@ -1,6 +1,6 @@
 /** The flags of `run`. */
 import type { Command } from 'commander';
-import { tuneCompiler } from './compiling.ts';
+import { tuneCompiler } from './tuneCompiler.ts';
 import { translate } from '../node/io/language.ts';
 import { RUN_EXAMPLES } from './helpExamples.ts';
 import type { RunFlags } from './options/options.ts';

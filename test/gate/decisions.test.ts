@@ -8,7 +8,7 @@ import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import type { FaultTable } from '../../scenarios/check/faultTable.ts';
 import { decideFixes } from '../../scenarios/check/findings/decisions.ts';
 import { findingOf, suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
-import { briefFixText } from '../../scenarios/check/findings/fixWords.ts';
+import { briefFixText } from '../../scenarios/check/findings/fixText.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import type { CheckRow } from '../../scenarios/check/table.ts';
 import type { DeploymentFile } from '../../sim/index.ts';

@@ -14,7 +14,7 @@ import {
   loadDeployment,
 } from '../../scenarios/check/checkDeployment.ts';
 import { checkDeployment } from '../../scenarios/check/checkHere.ts';
-import { changeOf } from '../../scenarios/check/findings/change.ts';
+import { changeOf } from '../../scenarios/check/findings/deploymentChange.ts';
 import type { Rollout } from '../../scenarios/check/findings/finding.ts';
 import { platformOf } from '../../scenarios/check/findings/platform.ts';
 import { proceduresOf } from '../../scenarios/check/findings/procedures.ts';

@@ -4,7 +4,7 @@ import { withOrder } from '../../sim/importers/podUpdate.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { baselineScenario, caseScenario } from '../../scenarios/check/caseScenario.ts';
 import { faultCaseNamed } from '../../scenarios/check/failures.ts';
-import { changeOf } from '../../scenarios/check/findings/change.ts';
+import { changeOf } from '../../scenarios/check/findings/deploymentChange.ts';
 import { twinsOf } from '../../scenarios/check/interchangeable.ts';
 import { readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
 import { redactTopology, revealSecrets } from '../../sim/secrets/placeholders.ts';

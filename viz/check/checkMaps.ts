@@ -12,7 +12,7 @@ import {
   verdictLabel,
 } from '../../scenarios/check/rowLabels.ts';
 import { failCell, lostCell } from '../../scenarios/check/summary/faultLines.ts';
-import { outageText } from '../../scenarios/check/summary/rowWords.ts';
+import { outageText } from '../../scenarios/check/summary/rowText.ts';
 import type { CheckReport, CheckRow } from '../../scenarios/check/table.ts';
 import { describeMeasurement, extentPhrase } from '../../sim/results/outcomeText.ts';
 import type { Localize } from '../texts/spoken.ts';

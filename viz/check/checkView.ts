@@ -22,7 +22,7 @@ import { faultList } from './faultList.ts';
 import { headroomView } from './headroomView.ts';
 import { summaryView } from '../panels/summary.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
-import { type FixText, fixWords, rolloutText, severityLabel } from '../../scenarios/check/findings/fixWords.ts';
+import { type FixText, fixWords, rolloutText, severityLabel } from '../../scenarios/check/findings/fixText.ts';
 import { caseProof } from '../../scenarios/check/findings/proofs.ts';
 
 /** Opens the run of a fault case, given its scenario as JSON. */

@@ -2,7 +2,7 @@
  * The labels of the action menu. English labels come from the table of fault kinds, and this file has the Korean. A
  * label without a translation falls back to English, so a new fault kind is usable immediately.
  */
-import { describeTarget } from '../../scenarios/authoring/describeEntry.ts';
+import { describeTarget } from '../../scenarios/authoring/describeTarget.ts';
 import { targetsKorean } from '../../scenarios/locale/ko/targets.ts';
 import { targetPhrase } from '../../sim/fault/targetPhrase.ts';
 import { renderMessage } from '../../sim/text/phrase.ts';

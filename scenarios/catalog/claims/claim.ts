@@ -12,7 +12,7 @@ import type { ClusterCell } from '../quorum/clusterCells.ts';
 import type { ClusterRow } from '../quorum/clusterTable.ts';
 import type { QuorumCell } from '../quorum/cells.ts';
 import type { QuorumRow } from '../quorum/table.ts';
-import type { ObservedRun } from './seen.ts';
+import type { ObservedRun } from './observedRun.ts';
 
 /** The seed of a case's first run. */
 export const CLAIM_SEED = 1;

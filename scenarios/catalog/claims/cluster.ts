@@ -25,7 +25,7 @@ import {
   replyTo,
   roleOf,
   seconds,
-} from './seen.ts';
+} from './observedRun.ts';
 
 const FIRST = 'n1';
 /** The replica of n1. */

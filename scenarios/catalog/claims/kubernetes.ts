@@ -3,7 +3,7 @@ import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
 import type { ProcessSpec } from '../../../sim/topology/topology.ts';
 import { helmThreePods } from '../sentinel/helmPods.ts';
 import type { Claim } from './claim.ts';
-import { injectedMs, joinSentences, notesOf } from './seen.ts';
+import { injectedMs, joinSentences, notesOf } from './observedRun.ts';
 
 const WORDS: Readonly<Record<ProcessSpec['kind'], Sentence>> = {
   redis: 'Redis',

@@ -2,10 +2,10 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { persistedRestart } from '../persistence/primaryRestart.ts';
 import { powerLossSnapshots } from '../persistence/powerLoss.ts';
-import { unpersistedPrimaryReborn } from '../sentinel/unseen.ts';
+import { unpersistedPrimaryReborn } from '../sentinel/undetectedFailures.ts';
 import type { Claim } from './claim.ts';
 import { loadsLog, loadsSnapshot, logAndSnapshot } from './persistenceRuns.ts';
-import { type ObservedRun, countSwitches, infoField, replyTo, seconds } from './seen.ts';
+import { type ObservedRun, countSwitches, infoField, replyTo, seconds } from './observedRun.ts';
 
 const BYTES_PER_KB = 1000;
 const LOADED = /^DB loaded from (?:disk|append only file): ([0-9.]+) seconds$/;

@@ -21,7 +21,7 @@ import {
   promotions,
   replyTo,
   seconds,
-} from './seen.ts';
+} from './observedRun.ts';
 
 const MAIN = 'redis-main';
 const REPLICAS = ['redis-replica-1', 'redis-replica-2'] as const;

@@ -18,7 +18,7 @@ import {
   type ClaimResult,
   judge,
 } from './claim.ts';
-import { type ObservedRun, observeRun } from './seen.ts';
+import { type ObservedRun, observeRun } from './observedRun.ts';
 
 /** The number of seeds for each Sentinel table cell that a claim uses. `faultline quorum` runs the whole table. */
 const CELL_SEEDS = 3;

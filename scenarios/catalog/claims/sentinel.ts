@@ -7,7 +7,7 @@ import { SENTINEL_EVENT, SENTINEL_FIELD } from '../../../sim/protocolNames.ts';
 import { whichReplica } from '../lessons/promotion.ts';
 import { primaryIsolated, primaryKilled, primaryPowerLoss } from '../sentinel/primaryDies.ts';
 import { besideEachRedis, twoSentinels } from '../sentinel/quorum.ts';
-import { replicaPriorities } from '../sentinel/whoIsPromoted.ts';
+import { replicaPriorities } from '../sentinel/replicaSelection.ts';
 import type { Claim } from './claim.ts';
 import {
   type ObservedRun,
@@ -24,7 +24,7 @@ import {
   replyTo,
   seconds,
   sentinelEvents,
-} from './seen.ts';
+} from './observedRun.ts';
 import {
   ASK_ADDRESS,
   ASK_PRIMARY,

@@ -5,7 +5,7 @@ import { type QuorumRow, quorumReport } from '../quorum/table.ts';
 import { primaryKilled } from '../sentinel/primaryDies.ts';
 import { helmFivePods } from '../sentinel/helmPods.ts';
 import type { Claim } from './claim.ts';
-import { countSwitches, injectedMs, joinSentences, nodeOf, pluralise, promotions, seconds } from './seen.ts';
+import { countSwitches, injectedMs, joinSentences, nodeOf, pluralise, promotions, seconds } from './observedRun.ts';
 
 const cell = (sentinels: number, quorum: number, failed: number): QuorumCell => ({ sentinels, quorum, failed });
 

@@ -3,7 +3,7 @@ import { said } from '../../../engine/core/said.ts';
 import { INFO_REPLICATION } from '../../../sim/protocolNames.ts';
 import type { Claim } from './claim.ts';
 import { oneNodeDies } from './replicationRuns.ts';
-import { infoField, injectedMs, promotions, replyTo, seconds } from './seen.ts';
+import { infoField, injectedMs, promotions, replyTo, seconds } from './observedRun.ts';
 
 export const standaloneClaims: readonly Claim[] = [
   {

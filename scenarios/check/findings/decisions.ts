@@ -14,7 +14,7 @@ import { rankedRows } from '../summary/harms.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import type { FindingsResult } from './findFindings.ts';
 import type { Finding, FixDecision } from './finding.ts';
-import { isUsable, phraseLookup } from './fixWords.ts';
+import { isUsable, phraseLookup } from './fixText.ts';
 import { type SideEffect, sideEffectsOf } from './sideEffects.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { severityOf } from './harm.ts';

@@ -26,7 +26,7 @@ import { type RolloutTools, type ShownLoss, findRollouts } from './rollout.ts';
 import { renderMessage } from '../../../sim/text/phrase.ts';
 import { type Load, type LoadedDeployment, withFixes } from '../../../sim/importers/fix/withFix.ts';
 import type { FaultTable } from '../faultTable.ts';
-import { alignWithPrevious } from './change.ts';
+import { alignWithPrevious } from './deploymentChange.ts';
 import { type Coverage, coverHarms } from './coverHarms.ts';
 import { isDown } from './proofs.ts';
 import { type Problem, isFixed, problemOf, toFinding } from './problem.ts';

@@ -2,7 +2,7 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Fix, isSetAtRuntime } from '../../../sim/importers/fix/fix.ts';
 import { type ProcessSpec, type Topology, configFileOf, directiveOf } from '../../../sim/topology/topology.ts';
-import type { DeploymentChange } from './change.ts';
+import type { DeploymentChange } from './deploymentChange.ts';
 import type { Procedure, Recipients, Step } from './steps.ts';
 import { dataNodesOf, hasAof, isPod, primaryOf, runningNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 

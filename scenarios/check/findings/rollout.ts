@@ -22,7 +22,7 @@ import { type RaceSample, type VariedOutcome, countsForDowntime, lossRunsOf, sam
 import { assuming } from '../variants.ts';
 import { type Runs, isComplete } from '../runs.ts';
 import { seedsNeeded } from '../seedsNeeded.ts';
-import { type DeploymentChange, changeOf } from './change.ts';
+import { type DeploymentChange, changeOf } from './deploymentChange.ts';
 import type { Rollout } from './finding.ts';
 import { type Platform, namesOf } from './platform.ts';
 import { DIRECTLY, preparations, proceduresOf, savesFirst } from './procedures.ts';

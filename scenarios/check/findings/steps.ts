@@ -19,7 +19,7 @@ import {
 } from '../caseScenario.ts';
 import { RESTART_MS } from '../failures.ts';
 import { sizedOf } from '../sizeScenarios.ts';
-import { type DeploymentChange, isHeldBack } from './change.ts';
+import { type DeploymentChange, isHeldBack } from './deploymentChange.ts';
 import { type Platform, namesOf } from './platform.ts';
 import { isPod } from '../../../sim/importers/roles.ts';
 

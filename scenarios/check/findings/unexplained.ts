@@ -1,7 +1,7 @@
 /** Catch-all findings for data loss or downtime that no other rule explains, so that a missing rule hides nothing. */
 import { said } from '../../../engine/core/said.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { downtimeClause, faultClause, lossClause } from '../summary/rowWords.ts';
+import { downtimeClause, faultClause, lossClause } from '../summary/rowText.ts';
 import type { FindingRule, Suspicion } from './finding.ts';
 import type { Harm } from './harm.ts';
 import { originsOf } from './proofs.ts';

@@ -8,7 +8,7 @@ import { type Wording, joinMessages } from '../../../sim/text/phrase.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { HARM, downtimeHarm, isUnmeasured, lossHarm, rankedRows } from './harms.ts';
-import { eventsOf, faultClause, lostText, outageText } from './rowWords.ts';
+import { eventsOf, faultClause, lostText, outageText } from './rowText.ts';
 
 /** A cell of the column "data lost" or "writes fail". */
 export interface HarmCell {

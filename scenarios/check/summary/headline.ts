@@ -10,7 +10,7 @@ import type { Finding } from '../findings/finding.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { assuming } from '../variants.ts';
 import { HARM, downtimeHarm, harmOf, isLikely, isUnmeasured, lossHarm, rankedRows } from './harms.ts';
-import { downtimeClause, faultClause, lossClause, mayBeSupervised, needsOperator, roughDuration } from './rowWords.ts';
+import { downtimeClause, faultClause, lossClause, mayBeSupervised, needsOperator, roughDuration } from './rowText.ts';
 
 const join = (first: Said, second: Said): Said => said`${first} ${second}`;
 

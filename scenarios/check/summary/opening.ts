@@ -12,12 +12,12 @@ import { amountText, duration, listPhrase } from '../../../sim/text/formatValues
 import { chartPhrases, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
-import { instructionText, isUsable } from '../findings/fixWords.ts';
+import { instructionText, isUsable } from '../findings/fixText.ts';
 import { assuming } from '../variants.ts';
 import { type CheckReport, type CheckRow, isSurvived } from '../table.ts';
 import { HARM, harmOf, isUnmeasured, rankedRows } from './harms.ts';
 import { headlineOf } from './headline.ts';
-import { faultClause, mayBeSupervised, outageText } from './rowWords.ts';
+import { faultClause, mayBeSupervised, outageText } from './rowText.ts';
 import { clusterPrimariesOf, dataNodesOf, hasAof, hasSavePoints, isSpare } from '../../../sim/importers/roles.ts';
 
 export type OpeningLine = SummaryLine<'verdict' | 'read' | 'loss' | 'downtime' | 'change' | 'limits'>;

@@ -23,7 +23,7 @@ import { dnsArguments, dnsOf } from '../options/dnsFlags.ts';
 import { CheckRuns } from '../../node/runner/checkRuns.ts';
 import { showRun } from './checkShow.ts';
 import { type Detail, checkJson, checkText } from './checkText.ts';
-import type { PrintableCheck } from '../ci/printed.ts';
+import type { PrintableCheck } from '../ci/printableCheck.ts';
 import { readBaseline } from '../ci/baselineFile.ts';
 import { checkReportPaths, writeReports } from '../ci/checkReports.ts';
 import {
@@ -44,7 +44,7 @@ import { choiceOf, deploymentArguments, inheritedNames } from '../options/deploy
 import { sizeArguments } from '../options/sizeFlags.ts';
 import { readerBeside, recordingReader, shownPath } from '../../node/io/files.ts';
 import { Outputs } from '../../node/io/outputs.ts';
-import { customModuleFlags } from '../../node/runner/savedOwn.ts';
+import { customModuleFlags } from '../../node/runner/savedModules.ts';
 import { readSinglePage, withCheck } from '../output/singlePage.ts';
 import { styleFor } from '../../node/io/tables.ts';
 import { upgradeCommand } from './upgradeCommand.ts';
@@ -52,7 +52,7 @@ import { NOTHING_WRITTEN, fixTargets, writeFixed } from './fixedFiles.ts';
 import { unreadOverride } from '../ci/findDeployment.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
-import { type CustomModules, NO_CUSTOM_MODULES } from '../../node/runner/ownModules.ts';
+import { type CustomModules, NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
 import type { DeploymentSources } from '../../../sim/importers/fix/withFix.ts';
 import { CannotStartError } from '../../../sim/importers/cannotStart.ts';
 import { type Unstarted, unstartedReport } from '../../check/unstartedReport.ts';

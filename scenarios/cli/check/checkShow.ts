@@ -3,7 +3,7 @@ import type { DeploymentFile } from '../../../sim/importers/deployment/importDep
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { CheckFlags } from '../options/checkOptions.ts';
 import { parseRunFlags } from '../options/options.ts';
-import type { CustomModules } from '../../node/runner/ownModules.ts';
+import type { CustomModules } from '../../node/runner/customModules.ts';
 import { runInputs } from '../run/runCommand.ts';
 
 /** Runs and reports one scenario for `check --show`. `again` is the command line without `--show`. */

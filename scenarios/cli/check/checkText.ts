@@ -15,7 +15,7 @@ import type { CheckResults } from '../documents/jsonDocuments.ts';
 import { shortReport } from './shortReport.ts';
 import { listPhrase } from '../../../sim/text/formatValues.ts';
 import { byHarm } from '../../check/summary/harms.ts';
-import type { PrintableCheck } from '../ci/printed.ts';
+import type { PrintableCheck } from '../ci/printableCheck.ts';
 
 /** The level of detail of the output. `{ finding }` prints only the finding with that ID. */
 export type Detail = 'quiet' | 'brief' | 'verbose' | { readonly finding: string };

@@ -1,11 +1,11 @@
 /** Formats findings for the terminal, each with its severity, its evidence, and its fix as a diff. */
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
-import { type FixText, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
+import { type FixText, fixWords, severityLabel } from '../../check/findings/fixText.ts';
 import { localize, localizeLine, translate } from '../../node/io/language.ts';
 import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
 import type { Location } from '../ci/locations.ts';
 import { listPhrase } from '../../../sim/text/formatValues.ts';
-import type { FindingLocator } from '../ci/printed.ts';
+import type { FindingLocator } from '../ci/printableCheck.ts';
 
 const FAULTS_MAX = 8;
 

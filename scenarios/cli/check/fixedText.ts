@@ -1,10 +1,10 @@
 /** Formats the output of `check --fix`: the changes written, how to apply them, and which results they change. */
-import { isUsable, rolloutText, sideEffectsText } from '../../check/findings/fixWords.ts';
+import { isUsable, rolloutText, sideEffectsText } from '../../check/findings/fixText.ts';
 import { NOTHING, SHOWN_VERDICTS, shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckRow } from '../../check/table.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, table, toned, wrap } from '../../node/io/tables.ts';
-import type { PrintableCheck } from '../ci/printed.ts';
+import type { PrintableCheck } from '../ci/printableCheck.ts';
 import { countsText, downtimeText, lossText, verdictText } from './faultsText.ts';
 import { fixText, unwrittenLines } from './findingsText.ts';
 

@@ -6,7 +6,7 @@ import { phrase, renderMessage } from '../../../sim/text/phrase.ts';
 import { describeMeasurement, downtimePhrase, extentPhrase } from '../../../sim/results/outcomeText.ts';
 import { escapeControls } from '../../node/io/language.ts';
 import { type Outputs, checkOutput } from '../../node/io/outputs.ts';
-import type { PrintableCheck } from './printed.ts';
+import type { PrintableCheck } from './printableCheck.ts';
 import type { CheckOptions } from '../options/checkOptions.ts';
 import { annotation, failWith, junitBuilder, withOutput } from '../output/ciReports.ts';
 import { packageVersion } from '../output/packageVersion.ts';

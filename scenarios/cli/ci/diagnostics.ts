@@ -5,12 +5,12 @@
 import { renderMessage } from '../../../sim/text/phrase.ts';
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
 import { pathFrom } from '../../node/io/files.ts';
-import type { PrintableCheck } from './printed.ts';
+import type { PrintableCheck } from './printableCheck.ts';
 import type { ConfigFile } from './configFile.ts';
 import type { GateDecision, JudgedFinding } from './gate.ts';
 import type { Location, Locator } from './locations.ts';
 import { STDIN_NAME } from './standardInput.ts';
-import { fixWords } from '../../check/findings/fixWords.ts';
+import { fixWords } from '../../check/findings/fixText.ts';
 
 /** A problem of a check. */
 export interface Diagnostic {

@@ -5,10 +5,10 @@
  * Source: "GitHub Flavored Markdown Spec".
  */
 import { renderMessage } from '../../../sim/text/phrase.ts';
-import { briefFixText } from '../../check/findings/fixWords.ts';
+import { briefFixText } from '../../check/findings/fixText.ts';
 import { downtimeLabel, lossLabel, shownVerdict, verdictLabel } from '../../check/rowLabels.ts';
 import { escapeControls } from '../../node/io/language.ts';
-import type { PrintableCheck } from './printed.ts';
+import type { PrintableCheck } from './printableCheck.ts';
 import type { BaselineComparison } from '../documents/baselineDocument.ts';
 import { type Diagnostic, findingDetails, findingTextInEnglish } from './diagnostics.ts';
 import type { GateDecision } from './gate.ts';

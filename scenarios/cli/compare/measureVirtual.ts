@@ -8,7 +8,7 @@ import { untestedOf } from '../../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { MeasuredRun } from './comparison.ts';
 import type { LoggedLine } from '../../node/real/eventLog.ts';
-import { comparedMetricsOf } from '../../node/real/figures.ts';
+import { comparedMetricsOf } from '../../node/real/comparedMetrics.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /** The log levels that a server writes by default. */

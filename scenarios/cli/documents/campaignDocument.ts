@@ -5,7 +5,7 @@ import type { MetricName } from '../../../sim/results/metricName.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
-import type { CustomCodeHash } from '../../node/runner/ownCode.ts';
+import type { CustomCodeHash } from '../../node/runner/customCodeHashes.ts';
 
 /** The distribution of a metric over the runs that measured it. */
 export interface CampaignMetric extends Distribution {

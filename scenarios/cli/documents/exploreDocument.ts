@@ -10,7 +10,7 @@ import type { CampaignState, ExcuseGroup } from '../../../sim/explore/campaignSt
 import type { ShardHeader, SometimesRow } from './campaignDocument.ts';
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import type { SavedRun } from '../../index.ts';
-import type { CustomCodeHash } from '../../node/runner/ownCode.ts';
+import type { CustomCodeHash } from '../../node/runner/customCodeHashes.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
 
 export interface FailedRow extends FailureClass, Detail {

@@ -83,7 +83,7 @@ export const explainCommand = async (paths: readonly string[], flags: ExplainFla
   const tried =
     flags.scenario === undefined
       ? null
-      : await (await import('./triedScenario.ts')).tryScenario(analysis, flags.scenario, flags);
+      : await (await import('./tryScenario.ts')).tryScenario(analysis, flags.scenario, flags);
   if (page !== null && flags.html !== undefined) outputs.write(flags.html, () => withLogReport(page, report));
   const style = styleFor(process.stdout);
   const isVerbose = flags.verbose === true;

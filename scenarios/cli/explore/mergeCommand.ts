@@ -18,8 +18,8 @@ import {
   appSettingsHashes,
   customCodeHashes,
   differentBinaries,
-} from '../../node/runner/ownCode.ts';
-import { resolveCustomModules } from '../../node/runner/ownModules.ts';
+} from '../../node/runner/customCodeHashes.ts';
+import { resolveCustomModules } from '../../node/runner/customModules.ts';
 import { ExploreProgress } from '../output/progress.ts';
 import { hasRuns } from '../run/runsPart.ts';
 import { readShardPart } from './shardPart.ts';

@@ -12,7 +12,7 @@ import { type SavedRun, readSavedRun, saveRun } from '../../index.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import type { FinishedCampaign } from './exploreRun.ts';
-import { appSettingsHashes, customCodeHashes } from '../../node/runner/ownCode.ts';
+import { appSettingsHashes, customCodeHashes } from '../../node/runner/customCodeHashes.ts';
 import { readShard } from '../run/shardReports.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
 import { ANYTHING, TEXT, like, listOf } from '../../../sim/schema/stored.ts';

@@ -9,7 +9,7 @@ import { FAULTLINE } from '../../../sim/text/command.ts';
 import type { AgainstFlags } from './againstFlags.ts';
 import type { AppFlags } from './appFlags.ts';
 import type { BinaryFlags } from './binaryFlags.ts';
-import type { RunnerSetup } from '../../node/runner/runWith.ts';
+import type { RunnerSetup } from '../../node/runner/runner.ts';
 import { WORKERS_MAX, durationMsOf, parseCount, parseSeed, parseShard } from './options.ts';
 import type { Shard } from '../documents/campaignDocument.ts';
 

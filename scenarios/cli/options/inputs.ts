@@ -25,7 +25,7 @@ import { deploymentFileOf } from '../../authoring/resolve.ts';
 import { assignAppZones, servicesIn } from './appFlags.ts';
 import { withSecretNames } from '../../node/app/js/appSecrets.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
-import { withoutRecordings } from '../../node/runner/taped.ts';
+import { withoutRecordings } from '../../node/runner/recordApps.ts';
 import {
   type DeploymentFlags,
   choiceOf,
@@ -34,8 +34,8 @@ import {
   versionChoice,
 } from './deploymentFlags.ts';
 import { readTextFile, readerBeside, readerIn, recordingReader, shownPath } from '../../node/io/files.ts';
-import { type CustomModules, NO_CUSTOM_MODULES, loadCustomModules } from '../../node/runner/ownModules.ts';
-import { customModuleFlags, modulesForSavedRun, notEvaluatedWarning } from '../../node/runner/savedOwn.ts';
+import { type CustomModules, NO_CUSTOM_MODULES, loadCustomModules } from '../../node/runner/customModules.ts';
+import { customModuleFlags, modulesForSavedRun, notEvaluatedWarning } from '../../node/runner/savedModules.ts';
 import { withDelay } from './delayFlag.ts';
 import { type SizeFlags, sizeArguments, sizeChoiceOf } from './sizeFlags.ts';
 import { applySize } from '../../../sim/importers/deployment/applySize.ts';

@@ -1,8 +1,8 @@
 /** Loads a saved run for a replay, with the modules and binaries that the command line names. */
 import type { Said } from '../../../engine/core/said.ts';
 import type { SavedRun } from '../../index.ts';
-import { type CustomModules, resolveCustomModules } from '../../node/runner/ownModules.ts';
-import { binaryMismatchWarning } from '../../node/runner/savedOwn.ts';
+import { type CustomModules, resolveCustomModules } from '../../node/runner/customModules.ts';
+import { binaryMismatchWarning } from '../../node/runner/savedModules.ts';
 import { type BinaryFlags, binariesOf } from './binaryFlags.ts';
 import { type Input, checkInput, loadSavedRun, savedInput } from './inputs.ts';
 

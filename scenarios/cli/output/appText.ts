@@ -3,7 +3,7 @@ import { downtimePhrase } from '../../../sim/results/outcomeText.ts';
 import type { AppReport, RunReport } from '../../../sim/report.ts';
 import type { Downtime, Measurement } from '../../../sim/results/outcome.ts';
 import type { Column } from '../../../sim/outcome/appMetrics.ts';
-import { columnRanges, metricRows } from './appFigures.ts';
+import { columnRanges, metricRows } from './appMetrics.ts';
 import { appOutputText } from './appOutputText.ts';
 import { escapeControls, localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, table, wrap } from '../../node/io/tables.ts';

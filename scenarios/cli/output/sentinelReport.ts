@@ -3,7 +3,7 @@
  */
 import type { FailoverReport, RunReport } from '../../../sim/report.ts';
 import type { ProcessSpec } from '../../../sim/topology/topology.ts';
-import { failoverCauseLines } from './becauseText.ts';
+import { failoverCauseLines } from './failoverCauseLines.ts';
 import { clusterFailoverText } from './clusterReport.ts';
 import { localize, translate } from '../../node/io/language.ts';
 import { type Style, indent, seconds, table } from '../../node/io/tables.ts';

@@ -7,7 +7,7 @@
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { RunGate } from '../../check/runRequirements.ts';
 import type { Shard } from '../documents/campaignDocument.ts';
-import type { RunnerSetup } from '../../node/runner/runWith.ts';
+import type { RunnerSetup } from '../../node/runner/runner.ts';
 import { seedPool } from '../../node/runner/seedPool.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 

@@ -14,7 +14,7 @@ import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import { caveatLines } from '../output/caveatText.ts';
 import { HISTOGRAM_RUNS_MIN, fewRunsText } from '../output/fewRunsText.ts';
 import { APP_METRICS, sum } from '../../../sim/outcome/appMetrics.ts';
-import { metricText } from '../output/appFigures.ts';
+import { metricText } from '../output/appMetrics.ts';
 import { capitalised } from '../../../sim/why/describeCauses.ts';
 import type { CampaignMetric, CampaignReport, SometimesRow, ViolatedCheck } from '../documents/campaignDocument.ts';
 

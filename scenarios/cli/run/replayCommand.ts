@@ -17,10 +17,10 @@ import { loadReplay } from '../options/replayInput.ts';
 import { isEnglish, localize, translate } from '../../node/io/language.ts';
 import { Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { type RunFlags, parseRunFlags } from '../options/options.ts';
-import { NO_CUSTOM_MODULES } from '../../node/runner/ownModules.ts';
-import { messageWithLocation } from '../../node/app/js/ownErrors.ts';
+import { NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
+import { messageWithLocation } from '../../node/app/js/userFrames.ts';
 import { type Outcome, runInputs, runOnce } from './runCommand.ts';
-import { runnerFor } from '../../node/runner/runWith.ts';
+import { runnerFor } from '../../node/runner/runner.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
 
 export const replayCommand = async (path: string, flags: RunFlags): Promise<number> => {

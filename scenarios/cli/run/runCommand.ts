@@ -31,14 +31,14 @@ import { localize, translate } from '../../node/io/language.ts';
 import type { RunFlags, RunOptions } from '../options/options.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { waitForDebugger, withBreakOnStart } from './inspect.ts';
-import { evaluateProperty } from '../../node/runner/judged.ts';
-import { withRecordings } from '../../node/runner/taped.ts';
+import { evaluateProperty } from '../../node/runner/evaluateProperty.ts';
+import { withRecordings } from '../../node/runner/recordApps.ts';
 import {
   type LoadedCustomModules,
   NO_CUSTOM_MODULES,
   loadCustomModules,
   resolveCustomModules,
-} from '../../node/runner/ownModules.ts';
+} from '../../node/runner/customModules.ts';
 import { parseRunFlags } from '../options/options.ts';
 import { FileWriter, Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { progressBar } from '../output/progress.ts';
@@ -47,7 +47,7 @@ import { harmOf } from '../output/runEnding.ts';
 import { closingText, openingText, reportStyle } from '../output/runReport.ts';
 import { lineCount } from '../../node/io/accountText.ts';
 import { runsPart } from './runsPart.ts';
-import { customModuleFlags, savedModuleNames } from '../../node/runner/savedOwn.ts';
+import { customModuleFlags, savedModuleNames } from '../../node/runner/savedModules.ts';
 import { readSinglePage, withRun, withTrace } from '../output/singlePage.ts';
 import { describeDifference } from '../../node/runner/verify.ts';
 import { runWatched } from './watchedRun.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { buildName } from '../../node/io/buildName.ts';
 import type { CampaignSetup } from './campaign.ts';
 import type { RunOptions } from '../options/options.ts';
-import { appSettingsHashes, customCodeHashes } from '../../node/runner/ownCode.ts';
+import { appSettingsHashes, customCodeHashes } from '../../node/runner/customCodeHashes.ts';
 import { readShard } from './shardReports.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import { count, like, listOf } from '../../../sim/schema/stored.ts';

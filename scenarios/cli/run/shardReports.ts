@@ -4,7 +4,7 @@ import { said } from '../../../engine/core/said.ts';
 import { buildName } from '../../node/io/buildName.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
-import { differentBinaries } from '../../node/runner/ownCode.ts';
+import { differentBinaries } from '../../node/runner/customCodeHashes.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { ANYTHING, TEXT, count, record } from '../../../sim/schema/stored.ts';
 import type { SchemaFields } from '../../../sim/schema/field.ts';

@@ -19,7 +19,7 @@ import { parseDnsTime } from '../options/dnsFlags.ts';
 import type { Input } from '../options/inputs.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
 import { localize, localizeLine, translate } from '../../node/io/language.ts';
-import { NO_CUSTOM_MODULES, loadCustomModules } from '../../node/runner/ownModules.ts';
+import { NO_CUSTOM_MODULES, loadCustomModules } from '../../node/runner/customModules.ts';
 import type { RunOptions } from '../options/options.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
 import { type Style, grouped, indent, plural, seconds, styleFor, table, wrap } from '../../node/io/tables.ts';
@@ -28,7 +28,7 @@ import { allowingLessHarm, runAs, versionNamed } from '../options/versionFlag.ts
 import { CompiledModules } from '../../node/app/js/modules/compiledModules.ts';
 import { holdsSecret } from '../../node/app/js/appSecrets.ts';
 import { appWorkloads } from '../../node/app/js/appWorkload.ts';
-import { columnRanges, metricRows } from '../output/appFigures.ts';
+import { columnRanges, metricRows } from '../output/appMetrics.ts';
 import {
   APP_METRICS,
   type AppMetric,

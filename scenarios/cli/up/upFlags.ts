@@ -13,7 +13,7 @@ import { withDelay } from '../options/delayFlag.ts';
 import { loadInput, loadMergedFiles } from '../options/inputs.ts';
 import { parseAccepted, parseSeed } from '../options/options.ts';
 import { parsePort } from '../view/viewCommand.ts';
-import { NO_CUSTOM_MODULES } from '../../node/runner/ownModules.ts';
+import { NO_CUSTOM_MODULES } from '../../node/runner/customModules.ts';
 import { existsSync } from 'node:fs';
 
 /** The raw flags of `up`, as parsed by commander. */

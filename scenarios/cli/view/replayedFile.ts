@@ -4,12 +4,12 @@
  */
 import { basename } from 'node:path';
 import { localize, translate } from '../../node/io/language.ts';
-import { loadCustomModules } from '../../node/runner/ownModules.ts';
+import { loadCustomModules } from '../../node/runner/customModules.ts';
 import { type ReplayFlags, loadReplay } from '../options/replayInput.ts';
 import { PageTrace } from '../output/pageTrace.ts';
 import { runWatched } from '../run/watchedRun.ts';
 import type { OpenedFile } from './openedFile.ts';
-import { evaluateProperty } from '../../node/runner/judged.ts';
+import { evaluateProperty } from '../../node/runner/evaluateProperty.ts';
 
 export const replayOpened = async (path: string, flags: ReplayFlags): Promise<OpenedFile> => {
   const { saved, given, input, otherServers } = await loadReplay(path, flags);

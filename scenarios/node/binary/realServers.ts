@@ -8,7 +8,7 @@ import { VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
 import { ApplicationError } from '../../../sim/app/applicationError.ts';
 import { Guest } from './kernel/guest.ts';
 import type { Channel } from './kernel/wire.ts';
-import type { KernelObserver } from './kernel/witness.ts';
+import type { KernelObserver } from './kernel/kernelObserver.ts';
 import { sharedLauncher } from './launcher.ts';
 import { DataNode, settingIn } from './notes/dataNode.ts';
 import { type LogLine, parseLogLine } from '../../../engine/core/logLine.ts';

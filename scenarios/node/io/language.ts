@@ -10,7 +10,7 @@ import { type SaidValue, said } from '../../../engine/core/said.ts';
 import { targetPhrase } from '../../../sim/fault/targetPhrase.ts';
 import { type Phrase, type PhraseTable, type Wording, renderMessage } from '../../../sim/text/phrase.ts';
 import type { PlanEntry, ResolvedScenario } from '../../../sim/scenario.ts';
-import { describeTarget } from '../../authoring/describeEntry.ts';
+import { describeTarget } from '../../authoring/describeTarget.ts';
 import { LABELS } from '../../locale/labels.ts';
 
 const LANGUAGES = ['en', 'ko'] as const;

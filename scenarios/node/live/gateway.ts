@@ -10,7 +10,7 @@ import { type Endpoint, endpointAt, simulatedAddressOf } from './endpoints.ts';
 import { LOOPBACK, RealPort } from './realPort.ts';
 import { Relay } from './relay.ts';
 import type { ServerTls } from './serverTls.ts';
-import { PortSilencer } from './silence.ts';
+import { PortSilencer } from './portSilencer.ts';
 import { Translator } from './translator.ts';
 
 /** The part of a live deployment that the gateway uses. */

@@ -9,7 +9,7 @@ import { type AddressInfo, type Server, type Socket, connect, createServer } fro
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { Reach } from '../../../sim/index.ts';
-import type { PortSilencer } from './silence.ts';
+import type { PortSilencer } from './portSilencer.ts';
 
 export const LOOPBACK = '127.0.0.1';
 

@@ -13,7 +13,7 @@ import type { AppLine } from '../../../sim/report.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { type AppSpec, instanceNames } from '../app/appSpec.ts';
 import { serviceEnv } from '../app/serviceEnv.ts';
-import { type ProcessEnvironment, SupervisedProcess } from './livingProcess.ts';
+import { type ProcessEnvironment, SupervisedProcess } from './supervisedProcess.ts';
 
 /** An application in a real run. Only its starts and its output are observed. */
 export interface RealAppReport {

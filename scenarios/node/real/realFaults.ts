@@ -16,7 +16,7 @@ import type { PlanEntry } from '../../../sim/scenario.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
 import type { LinkEffect } from './net/linkRules.ts';
 import type { RealMachineState } from './realMachines.ts';
-import type { SupervisedProcess } from './livingProcess.ts';
+import type { SupervisedProcess } from './supervisedProcess.ts';
 import type { RealProcess } from './realProcess.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
 import type { StepKindName } from '../../../sim/text/stepKindName.ts';

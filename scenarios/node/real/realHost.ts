@@ -15,7 +15,7 @@ import type {
 } from '../../../engine/index.ts';
 import { bytes } from '../../../engine/core/bytes.ts';
 import { NodeHost } from '../../../engine/node/nodeHost.ts';
-import type { DnsLookupResult } from './net/nameBook.ts';
+import type { DnsLookupResult } from './net/dnsRecords.ts';
 
 export interface RealHostOptions {
   /** The source address of connections, by which the switch identifies their owner. */

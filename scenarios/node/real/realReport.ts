@@ -32,7 +32,7 @@ import {
 import { clientReports } from '../../../sim/run/runReport.ts';
 import type { Expectations, ExpandedScenario, LogExpectation } from '../../../sim/scenario.ts';
 import { type LoggedLine, eventOf } from './eventLog.ts';
-import { type ComparedMetrics, comparedMetricsOf } from './figures.ts';
+import { type ComparedMetrics, comparedMetricsOf } from './comparedMetrics.ts';
 import type { Programs } from './programs.ts';
 import type { RealAppReport } from './realApp.ts';
 import { type EndNode, type EndOfRun, judgeReal, needsOf, servingNodes } from './realChecks.ts';

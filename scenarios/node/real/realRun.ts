@@ -24,7 +24,7 @@ import { LinkRules } from './net/linkRules.ts';
 import { withAppMachines } from './realApp.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { publicAddressesOf, withAddresses } from './net/loopbackAddresses.ts';
-import { DnsRecords } from './net/nameBook.ts';
+import { DnsRecords } from './net/dnsRecords.ts';
 import type { RunNames } from './names.ts';
 import type { Programs } from './programs.ts';
 import { type EndNode, disagreements } from './realChecks.ts';

@@ -33,7 +33,7 @@ import type { RealFaultDependencies } from './realFaults.ts';
 import { RealHost } from './realHost.ts';
 import { RealMachineState } from './realMachines.ts';
 import { RealProcess } from './realProcess.ts';
-import { ServerLogFiles } from './serverLogs.ts';
+import { ServerLogFiles } from './serverLogFiles.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
 import { type Roster, machineNames, processNames } from '../../../sim/fault/roles.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';

@@ -23,7 +23,7 @@ import type { AsyncRun } from '../../../sim/explore/shrink.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
-import type { Runner } from './runWith.ts';
+import type { Runner } from './runner.ts';
 
 /**
  * Returns the `failures` of `run` (at least one) that the base does not reproduce. `runBase` reruns the expanded

@@ -7,7 +7,7 @@ import type { MetricName } from '../../../sim/results/metricName.ts';
 import { type Caveat, caveatsOf } from '../../../sim/outcome/caveats.ts';
 import { type RunReport, type AppReport } from '../../../sim/report.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
-import { messageWithLocation } from '../app/js/ownErrors.ts';
+import { messageWithLocation } from '../app/js/userFrames.ts';
 import { APP_METRICS, UNKNOWN, combineValues } from '../../../sim/outcome/appMetrics.ts';
 
 /** One run of a campaign. */

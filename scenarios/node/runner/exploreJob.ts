@@ -9,9 +9,9 @@ import { type RunSummary, summaryOf, summaryOfError } from '../../../sim/explore
 import { type Shrunk, shrink } from '../../../sim/explore/shrink.ts';
 import { isExpanded } from '../../../sim/fault/expandPlan.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { messageWithLocation } from '../app/js/ownErrors.ts';
+import { messageWithLocation } from '../app/js/userFrames.ts';
 import { comparedSummary, shrinkRunAgainstBase } from './againstBase.ts';
-import type { Runner } from './runWith.ts';
+import type { Runner } from './runner.ts';
 
 /** A job for a worker of `explore`. `scenario` is an index into the setup's list of scenarios. */
 export type ExploreJob =

@@ -14,12 +14,12 @@ import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.ts';
 import { regressionTestText } from '../../authoring/regressionTest.ts';
 import { codeOf, pathFrom } from '../io/files.ts';
-import { type CustomModules, NO_CUSTOM_MODULES } from './ownModules.ts';
+import { type CustomModules, NO_CUSTOM_MODULES } from './customModules.ts';
 import { redactedEnv } from '../app/js/appSecrets.ts';
-import { recordApps } from './taped.ts';
+import { recordApps } from './recordApps.ts';
 import { type Outputs, writeTextFile, writeTextFiles } from '../io/outputs.ts';
-import type { RunnerSetup } from './runWith.ts';
-import { customModuleFlags, savedModuleNames } from './savedOwn.ts';
+import type { RunnerSetup } from './runner.ts';
+import { customModuleFlags, savedModuleNames } from './savedModules.ts';
 import { binaryArgument } from '../binary/binaries.ts';
 
 export interface SavedFailure extends FailureClass {

@@ -7,8 +7,8 @@
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { JobPool } from '../io/workerPool.ts';
 import { storedPool } from '../store/storedPool.ts';
-import type { CustomModules } from './ownModules.ts';
-import type { RunnerSetup } from './runWith.ts';
+import type { CustomModules } from './customModules.ts';
+import type { RunnerSetup } from './runner.ts';
 import { type SeedTasks, seedPool } from './seedPool.ts';
 
 export type ScenarioPool<Task extends 'check' | 'trial'> = JobPool<SeedTasks[Task]['job'], SeedTasks[Task]['result']>;

@@ -9,7 +9,7 @@ import type { CheckJob } from '../../check/runs.ts';
 import { WorkerPool } from '../io/workerPool.ts';
 import type { CampaignRun } from './campaignRun.ts';
 import type { ExploreJob, ExploreResult } from './exploreJob.ts';
-import type { RunnerSetup } from './runWith.ts';
+import type { RunnerSetup } from './runner.ts';
 import type { SeedResult } from './seedResult.ts';
 
 /** The initial data of every worker. Jobs refer to a scenario by index, so that it is copied only once. */

@@ -9,7 +9,7 @@ import type { OwnParts, RunReport } from '../../../sim/index.ts';
 import { runScenario } from '../../../sim/run/run.ts';
 import { messageOf } from '../../../sim/explore/failureClass.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
-import { userFrames } from '../app/js/ownErrors.ts';
+import { userFrames } from '../app/js/userFrames.ts';
 
 /** The result of one seed: its report, or the error that prevented a report. */
 export type SeedResult =

@@ -6,9 +6,9 @@ import type { ExperimentRun, Trials } from '../../../sim/why/experimentRunner.ts
 import { observe } from '../../../sim/why/observation.ts';
 import type { RunObservation } from '../../../sim/results/experiments.ts';
 import { runAll } from '../io/workerPool.ts';
-import { runnerFor } from './runWith.ts';
+import { runnerFor } from './runner.ts';
 import { type ScenarioPool, type ScenarioPoolOptions, scenarioPool } from './scenarioPool.ts';
-import { lazyWorkerPool } from './smallRoundsHere.ts';
+import { lazyWorkerPool } from './lazyWorkerPool.ts';
 
 interface TrialOptions extends ScenarioPoolOptions {
   /** Rounds of up to this many runs start no workers. */

@@ -4,7 +4,7 @@
 import { MICROS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Arrival } from '../../../sim/results/recordings.ts';
 import type { ExpandedScenario } from '../../../sim/index.ts';
-import { describeTarget } from '../../authoring/describeEntry.ts';
+import { describeTarget } from '../../authoring/describeTarget.ts';
 
 /** The number of characters quoted from the start of a command, and around the first difference. */
 const QUOTED_MAX = 60;

@@ -14,7 +14,7 @@ import { Destinations } from '../app/destinations.ts';
 import { cryptoOf } from '../app/js/appCrypto.ts';
 import type { SocketDependencies } from '../app/js/appSocket.ts';
 import { AppTimers } from '../app/js/appTimers.ts';
-import { unsupportedError } from '../app/js/notHere.ts';
+import { unsupportedError } from '../app/js/unsupportedError.ts';
 import type { RuntimeHost, RuntimeRealm } from '../app/js/runtime.ts';
 import { callSites, isInLoader } from './callSites.ts';
 import { runInScript } from './context.ts';

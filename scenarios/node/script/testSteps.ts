@@ -8,7 +8,7 @@ import { passwordsInText } from '../../../sim/importers/secrets/findSecrets.ts';
 import type { Redactor } from '../../../sim/secrets/redactor.ts';
 import { withoutAnsi } from '../../../sim/text/withoutAnsi.ts';
 import type { SavedTest, TestStep } from '../../authoring/savedRun.ts';
-import { userFrames } from '../app/js/ownErrors.ts';
+import { userFrames } from '../app/js/userFrames.ts';
 import { BODY_MACHINE } from './tasks.ts';
 
 /**

@@ -3,7 +3,7 @@
  * outcome. Medians would not do, because a plan can have several outcomes.
  */
 import { type MeasuredRun, isWithin, rounded } from '../../../scenarios/cli/compare/comparison.ts';
-import type { ComparedMetrics } from '../../../scenarios/node/real/figures.ts';
+import type { ComparedMetrics } from '../../../scenarios/node/real/comparedMetrics.ts';
 
 const PROMOTIONS: readonly string[] = ['election-won', 'promoted'];
 

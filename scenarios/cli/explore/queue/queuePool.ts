@@ -18,7 +18,7 @@ import { FAULTLINE } from '../../../../sim/text/command.ts';
 import { escapeControls, localize } from '../../../node/io/language.ts';
 import type { ExploreProgress } from '../../output/progress.ts';
 import type { JobPool, StopConditions } from '../../../node/io/workerPool.ts';
-import { JobBatch } from './givenOut.ts';
+import { JobBatch } from './jobBatch.ts';
 import {
   OutageTracker,
   type RedisAddress,

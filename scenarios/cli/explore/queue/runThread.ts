@@ -2,7 +2,7 @@
 import { UnrecoverableError } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { ApplicationError } from '../../../../sim/app/applicationError.ts';
-import type { CustomModules } from '../../../node/runner/ownModules.ts';
+import type { CustomModules } from '../../../node/runner/customModules.ts';
 import type { QueuedJob } from './queuePool.ts';
 import { APPLICATION_ERROR_PREFIX, fetchSetup } from './sharedSearch.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';

@@ -22,8 +22,8 @@ import {
   appCodeHash,
   appSettings,
   customCodeHashes,
-} from '../../../node/runner/ownCode.ts';
-import type { CustomModules } from '../../../node/runner/ownModules.ts';
+} from '../../../node/runner/customCodeHashes.ts';
+import type { CustomModules } from '../../../node/runner/customModules.ts';
 import type { SeedSetup } from '../../../node/runner/seedPool.ts';
 import { TEXT, like, listOf, record } from '../../../../sim/schema/stored.ts';
 import { readAs } from '../../../../sim/schema/readField.ts';

@@ -24,7 +24,7 @@ import { dnsOf, netOf, recordsOf, withOneResult } from './appNet.ts';
 import type { SocketDependencies } from './appSocket.ts';
 import type { AppHost } from '../../../../sim/app/appHost.ts';
 import type { Realm } from './realm.ts';
-import { mockAdviceFor } from './notHere.ts';
+import { mockAdviceFor } from './unsupportedError.ts';
 
 /** What `inside/promises.cjs` exports. */
 interface PromiseHelpers {

@@ -1,5 +1,5 @@
 /** The Node.js classes that are exposed as globals to a simulated application. */
-import { unsupportedError } from './notHere.ts';
+import { unsupportedError } from './unsupportedError.ts';
 
 /** The outer realm's binary classes. Buffers are created there, so the application needs these for `instanceof`. */
 const BINARY = {

@@ -4,7 +4,7 @@
  */
 import crypto from 'node:crypto';
 import zlib from 'node:zlib';
-import { type NodeCallback, callBackOnTick } from './answer.ts';
+import { type NodeCallback, callBackOnTick } from './callBackOnTick.ts';
 import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
 
 interface CryptoDependencies {

@@ -12,7 +12,7 @@ import { EsModule, ForeignModule, type Importable } from './modules/esModule.ts'
 import { type ImportSite, type LoadProblems, packageOf } from './modules/loadProblems.ts';
 import { needsCompiling } from './modules/moduleKind.ts';
 import type { Realm } from './realm.ts';
-import { plainName } from './standIns.ts';
+import { plainName } from './appMocks.ts';
 
 interface Module {
   exports: unknown;

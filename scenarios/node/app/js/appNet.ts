@@ -3,9 +3,9 @@ import { isIP, isIPv4, isIPv6 } from 'node:net';
 import type { Bytes } from '../../../../engine/index.ts';
 import { utf8 } from '../../../../engine/index.ts';
 import { said } from '../../../../engine/core/said.ts';
-import type { NodeCallback } from './answer.ts';
+import type { NodeCallback } from './callBackOnTick.ts';
 import { AppSocket, type SocketDependencies } from './appSocket.ts';
-import { mockAdviceFor } from './notHere.ts';
+import { mockAdviceFor } from './unsupportedError.ts';
 
 interface Net {
   readonly net: Readonly<Record<string, unknown>>;

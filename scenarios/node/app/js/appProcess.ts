@@ -23,12 +23,12 @@ import { CLASSES, fetchClasses } from './appClasses.ts';
 import { type ConsoleDependencies, consoleOf } from './appConsole.ts';
 import { AppTimers, hrtimeOf } from './appTimers.ts';
 import { shownPath } from '../../io/files.ts';
-import { isFaultlineFile, userFrames } from './ownErrors.ts';
-import { mockAdviceFor, unsupportedError } from './notHere.ts';
+import { isFaultlineFile, userFrames } from './userFrames.ts';
+import { mockAdviceFor, unsupportedError } from './unsupportedError.ts';
 import { processFacts } from './processFacts.ts';
 import { Realm, type UncaughtErrorOrigin } from './realm.ts';
-import type { SourceMaps } from './sources.ts';
-import { type AppMocks, NO_MOCKS, mocksOf } from './standIns.ts';
+import type { SourceMaps } from './sourceMaps.ts';
+import { type AppMocks, NO_MOCKS, mocksOf } from './appMocks.ts';
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
 
 export interface AppProcessDependencies {

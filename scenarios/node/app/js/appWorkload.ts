@@ -8,7 +8,7 @@ import { AppProcess } from './appProcess.ts';
 import { secretsOf } from './appSecrets.ts';
 import { type AppSpec, instanceNames } from '../appSpec.ts';
 import { serviceEnv } from '../serviceEnv.ts';
-import { SourceMaps, modulesOf } from './sources.ts';
+import { SourceMaps, modulesOf } from './sourceMaps.ts';
 
 /** Returns a workload for each instance. Pass `compiled` to reuse modules compiled for the same files. */
 export const appWorkloads = (

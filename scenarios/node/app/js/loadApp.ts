@@ -89,7 +89,7 @@ export const loadApp = async (path: string, options: AppOptions = {}): Promise<A
     options.standIns instanceof URL ? fileURLToPath(options.standIns) : options.standIns,
   );
   // Import lazily: reading mocks needs the whole application runtime, and every command loads this file.
-  const { readMocks } = await import('./readStandIns.ts');
+  const { readMocks } = await import('./readMocks.ts');
   const { modules } = readMocks({ ...spec, bundle: null, standIns });
   return { ...spec, standIns, ...(await bundleOf(path, file, modules)) };
 };

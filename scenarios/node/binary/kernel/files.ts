@@ -10,7 +10,7 @@ import { CALL, ERROR, OPEN } from './linux.ts';
 import { waitForCallback } from './socketCalls.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Task, type Wait, onFile } from './task.ts';
 import { PROMISE, type Syscall, type SyscallResult, TRANSFER_MAX, int32s, int64s } from './wire.ts';
-import type { KernelObserver } from './witness.ts';
+import type { KernelObserver } from './kernelObserver.ts';
 
 const DATA_DIRECTORY = '/data';
 const RANDOM = '/dev/urandom';

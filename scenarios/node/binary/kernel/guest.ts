@@ -19,7 +19,7 @@ import { Socket } from './socket.ts';
 import { socketCalls } from './socketCalls.ts';
 import { type Handlers, type System, Task, type Thread, Wait } from './task.ts';
 import { CALL_TICKS, CHILDREN, type Channel, type Syscall, type SyscallResult, TICK_NANOS } from './wire.ts';
-import type { KernelObserver } from './witness.ts';
+import type { KernelObserver } from './kernelObserver.ts';
 
 /**
  * The maximum number of exchanges with the shim per turn, so that a server that never blocks cannot stall simulated

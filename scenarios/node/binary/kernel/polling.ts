@@ -3,7 +3,7 @@ import { CALL, ERROR, POLL } from './linux.ts';
 import { Socket } from './socket.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Task, Wait, onFile } from './task.ts';
 import { PROMISE, type Syscall, type SyscallResult, type Unread, int32 } from './wire.ts';
-import type { KernelObserver } from './witness.ts';
+import type { KernelObserver } from './kernelObserver.ts';
 
 /** The minimum duration of a poll that finds nothing, so that simulated time advances during a busy polling loop. */
 const POLL_MICROS_MIN = 20;

@@ -2,7 +2,7 @@
 import { CALL, ERROR, SIGKILL } from './linux.ts';
 import { type Handler, type Handlers, type System, Task, type Thread, Wait } from './task.ts';
 import { type Syscall, type SyscallResult, THREADS_MAX, int32s } from './wire.ts';
-import type { KernelObserver } from './witness.ts';
+import type { KernelObserver } from './kernelObserver.ts';
 
 const CLONE_THREAD = 0x10000;
 const NO_HANG = 1;

@@ -11,7 +11,7 @@ import {
 import { ERROR, POLL } from './linux.ts';
 import { OpenFile, type System } from './task.ts';
 import { PROMISE } from './wire.ts';
-import type { ConnectionObserver, KernelObserver } from './witness.ts';
+import type { ConnectionObserver, KernelObserver } from './kernelObserver.ts';
 
 /** The size of the receive buffer. When it is full, the socket stops taking data from the network. */
 const RECEIVED_MAX = 256 * 1024;

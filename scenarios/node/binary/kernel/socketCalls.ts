@@ -5,7 +5,7 @@ import { CALL, ERROR } from './linux.ts';
 import { Socket, type SocketAddress } from './socket.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Thread, Wait, onFile } from './task.ts';
 import { type Syscall, type SyscallResult, int32s } from './wire.ts';
-import type { KernelObserver } from './witness.ts';
+import type { KernelObserver } from './kernelObserver.ts';
 
 const FAMILY = { unix: 1, ipv4: 2 } as const;
 const STREAM = 1;

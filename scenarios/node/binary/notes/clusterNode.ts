@@ -12,7 +12,7 @@ import {
   bytes,
 } from '../../../../engine/index.ts';
 import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
-import type { ConnectionObserver } from '../kernel/witness.ts';
+import type { ConnectionObserver } from '../kernel/kernelObserver.ts';
 import type { LogMessageHandlers } from '../../../../sim/events/logMessages.ts';
 
 /**

@@ -19,7 +19,7 @@ import { parseMemory } from '../../../../engine/server/config/configValues.ts';
 import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
 import { inDataDirectory } from '../kernel/files.ts';
 import type { Task } from '../kernel/task.ts';
-import type { ConnectionObserver, KernelObserver, Position } from '../kernel/witness.ts';
+import type { ConnectionObserver, KernelObserver, Position } from '../kernel/kernelObserver.ts';
 import { ClusterNode } from './clusterNode.ts';
 import { History } from './history.ts';
 import type { LogLine } from '../../../../engine/core/logLine.ts';

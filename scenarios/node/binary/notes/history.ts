@@ -7,7 +7,7 @@
  */
 import { type Bytes, EMPTY, type HistoryReason, type Host, type Role, replOffset } from '../../../../engine/index.ts';
 import { NO_ID } from '../../../../engine/replication/history.ts';
-import type { Position } from '../kernel/witness.ts';
+import type { Position } from '../kernel/kernelObserver.ts';
 
 export interface ReplicationPosition {
   readonly id: Bytes;

@@ -8,7 +8,7 @@ import {
   bytes,
   replOffset,
 } from '../../../../engine/index.ts';
-import type { ConnectionObserver } from '../kernel/witness.ts';
+import type { ConnectionObserver } from '../kernel/kernelObserver.ts';
 import type { History, ReplicationPosition } from './history.ts';
 import { Requests } from './requests.ts';
 

@@ -7,7 +7,7 @@ import {
   ReplyDecoder,
   RequestDecoder,
 } from '../../../../engine/index.ts';
-import type { ConnectionObserver } from '../kernel/witness.ts';
+import type { ConnectionObserver } from '../kernel/kernelObserver.ts';
 import type { ReplicationPosition } from './history.ts';
 
 /**

@@ -11,8 +11,8 @@ import {
 } from '../../../../engine/index.ts';
 import { mark } from '../../../../engine/core/marks.ts';
 import type { SimDirectory } from '../../../../sim/disk/simDirectory.ts';
-import { sentinelCommandObserver } from './orders.ts';
-import type { ConnectionObserver, KernelObserver } from '../kernel/witness.ts';
+import { sentinelCommandObserver } from './sentinelCommandObserver.ts';
+import type { ConnectionObserver, KernelObserver } from '../kernel/kernelObserver.ts';
 import type { LogLine } from '../../../../engine/core/logLine.ts';
 import { type LogMessageHandlers, dispatchLogMessage } from '../../../../sim/events/logMessages.ts';
 

@@ -11,7 +11,7 @@ import { said } from '../../../../engine/core/said.ts';
 import { type ProcessSpec, isClusterNode } from '../../../../sim/topology/topology.ts';
 import type { LinkRules } from './linkRules.ts';
 import { BLOCKS, BLOCK_FIRST, clientAddress, lockAddress, privateAddress } from './loopbackAddresses.ts';
-import type { DnsRecords } from './nameBook.ts';
+import type { DnsRecords } from './dnsRecords.ts';
 import { type LinkEnd, ProxiedConnection } from './proxiedConnection.ts';
 import { ownerOfSocket } from './socketOwner.ts';
 import type { Directives, MachineOfRun, RealMachine, WorldNetwork } from './worldNetwork.ts';

@@ -13,11 +13,11 @@ import { join } from 'node:path';
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import type { ProcessSpec } from '../../../../sim/topology/topology.ts';
-import { NAMESPACE_FILES, killNamespaceProcesses } from '../clearAway.ts';
+import { NAMESPACE_FILES, killNamespaceProcesses } from '../cleanUpRun.ts';
 import { VNI_MAX, addressNumber } from './frame.ts';
 import { type FrameSwitch, SWITCH_ADDRESS, TUNNEL_ADDRESS, VXLAN_PORT } from './frameSwitch.ts';
 import { type RunNames, machineNamespace } from '../names.ts';
-import { DNS_TIMEOUT_MS, type DnsRecords } from './nameBook.ts';
+import { DNS_TIMEOUT_MS, type DnsRecords } from './dnsRecords.ts';
 import { ip, run } from '../shell.ts';
 import type { Directives, MachineOfRun, RealMachine, WorldNetwork } from './worldNetwork.ts';
 

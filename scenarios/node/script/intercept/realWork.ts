@@ -4,7 +4,7 @@
  */
 import { createHook, executionAsyncResource } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
-import { unsupportedError } from '../../app/js/notHere.ts';
+import { unsupportedError } from '../../app/js/unsupportedError.ts';
 import { callSites, withFrames } from '../callSites.ts';
 import { currentProcess } from '../context.ts';
 import { divert, watchImport } from './imports.ts';

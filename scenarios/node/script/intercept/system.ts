@@ -3,7 +3,7 @@ import childProcess from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import zlib from 'node:zlib';
-import { callBackOnTick } from '../../app/js/answer.ts';
+import { callBackOnTick } from '../../app/js/callBackOnTick.ts';
 import { randomFraction, zlibOf } from '../../app/js/appCrypto.ts';
 import { runOutsideScript } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';

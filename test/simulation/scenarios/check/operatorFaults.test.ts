@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { faultCaseNamed, operatorFailures } from '../../../../scenarios/check/failures.ts';
-import { changeOf } from '../../../../scenarios/check/findings/change.ts';
+import { changeOf } from '../../../../scenarios/check/findings/deploymentChange.ts';
 import { checkDeployment } from '../../../../scenarios/index.ts';
 import { failover, load } from '../../../unit/sim/operators/operatedRun.ts';
 

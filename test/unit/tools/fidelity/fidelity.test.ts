@@ -15,7 +15,7 @@ import {
   kindOf,
 } from '../../../tools/fidelity/fidelityState.ts';
 import { fidelityTable } from '../../../tools/fidelity/fidelityTable.ts';
-import { DnsRecords } from '../../../../scenarios/node/real/net/nameBook.ts';
+import { DnsRecords } from '../../../../scenarios/node/real/net/dnsRecords.ts';
 import { inject } from '../../../../scenarios/node/real/realFaults.ts';
 import { findScenario, resolve } from '../../../../scenarios/index.ts';
 import { expandScenario } from '../../../../sim/index.ts';

@@ -1,8 +1,8 @@
 /** `fs` of an application: the functions of `FileCalls` in their synchronous, callback, promise and stream forms. */
 import fs from 'node:fs';
-import type { NodeCallback } from '../answer.ts';
+import type { NodeCallback } from '../callBackOnTick.ts';
 import type { BuiltinDependencies } from '../appBuiltins.ts';
-import { mockAdviceFor } from '../notHere.ts';
+import { mockAdviceFor } from '../unsupportedError.ts';
 import type { AppDisk } from './appDisk.ts';
 import { FILE_CALLS, FileCalls, IGNORED_CALLS } from './fileCalls.ts';
 

@@ -6,9 +6,9 @@ import { extname } from 'node:path';
 import { type Sentence, said } from '../../../../../engine/core/said.ts';
 import { ApplicationError } from '../../../../../sim/app/applicationError.ts';
 import { shownPath } from '../../../io/files.ts';
-import { userFrames } from '../ownErrors.ts';
+import { userFrames } from '../userFrames.ts';
 import type { Realm } from '../realm.ts';
-import type { SourceMaps } from '../sources.ts';
+import type { SourceMaps } from '../sourceMaps.ts';
 import type { SyntaxProblem } from './compiledModules.ts';
 import type { Imported } from './moduleText.ts';
 

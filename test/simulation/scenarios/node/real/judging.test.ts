@@ -6,9 +6,9 @@ import { type MeasuredRun, compareEnvironments, isWithin } from '../../../../../
 import { comparisonText } from '../../../../../scenarios/cli/compare/comparisonText.ts';
 import { eventOf, messageOf, ordersOf } from '../../../../../scenarios/node/real/eventLog.ts';
 import { readerIn } from '../../../../../scenarios/node/io/files.ts';
-import { comparedMetricsOf } from '../../../../../scenarios/node/real/figures.ts';
+import { comparedMetricsOf } from '../../../../../scenarios/node/real/comparedMetrics.ts';
 import { measureVirtual } from '../../../../../scenarios/cli/compare/measureVirtual.ts';
-import { eventOrdersByRole, orderDifferences } from '../../../../../scenarios/cli/compare/orders.ts';
+import { eventOrdersByRole, orderDifferences } from '../../../../../scenarios/cli/compare/eventOrders.ts';
 import { type EndOfRun, judgeReal, needsOf } from '../../../../../scenarios/node/real/realChecks.ts';
 import { KUBERNETES_DELAYS } from '../../../../../sim/topology/platform.ts';
 import { claimOf, slotOwners } from '../../../../../scenarios/node/real/clusterRoles.ts';

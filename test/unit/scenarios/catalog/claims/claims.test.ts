@@ -8,7 +8,7 @@ import { type CaseResult, type Claim, type ClaimResult, judge } from '../../../.
 import { claims, findClaim } from '../../../../../scenarios/catalog/claims/index.ts';
 import { claimScenarios } from '../../../../../scenarios/catalog/claims/claimScenarios.ts';
 import { runClaim } from '../../../../../scenarios/catalog/claims/runClaim.ts';
-import { infoField, joinValues, listField, replyTo } from '../../../../../scenarios/catalog/claims/seen.ts';
+import { infoField, joinValues, listField, replyTo } from '../../../../../scenarios/catalog/claims/observedRun.ts';
 import { claimsPage, firstDifference } from '../../../../../scenarios/cli/catalog/claimsPage.ts';
 import { claimsText } from '../../../../../scenarios/cli/catalog/claimsText.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';

@@ -7,7 +7,7 @@ import type { Finding, FindingSeverity } from '../../../../../scenarios/check/fi
 import { judgeRequirements, parseRequirements } from '../../../../../scenarios/check/requirements.ts';
 import type { CheckRow } from '../../../../../scenarios/check/table.ts';
 import { checkJson } from '../../../../../scenarios/cli/check/checkText.ts';
-import type { PrintableCheck } from '../../../../../scenarios/cli/ci/printed.ts';
+import type { PrintableCheck } from '../../../../../scenarios/cli/ci/printableCheck.ts';
 import { type Baseline, parseBaseline } from '../../../../../scenarios/cli/ci/baselineFile.ts';
 import { type GateDecision, type GateRules, gateJson, judgeCheck } from '../../../../../scenarios/cli/ci/gate.ts';
 import { type LossExtent, measured, notMeasured } from '../../../../../sim/results/outcome.ts';

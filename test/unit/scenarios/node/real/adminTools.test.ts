@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { renderMessage } from '../../../../../sim/text/phrase.ts';
 import type { AdminTask } from '../../../../../sim/client/cluster/clusterAdmin.ts';
-import { DnsRecords } from '../../../../../scenarios/node/real/net/nameBook.ts';
+import { DnsRecords } from '../../../../../scenarios/node/real/net/dnsRecords.ts';
 import { type RealFaultDependencies, inject } from '../../../../../scenarios/node/real/realFaults.ts';
 import { RealHost } from '../../../../../scenarios/node/real/realHost.ts';
 import type { RealProcess } from '../../../../../scenarios/node/real/realProcess.ts';

@@ -7,7 +7,7 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { type AddressInfo, type Server, type Socket, createConnection, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { cleanUpRun } from '../../../../../../scenarios/node/real/clearAway.ts';
+import { cleanUpRun } from '../../../../../../scenarios/node/real/cleanUpRun.ts';
 import { HELD_BYTES_MAX, LinkPipe, type PipeMessage } from '../../../../../../scenarios/node/real/net/linkPipe.ts';
 import { LinkRules, type LinkState } from '../../../../../../scenarios/node/real/net/linkRules.ts';
 import {
@@ -16,7 +16,7 @@ import {
   publicAddressesOf,
   withAddresses,
 } from '../../../../../../scenarios/node/real/net/loopbackAddresses.ts';
-import { DnsRecords } from '../../../../../../scenarios/node/real/net/nameBook.ts';
+import { DnsRecords } from '../../../../../../scenarios/node/real/net/dnsRecords.ts';
 import { runNames } from '../../../../../../scenarios/node/real/names.ts';
 import { ProxyNetwork, takeBlock } from '../../../../../../scenarios/node/real/net/proxyNetwork.ts';
 import { inodeOf, ownerOfSocket, procEndpoint } from '../../../../../../scenarios/node/real/net/socketOwner.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { columnRanges, metricRows } from '../../../../../scenarios/cli/output/appFigures.ts';
+import { columnRanges, metricRows } from '../../../../../scenarios/cli/output/appMetrics.ts';
 
 test('the metrics table omits all-zero rows, and shows times in seconds and missing values as dashes', () => {
   const columns = [

@@ -10,9 +10,9 @@ import { type Said, said } from '../../../engine/index.ts';
 import type { AppModule, AppSpec } from '../app/appSpec.ts';
 import { type Binaries, binaryFlags } from '../binary/binaries.ts';
 import { shownPath } from '../io/files.ts';
-import type { CustomModules } from './ownModules.ts';
+import type { CustomModules } from './customModules.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
-import { appFlags } from './savedOwn.ts';
+import { appFlags } from './savedModules.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { redactedEnv } from '../app/js/appSecrets.ts';
 

@@ -8,8 +8,8 @@ import { CompiledModules } from './modules/compiledModules.ts';
 import { AppProcess } from './appProcess.ts';
 import type { AppSpec } from '../appSpec.ts';
 import { idleHost } from './idleHost.ts';
-import { SourceMaps, modulesOf } from './sources.ts';
-import type { AppMocks } from './standIns.ts';
+import { SourceMaps, modulesOf } from './sourceMaps.ts';
+import type { AppMocks } from './appMocks.ts';
 
 /** Loads an application's mocks. Throws a `ScenarioError` that names the module and the problem. */
 export const readMocks = (spec: AppSpec): AppMocks => {

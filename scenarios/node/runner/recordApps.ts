@@ -6,8 +6,8 @@ import { rethrowApplicationError } from '../../../sim/app/applicationError.ts';
 import { Tapes } from '../../../sim/app/appRecorder.ts';
 import { type OwnParts, runScenario } from '../../../sim/index.ts';
 import type { ExpandedScenario, ResolvedScenario } from '../../../sim/scenario.ts';
-import { loadCustomModules } from './ownModules.ts';
-import type { RunnerSetup } from './runWith.ts';
+import { loadCustomModules } from './customModules.ts';
+import type { RunnerSetup } from './runner.ts';
 
 export const withRecordings = <Kind extends ResolvedScenario>(scenario: Kind, { all }: Tapes): Kind =>
   all.length === 0 ? scenario : { ...scenario, workload: { ...scenario.workload, apps: all } };

@@ -1,7 +1,7 @@
 /** Observes the replies that data nodes give to a real sentinel's commands, which the sentinel does not log. */
 import { COMMAND_SLAVEOF, type Connection, ErrorReply, type Host, bytes } from '../../../../engine/index.ts';
 import { errorKind } from '../../../../engine/core/obstacles.ts';
-import type { ConnectionObserver } from '../kernel/witness.ts';
+import type { ConnectionObserver } from '../kernel/kernelObserver.ts';
 import { type Request, Requests } from './requests.ts';
 
 const VALID_PING_ERRORS = /^(?:LOADING|MASTERDOWN)/;

@@ -13,7 +13,7 @@ import { isSecretOf } from '../app/js/appSecrets.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import { binaryFlags, savedBinaries } from '../binary/binaries.ts';
 import { pathFrom, shownPath } from '../io/files.ts';
-import type { CustomModules } from './ownModules.ts';
+import type { CustomModules } from './customModules.ts';
 import { envFlag } from '../io/replayLine.ts';
 
 /** Returns the module names to record in a saved run, with paths relative to `directory`. */

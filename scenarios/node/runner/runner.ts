@@ -6,8 +6,8 @@ import type { RunReport } from '../../../sim/report.ts';
 import { runScenario, runUntilConverged } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { TraceSink } from '../../../sim/time/traceEvent.ts';
-import { evaluateProperty } from './judged.ts';
-import { type CustomModules, type LoadedCustomModules, loadCustomModules } from './ownModules.ts';
+import { evaluateProperty } from './evaluateProperty.ts';
+import { type CustomModules, type LoadedCustomModules, loadCustomModules } from './customModules.ts';
 
 /** The injected bugs and custom modules of a run, as plain data that can be sent to workers. */
 export interface RunnerSetup {

@@ -6,7 +6,7 @@ import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../../engine/node/packageRoot.ts';
 import { messageOf } from '../../../../sim/explore/failureClass.ts';
-import type { AppSourcePosition } from './sources.ts';
+import type { AppSourcePosition } from './sourceMaps.ts';
 import { shownPath } from '../../io/files.ts';
 
 /** Matches a stack frame, and captures the function name (if any), file, line and column. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runAll } from '../../../../../scenarios/node/io/workerPool.ts';
-import { lazyWorkerPool } from '../../../../../scenarios/node/runner/smallRoundsHere.ts';
+import { lazyWorkerPool } from '../../../../../scenarios/node/runner/lazyWorkerPool.ts';
 
 test('small rounds run in-process until the first large round, from which on all go to workers', async () => {
   const property = fc.asyncProperty(fc.array(fc.array(fc.nat())), fc.nat(10), async (rounds, jobsMax) => {

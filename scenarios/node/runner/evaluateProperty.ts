@@ -4,8 +4,8 @@ import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import { type AnyProperty, thrownText, withProperty } from '../../../sim/run/property.ts';
-import { userFrames } from '../app/js/ownErrors.ts';
-import { withOrigin } from './reproducible.ts';
+import { userFrames } from '../app/js/userFrames.ts';
+import { withOrigin } from './resultOrigin.ts';
 import { isThenable } from '../../../sim/client/synchronous.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { failoverCauseLines } from '../../../../../scenarios/cli/output/becauseText.ts';
+import { failoverCauseLines } from '../../../../../scenarios/cli/output/failoverCauseLines.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { cachedRuns } from '../../../../simulation/everyScenario.ts';
 
