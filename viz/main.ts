@@ -5,11 +5,11 @@
 import { isCheckDocument } from '../scenarios/check/isCheckDocument.ts';
 import { findLesson } from '../scenarios/index.ts';
 import type { RunReport } from '../sim/report.ts';
-import { ScenarioPicker } from './app/choice.ts';
+import { ScenarioPicker } from './app/scenarioPicker.ts';
 import { controls } from './app/controls.ts';
 import { Dock } from './app/dock.ts';
 import { element, find } from './ui/dom.ts';
-import { loadInitialRun } from './app/given.ts';
+import { loadInitialRun } from './app/initialRun.ts';
 import { hasLesson, parseLesson } from './app/link.ts';
 import { LessonProgress } from './lessons/lessonProgress.ts';
 import type { RunView } from './model/runStore.ts';
@@ -22,9 +22,9 @@ import { Stage, messageOf } from './app/stage.ts';
 import { setUpStopButton } from './app/stopButton.ts';
 import { languageSwitch, text, translatePage } from './texts/text.ts';
 import { RunStoreClient } from './worker/runStoreClient.ts';
-import { CheckPage } from './check/testing.ts';
+import { CheckPage } from './check/checkPage.ts';
 import { startTheme } from './app/theme.ts';
-import { prefersReducedMotion } from './app/transport.ts';
+import { prefersReducedMotion } from './app/playbackBar.ts';
 import { AppController } from './app/appController.ts';
 import { lessonList, lessonTitle } from './lessons/lessonList.ts';
 import { openSheet, prepareSheets, sheet } from './ui/sheet.ts';
@@ -34,7 +34,7 @@ import { isLogDocument } from '../sim/logs/logDocument.ts';
 import { LogsSheet } from './logs/logsSheet.ts';
 import { welcome } from './app/welcome.ts';
 import { LoadingView } from './app/loadingView.ts';
-import { navigationLinks } from './ui/destinations.ts';
+import { navigationLinks } from './ui/navigationLinks.ts';
 
 declare global {
   interface Window {
@@ -112,7 +112,7 @@ const startCustomLesson = async (): Promise<void> => {
   dock.rename('story', text('dock.lesson'));
   stage.top.title = own.title;
   const [{ CustomLessonPlayer }] = await Promise.all([
-    import('./lessons/ownLessonPlay.ts'),
+    import('./lessons/customLessonPlayer.ts'),
     controller.address.start(),
   ]);
   new CustomLessonPlayer(own, lessonRoot, stage, () => {
@@ -144,7 +144,7 @@ const startLesson = (name: string, progress: LessonProgress, done: () => void): 
   dock.rename('story', text('dock.lesson'));
   stage.top.title = lessonTitle(name);
   stage.top.say(stage.top.title);
-  import('./lessons/lesson.ts')
+  import('./lessons/lessonPlayer.ts')
     .then(({ LessonPlayer }) => new LessonPlayer(lesson, lessonRoot, stage, session, progress, done).start())
     .then(
       () => stage.say(''),

@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { LessonProgress } from '../../viz/lessons/lessonProgress.ts';
 import { parseLesson, parseLink } from '../../viz/app/link.ts';
-import { readCustomLessonFile } from '../../viz/model/ownLesson.ts';
+import { readCustomLessonFile } from '../../viz/model/customLesson.ts';
 import { Sandbox } from '../../viz/model/sandbox/sandbox.ts';
 import { readScript } from '../../viz/model/sandbox/script.ts';
 import { namedScenario, readSource } from '../../viz/model/source.ts';

@@ -8,7 +8,7 @@ import { stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { findAnchors } from '../../viz/model/anchors.ts';
 import { compareDowntime } from '../../viz/model/comparison.ts';
-import { lessonMetricOf } from '../../viz/model/figures.ts';
+import { lessonMetricOf } from '../../viz/model/lessonMetrics.ts';
 import { type RunView, RunStore } from '../../viz/model/runStore.ts';
 import { safetyProblems } from './resolved.ts';
 import { storyFlaws } from '../support/plainStory.ts';

@@ -14,7 +14,7 @@ import {
   parseView,
   withView,
 } from './link.ts';
-import type { ForkController } from './forking.ts';
+import type { ForkController } from './forkController.ts';
 import type { ForkChange } from '../model/runStore.ts';
 import type { RootRunSource, Session } from './session.ts';
 import type { RunBranch } from '../panels/forkTree.ts';

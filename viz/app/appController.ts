@@ -4,15 +4,15 @@
  */
 import { KIND_NAMES } from '../../sim/time/kinds.ts';
 import { AddressBar } from './addressBar.ts';
-import { showAdvice } from './advising.ts';
-import type { ScenarioPicker } from './choice.ts';
+import { showAdvice } from './showAdvice.ts';
+import type { ScenarioPicker } from './scenarioPicker.ts';
 import type { Dock, PanelName } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
-import { ForkController } from './forking.ts';
+import { ForkController } from './forkController.ts';
 import { bareAddress, withLesson } from './link.ts';
 import { type ActionTarget, targetStatusAt } from '../model/actions.ts';
 import { NodeConsole } from './nodeConsole.ts';
-import { type CustomLesson, customLessonText, readCustomLessonFile } from '../model/ownLesson.ts';
+import { type CustomLesson, customLessonText, readCustomLessonFile } from '../model/customLesson.ts';
 import { NONE } from '../model/recording.ts';
 import type { RunOrigin, RunView } from '../model/runStore.ts';
 import type { Session } from './session.ts';
@@ -31,7 +31,7 @@ import { type KeyRow, keySheet, listenForKeys } from '../panels/keys.ts';
 import { legend } from '../panels/legend.ts';
 import { LessonEditor } from '../panels/lessonEditor.ts';
 import { Menu } from '../panels/menu.ts';
-import { moreMenu } from '../panels/more.ts';
+import { moreMenu } from '../panels/moreMenu.ts';
 import type { Player } from '../timeline/player.ts';
 import { type TimelineScene, xOf } from '../timeline/scene.ts';
 import { SearchPanel } from '../panels/searchPanel.ts';
@@ -440,7 +440,7 @@ export class AppController {
     if (format === 'film') {
       const run = this.session.current?.view;
       if (run === undefined) return;
-      const { renderStoryGif } = await import('../export/exportFilm.ts');
+      const { renderStoryGif } = await import('../export/exportGif.ts');
       const film = await renderStoryGif(run, report.scenario, (share) =>
         this.stage.say(text('files.filming', { percent: Math.round(share * 100) })),
       );

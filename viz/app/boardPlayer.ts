@@ -8,7 +8,7 @@ import type { StoryMoment } from '../model/story/storyMoment.ts';
 import type { FollowedWrite } from '../model/mechanism/cards.ts';
 import type { Flight } from '../model/story/flights.ts';
 import { Caption } from '../board/caption.ts';
-import { type ComparedRun, ComparedRunView } from '../board/oneStage.ts';
+import { type ComparedRun, ComparedRunView } from '../board/comparedRunView.ts';
 import { BoardView } from '../board/board.ts';
 
 export interface BoardPlayerEvents {

@@ -11,7 +11,7 @@
 import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { type CustomLesson, readCustomLesson } from '../model/ownLesson.ts';
+import { type CustomLesson, readCustomLesson } from '../model/customLesson.ts';
 import type { ForkChange } from '../model/runStore.ts';
 import type { Filter } from '../panels/filters.ts';
 import { MESSAGE_FAMILIES } from '../ui/palette.ts';

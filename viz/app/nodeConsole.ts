@@ -9,7 +9,7 @@ import { commandText } from '../../sim/trace/commandText.ts';
 import { Prompt } from '../panels/prompt.ts';
 import { messageText, number, text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
-import type { ForkController } from './forking.ts';
+import type { ForkController } from './forkController.ts';
 import type { Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import {

@@ -7,7 +7,7 @@ import { phrase } from '../../sim/text/phrase.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { FAULTLINE, quoteArgument } from '../../sim/text/command.ts';
 import { targetText } from '../ui/actionTexts.ts';
-import { metricText } from '../texts/figureTexts.ts';
+import { metricText } from '../texts/metricTexts.ts';
 import { messageText, number, text } from '../texts/text.ts';
 import { summaryView } from '../panels/summary.ts';
 

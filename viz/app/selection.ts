@@ -12,7 +12,7 @@ import { WhyPanel } from '../panels/whyPanel.ts';
 import { text } from '../texts/text.ts';
 import { DECISIONS_MICROS } from '../timeline/scene.ts';
 import { element } from '../ui/dom.ts';
-import { markOf } from '../ui/signs.ts';
+import { markOf } from '../ui/symbols.ts';
 import type { Stage } from './stage.ts';
 
 /**

@@ -2,7 +2,7 @@
  * The main view of a run: the diagram and the timeline, which share a playback time, and the dock's panels about the
  * run. Tools and lessons control it and are notified of user actions.
  */
-import type { ComparedRun } from '../board/oneStage.ts';
+import type { ComparedRun } from '../board/comparedRunView.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import type { Dock } from './dock.ts';
 import { element, find } from '../ui/dom.ts';
@@ -12,11 +12,11 @@ import { besideNode } from '../panels/menu.ts';
 import { BoardPlayer, momentAt } from './boardPlayer.ts';
 import type { Session } from './session.ts';
 import { type RunBranch, changeText } from '../panels/forkTree.ts';
-import { errorText, loadLocalizer } from '../texts/spoken.ts';
+import { errorText, loadLocalizer } from '../texts/localizer.ts';
 import { language, text } from '../texts/text.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { TopBar } from './topBar.ts';
-import { PlaybackBar } from './transport.ts';
+import { PlaybackBar } from './playbackBar.ts';
 import type { Hit } from '../timeline/hit.ts';
 import { commandsFor, nodePanel } from '../panels/inspector.ts';
 import { ledgerPanel } from '../panels/ledgerTable.ts';

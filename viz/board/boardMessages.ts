@@ -8,7 +8,7 @@ import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import type { Flight } from '../model/story/flights.ts';
 import { firstNot } from '../model/sorted.ts';
 import { text } from '../texts/text.ts';
-import { flightText } from '../ui/signs.ts';
+import { flightText } from '../ui/symbols.ts';
 import { set, svg } from '../ui/svg.ts';
 import type { BoardLayout, BoardPoint } from './boardLayout.ts';
 import { type BoardLink, isPartitioned } from './boardLinks.ts';

@@ -2,7 +2,7 @@
 import type { Flight } from '../model/story/flights.ts';
 import { number, text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
-import { flightText } from '../ui/signs.ts';
+import { flightText } from '../ui/symbols.ts';
 import { labelOf } from './boardMessages.ts';
 
 export interface MessageAction {

@@ -2,7 +2,7 @@
  * The strip on a data node's card: its writes from left to right, in the colour of the primary that executed them. A line
  * under it marks the writes that are on disk. Writes that the newest primary lacks are striped, after a tick.
  */
-import type { NodeWrites } from '../model/mechanism/holdings.ts';
+import type { NodeWrites } from '../model/mechanism/nodeWrites.ts';
 import { language, text } from '../texts/text.ts';
 import { set, svg } from '../ui/svg.ts';
 

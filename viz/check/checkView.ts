@@ -14,7 +14,7 @@ import type { Topology } from '../../sim/topology/topology.ts';
 import { type Finding, type Rollout, inReadingOrder } from '../../scenarios/check/findings/finding.ts';
 import { type CheckRow, shownNameOf } from '../../scenarios/check/table.ts';
 import { element } from '../ui/dom.ts';
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import { text } from '../texts/text.ts';
 import { openingOf } from '../../scenarios/check/summary/opening.ts';
 import { checkMaps } from './checkMaps.ts';

@@ -9,7 +9,7 @@ import {
 } from '../../scenarios/check/summary/faultLines.ts';
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
 import type { CheckRow } from '../../scenarios/check/table.ts';
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 

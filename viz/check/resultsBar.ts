@@ -1,5 +1,5 @@
 /** The bar above the results of a check, with its progress and action buttons. */
-import type { CheckState } from './checking.ts';
+import type { CheckState } from './browserCheck.ts';
 import { isOneFile } from '../ui/pages.ts';
 import { copyLink, saveFile } from '../panels/filesPanel.ts';
 import { number, text } from '../texts/text.ts';

@@ -1,7 +1,7 @@
 /** The fields in which a dataset size and a write rate are declared for a check. */
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
-import type { Sizing } from './checking.ts';
+import type { Sizing } from './browserCheck.ts';
 
 export class SizeForm {
   private readonly data = element('input', { type: 'text', id: 'size-data', placeholder: '20GB' });

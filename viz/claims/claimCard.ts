@@ -1,11 +1,11 @@
 /** One claim of "True or false?". Its measurement stays hidden until the reader has guessed. */
 import type { Claim, ClaimVerdict } from '../../scenarios/catalog/claims/claim.ts';
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import { element } from '../ui/dom.ts';
 import { ClaimView } from './claimView.ts';
 import { claimAddress } from './links.ts';
 import type { Measurement } from './measurements.ts';
-import { claimText } from './words.ts';
+import { claimText } from './claimText.ts';
 
 const VERDICTS: readonly ClaimVerdict[] = ['holds', 'holds if', 'refuted'];
 

@@ -4,12 +4,12 @@
  * Invariant: the verdict that is shown was measured. A claim's `expected` is never read.
  */
 import type { Claim, ClaimCase, ClaimResult, ClaimVerdict } from '../../scenarios/catalog/claims/claim.ts';
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import { type Child, element } from '../ui/dom.ts';
 import { asSentences } from './asSentences.ts';
 import { caseLinks, lessonLinks } from './links.ts';
 import type { Measurement } from './measurements.ts';
-import { claimText } from './words.ts';
+import { claimText } from './claimText.ts';
 
 const TONES: Readonly<Record<ClaimVerdict, string>> = { holds: 'good', 'holds if': 'outage', refuted: 'loss' };
 

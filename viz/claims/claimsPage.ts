@@ -4,13 +4,13 @@
  */
 import { CLAIM_GROUPS, type Claim, type ClaimVerdict } from '../../scenarios/catalog/claims/claim.ts';
 import { claims } from '../../scenarios/catalog/claims/index.ts';
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import { element, linkButton } from '../ui/dom.ts';
 import { ClaimCard } from './claimCard.ts';
 import { claimAddress } from './links.ts';
 import { Measurements } from './measurements.ts';
 import { TabStore } from './tabStore.ts';
-import { claimText } from './words.ts';
+import { claimText } from './claimText.ts';
 
 /** The number of upcoming claims that are measured in advance while the reader thinks. */
 const AHEAD_MAX = 3;

@@ -5,7 +5,7 @@ import { textOf } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { pageAddress } from '../ui/pages.ts';
 import { LESSON_CLAIMS } from './lessonClaims.ts';
-import { claimText } from './words.ts';
+import { claimText } from './claimText.ts';
 
 const link = (query: string, label: string): HTMLElement => element('a', { href: pageAddress(`?${query}`) }, label);
 

@@ -1,12 +1,12 @@
 /** Above the story of a `claims/` run: the claims that it tests, their verdicts, and what it measured. */
 import { CLAIM_SEED } from '../../scenarios/catalog/claims/claim.ts';
 import { claims } from '../../scenarios/catalog/claims/index.ts';
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import { element } from '../ui/dom.ts';
 import { ClaimView } from './claimView.ts';
 import { claimAddress } from './links.ts';
 import { Measurements } from './measurements.ts';
-import { claimText } from './words.ts';
+import { claimText } from './claimText.ts';
 
 export class TestedClaims {
   private readonly root: HTMLElement;

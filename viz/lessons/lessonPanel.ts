@@ -9,7 +9,7 @@ import { compareDowntime } from '../model/comparison.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
 import type { Flight } from '../model/story/flights.ts';
 import type { Difference } from '../model/difference.ts';
-import { lessonMetricOf } from '../model/figures.ts';
+import { lessonMetricOf } from '../model/lessonMetrics.ts';
 import type { TaskGrade } from '../model/lessonTask.ts';
 import type { RunView } from '../model/runStore.ts';
 import { downtimeCells } from '../ui/downtimeWords.ts';

@@ -1,6 +1,6 @@
 /** The "Explain my logs" dialog. Pasted, selected or dropped logs are read in the browser and never leave it. */
-import { type SuppliedFile, collectDroppedFiles } from '../check/handedFiles.ts';
-import { errorText, loadLocalizer } from '../texts/spoken.ts';
+import { type SuppliedFile, collectDroppedFiles } from '../check/suppliedFiles.ts';
+import { errorText, loadLocalizer } from '../texts/localizer.ts';
 import { language, text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';

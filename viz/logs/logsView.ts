@@ -22,7 +22,7 @@ import { opensWithMessages, shownMessages } from '../../sim/logs/messages/shownM
 import type { LogReport } from '../../sim/logs/logReport.ts';
 import { clockText, dayText } from '../../sim/logs/logTime.ts';
 import { logBars } from '../model/logBars.ts';
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { logLanes } from './logLanes.ts';

@@ -5,7 +5,7 @@ import { encodingOf } from '../../sim/importers/textEncoding.ts';
 import { LogCollector } from '../../sim/logs/read/logCollector.ts';
 import { HEAD_BYTES, contentOf, leadingZeros, notText } from '../../sim/logs/read/logContent.ts';
 import { type LogReport, analyseLogs } from '../../sim/logs/logReport.ts';
-import type { SuppliedFile } from '../check/handedFiles.ts';
+import type { SuppliedFile } from '../check/suppliedFiles.ts';
 
 /** The number of bytes after which reading yields to the browser's event loop. */
 const PAUSE_BYTES = 4 * BYTES_PER_MIB;

@@ -1,7 +1,7 @@
 /** Builds the scenario for a lesson's task, and grades the student's forks of its run. */
 import { type Lesson, stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { LessonTask, TaskClaim } from '../../scenarios/catalog/lessons/tasks.ts';
-import { errorsOf, lastState, lessonMetricOf } from './figures.ts';
+import { errorsOf, lastState, lessonMetricOf } from './lessonMetrics.ts';
 import type { ForkChange, RunView } from './runStore.ts';
 import { Board } from './story/boardState.ts';
 

@@ -15,7 +15,7 @@ import type { ProcessSpec } from '../../sim/topology/topology.ts';
 import { TRACE_VERSION, type TraceRecord } from '../../sim/time/traceEvent.ts';
 import type { PlayedRun } from './play.ts';
 import { Recording } from './recording.ts';
-import { explainedTrace } from './story/traced.ts';
+import { explainedTrace } from './story/explainedTrace.ts';
 
 export interface TraceFile {
   readonly name: string;

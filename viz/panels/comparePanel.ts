@@ -6,7 +6,7 @@ import { element } from '../ui/dom.ts';
 import type { Difference } from '../model/difference.ts';
 import { type DowntimePair, type MetricPair, compareReports } from '../model/comparison.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
-import { metricText } from '../texts/figureTexts.ts';
+import { metricText } from '../texts/metricTexts.ts';
 import { downtimeCells } from '../ui/downtimeWords.ts';
 import { number, text, textOf } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';

@@ -5,12 +5,12 @@
 import type { BoardServer } from '../model/story/boardState.ts';
 import { element } from '../ui/dom.ts';
 import { type TextKey, text } from '../texts/text.ts';
-import type { NodeWrites } from '../model/mechanism/holdings.ts';
+import type { NodeWrites } from '../model/mechanism/nodeWrites.ts';
 import { newSentinel, updateSentinel } from '../board/boardSentinels.ts';
 import { newServer, updateServer } from '../board/boardServers.ts';
 import { HEAD_HEIGHT, heightOf } from '../board/cardSizes.ts';
 import { newStrip, updateStrip } from '../board/writeStrip.ts';
-import { type LegendSymbol, SYMBOLS, type SymbolGroup } from '../ui/signs.ts';
+import { type LegendSymbol, SYMBOLS, type SymbolGroup } from '../ui/symbols.ts';
 import { svg } from '../ui/svg.ts';
 
 const GROUPS: readonly (readonly [SymbolGroup, TextKey])[] = [

@@ -18,7 +18,7 @@ import {
   quickActionsAt,
 } from '../model/actions.ts';
 import { actionText, fieldText } from '../ui/actionTexts.ts';
-import { errorText, loadLocalizer } from '../texts/spoken.ts';
+import { errorText, loadLocalizer } from '../texts/localizer.ts';
 import { language, text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 

@@ -11,7 +11,7 @@ import {
   presetOf,
 } from '../model/sandbox/setup.ts';
 import { button, element } from '../ui/dom.ts';
-import { sandboxText } from './words.ts';
+import { sandboxText } from './sandboxText.ts';
 
 export interface BuilderEvents {
   /** Starts a new session with another kind of deployment. */

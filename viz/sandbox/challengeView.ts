@@ -3,7 +3,7 @@ import { CHALLENGES, type Challenge } from '../model/sandbox/challenges.ts';
 import type { Condition } from '../model/sandbox/grade.ts';
 import type { Script } from '../model/sandbox/script.ts';
 import { element } from '../ui/dom.ts';
-import { action, sandboxText } from './words.ts';
+import { action, sandboxText } from './sandboxText.ts';
 
 export interface ChallengeEvents {
   /** Starts a challenge, or leaves the current challenge if given null. */

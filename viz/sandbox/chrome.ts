@@ -1,11 +1,11 @@
 /** The page frame shared by the sandbox and the live view: the title, the status line, errors and the More menu. */
 import { toggleTheme } from '../app/theme.ts';
-import { type MoreMenuItem, moreMenu } from '../panels/more.ts';
-import { errorText, loadLocalizer } from '../texts/spoken.ts';
+import { type MoreMenuItem, moreMenu } from '../panels/moreMenu.ts';
+import { errorText, loadLocalizer } from '../texts/localizer.ts';
 import { LANGUAGES, language, setLanguage, text } from '../texts/text.ts';
 import { showAlert } from '../ui/alert.ts';
 import { find } from '../ui/dom.ts';
-import { navigationLinks } from '../ui/destinations.ts';
+import { navigationLinks } from '../ui/navigationLinks.ts';
 
 export const showStatus = (message: string): void => {
   const status = find('status', HTMLElement);

@@ -1,5 +1,5 @@
 /** The web UI's client for the sandbox worker. Each request returns a promise. */
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import type { SandboxRequest, SandboxRequests, SandboxResponse } from '../worker/sandboxMessages.ts';
 import { startWorker } from '../worker/startWorker.ts';
 

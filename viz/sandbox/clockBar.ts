@@ -1,7 +1,7 @@
 /** The controls of a sandbox's time: play and pause, rewind, step, a slider over the time so far, and the speed. */
 import { text } from '../texts/text.ts';
 import { button, element, find } from '../ui/dom.ts';
-import { clockText, sandboxText } from './words.ts';
+import { clockText, sandboxText } from './sandboxText.ts';
 
 export interface ClockEvents {
   /** Called while the user drags the slider. All times here are in simulated microseconds. */

@@ -10,7 +10,7 @@ import { commandText } from '../../sim/trace/commandText.ts';
 import { Prompt } from '../panels/prompt.ts';
 import { text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
-import { action, sandboxText } from './words.ts';
+import { action, sandboxText } from './sandboxText.ts';
 
 /** The transcript scrolls automatically while it is within this many pixels of its end. */
 const FOLLOW_MARGIN = 40;

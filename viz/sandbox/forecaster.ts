@@ -4,11 +4,11 @@
  */
 import type { Forecast } from '../model/sandbox/forecast.ts';
 import { END_MICROS, type Script } from '../model/sandbox/script.ts';
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import { alertOnError } from './chrome.ts';
 import { SandboxClient } from './client.ts';
 import type { Narrator } from './narrator.ts';
-import { sandboxText } from './words.ts';
+import { sandboxText } from './sandboxText.ts';
 
 /** A new forecast is made this long before the last one ends, in simulated microseconds. */
 const RENEW_MICROS = 25_000_000;

@@ -5,7 +5,7 @@ import type { ForecastStep } from '../model/sandbox/forecast.ts';
 import type { Step } from '../../sim/live/steps.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
 import { legend } from '../panels/legend.ts';
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import { showAlert } from '../ui/alert.ts';
 import { element, find } from '../ui/dom.ts';
 import { alertOnError, fillTop, showStatus } from './chrome.ts';
@@ -13,7 +13,7 @@ import { SandboxClient } from './client.ts';
 import { ReportPanel } from './reportPanel.ts';
 import { SceneView } from './sceneView.ts';
 import { Tabs } from './tabs.ts';
-import { clockText, sandboxText } from './words.ts';
+import { clockText, sandboxText } from './sandboxText.ts';
 
 const POLL_MS = 40;
 /** The polling interval after the recording has ended. Polling continues because the deployment may be reset. */

@@ -1,6 +1,6 @@
 /** The page of the sandbox. With `?live`, it shows the deployment of the `faultline up` that serves it. */
 import { startTheme } from '../app/theme.ts';
-import { loadLocalizer } from '../texts/spoken.ts';
+import { loadLocalizer } from '../texts/localizer.ts';
 import { language, translatePage } from '../texts/text.ts';
 import { alertOnError } from './chrome.ts';
 import { showLive } from './livePage.ts';

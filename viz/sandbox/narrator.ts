@@ -7,7 +7,7 @@ import { type ForecastStep, latestOf, pendingOf } from '../model/sandbox/forecas
 import { storyWords } from '../ui/storyWords.ts';
 import { element } from '../ui/dom.ts';
 import { setText } from '../ui/svg.ts';
-import { clockText, sandboxText } from './words.ts';
+import { clockText, sandboxText } from './sandboxText.ts';
 
 const LINES_MAX = 100;
 

@@ -8,11 +8,11 @@ import type { Phrase } from '../../sim/text/phrase.ts';
 import { addressOf } from '../app/link.ts';
 import { pageAddress } from '../ui/pages.ts';
 import { saveFile } from '../panels/filesPanel.ts';
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import { number } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import type { SandboxClient } from './client.ts';
-import { action, sandboxText } from './words.ts';
+import { action, sandboxText } from './sandboxText.ts';
 
 const LOST_SHOWN_MAX = 20;
 const TONES = { good: 'good', neutral: '', warning: 'warn', bad: 'bad' } as const;

@@ -12,7 +12,7 @@ import { SETUP_PRESETS } from '../model/sandbox/setup.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import { copyLink } from '../panels/filesPanel.ts';
 import { legend } from '../panels/legend.ts';
-import type { Localize } from '../texts/spoken.ts';
+import type { Localize } from '../texts/localizer.ts';
 import { text } from '../texts/text.ts';
 import { clearAlert, showAlert } from '../ui/alert.ts';
 import { button, element, find } from '../ui/dom.ts';
@@ -28,7 +28,7 @@ import { Forecaster } from './forecaster.ts';
 import { ReportPanel } from './reportPanel.ts';
 import { SceneView } from './sceneView.ts';
 import { Tabs } from './tabs.ts';
-import { sandboxText } from './words.ts';
+import { sandboxText } from './sandboxText.ts';
 
 /** The minimum and maximum real time that one frame covers. If the simulation cannot keep up, playback slows down. */
 const FRAME_MS_MIN = 30;

@@ -9,7 +9,7 @@ import { Menu, besideNode } from '../panels/menu.ts';
 import { element, find } from '../ui/dom.ts';
 import { listenForCuts } from './cutting.ts';
 import { Narrator } from './narrator.ts';
-import { action, sandboxText } from './words.ts';
+import { action, sandboxText } from './sandboxText.ts';
 
 export interface SceneEvents extends Pick<BoardEvents, 'pause' | 'actions'> {
   inject(step: Step): void;

@@ -1,6 +1,6 @@
 /** The tabbed panels next to the sandbox's diagram. */
 import { element, find } from '../ui/dom.ts';
-import { sandboxText } from './words.ts';
+import { sandboxText } from './sandboxText.ts';
 
 export type TabName = 'console' | 'settings' | 'challenges' | 'report' | 'legend';
 

@@ -21,8 +21,8 @@ import { storyEnglish } from './storyEnglish.ts';
 import { storyKorean } from './storyKorean.ts';
 import { timelineEnglish } from './timelineEnglish.ts';
 import { timelineKorean } from './timelineKorean.ts';
-import { toolsEnglish } from './useEnglish.ts';
-import { toolsKorean } from './useKorean.ts';
+import { toolsEnglish } from './toolsEnglish.ts';
+import { toolsKorean } from './toolsKorean.ts';
 
 export type TextKey =
   | keyof typeof english

@@ -4,13 +4,13 @@
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { TestStep } from '../../scenarios/authoring/savedRun.ts';
 import { duration } from '../../sim/text/formatValues.ts';
-import type { PrimaryViewSpan } from '../model/beliefs.ts';
+import type { PrimaryViewSpan } from '../model/primaryViews.ts';
 import type { LaneSpan, LaneState } from '../model/lanes.ts';
 import { NONE } from '../model/recording.ts';
 import { firstNot } from '../model/sorted.ts';
 import type { BandSpan } from '../model/story/bands.ts';
 import { messageText, text, textOf } from '../texts/text.ts';
-import { patternOf } from '../ui/signs.ts';
+import { patternOf } from '../ui/symbols.ts';
 import { type Drawing, type TimelineBox, along } from './drawing.ts';
 import { type Row, barOf, middleOf } from './layout.ts';
 import { type TimelineScene, detailOf, extentOf, isKnown, timeAt } from './scene.ts';

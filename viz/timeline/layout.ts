@@ -3,7 +3,7 @@
  * primary.
  */
 import type { TestStep } from '../../scenarios/authoring/savedRun.ts';
-import type { PrimaryViewSpan } from '../model/beliefs.ts';
+import type { PrimaryViewSpan } from '../model/primaryViews.ts';
 import { type Lane, type LaneSpan, byText, isDeployed } from '../model/lanes.ts';
 import type { RunView } from '../model/runStore.ts';
 import { type BandSpan, buildBands } from '../model/story/bands.ts';

@@ -4,7 +4,7 @@ import type { Moment, MomentKind } from '../model/moments.ts';
 import { OPERATION_RESULTS, type OperationResult } from '../model/operations.ts';
 import { firstNot } from '../model/sorted.ts';
 import { type TextKey, messageText, text } from '../texts/text.ts';
-import { PRIORITY_MARKS, markOf } from '../ui/signs.ts';
+import { PRIORITY_MARKS, markOf } from '../ui/symbols.ts';
 import type { Drawing } from './drawing.ts';
 import { barOf, middleOf } from './layout.ts';
 import { type TimelineScene, detailOf, extentOf, isKnown, timeAt, xOf } from './scene.ts';

@@ -5,7 +5,7 @@ import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { FoundAnchor } from '../model/anchors.ts';
-import type { PrimaryView } from '../model/beliefs.ts';
+import type { PrimaryView } from '../model/primaryViews.ts';
 import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.ts';
 import type { Difference } from '../model/difference.ts';
 import type { Slice, SliceRequest } from '../model/window/slice.ts';

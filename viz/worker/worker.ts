@@ -24,7 +24,7 @@ import { type Slice, buffersOf } from '../model/window/slice.ts';
 import { type RunInProgress, RunStore } from '../model/runStore.ts';
 import type { Language } from '../texts/language.ts';
 import { SENTENCES } from '../texts/sentences.ts';
-import { errorText, loadLocalizer } from '../texts/spoken.ts';
+import { errorText, loadLocalizer } from '../texts/localizer.ts';
 import { evidenceOfLoss } from '../model/story/evidence.ts';
 import { readRange } from '../model/window/range.ts';
 

@@ -1,6 +1,6 @@
 /**
  * Builds the single-file HTML report of a run or check, by embedding its data in the built web UI. An embedded run is
- * replayed when the file is opened. The file needs no server and loads nothing. `viz/app/given.ts` reads the data.
+ * replayed when the file is opened. The file needs no server and loads nothing. `viz/app/initialRun.ts` reads the data.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -16,7 +16,7 @@ export interface PageServer {
   close(): Promise<void>;
 }
 
-/** The URL path from which `viz/app/given.ts` fetches the opened file. */
+/** The URL path from which `viz/app/initialRun.ts` fetches the opened file. */
 const OPENED_PATH = '/opened';
 
 /** Starts serving the web UI. Port 0 selects any free port. Rejects with `ConfigError` if the server cannot start. */

@@ -5,7 +5,7 @@ import { KIND } from '../../../sim/time/kinds.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { TraceRecord } from '../../../sim/time/traceEvent.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';
-import type { PrimaryView } from '../beliefs.ts';
+import type { PrimaryView } from '../primaryViews.ts';
 import { buildFaults } from '../faults.ts';
 import { type LaneKind, buildLanes } from '../lanes.ts';
 import { buildClusterElections } from '../mechanism/clusterElections.ts';
@@ -18,7 +18,7 @@ import { Recording, payloadKept } from '../recording.ts';
 import { slotsOf } from '../story/boardFacts.ts';
 import type { BoardSource } from '../story/boardState.ts';
 import { type Message, buildFlights, flightKindOf } from '../story/flights.ts';
-import { type ClientOutcomes, OUTCOME_COLUMNS, appOutcomes, columnAt } from '../story/told.ts';
+import { type ClientOutcomes, OUTCOME_COLUMNS, appOutcomes, columnAt } from '../story/clientOutcomes.ts';
 import { primaryViewsOf } from '../runStore.ts';
 import type { Exchange } from './consoles.ts';
 

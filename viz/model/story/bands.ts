@@ -9,7 +9,7 @@ import type { ClientGroup, Span } from '../../../sim/results/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
 import type { BoardSource } from './boardState.ts';
 import { OPERATION_RESULTS } from '../operations.ts';
-import { type ClientOutcomes, OUTCOME_COLUMNS, RECENT_REPLY_MICROS } from './told.ts';
+import { type ClientOutcomes, OUTCOME_COLUMNS, RECENT_REPLY_MICROS } from './clientOutcomes.ts';
 
 export interface BandSpan {
   /** The kind of span: an operation outcome from `OPERATION_RESULTS`, `down` or `silent`. */

@@ -17,7 +17,7 @@ import type { LostWrite } from '../../../sim/report.ts';
 import { type Position, type WriteTree, buildWriteTree } from '../mechanism/writeTree.ts';
 import { buildStory } from './story.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';
-import { type ClientOutcomes, appOutcomes, buildClientOutcomes } from './told.ts';
+import { type ClientOutcomes, appOutcomes, buildClientOutcomes } from './clientOutcomes.ts';
 import { downtimeMsOf } from '../../../sim/outcome/metrics.ts';
 
 export interface BoardApp {

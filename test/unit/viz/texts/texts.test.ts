@@ -24,7 +24,7 @@ import { lessonsEnglish } from '../../../../viz/texts/lessonsEnglish.ts';
 import { lessonsKorean } from '../../../../viz/texts/lessonsKorean.ts';
 import { courseEnglish } from '../../../../viz/texts/courseEnglish.ts';
 import { storyEnglish } from '../../../../viz/texts/storyEnglish.ts';
-import { toolsEnglish } from '../../../../viz/texts/useEnglish.ts';
+import { toolsEnglish } from '../../../../viz/texts/toolsEnglish.ts';
 import { TABLES, textOf } from '../../../../viz/texts/text.ts';
 
 /** The English table for inline messages, each of which uses its English text as its code. */

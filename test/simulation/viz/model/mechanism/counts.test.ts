@@ -1,7 +1,7 @@
 /** Compares the write counts that the web UI draws on nodes with the ledger and the explanation of the same run. */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../../../scenarios/index.ts';
-import type { NodeWrites } from '../../../../../viz/model/mechanism/holdings.ts';
+import type { NodeWrites } from '../../../../../viz/model/mechanism/nodeWrites.ts';
 import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
 import { Board } from '../../../../../viz/model/story/boardState.ts';
 import { finished } from '../../../../support/finished.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { buildBands } from '../../../../../viz/model/story/bands.ts';
 import { Board, type BoardServer, type BoardState } from '../../../../../viz/model/story/boardState.ts';
 import { FLIGHT_KINDS } from '../../../../../viz/model/story/flights.ts';
-import { OUTCOME_COLUMNS } from '../../../../../viz/model/story/told.ts';
+import { OUTCOME_COLUMNS } from '../../../../../viz/model/story/clientOutcomes.ts';
 import { OPERATION_RESULTS } from '../../../../../viz/model/operations.ts';
 import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../resolved.ts';

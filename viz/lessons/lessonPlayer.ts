@@ -20,7 +20,7 @@ import type { Session } from '../app/session.ts';
 import { type TaskGrade, gradeTask, taskScenario } from '../model/lessonTask.ts';
 import { changeText } from '../panels/forkTree.ts';
 import { text } from '../texts/text.ts';
-import { type PlaybackSegment, playbackSegments } from './legs.ts';
+import { type PlaybackSegment, playbackSegments } from './playbackSegments.ts';
 
 /** The introduction shows the deployment this long before the first step. */
 const INTRO_MICROS = 500_000;

@@ -9,7 +9,7 @@ import { TABLES, text } from '../../../../viz/texts/text.ts';
 import { hitAt } from '../../../../viz/timeline/hit.ts';
 import { pictureOf } from '../../../../viz/timeline/picture.ts';
 import type { TimelineScene } from '../../../../viz/timeline/scene.ts';
-import { SYMBOLS, markOf } from '../../../../viz/ui/signs.ts';
+import { SYMBOLS, markOf } from '../../../../viz/ui/symbols.ts';
 import { runOf, sceneOf } from '../timeline/scenes.ts';
 
 const run = runOf('sentinel/primary-killed');

@@ -5,7 +5,7 @@
 import { isCheckDocument } from '../../scenarios/check/isCheckDocument.ts';
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 import type { OpenRun, checkView } from './checkView.ts';
-import type { BrowserCheck, CheckState } from './checking.ts';
+import type { BrowserCheck, CheckState } from './browserCheck.ts';
 import { FileEditor } from './fileEditor.ts';
 import { SizeForm } from './sizeForm.ts';
 import { hasLesson } from '../app/link.ts';
@@ -13,8 +13,8 @@ import { showAlert } from '../ui/alert.ts';
 import { earlierResults, keepResults } from './keptResults.ts';
 import { resultsBar } from './resultsBar.ts';
 import { element, find } from '../ui/dom.ts';
-import { readDroppedFiles, readSelectedFiles } from './handedFiles.ts';
-import { type Localize, errorText, inEnglish, loadLocalizer } from '../texts/spoken.ts';
+import { readDroppedFiles, readSelectedFiles } from './suppliedFiles.ts';
+import { type Localize, errorText, inEnglish, loadLocalizer } from '../texts/localizer.ts';
 import { language, text } from '../texts/text.ts';
 import { openSheet, sheet } from '../ui/sheet.ts';
 import { currentPage, openPage, pageAddress, visit, watchPage, withPage } from '../ui/pages.ts';
@@ -108,7 +108,7 @@ export class CheckPage {
     this.checking?.stop();
     this.editor.show(files);
     try {
-      const { BrowserCheck: Made } = await import('./checking.ts');
+      const { BrowserCheck: Made } = await import('./browserCheck.ts');
       this.view = (await import('./checkView.ts')).checkView;
       this.localize = await loadLocalizer(language);
       this.checking = new Made(files, (state) => this.changed(state), this.size.sizing);

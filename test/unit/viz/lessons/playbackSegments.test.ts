@@ -1,7 +1,7 @@
 /** Tests the playback segments (legs) that lead from one step of a lesson to the next. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { playbackSegments } from '../../../../viz/lessons/legs.ts';
+import { playbackSegments } from '../../../../viz/lessons/playbackSegments.ts';
 
 const flight = (sentAt: number, takes: number) =>
   ({ sentAt, at: sentAt + takes, from: 'a', to: 'b', kind: 'ask', text: '' }) as const;

@@ -1,11 +1,11 @@
 /** Plays a custom lesson step by step, hiding everything after its question until the student answers. */
 import { button, element } from '../ui/dom.ts';
-import type { CustomLesson } from '../model/ownLesson.ts';
+import type { CustomLesson } from '../model/customLesson.ts';
 import type { Stage } from '../app/stage.ts';
 import { number, text } from '../texts/text.ts';
 import { gradedAnswer } from './lessonPanel.ts';
 import { listenToRemote, selectedAnswer } from './remote.ts';
-import { prefersReducedMotion } from '../app/transport.ts';
+import { prefersReducedMotion } from '../app/playbackBar.ts';
 
 const PLAY_SECONDS = 2.5;
 const REVEALED = -1;

@@ -12,9 +12,9 @@ import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';
 import { type ComparisonSide, comparePanel } from '../panels/comparePanel.ts';
 import { settingForm } from '../panels/settingForm.ts';
-import type { ComparedRun } from '../board/oneStage.ts';
-import { SideBySideDialog } from '../panels/twoStages.ts';
-import { prefersReducedMotion } from './transport.ts';
+import type { ComparedRun } from '../board/comparedRunView.ts';
+import { SideBySideDialog } from '../panels/sideBySideDialog.ts';
+import { prefersReducedMotion } from './playbackBar.ts';
 import { isDeployed } from '../model/lanes.ts';
 
 export interface ForkControllerDependencies {

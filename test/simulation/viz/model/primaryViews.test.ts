@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildPrimaryViews } from '../../../../viz/model/beliefs.ts';
+import { buildPrimaryViews } from '../../../../viz/model/primaryViews.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../resolved.ts';
 import { finished } from '../../../support/finished.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceDetail } from '../../../../sim/time/traceEvent.ts';
 import { SteppedRun, queryServer } from '../../../../sim/run/steppedRun.ts';
-import { LADDER_MAX, ReplayCheckpoints } from '../../../../viz/model/parking.ts';
+import { LADDER_MAX, ReplayCheckpoints } from '../../../../viz/model/replayCheckpoints.ts';
 import { play } from '../../../../viz/model/play.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';

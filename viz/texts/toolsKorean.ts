@@ -1,5 +1,5 @@
 /** The Korean texts of the web UI's tools. */
-import type { toolsEnglish } from './useEnglish.ts';
+import type { toolsEnglish } from './toolsEnglish.ts';
 
 export const toolsKorean: Readonly<Record<keyof typeof toolsEnglish, string>> = {
   'tool.forks': '분기',

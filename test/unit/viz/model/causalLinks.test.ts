@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { SENTINEL_EVENT } from '../../../../engine/protocol/sentinelNames.ts';
-import { CausalLinks } from '../../../../viz/model/links.ts';
+import { CausalLinks } from '../../../../viz/model/causalLinks.ts';
 import { cachedRun } from './played.ts';
 
 describe('Links', () => {

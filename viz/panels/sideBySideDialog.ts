@@ -1,5 +1,5 @@
 /** A dialog that plays two runs side by side, each on its own whiteboard, with a shared clock. */
-import { type ComparedRun, ComparedRunView } from '../board/oneStage.ts';
+import { type ComparedRun, ComparedRunView } from '../board/comparedRunView.ts';
 import { number, text } from '../texts/text.ts';
 import { paceOf } from '../timeline/pace.ts';
 import { Player } from '../timeline/player.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { lessonMetricOf } from '../../../../viz/model/figures.ts';
+import { lessonMetricOf } from '../../../../viz/model/lessonMetrics.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../simulation/resolved.ts';
 import { finished } from '../../../support/finished.ts';
