@@ -6,7 +6,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { failureClasses } from '../../sim/explore/failureClass.ts';
 import type { RunReport } from '../../sim/report.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { faultline, faultlineJson } from '../support/inProcess.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';

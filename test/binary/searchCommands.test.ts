@@ -15,7 +15,7 @@ import { expandPlaceholder } from '../../sim/client/work/placeholders.ts';
 import type { Reached } from '../../sim/explore/reach.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { faultlineJson } from '../support/inProcess.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';

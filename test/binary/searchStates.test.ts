@@ -7,7 +7,7 @@ import { at, command } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { clientsFor } from '../../sim/client/defaultClients.ts';
 import type { AwaitedState, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 

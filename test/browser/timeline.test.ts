@@ -11,7 +11,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { SavedRun } from '../../scenarios/index.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { RunStore } from '../../viz/model/runStore.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { hashOnNode } from '../support/hashOnNode.ts';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { openPanel } from '../support/pagePanels.ts';

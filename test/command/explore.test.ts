@@ -10,7 +10,7 @@ import { exploreCommand } from '../../scenarios/cli/explore/exploreCommand.ts';
 import { parseBudget, parseExploreFlags } from '../../scenarios/cli/options/exploreOptions.ts';
 import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocument.ts';
 import { shrinkCommand } from '../../scenarios/cli/explore/shrinkCommand.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { COMMAND, type CliResult } from '../support/programs.ts';
 

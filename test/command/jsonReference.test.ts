@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { buildProgram } from '../../scenarios/cli/program.ts';
 import { jsonDocuments } from '../tools/reference/jsonPage.ts';
-import { type TypeShape, alternativesOf, fieldsOf } from '../tools/reference/shapes.ts';
+import { type TypeShape, alternativesOf, fieldsOf } from '../tools/reference/typeShapes.ts';
 import { faultlineJson } from '../support/inProcess.ts';
 import { ROOT } from '../support/sources.ts';
 

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocument.ts';
 import { mergeCommand } from '../../scenarios/cli/explore/mergeCommand.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { type CliResult } from '../support/programs.ts';
 

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ExploreReport } from '../../scenarios/cli/documents/exploreDocument.ts';
 import type { SavedRun } from '../../scenarios/index.ts';
 import { type OutsideProject, type ShellLineResult, outsideProject } from '../support/outsideProject.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 let project: OutsideProject;

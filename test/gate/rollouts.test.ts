@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { NodeCheckOptions } from '../../scenarios/api/libraryCheck.ts';
-import { readSeed } from '../simulation/resolved.ts';
+import { readSeed } from '../simulation/resolvedScenario.ts';
 import { checkDeployment, faultlineAt } from '../support/inProcess.ts';
 import { composeFile } from './deployments.ts';
 

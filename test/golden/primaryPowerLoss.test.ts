@@ -10,7 +10,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Note } from '../../engine/index.ts';
 import { type TraceRecord, runScenario } from '../../sim/index.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 
 const FILE = new URL('./primaryPowerLoss.txt', import.meta.url);
 const SEED = 7;

@@ -14,7 +14,7 @@ import { commandsPage } from '../tools/reference/commandsPage.ts';
 import { findingsPage } from '../tools/reference/findingsPage.ts';
 import { jsonPage } from '../tools/reference/jsonPage.ts';
 import { messagesPage } from '../tools/reference/messagesPage.ts';
-import { definitionOf, fieldsOf } from '../tools/reference/shapes.ts';
+import { definitionOf, fieldsOf } from '../tools/reference/typeShapes.ts';
 import { ROOT, sources } from '../support/sources.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');

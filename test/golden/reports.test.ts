@@ -10,7 +10,7 @@ import { runReportText } from '../../scenarios/cli/output/runReport.ts';
 import { styleFor } from '../../scenarios/node/io/tables.ts';
 import { expandScenario, runScenario } from '../../sim/index.ts';
 import { searched } from '../gate/causes/search.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 
 /** Matches the content of the first `text` code block of a Markdown page. */
 const SHOWN = /(?<=^```text\n).*?(?=^```$)/ms;

@@ -18,7 +18,7 @@ import {
 import { RandomStream } from '../../sim/random/streams.ts';
 import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import { ScenarioError } from '../../engine/index.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 
 const SEEDS = 500;
 const NAMES = ['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'];

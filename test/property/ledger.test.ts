@@ -7,7 +7,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type PlanEntry, type PlanTime, type RunReport, runScenario } from '../../sim/index.ts';
-import { resolvedScenario, safetyProblems, withPlan } from '../simulation/resolved.ts';
+import { resolvedScenario, safetyProblems, withPlan } from '../simulation/resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const PLANS = Number(process.env['FAULTLINE_PLANS'] ?? fewerInCi(150, 30));

@@ -19,7 +19,7 @@ import { readProxyConfig } from '../../sim/proxy/readConfig.ts';
 import { type ServerProcess, eventually, freePort, startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { pathOf } from '../support/tools.ts';
-import { dnsResponseTo } from './nameResponse.ts';
+import { dnsResponseTo } from './dnsResponse.ts';
 import { openWire } from '../support/rawClient.ts';
 
 const LOCAL = '127.0.0.1';

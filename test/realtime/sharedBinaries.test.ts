@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readBinaries } from '../../scenarios/node/binary/binaries.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { COMMAND, type CliResult } from '../support/programs.ts';
 import { eventually, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';

@@ -22,7 +22,7 @@ import {
   recordRejection,
   takeRejections,
 } from '../../scenarios/cli/explore/queue/sharedSearch.ts';
-import { resolvedScenario } from '../simulation/resolved.ts';
+import { resolvedScenario } from '../simulation/resolvedScenario.ts';
 import { COMMAND, type CliResult } from '../support/programs.ts';
 import { type ServerProcess, eventually, freePort, startServerProcess } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';

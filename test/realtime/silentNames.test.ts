@@ -14,7 +14,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { SENTINEL, SERVER } from '../support/programs.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, freePort, hasRedis } from '../support/redisServer.ts';
-import { dnsResponseTo } from './nameResponse.ts';
+import { dnsResponseTo } from './dnsResponse.ts';
 import { field, until } from '../support/serverState.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];

@@ -10,7 +10,7 @@ import { loadApp } from '../../scenarios/node/app/js/loadApp.ts';
 import { type AppReport, type PlanEntry, runScenario } from '../../sim/index.ts';
 import { APP_METRICS, UNKNOWN, harmsOf } from '../../sim/outcome/appMetrics.ts';
 import { scenario } from '../support/appRun.ts';
-import { resolvedScenario } from './resolved.ts';
+import { resolvedScenario } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const FILE = fileURLToPath(new URL('../support/apps/ownCount.cjs', import.meta.url));

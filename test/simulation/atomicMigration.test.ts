@@ -18,7 +18,7 @@ import {
 import { MOVED_TAG, slotClients, threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
 import { type LostWrite, type PlanEntry, type RunReport, runScenario } from '../../sim/index.ts';
 import { causesOf, verdictOf } from './reportedCase.ts';
-import { safetyProblems, withPlan } from './resolved.ts';
+import { safetyProblems, withPlan } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEEDS = fewerInCi([1, 2, 3, 4, 5, 6, 7, 8], 2);

@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
-import { resolvedScenario, safetyProblems } from './resolved.ts';
-import { expectTrueStory } from './trueStory.ts';
+import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
+import { expectTrueStory } from './expectTrueStory.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEEDS = fewerInCi([1, 2, 3]);

@@ -17,7 +17,7 @@ import {
   isSameCase,
   medianOf,
   nameOf,
-} from '../tools/clients/clientFigures.ts';
+} from '../tools/clients/clientMetrics.ts';
 import { CASES_ON_REAL_REDIS } from '../tools/clients/clientRows.ts';
 import { jobsOf, pageFacts } from '../tools/clients/clientRuns.ts';
 import { clientsPage } from '../tools/clients/clientsPage.ts';

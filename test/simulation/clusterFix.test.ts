@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { at, fixSlots, kill } from '../../scenarios/authoring/plan.ts';
 import { runScenario } from '../../sim/index.ts';
-import { listedScenario, safetyProblems, withPlan } from './resolved.ts';
+import { listedScenario, safetyProblems, withPlan } from './resolvedScenario.ts';
 
 test('fixSlots reassigns the slots of a dead shard only when withUnreachable is set', () => {
   // n7 joins, and gets 101 slots.

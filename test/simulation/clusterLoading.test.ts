@@ -7,7 +7,7 @@ import { MOVED_TAG, clusterClients, threeAndThree } from '../../scenarios/catalo
 import { at, command, kill, start } from '../../scenarios/authoring/plan.ts';
 import { type PlanEntry, type RunReport, runScenario } from '../../sim/index.ts';
 import { clusterFailovers } from '../../sim/report.ts';
-import { listedScenario, resolvedScenario, safetyProblems } from './resolved.ts';
+import { listedScenario, resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 
 /** Runs a scenario in which n1 is down for one second, and then takes `microsEach` to load each key. */
 const restarted = (microsEach: number): RunReport => {

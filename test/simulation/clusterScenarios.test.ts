@@ -10,8 +10,8 @@ import { clusterTopology } from '../../scenarios/authoring/topologies.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import { cachedRuns, testEveryScenario } from './everyScenario.ts';
-import { resolvedScenario, safetyProblems } from './resolved.ts';
-import { expectTrueStory } from './trueStory.ts';
+import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
+import { expectTrueStory } from './expectTrueStory.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEEDS = fewerInCi([1, 2, 3]);

@@ -7,7 +7,7 @@ import { at } from '../../scenarios/authoring/plan.ts';
 import { runScenario } from '../../sim/run/run.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import type { ConfigFileKeeping, Topology } from '../../sim/topology/topology.ts';
-import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 
 const PORT = 7001;
 const FOLLOWS_MAIN = ['replicaof', '10.0.0.10', String(PORT)];

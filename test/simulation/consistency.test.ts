@@ -7,7 +7,7 @@ import { client } from '../../scenarios/authoring/plan.ts';
 import { PRIMARY_NAME, clusterTopology, sentinelTopology, topologyOf } from '../../scenarios/authoring/topologies.ts';
 import type { ClientSpec, Locator, ResolvedScenario, RunReport, Verdict, WorkloadKind } from '../../sim/index.ts';
 import { type Topology, runScenario } from '../../sim/index.ts';
-import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 
 const CHECKS = [
   'linearizable',

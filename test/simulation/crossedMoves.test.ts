@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { at, fixSlots, moveSlots } from '../../scenarios/authoring/plan.ts';
 import type { PlanEntry, RunReport } from '../../sim/index.ts';
 import { runScenario } from '../../sim/index.ts';
-import { safetyProblems, withPlan } from './resolved.ts';
+import { safetyProblems, withPlan } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const run = (seed: number, ...then: readonly PlanEntry[]): RunReport =>

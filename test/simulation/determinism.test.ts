@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { type RunReport, type TraceRecord, runScenario, verifyScenario } from '../../sim/index.ts';
 import { runInSteps } from '../../sim/run/run.ts';
-import { listedScenario, resolvedScenario } from './resolved.ts';
+import { listedScenario, resolvedScenario } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEED = 7;

@@ -9,7 +9,7 @@ import { runScenario } from '../../sim/run/run.ts';
 import { RandomStreams } from '../../sim/random/streams.ts';
 import type { PlanEntry, ResolvedScenario, RunReport } from '../../sim/index.ts';
 import type { TraceRecord } from '../../sim/time/traceEvent.ts';
-import { safetyProblems } from './resolved.ts';
+import { safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 /** The seeds of the plans. Plan 1 is always included, because without it no snapshot transfer fails. */

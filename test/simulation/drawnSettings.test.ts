@@ -4,8 +4,8 @@
  */
 import { expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
-import { withDrawnSettings } from '../support/drawnSettings.ts';
-import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { withDrawnSettings } from '../support/randomSettings.ts';
+import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const CHAOS = ['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'] as const;

@@ -3,7 +3,7 @@
  * give different hashes.
  */
 import { describe, expect, test } from 'vitest';
-import { runTwice } from '../tools/determinism/twice.ts';
+import { runTwice } from '../tools/determinism/runTwice.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEEDS: readonly number[] = fewerInCi(

@@ -4,8 +4,8 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
-import { resolvedScenario, safetyProblems } from './resolved.ts';
-import { expectTrueStory } from './trueStory.ts';
+import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
+import { expectTrueStory } from './expectTrueStory.ts';
 
 export type RunByName = (name: string, seed: number) => RunReport;
 

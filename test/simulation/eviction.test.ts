@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import type { ClientSpec } from '../../sim/scenario.ts';
-import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const EVICTED = 'evicted because its primary was out of memory';

@@ -7,8 +7,8 @@ import { MessageDecoder } from '../../sim/trace/messageDecoder.ts';
 import type { TraceRecord } from '../../sim/time/traceEvent.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { MUTANTS } from '../tools/mutants/table.ts';
-import { resolvedScenario } from './resolved.ts';
-import { shrunkFailure } from '../tools/mutants/shrunk.ts';
+import { resolvedScenario } from './resolvedScenario.ts';
+import { shrunkFailure } from '../tools/mutants/shrunkFailure.ts';
 
 const traced = (scenario: ResolvedScenario, seed: number, options: RunOptions = {}) => {
   const decoder = new MessageDecoder([]);

@@ -6,8 +6,8 @@ import { failureClasses, sameFailure } from '../../sim/explore/failureClass.ts';
 import { summaryOf } from '../../sim/explore/runSummary.ts';
 import { shrink } from '../../sim/explore/shrink.ts';
 import { type ResolvedScenario, runScenario, validateScenario } from '../../sim/index.ts';
-import { resolvedScenario } from './resolved.ts';
-import { sentinelScenario } from './sentinelWorld.ts';
+import { resolvedScenario } from './resolvedScenario.ts';
+import { sentinelScenario } from './sentinelScenario.ts';
 
 const chaosOf = (scenario: ResolvedScenario): ResolvedScenario => ({
   ...scenario,

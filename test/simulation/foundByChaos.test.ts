@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { at, clockJump, clog, command, pause, power } from '../../scenarios/authoring/plan.ts';
 import { runAs } from '../../scenarios/cli/options/versionFlag.ts';
 import { type PlanEntry, runScenario } from '../../sim/index.ts';
-import { safetyProblems, withPlan } from './resolved.ts';
+import { safetyProblems, withPlan } from './resolvedScenario.ts';
 
 const SEEDS = [1, 2, 3, 4];
 

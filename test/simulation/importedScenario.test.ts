@@ -9,7 +9,7 @@ import { runScenario } from '../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { importDeployment, noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
 import { validateScenario } from '../../sim/validate/validateScenario.ts';
-import { safetyProblems } from './resolved.ts';
+import { safetyProblems } from './resolvedScenario.ts';
 
 const SEED = 1;
 

@@ -9,9 +9,9 @@ import { runReportText } from '../../scenarios/cli/output/runReport.ts';
 import { styleFor } from '../../scenarios/node/io/tables.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
-import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { expectTrueStory } from './trueStory.ts';
+import { expectTrueStory } from './expectTrueStory.ts';
 
 const SEED = 1;
 

@@ -10,8 +10,8 @@ import { findAnchors } from '../../viz/model/anchors.ts';
 import { compareDowntime } from '../../viz/model/comparison.ts';
 import { lessonMetricOf } from '../../viz/model/lessonMetrics.ts';
 import { type RunView, RunStore } from '../../viz/model/runStore.ts';
-import { safetyProblems } from './resolved.ts';
-import { storyFlaws } from '../support/plainStory.ts';
+import { safetyProblems } from './resolvedScenario.ts';
+import { storyFlaws } from '../support/storyFlaws.ts';
 import { finished } from '../support/finished.ts';
 import { claimHolds } from '../../viz/model/lessonTask.ts';
 

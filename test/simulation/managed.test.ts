@@ -11,7 +11,7 @@ import { loadApp } from '../../scenarios/node/app/js/loadApp.ts';
 import { type PlanEntry, expandScenario, runScenario } from '../../sim/index.ts';
 import { APP_METRICS } from '../../sim/outcome/appMetrics.ts';
 import { falseSteps } from '../support/stepFacts.ts';
-import { resolvedScenario } from './resolved.ts';
+import { resolvedScenario } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const withPlan = (plan: readonly PlanEntry[]) => ({ ...resolvedScenario('managed/closes'), plan, durationMs: 50_000 });

@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import { micros } from '../../engine/index.ts';
 import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
 import { World } from '../../sim/run/world.ts';
-import { withPlan } from './resolved.ts';
+import { withPlan } from './resolvedScenario.ts';
 
 const PROBES = 16;
 const WRITES_PER_PROBE_MINUTE = 600;

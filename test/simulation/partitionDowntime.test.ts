@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
 import { downtimeLengths } from '../../sim/outcome/availability.ts';
-import { resolvedScenario } from './resolved.ts';
+import { resolvedScenario } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 type Seconds = readonly [min: number, max: number];

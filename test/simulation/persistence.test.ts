@@ -9,7 +9,7 @@ import { runScenario } from '../../sim/run/run.ts';
 import { RandomStreams } from '../../sim/random/streams.ts';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { cachedRuns, testEveryScenario } from './everyScenario.ts';
-import { safetyProblems } from './resolved.ts';
+import { safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 testEveryScenario(/^persistence\/(?!chaos)/, fewerInCi([1, 2, 3, 4]), cachedRuns());

@@ -6,8 +6,8 @@ import { describe, expect, test } from 'vitest';
 import type { PlantedBugs, SentinelBugs } from '../../engine/index.ts';
 import { type PlanEntry, type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 import { cachedRuns } from './everyScenario.ts';
-import { resolvedScenario } from './resolved.ts';
-import { sentinelScenario } from './sentinelWorld.ts';
+import { resolvedScenario } from './resolvedScenario.ts';
+import { sentinelScenario } from './sentinelScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 interface Case {

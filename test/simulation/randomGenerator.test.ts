@@ -7,7 +7,7 @@ import { statePairOf, statePairsOf } from '../../sim/fault/random/stateRows.ts';
 import { runScenario } from '../../sim/run/run.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import { readSource } from '../../viz/model/source.ts';
-import { resolvedScenario } from './resolved.ts';
+import { resolvedScenario } from './resolvedScenario.ts';
 
 const FAMILIES = ['replication', 'persistence', 'sentinel', 'cluster'];
 

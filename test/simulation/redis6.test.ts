@@ -4,7 +4,7 @@ import type { VersionName } from '../../engine/versions.ts';
 import { at, command, kill, partition, pause, terminate, upgrade } from '../../scenarios/authoring/plan.ts';
 import { withVersions } from '../../scenarios/authoring/topologies.ts';
 import { type PlanEntry, type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
-import { safetyProblems, withPlan } from './resolved.ts';
+import { safetyProblems, withPlan } from './resolvedScenario.ts';
 
 const PRIMARY = 'redis-main';
 const REPLICA = 'redis-replica-1';

@@ -8,7 +8,7 @@ import {
   runScenario,
 } from '../../sim/index.ts';
 import { cachedRuns, testEveryScenario } from './everyScenario.ts';
-import { listedScenario, resolvedScenario, safetyProblems } from './resolved.ts';
+import { listedScenario, resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEEDS = fewerInCi([1, 2, 3]);

@@ -5,7 +5,7 @@ import { slotClients } from '../../scenarios/catalog/cluster/deployment.ts';
 import { afterStep, at, fixSlots, kill, moveSlots } from '../../scenarios/authoring/plan.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 import { cachedRuns, testEveryScenario } from './everyScenario.ts';
-import { resolvedScenario, safetyProblems, withPlan } from './resolved.ts';
+import { resolvedScenario, safetyProblems, withPlan } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const detailOf = (report: RunReport, name: string): string =>

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { type PlanEntry, type RunReport, type TraceRecord, runScenario } from '../../sim/index.ts';
 import type { Note } from '../../engine/index.ts';
-import { safetyProblems } from './resolved.ts';
-import { sentinelScenario } from './sentinelWorld.ts';
+import { safetyProblems } from './resolvedScenario.ts';
+import { sentinelScenario } from './sentinelScenario.ts';
 
 const command = (atMs: number, target: string, ...argv: readonly string[]): PlanEntry => ({
   when: { atMs },

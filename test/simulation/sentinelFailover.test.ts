@@ -13,8 +13,8 @@ import type { Note } from '../../engine/index.ts';
 import { recordsOfTrace } from '../../sim/verify/causes/causeRecord.ts';
 import { explain } from '../../sim/verify/causes/explain.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
-import { safetyProblems } from './resolved.ts';
-import { NAME, deployment, sentinelScenario } from './sentinelWorld.ts';
+import { safetyProblems } from './resolvedScenario.ts';
+import { NAME, deployment, sentinelScenario } from './sentinelScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const entry = (atMs: number, kind: string, target?: string, more: Partial<PlanEntry> = {}): PlanEntry => ({

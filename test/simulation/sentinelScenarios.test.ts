@@ -15,7 +15,7 @@ import type {
 import { runScenario } from '../../sim/index.ts';
 import { sentinelFailovers } from '../../sim/report.ts';
 import { cachedRuns, testEveryScenario } from './everyScenario.ts';
-import { listedScenario, safetyProblems } from './resolved.ts';
+import { listedScenario, safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEEDS = fewerInCi([1, 2, 3]);

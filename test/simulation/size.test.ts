@@ -12,7 +12,7 @@ import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import type { Speeds } from '../../sim/topology/size.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import { cachedRuns, testEveryScenario } from './everyScenario.ts';
-import { safetyProblems } from './resolved.ts';
+import { safetyProblems } from './resolvedScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const MB = 1024 * 1024;

@@ -2,8 +2,8 @@
 import { test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { runScenario } from '../../sim/index.ts';
-import { resolvedScenario } from './resolved.ts';
-import { expectTrueStory } from './trueStory.ts';
+import { resolvedScenario } from './resolvedScenario.ts';
+import { expectTrueStory } from './expectTrueStory.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEEDS = fewerInCi([1, 2, 3]);

@@ -10,7 +10,7 @@ import { runAs } from '../../scenarios/cli/options/versionFlag.ts';
 import { type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
-import { resolvedScenario, safetyProblems } from './resolved.ts';
+import { resolvedScenario, safetyProblems } from './resolvedScenario.ts';
 
 const runOn = (scenario: ResolvedScenario, version: VersionName, seed = 1): RunReport => {
   const report = runScenario(runAs(scenario, version), seed);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { runScenario } from '../../sim/index.ts';
-import { resolvedScenario, safetyProblems } from '../simulation/resolved.ts';
+import { resolvedScenario, safetyProblems } from '../simulation/resolvedScenario.ts';
 
 const NAMES = [
   'replication/primary-isolated',

@@ -8,7 +8,7 @@ import { type PlanEntry, runScenario } from '../../../sim/index.ts';
 import type { Span } from '../../../sim/results/outcome.ts';
 import { createAppDirectory, scenario } from '../../support/appRun.ts';
 import { fewerInCi } from '../../support/tiers.ts';
-import { step } from '../../unit/sim/operators/operatedRun.ts';
+import { step } from '../../unit/sim/operators/operatorRuns.ts';
 
 const apps = createAppDirectory();
 

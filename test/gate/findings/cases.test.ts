@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { checkDeployment, faultlineAt } from '../../support/inProcess.ts';
-import { deploymentWithDefects } from './planted.ts';
+import { deploymentWithDefects } from './deploymentWithDefects.ts';
 
 const OLD = '--baseline baseline-0.10.json --fail-on high';
 

@@ -15,7 +15,7 @@ import {
   FIXES,
   type Kind,
   deploymentWithDefects,
-} from './planted.ts';
+} from './deploymentWithDefects.ts';
 
 const check = (kind: Kind, defects: readonly DefectName[], options = {}, spelling?: ConfigForm) => {
   const { files, ...others } = deploymentWithDefects(kind, defects, spelling);

@@ -4,7 +4,7 @@ import { withVersions } from '../../../scenarios/authoring/topologies.ts';
 import { scenarios } from '../../../scenarios/index.ts';
 import { unsupportedIn } from '../../../scenarios/node/binary/unsupported.ts';
 import { type ResolvedScenario, expandScenario } from '../../../sim/index.ts';
-import { resolvedScenario } from '../../simulation/resolved.ts';
+import { resolvedScenario } from '../../simulation/resolvedScenario.ts';
 import { SEED } from '../../support/seed.ts';
 import { DEFECTS } from '../causes/defects.ts';
 import { withDefect } from '../causes/healthy.ts';

@@ -12,7 +12,7 @@ import type { CheckJob, CheckRunner } from '../../../scenarios/check/runs.ts';
 import type { DeploymentFile, PlanEntry } from '../../../sim/index.ts';
 import { downtimeSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
 import { runShort } from '../../../sim/run/shortRun.ts';
-import { readSeed } from '../../simulation/resolved.ts';
+import { readSeed } from '../../simulation/resolvedScenario.ts';
 import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 import { deploymentNumber } from '../../tools/races/deployments.ts';
 import { type Settings, anySettings, composeFile, sampled } from '../deployments.ts';

@@ -7,7 +7,7 @@ import { loadDeployment } from '../../../scenarios/check/checkDeployment.ts';
 import { singleFailures } from '../../../scenarios/check/failures.ts';
 import { twinsOf } from '../../../scenarios/check/interchangeable.ts';
 import { type DeploymentFile, runScenario } from '../../../sim/index.ts';
-import { readSeed } from '../../simulation/resolved.ts';
+import { readSeed } from '../../simulation/resolvedScenario.ts';
 import { checkDeployment } from '../../support/inProcess.ts';
 import { anySettings, composeFile, sampled } from '../deployments.ts';
 import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';

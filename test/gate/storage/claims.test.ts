@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { editFiles } from '../../../sim/importers/fix/editFiles.ts';
 import { fewerInCi } from '../../support/tiers.ts';
-import { load } from '../../unit/sim/operators/operatedRun.ts';
+import { load } from '../../unit/sim/operators/operatorRuns.ts';
 import { type ManifestOptions, type StorageKind, manifestsOf } from './manifests.ts';
 
 const fixed = (text: string): string | undefined => {

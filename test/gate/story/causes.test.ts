@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../scenarios/index.ts';
 import { type ExpandedScenario, type RunReport, expandScenario, runScenario } from '../../../sim/index.ts';
 import { harmsIn, observe } from '../../../sim/why/observation.ts';
-import { resolvedScenario } from '../../simulation/resolved.ts';
+import { resolvedScenario } from '../../simulation/resolvedScenario.ts';
 import { HAS_FIXED_CASES, SEED } from '../../support/seed.ts';
 import { loaded } from '../causes/search.ts';
 import { blamedSteps, isHarmed, isSameHarm, reportedCauses } from './oracle.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../scenarios/index.ts';
 import { expandScenario } from '../../../sim/index.ts';
-import { resolvedScenario } from '../../simulation/resolved.ts';
+import { resolvedScenario } from '../../simulation/resolvedScenario.ts';
 import { readingProblems } from '../../support/readableReport.ts';
 import { searched } from '../causes/search.ts';
 import { fewerInCi } from '../../support/tiers.ts';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { type ExpandedScenario, type PlanEntry, type RunReport, validateScenario } from '../../../sim/index.ts';
 import { clusterTopology } from '../../../scenarios/authoring/topologies.ts';
 import { resolve } from '../../../scenarios/index.ts';
-import { readSeed } from '../../simulation/resolved.ts';
+import { readSeed } from '../../simulation/resolvedScenario.ts';
 
 type Step = Omit<PlanEntry, 'when'>;
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { causesTable } from '../../../scenarios/cli/output/causesText.ts';
 import { styleFor } from '../../../scenarios/node/io/tables.ts';
 import { type ExpandedScenario, expandScenario } from '../../../sim/index.ts';
-import { resolvedScenario } from '../../simulation/resolved.ts';
+import { resolvedScenario } from '../../simulation/resolvedScenario.ts';
 import { loaded, searched } from '../causes/search.ts';
 
 const tableOf = (scenario: ExpandedScenario): string => {

@@ -8,8 +8,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { Texts } from '../deploymentTexts.ts';
 import { type Shell, definedByCompose, definedByFiles } from './definitions.ts';
-import { NoReplyError, type RolloutServers, forAll, until } from './servers.ts';
-import type { RolloutWriter } from './writer.ts';
+import { NoReplyError, type RolloutServers, forAll, until } from './rolloutServers.ts';
+import type { RolloutWriter } from './rolloutWriter.ts';
 
 export interface RolloutEnvironment {
   readonly servers: RolloutServers;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { commandTimes } from './commandTimes.ts';
-import { buildRelease } from './release.ts';
+import { buildRelease } from './buildRelease.ts';
 import type { Progress } from './scenario.ts';
 import type { BenchRow } from './server.ts';
 

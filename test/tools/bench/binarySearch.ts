@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import { buildRelease } from './release.ts';
+import { buildRelease } from './buildRelease.ts';
 import type { Progress } from './scenario.ts';
 import type { BenchRow } from './server.ts';
 

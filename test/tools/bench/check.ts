@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
-import { buildRelease } from './release.ts';
+import { buildRelease } from './buildRelease.ts';
 import type { Progress } from './scenario.ts';
 import type { BenchRow } from './server.ts';
 import { commandTimes } from './commandTimes.ts';

@@ -7,7 +7,7 @@ import { launchChromium } from '../../support/inChromium.ts';
 import { openLongRun } from '../../support/longRun.ts';
 import { servePage } from '../../support/pageServer.ts';
 import type { BenchRow } from './server.ts';
-import { buildRelease } from './release.ts';
+import { buildRelease } from './buildRelease.ts';
 
 const FRAMES = 60;
 const BASELINE = '07b7139e';

@@ -2,7 +2,7 @@
  * Recommended and discouraged client settings, each with the metrics that justify the advice. The manual page takes the
  * numbers from the measurements, and a test compares each with the defaults.
  */
-import type { ClientMetricName } from './clientFigures.ts';
+import type { ClientMetricName } from './clientMetrics.ts';
 import type { ClientSetting } from './clientRows.ts';
 
 /** A metric under one fault, which is shown for both a setting and the defaults. */

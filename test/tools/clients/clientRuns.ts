@@ -14,7 +14,7 @@ import { findPrograms } from '../../../scenarios/node/real/programs.ts';
 import { checkPrerequisites, runTogether } from '../../../scenarios/node/real/realRunner.ts';
 import { networkKindOf } from '../../../scenarios/node/real/net/worldNetwork.ts';
 import { WorkerPool } from '../../../scenarios/node/io/workerPool.ts';
-import { type ClientCase, type ClientMetrics, type MeasuredClientCase, nameOf } from './clientFigures.ts';
+import { type ClientCase, type ClientMetrics, type MeasuredClientCase, nameOf } from './clientMetrics.ts';
 import { type ClientLibrary, FAILURES } from './clientRows.ts';
 import type { PageFacts } from './clientsPage.ts';
 import { readRecoveries } from './recoverySection.ts';

@@ -10,7 +10,7 @@ import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { WORKERS_MAX, parseCount } from '../../../scenarios/cli/options/options.ts';
 import { progressBar } from '../../../scenarios/cli/output/progress.ts';
-import { CLIENT_CASES, type ClientCase, type MeasuredClientCase, isSameCase, nameOf } from './clientFigures.ts';
+import { CLIENT_CASES, type ClientCase, type MeasuredClientCase, isSameCase, nameOf } from './clientMetrics.ts';
 import { pageFacts, runReal, runVirtual } from './clientRuns.ts';
 import { CASES_ON_REAL_REDIS } from './clientRows.ts';
 import { clientsPage } from './clientsPage.ts';

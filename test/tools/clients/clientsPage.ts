@@ -8,7 +8,7 @@ import {
   differencesOf,
   isSameCase,
   medianOf,
-} from './clientFigures.ts';
+} from './clientMetrics.ts';
 import { type ClientLibrary, type ConnectionMode, FAILURES } from './clientRows.ts';
 import { type Recoveries, recoverySection } from './recoverySection.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';

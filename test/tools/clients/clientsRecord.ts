@@ -1,7 +1,7 @@
 /**
  * Reads and writes `test/measurements/clients.jsonl`: one line per setting, fault and environment (simulated or real).
  */
-import type { MeasuredClientCase } from './clientFigures.ts';
+import type { MeasuredClientCase } from './clientMetrics.ts';
 
 export const readRecord = (text: string): readonly MeasuredClientCase[] =>
   text

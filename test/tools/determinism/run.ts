@@ -9,8 +9,8 @@ import { describeDifference } from '../../../scenarios/node/runner/verify.ts';
 import { WorkerPool } from '../../../scenarios/node/io/workerPool.ts';
 import { verifyScenario } from '../../../sim/index.ts';
 import { countOf, parseFlags } from '../../support/flags.ts';
-import type { TwoRuns } from './twice.ts';
-import { determinismScenario } from './worlds.ts';
+import type { TwoRuns } from './runTwice.ts';
+import { determinismScenario } from './determinismScenario.ts';
 
 const PROGRESS_STEP = 50;
 

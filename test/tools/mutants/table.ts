@@ -12,7 +12,7 @@ import { clientsOf, sentinelDeployment } from '../../../scenarios/catalog/sentin
 import { clusterTopology } from '../../../scenarios/authoring/topologies.ts';
 import type { ResolvedScenario, WorkloadSpec } from '../../../sim/index.ts';
 import type { Bugs } from '../../../sim/machine/serverProgram.ts';
-import { expiringKeys, pairWriter, wholePairs } from './ownParts.ts';
+import { expiringKeys, pairWriter, wholePairs } from './customWorkloads.ts';
 import type { BugSearchTarget } from './search.ts';
 
 export interface Mutant extends BugSearchTarget {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { type Declaration, type Export, Module } from './declarations.ts';
 import { block, code, link, page, pageHead, prose, table } from './markdown.ts';
-import { type Field, definitionOf, fieldsOf, shapeOf, typeOfConstant } from './shapes.ts';
+import { type Field, definitionOf, fieldsOf, shapeOf, typeOfConstant } from './typeShapes.ts';
 
 const MAIN = 'faultline';
 /** The entry point whose exports are listed by name only. */

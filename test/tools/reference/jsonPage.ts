@@ -1,7 +1,7 @@
 /** Generates `docs/reference/json.md` from the documents in `JsonDocuments` and every type that they contain. */
 import { type Declaration, Module } from './declarations.ts';
 import { code, link, page, pageHead, prose, table } from './markdown.ts';
-import { type Field, type TypeShape, definitionOf, fieldsOf } from './shapes.ts';
+import { type Field, type TypeShape, definitionOf, fieldsOf } from './typeShapes.ts';
 
 /** Returns the fields of `JsonDocuments`: one per document, named after the command that prints it. */
 export const jsonDocuments = (): readonly Field[] => {

@@ -7,7 +7,7 @@ import { CheckDisplay } from '../../../../scenarios/cli/check/checkDisplay.ts';
 import { shortTable } from '../../../../scenarios/cli/check/shortTable.ts';
 import { styleFor } from '../../../../scenarios/node/io/tables.ts';
 import { CheckRuns } from '../../../../scenarios/node/runner/checkRuns.ts';
-import { readSeed } from '../../resolved.ts';
+import { readSeed } from '../../resolvedScenario.ts';
 
 const ESCAPE = '\u001b[';
 

@@ -8,7 +8,7 @@ import { parseRequirements } from '../../../../scenarios/check/requirements.ts';
 import type { CheckRunner } from '../../../../scenarios/check/runs.ts';
 import { seedsNeeded } from '../../../../scenarios/check/seedsNeeded.ts';
 import { measured } from '../../../../sim/results/outcome.ts';
-import { readSeed } from '../../resolved.ts';
+import { readSeed } from '../../resolvedScenario.ts';
 
 const run = (downtimeMs: number, lost = 0): CaseOutcome => ({
   seed: 1,

@@ -9,7 +9,7 @@ import { type WriterSpec, workloadClient } from '../../../../sim/client/workload
 import { runScenario } from '../../../../sim/run/run.ts';
 import type { PlanEntry, ResolvedScenario } from '../../../../sim/scenario.ts';
 import type { Locator } from '../../../../sim/topology/serviceLocator.ts';
-import { EngineDeployment, type Node, PORT } from '../../../unit/engine/server/deployment.ts';
+import { EngineDeployment, type Node, PORT } from '../../../unit/engine/server/engineDeployment.ts';
 import { SECOND } from '../../../unit/sim/echo.ts';
 import { SERVICE } from '../../../unit/sim/client/fakeServers.ts';
 

@@ -5,7 +5,7 @@ import { NoteDecoder } from '../../../../sim/events/noteDecoder.ts';
 import { runScenario } from '../../../../sim/index.ts';
 import { domainEventsOf } from '../../../../viz/model/mechanism/domainEvents.ts';
 import { Recording } from '../../../../viz/model/recording.ts';
-import { resolvedScenario } from '../../resolved.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 
 const isOfSentinel = (kind: string) => (event: DomainEvent) => event.kind === kind && event.monitored !== undefined;
 const isOfNode = (kind: string) => (event: DomainEvent) => event.kind === kind && event.monitored === undefined;

@@ -9,7 +9,7 @@ import {
   type TraceRecord,
   runScenario,
 } from '../../../../sim/index.ts';
-import { withPlan } from '../../resolved.ts';
+import { withPlan } from '../../resolvedScenario.ts';
 
 const SCENARIO = 'replication/link-cut';
 const DURATION_MS = 12_000;

@@ -4,7 +4,7 @@ import { measureVirtual } from '../../../../scenarios/cli/compare/measureVirtual
 import { FIDELITY_SCENARIOS } from '../../../tools/fidelity/fidelityList.ts';
 import { runScenario } from '../../../../sim/index.ts';
 import { downtimeLengths } from '../../../../sim/outcome/availability.ts';
-import { resolvedScenario } from '../../resolved.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
 
 /** The scenarios that CI always runs: discarded writes, writes lost in a later crash, and an outage of one shard. */

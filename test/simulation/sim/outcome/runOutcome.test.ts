@@ -7,7 +7,7 @@ import { runReportText } from '../../../../scenarios/cli/output/runReport.ts';
 import { styleFor } from '../../../../scenarios/node/io/tables.ts';
 import { defineScenario, resolve } from '../../../../scenarios/index.ts';
 import { type RunOutcome, type ScenarioFile, runScenario } from '../../../../sim/index.ts';
-import { resolvedScenario } from '../../resolved.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 
 const outcomeOf = (file: Omit<ScenarioFile, 'name'>) =>
   runScenario(

@@ -5,7 +5,7 @@ import { runAs } from '../../../../scenarios/cli/options/versionFlag.ts';
 import { defineScenario, resolve } from '../../../../scenarios/index.ts';
 import { KINDS } from '../../../../sim/fault/kinds.ts';
 import { NO_COVERAGE, type ScenarioFile, addCoverage, runScenario } from '../../../../sim/index.ts';
-import { resolvedScenario } from '../../resolved.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 
 const run = (name: string, version: VersionName) => runScenario(runAs(resolvedScenario(name), version), 1);
 

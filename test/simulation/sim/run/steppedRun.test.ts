@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../../../sim/run/run.ts';
 import { SteppedRun, queryServer } from '../../../../sim/run/steppedRun.ts';
 import type { World } from '../../../../sim/run/world.ts';
-import { resolvedScenario } from '../../resolved.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 
 describe('inspecting a run at a chosen time with Visit', () => {
   const scenario = resolvedScenario('sentinel/primary-killed');

@@ -4,7 +4,7 @@ import { at, kill, partition } from '../../../../scenarios/authoring/plan.ts';
 import { operationText } from '../../../../sim/client/operationText.ts';
 import type { ExplanationStep } from '../../../../sim/results/explanation.ts';
 import { type RunReport, runScenario } from '../../../../sim/index.ts';
-import { resolvedScenario, withPlan } from '../../resolved.ts';
+import { resolvedScenario, withPlan } from '../../resolvedScenario.ts';
 import { cachedRuns } from '../../everyScenario.ts';
 import { falseSteps } from '../../../support/stepFacts.ts';
 

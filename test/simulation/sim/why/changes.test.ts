@@ -8,7 +8,7 @@ import { changesById, changesOf, withChanges } from '../../../../sim/why/changes
 import { locateSettings } from '../../../../sim/why/locateSettings.ts';
 import { healthy, set } from '../../../gate/causes/healthy.ts';
 import { loaded } from '../../../gate/causes/search.ts';
-import { resolvedScenario } from '../../resolved.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
 
 test.each(fewerInCi(scenarios, { every: 8 }).map(({ name }) => name))(

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { buildPrimaryViews } from '../../../../viz/model/primaryViews.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
-import { resolvedScenario } from '../../resolved.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
-import { cachedRun } from '../../../unit/viz/model/played.ts';
+import { cachedRun } from '../../../unit/viz/model/cachedRun.ts';
 
 test('nodes and clients see the old primary before a failover, and no longer after it', () => {
   const { recording, scenario } = cachedRun('sentinel/primary-killed');

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { type Advice, advise } from '../../../../viz/model/remedy.ts';
 import { observe } from '../../../../sim/why/observation.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
-import { resolvedScenario } from '../../resolved.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
-import { cachedRun } from '../../../unit/viz/model/played.ts';
+import { cachedRun } from '../../../unit/viz/model/cachedRun.ts';
 
 const adviceFor = (name: string): Advice => finished(advise(cachedRun(name).scenario, cachedRun(name).report));
 

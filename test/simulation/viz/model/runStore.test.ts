@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type ForkChange, RUNS_MAX, RunStore } from '../../../../viz/model/runStore.ts';
-import { resolvedScenario } from '../../resolved.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
 
 const short = {

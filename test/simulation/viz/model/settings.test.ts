@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { presetsFor } from '../../../../viz/model/settings.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
-import { resolvedScenario } from '../../resolved.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
 
 describe('presetsFor', () => {

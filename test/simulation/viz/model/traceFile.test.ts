@@ -10,7 +10,7 @@ import {
   playedFromTrace,
   readTraceHeader,
 } from '../../../../viz/model/traceFile.ts';
-import { resolvedScenario } from '../../resolved.ts';
+import { resolvedScenario } from '../../resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
 
 const traceOf = (scenario: ResolvedScenario): string[] => {

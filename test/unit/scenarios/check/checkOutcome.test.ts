@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Finding } from '../../../../scenarios/check/findings/finding.ts';
-import { down, losing, recovering, report, row, run, unverified } from './made.ts';
+import { down, losing, recovering, report, row, run, unverified } from './checkFixtures.ts';
 
 const summary = (...given: Parameters<typeof report>) =>
   report(...given)

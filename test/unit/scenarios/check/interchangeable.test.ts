@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { loadDeployment } from '../../../../scenarios/check/checkDeployment.ts';
 import { pairedFailures, singleFailures } from '../../../../scenarios/check/failures.ts';
 import { twinsOf } from '../../../../scenarios/check/interchangeable.ts';
-import { readSeed } from '../../../simulation/resolved.ts';
+import { readSeed } from '../../../simulation/resolvedScenario.ts';
 
 const twinsIn = (text: string, place: string | null = null, file = 'compose.yaml', cellsOf = singleFailures) => {
   const topology = loadDeployment({ files: [{ file, text }], place }, {});

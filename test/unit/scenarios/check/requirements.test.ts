@@ -7,7 +7,7 @@ import { rowOf } from '../../../../scenarios/check/table.ts';
 import { type AppHarms, HARM_NAMES } from '../../../../sim/outcome/appMetrics.ts';
 import { measured, notMeasured } from '../../../../sim/results/outcome.ts';
 import { phrase } from '../../../../sim/text/phrase.ts';
-import { TOPOLOGY, down, faultCaseOf, losing, recovering, report, run, unverified } from './made.ts';
+import { TOPOLOGY, down, faultCaseOf, losing, recovering, report, run, unverified } from './checkFixtures.ts';
 
 const judged = (text: string, ...rows: readonly (readonly [FaultCase, CaseOutcome])[]) =>
   judgeRequirements(

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { shownVerdict } from '../../../../scenarios/check/rowLabels.ts';
 import { korean } from '../../../../scenarios/locale/ko/index.ts';
 import { phrase, renderMessage } from '../../../../sim/text/phrase.ts';
-import { down, losing, recovering, row, run, unverified } from './made.ts';
+import { down, losing, recovering, row, run, unverified } from './checkFixtures.ts';
 
 describe('a row of the fault table', () => {
   test("a fault's row reports the outcome and the seed of its worst run", () => {

@@ -23,8 +23,8 @@ import { TARGETS } from '../../../../sim/fault/targetRows.ts';
 import { targetPhrase } from '../../../../sim/fault/targetPhrase.ts';
 import { runScenario } from '../../../../sim/index.ts';
 import { ENGLISH } from '../../../../sim/text/phrase.ts';
-import { readSeed, resolvedScenario } from '../../../simulation/resolved.ts';
-import { messagesInSources } from '../../../support/sentencesInSources.ts';
+import { readSeed, resolvedScenario } from '../../../simulation/resolvedScenario.ts';
+import { messagesInSources } from '../../../support/messagesInSources.ts';
 import { RELEASED_ENGLISH, releasedMessage } from '../../../../scenarios/locale/released.ts';
 
 const placesOf = (template: string): readonly string[] =>

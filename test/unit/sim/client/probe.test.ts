@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { at } from '../../../../scenarios/authoring/plan.ts';
 import { runScenario } from '../../../../sim/index.ts';
-import { listedScenario } from '../../../simulation/resolved.ts';
+import { listedScenario } from '../../../simulation/resolvedScenario.ts';
 
 test('60 ms of latency each way adds little to the downtime that a probe measures in a failover', () => {
   const scenario = listedScenario('sentinel/primary-killed');

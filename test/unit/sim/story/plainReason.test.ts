@@ -1,5 +1,5 @@
 /**
- * Tests the explanations of story steps that occur in no built-in scenario. `test/simulation/trueStory.ts` checks the
+ * Tests the explanations of story steps that occur in no built-in scenario. `test/simulation/expectTrueStory.ts` checks the
  * others.
  */
 import { expect, test } from 'vitest';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkClientLocations } from '../../../../sim/validate/checkClientLocations.ts';
 import type { ResolvedScenario } from '../../../../sim/index.ts';
 import { scenarios } from '../../../../scenarios/index.ts';
-import { resolvedScenario } from '../../../simulation/resolved.ts';
+import { resolvedScenario } from '../../../simulation/resolvedScenario.ts';
 import { refusalOf } from '../topology/refusalOf.ts';
 
 const scenario = resolvedScenario('replication/link-cut');

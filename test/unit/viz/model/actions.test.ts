@@ -10,7 +10,7 @@ import {
 } from '../../../../viz/model/actions.ts';
 import { KINDS } from '../../../../sim/fault/kinds.ts';
 import { play } from '../../../../viz/model/play.ts';
-import { resolvedScenario } from '../../../simulation/resolved.ts';
+import { resolvedScenario } from '../../../simulation/resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
 
 const ACTION_NAMES = ACTIONS.map(({ name }) => name);

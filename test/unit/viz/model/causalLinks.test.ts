@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { SENTINEL_EVENT } from '../../../../engine/protocol/sentinelNames.ts';
 import { CausalLinks } from '../../../../viz/model/causalLinks.ts';
-import { cachedRun } from './played.ts';
+import { cachedRun } from './cachedRun.ts';
 
 describe('Links', () => {
   const { recording } = cachedRun('sentinel/primary-killed');

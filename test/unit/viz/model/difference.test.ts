@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { firstDifference } from '../../../../viz/model/difference.ts';
 import { play } from '../../../../viz/model/play.ts';
-import { cachedRun } from './played.ts';
+import { cachedRun } from './cachedRun.ts';
 import { finished } from '../../../support/finished.ts';
 
 test("a run does not differ from itself, and first differs from a fork at the fork's new step", () => {

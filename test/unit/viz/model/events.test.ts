@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { EVENTS_MAX, EventList, type EventRequest, messageWords } from '../../../../viz/model/events.ts';
-import { cachedRun } from './played.ts';
+import { cachedRun } from './cachedRun.ts';
 
 const ALL: EventRequest = { node: '', kind: '', word: '', text: '', from: 0, around: 0, count: 20 };
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { lessonMetricOf } from '../../../../viz/model/lessonMetrics.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
-import { resolvedScenario } from '../../../simulation/resolved.ts';
+import { resolvedScenario } from '../../../simulation/resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
 import { claimHolds } from '../../../../viz/model/lessonTask.ts';
 

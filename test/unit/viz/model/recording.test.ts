@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { KIND } from '../../../../sim/time/kinds.ts';
 import { NONE, RECORDS_MAX, Recording } from '../../../../viz/model/recording.ts';
-import { cachedRun } from './played.ts';
+import { cachedRun } from './cachedRun.ts';
 
 describe('Recording', () => {
   const { recording, report } = cachedRun('sentinel/primary-killed');

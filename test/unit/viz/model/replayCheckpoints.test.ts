@@ -3,7 +3,7 @@ import type { TraceDetail } from '../../../../sim/time/traceEvent.ts';
 import { SteppedRun, queryServer } from '../../../../sim/run/steppedRun.ts';
 import { LADDER_MAX, ReplayCheckpoints } from '../../../../viz/model/replayCheckpoints.ts';
 import { play } from '../../../../viz/model/play.ts';
-import { resolvedScenario } from '../../../simulation/resolved.ts';
+import { resolvedScenario } from '../../../simulation/resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
 
 describe('paused simulations cached along a run', () => {

@@ -4,7 +4,7 @@ import { saveRun } from '../../../../scenarios/index.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
 import { namedScenario, readSource } from '../../../../viz/model/source.ts';
 import { RunStore } from '../../../../viz/model/runStore.ts';
-import { resolvedScenario } from '../../../simulation/resolved.ts';
+import { resolvedScenario } from '../../../simulation/resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
 
 const NAME = 'replication/primary-killed';

@@ -5,7 +5,7 @@ import type { NodeWrites } from '../../../../../viz/model/mechanism/nodeWrites.t
 import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
 import { Board } from '../../../../../viz/model/story/boardState.ts';
 import { finished } from '../../../../support/finished.ts';
-import { resolvedScenario } from '../../../resolved.ts';
+import { resolvedScenario } from '../../../resolvedScenario.ts';
 import { fewerInCi } from '../../../../support/tiers.ts';
 
 /** Scenarios whose explanation reports a loss, so that the comparison cannot pass vacuously. */

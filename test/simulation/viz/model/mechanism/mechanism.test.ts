@@ -5,7 +5,7 @@ import { runScenario } from '../../../../../sim/run/run.ts';
 import { tallyOf } from '../../../../../viz/model/mechanism/tallies.ts';
 import { Board, type BoardServer } from '../../../../../viz/model/story/boardState.ts';
 import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
-import { resolvedScenario } from '../../../resolved.ts';
+import { resolvedScenario } from '../../../resolvedScenario.ts';
 import { finished } from '../../../../support/finished.ts';
 import { fewerInCi } from '../../../../support/tiers.ts';
 

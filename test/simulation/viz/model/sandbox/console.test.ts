@@ -4,7 +4,7 @@ import { categoriesOf, completionsOf } from '../../../../../viz/model/console/co
 import type { ConsoleChange } from '../../../../../viz/model/console/consoleFork.ts';
 import { Board } from '../../../../../viz/model/story/boardState.ts';
 import { RunStore } from '../../../../../viz/model/runStore.ts';
-import { resolvedScenario } from '../../../resolved.ts';
+import { resolvedScenario } from '../../../resolvedScenario.ts';
 import { finished } from '../../../../support/finished.ts';
 import { type Commands, executedBy, stateAfter } from '../../../../../viz/model/console/connectionState.ts';
 

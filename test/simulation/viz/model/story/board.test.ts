@@ -6,7 +6,7 @@ import { FLIGHT_KINDS } from '../../../../../viz/model/story/flights.ts';
 import { OUTCOME_COLUMNS } from '../../../../../viz/model/story/clientOutcomes.ts';
 import { OPERATION_RESULTS } from '../../../../../viz/model/operations.ts';
 import { type RunView, RunStore } from '../../../../../viz/model/runStore.ts';
-import { resolvedScenario } from '../../../resolved.ts';
+import { resolvedScenario } from '../../../resolvedScenario.ts';
 import { finished } from '../../../../support/finished.ts';
 
 const runStore = new RunStore();

@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { factOf } from '../../../../../engine/server/catalogue/commandMetadataReader.ts';
 import type { Reply } from '../../../../../engine/index.ts';
-import { EngineDeployment } from '../deployment.ts';
+import { EngineDeployment } from '../engineDeployment.ts';
 
 interface Row {
   readonly name: string;

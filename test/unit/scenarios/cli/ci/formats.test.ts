@@ -12,7 +12,7 @@ import { markdownText } from '../../../../../scenarios/cli/ci/markdownText.ts';
 import { sarifText } from '../../../../../scenarios/cli/ci/sarifText.ts';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { type DeploymentFile, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
-import { COMPOSE, baselineOf, finding, judgeFixture, row } from './handBuilt.ts';
+import { COMPOSE, baselineOf, finding, judgeFixture, row } from './checkResultFixtures.ts';
 
 const AWKWARD =
   'a|b `c` <img src=x> 100% [x](https://e.example) @me\n::error::forged\u001b[31m {0} ##[error] ]]> ]]><img>';

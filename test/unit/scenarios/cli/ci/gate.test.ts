@@ -18,7 +18,7 @@ import {
   judgeFixture,
   row,
   topologyOf,
-} from './handBuilt.ts';
+} from './checkResultFixtures.ts';
 
 const NO_VOLUME = finding('no-volume', 'critical');
 const NO_SENTINELS = finding('no-sentinels', 'medium');

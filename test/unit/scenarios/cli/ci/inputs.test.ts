@@ -14,7 +14,7 @@ import { readStandardInput } from '../../../../../scenarios/cli/ci/standardInput
 import { sizeChoiceOf } from '../../../../../scenarios/cli/options/sizeFlags.ts';
 import { applySize } from '../../../../../sim/importers/deployment/applySize.ts';
 import { applyPlacement } from '../../../../../sim/importers/deployment/placement.ts';
-import { COMPOSE, topologyOf } from './handBuilt.ts';
+import { COMPOSE, topologyOf } from './checkResultFixtures.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'faultline-ci-')).replaceAll('\\', '/');
 afterAll(() => rmSync(root, { recursive: true }));

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { runReportText } from '../../../../../scenarios/cli/output/runReport.ts';
 import { runScenario } from '../../../../../sim/index.ts';
-import { resolvedScenario } from '../../../../simulation/resolved.ts';
+import { resolvedScenario } from '../../../../simulation/resolvedScenario.ts';
 
 const textOf = (name: string): string => {
   const scenario = resolvedScenario(name);

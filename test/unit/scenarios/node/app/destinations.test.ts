@@ -4,7 +4,7 @@ import type { AppSpec } from '../../../../../scenarios/node/app/appSpec.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/js/appWorkload.ts';
 import { loadApp } from '../../../../../scenarios/node/app/js/loadApp.ts';
 import { runScenario } from '../../../../../sim/index.ts';
-import { resolvedScenario } from '../../../../simulation/resolved.ts';
+import { resolvedScenario } from '../../../../simulation/resolvedScenario.ts';
 import { createAppDirectory, linesOf, scenario } from '../../../../support/appRun.ts';
 
 const { write } = createAppDirectory();

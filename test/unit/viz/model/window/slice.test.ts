@@ -10,7 +10,7 @@ import {
   sliceOperations,
 } from '../../../../../viz/model/window/slice.ts';
 import { KIND } from '../../../../../sim/time/kinds.ts';
-import { cachedRun } from '../played.ts';
+import { cachedRun } from '../cachedRun.ts';
 
 const COLUMNS = 100;
 

@@ -7,7 +7,7 @@ import { CHAIN_MAX, whyOf } from '../../sim/story/why.ts';
 import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
 import { downtimeMsOf } from '../../sim/outcome/metrics.ts';
 import { renderMessage } from '../../sim/text/phrase.ts';
-import { storyFlaws } from '../support/plainStory.ts';
+import { storyFlaws } from '../support/storyFlaws.ts';
 import { readingProblems } from '../support/readableReport.ts';
 import { falseSteps } from '../support/stepFacts.ts';
 import { fewerInCi } from '../support/tiers.ts';

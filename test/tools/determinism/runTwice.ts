@@ -2,7 +2,7 @@
  * Runs one random scenario twice. If the simulator throws in the first run, it must throw the same error in the second.
  */
 import { runScenario } from '../../../sim/index.ts';
-import { determinismScenario } from './worlds.ts';
+import { determinismScenario } from './determinismScenario.ts';
 
 export interface TwoRuns {
   readonly seed: number;

@@ -1,7 +1,7 @@
 /** An application that adds numbers to a set, with the defaults of ioredis: no timeout, and automatic reconnection. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis, type RedisOptions } from 'ioredis';
-import { until } from './servers.ts';
+import { until } from './rolloutServers.ts';
 
 export const WRITTEN_KEY = 'written';
 const PAUSE_MS = 5;

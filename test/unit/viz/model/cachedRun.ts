@@ -1,6 +1,6 @@
 /** Runs built-in scenarios for the timeline's tests, and caches each run. */
 import { type PlayedRun, play } from '../../../../viz/model/play.ts';
-import { resolvedScenario } from '../../../simulation/resolved.ts';
+import { resolvedScenario } from '../../../simulation/resolvedScenario.ts';
 import { finished } from '../../../support/finished.ts';
 
 const made = new Map<string, PlayedRun>();
