@@ -154,7 +154,7 @@ const checkStory = (source: Source): readonly string[] =>
     ? findAll(
         source,
         source.code,
-        /hrase\??\.(?:code|values)|\.test\((?:inWords|text)\b/g,
+        /hrase\??\.(?:code|values)|\.test\((?:renderMessage|text)\b/g,
         ([found]) => `${found}: record it as a fact`,
       )
     : [];

@@ -58,7 +58,7 @@ export interface ShellRunResult {
 type CommandOfKind<Kind extends ShellCommand['kind']> = Extract<ShellCommand, { kind: Kind }>;
 
 const ROUNDS_MAX = 1000;
-/** In a live `Trial`, a loop that runs alongside the server counts as endless after this many iterations. */
+/** In a live `SignalTrial`, a loop that runs alongside the server counts as endless after this many iterations. */
 const TRIAL_ROUNDS = 100;
 /** The maximum nesting depth of commands, including function calls. A function may call itself to retry. */
 const NESTING_MAX = 250;
@@ -442,7 +442,7 @@ export class ShellRun {
   }
 
   /**
-   * Runs a `while` or `until` loop. In a live run, `ShellWork` and `Waits` bound it. Otherwise, a loop that makes no
+   * Runs a `while` or `until` loop. In a live run, `ShellWork` and `ScriptWaits` bound it. Otherwise, a loop that makes no
    * progress is assumed to end if other processes can change its condition.
    */
   private *loop(command: CommandOfKind<'while'>, isTested: boolean): Coroutine<Status> {

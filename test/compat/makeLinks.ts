@@ -47,10 +47,10 @@ const LESSON = {
 /** The functions of the web UI that write links and lessons. */
 interface Page {
   readonly addressOf: (link: unknown, base: string) => Promise<string>;
-  readonly linkIn: (address: string) => Promise<unknown>;
+  readonly parseLink: (address: string) => Promise<unknown>;
   readonly withLesson: (address: string, lesson: unknown) => Promise<string>;
   readonly sandboxAddress: (link: unknown, base: string) => Promise<string>;
-  readonly ownLessonText: (run: string, lesson: unknown) => string;
+  readonly customLessonText: (run: string, lesson: unknown) => string;
 }
 
 const withPage = async <Result>(use: (page: Page) => Promise<Result>): Promise<Result> => {
@@ -64,7 +64,7 @@ const withPage = async <Result>(use: (page: Page) => Promise<Result>): Promise<R
   try {
     return await use({
       ...(await server.ssrLoadModule('/viz/app/link.ts')),
-      ...(await server.ssrLoadModule('/viz/model/ownLesson.ts')),
+      ...(await server.ssrLoadModule('/viz/model/customLesson.ts')),
       ...(await server.ssrLoadModule('/viz/sandbox/address.ts')),
     } as Page);
   } finally {
@@ -83,10 +83,10 @@ const linkTo = (file: string): object => ({
 
 /** Returns a link to the saved run in `file`, including timeline view settings. */
 export const makeLinks = (file: string): Promise<readonly RecordedLink[]> =>
-  withPage(async ({ addressOf, linkIn }) => {
+  withPage(async ({ addressOf, parseLink }) => {
     const address = await addressOf({ ...linkTo(file), view: VIEW }, PAGE);
     const link: unknown = JSON.parse(
-      JSON.stringify(await linkIn(address), (_, value: unknown) => (value instanceof Set ? [...value] : value)),
+      JSON.stringify(await parseLink(address), (_, value: unknown) => (value instanceof Set ? [...value] : value)),
     );
     return [{ address, link }];
   });
@@ -128,8 +128,8 @@ export const makeSandboxLinks = (): Promise<readonly object[]> =>
 
 /** Returns a custom lesson about the saved run in the file `run`, both as file content and as a link. */
 export const makeLesson = (run: string): Promise<{ readonly file: string; readonly address: string }> =>
-  withPage(async ({ addressOf, withLesson, ownLessonText }) => {
+  withPage(async ({ addressOf, withLesson, customLessonText }) => {
     const address = await addressOf(linkTo(run), PAGE);
     const { search, hash } = new URL(address);
-    return { file: ownLessonText(`${search}${hash}`, LESSON), address: await withLesson(address, LESSON) };
+    return { file: customLessonText(`${search}${hash}`, LESSON), address: await withLesson(address, LESSON) };
   });

@@ -8,5 +8,5 @@ export const recordedOpening = (): Plugin => ({
   name: 'recorded-opening',
   enforce: 'pre',
   load: (id) =>
-    MODULE.test(id) ? `export const opening = JSON.parse(${JSON.stringify(JSON.stringify(openingRun()))});\n` : null,
+    MODULE.test(id) ? `export const openingRun = JSON.parse(${JSON.stringify(JSON.stringify(openingRun()))});\n` : null,
 });

@@ -1,7 +1,7 @@
 /**
  * Builds the single-file web UI, `dist/single/index.html.br`. Scripts, styles, the worker and licences are inlined, so
  * that it opens from `file://`. `faultline run --html` embeds a run in a copy (`scenarios/cli/output/singlePage.ts`),
- * and `givenRun` reads it.
+ * and `loadInitialRun` reads it.
  */
 import { brotliCompressSync, constants } from 'node:zlib';
 import type { Plugin, UserConfig } from 'vite';

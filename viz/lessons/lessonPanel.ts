@@ -1,6 +1,6 @@
 /**
  * Renders a lesson's panel: the navigation, narration, question and comparison. It only draws the given state and
- * reports clicks; `LessonPlay` controls the flow.
+ * reports clicks; `LessonPlayer` controls the flow.
  */
 import { lessons } from '../../scenarios/catalog/lessons/index.ts';
 import type { Lesson, LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';

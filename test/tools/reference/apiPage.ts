@@ -16,8 +16,8 @@ const PURPOSES: readonly (readonly [heading: string, source: RegExp])[] = [
   ['Deployments and topologies', /^scenarios\/(?:api|authoring\/topologies)|^sim\/(?:topology|secrets|importers)/],
   ['Plans, faults and clients', /^scenarios\/authoring\/(?:plan|chaos)|^sim\/fault/],
   ['Scenarios and saved runs', /^scenarios\/|^sim\/(?:scenario|validate)/],
-  ['Custom invariants and workloads', /^sim\/(?:run\/(?:own|property)|check\/check|client)/],
-  ['Failures and coverage', /^sim\/(?:explore|check|report|trace)/],
+  ['Custom invariants and workloads', /^sim\/(?:run\/(?:customCode|property)|verify\/check|client)/],
+  ['Failures and coverage', /^sim\/(?:explore|verify|report|trace|time\/traceEvent)/],
   ['Interactive runs', /^sim\/live/],
   ['Other exports', /^/],
 ];

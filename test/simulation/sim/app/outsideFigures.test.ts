@@ -233,7 +233,7 @@ test('a subscription whose server is still down at the end is reported as discon
   expect(finish().app.messages?.disconnected).toBe(1);
 });
 
-test('assertPossible rejects more job runs than added and repeated jobs can explain', () => {
+test('assertJobCountsConsistent rejects more job runs than added and repeated jobs can explain', () => {
   const totals = { added: 10, run: 11, runTwice: 0, lost: 0 };
   expect(() => assertJobCountsConsistent([totals])).toThrow(/more jobs ran/);
   for (const more of [{ runTwice: 1 }, { retried: 1 }, { unacknowledged: 1 }])

@@ -37,7 +37,7 @@ describe('inspecting a run at a chosen time with Visit', () => {
     return visit.world;
   };
 
-  test('ask sends commands to a node at the visited time and returns its replies', () => {
+  test('queryServer sends commands to a node at the visited time and returns its replies', () => {
     const before = queryServer(worldAt(15_000_000), 'redis-main', [['ROLE'], ['DBSIZE']]);
     expect(before.failure).toBeNull();
     expect(before.replies[0]).toMatchObject(['master', expect.any(Number), expect.any(Array)]);
@@ -48,7 +48,7 @@ describe('inspecting a run at a chosen time with Visit', () => {
     expect(sentinel.replies[0]).not.toEqual(['10.0.0.1', '6379']);
   });
 
-  test('ask reports a failure for a dead node, and throws for an unknown node', () => {
+  test('queryServer reports a failure for a dead node, and throws for an unknown node', () => {
     const dead = queryServer(worldAt(25_000_000), 'redis-main', [['PING']]);
     expect(dead).toMatchObject({ replies: [], failure: expect.any(String) });
     expect(() => queryServer(worldAt(1000), 'nobody', [['PING']])).toThrow("no server named 'nobody'");

@@ -91,7 +91,7 @@ describe('the reply to PSYNC', () => {
     [new Status('FULLRESYNC short 1'), { kind: 'refused', reason: '+FULLRESYNC short 1' }],
     [new Status('OK'), { kind: 'refused', reason: '+OK' }],
     [5, { kind: 'refused', reason: 'no status' }],
-  ])('readPsyncAnswer classifies the PSYNC reply %j', (answer, meaning) =>
+  ])('parsePsyncReply classifies the PSYNC reply %j', (answer, meaning) =>
     expect(parsePsyncReply(answer)).toEqual(meaning),
   );
 });

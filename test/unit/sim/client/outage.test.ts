@@ -1,11 +1,11 @@
 /**
- * Tests `Outage`. An outage lasts from the invocation of the first failed probe to the completion of the next
+ * Tests `OutageTracker`. An outage lasts from the invocation of the first failed probe to the completion of the next
  * successful probe.
  */
 import { describe, expect, test } from 'vitest';
 import { OutageTracker } from '../../../../sim/client/probe.ts';
 
-describe('Outage', () => {
+describe('OutageTracker', () => {
   test('there is no outage if no probe failed', () => {
     const outage = new OutageTracker();
     outage.succeeded(0, 5);

@@ -73,6 +73,6 @@ test.each([
   [String.raw`HELLO 2 AUTH me s3\r\n`, String.raw`HELLO 2 AUTH me <s3>\r\n`],
   [String.raw`*2\r\n$4\r\nAUTH\r\n$2\r\ns3\r\n`, String.raw`*2\r\n$4\r\nAUTH\r\n$4\r\n<s3>\r\n`],
   [String.raw`info replication\r\n`, String.raw`info replication\r\n`],
-])('mapSent replaces only passwords in the tcp-check payload %s', (sent, mapped) =>
+])('mapSentPasswords replaces only passwords in the tcp-check payload %s', (sent, mapped) =>
   expect(mapSentPasswords(sent, (password) => `<${password}>`)).toBe(mapped),
 );

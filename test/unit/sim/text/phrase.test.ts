@@ -19,7 +19,7 @@ test("a phrase's values are inserted literally, even if they contain braces", ()
   expect(renderMessage(phrase('strike.failed', { why: '{why} $& {count}' }))).toBe('failed: {why} $& {count}');
 });
 
-test('allOf joins several phrases in order, without duplicates', () => {
+test('joinMessages joins several phrases in order, without duplicates', () => {
   const gone = phrase('primary.none');
   expect(renderMessage(joinMessages([gone, votes, gone]))).toBe('clients find no primary; 3 votes');
   expect(renderMessage(joinMessages([gone, 'OK'], 'list'))).toBe('clients find no primary, OK');

@@ -66,7 +66,7 @@ describe('a topology from clusterTopology', () => {
     expect(() => validateTopology({ ...topology, cluster }, 'topology')).toThrow(message);
   });
 
-  test("rangeKeys gives one hash tag for each primary's slot range", () => {
+  test("shardHashTags gives one hash tag for each primary's slot range", () => {
     expect(clusterEndpoints(topology)).toEqual(['n1:6379', 'n2:6379', 'n3:6379', 'n4:6379', 'n5:6379', 'n6:6379']);
     const slots = shardHashTags(topology).map((tag) => keySlot(bytes(`probe:${tag}:x`)));
     expect(slots.map((slot) => (slot <= 5460 ? 0 : slot <= 10922 ? 1 : 2))).toEqual([0, 1, 2]);

@@ -3,7 +3,7 @@ import { SENTINEL_EVENT } from '../../../../engine/protocol/sentinelNames.ts';
 import { CausalLinks } from '../../../../viz/model/causalLinks.ts';
 import { cachedRun } from './cachedRun.ts';
 
-describe('Links', () => {
+describe('CausalLinks', () => {
   const { recording } = cachedRun('sentinel/primary-killed');
   const links = new CausalLinks(recording);
   const rowOf = (kind: string, note?: string): number => {

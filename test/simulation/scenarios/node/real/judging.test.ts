@@ -495,7 +495,7 @@ describe('the comparison of simulated and real runs', () => {
     expect(failover).toMatchObject({ differences: { real: 400 }, ranks: { real: 100 }, smallestShown: { real: 500 } });
   });
 
-  test('compareWorlds reports differences in medians, verdicts and event order', () => {
+  test('compareEnvironments reports differences in medians, verdicts and event order', () => {
     expect(compare(five, [run(5300), run(5400), run(5500)]).differences).toEqual([
       'failover: median virtual 4200 ms, real 5400 ms',
     ]);
@@ -528,7 +528,7 @@ describe('the comparison of simulated and real runs', () => {
     expect(compare([idle, run(null)], [run(null)]).ok).toBe(true);
   });
 
-  test("compareWorlds applies a scenario's custom tolerance", () => {
+  test("compareEnvironments applies a scenario's custom tolerance", () => {
     const columns = [
       { world: 'virtual', runs: five },
       { world: 'real', runs: [run(5000), run(5000, 3), run(5000, 3)] },

@@ -11,8 +11,8 @@ import { VERSION_NAMES } from '../../../../../engine/versions.ts';
 /** Source files that only list settings, without reading their values. */
 const TABLES: readonly string[] = [
   'parameters.ts',
-  'laterParameters.ts',
-  'laterValues.ts',
+  'versionDirectives.ts',
+  'versionValidators.ts',
   'settingEffects.ts',
   'configLines.ts',
   'configValues.ts',

@@ -16,7 +16,7 @@ test('the metrics table omits all-zero rows, and shows times in seconds and miss
   ]);
 });
 
-test('sideBySide splits columns into groups of at most five', () => {
+test('columnRanges splits columns into groups of at most five', () => {
   expect(columnRanges(5)).toEqual([[0, 5]]);
   expect(columnRanges(6)).toEqual([
     [0, 5],

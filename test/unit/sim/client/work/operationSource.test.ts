@@ -227,7 +227,7 @@ test('the keys of a multi-key write share a slot, and a partial write reads as a
   expect(oneValue([bytes('a'), null])).toBe('a + nothing');
 });
 
-test('keptKeys lists a key that several clients share only once for the final read', () => {
+test('finalReadKeys lists a key that several clients share only once for the final read', () => {
   const clients = [
     spec({ kind: 'queue' }),
     spec({ name: 'C2', kind: 'queue', queue: { side: 'consumer', takesBy: 'LMOVE' } }),
