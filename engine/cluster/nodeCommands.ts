@@ -18,6 +18,7 @@ import { resetManualFailover, startManualFailover } from './manualFailover.ts';
 import { describeNode } from './nodesConf.ts';
 import { bumpEpoch, noteEpochs } from './slotConfiguration.ts';
 import { SLOTS } from './slots.ts';
+import { saveAndUpdate } from './slotCommands.ts';
 
 const PORT_MAX = 65_535;
 const BUS_PORT_OFFSET = 10_000;
@@ -74,13 +75,7 @@ export const forget = (state: ClusterState, name: Bytes): Reply => {
   if (!myself.isPrimary && myself.primary === node) return error(CLUSTER_TEXT.ownPrimary);
   state.forgotten.set(node.name, state.nowMs + FORGET_MS);
   state.removeNode(node);
-  return changed(state);
-};
-
-const changed = (state: ClusterState): Reply => {
-  state.mustSave = true;
-  state.mustUpdate = true;
-  return OK;
+  return saveAndUpdate(state);
 };
 
 export const replicate = (state: ClusterState, name: Bytes, keyspace: Keyspace): Reply => {
@@ -92,7 +87,7 @@ export const replicate = (state: ClusterState, name: Bytes, keyspace: Keyspace):
   if (myself.isPrimary && (myself.slots.count > 0 || keyspace.database(0).size > 0))
     return error(CLUSTER_TEXT.followerNotEmpty);
   state.becomeReplicaOf(node);
-  return changed(state);
+  return saveAndUpdate(state);
 };
 
 export const replicas = (state: ClusterState, name: Bytes): Reply => {
@@ -163,7 +158,7 @@ export const setConfigEpoch = (state: ClusterState, argument: Bytes): Reply => {
   state.currentEpoch = Math.max(state.currentEpoch, epoch);
   state.services.host.log('warning', `configEpoch set to ${epoch} via CLUSTER SET-CONFIG-EPOCH`);
   noteEpochs(state);
-  return changed(state);
+  return saveAndUpdate(state);
 };
 
 export const bump = (state: ClusterState): Reply => {
@@ -201,5 +196,5 @@ export const reset = (state: ClusterState, argv: readonly Bytes[], keyspace: Key
   }
   noteEpochs(state);
   state.saveDurably();
-  return changed(state);
+  return saveAndUpdate(state);
 };

@@ -37,26 +37,20 @@ export const render = (message: Wording, ...tables: readonly PhraseTable[]): str
   const template = tables.find((table) => Object.hasOwn(table, code) && table[code] !== undefined)?.[code] ?? code;
   let text = '';
   let from = 0;
-  for (const { 0: placeholder, 1: name = '', 2: comma, 3: particle, 4: one, 5: other, index } of template.matchAll(
-    PLACEHOLDERS,
-  )) {
+  for (const match of template.matchAll(PLACEHOLDERS)) {
+    const { 0: placeholder, 1: name = '', 2: comma, 3: particle, 4: singular, 5: plural, index } = match;
     text += template.slice(from, index);
     from = index + placeholder.length;
     const value = name === '' && particle !== undefined ? '' : Object.hasOwn(values, name) ? values[name] : undefined;
     if (value === undefined) {
-      text += other ?? placeholder;
+      text += plural ?? placeholder;
       continue;
     }
     const formatted = typeof value === 'object' ? render(value, ...tables) : String(value);
     const isOne = formatted === '1' || (typeof value === 'object' && value.values['count'] === 1);
-    text +=
-      one !== undefined
-        ? isOne
-          ? one
-          : other
-        : comma === ','
-          ? formatted.replace(/^-?\d+/, (whole) => whole.replace(THOUSANDS, ','))
-          : formatted;
+    if (singular !== undefined) text += isOne ? singular : plural;
+    else if (comma === ',') text += formatted.replace(/^-?\d+/, (whole) => whole.replace(THOUSANDS, ','));
+    else text += formatted;
     if (particle !== undefined) text += particleFor(text, particle);
   }
   return text + template.slice(from);

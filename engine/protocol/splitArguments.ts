@@ -8,7 +8,7 @@ const BACKSLASH = 92;
 const DOUBLE_QUOTE = 34;
 const SINGLE_QUOTE = 39;
 
-const isSpace = (code: number): boolean => code === 32 || (code >= 9 && code <= 13);
+export const isSpace = (code: number): boolean => code === 32 || (code >= 9 && code <= 13);
 
 const hexDigit = (code: number): number => {
   if (code >= 48 && code <= 57) return code - 48;

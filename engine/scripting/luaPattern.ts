@@ -7,6 +7,7 @@
 import type { LuaState, LuaText } from 'fengari/src/luaTypes.js';
 import { StepCounter } from './luaAccount.ts';
 import { raise } from './luaStack.ts';
+import { isSpace } from '../protocol/splitArguments.ts';
 
 const ESCAPE = 37;
 const CAPTURES_MAX = 32;
@@ -42,7 +43,6 @@ export interface Capture {
 const isDigit = (code: number): boolean => code >= 48 && code <= 57;
 const isLetter = (code: number): boolean => (code | 32) >= 97 && (code | 32) <= 122;
 const isControl = (code: number): boolean => code < 32 || code === 127;
-const isSpace = (code: number): boolean => code === 32 || (code >= 9 && code <= 13);
 
 /** The character classes, by their lower-case letter. */
 const CLASSES: Readonly<Record<string, (code: number) => boolean>> = {

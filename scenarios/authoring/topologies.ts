@@ -6,19 +6,22 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
-import { addressAt } from '../../sim/topology/addresses.ts';
+import { REDIS_PORT, SENTINEL_PORT, addressAt } from '../../sim/topology/addresses.ts';
 import { assignClusterRoles } from '../../sim/topology/clusterSetup.ts';
 import {
   DOWN_AFTER_MS_DEFAULT,
   FAILOVER_TIMEOUT_MS_DEFAULT,
-  SENTINEL_PORT,
   sentinelDirectives,
 } from '../../sim/topology/sentinelDirectives.ts';
-import type { MachineSpec, ProcessSpec, RestartPolicy, Topology } from '../../sim/topology/topology.ts';
-import { TOPOLOGY_MACHINES_MAX } from '../../sim/topology/topology.ts';
+import {
+  type MachineSpec,
+  type ProcessSpec,
+  type RestartPolicy,
+  TOPOLOGY_MACHINES_MAX,
+  type Topology,
+} from '../../sim/topology/topology.ts';
 import { phrasesOf } from '../../sim/text/phrase.ts';
 
-const PORT = 6379;
 const ZONE = 'zone-a';
 
 type Directives = ProcessSpec['directives'];
@@ -44,15 +47,15 @@ export const topologyOf = (name: string, servers: readonly ServerPlan[]): Topolo
     name: server.name,
     kind: 'redis',
     machine: server.name,
-    port: PORT,
+    port: REDIS_PORT,
     aliases: [],
     restart: 'no',
     persistentData: false,
     directives: [
-      ['port', String(PORT)],
+      ['port', String(REDIS_PORT)],
       ['save', ''],
       ...(server.directives ?? []),
-      ...(server.follows === undefined ? [] : [['replicaof', server.follows, String(PORT)]]),
+      ...(server.follows === undefined ? [] : [['replicaof', server.follows, String(REDIS_PORT)]]),
     ],
     origin: `${name}: ${server.name}`,
   })),
@@ -125,7 +128,7 @@ export const sentinelTopology = (plan: SentinelPlan): Topology => {
       name: node,
       kind: 'redis',
       machine: node,
-      port: PORT,
+      port: REDIS_PORT,
       directives: nodeDirectives(plan, node, index),
       origin: `${name}: ${node}`,
     })),
@@ -203,10 +206,10 @@ const nodeDirectives = (plan: SentinelPlan, node: string, index: number): Direct
   const own = [...(plan.directives ?? []), ...(plan.directivesOf?.[node] ?? [])];
   const persists = own.some(([name]) => name === 'save' || name === 'appendonly');
   return [
-    ['port', String(PORT)],
+    ['port', String(REDIS_PORT)],
     ...(persists ? [] : [['save', '']]),
     ...own,
-    ...(primary === index ? [] : [['replicaof', addressAt(primary), String(PORT)]]),
+    ...(primary === index ? [] : [['replicaof', addressAt(primary), String(REDIS_PORT)]]),
   ];
 };
 
@@ -215,7 +218,7 @@ const watchDirectives = (plan: SentinelPlan, sentinel: string): Directives => {
     sentinelDirectives({
       primaryName: set === 0 ? PRIMARY_NAME : `${PRIMARY_NAME}${set + 1}`,
       primaryHost: addressAt(set * (1 + plan.replicas)),
-      primaryPort: PORT,
+      primaryPort: REDIS_PORT,
       quorum: plan.quorum,
       downAfterMs: plan.downAfterMs ?? DOWN_AFTER_MS_DEFAULT,
       failoverTimeoutMs: plan.failoverTimeoutMs ?? FAILOVER_TIMEOUT_MS_DEFAULT,
@@ -277,7 +280,7 @@ export const clusterTopology = (plan: ClusterPlan): Topology => {
     name: node,
     kind: 'redis',
     machine: node,
-    port: PORT,
+    port: REDIS_PORT,
     aliases: [],
     restart: plan.restart ?? 'no',
     persistentData: true,
@@ -305,7 +308,7 @@ const clusterDirectives = (plan: ClusterPlan, node: string): Directives => {
   const own = [...(plan.directives ?? []), ...(plan.directivesOf?.[node] ?? [])];
   const persists = own.some(([name]) => name === 'save' || name === 'appendonly');
   return [
-    ['port', String(PORT)],
+    ['port', String(REDIS_PORT)],
     ['cluster-enabled', 'yes'],
     ...(persists ? [] : [['save', '']]),
     ...(plan.nodeTimeoutMs === undefined ? [] : [['cluster-node-timeout', String(plan.nodeTimeoutMs)]]),

@@ -23,7 +23,7 @@ export const describeReply = (reply: Reply): string => {
   return 'done';
 };
 
-const isList = (reply: Reply): reply is readonly Reply[] => Array.isArray(reply);
+export const isList = (reply: Reply): reply is readonly Reply[] => Array.isArray(reply);
 
 /** The server that a command is sent to. */
 export interface OperatedServer {

@@ -10,6 +10,7 @@ import { splitShellWords } from './shellWords.ts';
 import type { Coroutine, ScriptConnection } from './scriptEnvironment.ts';
 import type { ToolResult } from './tool.ts';
 import type { ScriptWaits } from './waits.ts';
+import { isList } from '../client/operator.ts';
 
 /** Opens a connection, or returns the system's message for why it cannot. */
 export type Connect = (host: string, port: number) => Coroutine<ScriptConnection | string>;
@@ -50,8 +51,6 @@ const parseArguments = (args: readonly string[], version: VersionName): Call | s
   }
   return { options, argv: args.slice(at) };
 };
-
-const isList = (reply: Reply): reply is readonly Reply[] => Array.isArray(reply);
 
 const raw = (reply: Reply): string => {
   if (reply instanceof ErrorReply) return `${reply.text}\n`;

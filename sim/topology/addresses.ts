@@ -1,4 +1,7 @@
-/** Assigns IPv4 addresses, in order, to machines that do not specify an address. */
+/** IPv4 addresses for machines that do not specify one, and Redis's default ports. */
+
+export const REDIS_PORT = 6379;
+export const SENTINEL_PORT = 26_379;
 
 /** The number of hosts in a /24 network: the last octet ranges from 1 to 254. */
 const HOSTS_PER_NETWORK = 254;

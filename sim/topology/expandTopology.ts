@@ -10,12 +10,11 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { ValidationContext } from '../schema/field.ts';
 import { unknownName } from '../text/nearest.ts';
-import { addressAt } from './addresses.ts';
+import { REDIS_PORT, SENTINEL_PORT, addressAt } from './addresses.ts';
 import { assignClusterRoles } from './clusterSetup.ts';
 import {
   DOWN_AFTER_MS_DEFAULT,
   FAILOVER_TIMEOUT_MS_DEFAULT,
-  SENTINEL_PORT,
   type SentinelConfiguration,
   sentinelDirectives,
 } from './sentinelDirectives.ts';
@@ -30,7 +29,6 @@ import {
 } from './topology.ts';
 import { type WrittenProxy, expandProxies } from './writtenProxies.ts';
 
-const PORT = 6379;
 const ZONE = 'zone-a';
 
 type Directives = ProcessSpec['directives'];
@@ -67,7 +65,7 @@ export const expandTopology = (written: WrittenTopology, place: ValidationContex
   const placed = written.processes.map((process): PlacedProcess => ({
     ...process,
     machine: process.machine ?? process.name,
-    port: process.port ?? (process.kind === 'sentinel' ? SENTINEL_PORT : PORT),
+    port: process.port ?? (process.kind === 'sentinel' ? SENTINEL_PORT : REDIS_PORT),
   }));
   checkDistinct(written.machines ?? [], 'machines', place);
   checkDistinct(placed, 'processes', place);
@@ -203,7 +201,7 @@ const expandDataNode = (
   return {
     ...process,
     directives: [
-      ...(port === PORT || has('port') ? [] : [['port', String(port)]]),
+      ...(port === REDIS_PORT || has('port') ? [] : [['port', String(port)]]),
       ...(!isMember || has('cluster-enabled') ? [] : [['cluster-enabled', 'yes']]),
       ...directives,
       ...(primary === undefined ? [] : replicaDirectives(primary, machines, has('masterauth'))),

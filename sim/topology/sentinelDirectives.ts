@@ -13,7 +13,6 @@ type Directives = ProcessSpec['directives'];
 /** Redis's default for `down-after-milliseconds`. */
 export const DOWN_AFTER_MS_DEFAULT = 30_000;
 export const FAILOVER_TIMEOUT_MS_DEFAULT = 180_000;
-export const SENTINEL_PORT = 26_379;
 
 export interface SentinelConfiguration {
   /** The name under which the primary is monitored. */

@@ -16,6 +16,7 @@ import { type ProcessSpec, RESTART_POLICIES, type Topology, isClusterNode, passw
 import { quoteInlineArgument } from '../proxy/sentPasswords.ts';
 import { unknownName } from '../text/nearest.ts';
 import { DOCKER_DNS } from './dns.ts';
+import { REDIS_PORT } from './addresses.ts';
 
 type Directives = ProcessSpec['directives'];
 
@@ -28,7 +29,6 @@ export interface WrittenProxy
   readonly config?: readonly string[];
 }
 
-const PORT = 6379;
 const PORT_MAX = 65_535;
 const ALIASES_MAX = 16;
 const RESTARTS_MAX = 1_000_000;
@@ -104,9 +104,9 @@ export const withProxy = (topology: Topology, proxyName: string): Topology => {
     name: proxyName,
     kind: 'proxy',
     machine: proxyName,
-    port: PORT,
+    port: REDIS_PORT,
     aliases: [],
-    directives: defaultProxyDirectives(PORT, processes),
+    directives: defaultProxyDirectives(REDIS_PORT, processes),
     restart: 'no',
     persistentData: false,
     origin: `${topology.name}: ${proxyName}`,
@@ -135,7 +135,7 @@ export const expandProxies = (
         return found ?? [];
       }) ??
       proxy.directives ??
-      defaultProxyDirectives(proxy.port ?? PORT, servers);
+      defaultProxyDirectives(proxy.port ?? REDIS_PORT, servers);
     const { lines, frontends } = readProxyConfig(directives);
     for (const [at, { unmodelled }] of lines.entries())
       if (unmodelled.length > 0)
@@ -145,7 +145,7 @@ export const expandProxies = (
       ...proxy,
       kind: 'proxy',
       machine: proxy.machine ?? proxy.name,
-      port: proxy.port ?? bound[0] ?? PORT,
+      port: proxy.port ?? bound[0] ?? REDIS_PORT,
       directives: lines.map(({ kept }) => kept).filter((kept) => kept.length > 0),
       persistentData: false,
       origin: proxy.origin ?? `${topology}: ${proxy.name}`,

@@ -3,21 +3,14 @@
  * that saved runs still replay.
  */
 import { said } from '../../engine/core/said.ts';
-import { Problems } from '../schema/problems.ts';
+import type { Problems } from '../schema/problems.ts';
 import { unknownName } from '../text/nearest.ts';
 import type { ClientSpec, ProbeSpec, ResolvedScenario } from '../scenario.ts';
 import { isAddress } from '../topology/addresses.ts';
 import type { ProcessSpec } from '../topology/topology.ts';
 
-/** Checks the zones and hosts of a scenario's clients. Throws a `ScenarioError` that lists every problem. */
-export const checkClientLocations = (scenario: ResolvedScenario): void => {
-  const problems = new Problems();
-  findClientLocationProblems(scenario, problems);
-  problems.throwAll();
-};
-
-/** Checks the zones and hosts of a scenario's clients, and adds any errors to `problems`. */
-export const findClientLocationProblems = (
+/** Adds each unknown zone, host or monitored name to `problems`. */
+export const checkClientLocations = (
   {
     topology: { machines, processes, proxies = [], distances = [], managed },
     workload,

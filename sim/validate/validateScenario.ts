@@ -6,7 +6,7 @@
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { allOf, said } from '../../engine/core/said.ts';
-import { findClientLocationProblems } from './checkClientLocations.ts';
+import { checkClientLocations } from './checkClientLocations.ts';
 import { type WrittenLines, checkDirectives } from './checkDirectives.ts';
 import { checkExpected } from '../run/checkExpected.ts';
 import { operationsIn } from '../client/rates.ts';
@@ -57,7 +57,7 @@ export const validateWritten = (
     if (topology !== null && deployed === null)
       checkDirectives((value as { topology: { processes: WrittenLines[] } }).topology.processes, problems);
     if (topology !== null && workload !== undefined) {
-      findClientLocationProblems({ topology, workload, plan: scenario.plan ?? [] }, problems);
+      checkClientLocations({ topology, workload, plan: scenario.plan ?? [] }, problems);
       const { expects } = scenario;
       if (expects !== undefined) problems.during(() => checkExpected({ expects, workload, topology }));
       // If there are no other problems, invalid targets are reported later, when the run is set up.

@@ -21,12 +21,11 @@ import { type TaskGrade, gradeTask, taskScenario } from '../model/lessonTask.ts'
 import { changeText } from '../panels/forkTree.ts';
 import { text } from '../texts/text.ts';
 import { type PlaybackSegment, playbackSegments } from './playbackSegments.ts';
+import { prefersReducedMotion } from '../app/playbackBar.ts';
 
 /** The introduction shows the deployment this long before the first step. */
 const INTRO_MICROS = 500_000;
 const WATCH_SECONDS = 6;
-
-const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 export class LessonPlayer {
   private readonly lesson: Lesson;

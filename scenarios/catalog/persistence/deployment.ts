@@ -3,8 +3,8 @@
  * machine and a persistent data directory, and by default restarts whenever it exits.
  */
 import type { RestartPolicy, Topology } from '../../../sim/topology/topology.ts';
+import { REDIS_PORT } from '../../../sim/topology/addresses.ts';
 
-const PORT = 6379;
 const ADDRESS_PREFIX = '10.0.0.1';
 
 type Directives = readonly (readonly string[])[];
@@ -36,11 +36,11 @@ const nodes = (names: readonly string[], directives: Directives, restart: Restar
     name,
     kind: 'redis',
     machine: name,
-    port: PORT,
+    port: REDIS_PORT,
     aliases: [],
     restart,
     persistentData: true,
-    directives: index === 0 ? directives : [...directives, ['replicaof', 'redis-main', String(PORT)]],
+    directives: index === 0 ? directives : [...directives, ['replicaof', 'redis-main', String(REDIS_PORT)]],
     origin: `the scenario's ${name}`,
   })),
   warnings: [],

@@ -4,7 +4,7 @@
  */
 import type { ClientSpec, ProbeSpec, WorkloadSpec } from '../../../sim/scenario.ts';
 import type { Locator } from '../../../sim/topology/serviceLocator.ts';
-import { SENTINEL_PORT } from '../../../sim/topology/sentinelDirectives.ts';
+import { SENTINEL_PORT } from '../../../sim/topology/addresses.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type SentinelClientsOptions, client, sentinelClients } from '../../authoring/plan.ts';
 import { PRIMARY_NAME, type SentinelPlan, sentinelTopology } from '../../authoring/topologies.ts';

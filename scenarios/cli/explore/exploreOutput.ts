@@ -9,6 +9,7 @@ import { localize, translate } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import type { Outputs } from '../../node/io/outputs.ts';
 import { styleFor } from '../../node/io/tables.ts';
+import { print } from '../output/terminal.ts';
 
 /** The number of runs that this process executed, and their wall time. Runs from before a `--resume` are excluded. */
 export interface SearchThroughput {
@@ -57,8 +58,4 @@ export const printExplored = async (
   if (options.github)
     for (const line of githubLines(reports)) (options.json ? process.stderr : process.stdout).write(`${line}\n`);
   return outputs.finish(reports.every(({ ok }) => ok) ? 0 : 1);
-};
-
-const print = (text: string): void => {
-  process.stdout.write(`${text}\n`);
 };

@@ -22,6 +22,7 @@ import { messageWithLocation } from '../../node/app/js/userFrames.ts';
 import { type Outcome, runInputs, runOnce } from './runCommand.ts';
 import { runnerFor } from '../../node/runner/runner.ts';
 import type { JsonDocuments } from '../documents/jsonDocuments.ts';
+import { print } from '../output/terminal.ts';
 
 export const replayCommand = async (path: string, flags: RunFlags): Promise<number> => {
   const { saved, input, otherServers: binaries } = await loadReplay(path, flags);
@@ -132,8 +133,4 @@ const explainTraceMismatch = async (
       ? said`saved by a different build or with different modules (saved trace hash: ${traceHash}); comparing verdicts instead`
       : said`saved by a different build or modified since (saved trace hash: ${traceHash}); comparing verdicts instead`,
   };
-};
-
-const print = (text: string): void => {
-  process.stdout.write(`${text}\n`);
 };

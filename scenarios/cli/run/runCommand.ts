@@ -24,11 +24,10 @@ import { type CampaignRuns, campaignCsv } from './campaignCsv.ts';
 import { printCampaign } from './campaignOutput.ts';
 import { campaignReport } from './campaignReport.ts';
 import { replayCommandFor } from '../../node/runner/failureFiles.ts';
-import type { Input } from '../options/inputs.ts';
-import { loadInputs } from '../options/inputs.ts';
+import { type Input, loadInputs } from '../options/inputs.ts';
 import { isDeploymentFile } from '../../node/io/files.ts';
 import { localize, translate } from '../../node/io/language.ts';
-import type { RunFlags, RunOptions } from '../options/options.ts';
+import { type RunFlags, type RunOptions, parseRunFlags } from '../options/options.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { waitForDebugger, withBreakOnStart } from './inspect.ts';
 import { evaluateProperty } from '../../node/runner/evaluateProperty.ts';
@@ -39,7 +38,6 @@ import {
   loadCustomModules,
   resolveCustomModules,
 } from '../../node/runner/customModules.ts';
-import { parseRunFlags } from '../options/options.ts';
 import { FileWriter, Outputs, checkOutput } from '../../node/io/outputs.ts';
 import { progressBar } from '../output/progress.ts';
 import { replayLine } from '../../node/io/replayLine.ts';
@@ -54,6 +52,7 @@ import { runWatched } from './watchedRun.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { openServerLogs } from './serverLogs.ts';
 import { PageTrace, tooManyEvents } from '../output/pageTrace.ts';
+import { print } from '../output/terminal.ts';
 
 export interface Outcome<Json = unknown> {
   readonly ok: boolean;
@@ -149,10 +148,6 @@ export const runInputs = async (inputs: readonly Input[], options: RunOptions): 
     print(JSON.stringify(documents.length === 1 ? documents[0] : documents, null, 2));
   }
   return outputs.finish(outcomes.every((outcome) => outcome.ok) ? 0 : 1);
-};
-
-const print = (text: string): void => {
-  process.stdout.write(`${text}\n`);
 };
 
 /** Returns the command that repeats a run. A saved run needs no `--seed`, because its file has the seed. */

@@ -8,6 +8,7 @@ import { translate } from '../../node/io/language.ts';
 import { type OpenedFile, readOpened } from './openedFile.ts';
 import { servePage } from './pageServer.ts';
 import type { ReplayFlags } from '../options/replayInput.ts';
+import { interrupted } from '../output/terminal.ts';
 
 export interface ViewFlags extends ReplayFlags {
   readonly port?: string;
@@ -39,8 +40,3 @@ const open = async (path: string, flags: ViewFlags): Promise<OpenedFile> =>
   (flags.binary ?? flags.binaryModule ?? flags.module ?? flags.property) === undefined
     ? readOpened(path)
     : (await import('./replayedFile.ts')).replayOpened(path, flags);
-
-const interrupted = (): Promise<void> =>
-  new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
-  });

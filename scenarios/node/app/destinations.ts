@@ -7,7 +7,7 @@
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { realPasswords } from '../../../sim/secrets/placeholders.ts';
-import { isLoopback } from '../../../sim/topology/addresses.ts';
+import { REDIS_PORT, isLoopback } from '../../../sim/topology/addresses.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import type { AppSpec } from './appSpec.ts';
 import { secretsOf } from './js/appSecrets.ts';
@@ -27,7 +27,6 @@ export type ConnectionRoute =
 /** The origin of connections: an application, or a client machine of a `simulate` script (`isScript`). */
 type Connector = Pick<AppSpec, 'name' | 'env' | 'service'> & { readonly isScript?: true };
 
-const REDIS_PORT = 6379;
 /** The environment variables for a single server. With Sentinel or Cluster, `MULTI_SERVER_VARIABLES` are set instead. */
 const SINGLE_SERVER_VARIABLES: readonly string[] = ['REDIS_URL', 'REDIS_HOST', 'REDIS_PORT'];
 const MULTI_SERVER_VARIABLES: readonly string[] = ['REDIS_SENTINELS', 'REDIS_NODES'];

@@ -9,9 +9,12 @@ import {
   type ChaosRow,
   type PlanContext,
   type TopologyTraits,
+  always,
   anyNode,
   anyServer,
   entry,
+  isCluster,
+  isSentinel,
   randomDurationMs,
   randomTimeMs,
 } from './planContext.ts';
@@ -38,11 +41,8 @@ const SETTINGS: readonly (readonly string[])[] = [
   ['repl-ping-replica-period', '1'],
 ];
 
-const always = (): boolean => true;
 const isReplication = ({ deployment, replicas }: TopologyTraits): boolean =>
   deployment === 'replication' && replicas > 0;
-const isSentinel = ({ deployment }: TopologyTraits): boolean => deployment === 'sentinel';
-const isCluster = ({ deployment }: TopologyTraits): boolean => deployment === 'cluster';
 
 const command = (at: number, target: string, argv: readonly string[]): PlanEntry =>
   entry(at, 'command', { target, with: { argv } });

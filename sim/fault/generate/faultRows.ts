@@ -12,6 +12,7 @@ import {
   type PlanContext,
   type StepFields,
   type TopologyTraits,
+  always,
   anyApp,
   anyLinkEnd,
   anyServer,
@@ -20,8 +21,6 @@ import {
   randomTimeMs,
 } from './planContext.ts';
 import type { FaultName } from '../../text/stepKindName.ts';
-
-const always = (): boolean => true;
 
 type RowFactory = (name: string) => ChaosRow;
 

@@ -8,8 +8,11 @@ import {
   type ChaosRow,
   type PlanContext,
   type TopologyTraits,
+  always,
   anyNode,
   entry,
+  hasReplicas,
+  isSentinel,
   randomDurationMs,
   randomTimeMs,
 } from './planContext.ts';
@@ -18,10 +21,7 @@ const NTH_MAX = 3;
 /** The possible delays between a triggering event and its fault. The short delays hit the protocol's next steps. */
 const DELAYS_MS: readonly number[] = [0, 1, 10, 100, 500];
 
-const hasReplicas = ({ replicas }: TopologyTraits): boolean => replicas > 0;
-const isSentinel = ({ deployment }: TopologyTraits): boolean => deployment === 'sentinel';
 const failsOver = ({ deployment }: TopologyTraits): boolean => deployment !== 'replication';
-const always = (): boolean => true;
 
 const after = (random: RandomStream, pattern: EventPattern, nthMax: number = NTH_MAX): PlanTime => ({
   after: pattern,

@@ -184,3 +184,12 @@ export interface ChaosRow {
   /** Generates one occurrence: a plan step, or several that belong together. */
   draw(random: RandomStream, planContext: PlanContext): readonly PlanEntry[];
 }
+
+// Conditions for `ChaosRow.fits`.
+export const always = (): boolean => true;
+
+export const hasReplicas = ({ replicas }: TopologyTraits): boolean => replicas > 0;
+
+export const isSentinel = ({ deployment }: TopologyTraits): boolean => deployment === 'sentinel';
+
+export const isCluster = ({ deployment }: TopologyTraits): boolean => deployment === 'cluster';

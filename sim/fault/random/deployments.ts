@@ -6,8 +6,8 @@
  */
 import { SENTINEL_DIRECTIVE, SLOTS, type VersionName } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
-import { addressAt } from '../../topology/addresses.ts';
-import { SENTINEL_PORT, sentinelDirectives } from '../../topology/sentinelDirectives.ts';
+import { REDIS_PORT, SENTINEL_PORT, addressAt } from '../../topology/addresses.ts';
+import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
 import type { ClusterPart, ClusterSetup, ProcessSpec, Topology } from '../../topology/topology.ts';
 import type { FailoverMode } from '../generate/planContext.ts';
 import { isAvailable, oneIn, since } from './choices.ts';
@@ -22,7 +22,6 @@ export const FOCUS_SLOT = 1584;
 /** The name that clients use without sentinels or a cluster. */
 const SERVICE_NAME = 'redis';
 const PRIMARY_NAME = 'mymain';
-const PORT = 6379;
 const ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
 
 export interface DeploymentNeeds {
@@ -44,7 +43,7 @@ const topologyOf = (
   const zones = ZONES.slice(0, random.pick([1, ZONES.length]));
   const common = {
     kind: 'redis',
-    port: PORT,
+    port: REDIS_PORT,
     aliases: [],
     restart: 'always',
     persistentData: true,
@@ -74,7 +73,9 @@ const replicated = (count: number, settings: Directives, usesNames: boolean, isC
       directives: [
         ...settings,
         ...(usesNames ? [['replica-announce-ip', nodeName(index)]] : []),
-        ...(index === 0 ? [] : [['replicaof', usesNames ? nodeName(followed) : addressAt(followed), String(PORT)]]),
+        ...(index === 0
+          ? []
+          : [['replicaof', usesNames ? nodeName(followed) : addressAt(followed), String(REDIS_PORT)]]),
       ],
     };
   });
@@ -98,7 +99,7 @@ const generateSentinels = (random: RandomStream, needs: DeploymentNeeds, setting
   const watch = {
     primaryName: PRIMARY_NAME,
     primaryHost: hostOf(0),
-    primaryPort: PORT,
+    primaryPort: REDIS_PORT,
     quorum: 1 + random.below(Math.floor(count / 2) + 1),
     downAfterMs: random.pick([1500, 2000, 3000]),
     failoverTimeoutMs: random.pick([3000, 5000, 8000]),
@@ -109,7 +110,7 @@ const generateSentinels = (random: RandomStream, needs: DeploymentNeeds, setting
     more:
       known === null
         ? []
-        : nodes.slice(1).map((_, index) => ['sentinel', known, PRIMARY_NAME, hostOf(index + 1), String(PORT)]),
+        : nodes.slice(1).map((_, index) => ['sentinel', known, PRIMARY_NAME, hostOf(index + 1), String(REDIS_PORT)]),
   };
   const sentinels = Array.from({ length: count }, (_, index): Server => ({
     name: `s${index + 1}`,
@@ -200,4 +201,4 @@ export const generateDeployment = (
   );
 
 /** The `host:port` that clients use if the deployment has neither sentinels nor a cluster. */
-export const SERVICE: string = `${SERVICE_NAME}:${PORT}`;
+export const SERVICE: string = `${SERVICE_NAME}:${REDIS_PORT}`;

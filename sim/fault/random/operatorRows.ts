@@ -10,9 +10,13 @@ import {
   type ChaosRow,
   type PlanContext,
   type TopologyTraits,
+  always,
   anyNode,
   anyServer,
   entry,
+  hasReplicas,
+  isCluster,
+  isSentinel,
   randomDurationMs,
   randomTimeMs,
 } from '../generate/planContext.ts';
@@ -27,13 +31,8 @@ const SPARE_ADDRESSES = 200;
 const PAST_MS = 3000;
 const OWNER = `the primary of slot ${FOCUS_SLOT}`;
 const FOLLOWER = `a replica of slot ${FOCUS_SLOT}`;
-
-const always = (): boolean => true;
-const hasReplicas = ({ replicas }: TopologyTraits): boolean => replicas > 0;
 const hasAof = (shape: TopologyTraits): boolean => shape.hasAof;
 const isReplication = (shape: TopologyTraits): boolean => shape.deployment === 'replication' && hasReplicas(shape);
-const isSentinel = ({ deployment }: TopologyTraits): boolean => deployment === 'sentinel';
-const isCluster = ({ deployment }: TopologyTraits): boolean => deployment === 'cluster';
 
 const command = (at: number, target: string, ...argv: readonly CommandWord[]): PlanEntry =>
   entry(at, 'command', { target, with: { argv } });

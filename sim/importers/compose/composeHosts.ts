@@ -19,8 +19,7 @@ import { type ComposeNode, namesOf, portOf } from './composeNode.ts';
 import { type ComposeProject, readProject } from './composeProject.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { SCRIPT_NOT_RERUN } from '../images/installation.ts';
-
-const PORT = 6379;
+import { REDIS_PORT } from '../../topology/addresses.ts';
 
 /** Builds one topology from `projects`, with one machine per project. Throws `ScenarioError`. */
 export const importComposeHosts = (
@@ -135,13 +134,13 @@ const linesOf = (node: ComposeNode): Directives => {
       return node.cluster.directives;
     case 'sentinel': {
       const [watch] = node.sentinel.watches;
-      return node.sentinel.configure(watch?.host?.text ?? '', Number(watch?.port?.text ?? PORT));
+      return node.sentinel.configure(watch?.host?.text ?? '', Number(watch?.port?.text ?? REDIS_PORT));
     }
     case 'redis': {
       const { directives, primaryHost, primaryPort } = node.redis;
       return primaryHost === null
         ? directives
-        : [...directives, ['replicaof', primaryHost.text, primaryPort?.text ?? String(PORT)]];
+        : [...directives, ['replicaof', primaryHost.text, primaryPort?.text ?? String(REDIS_PORT)]];
     }
   }
 };

@@ -7,15 +7,13 @@
  */
 import { protectsWhenBound } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { isAddress, isLoopback } from '../../topology/addresses.ts';
+import { REDIS_PORT, isAddress, isLoopback } from '../../topology/addresses.ts';
 import type { Directives } from '../images/containers.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import type { LocatedText } from '../sourceLocation.ts';
 import { type ComposeNode, containerNames, namesOf, portOf } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService } from './composeService.ts';
-
-const PORT_DEFAULT = 6379;
 
 export interface AnnouncedEndpoint {
   readonly address: string;
@@ -87,7 +85,7 @@ export const containersAt = ({ service }: ComposeNode, host: string): readonly s
 export const isAtHost = (asking: ComposeService, other: ComposeNode, host: string, port: number | null): boolean => {
   if (isLoopback(host)) return loopbackOf(asking) === loopbackOf(other.service) && port === portOf(other);
   const announced = announcedEndpoint(other);
-  return announced !== null && announced.address === host && announced.port === (port ?? PORT_DEFAULT);
+  return announced !== null && announced.address === host && announced.port === (port ?? REDIS_PORT);
 };
 
 /** Returns an identifier of the service's network namespace. Containers with the same identifier share a loopback. */

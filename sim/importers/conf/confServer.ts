@@ -6,7 +6,7 @@
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { Sentence } from '../../../engine/core/said.ts';
-import { isAddress, isLoopback } from '../../topology/addresses.ts';
+import { REDIS_PORT, SENTINEL_PORT, isAddress, isLoopback } from '../../topology/addresses.ts';
 import type { ContainerSupervision } from '../compose/composeSupervision.ts';
 import { type LocatedText, locatedError, resolveFromFile } from '../sourceLocation.ts';
 import type { ProcessKind, ProcessSpec, ReadText } from '../../topology/topology.ts';
@@ -49,8 +49,6 @@ export interface Reference {
   readonly kind: 'follows' | 'watches' | 'peer';
 }
 
-const PORT = 6379;
-const SENTINEL_PORT = 26_379;
 /** Directives with a server's own address. */
 const ANNOUNCED: readonly string[] = ['replica-announce-ip', 'cluster-announce-ip', 'cluster-announce-hostname'];
 /** File names that are too generic to identify a server. */
@@ -108,7 +106,8 @@ export const serverOf = (source: ConfSource): ConfServer => {
 const isOwnAddress = (text: string): boolean => isAddress(text) && text !== '0.0.0.0' && !isLoopback(text);
 
 const portOf = (lines: readonly ConfLine[], kind: ProcessKind, file: string): number =>
-  clientPort(lines, (at, message) => locatedError(at, file, message)) ?? (kind === 'sentinel' ? SENTINEL_PORT : PORT);
+  clientPort(lines, (at, message) => locatedError(at, file, message)) ??
+  (kind === 'sentinel' ? SENTINEL_PORT : REDIS_PORT);
 
 const referencesOf = ({ words, at }: ConfLine): readonly Reference[] => {
   const [name = '', second = '', third = '', fourth = '', fifth = ''] = words;

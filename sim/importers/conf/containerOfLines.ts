@@ -3,14 +3,12 @@
  * and whether others can connect to it.
  */
 import { said } from '../../../engine/core/said.ts';
-import { isAddress, isLoopback } from '../../topology/addresses.ts';
+import { REDIS_PORT, isAddress, isLoopback } from '../../topology/addresses.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import type { DataContainer, Directives, Unreachable } from '../images/containers.ts';
 import { requiredPassword } from './confPasswords.ts';
 import { type ConfLine, clientPort, lastLine, lastValue } from './redisConf.ts';
-
-const PORT = 6379;
 
 export interface LinesContext extends Pick<DataContainer, 'keys' | 'configFile' | 'persistentData'> {
   /** Default directives that precede the user's configuration lines. */
@@ -30,7 +28,7 @@ export const containerOfLines = (
   return {
     ...common,
     role: follows ? 'replica' : 'primary',
-    port: portOf(reader, lines, PORT),
+    port: portOf(reader, lines, REDIS_PORT),
     password: requiredPassword(lines),
     directives: [...first, ...lines.map(({ words }) => words)].filter(([name]) => name !== 'replicaof'),
     primaryHost: follows ? { ...replicaof.at, text: host } : null,

@@ -8,7 +8,7 @@
  * `templates/scripts-configmap.yaml`, read for their behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
-import { addressAt } from '../../topology/addresses.ts';
+import { REDIS_PORT, addressAt } from '../../topology/addresses.ts';
 import type { MachineSpec, ProcessSpec, Topology } from '../../topology/topology.ts';
 import type { Chart } from './helmChart.ts';
 import {
@@ -37,8 +37,6 @@ interface PodSet {
   readonly name: string;
   readonly count: number;
 }
-
-const PORT = 6379;
 
 export const replicatedPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'machines' | 'processes'> => {
   checkSupported(reader);
@@ -181,4 +179,4 @@ const podProbes = (
 };
 
 const portOf = (reader: HelmReader, section: PodSet['section']): number =>
-  reader.integer(`${section}.containerPorts.redis`, PORT, 1, PORT_MAX);
+  reader.integer(`${section}.containerPorts.redis`, REDIS_PORT, 1, PORT_MAX);

@@ -51,6 +51,7 @@ import {
 } from './dataDirectory.ts';
 import { SERVER_PROGRAM, withServerProgram } from '../../shell/programs.ts';
 import { isWithin } from '../../shell/shellFiles.ts';
+import { REDIS_PORT, SENTINEL_PORT } from '../../topology/addresses.ts';
 
 type ServerContainer =
   | { readonly kind: 'redis'; readonly redis: DataContainer }
@@ -73,8 +74,6 @@ export const alwaysResolves = ({ product, tag }: Pick<KnownImage, 'product' | 't
   /^redis:(?:[2-5]|6\.0)(?:\.|$|-)/.test(`${product}:${tag}`);
 /** Matches images that declare a volume at /data. Redis 8 and Valkey removed it, but from which tags on is unknown. */
 const WITH_VOLUME = /^redis:[2-7](?:\.|$|-)/;
-const PORT = 6379;
-const SENTINEL_PORT = 26_379;
 const DATA_DIRECTORY = '/data';
 /** Directories that exist in the image, and in which start scripts may put files. */
 const DIRECTORIES: readonly string[] = [
@@ -201,7 +200,7 @@ const containerOf = (
     return {
       kind: 'cluster',
       cluster: {
-        port: portOf(reader, checked, PORT),
+        port: portOf(reader, checked, REDIS_PORT),
         password: requiredPassword(checked),
         persistentData,
         ...unkept,

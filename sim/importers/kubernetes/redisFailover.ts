@@ -12,9 +12,9 @@ import { said } from '../../../engine/core/said.ts';
 import {
   DOWN_AFTER_MS_DEFAULT,
   FAILOVER_TIMEOUT_MS_DEFAULT,
-  SENTINEL_PORT,
   sentinelDirectives,
 } from '../../topology/sentinelDirectives.ts';
+import { SENTINEL_PORT } from '../../topology/addresses.ts';
 import { failoverProbes } from '../../topology/kubeOperator.ts';
 import type { HealthProbes } from '../../topology/platform.ts';
 import type { ProcessKind, ProcessSpec } from '../../topology/topology.ts';

@@ -9,7 +9,8 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import { roleWord } from '../../../engine/index.ts';
-import { SENTINEL_PORT, sentinelDirectives } from '../../topology/sentinelDirectives.ts';
+import { sentinelDirectives } from '../../topology/sentinelDirectives.ts';
+import { REDIS_PORT, SENTINEL_PORT } from '../../topology/addresses.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import { entryAt, textAt } from '../yamlTree.ts';
 import { appliedLines } from './appliedSettings.ts';
@@ -31,7 +32,6 @@ import { memoryMaxOf } from './podMemory.ts';
 import { omitted } from '../omitted.ts';
 
 const PODS_MAX = 100;
-const PORT = 6379;
 const MS_MAX = 999_999_999;
 
 /** Builds the pods of a `RedisReplication` or `Redis`. `sentinel` is the `RedisSentinel` that monitors it, or null. */
@@ -64,9 +64,9 @@ export const redisReplication = (
   const servers = data.pods.map((pod, index): ProcessSpec => ({
     ...processIn(pod, manifest),
     kind: 'redis',
-    port: PORT,
+    port: REDIS_PORT,
     ...memoryMaxOf(objects.reader, tree, ['spec', 'kubernetesConfig', 'resources']),
-    directives: [...lines, ...(index === 0 ? [] : [['replicaof', primary, String(PORT)]])],
+    directives: [...lines, ...(index === 0 ? [] : [['replicaof', primary, String(REDIS_PORT)]])],
     configFile: 'rewritten',
     ...dataOf(manifest),
     ...probes,
@@ -207,7 +207,7 @@ const sentinelsOf = (
       directives: sentinelDirectives({
         primaryName,
         primaryHost: data.pods[0]?.address ?? '',
-        primaryPort: PORT,
+        primaryPort: REDIS_PORT,
         quorum: isEmbedded ? Math.floor(size / 2) + 1 : setting('quorum', 2),
         port: SENTINEL_PORT,
         downAfterMs: setting('downAfterMilliseconds', 5000),

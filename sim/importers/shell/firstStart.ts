@@ -18,6 +18,7 @@ import { type NewServer, Rehearsal, Stalled } from './rehearsal.ts';
 import { RecordedContainer, type ScriptSource } from './recordedContainer.ts';
 import { DiffersLater, interpretStart, queriedBy } from './startScript.ts';
 import { storeScript } from './storeScript.ts';
+import { SENTINEL_PORT } from '../../topology/addresses.ts';
 
 /** The rest of the deployment, as seen by the containers of one server. */
 export interface Neighbours {
@@ -43,7 +44,6 @@ export class ClientOnlyScript extends Error {}
 
 const MAY_START = /(?:redis(?:-stack)?|valkey)-(?:server|sentinel)|entrypoint|\bexec +(?!(?:redis|valkey)-cli)|\$[@*]/;
 const ADDRESS = /(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?!\w|\.\d)/g;
-const SENTINEL_PORT = 26_379;
 
 export class FirstStart {
   /** Whether the script must run again on restarts, because later starts may differ from the first. */

@@ -8,7 +8,7 @@ import { ErrorReply, OK, PONG, type Reply, type Said, bytes, said } from '../../
 import type { Cancel, ScriptConnection, ScriptEnvironment } from '../../shell/scriptEnvironment.ts';
 import { outsideLink } from '../../startup/hostNetwork.ts';
 import { askedOutside, skippedProgram } from '../../startup/scriptedStart.ts';
-import { isLoopback } from '../../topology/addresses.ts';
+import { REDIS_PORT, isLoopback } from '../../topology/addresses.ts';
 import { ScriptFinished } from '../../shell/shellCommands.ts';
 
 /** The state of a newly started server that scripts can query. */
@@ -36,7 +36,6 @@ export class Stalled extends Error {}
 
 const WAITS_MAX = 1500;
 const START_MS = 1_700_000_000_000;
-const PORT = 6379;
 
 const nothing: Cancel = () => {};
 const texts = (...words: readonly string[]): Reply => words.map((word) => bytes(word));
@@ -108,7 +107,7 @@ export class Rehearsal implements ScriptEnvironment {
   }
 
   started(words: readonly string[]): void {
-    this.own = { port: this.portOf(words) ?? PORT, password: null };
+    this.own = { port: this.portOf(words) ?? REDIS_PORT, password: null };
   }
 
   skipped(program: string, line: number): void {

@@ -5,10 +5,11 @@
  * Invariant: no run is removed. Runs that failed or were disturbed by machine load stay in the file and are counted.
  */
 import { createHash } from 'node:crypto';
-import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
+import { appendFileSync, existsSync } from 'node:fs';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { MeasuredRun } from '../../../scenarios/cli/compare/comparison.ts';
+import { stateLines } from '../../support/stateLines.ts';
 
 /** One run of a campaign. */
 export interface FinishedRun {
@@ -78,11 +79,7 @@ export class FidelityState {
       throw new ConfigError(
         `${file} already contains runs; use --resume to continue, or --state to choose another file`,
       );
-    const text = readFileSync(file, 'utf8');
-    // Text after the last line break is from an interrupted write, so drop it.
-    const whole = text.slice(0, text.lastIndexOf('\n') + 1);
-    if (whole !== text) truncateSync(file, Buffer.byteLength(whole));
-    for (const [index, line] of whole.split('\n').slice(0, -1).entries()) {
+    for (const [index, line] of stateLines(file).entries()) {
       const run = readRun(line);
       if (run === null) throw new ConfigError(`${file}: line ${index + 1} is not a valid campaign run`);
       this.runs.push(run);

@@ -4,13 +4,14 @@
  * measures the build in that directory. The exit status is 1 if the default misses a loss of a shard or the dataset, or
  * passes fewer than 95 % of the requirements that `--seeds 30` passes.
  */
-import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import type { checkDeployment } from '../../../scenarios/check/checkDeployment.ts';
 import { parseFlags, positiveOf } from '../../support/flags.ts';
 import { deploymentNumber } from './deployments.ts';
 import { type RaceCheckResult, type RaceCheckResults, type Rates, checkResultsFor, ratesOf } from './oracle.ts';
+import { stateLines } from '../../support/stateLines.ts';
 
 const PASSED_MIN = 0.95;
 
@@ -35,7 +36,7 @@ const released =
     : (createRequire(import.meta.url)(resolve(values.release)) as { checkDeployment: typeof checkDeployment });
 
 const stored = (): readonly Line[] =>
-  (existsSync(values.state) ? readFileSync(values.state, 'utf8').split('\n').slice(0, -1) : [])
+  stateLines(values.state)
     .map((line) => JSON.parse(line) as Line)
     .filter(({ number }) => number < count);
 

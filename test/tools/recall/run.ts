@@ -6,11 +6,12 @@
  *
  * With `--unseen`, each of the ten unseen bugs gets a search of its own, and `--only` takes a name such as redis#9323.
  */
-import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitWithUsageError, parseFlags, positiveOf } from '../../support/flags.ts';
 import { BUGS, type Bug, type Family, UNSEEN_BUGS } from './bugs.ts';
 import { binariesFor, scenarioFor, searchSeed } from './search.ts';
+import { stateLines } from '../../support/stateLines.ts';
 
 const MS_PER_MINUTE = 60_000;
 
@@ -48,7 +49,7 @@ if (!bugs.some(({ family }) => family === (values.family ?? family)))
   exitWithUsageError('--family must be replication, persistence, sentinel or cluster');
 
 const stored = (searchName: string): Line[] =>
-  (existsSync(stateFile) ? readFileSync(stateFile, 'utf8').split('\n').slice(0, -1) : [])
+  stateLines(stateFile)
     .map((line) => JSON.parse(line) as Line)
     .filter((line) => line.searchName === searchName);
 

@@ -1,8 +1,9 @@
 /** The finished runs of the engine or of the binaries. Each is appended to a file, so that a sweep can resume. */
-import { appendFileSync, existsSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
+import { appendFileSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseJson } from '../../../scenarios/node/io/parseJson.ts';
 import type { SweepRun } from './sweepRun.ts';
+import { stateLines } from '../../support/stateLines.ts';
 
 export class SweepState {
   private readonly file: string;
@@ -12,11 +13,7 @@ export class SweepState {
   constructor(file: string) {
     this.file = file;
     mkdirSync(dirname(file), { recursive: true });
-    if (!existsSync(file)) return;
-    const content = readFileSync(file);
-    const length = content.lastIndexOf('\n') + 1;
-    truncateSync(file, length);
-    for (const [index, line] of content.toString('utf8', 0, length).split('\n').slice(0, -1).entries()) {
+    for (const [index, line] of stateLines(file).entries()) {
       const [key, seed, run] = parseJson(line, `${file}:${index + 1}`) as [string, number, SweepRun];
       this.runs.set(`${key} ${seed}`, run);
     }

@@ -13,6 +13,7 @@ import { codeOf } from '../../../node/io/files.ts';
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 import { PREFIX } from './sharedSearch.ts';
 import { withoutCredentials } from '../../../node/io/credentials.ts';
+import { REDIS_PORT } from '../../../../sim/topology/addresses.ts';
 
 export interface RedisAddress {
   /** The address without credentials, for messages: `redis://host:6379`. */
@@ -20,7 +21,6 @@ export interface RedisAddress {
   readonly options: RedisOptions;
 }
 
-const PORT_DEFAULT = 6379;
 const CONNECT_MS_MAX = 10_000;
 const RETRY_MS = 500;
 /** How long to wait for an unavailable server. This exceeds the duration of a failover or a restart. */
@@ -45,7 +45,7 @@ export const parseRedisAddress = (text: string, flag: string): RedisAddress => {
       said`${flag}: expected an address such as redis://host:6379, redis://:PASSWORD@host:6379/0 or rediss://host:6379, got '${withoutCredentials(text)}'`,
     );
   }
-  const port = url.port === '' ? PORT_DEFAULT : Number(url.port);
+  const port = url.port === '' ? REDIS_PORT : Number(url.port);
   const host = url.hostname.replace(/^\[|\]$/g, '');
   // Some endpoints route by the server name (SNI), which ioredis does not send by default. It cannot be an IP address.
   const tls = isIP(host) === 0 ? { servername: host } : {};

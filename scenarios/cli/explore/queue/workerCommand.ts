@@ -33,6 +33,7 @@ import {
   sendWorkerHeartbeat,
 } from './sharedSearch.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
+import { interrupted } from '../../output/terminal.ts';
 
 export type WorkerFlags = Pick<
   ExploreFlags,
@@ -88,11 +89,6 @@ export const workerCommand = async (target: string, flags: WorkerFlags): Promise
   }
 };
 
-const signalled = (): Promise<void> =>
-  new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
-  });
-
 /**
  * Sends heartbeats until SIGINT or SIGTERM. Rejects with `ConfigError` if this worker matches none of the active
  * searches, or if Redis becomes unusable.
@@ -129,7 +125,7 @@ const heartbeatUntilStopped = async (
     onBeat();
   });
   try {
-    await Promise.race([signalled(), unable]);
+    await Promise.race([interrupted(), unable]);
   } finally {
     clearInterval(beat);
   }

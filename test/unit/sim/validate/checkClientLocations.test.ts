@@ -4,6 +4,13 @@ import type { ResolvedScenario } from '../../../../sim/index.ts';
 import { scenarios } from '../../../../scenarios/index.ts';
 import { resolvedScenario } from '../../../simulation/resolvedScenario.ts';
 import { refusalOf } from '../topology/refusalOf.ts';
+import { Problems } from '../../../../sim/schema/problems.ts';
+
+const check = (scenario: ResolvedScenario): void => {
+  const problems = new Problems();
+  checkClientLocations(scenario, problems);
+  problems.throwAll();
+};
 
 const scenario = resolvedScenario('replication/link-cut');
 const [first] = scenario.workload.clients;
@@ -19,17 +26,17 @@ test.each<[object, string]>([
     "workload.clients[0]: no host named 'redis-man'; did you mean redis-main? Available: redis-main, redis-replica-1, redis-replica, redis-replica-2",
   ],
 ])('a client with an unknown zone or host is rejected with a suggestion: %j', (change, message) =>
-  expect(refusalOf(() => checkClientLocations(withClient(change)))).toBe(message),
+  expect(refusalOf(() => check(withClient(change)))).toBe(message),
 );
 
 test('a client may use an IP address, or a host name that a plan step creates', () => {
-  checkClientLocations(withClient({ server: '10.9.9.9:6379' }));
-  checkClientLocations({
+  check(withClient({ server: '10.9.9.9:6379' }));
+  check({
     ...withClient({ server: 'later:6379' }),
     plan: [{ when: { atMs: 1 }, do: 'point', with: { name: 'later', to: 'redis-main' } }],
   });
 });
 
 test('the clients of every built-in scenario use known zones and hosts', () => {
-  for (const { name } of scenarios) checkClientLocations(resolvedScenario(name));
+  for (const { name } of scenarios) check(resolvedScenario(name));
 });

@@ -20,7 +20,7 @@ module.exports = (now, random, shown) => {
   globalThis.AbortSignal = ownSignal();
   callAllHandlersHere();
   Reflect.set(Error, 'prepareStackTrace', stacksWith(shown));
-  // @ts-expect-error: no streams, no redirects: what a stand-in for fetch answers with.
+  // @ts-expect-error: the mock of fetch supports neither streams nor redirects.
   globalThis.Response = Response;
 };
 
@@ -68,7 +68,7 @@ const callAllHandlersHere = () => {
       ? handler
       : (/** @type {unknown} */ value) => handler(value);
   Reflect.set(prototype, 'then', function handled(/** @type {any} */ resolved, /** @type {any} */ rejected) {
-    // @ts-expect-error: a method.
+    // @ts-expect-error: this function is called as a method.
     return then.call(this, here(resolved), here(rejected));
   });
 };

@@ -148,7 +148,7 @@ const promisify = (call) => {
 const callbackify = (call) =>
   function called(/** @type {any[]} */ ...values) {
     const done = values.pop();
-    // @ts-expect-error: whose method it is only the caller knows.
+    // @ts-expect-error: only the caller knows the type of `this`.
     call.apply(this, values).then(
       (value) => process.nextTick(done, null, value),
       (error) => process.nextTick(done, error ?? new Error('rejected')),

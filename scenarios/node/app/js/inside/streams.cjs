@@ -7,7 +7,7 @@
 'use strict';
 
 /** @type {typeof import('node:stream')} */
-// @ts-expect-error: the package has no types; it is what it copies.
+// @ts-expect-error: the package has no types. It is a copy of Node.js's module, so it has the same ones.
 const streams = require('readable-stream/lib/stream.js');
 
 module.exports = streams;
