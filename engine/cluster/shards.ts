@@ -35,7 +35,7 @@ export const applyExtensions = (
   sender: ClusterNode,
   { shard, forgotten = [] }: Extensions,
 ): void => {
-  if (state.spreadsForget) for (const one of forgotten) applyForgotten(state, one);
+  if (state.spreadsForget) for (const node of forgotten) applyForgotten(state, node);
   // Older versions send no shard ID.
   if (state.knowsShards) setShard(state, sender, shard ?? sender.primary?.shard ?? sender.shard);
 };

@@ -266,15 +266,15 @@ export class Keyspace {
   /** Swaps two databases, as SWAPDB does. */
   swap(first: number, second: number): void {
     this.isChanged = true;
-    const one = this.database(first);
+    const database = this.database(first);
     const two = this.database(second);
     this.databaseList = [...this.databaseList];
     this.databaseList[first] = two;
-    this.databaseList[second] = one;
+    this.databaseList[second] = database;
     two.id = first;
-    one.id = second;
+    database.id = second;
     this.sumDigests();
-    this.hooks.swapped?.(one, two);
+    this.hooks.swapped?.(database, two);
   }
 
   /** Opens a snapshot of the current data. As in Redis, only one can be open at a time. */

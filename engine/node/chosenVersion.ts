@@ -9,7 +9,7 @@ const VARIABLE = 'FAULTLINE_VERSION';
 export const chosenVersion = (): VersionName | undefined => {
   const word = process.env[VARIABLE];
   if (word === undefined || word === '') return undefined;
-  const name = VERSION_NAMES.find((one) => one === word);
+  const name = VERSION_NAMES.find((candidate) => candidate === word);
   if (name === undefined)
     throw new ConfigError(said`${VARIABLE} must be one of ${VERSION_NAMES.join(', ')}, but is ${word}`);
   return name;

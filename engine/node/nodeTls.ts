@@ -198,7 +198,10 @@ const protocolOptions = ({ protocols, keepsSessions }: TlsSettings): SecureConte
       'Invalid tls-protocols specified. Use a combination of TLSv1, TLSv1.1, TLSv1.2 and TLSv1.3.',
     );
   }
-  const refused = PROTOCOLS.filter((one) => !chosen.includes(one)).reduce((mask, { refusal }) => mask | refusal, 0);
+  const refused = PROTOCOLS.filter((protocol) => !chosen.includes(protocol)).reduce(
+    (mask, { refusal }) => mask | refusal,
+    0,
+  );
   return {
     minVersion: oldest.version,
     maxVersion: newest.version,

@@ -102,7 +102,7 @@ export class Failover {
       return;
     }
     const links = this.target === null ? this.primarySide.replicas() : [this.find(this.target)];
-    const link = links.find((one) => one?.state === 'online' && one.ackOffset === this.offset());
+    const link = links.find((candidate) => candidate?.state === 'online' && candidate.ackOffset === this.offset());
     if (link === undefined) return;
     const target = { host: linkAddress(link), port: link.listeningPort };
     this.host.log('notice', `Failover target ${target.host}:${target.port} is synced, failing over.`);

@@ -34,7 +34,8 @@ export const sendReplicaof = (sentinel: Sentinel, replica: WatchedReplica, to: I
     errors.push({ command, error: errorKind(reply.text) });
     const [first] = errors;
     // If MULTI was rejected, each command still runs individually.
-    const hasFailed = first?.command !== 'MULTI' || errors.some((one) => one.command === COMMAND_SLAVEOF.toUpperCase());
+    const hasFailed =
+      first?.command !== 'MULTI' || errors.some((error) => error.command === COMMAND_SLAVEOF.toUpperCase());
     if (command === 'EXEC' && first !== undefined && hasFailed)
       sentinel.host.obstacle?.({ kind: 'orderRefused', instance: sentinel.formatEndpoint(replica.address), ...first });
   };

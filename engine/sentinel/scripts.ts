@@ -116,7 +116,7 @@ export class ScriptQueue {
     if (signal !== 0 || exitStatus !== 0) {
       this.emit('warning', SENTINEL_EVENT.scriptError, `${job.path} ${signal} ${exitStatus}`);
     }
-    this.jobs = this.jobs.filter((one) => one !== job);
+    this.jobs = this.jobs.filter((candidate) => candidate !== job);
   }
 
   /** The delay doubles with each retry. */

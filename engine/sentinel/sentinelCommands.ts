@@ -70,7 +70,7 @@ const queryCommands = (sentinel: Sentinel): readonly CommandRow[] => {
   const isDown = (argv: readonly Bytes[]): Reply => isDownByAddress(sentinel, argv);
   // Leaves out replicas with `replica-announced no`.
   const replicas = (primary: WatchedPrimary): Reply =>
-    [...primary.replicas.values()].filter((one) => one.isAnnounced).map(show);
+    [...primary.replicas.values()].filter((replica) => replica.isAnnounced).map(show);
   return [
     row(SENTINEL_COMMAND.primaries, 2, '2.8.4', primaries),
     row('primaries', 2, '8.0.0', primaries),

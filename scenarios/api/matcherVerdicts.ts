@@ -184,7 +184,8 @@ const checkHolds = (check: DeploymentCheck): Verdict => {
     if (row === undefined) return [];
     // Prefer the seed that the problem names, because the row's seed is that of its worst run.
     const seed = Number(
-      row.problemPhrases?.flatMap((one) => (typeof one === 'string' ? [] : [one.values['seed']]))[0] ?? row.seed,
+      row.problemPhrases?.flatMap((phrase) => (typeof phrase === 'string' ? [] : [phrase.values['seed']]))[0] ??
+        row.seed,
     );
     return [
       `${row.cell}, seed ${seed}`,

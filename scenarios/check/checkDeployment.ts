@@ -209,8 +209,8 @@ export const checkDeployment = async (
     ...table.report(found, wantsHeadroom ? await findHeadroom(topology, plan.runs) : undefined),
     ...(files.length > 1 ? { files: files.length } : {}),
   };
-  const judged = (one: CheckReport, { cells }: FaultTable): Judgement | null =>
-    requirements && judgeRequirements(requirements, one, cells, options.accept);
+  const judged = (check: CheckReport, { cells }: FaultTable): Judgement | null =>
+    requirements && judgeRequirements(requirements, check, cells, options.accept);
   const required = judged(report, table);
   return {
     ok:

@@ -93,7 +93,8 @@ export const operatorFailures = (topology: Topology): readonly FaultCase[] => {
     fault: 'power',
   };
   const primary =
-    cluster?.create[0] ?? processes.find((one) => one.kind === 'redis' && directiveOf(one, 'replicaof') === null)?.name;
+    cluster?.create[0] ??
+    processes.find((process) => process.kind === 'redis' && directiveOf(process, 'replicaof') === null)?.name;
   const others = singleFailures(topology)
     .flatMap(({ failures }) => failures)
     .filter(

@@ -195,7 +195,9 @@ export class FaultTable {
     wanted: readonly { topology: Topology; cell: string; seeds: number; race?: CheckRow['race'] }[],
   ): Promise<readonly (MeasuredFault | 'absent' | 'unfinished')[]> {
     const { plan } = this;
-    const lists = new Map([...new Set(wanted.map((one) => one.topology))].map((one) => [one, allFaults(one, plan)]));
+    const lists = new Map(
+      [...new Set(wanted.map((one) => one.topology))].map((topology) => [topology, allFaults(topology, plan)]),
+    );
     const jobs = wanted.map(({ topology, cell, seeds, race }) => {
       const faultCase = lists.get(topology)?.find(({ name }) => name === cell);
       if (faultCase === undefined) return null;

@@ -71,12 +71,12 @@ export const sampleRaces = async (
 ): Promise<readonly RaceSample[]> => {
   const at = (index: number): RaceSampleRequest => wanted[index] as RaceSampleRequest;
   const samples = await runs.sample(
-    wanted.map((one) => ({
-      scenario: one.scenario,
+    wanted.map((request) => ({
+      scenario: request.scenario,
       seeds: (outcomes) =>
-        one.isExact === true || !mayLoseAll(one, outcomes)
-          ? one.seeds(outcomes)
-          : Math.max(one.seeds(outcomes), Math.min(RACE_SEEDS, outcomes.length + BATCH_SEEDS)),
+        request.isExact === true || !mayLoseAll(request, outcomes)
+          ? request.seeds(outcomes)
+          : Math.max(request.seeds(outcomes), Math.min(RACE_SEEDS, outcomes.length + BATCH_SEEDS)),
     })),
     phase,
     (index, sample) => changed?.(index, variantsFor(at(index), sample).length > 0 ? unfinished(sample) : sample),
@@ -91,8 +91,8 @@ export const sampleRaces = async (
   );
   const further = await runs.sample(variants, phase);
   return samples.map((sample, index) => {
-    const own = variants.flatMap((one, place) =>
-      one.index === index ? [{ ...one, ...(further[place] as Sample) }] : [],
+    const own = variants.flatMap((variant, place) =>
+      variant.index === index ? [{ ...variant, ...(further[place] as Sample) }] : [],
     );
     if (own.length === 0) return sample;
     const others = own.flatMap(({ outcomes, variant }) => outcomes.map((outcome) => ({ ...outcome, variant })));
@@ -115,7 +115,7 @@ const worseOf = (others: readonly VariedOutcome[], outcomes: readonly CaseOutcom
     const worst = worstOf(some, of);
     const isWorse = (run: CaseOutcome, [kind, amount]: Severity): boolean =>
       compareSeverity(of(run), [kind, kind === 0 ? amount + marginMs : Infinity]) > 0;
-    return worst !== undefined && outcomes.every((one) => isWorse(worst, of(one))) ? [worst] : [];
+    return worst !== undefined && outcomes.every((outcome) => isWorse(worst, of(outcome))) ? [worst] : [];
   };
   return [
     ...new Set([

@@ -84,7 +84,7 @@ export class Runs {
   ): Promise<readonly Sample[]> {
     const { runner, firstSeed, endsEarly = false, sendsAll } = this.options;
     const hasApps = this.hasAppsIn(phase);
-    const entries = wanted.map((one) => ({ ...one, runs: this.runsOf(one.scenario, hasApps) }));
+    const entries = wanted.map((request) => ({ ...request, runs: this.runsOf(request.scenario, hasApps) }));
     const sampleOf = ({ seeds, runs }: (typeof entries)[number]): Sample => {
       for (let planned = seeds([]); ;) {
         const outcomes = Array.from({ length: planned }, (_, index) => runs.get(firstSeed + index) ?? []).flat();

@@ -226,8 +226,11 @@ export const twinRow = (faultCase: FaultCase, twin: Twin, { outcomes, race }: Ra
         : {
             size: {
               ...size,
-              interruptions: size.interruptions.map((one) => ({ ...one, node: renamed(one.node) })),
-              loops: size.loops.map((one) => ({ ...one, node: renamed(one.node) })),
+              interruptions: size.interruptions.map((interruption) => ({
+                ...interruption,
+                node: renamed(interruption.node),
+              })),
+              loops: size.loops.map((loop) => ({ ...loop, node: renamed(loop.node) })),
               unfinished: size.unfinished.map(renamed),
             },
           }),
@@ -245,7 +248,7 @@ const worstOutcome = (runs: readonly CaseOutcome[], shown: CaseOutcome): RowOutc
   const { downtime, discardedMs, application, downtimeCause } = worst((outcome) => downtimeSeverity(outcome.downtime));
   // Unverified writes must not disappear behind a known loss, unless nothing can be worse than that.
   const { data, lossCause } =
-    (isEmptying(shown) ? undefined : outcomes.find((one) => !one.data.measured)) ?? shown.outcome;
+    (isEmptying(shown) ? undefined : outcomes.find((outcome) => !outcome.data.measured)) ?? shown.outcome;
   const { size } = worst(({ size: own }) => [
     own?.loops.length ?? 0,
     (own?.interruptions.length ?? 0) + (own?.unfinished.length ?? 0),

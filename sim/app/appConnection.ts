@@ -157,7 +157,7 @@ export class AppConnectionTraffic {
     if (confirmed === undefined) return !isPush;
     const isAsked = sent?.name === confirmed;
     if (isAsked && this.confirmationsDue === 0) {
-      const present = [...this.subscriptions.values()].filter((one) => one.kind === kind).length;
+      const present = [...this.subscriptions.values()].filter((subscription) => subscription.kind === kind).length;
       this.confirmationsDue = Math.max(1, sent.argv.length > 1 ? sent.argv.length - 1 : present);
     }
     const key = `${kind} ${first}`;

@@ -193,7 +193,7 @@ export class AppTraffic implements AppRequestIndex {
     const blocks = !isQueued && isBlocking(name, argv);
     const text = isHousekeepingCommand(name)
       ? ''
-      : [...(isQueued ? [] : transaction.map((one) => one.text)), ...own.map(abridged)].join(' ');
+      : [...(isQueued ? [] : transaction.map((command) => command.text)), ...own.map(abridged)].join(' ');
     const repeated = text === '' || isQueued ? null : this.retries.repeated(unified, text);
     const call = calls.written(unified);
     if (call !== null && isBullWait(name, argv)) call.isInternal = true;

@@ -61,7 +61,7 @@ export class WorkTracker {
    */
   patternFor(work: WorkRecord): string | undefined {
     const all = [...this.byShape.values()];
-    const own = all.find((one) => one === work);
+    const own = all.find((candidate) => candidate === work);
     if (own === undefined) return work.title.startsWith('EVAL') ? undefined : work.title;
     const patterns = own.keys.length === 0 ? [own.title] : own.keys.map((key) => patternLike(own.name, key));
     return patterns.find((text) => {

@@ -21,7 +21,7 @@ export const rateAt = ({ operationsPerSecond, rates = [] }: Rated, atMs: number)
 /** Returns the delay from an operation at `atMs` to the next. It is shortened so as not to overshoot a rate change. */
 export const periodMs = (spec: Rated, atMs: number): number => {
   if (spec.rates === undefined) return periodOf(spec.operationsPerSecond);
-  const change = spec.rates.find((one) => one.atMs > atMs);
+  const change = spec.rates.find((rate) => rate.atMs > atMs);
   return Math.min(
     periodOf(rateAt(spec, atMs)),
     change === undefined ? Infinity : Math.max(1, Math.ceil(change.atMs - atMs)),

@@ -117,10 +117,10 @@ export class SimDirectory {
     for (const names of [this.files, this.durableFiles, this.directories])
       for (const name of [...names.keys()]) if (name !== EMPTY && isLost(name)) names.delete(name);
     const targets = new Map(
-      this.changes.flatMap((one) => (one.kind === 'rename' ? [[one.from, one.to] as const] : [])),
+      this.changes.flatMap((change) => (change.kind === 'rename' ? [[change.from, change.to] as const] : [])),
     );
     this.changes = this.changes.filter(
-      (one) => !isLost(one.kind === 'rename' ? one.to : (targets.get(one.path) ?? one.path)),
+      (change) => !isLost(change.kind === 'rename' ? change.to : (targets.get(change.path) ?? change.path)),
     );
   }
 

@@ -73,7 +73,7 @@ export const failuresNotInBase = (
   reruns: readonly RunReport[],
 ): ComparedFailures => {
   const inBase = reruns.flatMap((report) => failureClasses(report));
-  const missing = failures.filter((failure) => !inBase.some((one) => sameFailure(one, failure)));
+  const missing = failures.filter((failure) => !inBase.some((candidate) => sameFailure(candidate, failure)));
   if (missing.length > 0) return { failures: missing, comparison: NOT_IN_BASE };
   const untested = failures.filter(({ check }) => check === PLAN_CHECK);
   if (untested.length > 0)

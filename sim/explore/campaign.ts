@@ -151,7 +151,7 @@ export class Campaign {
     const chosen = second.tried < first.tried ? second : first;
     const best: BestRuns = {
       ...this.current.best,
-      [objective]: list.map((one) => (one === chosen ? { ...one, tried: one.tried + 1 } : one)),
+      [objective]: list.map((run) => (run === chosen ? { ...run, tried: run.tried + 1 } : run)),
     };
     this.current = { ...this.current, best };
     return candidateOf(chosen);
@@ -168,7 +168,7 @@ export class Campaign {
     for (const ms of run.failoverMs) count(this.tallies.failoverMs, ms);
     const [failure] = run.failures;
     const added = (found: readonly Excuse[], groups: readonly ExcuseGroup[] = []): readonly ExcuseGroup[] =>
-      found.reduce((all, one) => addExcuse(all, candidate, one), groups);
+      found.reduce((all, excuse) => addExcuse(all, candidate, excuse), groups);
     this.current = {
       ...current,
       runs: current.runs + 1,
@@ -177,7 +177,10 @@ export class Campaign {
       events: current.events + run.events,
       bugs: current.bugs + run.bugs,
       coverage: mergeCoverage(current.coverage, run.coverage),
-      caveats: (run.caveats ?? []).reduce((all, one) => ({ ...all, [one]: (all[one] ?? 0) + 1 }), current.caveats),
+      caveats: (run.caveats ?? []).reduce(
+        (all, caveat) => ({ ...all, [caveat]: (all[caveat] ?? 0) + 1 }),
+        current.caveats,
+      ),
       best: updateBestRuns(current.best, candidate, run, this.features),
       firsts: isFirst ? [...current.firsts, interestingOf(candidate, run)] : current.firsts,
       groups: failure === undefined ? current.groups : addToGroups(current.groups, candidate, run, failure),

@@ -54,7 +54,10 @@ export const consequencesOf = (
   const found: Consequence[] = [];
   for (const entry of scenario.plan) {
     if (isOver()) break;
-    found.push({ entry, ...firstDifference(whole, logLinesOf(scenario.plan.filter((one) => one !== entry))) });
+    found.push({
+      entry,
+      ...firstDifference(whole, logLinesOf(scenario.plan.filter((candidate) => candidate !== entry))),
+    });
   }
   return found;
 };

@@ -175,7 +175,8 @@ const classesOfVerdict = (report: RunReport, found: VerdictReport | undefined): 
   if (found === undefined) return [];
   const { name: check, verdict, detail, phrase: message = detail } = found;
   if (check === LEDGER_CHECK && report.ledger.bugs > 0) return unexplainedLosses(report).map(classOfLoss);
-  if (verdict === 'violated') return findingsIn(message).map((one) => ({ check, ...findingCauseOf(one, report) }));
+  if (verdict === 'violated')
+    return findingsIn(message).map((wording) => ({ check, ...findingCauseOf(wording, report) }));
   return [{ check, ...wrapCause(causeOf(message, report), (words) => `${verdict}: ${words}`, verdict) }];
 };
 

@@ -65,7 +65,7 @@ const CHANGES: readonly Change[] = [
   ),
   mutateOneStep((entry, { stream, targets, drawn, topology }) => {
     // Only network faults may target clients, so additional targets are taken only from steps of the same kind.
-    const alike = drawn.filter((one) => one.do === entry.do).flatMap(({ target }) => target ?? []);
+    const alike = drawn.filter((candidate) => candidate.do === entry.do).flatMap(({ target }) => target ?? []);
     const choice = otherTargets(entry.do, [...new Set([...alike, ...targets])], topology);
     return [entry.target === undefined || choice.length === 0 ? entry : { ...entry, target: stream.pick(choice) }];
   }),

@@ -218,7 +218,7 @@ class Shrinker implements ShrinkContext {
     this.onProgress = options.onProgress ?? ((): void => undefined);
     this.outcome = first;
     const { failures } = this.outcome;
-    const target = failure === null ? failures[0] : failures.find((one) => sameFailure(one, failure));
+    const target = failure === null ? failures[0] : failures.find((candidate) => sameFailure(candidate, failure));
     if (target === undefined) {
       throw new ScenarioError(
         failure === null
@@ -272,7 +272,7 @@ class Shrinker implements ShrinkContext {
     this.tried.add(text);
     this.runs++;
     const outcome = yield* this.outcomeOf(scenario);
-    if (!outcome.failures.some((one) => sameFailure(one, this.target))) return false;
+    if (!outcome.failures.some((failure) => sameFailure(failure, this.target))) return false;
     this.scenario = scenario;
     this.outcome = outcome;
     const step: ShrinkStep = {

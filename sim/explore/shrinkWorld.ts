@@ -130,7 +130,7 @@ const removable = ({ topology, workload }: ExpandedScenario, isOnline: boolean):
 
 /** Whether another process replicates from or monitors the named process, by name, alias or machine address. */
 const isMentioned = ({ machines, processes }: Topology, name: string): boolean => {
-  const process = processes.find((one) => one.name === name);
+  const process = processes.find((candidate) => candidate.name === name);
   const address = machines.find((machine) => machine.name === process?.machine)?.address;
   const names = [name, ...(process?.aliases ?? []), process?.machine ?? name, address ?? name];
   return processes.some(

@@ -73,7 +73,7 @@ const optionsIn = (entry: PlanEntry): Omit<MoveOptions, 'password'> => ({
 
 /** `address:port` of a data node. */
 const endpointOf = (deps: FaultDependencies, process: SimProcess | null): Bytes | null => {
-  const view = deps.views.find((one) => one.process === process);
+  const view = deps.views.find((candidate) => candidate.process === process);
   return view === undefined ? null : bytes(`${view.process.machine.address}:${view.port}`);
 };
 

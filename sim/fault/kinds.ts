@@ -94,7 +94,7 @@ const sendingCommand =
 const replicaofArgv = (deps: FaultDependencies, entry: PlanEntry): readonly string[] | null => {
   const primary = resolveProcess(deps, textOf(entry, 'primary'));
   if (entry.mayMiss === true && primary === resolveProcess(deps, entry.target as string)) return null;
-  const view = deps.views.find((one: NodeView) => one.process === primary);
+  const view = deps.views.find((candidate: NodeView) => candidate.process === primary);
   return view === undefined ? null : ['REPLICAOF', view.process.machine.address, String(view.port)];
 };
 

@@ -123,7 +123,7 @@ const linkChange =
         entry,
         phrase(isBothWays ? 'strike.between' : 'strike.fromTo', { from: listPhrase(namesOf(source)), to }),
       ),
-      undo: () => undos.forEach((one) => one.undo()),
+      undo: () => undos.forEach((undo) => undo.undo()),
       reach: { paths: [{ from: source, to: targets }, ...(isBothWays ? [{ from: targets, to: source }] : [])] },
     };
   };

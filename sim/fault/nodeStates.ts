@@ -54,6 +54,6 @@ export const nodesInState = ({ views, sentinels }: FaultDependencies, state: Awa
   [
     ...views.filter((node) => node.isAlive && NODE_STATES[state].holds(node)),
     ...sentinels.filter(
-      ({ watched }) => state === 'electing' && [...watched.values()].some((one) => one.isFailingOver),
+      ({ watched }) => state === 'electing' && [...watched.values()].some((primary) => primary.isFailingOver),
     ),
   ].map(({ name }) => name);

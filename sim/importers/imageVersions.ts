@@ -54,7 +54,9 @@ const TAGS: readonly Tag[] = [
 const NEWEST: Readonly<Record<KnownImage['product'], VersionName>> = { redis: 'redis-8.8', valkey: 'valkey-9' };
 
 const tagOf = ({ product, tag }: TaggedImage, without: readonly VersionName[] = []): Tag | undefined =>
-  TAGS.find((one) => one.product === product && one.tag.test(tag) && !without.includes(one.version));
+  TAGS.find(
+    (candidate) => candidate.product === product && candidate.tag.test(tag) && !without.includes(candidate.version),
+  );
 
 /** The supported version that is nearest to an image. */
 export const nearestVersion = (image: TaggedImage): VersionName => tagOf(image)?.version ?? NEWEST[image.product];
@@ -136,7 +138,7 @@ export class ImageVersions {
       const version = this.versionOf(image);
       return isSubstituted(image, version) ? [{ image: `${image.product} ${release}`, version }] : [];
     });
-    const distinct = [...new Map(images.map((one) => [one.image, one])).values()];
+    const distinct = [...new Map(images.map((image) => [image.image, image])).values()];
     return this.as !== null || this.isLegacyImport || distinct.length === 0 ? {} : { substitutedImages: distinct };
   }
 

@@ -36,7 +36,7 @@ const onlyNode = (affinity: YamlValue | undefined): string => {
     return value?.kind === 'scalar' && peek(value) === text;
   };
   const rule = itemsAt(term, 'matchExpressions').find(
-    (one) => holds(one, 'key', HOSTNAME) && holds(one, 'operator', 'In') && itemsAt(one, 'values').length === 1,
+    (value) => holds(value, 'key', HOSTNAME) && holds(value, 'operator', 'In') && itemsAt(value, 'values').length === 1,
   );
   if (rule === undefined || other !== undefined) return '';
   markRead(rule);
@@ -46,7 +46,8 @@ const onlyNode = (affinity: YamlValue | undefined): string => {
 /** Marks the pods that have a host as pinned to it, and warns that draining that node is not simulated. */
 export const withPinnedPods = (topology: Topology): Topology => {
   const isPinned = ({ host, pod }: MachineSpec): boolean => host !== undefined && pod !== undefined;
-  const zoneOf = (host: string | undefined): string => topology.machines.find((one) => one.host === host)?.zone ?? '';
+  const zoneOf = (host: string | undefined): string =>
+    topology.machines.find((machine) => machine.host === host)?.zone ?? '';
   const machines = topology.machines.map((machine): MachineSpec => {
     if (machine.host === undefined || machine.pod === undefined) return machine;
     const { mayShare: _mayShare, ...pod } = machine.pod;

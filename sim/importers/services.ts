@@ -16,7 +16,9 @@ export const dataNodeAt = (
       kind === 'redis' &&
       own === Number(port) &&
       host !== undefined &&
-      (host === name || aliases.includes(host) || machines.some((one) => one.name === machine && one.address === host)),
+      (host === name ||
+        aliases.includes(host) ||
+        machines.some((candidate) => candidate.name === machine && candidate.address === host)),
   ) ?? null;
 
 /** The services of a deployment in the order of their primaries; if there is only one, the deployment itself. */

@@ -112,7 +112,7 @@ const BEFORE_6_2_7: readonly Row[] = [
 /** Notes for images that are older than the version they run as: Redis 6.2 if `runsAs6`, otherwise 7.0. */
 export const olderNotes = (versions: readonly Version[], runsAs6: boolean): readonly Said[] =>
   (runsAs6 ? BEFORE_6_2_7 : OLDER_ROWS)
-    .filter(({ product, tag }) => versions.some((one) => one.product === product && tag.test(one.tag)))
+    .filter(({ product, tag }) => versions.some((version) => version.product === product && tag.test(version.tag)))
     .map(({ version, differs }) =>
       runsAs6
         ? said`${version} is simulated as the latest Redis 6.2; the real version differs: ${differs}`
@@ -140,7 +140,7 @@ export const versionNotes = (versions: readonly Version[]): readonly Said[] => {
   const rows = new Set<Row>();
   const unknown = new Map<string, Sentence>();
   for (const { product, tag } of versions) {
-    const row = ROWS.find((one) => one.product === product && one.tag.test(tag));
+    const row = ROWS.find((candidate) => candidate.product === product && candidate.tag.test(tag));
     if (row !== undefined) rows.add(row);
     else if (product === 'valkey' || !/^7\.0(?:\.|$|-)/.test(tag)) {
       const name = tag === '' ? said`${product} without a tag` : `${product}:${tag}`;

@@ -44,7 +44,9 @@ export const withWarningsOnError = <Result>(warnings: () => readonly Sentence[],
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     const all = [...warnings(), ...(error instanceof ImportError ? error.warnings : [])];
-    const distinct = new Map(all.filter((one) => !isRoutine(one)).map((one) => [String(one), one]));
+    const distinct = new Map(
+      all.filter((sentence) => !isRoutine(sentence)).map((sentence) => [String(sentence), sentence]),
+    );
     if (distinct.size === 0) throw error;
     const kept = [...distinct.values()].slice(0, RECORDED_MAX);
     throw error instanceof ImportError ? error.reworded((same) => same, kept) : new ImportError(error.said, kept);

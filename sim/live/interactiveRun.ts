@@ -255,7 +255,7 @@ export class InteractiveRun {
 
   private client(name: string): OutsideClient {
     const { outside } = this.world.applications;
-    const client = outside.find((one) => one.name === name);
+    const client = outside.find((candidate) => candidate.name === name);
     if (client !== undefined) return client;
     const names = outside.map((one) => one.name);
     throw new ScenarioError(unknownName(said`client`, name, names));

@@ -81,7 +81,8 @@ export const isHealthy = (world: World): boolean => {
     [...watched].every(isPrimary) &&
     (sentinels.length === 0 || servers.every(({ name, role }) => role !== 'primary' || watched.has(name))) &&
     sentinels.every(
-      (view) => !view.isTilted && [...view.watched.values()].every((one) => !one.isSdown && !one.isFailingOver),
+      (view) =>
+        !view.isTilted && [...view.watched.values()].every((primary) => !primary.isSdown && !primary.isFailingOver),
     ) &&
     observers.clusterWatch.views.every((view) => view.isOk || !view.isAlive || view.slotOwners.size === 0) &&
     probes.every(({ write }) => write.successes > 0 && !write.isOpen)

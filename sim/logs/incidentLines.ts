@@ -80,7 +80,7 @@ export const eventsOf = ({ statements }: LogIncident, max: number = Infinity): r
   const main =
     max === Infinity || all.length <= EVENTS_MIN
       ? all
-      : all.filter((one) => !DETAILS.includes(one.kind) || isCutOff(one));
+      : all.filter((candidate) => !DETAILS.includes(candidate.kind) || isCutOff(candidate));
   const some = main.length < 2 ? all : main;
   const firsts = new Set(groupBy(some, ({ kind }) => kind).map(([first]) => first));
   const rankOf = (one: LogStatement): number =>
@@ -88,7 +88,7 @@ export const eventsOf = ({ statements }: LogIncident, max: number = Infinity): r
     Number(one.topic !== 'what' || TURNING_POINTS.includes(one.kind) || isCutOff(one)) -
     Number(one.kind === 'announced' && all.some(({ kind }) => kind === 'promoted'));
   const kept = new Set(some.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, max));
-  return some.filter((one) => kept.has(one));
+  return some.filter((candidate) => kept.has(candidate));
 };
 
 /**
@@ -114,7 +114,7 @@ export const bySeverity = (incidents: readonly LogIncident[]): readonly LogIncid
     Number(statements.some(({ topic }) => topic === 'cause')),
     fromMs,
   ];
-  const ranks = new Map(incidents.map((one) => [one, ranksOf(one)]));
+  const ranks = new Map(incidents.map((incident) => [incident, ranksOf(incident)]));
   return incidents.toSorted(
     (a, b) =>
       ranks
@@ -141,7 +141,7 @@ const provenLoss = ({ loss, statements }: LogIncident, isAlone: boolean): readon
 
 /** The lines that neither a statement nor the table of messages explains. */
 export const unknownLines = ({ unexplained, messages = [] }: LogReport): LogReport['unexplained'] =>
-  unexplained.filter(({ file, line }) => !messages.some((one) => one.file === file && one.line === line));
+  unexplained.filter(({ file, line }) => !messages.some((message) => message.file === file && message.line === line));
 
 /**
  * Returns the report's headline: the worst incident and its data loss. Empty if the report only explains individual

@@ -134,7 +134,7 @@ export const analyseLogs = (collector: LogCollector): LogAnalysis => {
     latest,
     Math.min(firstMs, latest[0]?.events[0].atMs ?? firstMs) - LATE_MS,
   );
-  const isShown = (one: IncidentFindings): boolean => one.toMs >= firstMs && one.fromMs <= toMs;
+  const isShown = (findings: IncidentFindings): boolean => findings.toMs >= firstMs && findings.fromMs <= toMs;
   const inWindow = history.events.filter(({ atMs, untilMs }) => untilMs >= fromMs && atMs <= toMs);
   const all = [...primaries, ...others.map((incident) => ({ incident, fault: undefined }))];
   const shown = all.filter(({ incident }) => isShown(incident));
@@ -143,7 +143,7 @@ export const analyseLogs = (collector: LogCollector): LogAnalysis => {
     .sort((left, right) => left.incident.fromMs - right.incident.fromMs)
     .map(({ incident, fault }): LogIncident => {
       const { statements, ...rest } = withoutDoubtfulClaims(incident, untold);
-      const sorted = TOPICS.flatMap((topic) => statements.filter((one) => one.topic === topic));
+      const sorted = TOPICS.flatMap((topic) => statements.filter((candidate) => candidate.topic === topic));
       return { ...rest, statements: sorted, summary: incidentSummary(incident, fault) };
     });
   const nodes = history.nodes.map((node): NodeInLogs => ({

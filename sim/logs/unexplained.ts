@@ -119,7 +119,7 @@ export const unexplainedOf = (
 export const withoutDoubtfulClaims = (incident: IncidentFindings, untold: readonly LogEvent[]): IncidentFindings => {
   const { node, successor, fromMs, toMs, statements, loss } = incident;
   const isDoubted = [...lastBefore(untold, fromMs, EARLIER_MAX), ...within(untold, fromMs, toMs + NEAR_MS)].some(
-    (one) => one.untilMs >= fromMs - NEAR_MS && (one.node === node || one.node === successor),
+    (event) => event.untilMs >= fromMs - NEAR_MS && (event.node === node || event.node === successor),
   );
   if (!isDoubted) return incident;
   const kept = statements.filter(({ kind, topic }) => topic !== 'loss' || !REASSURING.includes(kind));

@@ -107,7 +107,9 @@ export class Pods {
           isSpare: isAway,
           createdAt: 0,
           addresses: [machine.address],
-          names: processes.flatMap((one) => (one.machine === spec.name ? [one.name, ...one.aliases] : [])),
+          names: processes.flatMap((process) =>
+            process.machine === spec.name ? [process.name, ...process.aliases] : [],
+          ),
           kubelet: hasAgent
             ? new Kubelet(machine, spec.pod?.graceMs ?? GRACE_MS_DEFAULT, (places) => this.served(places))
             : null,
@@ -360,7 +362,7 @@ export class Pods {
   /** Returns whether a missing pod may be created. With `OrderedReady`, all pods before it must be ready. */
   private mayCreate(member: PodRecord): boolean {
     const set = member.spec.pod?.isOrdered === true ? this.inSet(member.spec.pod.set) : [];
-    return set.slice(0, set.indexOf(member)).every((one) => one.isSpare || this.seemsReady(one));
+    return set.slice(0, set.indexOf(member)).every((pod) => pod.isSpare || this.seemsReady(pod));
   }
 
   /**
@@ -530,7 +532,7 @@ export class Pods {
     const isAllowed = (): boolean =>
       set === undefined ||
       awayMax === undefined ||
-      this.inSet(set).filter((one) => !one.isSpare && !this.isReady(one.machine)).length < awayMax;
+      this.inSet(set).filter((pod) => !pod.isSpare && !this.isReady(pod.machine)).length < awayMax;
     this.when(isAllowed, EVICT_EVERY_MS, () => this.replace(machine, startMs, replaced));
   }
 
@@ -549,7 +551,7 @@ export class Pods {
     member.createdAt = this.kernel.now;
     member.addresses.push(machine.address);
     for (const service of this.services.values())
-      if (service.isByLabel === true) service.members = service.members.filter((one) => one !== member);
+      if (service.isByLabel === true) service.members = service.members.filter((pod) => pod !== member);
     this.noticeNodes();
   }
 

@@ -96,7 +96,7 @@ export class Rollout {
       const pod = waiting.at(-1);
       return (
         missing.length < unavailableMax &&
-        missing.every((one) => one !== before) &&
+        missing.every((machine) => machine !== before) &&
         (pod === undefined || controller.isRemovable(pod))
       );
     };

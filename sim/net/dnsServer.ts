@@ -101,7 +101,7 @@ export class DnsServer {
 
   /** Returns the answer that resolvers get, including the effect of faults. */
   answer(name: Bytes): NameRecord | null {
-    const lie = this.wrongAnswers.findLast((one) => one.name === name);
+    const lie = this.wrongAnswers.findLast((answer) => answer.name === name);
     if (lie === undefined) return this.listedAt(name);
     return lie.addresses.length === 0
       ? null

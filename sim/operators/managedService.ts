@@ -165,7 +165,7 @@ export class ManagedService {
   /** Sends REPLICAOF. */
   private sendReplicaOf(view: NodeView, args: readonly string[], onSuccess?: () => void): void {
     const { name, process, port } = view;
-    const spec = this.world.topology.processes.find((one) => one.name === name);
+    const spec = this.world.topology.processes.find((candidate) => candidate.name === name);
     const server = { address: process.machine.address, port, password: spec === undefined ? null : passwordOf(spec) };
     const what =
       onSuccess === undefined

@@ -154,7 +154,7 @@ export class ManagedResource {
     const { machine } = pod.process;
     const others = service === undefined ? [] : this.pods.selected(service);
     if (service === undefined || others.includes(machine) === isPrimary) return;
-    const selected = isPrimary ? [...others, machine] : others.filter((one) => one !== machine);
+    const selected = isPrimary ? [...others, machine] : others.filter((candidate) => candidate !== machine);
     for (const name of this.labelled) this.pods.select(name, selected);
     const what = isPrimary
       ? said`added ${pod.name} to the Service ${service}`

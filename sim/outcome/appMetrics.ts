@@ -140,7 +140,7 @@ export type Column = (figure: AppMetric) => AppValue;
 export const visibleAppMetrics = (
   columns: readonly Column[],
 ): readonly { readonly figure: AppMetric; readonly values: readonly AppValue[] }[] =>
-  APP_METRICS.map((one) => ({ figure: one, values: columns.map((column) => column(one)) })).filter(
+  APP_METRICS.map((metric) => ({ figure: metric, values: columns.map((column) => column(metric)) })).filter(
     ({ figure: { usual }, values }) => values.some((value) => value === UNKNOWN || (value !== null && value > usual)),
   );
 

@@ -33,7 +33,7 @@ import type { Circumstances } from './workOutages.ts';
 /** The number of outages whose source is reported. The longest outages are chosen. */
 const SOURCES_MAX = 20;
 
-export const surroundingsOf = (
+export const reachabilityOf = (
   { world, partitions, clientsEndMs, endMs }: FinishedRun,
   app: AppRun,
 ): ReachabilityHistory => ({
@@ -101,15 +101,15 @@ const sourcesOf = (
   { outages, discarded }: ServiceRecord,
   failures: readonly AppRequestFailure[],
   waits: readonly AppWait[],
-  surroundings: ReachabilityHistory,
+  reachability: ReachabilityHistory,
 ): readonly OutageSource[] => {
   const lengthOf = (spans: readonly Span[], { fromMs, toMs }: Span): number =>
-    lengthWithin(unionOf(spans), fromMs, toMs ?? surroundings.endMs);
+    lengthWithin(unionOf(spans), fromMs, toMs ?? reachability.endMs);
   const rankOf = (span: Span): number => (span.toMs === null ? Number.MAX_SAFE_INTEGER : lengthOf([span], span));
   const stalled = waits.map((wait) => {
     const unresumed =
       wait.resumedMs === null && wait.isInterrupted === true ? [{ fromMs: endOf(wait), toMs: null }] : [];
-    return { wait, stalls: [...stallsOf(wait, surroundings), ...unresumed] };
+    return { wait, stalls: [...stallsOf(wait, reachability), ...unresumed] };
   });
   const longest = outages.toSorted((left, right) => rankOf(right) - rankOf(left)).slice(0, SOURCES_MAX);
   return longest.flatMap((span): readonly OutageSource[] => {
@@ -125,7 +125,7 @@ const sourcesOf = (
         return isFirst && 2 * lengthOf(stalls, span) > lengthOf([span], span);
       }) ?? {};
     const sourceOn = (server: string, command: string | null): readonly OutageSource[] => {
-      const last = own.findLast((one) => one.server === server);
+      const last = own.findLast((candidate) => candidate.server === server);
       // An error explains the outage only if it lasted for most of it.
       const isLasting =
         last !== undefined && 2 * (last.atMicros / MICROS_PER_MS - fromMs) + LATE_MS > lengthOf([span], span);
@@ -152,36 +152,38 @@ const isEndless = ({ outages }: ServiceRecord): boolean => outages.at(-1)?.toMs 
 
 /** Computes an application's outages. Throws `ApplicationError` for a `--progress` pattern that matches nothing. */
 export const appService = (ended: FinishedRun, app: AppRun): AppService => {
-  const [circumstances, surroundings] = [circumstancesOf(ended, app), surroundingsOf(ended, app)];
+  const [circumstances, reachability] = [circumstancesOf(ended, app), reachabilityOf(ended, app)];
   const unseen = whyUnmatched(ended, app) ?? whyUnmeasurable(ended, app);
   const finished = (service: ReturnType<typeof servedBy>, doubt: Phrase | null): Omit<AppService, 'sources'> => ({
     ...service,
     unmeasured: unseen ?? (isEndless(service) ? null : doubt),
-    unservedMs: lengthWithin(service.unserved, 0, surroundings.endMs),
+    unservedMs: lengthWithin(service.unserved, 0, reachability.endMs),
   });
   // Ignore declared work that this instance never did. Another instance, such as a lock's holder, may be doing it.
   const works = app.isRecordingOver ? [] : app.declared.filter(({ isMatched }) => isMatched);
-  const observed = new ObservedWork(ended, app, circumstances, surroundings);
+  const observed = new ObservedWork(ended, app, circumstances, reachability);
   const all = ended.world.history.operations.filter(({ client }) => client === app.name);
   const seen = servedBy(ended, app, observed.spans, all);
   if (works.length === 0) {
     const { failures, waits } = app.activity();
-    const sources = sourcesOf(seen, failures, waits, surroundings);
+    const sources = sourcesOf(seen, failures, waits, reachability);
     return { ...finished(seen, observed.doubt(seen.outages)), sources };
   }
   // If the application reports work itself, the writes of that work are unknown, so all its writes count.
   const operationsOf = (work: DeclaredWork): readonly Operation[] => (work.isReported ? all : work.operations);
-  const declared = works.map((work) => declaredWorkDowntime(ended, app, work, circumstances, surroundings));
+  const declared = works.map((work) => declaredWorkDowntime(ended, app, work, circumstances, reachability));
   const service = servedBy(
     ended,
     app,
     declared.flatMap(({ spans }) => spans),
     [...new Set(works.flatMap(operationsOf))].sort((left, right) => left.invokedAt - right.invokedAt),
   );
-  const failures = declared.flatMap((one) => one.failures).sort((left, right) => left.atMicros - right.atMicros);
+  const failures = declared
+    .flatMap((downtime) => downtime.failures)
+    .sort((left, right) => left.atMicros - right.atMicros);
   return {
     ...finished(service, declared.find(({ doubt }) => doubt !== null)?.doubt ?? null),
-    sources: sourcesOf(service, failures, [], surroundings),
+    sources: sourcesOf(service, failures, [], reachability),
     otherWork: isEndless(service) ? null : observed.trouble(seen.outages),
     progress: declared.map(({ work, spans, doubt }) => {
       const own = servedBy(ended, app, spans, operationsOf(work));

@@ -135,7 +135,7 @@ export const availabilityOf = ({
   const groups = [
     ...builtIn.map((one) => toClientGroup(one, one.side !== main)),
     // If a fault hits every instance, the application is down.
-    ...instances.map((one) => toClientGroup(one, isHit(one) && !instances.every(isHit))),
+    ...instances.map((instance) => toClientGroup(instance, isHit(instance) && !instances.every(isHit))),
   ];
   return { downtime: worstDowntime(groups), groups, endMs };
 };

@@ -174,14 +174,14 @@ const lossOf = (
   if (episode.some(({ lost }) => causeOf(lost) === 'cause.evicted') || hasSurvivorsInside(episode, shard))
     return { ...known, extent: 'scattered', rpoMs: null };
   const { name: machine } = server.process.machine;
-  const during = partitions.filter((one) => one.fromMs < last.acknowledgedMs && first.sentMs < one.toMs);
+  const during = partitions.filter((span) => span.fromMs < last.acknowledgedMs && first.sentMs < span.toMs);
   // A primary partitioned only from its sentinels is replaced, and does not learn that until the partition ends.
-  const isUnawareOfFailover = (one: PartitionSpan): boolean =>
-    sideOf(one, machine) >= 0 &&
-    last.acknowledgedMs > one.toMs - LATE_MS &&
+  const isUnawareOfFailover = (span: PartitionSpan): boolean =>
+    sideOf(span, machine) >= 0 &&
+    last.acknowledgedMs > span.toMs - LATE_MS &&
     causeOf(last.lost)?.startsWith('cause.acceptedAfter') === true;
   const partition =
-    during.find((one) => separates(one, machine, last.shard?.process.machine.name ?? '')) ??
+    during.find((span) => separates(span, machine, last.shard?.process.machine.name ?? '')) ??
     during.find(isUnawareOfFailover);
   const rpoMs = evidence.isIrregular === true ? spanMs : windowMs(episode, last, shard, evidence);
   // Occasional writes after the partition do not show what would have happened to writes during it.

@@ -39,15 +39,17 @@ const sameWorkInAllApps = ({ world }: FinishedRun, { title }: DeclaredWork): rea
  */
 export const whyUnmatched = (ended: FinishedRun, app: AppRun): Phrase | null => {
   const { apps } = ended.world.applications;
-  const work = app.declared.find((one) => sameWorkInAllApps(ended, one).every(({ isMatched }) => !isMatched));
+  const work = app.declared.find((candidate) =>
+    sameWorkInAllApps(ended, candidate).every(({ isMatched }) => !isMatched),
+  );
   if (work === undefined) return null;
   const sent = [...new Set(apps.flatMap(({ works }) => works.shapes.map(({ title }) => title)))];
   const why = phrase(sent.length === 0 ? 'unmeasured.unmatched' : 'unmeasured.unmatchedAmong', {
     pattern: work.title,
     sent: listPhrase(sent, SUGGESTED_MAX),
   });
-  const hasBegun = (one: AppRun): boolean => (one.activity().firstServedMs ?? Infinity) < ended.firstStepMs - LATE_MS;
-  if (apps.some((one) => one.isOutside || one.isRecordingOver) || !apps.some(hasBegun)) return why;
+  const hasBegun = (run: AppRun): boolean => (run.activity().firstServedMs ?? Infinity) < ended.firstStepMs - LATE_MS;
+  if (apps.some((run) => run.isOutside || run.isRecordingOver) || !apps.some(hasBegun)) return why;
   throw new ApplicationError(said`${why}`);
 };
 
@@ -64,7 +66,7 @@ export const declaredWorkDowntime = (
   app: AppRun,
   work: DeclaredWork,
   circumstances: Circumstances,
-  surroundings: ReachabilityHistory,
+  reachability: ReachabilityHistory,
 ): DeclaredWorkDowntime => {
   const { successes, setbacks, carriers } = work;
   const around = { ...circumstances, endMs: work.finishedMs ?? circumstances.endMs };
@@ -76,7 +78,7 @@ export const declaredWorkDowntime = (
   const brokenAt = (index: number, toMs: number): number | undefined => {
     const [connection, fromMs = 0] = [carriers[index]?.connection, successes[index]];
     if (connection === undefined) return undefined;
-    const faults = faultsOn(connection, fromMs, surroundings).filter((fault) => endOf(fault) > fromMs);
+    const faults = faultsOn(connection, fromMs, reachability).filter((fault) => endOf(fault) > fromMs);
     const atMs = Math.min((connection.failedAt ?? Infinity) / MICROS_PER_MS, ...faults.map((fault) => fault.fromMs));
     if (atMs > toMs) return undefined;
     const { server } = connection;
@@ -88,7 +90,7 @@ export const declaredWorkDowntime = (
     isShard: false,
     troubleAt: (index, toMs) => {
       const fromMs = successes[index] ?? 0;
-      const setback = setbacks.find((one) => one.toMs > fromMs && one.fromMs <= toMs);
+      const setback = setbacks.find((streak) => streak.toMs > fromMs && streak.fromMs <= toMs);
       return brokenAt(index, toMs) ?? (setback && Math.max(setback.fromMs, fromMs));
     },
     takenOverAt: (fromMs, overdueMs) => {
@@ -112,7 +114,7 @@ export const declaredWorkDowntime = (
   const waitingMs = app.waitingSinceMs(work);
   const early = setbacks[0] !== undefined && setbacks[0].fromMs < (firstMs ?? Infinity) ? setbacks[0] : undefined;
   const spans = [
-    ...all.flatMap((one) => one.spans.map(({ fromMs, toMs }) => ({ fromMs, toMs }))),
+    ...all.flatMap((gaps) => gaps.spans.map(({ fromMs, toMs }) => ({ fromMs, toMs }))),
     ...failing.spans,
     ...(early === undefined ? [] : [{ fromMs: early.fromMs, toMs: firstMs ?? null }]),
     ...(waitingMs < around.endMs - LATE_MS ? [{ fromMs: waitingMs, toMs: null }] : []),
@@ -122,7 +124,7 @@ export const declaredWorkDowntime = (
     if (firstMs === undefined) return phrase('unmeasured.neverDone', values);
     const isLate = firstMs - around.firstStepMs > (all[0]?.overdueMs ?? 0) && (others[0] ?? Infinity) > firstMs;
     if (isLate && early === undefined) return phrase('unmeasured.doneLate', { ...values, at: instant(firstMs) });
-    const { doubt } = all.find((one) => one.doubt !== undefined) ?? {};
+    const { doubt } = all.find((gaps) => gaps.doubt !== undefined) ?? {};
     if (doubt !== undefined) return phrase(`unmeasured.${doubt.kind}`, { ...values, at: instant(doubt.atMs) });
     return failing.unsettled === undefined ? null : whyUnsettled(app, work.title, failing.unsettled);
   };

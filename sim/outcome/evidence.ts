@@ -108,7 +108,7 @@ const isAbandoned = (ended: FinishedRun, write: ExecutedWrite | undefined, atMs:
   const [from, to] = [write.executedBy.process.machine.name, primary.process.machine.name];
   return (
     !ended.world.nodeLog.crashed.has(lastIdOf(ended, write)) ||
-    ended.partitions.some((one) => covers(one, atMs) && separates(one, from, to))
+    ended.partitions.some((partition) => covers(partition, atMs) && separates(partition, from, to))
   );
 };
 

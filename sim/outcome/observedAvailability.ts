@@ -53,7 +53,7 @@ export const observedAvailability = (
     shardOf: (key) => (topology.cluster === undefined ? null : keySlot(key)),
     isDiscarded: (operation, atMs) =>
       lost.has(`${operation.client} ${describeOperation(operation)}`) &&
-      (atMs > lastEndingMs || partitions.some((one) => covers(one, atMs))),
+      (atMs > lastEndingMs || partitions.some((partition) => covers(partition, atMs))),
     isProbeDiscarded: () => false,
   });
   return availabilityOf({ ...services, apps: [], partitions, targets: new Set(), repairMs: durationMs, endMs });

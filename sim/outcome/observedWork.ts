@@ -50,7 +50,7 @@ export class ObservedWork {
   /** Blocking reads and subscriptions that broke and were not resumed, but that the application may no longer need. */
   private readonly dropped: readonly AppWait[];
 
-  constructor(ended: FinishedRun, app: AppRun, circumstances: Circumstances, surroundings: ReachabilityHistory) {
+  constructor(ended: FinishedRun, app: AppRun, circumstances: Circumstances, reachability: ReachabilityHistory) {
     const activity = app.activity();
     const { outage, idleSinceMs, works, late, waits, waitingSinceMs, isWanted } = activity;
     [this.ended, this.app, this.circumstances, this.activity] = [ended, app, circumstances, activity];
@@ -58,7 +58,7 @@ export class ObservedWork {
     this.stoppedMs = outage.isOpen && isIdle ? Math.max(idleSinceMs, (outage.openSince ?? 0) / MICROS_PER_MS) : null;
     const unresumed = waits.filter(
       (wait) =>
-        wait.resumedMs === null && (wait.command === null || wait.isAbandoned === true) && isBroken(wait, surroundings),
+        wait.resumedMs === null && (wait.command === null || wait.isAbandoned === true) && isBroken(wait, reachability),
     );
     this.dropped = unresumed.filter((wait) => !isWanted(wait));
     const proven = unionOf([
@@ -75,8 +75,8 @@ export class ObservedWork {
       // Ignore connection failures without an end: a library keeps reconnecting even if the application is idle.
       ...failurePeriodsOf(activity.connects.work, circumstances).spans.filter(({ toMs }) => toMs !== null),
       ...waits
-        .filter((wait) => !isEndedVoluntarily(wait, surroundings))
-        .flatMap((wait) => stallsOf(wait, surroundings)),
+        .filter((wait) => !isEndedVoluntarily(wait, reachability))
+        .flatMap((wait) => stallsOf(wait, reachability)),
       ...unresumed.filter(isWanted).map(({ toMs }) => ({ fromMs: toMs ?? 0, toMs: null })),
       ...((waitingSinceMs ?? Infinity) < circumstances.endMs - LATE_MS
         ? [{ fromMs: waitingSinceMs ?? 0, toMs: null }]
@@ -84,8 +84,8 @@ export class ObservedWork {
     ]);
     // A library may close all its connections after a failure on one of them.
     const left = waits
-      .filter((wait) => isEndedVoluntarily(wait, surroundings))
-      .flatMap((wait) => stallsOf(wait, surroundings))
+      .filter((wait) => isEndedVoluntarily(wait, reachability))
+      .flatMap((wait) => stallsOf(wait, reachability))
       .filter(({ fromMs }) =>
         proven.some((span) => span.fromMs <= fromMs + LATE_MS && fromMs <= endOf(span) + LATE_MS),
       );
@@ -207,7 +207,7 @@ export class ObservedWork {
     }: WorkRecord & { readonly slots?: readonly number[] }): Overdue | undefined =>
       indexesByShard(this.ended, slots)
         .map((indexes) => overdueIn(indexes.map((index) => successes[index] ?? 0)))
-        .find((one) => one?.resumedMs === null);
+        .find((candidate) => candidate?.resumedMs === null);
     const overdue = [...works.shapes, ...commands].flatMap((work) => {
       const found = isPassive(work) ? undefined : (overdueIn(work.successes) ?? abandoned(work));
       return found === undefined ? [] : [{ work, ...found }];
@@ -221,7 +221,7 @@ export class ObservedWork {
         ? phrase('unmeasured.workEnded', values)
         : phrase('unmeasured.workLate', { ...values, until: instant(first.resumedMs) });
     const other = works.shapes.find(
-      (one) => overdue.every(({ work }) => work !== one) && (one.successes.at(-1) ?? 0) > untilMs - IDLE_MS,
+      (shape) => overdue.every(({ work }) => work !== shape) && (shape.successes.at(-1) ?? 0) > untilMs - IDLE_MS,
     );
     return pattern === undefined ? reason : withSuggestedPatterns(reason, pattern, other && works.patternFor(other));
   }

@@ -19,7 +19,8 @@ export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstSt
   const isEndOfPrimary = (change: PositionChange | undefined): boolean =>
     change?.what.kind === 'ended' && nodeLog.crashed.get(change.fromId ?? '') === msOf(change);
   const { processes, operator } = scenario.topology;
-  const failsOver = operator !== undefined || processes.some((one) => one.kind === 'sentinel' || isClusterNode(one));
+  const failsOver =
+    operator !== undefined || processes.some((process) => process.kind === 'sentinel' || isClusterNode(process));
   const handovers = logs
     .flatMap(({ changes }) => changes)
     .filter((change) => reasonOf(change) === 'promotion' || (failsOver && isEndOfPrimary(change)));

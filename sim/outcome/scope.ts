@@ -64,7 +64,7 @@ export const runOmissionsOf = (
   results: readonly Partial<Pick<Scope, 'omissions'>>[],
 ): { readonly omissions?: readonly RunOmission[] } => {
   const all = results.flatMap(({ omissions = [] }) => omissions).filter((omission) => 'phrase' in omission);
-  return all.length === 0 ? {} : { omissions: [...new Map(all.map((one) => [one.text, one])).values()] };
+  return all.length === 0 ? {} : { omissions: [...new Map(all.map((omission) => [omission.text, omission])).values()] };
 };
 
 /** Adds to a scope the warnings about unmodelled behaviour that arose in these runs. */

@@ -68,10 +68,10 @@ const discardedSeries = (attempts: readonly Attempt[]): readonly (Span & { reado
 /** Returns the span of each series of discarded writes. Idle time ends a series, and long waits are excluded. */
 export const discardedSpans = (attempts: readonly Attempt[]): readonly Span[] =>
   discardedSeries(
-    attempts.map((one) =>
-      one.discardedMs !== undefined && one.discardedMs - one.sentMs > LATE_MS
-        ? { ...one, sentMs: one.discardedMs }
-        : one,
+    attempts.map((attempt) =>
+      attempt.discardedMs !== undefined && attempt.discardedMs - attempt.sentMs > LATE_MS
+        ? { ...attempt, sentMs: attempt.discardedMs }
+        : attempt,
     ),
   ).map(({ fromMs, toMs }) => ({ fromMs, toMs }));
 

@@ -87,7 +87,11 @@ export const unmodelledIn = (
     ...marks.map((name) => `mark ${name}`),
   ]);
   const rows = Object.entries(UNMODELLED)
-    .filter(([, row]) => row.versions.some((one) => versions.has(one)) && row.when?.every((one) => occurred.has(one)))
+    .filter(
+      ([, row]) =>
+        row.versions.some((version) => versions.has(version)) &&
+        row.when?.every((circumstance) => occurred.has(circumstance)),
+    )
     .map(([name]) => name);
   const changed = [...versions].flatMap((version) => unmodelledSettings(version, settings));
   return [...new Set([...rows, ...changed])].sort();

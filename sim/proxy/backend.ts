@@ -51,7 +51,7 @@ export class Backend {
   candidates(): readonly BackendServer[] {
     const { serverRules, name } = this.config;
     const rule = serverRules.find(
-      (one) => this.upServersNamed(one.target).length > 0 && isMatched(one, name, this.all),
+      (candidate) => this.upServersNamed(candidate.target).length > 0 && isMatched(candidate, name, this.all),
     );
     return rule === undefined ? this.usable() : this.upServersNamed(rule.target);
   }
@@ -60,7 +60,7 @@ export class Backend {
   choose(client: Bytes, failed: BackendServer | null): BackendServer | null {
     const candidates = this.candidates();
     const chosen = this.balance(
-      candidates.length > 1 ? candidates.filter((one) => one !== failed) : candidates,
+      candidates.length > 1 ? candidates.filter((candidate) => candidate !== failed) : candidates,
       client,
     );
     if (chosen === undefined) return null;
@@ -81,7 +81,9 @@ export class Backend {
       return one !== undefined && other !== undefined && loadOf(other) < loadOf(one) ? other : one;
     }
     const load = balance === 'leastconn' ? loadOf : (): number => 0;
-    return servers.reduce((best, one) => ((load(one) - load(best) || one.chosenAt - best.chosenAt) < 0 ? one : best));
+    return servers.reduce((best, server) =>
+      (load(server) - load(best) || server.chosenAt - best.chosenAt) < 0 ? server : best,
+    );
   }
 
   private upServersNamed(name: string): readonly BackendServer[] {

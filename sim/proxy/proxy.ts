@@ -45,8 +45,8 @@ export class TcpProxy {
     this.host = host;
     this.config = config;
     this.options = options;
-    for (const one of config.backends)
-      this.backends.set(one.name, new Backend(host, one, this.backends, () => this.noteRoute()));
+    for (const backend of config.backends)
+      this.backends.set(backend.name, new Backend(host, backend, this.backends, () => this.noteRoute()));
   }
 
   /** Exits with status 1 if `resolve` does not find a server's name, or a port is taken. */
@@ -110,7 +110,7 @@ export class TcpProxy {
   }
 
   private backendOf(frontend: Section): Backend | undefined {
-    const rule = frontend.backendRules.find((one) => isMatched(one, frontend.name, this.backends));
+    const rule = frontend.backendRules.find((candidate) => isMatched(candidate, frontend.name, this.backends));
     return this.backends.get(rule?.target ?? defaultBackendOf(frontend) ?? '');
   }
 

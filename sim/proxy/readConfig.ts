@@ -126,8 +126,8 @@ export const readProxyConfig = (
     return outside(words);
   });
   return {
-    frontends: sections.filter((one) => one.kind === 'frontend' || one.kind === 'listen'),
-    backends: sections.filter((one) => one.kind === 'backend' || one.kind === 'listen'),
+    frontends: sections.filter((section) => section.kind === 'frontend' || section.kind === 'listen'),
+    backends: sections.filter((section) => section.kind === 'backend' || section.kind === 'listen'),
     resolvers,
     hardStopMs,
     lines,

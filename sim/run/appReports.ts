@@ -3,7 +3,7 @@ import type { FinalState } from '../verify/check.ts';
 import type { Operation } from '../client/history.ts';
 import type { AppService } from '../outcome/availability.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import { surroundingsOf } from '../outcome/appService.ts';
+import { reachabilityOf } from '../outcome/appService.ts';
 import type { FinishedRun } from '../outcome/evidence.ts';
 import { endOf, lengthWithin, unionOf, without } from '../outcome/spans.ts';
 import { statement } from '../results/outcome.ts';
@@ -30,7 +30,7 @@ export const appReports = (
   return [
     ...told.map((tell) => tell()),
     ...apps.map((app, index) => {
-      const surroundings = surroundingsOf(ended, app);
+      const reachability = reachabilityOf(ended, app);
       const { unservedMs, sources, unmeasured, outages, progress, otherWork } = services[index] as AppService;
       const isEndless = outages.at(-1)?.toMs === null;
       const longestMs = outages.reduce((most, span) => Math.max(most, endOf(span) - span.fromMs), 0);
@@ -39,14 +39,14 @@ export const appReports = (
       const suggested = progress === undefined ? app.patterns.slice(0, SUGGESTED_MAX) : [];
       const beyond = managed && without(unionOf(outages), managed.report().interruptions);
       const beyondDelayMs =
-        beyond && (beyond.some(({ toMs }) => toMs === null) ? Infinity : lengthWithin(beyond, 0, surroundings.endMs));
+        beyond && (beyond.some(({ toMs }) => toMs === null) ? Infinity : lengthWithin(beyond, 0, reachability.endMs));
       return app.report(
         {
           ledger: report,
           survives: (operation) => survivors.has(operation),
           precedes,
-          endAt: apps.every(({ isOutside }) => isOutside) ? surroundings.endMs * MICROS_PER_MS : state.now,
-          isStalled: (wait) => isStalled(wait, surroundings),
+          endAt: apps.every(({ isOutside }) => isOutside) ? reachability.endMs * MICROS_PER_MS : state.now,
+          isStalled: (wait) => isStalled(wait, reachability),
         },
         {
           outageMs: unservedMs,

@@ -126,7 +126,7 @@ export class Applications {
       own(synchronousHost(scenario.topology.redacted === undefined ? host : translatingHost(host, this.secrets)));
     world.addRestarted({ name: made.name, zone: made.zone, program }, made.restart);
     if (made.report !== undefined) this.told.push(made.report);
-    for (const one of made.keys ?? []) this.ownKeys.set(one.key, one);
+    for (const key of made.keys ?? []) this.ownKeys.set(key.key, key);
   }
 
   private addOutside(client: OutsideClient): void {

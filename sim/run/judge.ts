@@ -159,7 +159,7 @@ export const endingFailures = (
         : [phrase('failure.follows', { node, found: followed ?? phrase('failure.nobody'), expected: leader })];
     }),
     ...Object.entries(expected).flatMap(([name, { outageMs, errors = {} }]): readonly Wording[] => {
-      const client = clients.find((one) => one.name === name);
+      const client = clients.find((candidate) => candidate.name === name);
       return client === undefined
         ? []
         : [

@@ -101,7 +101,7 @@ const judged = (report: RunReport, book: AssertionRecorder, wrong: string | null
   const failures = [
     ...stated
       .filter(({ verdict }) => verdict === 'violated')
-      .map((one) => phrase('failure.violated', { check: one.name, detail: one.phrase ?? one.detail })),
+      .map((result) => phrase('failure.violated', { check: result.name, detail: result.phrase ?? result.detail })),
     ...(wrong === null ? [] : [phrase('failure.property', { check: PROPERTY_CHECK, wrong })]),
   ];
   return {

@@ -283,5 +283,6 @@ const withoutConsoles = <App extends { readonly name: string }>(
   apps: readonly App[],
 ): readonly App[] =>
   apps.filter(
-    ({ name }) => scenario.workload.outside?.some((one) => one.name === name && one.heard === undefined) !== true,
+    ({ name }) =>
+      scenario.workload.outside?.some((outside) => outside.name === name && outside.heard === undefined) !== true,
   );

@@ -73,7 +73,7 @@ export class SteppedRun {
 export const queryServer = (world: World, name: string, commands: readonly (readonly string[])[]): ConsoleAnswers => {
   const { topology } = world.scenario;
   const spec = topology.processes.find((process) => process.name === name);
-  const machine = topology.machines.find((one) => one.name === spec?.machine);
+  const machine = topology.machines.find((candidate) => candidate.name === spec?.machine);
   const view = [...world.views, ...world.sentinels].find((one) => one.name === name);
   if (spec === undefined || machine === undefined || view === undefined) {
     throw new ScenarioError(

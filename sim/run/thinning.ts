@@ -147,7 +147,9 @@ const dependsOnShutdownTiming = ({ plan, topology }: ExpandedScenario): boolean 
 const canThin = ({ topology, workload: { clients, probes }, durationMs, settlingMs }: ExpandedScenario): boolean => {
   const probed = (probes.length * (durationMs + settlingMs)) / PROBE_PERIOD_MS;
   const writes = clients.reduce((sum, client) => sum + operationsIn(client, durationMs), probed);
-  const nodes = topology.processes.flatMap((one) => (one.kind === 'redis' ? [one, one.next ?? one] : []));
+  const nodes = topology.processes.flatMap((process) =>
+    process.kind === 'redis' ? [process, process.next ?? process] : [],
+  );
   return (
     probes.length > 0 &&
     isPredictable(topology) &&

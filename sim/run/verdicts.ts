@@ -206,7 +206,7 @@ const stalledWorld = (world: World, strikes: readonly StrikeReport[]): StalledWo
     withReason(
       process,
       whyPermanentlyDown(process, world.restarts.stateOf(process), () => {
-        const view = world.views.find((one) => one.process === process);
+        const view = world.views.find((candidate) => candidate.process === process);
         return view === undefined ? null : refusedFile(world.scenario.topology, view);
       }),
     ),

@@ -30,7 +30,7 @@ export const violationOf = (
   if (lost !== undefined) return lossEvidence(lost);
   const isBuiltIn = CHECKS.some(({ name }) => name === result.name);
   const observations = (result.observations ?? (isBuiltIn ? observeEnd(world, result, endAt) : []))
-    .map((one) => ({ ...one, what: withNames(world, one.what) }))
+    .map((observation) => ({ ...observation, what: withNames(world, observation.what) }))
     .sort((left, right) => left.at - right.at);
   const last = observations.at(-1);
   if (last === undefined) return null;

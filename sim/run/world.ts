@@ -160,8 +160,8 @@ export class World {
       own,
     );
     if (sink?.acknowledge !== undefined) this.observers.ledger.onAcknowledged(sink.acknowledge.bind(sink));
-    this.nodeLog = new NodeLog(scenario.topology, this.views, ({ process: one }, { process: other }) =>
-      one.machine.stack.isCutFrom(other.machine.stack),
+    this.nodeLog = new NodeLog(scenario.topology, this.views, ({ process }, { process: other }) =>
+      process.machine.stack.isCutFrom(other.machine.stack),
     );
     traceCompletions({
       kernel,
@@ -210,8 +210,8 @@ export class World {
       bootedByItself: (machine) => this.restarts.booted(machine),
       restart: (processes) =>
         this.restartServers(
-          [...this.servers, ...this.applications.outside.map(({ running }) => running)].filter((one) =>
-            processes.includes(one),
+          [...this.servers, ...this.applications.outside.map(({ running }) => running)].filter((process) =>
+            processes.includes(process),
           ),
         ),
       pods: this.pods,
@@ -415,7 +415,8 @@ export class World {
     const own = (this.scenario.expects.logs ?? []).filter(({ node }) => node === undefined || node === process.name);
     const view = this.viewOf.get(process);
     process.onLog = (message, line) => {
-      for (const one of own) if (message.includes(one.text)) this.logged.set(one, (this.logged.get(one) ?? 0) + 1);
+      for (const expectation of own)
+        if (message.includes(expectation.text)) this.logged.set(expectation, (this.logged.get(expectation) ?? 0) + 1);
       if (view === undefined) return;
       this.observers.logged(process, message);
       onServerLine?.(process.name, line('role' in view ? (view.role === 'replica' ? 'S' : 'M') : 'X'));

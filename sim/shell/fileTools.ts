@@ -28,7 +28,7 @@ const overall = (
   options: Options,
   { unknown }: ToolContext,
 ): ToolResult | null => {
-  const result = results.findLast((one) => one?.status !== 0) ?? DONE;
+  const result = results.findLast((candidate) => candidate?.status !== 0) ?? DONE;
   return results.includes(null) ? null : { ...result, output: options.has('v') ? unknown.mark('-v') : '' };
 };
 
@@ -166,7 +166,7 @@ const list: Tool = (args, _input, context) => {
     return names === undefined ? null : printed(textOf(names));
   }
   if (other === undefined && isMissing(path, context)) return failure(isBusyBox ? 1 : 2);
-  const areFiles = options.operands.every((one) => !files.isDirectory(one) && files.at(one) !== null);
+  const areFiles = options.operands.every((operand) => !files.isDirectory(operand) && files.at(operand) !== null);
   return areFiles ? printed(textOf(options.operands.toSorted())) : null;
 };
 

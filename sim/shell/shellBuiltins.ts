@@ -56,7 +56,7 @@ export const setOptions = (
   let at = 0;
   for (; /^[-+][^-]/.test(args[at] ?? ''); at++) {
     const [sign = '', ...letters] = args[at] ?? '';
-    for (const letter of letters.filter((one) => !others.includes(one))) {
+    for (const letter of letters.filter((candidate) => !others.includes(candidate))) {
       const name = letter === 'o' ? (args[++at] ?? '') : (LETTERS[letter] ?? letter);
       // dash has `pipefail` only since Debian 13.
       const isKnown =

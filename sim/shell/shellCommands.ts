@@ -40,7 +40,7 @@ export interface ShellContainer extends ContainerFiles {
   /** The image's `/bin/sh`. Absent if it is not known. */
   readonly sh?: ImageShell | undefined;
   /** The network and clock of a live run. If absent, other servers are assumed to be up, with unknown replies. */
-  readonly surroundings?: ScriptEnvironment;
+  readonly environment?: ScriptEnvironment;
   /** The signal or crash experiment. If present, the script is interpreted beyond the start of its server. */
   readonly trial?: SignalTrial;
 }
@@ -108,7 +108,7 @@ const UNKNOWN_VARIABLE = /^(?:[$!-]|HOME|PPID|LINENO|(?:REDIS|VALKEY)_VERSION)$/
 const UNKNOWN_IN_BASH = /^(?:BASH_VERSION|BASHPID|FUNCNAME|PIPESTATUS|OSTYPE|EPOCHSECONDS|SECONDS)$/;
 
 /** The files in which a container finds its own name. */
-const providedFiles = ({ ownName, fullName = ownName, surroundings }: ShellContainer): ReadonlyMap<string, string> => {
+const providedFiles = ({ ownName, fullName = ownName, environment }: ShellContainer): ReadonlyMap<string, string> => {
   const [, namespace] = /\.([^.]+)\.svc\.cluster\.local$/.exec(fullName) ?? [];
   const names = [...new Set([fullName, ownName])].join('\t');
   return new Map(
@@ -116,9 +116,9 @@ const providedFiles = ({ ownName, fullName = ownName, surroundings }: ShellConta
       '/etc/hostname': `${ownName}\n`,
       '/proc/sys/kernel/hostname': `${ownName}\n`,
       ...(namespace === undefined ? {} : { '/var/run/secrets/kubernetes.io/serviceaccount/namespace': namespace }),
-      ...(surroundings === undefined
+      ...(environment === undefined
         ? {}
-        : { '/etc/hosts': `127.0.0.1\tlocalhost\n${surroundings.address}\t${names}\n` }),
+        : { '/etc/hosts': `127.0.0.1\tlocalhost\n${environment.address}\t${names}\n` }),
     }),
   );
 };
@@ -148,7 +148,7 @@ export class ShellCommands {
   private isInBackground = false;
 
   constructor(container: ShellContainer, files: ReadonlyMap<string, StartFile>, shell: Shell) {
-    const { ownName, fullName = ownName, surroundings: around, sh } = container;
+    const { ownName, fullName = ownName, environment: around, sh } = container;
     const work = new ShellWork();
     const skip = (construct: string): string => this.skip(construct);
     const environment = new Map([['HOSTNAME', ownName], ...container.variables]);
@@ -281,10 +281,10 @@ export class ShellCommands {
     this.container.trial?.skipped();
     const [text = ''] = unknown.forDisplay(given).split('\n', 1);
     const construct = text.length > CONSTRUCT_LENGTH_MAX ? `${text.slice(0, CONSTRUCT_LENGTH_MAX)}…` : text;
-    const isNew = !this.skipped.some((one) => one.construct === construct && one.line === line);
+    const isNew = !this.skipped.some((candidate) => candidate.construct === construct && candidate.line === line);
     if (isNew && this.skipped.length < SKIPPED_MAX) {
       this.skipped.push({ construct, line });
-      this.container.surroundings?.skipped(construct, line);
+      this.container.environment?.skipped(construct, line);
     }
     unknown.assumptions++;
     return unknown.mark(construct);
@@ -310,7 +310,7 @@ export class ShellCommands {
 
   private computed(name: string): string | undefined {
     const { values, files, unknown } = this.place;
-    const { surroundings: around, trial } = this.container;
+    const { environment: around, trial } = this.container;
     const { isBash, isExtended } = values.dialect;
     if (name === '?')
       return typeof values.status === 'number' ? String(values.status) : unknown.mark(values.status.message);
@@ -528,7 +528,7 @@ export class ShellCommands {
 
   private runLocalTool(name: string, args: readonly string[]): ToolResult | null {
     const { unknown, values } = this.place;
-    const around = this.container.surroundings;
+    const around = this.container.environment;
     if (around !== undefined && name === 'date' && args.join() === '+%s')
       return printed(`${Math.floor(around.nowMs() / 1000)}\n`);
     const asked = args.at(-1) ?? '';
@@ -585,13 +585,13 @@ export class ShellCommands {
       throw this.problem(said`'${given.join(' ')}' starts a second server in this container, which is not modelled`);
     const isMoved = files.directory !== '/data' && /^[^-/]/.test(given[1] ?? '');
     const words = isMoved ? given.with(1, files.absolute(given[1] ?? '')) : given;
-    const { trial, surroundings } = this.container;
+    const { trial, environment } = this.container;
     const process = this.processes.next('program');
     this.isWrapped = !lineageOf(process.parent).every(isInit);
     const detaches = this.isWrapped && isDaemon(words, files);
     this.variables = values.all;
     this.server = detaches ? inForeground(words, files) : words;
-    if (this.isInBackground || detaches) surroundings?.started(this.server);
+    if (this.isInBackground || detaches) environment?.started(this.server);
     if (trial !== undefined) return yield* trial.started(this, process, detaches);
     if (detaches) return 0;
     throw this.isInBackground ? new JobAbandoned() : new ScriptFinished();

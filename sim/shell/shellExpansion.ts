@@ -281,7 +281,10 @@ export class ShellExpansion {
       const value = values.get(name) ?? '';
       // dash does not split the quoted parts of the default value.
       const isUnclear =
-        !values.dialect.isExtended && !isQuoted && word.some((one) => one.isQuoted) && !/^[\w./]+$/.test(value);
+        !values.dialect.isExtended &&
+        !isQuoted &&
+        word.some((candidate) => candidate.isQuoted) &&
+        !/^[\w./]+$/.test(value);
       return this.spread(part, [isUnclear ? unknown.mark(parameterText(part)) : value]);
     }
     const pieces = yield* this.piecesOf(word);

@@ -191,7 +191,7 @@ export class ShellRegex {
       return (at) => {
         begin = at;
         this.work.chargeScan(CHARACTERS_OF_CALL);
-        return all.some((one) => one(at));
+        return all.some((candidate) => candidate(at));
       };
     };
   }

@@ -486,7 +486,7 @@ export class ShellRun {
     const [name] = fields;
     if (name !== undefined && DECLARING.includes(name) && !values.dialect.missing.includes(name))
       return yield* this.runDeclaration(assignments, fields);
-    const before = assignments.map((one) => [one.name, values.variable(one.name)] as const);
+    const before = assignments.map((assignment) => [assignment.name, values.variable(assignment.name)] as const);
     const { changes } = values;
     for (const assignment of assignments) yield* this.words.assign(assignment);
     if (name === undefined) return this.substituted;
@@ -511,8 +511,12 @@ export class ShellRun {
     const declaration = declarationOf(fields, this.context);
     const literal = (text: string): readonly ShellWord[] => [[{ kind: 'text', text, isQuoted: true }]];
     const all: Assignment[] = [];
-    for (const one of assignments)
-      all.push(one.isList ? one : { ...one, words: literal(yield* this.words.textOf(one.words[0] ?? [])) });
+    for (const assignment of assignments)
+      all.push(
+        assignment.isList
+          ? assignment
+          : { ...assignment, words: literal(yield* this.words.textOf(assignment.words[0] ?? [])) },
+      );
     const hasBraces = ({ words: [word = []], isList }: Assignment): boolean =>
       !isList && expandBraces(word, work)?.length !== 1;
     if (values.dialect.isBash && assignments.some(hasBraces)) this.context.skip(`${fields[0]} {…}`);
@@ -523,7 +527,7 @@ export class ShellRun {
       if (value !== undefined) all.push({ name, index: null, isAppended: false, isList: false, words: literal(value) });
     }
     for (const name of names) declaration?.begin(name);
-    for (const one of all) yield* this.words.assign(one);
+    for (const assignment of all) yield* this.words.assign(assignment);
     for (const name of names) declaration?.end(name);
     return declaration === null || names.length === 0 ? this.commands.emit(fields, null) : 0;
   }

@@ -105,7 +105,7 @@ export class KeptFiles implements ContainerFiles {
     if (name !== null) return context.data.list().includes(name) ? 'data\n' : null;
     const kept = context.state.files.get(this.keyOf(path));
     if (kept !== undefined && kept.over === this.originalText(path)) return kept.text;
-    const file = container.files.find((one) => one.path === path);
+    const file = container.files.find((candidate) => candidate.path === path);
     const isUnknown =
       file === undefined
         ? container.unlisted.some((directory) => path.startsWith(`${directory}/`)) && !container.missing.includes(path)

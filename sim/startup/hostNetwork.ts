@@ -77,13 +77,13 @@ export const hostNetwork = (
       return () => host.clearTimer(timer);
     },
     lookUp: (name, done) => {
-      const known = hosts.find((one) => one.name === name);
+      const known = hosts.find((candidate) => candidate.name === name);
       if (known === undefined) return resolve(name, done);
       done(known.kind === 'absent' ? [] : [known.address]);
       return nothing;
     },
     open: (address, port, done) => {
-      const known = hosts.find((one) => one.address === address);
+      const known = hosts.find((candidate) => candidate.address === address);
       if (known?.kind === 'outside') {
         done(outsideLink(() => hooks.askedOutside(known.name)));
         return nothing;
@@ -91,7 +91,7 @@ export const hostNetwork = (
       if (known?.kind !== 'service') return connect(address, port, done);
       let cancel = nothing;
       const cancelLookUp = resolve(known.name, ([pod]) => {
-        cancel = connect(pod, known.ports?.find((one) => one.port === port)?.target ?? port, done);
+        cancel = connect(pod, known.ports?.find((candidate) => candidate.port === port)?.target ?? port, done);
       });
       return () => {
         cancelLookUp();

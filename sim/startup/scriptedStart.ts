@@ -260,7 +260,7 @@ export class ScriptedStart {
       if (directives.includes(words) || /^(?:sentinel|user|replicaof|rename-command)$/.test(name)) return true;
       const isIgnored =
         /^(?:loadmodule|aclfile)$/.test(name) ||
-        (!accepts(version, words) && VERSION_NAMES.some((one) => accepts(one, words)));
+        (!accepts(version, words) && VERSION_NAMES.some((candidate) => accepts(candidate, words)));
       if (isIgnored) this.omit(this.script.container, said`sets ${name} at a later start, which is ignored`);
       return !isIgnored;
     });

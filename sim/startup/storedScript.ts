@@ -33,7 +33,7 @@ export class StoredContainer {
     return text.replaceAll(OWN_INDEX, /-(\d+)(?:-new\d*)?$/.exec(machine)?.[1] ?? '0').replaceAll(OWN_ADDRESS, address);
   }
 
-  run(surroundings: ScriptEnvironment): Coroutine<ShellRunResult> {
+  run(environment: ScriptEnvironment): Coroutine<ShellRunResult> {
     const { files, context, container } = this;
     const { ownName, fullName, program } = context.script;
     context.state.begin(files.owner);
@@ -50,7 +50,7 @@ export class StoredContainer {
       program,
       sh: container.sh,
       unlisted: container.unlisted,
-      surroundings,
+      environment,
     });
     return shell.interpret(container.command.map((word) => this.fillPlaceholders(word)));
   }

@@ -167,7 +167,7 @@ const loss = (runHistory: RunHistory, copy: CauseStep, write: LostWrite, writes:
     .find((role) => role.node === node && role.change === 'started' && role.atMs >= atMs);
   // The count is only a minimum if no primary executed some writes, since the ledger does not know which node had them.
   const isMinimum = runHistory.report.ledger.lostWrites.some(
-    (one) => one.position === null && one.acknowledgedMs < atMs,
+    (candidate) => candidate.position === null && candidate.acknowledgedMs < atMs,
   );
   const facts: Readonly<Record<LossKind, readonly StepFact[]>> = {
     discarded: [{ ...dropped, sinceMs: beforeSync(runHistory, node, atMs), ...(isMinimum && { isMinimum }) }],
@@ -243,7 +243,7 @@ const causesOfCopyLoss = (
       return [roleOf(node, ['promoted']), roleOf(node, ['back'])];
     case 'died': {
       // The server had already been replaced, so its exit did not cause the loss.
-      if (node === write.node && chain.some((one) => isPromotion(one) && one.atMs < atMs)) return [];
+      if (node === write.node && chain.some((candidate) => isPromotion(candidate) && candidate.atMs < atMs)) return [];
       const { data } = runHistory.report.outcome ?? {};
       const hasSnapshots = data?.measured === true && data.value.extent === 'snapshot';
       const is =

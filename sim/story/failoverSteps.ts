@@ -270,7 +270,7 @@ const verdictBefore = (
 ): DraftStep | undefined => {
   const own = runHistory.all('agreed').findLast((one) => one.node === node && one.other === other && one.atMs <= atMs);
   const failures = runHistory.all('failed').filter((one) => one.other === other && one.atMs <= atMs);
-  const verdict = own ?? failures.find((one) => (failures.at(-1)?.atMs ?? 0) - one.atMs < STAGE_MS);
+  const verdict = own ?? failures.find((failure) => (failures.at(-1)?.atMs ?? 0) - failure.atMs < STAGE_MS);
   return verdict === undefined ? undefined : confirmed(runHistory, verdict);
 };
 
@@ -441,8 +441,8 @@ const addUnreplaced = (runHistory: RunHistory, verdict: Verdict, toMs: number): 
   const { other, atMs } = verdict;
   const cause = confirmed(runHistory, verdict);
   const replicas = runHistory.replicasOf(other, atMs);
-  const isOfReplica = (one: DomainEvent): boolean =>
-    one.atMs >= atMs && one.atMs < toMs && runHistory.replicasOf(other, one.atMs).includes(one.node);
+  const isOfReplica = (event: DomainEvent): boolean =>
+    event.atMs >= atMs && event.atMs < toMs && runHistory.replicasOf(other, event.atMs).includes(event.node);
   const triesLater = ({ node, atMs: sinceMs }: DomainEvent): boolean =>
     runHistory.all('candidate').some((one) => one.node === node && one.atMs > sinceMs && one.atMs < toMs);
   const stale = runHistory.all('tooOld').find((one) => isOfReplica(one) && !triesLater(one));

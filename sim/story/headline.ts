@@ -112,14 +112,14 @@ const serviceClaims = (
 ): readonly HeadlineClause[] => {
   const of = (tone: HeadlineClause['tone'], claim: Phrase): HeadlineClause => ({ topic: 'downtime', tone, claim });
   const unknown = [availability.downtime, ...availability.groups.map((group) => group.downtime)].find(
-    (one) => !one.measured,
+    (measurement) => !measurement.measured,
   );
   const main = downtime === undefined ? undefined : outages[0];
   // Mention another client group only if it was worse off.
   const other = outages.find(
-    (one) =>
-      one.group !== main?.group &&
-      (main === undefined || failedMs(runHistory, one.group) >= failedMs(runHistory, main.group) + LATE_MS),
+    (outage) =>
+      outage.group !== main?.group &&
+      (main === undefined || failedMs(runHistory, outage.group) >= failedMs(runHistory, main.group) + LATE_MS),
   );
   const reported = [main, other].flatMap((outage) => (outage === undefined ? [] : [outageClaim(runHistory, outage)]));
   return [

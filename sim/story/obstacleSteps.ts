@@ -188,8 +188,8 @@ export const addUnsyncedSteps = (runHistory: RunHistory): void => {
   const { size } = runHistory.report.outcome ?? {};
   for (const loop of size?.loops ?? []) {
     const { node } = loop;
-    const firstMs = size?.interruptions.find((one) => one.node === node)?.atMs ?? runHistory.endMs;
-    const { during = 'service' } = size?.interruptions.findLast((one) => one.node === node) ?? {};
+    const firstMs = size?.interruptions.find((interruption) => interruption.node === node)?.atMs ?? runHistory.endMs;
+    const { during = 'service' } = size?.interruptions.findLast((interruption) => interruption.node === node) ?? {};
     const attempts = phrase('size.attempts', { cause: phrase(`size.${loop.cause}`), attempts: loop.attempts });
     const needed = loop.cause === 'outputBuffer' ? bufferNeeded(runHistory) : null;
     const step = draft({ atMs: runHistory.endMs }, needed === null ? 'loop' : 'loop.buffer', WEIGHT.loop, {

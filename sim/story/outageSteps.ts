@@ -133,7 +133,7 @@ export const faultPeriodsOf = (runHistory: RunHistory, group: ClientGroup, span:
     // A fault that only degrades service must not hide a later fault that stops it.
     const later = faults.some(isFailing)
       ? []
-      : runHistory.faults.filter((one) => isFailing(one) && one.step.atMs > fromMs + LATE_MS);
+      : runHistory.faults.filter((fault) => isFailing(fault) && fault.step.atMs > fromMs + LATE_MS);
     fromMs = Math.min(nextMs > fromMs ? nextMs : (promotion?.atMs ?? Infinity), ...later.map(({ step }) => step.atMs));
   }
   return holds;
@@ -153,7 +153,9 @@ const clientsOf = (
   };
   const isSpared = (name: string): boolean =>
     runHistory.isCluster &&
-    clients.some((one) => one.name === name && one.outageMs === 0 && Object.keys(one.errors).length === 0) &&
+    clients.some(
+      (client) => client.name === name && client.outageMs === 0 && Object.keys(client.errors).length === 0,
+    ) &&
     ledger.lostWrites.every(({ client }) => client !== name);
   return members.filter(
     (name) => runHistory.clients.includes(name) && (kind !== 'zone' || (isActive(name) && !isSpared(name))),

@@ -89,7 +89,7 @@ const split = (span: Span, periods: readonly Period[]): readonly Period[] => {
   return times.slice(1).map((toMs, index) => {
     const fromMs = times[index] as number;
     const period = at(fromMs) ?? (toMs - fromMs <= GAP_MS_MAX ? at(toMs) : undefined);
-    const isReconnecting = toMs - fromMs <= CLIENT_MS_MAX && periods.some((one) => one.toMs === fromMs);
+    const isReconnecting = toMs - fromMs <= CLIENT_MS_MAX && periods.some((candidate) => candidate.toMs === fromMs);
     return { name: isReconnecting ? 'client' : 'undetermined', ...period, fromMs, toMs };
   });
 };
@@ -164,7 +164,9 @@ const detectionPeriods = (
   const withdrawals = runHistory
     .all('cleared')
     .filter(({ node, atMs }) => !runHistory.isCluster || (node === successor && atMs < electedMs - ELECTION_DELAY_MS));
-  const clearedMs = withdrawals.findLast((one) => isOfOld(one) && one.atMs < (verdicts.at(-1)?.atMs ?? 0))?.atMs ?? 0;
+  const clearedMs =
+    withdrawals.findLast((withdrawal) => isOfOld(withdrawal) && withdrawal.atMs < (verdicts.at(-1)?.atMs ?? 0))?.atMs ??
+    0;
   const verdict = verdicts.find(({ atMs }) => atMs >= clearedMs);
   if (verdict === undefined) return [];
   const suspicion = runHistory
@@ -281,7 +283,7 @@ const serverPeriods = (runHistory: RunHistory): readonly Period[] => {
     .all('NOREPLICAS')
     .flatMap(({ node, atMs }): readonly Period[] =>
       runHistory.roleAt(node, atMs)?.isPrimary === true &&
-      !refusals.some((one) => one.fromMs <= atMs && atMs < one.toMs)
+      !refusals.some((refusal) => refusal.fromMs <= atMs && atMs < refusal.toMs)
         ? [{ name: 'rejected', fromMs: atMs, toMs: atMs + LATE_MS, detail: 'NOREPLICAS' }]
         : [],
     );

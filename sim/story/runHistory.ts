@@ -86,7 +86,7 @@ export class RunHistory {
 
   /** Returns a node's last start, role change or exit at or before `atMs`. */
   stateAt(node: string, atMs: number): DomainEvent | undefined {
-    return this.lives.get(node)?.findLast((one) => one.atMs <= atMs);
+    return this.lives.get(node)?.findLast((event) => event.atMs <= atMs);
   }
 
   /** Returns a node's role at `atMs`, or null if it is down or still starting. */
@@ -97,7 +97,9 @@ export class RunHistory {
 
   /** Returns a node's role at `atMs`, or its last role if it is down. */
   lastRoleAt(node: string, atMs: number): EventOf<'role'> | undefined {
-    return this.lives.get(node)?.findLast((one): one is EventOf<'role'> => one.kind === 'role' && one.atMs <= atMs);
+    return this.lives
+      .get(node)
+      ?.findLast((event): event is EventOf<'role'> => event.kind === 'role' && event.atMs <= atMs);
   }
 
   /** Returns when a server that was down between `fromMs` and `toMs` restarted, or `fromMs` if it was not down. */
@@ -202,4 +204,4 @@ export class RunHistory {
 }
 
 export const isOneOf = ({ code }: { readonly code: string }, codes: readonly StepFamily[]): boolean =>
-  codes.some((one) => code === one || code.startsWith(`${one}.`));
+  codes.some((family) => code === family || code.startsWith(`${family}.`));

@@ -80,8 +80,8 @@ export const addRefusalSteps = (runHistory: RunHistory): void => {
   const outages = runHistory.report.outcome?.availability.groups.flatMap((group) => group.outages) ?? [];
   for (const error of REFUSALS)
     for (const same of groupBy(runHistory.all(error), ({ node }) => node)) {
-      const isFirst = (one: DomainEvent, index: number): boolean =>
-        one.atMs - (same[index - 1]?.atMs ?? -Infinity) > 2 * REPEAT_MS;
+      const isFirst = (event: DomainEvent, index: number): boolean =>
+        event.atMs - (same[index - 1]?.atMs ?? -Infinity) > 2 * REPEAT_MS;
       for (const [index, first] of same.entries()) {
         if (!isFirst(first, index)) continue;
         const next = same.findIndex((one, position) => position > index && isFirst(one, position));

@@ -90,7 +90,7 @@ export const renderMessage = (message: Wording, table: PhraseTable = IN_ENGLISH)
 
 /** Joins messages without duplicates. The separator is a semicolon, or a comma if `join` is `list`. */
 export const joinMessages = (said: readonly Wording[], join: 'both' | 'list' = 'both'): Wording => {
-  const [first = '', ...others] = new Map(said.map((one) => [renderMessage(one), one])).values();
+  const [first = '', ...others] = new Map(said.map((wording) => [renderMessage(wording), wording])).values();
   return others.reduce((before, next) => phrase(join, { first: before, second: next }), first);
 };
 

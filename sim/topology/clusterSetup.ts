@@ -100,7 +100,7 @@ const isIn = (slot: number, ranges: readonly SlotRange[]): boolean =>
 /** Returns the `host:port` of the nodes from which the cluster is created. Empty if the topology creates no cluster. */
 export const clusterEndpoints = ({ cluster, processes }: Topology): readonly string[] =>
   (cluster?.create ?? []).map((name) => {
-    const process = processes.find((one) => one.name === name);
+    const process = processes.find((candidate) => candidate.name === name);
     if (process === undefined)
       throw new ScenarioError(
         said`${'cluster'}: ${unknownName(

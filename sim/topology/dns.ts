@@ -55,14 +55,14 @@ export const DOCKER_DNS: ObjectField = object<DockerDns>(
 
 /** Returns the DNS settings of a process. Containers that share a network have the same settings. */
 export const resolverOf = ({ processes }: Topology, { machine }: ProcessSpec): DockerDns =>
-  Object.assign({}, ...processes.filter((one) => one.machine === machine).map(({ dockerDns }) => dockerDns));
+  Object.assign({}, ...processes.filter((process) => process.machine === machine).map(({ dockerDns }) => dockerDns));
 
 /** Returns the names that resolve directly to a process's address. The other names of a pod are Services. */
 export const ownNamesOf = (
   { machines }: Topology,
   { name, aliases, machine, services = [] }: ProcessSpec,
 ): readonly string[] => {
-  const pod = machines.find((one) => one.name === machine)?.pod;
+  const pod = machines.find((candidate) => candidate.name === machine)?.pod;
   const all = [name, ...aliases];
   if (pod === undefined) return all;
   const isOfPod = (one: string): boolean => one === name || one.split('.')[0] === machine;

@@ -149,7 +149,7 @@ const checkPlacement = (
 ): void => {
   const ports = new Set<string>();
   for (const [index, { name, machine, port, zone }] of processes.entries()) {
-    const found = machines.find((one) => one.name === machine);
+    const found = machines.find((candidate) => candidate.name === machine);
     if (found === undefined)
       reject(
         `processes[${index}].machine`,
@@ -187,14 +187,16 @@ const expandDataNode = (
   const { kind, port, follows, directives = [] } = process;
   if (kind === 'sentinel') return process;
   const has = (name: string): boolean => directiveOf({ directives }, name) !== null;
-  const primary = placed.find((one) => one.name === follows && one.kind === 'redis' && one !== process);
+  const primary = placed.find(
+    (candidate) => candidate.name === follows && candidate.kind === 'redis' && candidate !== process,
+  );
   if (follows !== undefined && primary === undefined) {
     reject(
       `processes[${index}].follows`,
       unknownName(
         said`other data node`,
         follows,
-        placed.filter((one) => one.kind === 'redis' && one !== process).map(({ name }) => name),
+        placed.filter((candidate) => candidate.kind === 'redis' && candidate !== process).map(({ name }) => name),
       ),
     );
   }

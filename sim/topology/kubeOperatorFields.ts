@@ -35,7 +35,8 @@ export const operatedTopology = (topology: Topology, { reject }: ValidationConte
   const monitored = sentinelServices(topology).length;
   const spares = machines.filter(({ pod }) => pod?.isSpare === true).map((machine) => machine.name);
   const primaries = processes.filter(
-    (one) => one.kind === 'redis' && !spares.includes(one.machine) && directiveOf(one, 'replicaof') === null,
+    (process) =>
+      process.kind === 'redis' && !spares.includes(process.machine) && directiveOf(process, 'replicaof') === null,
   );
   if ([...machines, ...processes].some((one) => one.name === operator.name))
     reject('operator.name', said`'${operator.name}' is specified twice`);

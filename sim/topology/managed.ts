@@ -42,8 +42,11 @@ export const MANAGED: ObjectField = object<ManagedServiceSpec>(
 export const checkManaged = (topology: Topology, { reject }: ValidationContext): Topology => {
   const { managed, machines, processes, cluster, operator, proxies } = topology;
   if (managed === undefined) return topology;
-  const primaries = processes.filter((one) => directiveOf(one, 'replicaof') === null);
-  const names = [...machines.map((one) => one.name), ...processes.flatMap((one) => [one.name, ...one.aliases])];
+  const primaries = processes.filter((process) => directiveOf(process, 'replicaof') === null);
+  const names = [
+    ...machines.map((machine) => machine.name),
+    ...processes.flatMap((process) => [process.name, ...process.aliases]),
+  ];
   if (primaries.length !== 1 || new Set(processes.map(({ port }) => port)).size > 1)
     reject('managed', said`needs exactly one primary and its replicas, all on the same port, and no sentinels`);
   else if ((cluster ?? operator ?? proxies) !== undefined)

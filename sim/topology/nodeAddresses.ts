@@ -42,7 +42,7 @@ export const rememberNodes = (container: EntrypointContainer, { names }: NodeNam
 export const prepareNodes = (host: Host, container: EntrypointContainer, nodes: NodeNames, done: () => void): void => {
   const found = new Map<string, Bytes>();
   const next = (triesLeft: number): void => {
-    const name = nodes.names.find((one) => !found.has(one));
+    const name = nodes.names.find((candidate) => !found.has(candidate));
     if (name === undefined) {
       updateNodesFile(container, found);
       done();

@@ -21,13 +21,15 @@ export const serversAt = (
     ...machines.filter(({ address }) => address === host).map(({ name }) => name),
     ...processes.filter(({ name, aliases }) => name === host || aliases.includes(host)).map(({ machine }) => machine),
   ]);
-  return processes.filter((one) => one.port === port && matchingMachines.has(one.machine));
+  return processes.filter((process) => process.port === port && matchingMachines.has(process.machine));
 };
 
 /** Returns the backends behind the port on which the proxy accepts writes. */
 export const writeBackendsOf = ({ directives, port }: ProcessSpec): readonly Section[] => {
   const config = readProxyConfig(directives);
-  return config.frontends.filter(({ ports }) => ports.includes(port)).flatMap((one) => backendsOf(config, one));
+  return config.frontends
+    .filter(({ ports }) => ports.includes(port))
+    .flatMap((frontend) => backendsOf(config, frontend));
 };
 
 /** The servers to which the proxy may send writes, in the order of its configuration. */
@@ -39,7 +41,7 @@ export const serversBehind = (
     .flatMap(({ servers }) => servers)
     .flatMap(({ host, port }) =>
       isLoopback(host)
-        ? topology.processes.filter((one) => one.machine === proxy.machine && one.port === port)
+        ? topology.processes.filter((process) => process.machine === proxy.machine && process.port === port)
         : serversAt(topology, { host, port }),
     );
 
@@ -47,7 +49,7 @@ export const serversBehind = (
 export const isProxied = (topology: Topology, server: ProcessSpec): boolean =>
   (topology.proxies ?? []).some(({ directives }) =>
     readProxyConfig(directives).backends.some(({ servers }) =>
-      servers.some((one) => serversAt(topology, one).includes(server)),
+      servers.some((config) => serversAt(topology, config).includes(server)),
     ),
   );
 

@@ -132,7 +132,7 @@ export const proxyAt = (topology: Topology, endpoint: string | undefined): Proce
 
 /** Returns every `host:port` of a process: one for its name, each alias and its machine's address. */
 const endpointsOf = ({ machines }: Topology, { name, aliases, machine, port }: ProcessSpec): readonly string[] => {
-  const address = machines.find((one) => one.name === machine)?.address;
+  const address = machines.find((candidate) => candidate.name === machine)?.address;
   return [name, ...aliases, ...(address === undefined ? [] : [address])].map((host) => `${host}:${port}`);
 };
 
@@ -180,7 +180,8 @@ const LOOPBACK = /^-?(?:127\.|::1$|localhost$)/;
 
 const processAt = (topology: Topology, endpoints: readonly string[]): ProcessSpec | undefined =>
   topology.processes.find(
-    (one) => one.kind === 'redis' && endpointsOf(topology, one).some((endpoint) => endpoints.includes(endpoint)),
+    (process) =>
+      process.kind === 'redis' && endpointsOf(topology, process).some((endpoint) => endpoints.includes(endpoint)),
   );
 
 const passwordProblem = (

@@ -47,8 +47,10 @@ export const withCopies = (topology: Topology, server: ProcessSpec, count: numbe
   const { unplaced = [] } = topology;
   return {
     ...topology,
-    machines: machines.map((one) =>
-      names.includes(one.name) ? { ...without(like, 'host'), name: one.name, address: one.address } : one,
+    machines: machines.map((machine) =>
+      names.includes(machine.name)
+        ? { ...without(like, 'host'), name: machine.name, address: machine.address }
+        : machine,
     ),
     processes: [...topology.processes, ...processes.slice(copied.length)],
     ...(unplaced.includes(like.name) && { unplaced: [...unplaced, ...names] }),

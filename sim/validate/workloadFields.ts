@@ -99,7 +99,7 @@ const WORK_FIELDS: readonly (keyof ClientWork)[] = [
 ];
 
 const checkDuplicates = (field: string, names: readonly string[], { reject }: ValidationContext): void => {
-  const twice = names.findIndex((one, index) => names.indexOf(one) !== index);
+  const twice = names.findIndex((candidate, index) => names.indexOf(candidate) !== index);
   if (twice >= 0) reject(`${field}[${twice}]`, said`'${names[twice] ?? ''}' is specified twice`);
 };
 
@@ -297,7 +297,7 @@ const checkClient = (client: WrittenClientSpec<ClientSpec>, at: ValidationContex
     reject('untilMs', said`must be later than fromMs`);
   checkRates(client, at);
   checkLocator(client, at);
-  const way = LOCATOR_FIELDS.find((one) => client[one] !== undefined);
+  const way = LOCATOR_FIELDS.find((field) => client[field] !== undefined);
   if (like !== undefined && (way === 'cluster' || way === 'sentinelOnce'))
     reject('like', said`applies only to clients that use server or sentinel, not ${way}`);
   if (servers !== undefined && way !== undefined && way !== 'server')

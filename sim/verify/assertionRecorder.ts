@@ -53,21 +53,21 @@ export class AssertionRecorder implements Statements {
 
   /** `always` and `sometimes` are arrow functions, so that callers can destructure them. */
   readonly always = (name: string, condition: boolean, detail?: string): void => {
-    const one = this.of(name, false);
-    one.made++;
+    const state = this.of(name, false);
+    state.made++;
     if (assertNotPromise('always', condition)) return;
     const atMs = Math.floor(this.clock.now / MICROS_PER_MS);
-    one.broken.add(
+    state.broken.add(
       detail === undefined ? phrase('stated.broken', { atMs }) : phrase('stated.brokenBy', { detail, atMs }),
       this.clock.cause(),
     );
-    one.isBroken = true;
+    state.isBroken = true;
   };
 
   readonly sometimes = (name: string, condition: boolean): void => {
-    const one = this.of(name, true);
-    one.made++;
-    if (assertNotPromise('sometimes', condition)) one.held++;
+    const state = this.of(name, true);
+    state.made++;
+    if (assertNotPromise('sometimes', condition)) state.held++;
   };
 
   /** Returns the assertions' results in order of first use. Throws `ScenarioError` if a name is also in `checks`. */
@@ -104,8 +104,8 @@ export class AssertionRecorder implements Statements {
       throw new ScenarioError(
         said`more than ${ASSERTIONS_MAX} distinct assertions: assertion names must not depend on what happens in the run`,
       );
-    const one: AssertionState = { isSometimes, broken: new Violations(), isBroken: false, made: 0, held: 0 };
-    this.assertions.set(name, one);
-    return one;
+    const state: AssertionState = { isSometimes, broken: new Violations(), isBroken: false, made: 0, held: 0 };
+    this.assertions.set(name, state);
+    return state;
   }
 }

@@ -57,7 +57,9 @@ export function* searchCauses(
     (change) => harms.length > 0 && change.fits?.(evidence) !== false && only?.(change) !== false,
   );
   // Fixes are few and chosen for this run, so they come first if the budget is short.
-  const changes = (['fix', 'step', 'setting'] as const).flatMap((kind) => fitting.filter((one) => one.kind === kind));
+  const changes = (['fix', 'step', 'setting'] as const).flatMap((kind) =>
+    fitting.filter((change) => change.kind === kind),
+  );
   const runsMax = options.runsMax ?? (changes.length <= SMALL_CHANGES_MAX ? RUNS.small : RUNS.large);
   options.onBudget?.(runsMax);
   const lab = new ExperimentRunner(scenario, all, report.seed, original, runsMax);
@@ -76,12 +78,8 @@ export function* searchCauses(
     const reports = set.map(reportOf);
     const worse = worsened(original, result);
     const cost = describeCost(set, original, result, worse);
-    const price = describeCost(
-      set,
-      original,
-      result,
-      worse.filter(({ kind }) => kind === 'invariant' || kind === 'redundancy'),
-    );
+    const weakened = worse.filter(({ kind }) => kind === 'invariant' || kind === 'redundancy');
+    const price = describeCost(set, original, result, weakened);
     return {
       ...describeExperiment(set, reports, reduces, original, result),
       changes: reports,

@@ -127,7 +127,9 @@ const removals = (key: string, processes: readonly ProcessSpec[]): readonly Chan
       lines: isSecret && variants.length === VARIANTS_MAX ? [] : lines,
       isProtective: PROTECTIVE.test(key),
       ...costOf(key, lines),
-      apply: editProcesses(targets, (one) => editLines(one, (all) => all.filter((words) => keyOf(words) !== key))),
+      apply: editProcesses(targets, (process) =>
+        editLines(process, (all) => all.filter((words) => keyOf(words) !== key)),
+      ),
     };
   });
 };
@@ -176,10 +178,10 @@ const revisionChanges = (processes: readonly ProcessSpec[]): readonly Change[] =
           ? said`without the new ${quoteDirectives(lines.map(withoutSecrets))} on ${namesOf(targets)}`
           : said`with ${quoteDirectives(old.map(withoutSecrets))} kept on ${namesOf(targets)}`,
       lines: lines.map(withoutSecrets),
-      apply: editProcesses(targets, (one) => {
-        if (one.next === undefined) return one;
-        const others = one.next.directives.filter((words) => keyOf(words) !== key);
-        return { ...one, next: { ...one.next, directives: [...others, ...linesWith(key, one)] } };
+      apply: editProcesses(targets, (process) => {
+        if (process.next === undefined) return process;
+        const others = process.next.directives.filter((words) => keyOf(words) !== key);
+        return { ...process, next: { ...process.next, directives: [...others, ...linesWith(key, process)] } };
       }),
     };
   });

@@ -225,9 +225,9 @@ const passwordFixes = (topology: Topology): readonly Change[] => {
   const fix = (
     id: string,
     all: readonly ProcessSpec[],
-    startOf: (one: ProcessSpec) => DirectiveArgs,
+    startOf: (process: ProcessSpec) => DirectiveArgs,
   ): readonly Change[] => {
-    const targets = all.filter((one) => lineOf(one, startOf(one))?.at(-1) !== password);
+    const targets = all.filter((process) => lineOf(process, startOf(process))?.at(-1) !== password);
     const [first] = targets;
     if (first === undefined) return [];
     return [
@@ -236,7 +236,7 @@ const passwordFixes = (topology: Topology): readonly Change[] => {
         kind: 'fix',
         label: said`with the password of the data nodes as ${quoteDirectives([startOf(first).slice(0, 2)])} on ${namesOf(targets)}`,
         cost: costOfFix({ kind: 'masterauth' }),
-        apply: editProcesses(targets, (one) => withDirective(one, startOf(one), [password])),
+        apply: editProcesses(targets, (process) => withDirective(process, startOf(process), [password])),
       },
     ];
   };
@@ -259,7 +259,7 @@ const peerPasswordFixes = (sentinels: readonly ProcessSpec[]): readonly Change[]
   const [password = null, ...others] = new Set(sentinels.map(passwordOf));
   const start = ['sentinel', 'sentinel-pass'];
   const targets = sentinels.filter(
-    (one) => (lineOf(one, start) ?? directiveOf(one, 'requirepass'))?.at(-1) !== password,
+    (sentinel) => (lineOf(sentinel, start) ?? directiveOf(sentinel, 'requirepass'))?.at(-1) !== password,
   );
   if (password === null || others.length > 0 || targets.length === 0) return [];
   return [
@@ -268,7 +268,7 @@ const peerPasswordFixes = (sentinels: readonly ProcessSpec[]): readonly Change[]
       kind: 'fix',
       label: said`with the password of the sentinels as ${quoteDirectives([start])} on ${namesOf(targets)}`,
       cost: costOfFix({ kind: 'masterauth' }),
-      apply: editProcesses(targets, (one) => withDirective(one, start, [password])),
+      apply: editProcesses(targets, (process) => withDirective(process, start, [password])),
     },
   ];
 };
@@ -290,7 +290,7 @@ const renameFixes = (topology: Topology): readonly Change[] => {
       apply: editProcesses(sentinels, (sentinel) => {
         const name = sentinel.directives.find(isMonitor)?.[2] ?? '';
         return renamed.reduce(
-          (one, { command, to }) => withDirective(one, ['sentinel', 'rename-command', name, command], [to]),
+          (process, { command, to }) => withDirective(process, ['sentinel', 'rename-command', name, command], [to]),
           sentinel,
         );
       }),

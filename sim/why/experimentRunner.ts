@@ -56,7 +56,7 @@ export class ExperimentRunner {
 
   /** Runs the requested experiments that are not cached, in order, leaving `reserve` runs of the budget unused. */
   *run(requested: readonly ExperimentRequest[], reserve: number = 0): Trials<void> {
-    const fresh = [...new Map(requested.map((one) => [this.keyOf(one), one]))]
+    const fresh = [...new Map(requested.map((request) => [this.keyOf(request), request]))]
       .filter(([key]) => !this.results.has(key))
       .slice(0, Math.max(0, this.runsLeft - reserve));
     if (fresh.length === 0) return;

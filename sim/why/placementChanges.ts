@@ -26,7 +26,7 @@ export const placementChanges = ({ topology, plan }: ExpandedScenario): readonly
 
 const withMachine = (machines: readonly MachineSpec[], name: string, beside: string): readonly MachineSpec[] => [
   ...machines,
-  { name, zone: machines.find((one) => one.name === beside)?.zone ?? '', address: freeAddress(machines) },
+  { name, zone: machines.find((machine) => machine.name === beside)?.zone ?? '', address: freeAddress(machines) },
 ];
 
 /**
@@ -54,9 +54,11 @@ const separateMachinesFix = (topology: Topology): readonly Change[] => {
 const moveOut = (scenario: ExpandedScenario, { name, machine, port }: ProcessSpec): ExpandedScenario => {
   const { topology, workload } = scenario;
   const newMachine = `${name}-machine`;
-  const address = topology.machines.find((one) => one.name === machine)?.address ?? machine;
-  const neighbours = topology.processes.filter((one) => one.machine === machine);
-  const endpoints = [machine, address, ...neighbours.map((one) => one.name)].map((host) => `${host}:${port}`);
+  const address = topology.machines.find((candidate) => candidate.name === machine)?.address ?? machine;
+  const neighbours = topology.processes.filter((process) => process.machine === machine);
+  const endpoints = [machine, address, ...neighbours.map((neighbour) => neighbour.name)].map(
+    (host) => `${host}:${port}`,
+  );
   const redirect = (_: string, value: unknown): unknown =>
     typeof value === 'string' && endpoints.includes(value) ? `${name}:${port}` : value;
   const redirected = <Clients>(clients: Clients): Clients => JSON.parse(JSON.stringify(clients), redirect) as Clients;
@@ -65,7 +67,9 @@ const moveOut = (scenario: ExpandedScenario, { name, machine, port }: ProcessSpe
     topology: {
       ...topology,
       machines: withMachine(topology.machines, newMachine, machine),
-      processes: topology.processes.map((one) => (one.name === name ? { ...one, machine: newMachine } : one)),
+      processes: topology.processes.map((process) =>
+        process.name === name ? { ...process, machine: newMachine } : process,
+      ),
     },
     workload: { ...workload, clients: redirected(workload.clients), probes: redirected(workload.probes) },
   };

@@ -182,7 +182,12 @@ const versionChanges = (topology: Topology): readonly Change[] =>
     if (others.length === 0) return [];
     const label = said`with ${namesOf(others)} on the same version as ${processes[0]?.name ?? ''} (${version})`;
     return [
-      { id: 'same-version', kind: 'setting', label, apply: editProcesses(others, (one) => ({ ...one, version })) },
+      {
+        id: 'same-version',
+        kind: 'setting',
+        label,
+        apply: editProcesses(others, (process) => ({ ...process, version })),
+      },
     ];
   });
 

@@ -63,13 +63,15 @@ export class Search {
     const steady = open.filter(({ isSteady }) => isSteady);
     if (steady.length > 0)
       yield* lab.run(
-        changes.map((one) => ({ changes: [one], seed })),
+        changes.map((change) => ({ changes: [change], seed })),
         RESERVE.singles,
       );
-    for (const one of steady)
-      one.candidates = changes.map((change) => [change]).filter((set) => this.helps(one, set, seed));
-    for (const one of triesGroups ? steady : [])
-      one.candidates = [...one.candidates, ...(yield* this.findGroups(one, changes))];
+    for (const investigation of steady)
+      investigation.candidates = changes
+        .map((change) => [change])
+        .filter((set) => this.helps(investigation, set, seed));
+    for (const investigation of triesGroups ? steady : [])
+      investigation.candidates = [...investigation.candidates, ...(yield* this.findGroups(investigation, changes))];
     yield* this.confirm(steady);
     return open.map(({ candidates, ...one }) => {
       const isRun = (set: readonly Change[]): boolean =>

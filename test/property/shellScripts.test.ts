@@ -131,7 +131,7 @@ test('a random script with reachable servers runs, stalls or throws a ShellProbl
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...PIECES), { maxLength: 12 }), (pieces) => {
       try {
-        const run = new ShellRun({ ...container, surroundings: new Rehearsal(peers, () => null) });
+        const run = new ShellRun({ ...container, environment: new Rehearsal(peers, () => null) });
         runSync(run.interpret(['sh', '-c', pieces.join(' ')]));
       } catch (error) {
         if (!(error instanceof Stalled)) expect(error).toBeInstanceOf(ShellProblem);

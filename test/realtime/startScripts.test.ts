@@ -45,7 +45,7 @@ const interpreted = async (script: string, version: VersionName = 'redis-7.0'): 
     key: '',
     find: () => null,
     hasDirectory: () => false,
-    surroundings: {
+    environment: {
       ...network,
       address: '127.0.0.1',
       version,

@@ -373,7 +373,7 @@ export class AppController {
   readonly editor: LessonEditor = new LessonEditor({
     here: () => {
       const at = Math.round(this.player.now);
-      const moment = this.stage.current()?.board.story.findLast((one) => one.at <= at + 1);
+      const moment = this.stage.current()?.board.story.findLast((candidate) => candidate.at <= at + 1);
       const words = moment === undefined ? null : storyWords(moment);
       return { at, text: words === null ? '' : `${words.title} ${words.why}` };
     },

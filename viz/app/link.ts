@@ -218,7 +218,7 @@ export const parseView = (searchParams: URLSearchParams): LinkView | null => {
   ];
   if (from === null || to === null) return null;
   if (to <= from) throw new ScenarioError(said`link: 'to' must be after 'from'`);
-  const mode = MODES.find((one) => one === searchParams.get('mode')) ?? 'real';
+  const mode = MODES.find((candidate) => candidate === searchParams.get('mode')) ?? 'real';
   const evidence = searchParams.get('evidence');
   return {
     ...(searchParams.get('lanes') === FULL && { isFull: true }),

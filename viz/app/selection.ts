@@ -56,7 +56,8 @@ export class Selection {
     if (run === null || stage.timeline.coveredFrom !== null) return;
     const index = Number(/^loss-(\d+)$/.exec(key)?.[1]);
     const evidence =
-      run.evidence.find((one) => one.key === key) ?? (await stage.client.ask('loss', { run: run.id, index }));
+      run.evidence.find((candidate) => candidate.key === key) ??
+      (await stage.client.ask('loss', { run: run.id, index }));
     if (evidence === null || stage.current()?.id !== run.id) return;
     this.reset(run);
     this.fill(run, evidence);
@@ -79,7 +80,7 @@ export class Selection {
    */
   async explain(row: number): Promise<void> {
     const run = this.stage.timeline.coveredFrom === null ? this.stage.current() : null;
-    const loss = run?.operations.losses.findIndex((one) => one.row === row) ?? -1;
+    const loss = run?.operations.losses.findIndex((candidate) => candidate.row === row) ?? -1;
     const key = loss >= 0 ? `loss-${loss}` : run?.report.verdicts.find(({ event }) => event === row + 1)?.name;
     this.stage.dock.show('why');
     await (key === undefined || key === this.stage.timeline.evidence?.key

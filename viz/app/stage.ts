@@ -241,7 +241,7 @@ export class Stage {
 
   /** If this record acknowledges a write that was later lost, makes the diagram follow that write. */
   followWrite(row: number): void {
-    const write = this.run?.board.lost.find((one) => one.row === row);
+    const write = this.run?.board.lost.find((candidate) => candidate.row === row);
     if (write !== undefined) this.boardPlayer.follow(write);
   }
 
@@ -254,7 +254,7 @@ export class Stage {
 
   async inspect(name: string, at: number): Promise<void> {
     const { run, node: panel } = this;
-    const lane = run?.lanes.find((one) => one.name === name);
+    const lane = run?.lanes.find((candidate) => candidate.name === name);
     if (run === null || lane === undefined) return;
     this.onInspected(name);
     const commands = commandsFor(lane.kind, isCluster(run));

@@ -193,16 +193,18 @@ export class BoardView {
     const boxOf = (name: string): CardBox => cards.get(name) as CardBox;
     const nameOf = ({ name }: { readonly name: string }): string => name;
     const ofKind = (wanted: string): BoardState['servers'] => servers.filter(({ kind }) => kind === wanted);
-    keyed.servers.sync(ofKind('data'), nameOf, (group, one) =>
-      updateServer(group, one, boxOf(one.name), detail, shortOf),
+    keyed.servers.sync(ofKind('data'), nameOf, (group, server) =>
+      updateServer(group, server, boxOf(server.name), detail, shortOf),
     );
-    keyed.eyes.sync(ofKind('sentinel'), nameOf, (group, one) =>
-      updateSentinel(group, one, boxOf(one.name), cards.get(one.holds ?? ''), shortOf),
+    keyed.eyes.sync(ofKind('sentinel'), nameOf, (group, server) =>
+      updateSentinel(group, server, boxOf(server.name), cards.get(server.holds ?? ''), shortOf),
     );
-    keyed.proxies.sync(ofKind('proxy'), nameOf, (group, one) =>
-      updateProxy(group, one, boxOf(one.name), shortOf(one.name)),
+    keyed.proxies.sync(ofKind('proxy'), nameOf, (group, server) =>
+      updateProxy(group, server, boxOf(server.name), shortOf(server.name)),
     );
-    keyed.clients.sync(clients, nameOf, (group, one) => updateClient(group, one, boxOf(one.name), shortOf(one.name)));
+    keyed.clients.sync(clients, nameOf, (group, client) =>
+      updateClient(group, client, boxOf(client.name), shortOf(client.name)),
+    );
     for (const box of cards.values()) labels.reserve(boxAround(box, box.width / 2, box.height / 2));
   }
 

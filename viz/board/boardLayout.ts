@@ -202,7 +202,8 @@ const allocateHeight = (arrangement: Arrangement, heights: Heights, room: number
     room - fixed - data.rows * (dataHeightOf(detail) + attached) - gaps * gap;
   // A card's first two data lines and its strip of writes matter more than space for the links.
   const detail =
-    details.findLast((one) => left(one, one.lines > 2 ? GAP_GOOD : GAP_MIN) >= 0) ?? (details[0] as CardDetail);
+    details.findLast((candidate) => left(candidate, candidate.lines > 2 ? GAP_GOOD : GAP_MIN) >= 0) ??
+    (details[0] as CardDetail);
   let spare = left(detail, GAP_GOOD);
   const rise = (band: Band, height: number): number => {
     if (!isStaggered(band) || spare < height) return 0;
@@ -222,7 +223,8 @@ const allocateHeight = (arrangement: Arrangement, heights: Heights, room: number
 const choose = (all: readonly HeightAllocation[], details: readonly CardDetail[]): HeightAllocation => {
   const wide = (width: number): readonly HeightAllocation[] =>
     all.filter(({ arrangement }) => arrangement.data.width >= width);
-  const fits = (level: number) => (one: HeightAllocation) => one.spare > -1 && details.indexOf(one.detail) >= level;
+  const fits = (level: number) => (allocation: HeightAllocation) =>
+    allocation.spare > -1 && details.indexOf(allocation.detail) >= level;
   const [good, least] = [wide(WIDTHS.data.good - 24), wide(WIDTHS.data.min)];
   return (
     good.find(fits(2)) ??

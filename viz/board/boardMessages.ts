@@ -86,7 +86,7 @@ export const dotsAt = (
   ];
   const told = featured
     .filter(({ at }) => at > now - span)
-    .map((one) => usual.find((other) => isSame(one, other)) ?? one);
+    .map((flight) => usual.find((other) => isSame(flight, other)) ?? flight);
   // Sort the newest messages first, so that they hide earlier messages on the same link.
   const seen = (
     told.length > 0
@@ -96,7 +96,7 @@ export const dotsAt = (
     .filter(({ sentAt }) => sentAt <= now)
     .sort((one, other) => other.at - one.at);
   const refusing = new Set(servers.filter(({ cluster }) => cluster?.isOk === false).map(({ name }) => name));
-  const failing = new Set(clients.filter((one) => one.told === 'failed').map(({ name }) => name));
+  const failing = new Set(clients.filter((client) => client.told === 'failed').map(({ name }) => name));
   const dead = new Set(servers.filter(({ state }) => state === 'dead').map(({ name }) => name));
   const named = (node: string): readonly string[] => [node, machineOf.get(node) ?? ''];
   const nodes = [...layout.cards.values()];
@@ -170,11 +170,15 @@ export const labelledOf = (dots: readonly Dot[], source: BoardSource): ((dot: Do
     if (flight.text === SNAPSHOT_TEXT) return true;
     if (dot.isFeatured)
       return (
-        dot === dots.find((one) => !one.isHidden && one.flight.text === flight.text && one.flight.kind === flight.kind)
+        dot ===
+        dots.find(
+          (candidate) =>
+            !candidate.isHidden && candidate.flight.text === flight.text && candidate.flight.kind === flight.kind,
+        )
       );
     // Votes come in bursts. Label each burst once, so that votes do not displace the labels of writes.
     if (flight.kind === 'vote')
-      return dot === votes.find((one) => !one.isHidden && labelOf(one.flight) === labelOf(flight));
+      return dot === votes.find((vote) => !vote.isHidden && labelOf(vote.flight) === labelOf(flight));
     return !isBusy && dots.length - votes.length <= LABELLED_MAX;
   };
 };

@@ -96,7 +96,7 @@ const troublesOf = (server: BoardServer): readonly string[] => {
   const { troubles, priority, state, pod } = server;
   return [
     ...(pod === undefined || pod === 'ready' ? [] : [podText(server)]),
-    ...troubles.filter((one) => !SHOWN_AS_STATE.includes(one)).map(troubleText),
+    ...troubles.filter((trouble) => !SHOWN_AS_STATE.includes(trouble)).map(troubleText),
     ...(priority === undefined || state === 'dead' || isPrimary(server) ? [] : [text('board.priority', { priority })]),
   ];
 };
@@ -157,7 +157,7 @@ export const updateServer = (
   drawCountdown(part(group, 'timer'), BADGE_RADIUS, timeLeft);
   // Test with the widest slot range, so that either every primary's card shows its slots or only the slot bar does.
   const hasRanges = server.slots === '' || widthOf(`${text('state.primary')} 10923-16383`) <= inside.width;
-  writeRow(part(group, 'role'), inside, 1, hasRanges ? roles : roles.filter((one) => !one.endsWith(server.slots)));
+  writeRow(part(group, 'role'), inside, 1, hasRanges ? roles : roles.filter((role) => !role.endsWith(server.slots)));
   // Omit the write count if the card lists the keys.
   const isListed = card !== undefined && (card.keys !== null || (isDead && card.data.some(({ what }) => isKey(what))));
   const data = {

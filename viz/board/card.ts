@@ -28,7 +28,7 @@ export const part = (group: SVGGElement, name: string): SVGElement => group.quer
 /** Sets a group's `title` element, which is both its tooltip and its accessible name. */
 export const setTitle = (group: SVGGElement, said: string): void => setText(group.firstElementChild as Element, said);
 
-export const joined = (...parts: readonly string[]): string => parts.filter((one) => one !== '').join(', ');
+export const joined = (...parts: readonly string[]): string => parts.filter((candidate) => candidate !== '').join(', ');
 
 /** The area for text, relative to the centre of a card. */
 export interface CardTextArea {
@@ -61,7 +61,7 @@ export const baselineOf = ({ top }: CardTextArea, row: number): number =>
 
 /** Returns the first text that fits the width, or else the last text truncated with an ellipsis. */
 export const fitted = (wordings: readonly string[], width: number, isBold: boolean = false): string => {
-  const found = wordings.find((one) => widthOf(one, isBold) <= width);
+  const found = wordings.find((wording) => widthOf(wording, isBold) <= width);
   if (found !== undefined || wordings.length === 0) return found ?? '';
   const letters = Array.from(wordings.at(-1) ?? '');
   while (letters.length > 1 && widthOf(`${letters.join('')}…`, isBold) > width) letters.pop();

@@ -121,7 +121,9 @@ export class Routes {
    */
   private costOf(route: Route, from: CardBox, to: CardBox): number {
     const { cards, sides, top, width, height } = this.layout;
-    const side = sides.find((one) => [from, to].every(({ x }) => one.left < x && x < one.left + one.width));
+    const side = sides.find((candidate) =>
+      [from, to].every(({ x }) => candidate.left < x && x < candidate.left + candidate.width),
+    );
     const [left, right] = side === undefined ? [0, width] : [side.left, side.left + side.width];
     let [cost, length, last] = [0, 0, route[0]];
     for (let sample = 1; sample < SAMPLES; sample++) {

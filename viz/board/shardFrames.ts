@@ -30,7 +30,7 @@ const ownerOf = (
   const primary = names.get(span?.primary ?? '');
   if (state.slots.some(({ owner }) => owner === primary)) return primary;
   const [claimed] = ownersAt(
-    source.board.slots.filter((one) => one.node === primary),
+    source.board.slots.filter((slot) => slot.node === primary),
     now,
   );
   return claimed && state.slots.find(({ first, last }) => first <= claimed.first && claimed.first <= last)?.owner;

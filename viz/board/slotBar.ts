@@ -75,13 +75,13 @@ export class SlotBar {
           const wide = Math.max(RANGE_WIDTH_MIN, xOf(last + 1 - first));
           const slots = rangesText([range]);
           const said = text('slots.range', { owner, slots });
-          const isDead = state.servers.some((one) => one.name === owner && one.state === 'dead');
+          const isDead = state.servers.some((server) => server.name === owner && server.state === 'dead');
           const wordings = [said, `${shortOf(owner)}: ${slots}`, shortOf(owner)];
           set(group, { class: `slot-range ${ownerClass(source, owner)}${isDead ? ' unserved' : ''}` });
           setTitle(group, said);
           set(group.children[1] as Element, { x: Math.min(xOf(first), width - wide), width: wide });
           set(group.children[2] as Element, { x: xOf(first) + wide / 2 });
-          setText(group.children[2] as Element, wordings.find((one) => widthOf(one, true) < wide - 8) ?? '');
+          setText(group.children[2] as Element, wordings.find((wording) => widthOf(wording, true) < wide - 8) ?? '');
         },
       );
     const labels = new Labels();

@@ -37,7 +37,7 @@ export const offsetRows = (servers: readonly BoardServer[], shortOf: (name: stri
   const rows = servers.map(({ name, holds, replication }): readonly StatusCell[] => {
     if (replication === undefined) return [shortOf(name), text('state.dead'), '', '', ''].map((one) => ({ text: one }));
     const { id, offset, backlogFrom } = replication;
-    const primary = servers.find((one) => one.name === holds)?.replication ?? replication;
+    const primary = servers.find((server) => server.name === holds)?.replication ?? replication;
     const hasBacklog = backlogFrom !== null && backlogFrom <= offset;
     const to = offset / scale;
     return [
@@ -86,7 +86,7 @@ const memoryText = ({ state, condition, card, holding }: BoardServer): string =>
   if (card === undefined || card.keys === null)
     return writesText(holding?.count ?? 0, holding?.isPartlyUnknown === true);
   return keysText(
-    card.data.flatMap((one) => (one.state === 'held' && isKey(one.what) ? [one.what] : [])),
+    card.data.flatMap((item) => (item.state === 'held' && isKey(item.what) ? [item.what] : [])),
     card.keys,
   );
 };

@@ -42,7 +42,7 @@ const sbomOf = (modules: ReadonlyMap<string, string>): string => {
       purl: `pkg:npm/${name.replace('@', '%40')}@${version}`,
       ...(license === undefined ? {} : { licenses: [{ expression: license }] }),
     }));
-  const distinct = [...new Map(components.map((one) => [one.purl, one])).values()];
+  const distinct = [...new Map(components.map((component) => [component.purl, component])).values()];
   const sorted = distinct.toSorted((one, other) => (one.purl < other.purl ? -1 : 1));
   return `${JSON.stringify({ bomFormat: 'CycloneDX', specVersion: '1.5', version: 1, components: sorted })}\n`;
 };

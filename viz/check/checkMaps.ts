@@ -119,10 +119,10 @@ const afterFix = (
   harms: Harms,
   localize: Localize,
 ): readonly Child[] => {
-  const row = fixed?.faults.find((one) => one.cell === name);
-  const before = report.faults.find((one) => one.cell === name);
-  const words = (one: CheckRow): string =>
-    harms(one)
+  const row = fixed?.faults.find((fault) => fault.cell === name);
+  const before = report.faults.find((fault) => fault.cell === name);
+  const words = (check: CheckRow): string =>
+    harms(check)
       .map(({ textContent }) => textContent)
       .join();
   const isSame =
@@ -185,7 +185,7 @@ const singlesMap = (
               element('th', { scope: 'row' }, component, element('small', {}, ` ${localize(kinds[0] ?? '')}`)),
               ...faults.map((fault) => {
                 const row = rows.find(
-                  (one) => one.component === component && one.kinds[0] === kinds[0] && one.fault === fault,
+                  (check) => check.component === component && check.kinds[0] === kinds[0] && check.fault === fault,
                 );
                 if (row !== undefined)
                   return element(

@@ -53,7 +53,9 @@ export const checkView = (
       ? []
       : [
           element('h3', {}, heading),
-          ...some.map((one) => findingView(one, one === ordered[0], localize, evidenceLink(one, topology, open))),
+          ...some.map((finding) =>
+            findingView(finding, finding === ordered[0], localize, evidenceLink(finding, topology, open)),
+          ),
         ];
   const opening = document.opening ?? openingOf(document);
   const about = (...topics: readonly string[]): HTMLElement =>
@@ -112,7 +114,7 @@ const evidenceLink = (
   topology: Topology,
   open: OpenRun,
 ): HTMLElement | null => {
-  const suspect = afterMends === true ? undefined : suspectsOf(topology).find((one) => one.id === id);
+  const suspect = afterMends === true ? undefined : suspectsOf(topology).find((candidate) => candidate.id === id);
   const own = (marginal === 'slower' ? suspect?.atSpeed?.(SLOWER) : suspect)?.proof;
   const isOfTable = marginal !== 'slower' && covers?.includes(proof.failure) === true;
   const scenario = (isOfTable ? caseProof(...proof.failure.split(' + '))(topology) : own)?.scenario;

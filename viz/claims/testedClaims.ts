@@ -35,7 +35,8 @@ export class TestedClaims {
     for (const claim of claims) {
       const { n } = claim;
       const cases = claim.cases.filter(
-        (one) => one.scenario !== undefined && [one.scenario.name, one.against?.name].includes(scenario),
+        (candidate) =>
+          candidate.scenario !== undefined && [candidate.scenario.name, candidate.against?.name].includes(scenario),
       );
       if (cases.length === 0) continue;
       const view = new ClaimView(claim, this.localize, cases);

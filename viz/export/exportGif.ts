@@ -82,7 +82,7 @@ const pictureAt = (
   room: HTMLElement,
   style: string,
 ): string => {
-  const moment = story.findLast((one) => one.at <= at + 1);
+  const moment = story.findLast((candidate) => candidate.at <= at + 1);
   const words = moment === undefined ? { title, why: '' } : storyWords(moment);
   const colour =
     moment?.tone === 'loss'

@@ -104,11 +104,11 @@ export class CustomLessonPlayer {
         element(
           'ol',
           { class: 'places' },
-          ...screens.map((one, index) => {
-            const label = one.kind === 'question' ? '?' : String(one.index + 1);
+          ...screens.map((screen, index) => {
+            const label = screen.kind === 'question' ? '?' : String(screen.index + 1);
             const made = button(
               label,
-              one.kind === 'question'
+              screen.kind === 'question'
                 ? text('lessons.predict')
                 : text('lessons.step', { number: label, all: lesson.steps.length }),
               () => this.go(index),

@@ -55,9 +55,9 @@ const eventsView = (events: readonly LogStatement[], localize: Localize): HTMLEl
   element(
     'dl',
     {},
-    ...events.flatMap((one) => [
-      element('dt', {}, clockText(one.event?.atMs ?? 0)),
-      element('dd', {}, statementView(one, localize)),
+    ...events.flatMap((event) => [
+      element('dt', {}, clockText(event.event?.atMs ?? 0)),
+      element('dd', {}, statementView(event, localize)),
     ]),
   );
 
@@ -73,7 +73,7 @@ const incidentView = (incident: LogIncident, { nodes }: LogReport, localize: Loc
       {},
       ...incidentLines(incident).flatMap(({ title, statements }) => [
         element('dt', {}, localize(title)),
-        element('dd', {}, ...statements.map((one) => statementView(one, localize))),
+        element('dd', {}, ...statements.map((statement) => statementView(statement, localize))),
       ]),
     ),
     ...logLanes(logBars(incident, nodes)),
@@ -148,8 +148,8 @@ export const logsView = (report: LogReport, localize: Localize): readonly HTMLEl
     ),
     ...(isFirst ? messages : []),
     // The headline is about the most severe incident, so list that incident first.
-    ...[...new Set([...bySeverity(incidents).slice(0, 1), ...incidents.slice(-INCIDENTS_MAX)])].map((one) =>
-      incidentView(one, report, localize),
+    ...[...new Set([...bySeverity(incidents).slice(0, 1), ...incidents.slice(-INCIDENTS_MAX)])].map((incident) =>
+      incidentView(incident, report, localize),
     ),
     ...(isFirst ? [] : messages),
     ...(unexplained.length === 0 ? [] : [element('h3', {}, localize(said`Not explained`))]),

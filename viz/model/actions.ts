@@ -175,7 +175,7 @@ const rowOf = ({ name, label, takes, parameters, needsTarget, isOver }: KindRow)
     fields: [...numbers, ...(isOnLinks ? [TO] : []), ...(isOver === null ? [FOR_MS] : [])],
     build: (place, values) => {
       const given: Record<string, PlanValue> = Object.fromEntries(
-        numbers.map((one) => [one.name, numberIn(values, one)]),
+        numbers.map((number) => [number.name, numberIn(values, number)]),
       );
       const ends = isOnLinks ? endsOf(place, values) : {};
       const parameterised = Object.keys(ends).length + numbers.length === 0 ? {} : { with: { ...ends, ...given } };
@@ -261,7 +261,7 @@ export const actionsAt = (place: ActionTarget): readonly Action[] =>
 
 /** Converts a chosen action into plan steps. Throws a one-line `ScenarioError` if a field is invalid. */
 export const planStepsFor = (name: string, place: ActionTarget, values: ActionValues): readonly PlanEntry[] => {
-  const row = ACTIONS.find((one) => one.name === name);
+  const row = ACTIONS.find((action) => action.name === name);
   if (row === undefined || !row.on.includes(place.what))
     throw new ScenarioError(said`${name} cannot be applied to a ${place.what}`);
   return [{ when: { atMicros: Math.max(0, Math.floor(place.at)) + 1 }, ...row.build(place, values) }];

@@ -78,13 +78,13 @@ export const compareDowntime = (left: Grouped, right: Grouped): readonly Downtim
       rows.length === 1 ? null : membersPhrase(cohortIndexOf(before, members[0]) < 0 ? right : left, members);
     const pairs = DOWNTIME_PARTS.map((part): DowntimePair => {
       const figureIn = ({ outcome }: Grouped, cohorts: readonly Cohort[]): DowntimePartMetric | null => {
-        const group = cohorts.flat().find((one) => one.members.some((member) => members.includes(member)));
+        const group = cohorts.flat().find((candidate) => candidate.members.some((member) => members.includes(member)));
         if (group === undefined) return null;
         const ms = downtimeParts(group, 0, outcome?.availability.endMs ?? 0)[part];
         return { ms, recovery: ms === 0 && group.downtime.measured ? 'uninterrupted' : recoveryOf(group) };
       };
-      const [one, other] = [figureIn(left, before), figureIn(right, after)];
-      return { clients, part, left: one, right: other, better: betterOf(rankOf(one), rankOf(other), true) };
+      const [metric, other] = [figureIn(left, before), figureIn(right, after)];
+      return { clients, part, left: metric, right: other, better: betterOf(rankOf(metric), rankOf(other), true) };
     });
     return pairs.filter((pair) => pair.part === 'down' || (pair.left?.ms ?? 0) + (pair.right?.ms ?? 0) > 0);
   });
@@ -105,4 +105,4 @@ const betterOf = (left: number | null, right: number | null, isBad: boolean | nu
 };
 
 const verdictOf = ({ verdicts }: RunReport, name: string): string =>
-  verdicts.find((one) => one.name === name)?.verdict ?? '–';
+  verdicts.find((verdict) => verdict.name === name)?.verdict ?? '–';

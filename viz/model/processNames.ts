@@ -13,7 +13,7 @@ export const namesOf = ({
   recording,
 }: Pick<PlayedRun, 'scenario' | 'recording'>): readonly (readonly [string, string])[] => {
   const endpoints = allProcesses(topology).flatMap(({ name, machine, port, aliases }) => {
-    const address = topology.machines.find((one) => one.name === machine)?.address;
+    const address = topology.machines.find((candidate) => candidate.name === machine)?.address;
     return [...aliases, name, ...(address === undefined ? [] : [address])].map(
       (host) => [`${host}:${port}`, name] as const,
     );

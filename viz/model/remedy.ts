@@ -109,15 +109,15 @@ export function* advise(scenario: ExpandedScenario, report: RunReport): Generato
   const { original, experiments, tried } = step.value;
   const all = changesOf(scenario);
   const candidates = (changes: readonly ChangeReport[]): readonly Candidate[] =>
-    all.filter(({ id }) => changes.some((one) => one.id === id)).flatMap((change) => candidateOf(change) ?? []);
+    all.filter(({ id }) => changes.some((change) => change.id === id)).flatMap((change) => candidateOf(change) ?? []);
   // If a guarantee was broken, ignore remedies that only reduce downtime, since they would be a distraction.
   const harms = anomaliesOf(report.verdicts).length > 0 ? HARMS.slice(0, -1) : HARMS;
   const [remedy = null] = harms.flatMap((harm) =>
     experiments
       .filter(({ reduces }) => reduces.some(({ kind }) => kind === harm))
       .flatMap(({ changes, result }) =>
-        candidates(changes).map((one): Remedy => ({
-          ...one,
+        candidates(changes).map((candidate): Remedy => ({
+          ...candidate,
           helps: harm === 'invariant' ? 'anomaly' : harm,
           before: original,
           after: result,

@@ -481,7 +481,7 @@ const messageDetail = (recording: Recording, row: number): object => {
  * erased.
  */
 const lostLater = ({ losses }: Operations, row: number): readonly number[] => {
-  const loss = losses.find((one) => one.row === row);
+  const loss = losses.find((candidate) => candidate.row === row);
   return loss === undefined ? [] : [...new Set([loss.doomedRow, loss.lostRow])].filter((later) => later > row);
 };
 
@@ -505,8 +505,8 @@ export const primaryViewsOf = (
     recording,
     slot,
     (name) => {
-      const process = topology.processes.find((one) => one.name === name);
-      const machine = topology.machines.find((one) => one.name === process?.machine);
+      const process = topology.processes.find((candidate) => candidate.name === name);
+      const machine = topology.machines.find((candidate) => candidate.name === process?.machine);
       return process === undefined || machine === undefined ? null : `${machine.address}:${process.port}`;
     },
     (node) =>

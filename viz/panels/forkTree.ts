@@ -136,8 +136,8 @@ const choice = (
   );
   form.addEventListener('submit', (event) => {
     event.preventDefault();
-    const [one, other] = [branches[Number(first.value)], branches[Number(second.value)]];
-    if (one !== undefined && other !== undefined) compare(one, other);
+    const [branch, other] = [branches[Number(first.value)], branches[Number(second.value)]];
+    if (branch !== undefined && other !== undefined) compare(branch, other);
   });
   return form;
 };

@@ -67,7 +67,7 @@ export class Menu {
     if (this.box.hidden) this.back = document.activeElement;
     this.at = { x, y };
     this.box.hidden = false;
-    const action = actionsAt(place).find((one) => one.name === name);
+    const action = actionsAt(place).find((candidate) => candidate.name === name);
     if (action === undefined) this.list(place);
     else this.form(place, action);
   }

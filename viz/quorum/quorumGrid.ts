@@ -106,7 +106,9 @@ export class QuorumGrid {
     this.quorum.value = String(quorum);
     for (const option of this.quorum.options) option.disabled = Number(option.value) > count;
     this.onChosen(
-      this.controls.filter((one) => one.parentElement?.hidden !== true).map((one) => [one.name, one.value]),
+      this.controls
+        .filter((control) => control.parentElement?.hidden !== true)
+        .map((control) => [control.name, control.value]),
     );
     const majority = majorityOf(count);
     const failures = range(isSentinel ? 0 : 1, count);

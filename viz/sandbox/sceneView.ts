@@ -94,7 +94,7 @@ export class SceneView {
   private targetOf(name: string | null): ActionTarget {
     const { scene, now } = this;
     const place = { at: now, node: name ?? '', from: '', to: '' };
-    const server = scene?.servers.find((one) => one.name === name);
+    const server = scene?.servers.find((candidate) => candidate.name === name);
     if (scene === null || server === undefined) return { ...place, what: name === null ? 'time' : 'client' };
     const companion = scene.board.lanes.find(({ kind }) => kind === 'client')?.name;
     return {

@@ -21,7 +21,7 @@ const LINE_REACH = 4;
 export const hitAt = (scene: TimelineScene, targets: readonly Target[], x: number, y: number): Hit => {
   const at = Math.min(timeAt(scene, x), (scene.coveredFrom ?? Infinity) - 1);
   const row = scene.layout.rows.find(({ top, height }) => y >= top && y < top + height);
-  const target = targets.findLast((one) => contains(one, x - one.x, y - one.y));
+  const target = targets.findLast((candidate) => contains(candidate, x - candidate.x, y - candidate.y));
   return { row: null, lane: row?.nodes[0] ?? null, at, text: '', ...target?.hit(at) };
 };
 

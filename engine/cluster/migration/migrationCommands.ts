@@ -39,7 +39,7 @@ const CONTROL_WORDS: readonly string[] = [
 const overlaps = (one: SlotRange, other: SlotRange): boolean => one[0] <= other[1] && other[0] <= one[1];
 
 const shareSlots = (some: readonly SlotRange[], others: readonly SlotRange[]): boolean =>
-  some.some((one) => others.some((other) => overlaps(one, other)));
+  some.some((range) => others.some((other) => overlaps(range, other)));
 
 /** Parses slot ranges up to the first non-numeric argument. If `cluster` is given, all slots must have one owner. */
 const readRanges = (
@@ -150,7 +150,7 @@ const finish: MigrationHandler = (migrations, argv, call) => {
   if (!isKeyword(argv[3], 'state') || !isKeyword(argv[5], 'name') || name.length !== NODE_NAME_LENGTH)
     return SYNTAX_ERROR;
   if (call.client.kind !== 'primary') return error('ERR No such slot migration job');
-  const job = migrations.imports.find((one) => one.name === name);
+  const job = migrations.imports.find((candidate) => candidate.name === name);
   job?.finish(isKeyword(state, 'success') ? 'success' : 'failed', detach(message));
   migrations.settle();
   call.propagate(argv);
@@ -194,7 +194,7 @@ export const withSlotMigrations = (
     },
   });
   return [
-    ...rows.map((one) => (one.name === 'cluster|setslot' ? guarded(one) : one)),
+    ...rows.map((command) => (command.name === 'cluster|setslot' ? guarded(command) : command)),
     row('migrateslots', -4, migrateSlots),
     row('getslotmigrations', 2, ({ log }) => log.map((job) => job.describe())),
     row('cancelslotmigrations', 2, cancel),

@@ -119,7 +119,7 @@ export class PubSub {
   private remove(client: Client, kind: SubscriptionKind, name: Bytes): void {
     const { subscriptions } = client;
     if (subscriptions === null || !subscriptions[kind].delete(name)) return;
-    client.isSubscriber = KINDS.some((one) => subscriptions[one].size > 0);
+    client.isSubscriber = KINDS.some((candidate) => subscriptions[candidate].size > 0);
     const listening = this.listeners[kind].get(name);
     listening?.delete(client);
     if (listening?.size === 0) this.listeners[kind].delete(name);

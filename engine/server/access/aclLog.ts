@@ -27,7 +27,9 @@ export class AclLog {
   private entries: CountedEntry[] = [];
 
   add(entry: AclLogEntry, nowMs: number, entriesMax: number): void {
-    const known = this.entries.find((one) => isSame(one.entry, entry) && Math.abs(nowMs - one.atMs) <= GROUPED_MS_MAX);
+    const known = this.entries.find(
+      (candidate) => isSame(candidate.entry, entry) && Math.abs(nowMs - candidate.atMs) <= GROUPED_MS_MAX,
+    );
     if (known === undefined) {
       this.entries.unshift({ entry, count: 1, atMs: nowMs });
       // As in Redis, each new entry removes at most one old one, so a smaller limit is reached gradually.
@@ -37,7 +39,7 @@ export class AclLog {
     known.entry = entry;
     known.count++;
     known.atMs = nowMs;
-    this.entries = [known, ...this.entries.filter((one) => one !== known)];
+    this.entries = [known, ...this.entries.filter((candidate) => candidate !== known)];
   }
 
   clear(): void {

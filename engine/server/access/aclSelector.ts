@@ -90,7 +90,7 @@ export class Selector {
     other.allKeys = this.allKeys;
     other.allowed = this.allowed?.slice() ?? null;
     other.allowsFutureCommands = this.allowsFutureCommands;
-    other.keys = this.keys.map((one) => ({ ...one }));
+    other.keys = this.keys.map((pattern) => ({ ...pattern }));
     other.channelPatterns = [...this.channelPatterns];
     other.firstArguments = new Map([...this.firstArguments].map(([id, words]) => [id, [...words]]));
     return other;
@@ -226,7 +226,7 @@ export class Selector {
     if (permissions === '' || permissions === 'RR' || permissions === 'WW') return RULE_SYNTAX;
     const pattern = bytes(parts?.[2] ?? '');
     if (hasSpaces(pattern)) return RULE_SYNTAX;
-    const known = this.keys.find((one) => one.pattern === pattern);
+    const known = this.keys.find((candidate) => candidate.pattern === pattern);
     const reads = permissions.includes('R');
     const writes = permissions.includes('W');
     if (known === undefined) this.keys.push({ pattern, reads, writes });
@@ -292,7 +292,7 @@ export class Selector {
     this.bits(universe);
     const words = this.firstArguments.get(id) ?? [];
     this.firstArguments.set(id, words);
-    if (!words.some((one) => lower(one) === lower(word))) words.push(word);
+    if (!words.some((candidate) => lower(candidate) === lower(word))) words.push(word);
   }
 }
 

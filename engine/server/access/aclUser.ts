@@ -163,7 +163,7 @@ export class User implements ActingUser {
     const hash = hashIn(rule);
     if (hash === null) return BAD_HASH;
     if (!this.hashes.includes(hash)) return NO_SUCH_PASSWORD;
-    this.hashes = this.hashes.filter((one) => one !== hash);
+    this.hashes = this.hashes.filter((candidate) => candidate !== hash);
     return null;
   }
 

@@ -45,7 +45,7 @@ export class Watches {
     if (set === undefined) return;
     for (const client of set) {
       if (client.dirty) continue;
-      const watched = client.watched.find((one) => one.key === key && one.database === database.id);
+      const watched = client.watched.find((candidate) => candidate.key === key && candidate.database === database.id);
       if (watched?.expired === true) {
         if (database.peek(key) !== undefined) return;
         watched.expired = false;

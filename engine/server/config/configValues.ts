@@ -53,7 +53,7 @@ export const parseValue = (parameter: Parameter, value: Bytes): DirectiveValue |
         : size;
     }
     case 'choice': {
-      const word = kind.choices.find((one) => one.toLowerCase() === lower(value));
+      const word = kind.choices.find((choice) => choice.toLowerCase() === lower(value));
       if (word !== undefined) return bytes(word);
       return new InvalidValue(`argument(s) must be one of the following: ${kind.choices.join(', ')}`);
     }

@@ -231,9 +231,9 @@ export class Eviction {
           ? (entries[drawn] as Entry)
           : (entries[this.deps.random.below(entries.length)] as Entry);
       const merit = this.merit(entry);
-      if (pool.some((one) => one.key === entry.key && one.database === database)) continue;
+      if (pool.some((candidate) => candidate.key === entry.key && candidate.database === database)) continue;
       if (pool.length >= POOL_MAX && merit <= (pool[0] as Candidate).merit) continue;
-      const index = pool.findIndex((one) => one.merit > merit);
+      const index = pool.findIndex((candidate) => candidate.merit > merit);
       pool.splice(index < 0 ? pool.length : index, 0, { database, key: entry.key, merit });
       if (pool.length > POOL_MAX) pool.shift();
     }

@@ -14,12 +14,12 @@ type Causes = readonly Proposal[];
 /** Yields sets of fixes to try, and receives the `HARM` level that remains with each. Returns the smallest best set. */
 function* search(candidates: Causes): Generator<Causes, Causes, number> {
   let [best, least]: [Causes, number] = [[], Infinity];
-  for (const set of [...candidates.map((one) => [one]), ...(candidates.length > 1 ? [candidates] : [])]) {
+  for (const set of [...candidates.map((candidate) => [candidate]), ...(candidates.length > 1 ? [candidates] : [])]) {
     const level: number = least > HARM.small ? yield set : least;
     if (level < least) [best, least] = [set, Math.max(level, HARM.small)];
   }
-  for (const one of best.toReversed()) {
-    const rest = best.filter((other) => other !== one);
+  for (const proposal of best.toReversed()) {
+    const rest = best.filter((other) => other !== proposal);
     if (rest.length > 1 && (yield rest) <= least) best = rest;
   }
   return best;

@@ -50,12 +50,12 @@ export const coverHarms = async (
   const proposals = proposalsOf(topology);
   const testable = proposals.filter(({ suspicion: { mend } }) => mend !== null && applyFix(topology, mend) !== null);
   const proofOf = ({ id }: Proposal): Harm | undefined =>
-    harms.find(({ row }) => proved.some((one) => one.id === id && one.proof.name === row.cell));
+    harms.find(({ row }) => proved.some((suspect) => suspect.id === id && suspect.proof.name === row.cell));
   // Among equally helpful fixes, prefer a rule that was proved by this fault, then a rule without a run of its own.
   const specific = testable.filter(({ suspicion }) => suspicion.proof(topology) === null);
   const candidatesFor = (harm: Harm): readonly Proposal[] => {
-    const rank = (one: Proposal): number =>
-      proofOf(one)?.row === harm.row ? -1 : specific.includes(one) ? 0 : fixesOf([one]).length;
+    const rank = (proposal: Proposal): number =>
+      proofOf(proposal)?.row === harm.row ? -1 : specific.includes(proposal) ? 0 : fixesOf([proposal]).length;
     return testable.filter(({ suspicion }) => suspicion.mayCause(harm)).sort((left, right) => rank(left) - rank(right));
   };
   const open = harms.filter((harm) => describeInherentHarm(harm, false) === null);
@@ -66,11 +66,13 @@ export const coverHarms = async (
   ];
   const causesOf = (harm: Harm, tested: readonly Proposal[]): readonly Proposal[] => {
     // One rule's fix may include that of another.
-    const isIncluded = (one: Proposal): boolean => fixesOf([...tested, one]).length === fixesOf(tested).length;
-    if (tested.length > 0) return testable.filter((one) => tested.includes(one) || (proofOf(one) && isIncluded(one)));
+    const isIncluded = (proposal: Proposal): boolean =>
+      fixesOf([...tested, proposal]).length === fixesOf(tested).length;
+    if (tested.length > 0)
+      return testable.filter((proposal) => tested.includes(proposal) || (proofOf(proposal) && isIncluded(proposal)));
     // If a rule has no fix to try but one primary fault has proved it, it also covers the other primary faults.
     const untested = proposals.findLast(
-      (one) => !testable.includes(one) && proofOf(one) && one.suspicion.mayCause(harm),
+      (proposal) => !testable.includes(proposal) && proofOf(proposal) && proposal.suspicion.mayCause(harm),
     );
     if (untested !== undefined && harm.hitsPrimary) return [untested];
     return describeInherentHarm(harm, true) === null

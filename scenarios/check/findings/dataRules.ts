@@ -49,7 +49,7 @@ const restartsEmpty: FindingRule = {
   meaning: 'A primary that crashes restarts empty or from an old snapshot, and its replicas copy that state.',
   fix: 'Set `appendonly yes`.',
   suspect: (topology) => {
-    const primary = primariesOf(topology).find((one) => !hasAof(one));
+    const primary = primariesOf(topology).find((process) => !hasAof(process));
     if (primary === undefined) return null;
     const hasReplicas = replicationsOf(topology).some((link) => link.primary === primary);
     const comesBack = hasSavePoints(primary)
@@ -77,7 +77,7 @@ const noVolume: FindingRule = {
   meaning: 'The data directory is not on a volume, so replacing the container deletes its data.',
   fix: 'Mount a volume on the data directory.',
   suspect: (topology) => {
-    const primary = primariesOf(topology).find((one) => !one.persistentData);
+    const primary = primariesOf(topology).find((process) => !process.persistentData);
     if (primary === undefined) return null;
     // A pod may fail over to a replica before it is replaced, so the proof must delete all pods together.
     const areAllHit = isPod(topology, primary) && replicationsOf(topology).some((link) => link.primary === primary);
@@ -153,7 +153,9 @@ const maxLagTooLong: FindingRule = {
   meaning: 'A primary that is cut off accepts writes for `min-replicas-max-lag` seconds, which are all lost.',
   fix: `Set \`min-replicas-max-lag\` to ${MAX_LAG_WANTED}.`,
   suspect: (topology) => {
-    const primary = primariesOf(topology).find((one) => Number(directiveOf(one, 'min-replicas-to-write')?.[0]) > 0);
+    const primary = primariesOf(topology).find(
+      (process) => Number(directiveOf(process, 'min-replicas-to-write')?.[0]) > 0,
+    );
     if (primary === undefined || (maxLagOf(primary) || Infinity) <= MAX_LAG_WANTED) return null;
     return {
       says: said`with min-replicas-max-lag ${maxLagOf(primary)}, a primary that is cut off does not reject writes in time`,

@@ -38,7 +38,7 @@ export const decideFixes = async (found: FindingsResult, tools: DecisionTools): 
   const decided = new Map(found.findings.map((finding) => [finding.id, withDecision(finding)]));
   const compare = async ({ id }: Finding): Promise<Finding> => {
     const finding = decided.get(id) as Finding;
-    const fix = found.fixes.find((one) => one.id === id);
+    const fix = found.fixes.find((candidate) => candidate.id === id);
     if (fix === undefined || !isUsable(finding.mend) || finding.mend.compared !== undefined) return finding;
     const after = await tools.tableOf(fix.fixed.topology, id === tools.asked);
     const compared = after === null ? finding : await withTable(finding, finding.mend, after, tools.table);

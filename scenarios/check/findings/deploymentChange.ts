@@ -127,7 +127,9 @@ export const alignWithPrevious = (after: Topology, before: Topology): Topology =
   const replacements = new Map<string, string>();
   for (const { name, address } of after.machines) {
     const stem = name.replace(/-1$/, '');
-    const old = before.machines.find((one) => one.name === (has(before, name) || has(after, stem) ? name : stem));
+    const old = before.machines.find(
+      (machine) => machine.name === (has(before, name) || has(after, stem) ? name : stem),
+    );
     const given = old?.address ?? freeAddress(address, taken);
     taken.add(given);
     replacements.set(name, old?.name ?? name).set(address, given);

@@ -101,7 +101,9 @@ class Search {
     const absent = rulesFor(tools.isCache).flatMap(({ id }) =>
       problems.some(({ finding }) => finding.id === id) ? [] : id,
     );
-    const ofTable = proposalsOf(given.topology).flatMap(({ id }) => (suspects.some((one) => one.id === id) ? [] : id));
+    const ofTable = proposalsOf(given.topology).flatMap(({ id }) =>
+      suspects.some((suspect) => suspect.id === id) ? [] : id,
+    );
     if (!isCovered) for (const id of absent) if (ofTable.includes(id)) this.unfinished.add(id);
     await this.verify(problems, given);
     for (let round = 0; round < ROUNDS_MAX && (await this.fold(problems, [...masked.keys()]));) round++;
@@ -189,7 +191,7 @@ class Search {
    */
   private async reproduce(suspects: readonly Suspect[]): Promise<readonly Problem[]> {
     const made = new Map(
-      suspects.map((one) => [one, this.tools.runs.completedRuns(one.proof.scenario, 'findings').length]),
+      suspects.map((suspect) => [suspect, this.tools.runs.completedRuns(suspect.proof.scenario, 'findings').length]),
     );
     const samples = await this.sample(suspects, (suspect, outcomes) =>
       outcomes.length === 0 || badRuns(suspect, outcomes).length > 0

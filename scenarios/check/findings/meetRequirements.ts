@@ -64,21 +64,25 @@ export const meetRequirements = async (
   const tried = new Map<string, Said | null>();
   for (;;) {
     const breaches = breachesIn(current.report);
-    const remedy = breaches.flatMap((one) => remediesOf(one, current)).find((one) => !tried.has(JSON.stringify(one)));
+    const remedy = breaches
+      .flatMap((breach) => remediesOf(breach, current))
+      .find((candidate) => !tried.has(JSON.stringify(candidate)));
     if (remedy === undefined) break;
     const key = JSON.stringify(remedy);
     tried.set(key, null);
     const loaded = withFixes(current, remedy, tools.load);
     if (loaded === null) continue;
-    const aimed = breaches.filter((one) => remediesOf(one, current).some((other) => JSON.stringify(other) === key));
+    const aimed = breaches.filter((breach) =>
+      remediesOf(breach, current).some((other) => JSON.stringify(other) === key),
+    );
     const names = aimed.map(({ cell }) => cell);
     const partial = await tools.tableOf(loaded.topology, names);
     const left = breachesIn(partial);
-    const stays = (one: Breach): boolean =>
-      left.some((other) => keyOf(other) === keyOf(one) && (isOnlyAllowed(one) || !isOnlyAllowed(other)));
+    const stays = (breach: Breach): boolean =>
+      left.some((other) => keyOf(other) === keyOf(breach) && (isOnlyAllowed(breach) || !isOnlyAllowed(other)));
     if (!isFinished(partial) || aimed.every(stays)) continue;
     const report = await tools.tableOf(loaded.topology);
-    const fresh = breachesIn(report).filter((one) => !breaches.map(keyOf).includes(keyOf(one)));
+    const fresh = breachesIn(report).filter((breach) => !breaches.map(keyOf).includes(keyOf(breach)));
     if (fresh.length > 0)
       tried.set(key, said`helps, but breaks the requirements in ${listPhrase(fresh.map(({ cell }) => cell))}`);
     else if (loaded.isManual) tried.set(key, said`helps, but must be set by hand`);
@@ -97,7 +101,9 @@ export const meetRequirements = async (
     ({ told }) => String(told),
   ).map((same) => statement(said`${listPhrase([...new Set(same.map(({ cell }) => cell))])}: ${same[0].told}`));
   const added = kept.map((remedy) =>
-    statement(said`${describe(remedy)}. Cost: ${remedy.map(costOfFix).reduce((all, one) => said`${all} ${one}`)}`),
+    statement(
+      said`${describe(remedy)}. Cost: ${remedy.map(costOfFix).reduce((all, sentence) => said`${all} ${sentence}`)}`,
+    ),
   );
   return { ...current, fixes: kept.flat(), search: { added, remaining } };
 };

@@ -45,9 +45,9 @@ export const problemOf = (
   topology: Topology,
 ): Problem | null => {
   const own = proved.find(({ finding }) => finding.id === id) ?? null;
-  const harms = all.filter(({ causes }) => causes.some((one) => one.id === id));
+  const harms = all.filter(({ causes }) => causes.some((cause) => cause.id === id));
   const [worst] = harms.toSorted((left, right) => urgencyOf(severityOf(left)) - urgencyOf(severityOf(right)));
-  const proposal = worst?.causes.find((one) => one.id === id);
+  const proposal = worst?.causes.find((cause) => cause.id === id);
   if (worst === undefined || proposal === undefined) return own;
   const ofProof = harms.filter(({ row }) => row.cell === own?.finding.proof.failure);
   // The rule's own run may show a loss or downtime that is not in the table.
@@ -81,9 +81,9 @@ export const toFinding = (
     before: before === null ? null : redact(before),
     after: redact(after),
   }));
-  const change: Sentence = fixes.map(describeFix).reduce((all, one) => said`${all}; ${one}`);
+  const change: Sentence = fixes.map(describeFix).reduce((all, sentence) => said`${all}; ${sentence}`);
   const instruction = instructionOfFixes(fixes, files.length > 0);
-  const cost = fixes.map(costOfFix).reduce((all, one) => said`${all} ${one}`);
+  const cost = fixes.map(costOfFix).reduce((all, sentence) => said`${all} ${sentence}`);
   return {
     ...finding,
     phrases: Object.assign(

@@ -32,7 +32,7 @@ const isFence = (fix: Fix): fix is DirectiveFix =>
 
 /** Whether the rollout needs a SAVE first, because a server behind a shell may be killed without a final save. */
 export const savesFirst = ({ changed }: DeploymentChange): boolean =>
-  changed.some((one) => one.kind === 'redis' && one.wrapper && !hasAof(one));
+  changed.some((process) => process.kind === 'redis' && process.wrapper && !hasAof(process));
 
 /**
  * Returns the procedures to try if a direct deployment is not enough, the simplest first. `hazard` is the damage that a
@@ -78,7 +78,7 @@ export const preparations = ({ before, changed }: DeploymentChange, fixes: reado
     said`Run kubectl delete statefulset --cascade=orphan on the StatefulSets of the data nodes: their volume claims cannot be changed in place.`,
   );
   const keeping = changed.filter(
-    (one) => one.kind === 'sentinel' && one.persistentData && configFileOf(one) === 'kept',
+    (process) => process.kind === 'sentinel' && process.persistentData && configFileOf(process) === 'kept',
   );
   const settings = fixes.flatMap(sentinelSetting);
   const setSentinels = (settings.length === 0 ? [] : monitoredBy(keeping)).map((name): Step => ({

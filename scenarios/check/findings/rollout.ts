@@ -108,7 +108,8 @@ const attemptOf = (release: Release, { platform, shown: all }: RolloutTools): At
   const replacing = singleFailures(release.before)
     .filter(({ failures }) =>
       failures.every(
-        (one) => isMaintenance(one) && change.changed.some(({ name }) => one.component.processes.includes(name)),
+        (failure) =>
+          isMaintenance(failure) && change.changed.some(({ name }) => failure.component.processes.includes(name)),
       ),
     )
     .map(({ name }) => name);
@@ -254,7 +255,7 @@ const withConditions = (rollout: Rollout, { before, changed }: DeploymentChange)
   if (conditions.length === 0) return rollout;
   return {
     ...rollout,
-    conditions: conditions.map((one) => renderMessage(one)),
+    conditions: conditions.map((condition) => renderMessage(condition)),
     phrases: { ...rollout.phrases, ...phrasesOf(conditions) },
   };
 };

@@ -24,8 +24,8 @@ const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
  * Returns a proof, with its control, that powers off the primary's machine and, unless `isShared`, a sentinel's too.
  */
 const withSentinelDown = (primary: ProcessSpec, isShared: boolean): Pick<Suspicion, 'proof' | 'control'> => {
-  const both = caseProofOf((one) => {
-    const hosts = new Set([primary, ...sentinelsOf(one)].map((process) => hostOf(one, process)));
+  const both = caseProofOf((topology) => {
+    const hosts = new Set([primary, ...sentinelsOf(topology)].map((process) => hostOf(topology, process)));
     return [...hosts].slice(0, 2).map((host) => `${host}/power`);
   });
   return isShared

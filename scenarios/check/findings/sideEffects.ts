@@ -26,7 +26,9 @@ export const sideEffectsOf = async (before: FaultTable, after: CheckReport): Pro
 const worsened = (before: readonly CheckRow[], { faults, isCache }: CheckReport): readonly SideEffect[] =>
   faults.toSorted(byHarm).flatMap((row) => {
     const same = before.filter(({ cell }) => cell === row.cell);
-    const earlier = worstRows(same.length > 0 ? same : before.filter((one) => faultKindOf(one) === faultKindOf(row)));
+    const earlier = worstRows(
+      same.length > 0 ? same : before.filter((check) => faultKindOf(check) === faultKindOf(row)),
+    );
     return (earlier === null ? [] : rowChanges(earlier, row, row.cell)).flatMap((change) =>
       change.direction === 'worse'
         ? [

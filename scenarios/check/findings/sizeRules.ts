@@ -51,7 +51,10 @@ const isInterrupted =
   (cause: SizeCause, during?: Interruption['during'], node?: string) =>
   ({ outcome }: CaseOutcome): boolean =>
     outcome.size?.interruptions.some(
-      (one) => one.cause === cause && (during ?? one.during) === one.during && (node ?? one.node) === one.node,
+      (interruption) =>
+        interruption.cause === cause &&
+        (during ?? interruption.during) === interruption.during &&
+        (node ?? interruption.node) === interruption.node,
     ) === true;
 
 /** Rounds a size up to whole MB, or to whole GB above 2 GB. */

@@ -33,9 +33,9 @@ const firstOf = (process: ProcessSpec, name: string): readonly string[] =>
 
 /** The hosts that sentinels are configured with or learn, those of primaries first. */
 export const hostsOf = (topology: Topology): readonly string[] => [
-  ...sentinelsOf(topology).flatMap((one) => settingsOf(one, 'monitor').flatMap((words) => words.slice(1, 2))),
+  ...sentinelsOf(topology).flatMap((process) => settingsOf(process, 'monitor').flatMap((words) => words.slice(1, 2))),
   ...dataNodesOf(topology).flatMap((node) => firstOf(node, 'replicaof')),
-  ...sentinelsOf(topology).flatMap((one) => settingsOf(one, 'announce-ip').flat()),
+  ...sentinelsOf(topology).flatMap((process) => settingsOf(process, 'announce-ip').flat()),
   ...dataNodesOf(topology).flatMap((node) => firstOf(node, 'replica-announce-ip')),
 ];
 
@@ -86,7 +86,7 @@ export const slowDns: FindingRule = {
       }),
     );
     // `docker stack deploy` has no `dns_opt`, and Docker forwards a name with a dot in any case.
-    const isFixable = first.restartDelays === undefined && !names.some((one) => one.includes('.'));
+    const isFixable = first.restartDelays === undefined && !names.some((candidate) => candidate.includes('.'));
     return {
       says: said`while ${name} is stopped, a DNS server that takes ${time} to deny its name blocks the failover`,
       where: originsOf(sentinels),

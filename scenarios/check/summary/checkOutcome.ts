@@ -187,7 +187,9 @@ const omissionLines = ({ omissions }: Scope): readonly Line[] =>
           'warning',
           phrase('gate.omissions', { names: [...new Set(omissions.map(({ name }) => name))].join(', ') }),
         ),
-        ...(runOmissionsOf([{ omissions }]).omissions ?? []).map((one) => line('omissions', 'warning', one.phrase)),
+        ...(runOmissionsOf([{ omissions }]).omissions ?? []).map((omission) =>
+          line('omissions', 'warning', omission.phrase),
+        ),
       ];
 
 const resultLines = (facts: CheckFacts): readonly Line[] => [

@@ -37,7 +37,7 @@ export const headlineOf = (report: CheckReport, topology: Topology, findings: re
   const beyond = lossHarm(lead) === HARM.emptied || isCache === true ? [] : beyondTable(findings, false);
   return [
     ...[lead, ...second].map((row) => sentenceOf(row, report, topology)),
-    ...(findings.some((one) => one.neverFailsOver)
+    ...(findings.some((finding) => finding.neverFailsOver)
       ? [said`This deployment never fails over, even with every sentinel up.`]
       : []),
     ...beyond,
@@ -92,11 +92,11 @@ const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology)
 const boundsOf = ({ faults, isCache, outcome: { coverage } }: CheckReport): Said => {
   const [, lossMs] = worstOf(
     faults.map(({ outcome }) => lossSeverity(outcome.data)),
-    (one) => one,
+    (severity) => severity,
   ) ?? [0, 0];
   const [, downMs] = worstOf(
     faults.map(({ outcome }) => downtimeSeverity(outcome.downtime)),
-    (one) => one,
+    (severity) => severity,
   ) ?? [0, 0];
   const which = coverage.only === null ? said`After each fault of the table` : said`After the selected faults`;
   const outage = downMs === 0 ? said`writes continue` : said`the downtime is at most ${roughDuration(downMs)}`;

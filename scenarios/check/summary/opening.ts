@@ -221,8 +221,8 @@ const changeLines = ({
 }: OpeningFacts): readonly OpeningLine[] => {
   // Earlier releases stored no decisions, and proposed the most severe finding.
   const isOlder = findings.some(({ mend }) => mend !== null && mend.decision === undefined);
-  const first = findings.find((one) =>
-    isOlder ? one.isAdvisory !== true && one.afterMends !== true : one.first !== undefined,
+  const first = findings.find((finding) =>
+    isOlder ? finding.isAdvisory !== true && finding.afterMends !== true : finding.first !== undefined,
   );
   if (first !== undefined) {
     const [lead] = rankedRows(report);

@@ -120,7 +120,7 @@ const summaryText = (style: Style, { outcome }: CheckReport, isWanted: (topic: C
     .join('\n');
 
 const oneFinding = (style: Style, { findings, report, locate }: PrintableCheck, id: string): string => {
-  const finding = findings.find((one) => one.id === id);
+  const finding = findings.find((candidate) => candidate.id === id);
   if (finding !== undefined) return findingText(style, finding, locate);
   const others = findings.map((one) => one.id).join(', ');
   const none = translate`The check of ${report.topology} has no finding ${id}.`;

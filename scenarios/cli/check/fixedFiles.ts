@@ -74,12 +74,12 @@ export const writeFixed = (
   }
   const changed = changedFiles(before, fixed.deployment, targets.place);
   const copies = changed.map(({ file, after }) => ({ path: fixedCopyPath(file), text: after.replace(/\n$/, '') }));
-  const foreign = changed.filter((one) => !isOnDisk(one));
+  const foreign = changed.filter((file) => !isOnDisk(file));
   for (const { file } of foreign)
     warn(translate`--fix: a patch cannot change ${file}; use ${fixedCopyPath(file)} instead`);
-  for (const { file } of changed.filter((one) => one.before === null))
+  for (const { file } of changed.filter((candidate) => candidate.before === null))
     warn(translate`--fix: check reads the new ${file} only with --place, or with placement in faultline.yaml`);
-  const patched = changed.filter(isOnDisk).map((one) => ({ ...one, file: realPath(one.file) }));
+  const patched = changed.filter(isOnDisk).map((file) => ({ ...file, file: realPath(file.file) }));
   const base = patchBaseDirectory(patched.map(({ file }) => file));
   const diff = unifiedDiff(
     patched.map((one) => ({ ...one, file: pathFrom(base, one.file) })),

@@ -42,9 +42,11 @@ export const shortReport = (given: Style, result: PrintableCheck, more: readonly
   const notes = [...cautionLines(style, findings), ...warningLines(style, report)].join('\n');
   const ordered = inReadingOrder(findings);
   const partsWith = (count: number): readonly string[] =>
-    [...before, ordered.map((one, index) => findingText(style, one, result, index < count)).join('\n'), notes].filter(
-      (part) => part !== '',
-    );
+    [
+      ...before,
+      ordered.map((finding, index) => findingText(style, finding, result, index < count)).join('\n'),
+      notes,
+    ].filter((part) => part !== '');
   const commands = nextLines(style, result);
   const status =
     result.isGated || opening[0]?.tone !== 'bad'

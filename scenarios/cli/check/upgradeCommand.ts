@@ -93,7 +93,7 @@ const show = (
   own: CustomModules,
 ): Promise<number> => {
   const name = flags.show ?? '';
-  const course = courses.find((one) => one.name === name);
+  const course = courses.find((candidate) => candidate.name === name);
   if (course === undefined)
     throw new ConfigError(
       said`--show: ${unknownName(

@@ -74,7 +74,7 @@ const isRemodelled = ({ inputs, outcome }: BaselineDocument, topology: Topology)
   if (inputs === undefined || !isOfEarlierRules(inputs) || inputs.fingerprint === fingerprintOf(topology)) return false;
   const { omissions } = outcome.scope;
   const earlier = omissions.length === 0 ? without(topology, 'omissions') : { ...topology, omissions };
-  return [topology, earlier].some((one) => fingerprintOf(one, LATER_FIELDS) === inputs.fingerprint);
+  return [topology, earlier].some((candidate) => fingerprintOf(candidate, LATER_FIELDS) === inputs.fingerprint);
 };
 
 /** Returns the inputs of a finished check, which its report stores for use as a baseline. */

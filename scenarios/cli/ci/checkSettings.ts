@@ -59,14 +59,14 @@ export const withFoldersSearched = ({ files, overrides }: DeploymentPaths): Depl
   const found = files.map((path): DeploymentPaths =>
     isFolder(path) ? findDeployment(path) : { files: [path], overrides: [] },
   );
-  const early = found.slice(0, -1).find((one) => one.overrides.length > 0);
+  const early = found.slice(0, -1).find((paths) => paths.overrides.length > 0);
   // Overrides apply to the last project only.
   if (early !== undefined)
     throw new ConfigError(said`${pathArguments(early)}: a folder with an override file must be the last argument`);
   return {
-    files: found.flatMap((one) => one.files),
-    overrides: [...found.flatMap((one) => one.overrides), ...overrides],
-    below: found.flatMap((one) => one.below ?? []),
+    files: found.flatMap((paths) => paths.files),
+    overrides: [...found.flatMap((paths) => paths.overrides), ...overrides],
+    below: found.flatMap((paths) => paths.below ?? []),
   };
 };
 

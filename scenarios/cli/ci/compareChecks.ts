@@ -210,7 +210,9 @@ const compareFindings = (
   const ids = findings.map(({ id }) => id);
   const counted = findings.filter(({ isAdvisory }) => isAdvisory !== true).map(({ id }) => id);
   const added = counted.filter((id) => !baseline.findings.includes(id) && !accepted.includes(id));
-  const renamed = findings.flatMap((one) => (added.includes(one.id) && isOldHarm(one, baseline, faults) ? one.id : []));
+  const renamed = findings.flatMap((finding) =>
+    added.includes(finding.id) && isOldHarm(finding, baseline, faults) ? finding.id : [],
+  );
   const fresh = added.filter((id) => !renamed.includes(id));
   const gone = baseline.findings.filter((id) => !ids.includes(id));
   const wasSought = (id: string): boolean => baseline.inputs.rules.includes(id);

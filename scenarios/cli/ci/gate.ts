@@ -82,7 +82,7 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
   const findings = own
     .map((finding): JudgedFinding => {
       const { id, severity = severityOf(id) } = finding;
-      const reason = acceptances.find((one) => one.id === id)?.reason ?? null;
+      const reason = acceptances.find((acceptance) => acceptance.id === id)?.reason ?? null;
       // If the baseline's release knew this finding but skipped the search for it, judge it by its severity instead.
       const isCovered =
         baseline !== null &&
@@ -174,7 +174,7 @@ const missingEvidence = (
 /** The fields that the decision adds to the JSON report, or replaces in it. */
 export const gateJson = ({ findings }: DeploymentCheck, gate: GateDecision): GateResults => ({
   findings: findings.map((finding) => {
-    const reason = gate.findings.find((one) => one.finding === finding)?.accepted ?? null;
+    const reason = gate.findings.find((candidate) => candidate.finding === finding)?.accepted ?? null;
     // `afterMends` is kept for compatibility. Problems that appear only after a fix are listed in `mend.folded`.
     return { afterMends: false, ...finding, ...(reason === null ? {} : { accepted: { reason } }) };
   }),

@@ -89,7 +89,9 @@ const resultOf = (diagnostic: Diagnostic, ruleIndex: number): object => {
 
 /** Renders the diagnostics as a SARIF log. `version` is Faultline's version. */
 export const sarifText = (diagnostics: readonly Diagnostic[], version: string): string => {
-  const firsts = diagnostics.filter(({ rule }, index) => diagnostics.findIndex((one) => one.rule === rule) === index);
+  const firsts = diagnostics.filter(
+    ({ rule }, index) => diagnostics.findIndex((diagnostic) => diagnostic.rule === rule) === index,
+  );
   const results = diagnostics.map((diagnostic) =>
     resultOf(
       diagnostic,

@@ -258,7 +258,7 @@ const orderRows = (
   return names.map((part) => ({
     part,
     orders: Object.fromEntries(
-      columns.map(({ world }) => [world, parts.get(world)?.find((one) => one.part === part)?.usual ?? []]),
+      columns.map(({ world }) => [world, parts.get(world)?.find((orders) => orders.part === part)?.usual ?? []]),
     ),
   }));
 };

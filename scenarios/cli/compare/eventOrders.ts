@@ -65,9 +65,11 @@ export const orderDifferences = (
   left: readonly RoleEventOrders[],
   right: readonly RoleEventOrders[],
 ): readonly string[] =>
-  left.flatMap((one) => {
-    const other = right.find(({ part }) => part === one.part);
-    return other === undefined ? [] : [...contradictions(one, other), ...missing(one, other), ...missing(other, one)];
+  left.flatMap((orders) => {
+    const other = right.find(({ part }) => part === orders.part);
+    return other === undefined
+      ? []
+      : [...contradictions(orders, other), ...missing(orders, other), ...missing(other, orders)];
   });
 
 const contradictions = (left: RoleEventOrders, right: RoleEventOrders): readonly string[] => {

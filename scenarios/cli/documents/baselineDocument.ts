@@ -1,6 +1,7 @@
 /** The parts of the JSON document of `check` that concern baselines. */
 import type { Statement } from '../../../sim/results/outcome.ts';
-import { type RowChange, TOLERANCE } from '../../check/rowChanges.ts';
+import type { TOLERANCE } from '../../check/rowChanges.ts';
+import { type RowChange } from '../../check/rowChanges.ts';
 
 /** The inputs of a check, for later comparisons. */
 export interface CheckInputs {

@@ -53,7 +53,7 @@ const checkFlags = (paths: readonly string[], { scenario, html, why }: ExplainFl
     throw new ConfigError(said`--scenario: the name of the file must end in .json`);
   for (const [flag, path] of Object.entries({ '--scenario': scenario, '--html': html })) {
     checkOutput(flag, path);
-    if (path !== undefined && paths.some((one) => resolve(one) === resolve(path)))
+    if (path !== undefined && paths.some((candidate) => resolve(candidate) === resolve(path)))
       throw new ConfigError(said`${flag}: ${path} is one of the logs; choose another name`);
   }
 };
@@ -63,7 +63,8 @@ const nextStep = (
   paths: readonly string[],
   flags: ExplainFlags,
 ): readonly string[] => {
-  if (flags.scenario !== undefined || !primaries.some((one) => isWorthTrying(one, report.nodes.length))) return [];
+  if (flags.scenario !== undefined || !primaries.some((primary) => isWorthTrying(primary, report.nodes.length)))
+    return [];
   const window = (['since', 'until'] as const).flatMap((name) =>
     flags[name] === undefined ? [] : [`--${name}`, flags[name]],
   );

@@ -129,18 +129,18 @@ const incidentText = (layout: Layout, incident: LogIncident): readonly string[] 
   const rows = incidentLines(incident).flatMap(({ title, statements }): readonly Row[] => {
     const label = style.colours.bold(localize(title));
     if (size === WHOLE)
-      return statements.map((one, index) => [
+      return statements.map((statement, index) => [
         index === 0 ? label : '',
-        localize(assumingPhrase(one, false)),
-        one.basis === 'advice' ? [] : one.lines,
+        localize(assumingPhrase(statement, false)),
+        statement.basis === 'advice' ? [] : statement.lines,
       ]);
     const texts = statements
-      .filter((one) => !elsewhere.some(({ text }) => text.includes(one.text)))
-      .map((one) => localize(assumingPhrase(one, true)));
+      .filter((statement) => !elsewhere.some(({ text }) => text.includes(statement.text)))
+      .map((statement) => localize(assumingPhrase(statement, true)));
     return texts.length === 0 ? [] : [[label, [...new Set(texts)].slice(0, SENTENCES_MAX).join(' '), []]];
   });
   const events = eventsOf(incident, size.events).map(
-    (one) => [one.event?.atMs ?? 0, localize(eventPhrase(one)), one.lines] as const,
+    (statement) => [statement.event?.atMs ?? 0, localize(eventPhrase(statement)), statement.lines] as const,
   );
   return [
     byDay(layout, events),
@@ -178,7 +178,7 @@ const messagesText = (layout: Layout): string => {
   const rest = messages.length - size.messages;
   const more = rest > 0 ? [translate`${rest} more {0|message is|messages are} explained by --verbose.`] : [];
   return [
-    ...messages.slice(0, size.messages).map((one, index) => messageText(layout, one, messages[index - 1])),
+    ...messages.slice(0, size.messages).map((message, index) => messageText(layout, message, messages[index - 1])),
     ...more,
   ].join('\n\n');
 };
@@ -197,15 +197,15 @@ const textIn = (layout: Layout, report: LogReport, [gravest, ...others]: readonl
   const briefs = others
     .slice(0, size.rows)
     .sort((left, right) => left.fromMs - right.fromMs)
-    .map((one) => [one.fromMs, localize(one.summary.phrase), one.summary.lines] as const);
+    .map((incident) => [incident.fromMs, localize(incident.summary.phrase), incident.summary.lines] as const);
   const lines = unexplained.slice(0, size.rows).map((one): Row => ['', localize(unexplainedPhrase(one)), [one]]);
   return [
     isFirst ? messages : '',
-    layout.headline.map((one) => headingText(layout, one)).join('\n'),
+    layout.headline.map((statement) => headingText(layout, statement)).join('\n'),
     ...(size === WHOLE
-      ? incidents.flatMap((one) => [
-          incidents.length > 1 ? headingText(layout, one.summary) : '',
-          ...incidentText(layout, one),
+      ? incidents.flatMap((incident) => [
+          incidents.length > 1 ? headingText(layout, incident.summary) : '',
+          ...incidentText(layout, incident),
         ])
       : [
           ...(gravest === undefined ? [] : incidentText(layout, gravest)),
@@ -234,6 +234,8 @@ export const reportText = (given: Style, report: LogReport, isVerbose: boolean):
 
 /** Formats the paragraph on the limits of the analysis, with the sentences in `more` appended. */
 export const limitsText = (style: Style, report: LogReport, more: readonly string[]): string =>
-  linesOf(style, [...limitPhrases(report).map((one) => localize(one)), ...more].join(' '), narrowed(style).width).join(
-    '\n',
-  );
+  linesOf(
+    style,
+    [...limitPhrases(report).map((phrase) => localize(phrase)), ...more].join(' '),
+    narrowed(style).width,
+  ).join('\n');

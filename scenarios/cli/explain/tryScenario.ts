@@ -41,7 +41,7 @@ const outageDurationOf = ({ fromMs, toMs, outage }: IncidentFindings): number =>
 const scenarioOf = (analysis: LogAnalysis, name: string): InferredScenario | null => {
   const { history, primaries, report } = analysis;
   const [found] = primaries
-    .filter((one) => hasScenario(one) && unsupportedFault(one) === null)
+    .filter((primary) => hasScenario(primary) && unsupportedFault(primary) === null)
     .sort((a, b) => outageDurationOf(b.incident) - outageDurationOf(a.incident));
   if (found !== undefined) return failureScenario(analysis, found, name);
   return report.incidents.flatMap((incident) => overflowScenario(history, incident, name) ?? []).at(-1) ?? null;
@@ -56,7 +56,7 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
     quiet: flags.quiet === true,
   });
   const inferred = scenarioOf(analysis, basename(path).replace(/\.json$/i, '') || 'outage');
-  const faults = analysis.primaries.filter(hasScenario).flatMap((one) => unsupportedFault(one) ?? []);
+  const faults = analysis.primaries.filter(hasScenario).flatMap((primary) => unsupportedFault(primary) ?? []);
   if (inferred === null && faults.length > 0)
     throw new ConfigError(
       said`--scenario: a scenario cannot simulate ${joinMessages(faults, 'list')}; run explain without --scenario for the report`,
@@ -77,7 +77,7 @@ export const tryScenario = async (analysis: LogAnalysis, path: string, flags: Ex
   const { assumptions } = inferred;
   const { kind, node, fromMs } = inferred.incident;
   const leftOut = analysis.report.incidents
-    .filter((one) => one.kind !== kind || one.node !== node || one.fromMs !== fromMs)
+    .filter((incident) => incident.kind !== kind || incident.node !== node || incident.fromMs !== fromMs)
     .map(incidentTitle);
   const style = styleFor(process.stdout);
   const lines = [

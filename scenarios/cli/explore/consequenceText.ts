@@ -15,8 +15,8 @@ export const consequenceLines = (consequences: readonly Consequence[]): readonly
 /** The number of characters at which log messages are truncated. `--json` prints them in full. */
 const MESSAGE_SHOWN_MAX = 120;
 
-const logLineText = (one: NodeLogLine | null): string => {
-  if (one === null) return translate`nothing more is logged`;
-  const { atMs, node, message } = one;
+const logLineText = (line: NodeLogLine | null): string => {
+  if (line === null) return translate`nothing more is logged`;
+  const { atMs, node, message } = line;
   return translate`at ${seconds(atMs)} ${node} logs "${message.length > MESSAGE_SHOWN_MAX ? `${message.slice(0, MESSAGE_SHOWN_MAX)}…` : message}"`;
 };

@@ -25,7 +25,7 @@ export const printExplored = async (
   pace: SearchThroughput | null,
 ): Promise<number> => {
   const reports: ExploreReport[] = [];
-  for (const one of explored) reports.push(await exploreReport(one, options, outputs));
+  for (const campaign of explored) reports.push(await exploreReport(campaign, options, outputs));
   if (options.junit !== null) outputs.write(options.junit, () => junitText(reports).trimEnd());
   if (options.json) print(JSON.stringify(reports.length === 1 ? reports[0] : reports, null, 2));
   else if (options.quiet) {
@@ -50,7 +50,7 @@ export const printExplored = async (
     const style = styleFor(process.stdout);
     print(
       reports
-        .map((one, index) => exploreText(style, one, explored[index] as FinishedCampaign, pace, options.verbose))
+        .map((report, index) => exploreText(style, report, explored[index] as FinishedCampaign, pace, options.verbose))
         .join('\n\n'),
     );
   }

@@ -199,7 +199,7 @@ const worstOf = ({ best, firsts, features }: CampaignState, objective: Objective
   if (objective !== 'rare') return best[objective][0];
   const [first, ...others] = firsts;
   return others.reduce(
-    (rarest, one) => (rarity(one, features) < rarity(rarest as InterestingRun, features) ? one : rarest),
+    (rarest, run) => (rarity(run, features) < rarity(rarest as InterestingRun, features) ? run : rarest),
     first,
   );
 };

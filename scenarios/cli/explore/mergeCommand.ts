@@ -154,7 +154,9 @@ const mergeAll = async (searches: readonly Shards[], search: Search): Promise<re
 /** Returns a shard's shrunk version of the merged group's smallest run, or null if no shard shrank that run. */
 const shrunkIn = (shards: Shards, group: FailureGroup): ShrunkFailure | null => {
   for (const { state, shrunk } of shards) {
-    const index = state.groups.findIndex((one) => sameGroup(one, group) && one.smallest.seed === group.smallest.seed);
+    const index = state.groups.findIndex(
+      (candidate) => sameGroup(candidate, group) && candidate.smallest.seed === group.smallest.seed,
+    );
     const found = shrunk[index] ?? null;
     if (found !== null) return found;
   }

@@ -8,7 +8,7 @@ import type { Bounds, ResolvedScenario } from '../../../sim/scenario.ts';
 
 /** Validates a version name. Throws a `ConfigError` that names `flag` if the version is unknown. */
 export const versionNamed = (flag: string, name: string): VersionName => {
-  const known = VERSION_NAMES.find((one) => one === name);
+  const known = VERSION_NAMES.find((candidate) => candidate === name);
   if (known === undefined) throw new ConfigError(said`${flag}: ${unknownName(said`version`, name, VERSION_NAMES)}`);
   return known;
 };

@@ -16,7 +16,7 @@ const workRows = (apps: readonly AppReport[]): readonly (readonly string[])[] =>
   [...new Set(apps.flatMap(({ progress = [] }) => progress.map(({ work }) => work)))].map((work) => [
     `  ${escapeControls(work)}`,
     ...apps.map(({ progress }) => {
-      const own = progress?.find((one) => one.work === work);
+      const own = progress?.find((candidate) => candidate.work === work);
       return own === undefined ? '-' : downtimeText(own.downtime);
     }),
   ]);

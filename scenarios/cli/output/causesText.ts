@@ -65,7 +65,7 @@ export const causesTable = (style: Style, { explanation }: RunReport, causes: Ca
   const rows = [
     rowOf([], original, ''),
     ...experiments
-      .filter((one) => !isObvious(one))
+      .filter((experiment) => !isObvious(experiment))
       .map(({ changes, result, price }) => rowOf(changes, result, localize(price?.phrase))),
     ...[...unneeded, ...fixes].flatMap(({ result, ...change }) => {
       if (result === undefined) return [];
@@ -120,7 +120,7 @@ export const causeLines = ({ harms, experiments, undecided, runs }: Causes): rea
 /** The commands that repeat the experiments, and the names of all other changes. */
 export const causeDetails = (style: Style, { experiments, tried, undecided }: Causes): string => {
   const names = (changes: readonly ChangeReport[]): string => escapeControls(changes.map(({ id }) => id).join(', '));
-  const seeds = [...new Set(experiments.flatMap((one) => one.seeds))].sort((left, right) => left - right);
+  const seeds = [...new Set(experiments.flatMap((experiment) => experiment.seeds))].sort((left, right) => left - right);
   return [
     ...(experiments.length === 0
       ? []

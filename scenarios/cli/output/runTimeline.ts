@@ -54,7 +54,8 @@ export const timelineText = (
   const changed = ({ states }: NodeHistory): number =>
     states.filter(
       ({ fromMs, state }, index) =>
-        fromMs >= firstMs && [state, states[index - 1]?.state].some((one) => one !== 'replica' && one !== 'stale'),
+        fromMs >= firstMs &&
+        [state, states[index - 1]?.state].some((candidate) => candidate !== 'replica' && candidate !== 'stale'),
     ).length;
   const nodeHistories = histories.filter((node) => verbose || changed(node) > 0);
   if (nodeHistories.length === 0) return '';
@@ -119,7 +120,9 @@ const stateOf =
   ({ states }: NodeHistory) =>
   (fromMs: number, toMs: number): LaneState => {
     const inside = states
-      .filter((one, index) => (index === 0 || one.fromMs < toMs) && (states[index + 1]?.fromMs ?? Infinity) > fromMs)
+      .filter(
+        (state, index) => (index === 0 || state.fromMs < toMs) && (states[index + 1]?.fromMs ?? Infinity) > fromMs,
+      )
       .map(({ state }) => state);
     return STATE_PRIORITY.find((state) => inside.includes(state)) ?? 'down';
   };

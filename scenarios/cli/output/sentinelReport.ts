@@ -51,11 +51,11 @@ export const sentinelsText = (style: Style, { sentinels }: RunReport): string =>
     table(
       style,
       ['sentinel', 'state', 'monitors', 'primary', 'current epoch', 'config epoch'],
-      sentinels.flatMap((one) => {
-        const state = `${localize(undefined, one.state)}${one.isTilted ? ', TILT' : ''}`;
-        if (one.watched.length === 0) return [[one.name, state, '-', '-', '-', '-']];
-        return one.watched.map((watched) => [
-          one.name,
+      sentinels.flatMap((sentinel) => {
+        const state = `${localize(undefined, sentinel.state)}${sentinel.isTilted ? ', TILT' : ''}`;
+        if (sentinel.watched.length === 0) return [[sentinel.name, state, '-', '-', '-', '-']];
+        return sentinel.watched.map((watched) => [
+          sentinel.name,
           state,
           watched.name,
           watched.primary ?? '-',

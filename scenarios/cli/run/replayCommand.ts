@@ -36,7 +36,7 @@ export const replayCommand = async (path: string, flags: RunFlags): Promise<numb
   const hashAsSaved = report.traceHash === saved.traceHash;
   const { failure } = saved;
   const failures = failureClasses(report);
-  const isThere = failure !== undefined && failures.some((one) => sameFailure(one, failure));
+  const isThere = failure !== undefined && failures.some((candidate) => sameFailure(candidate, failure));
   // If the custom code that detected the failure is not loaded, it is unknown (null) whether the failure is gone.
   const failsAsSaved =
     failure === undefined || (!isThere && input.unjudged !== undefined && input.unjudged !== null) ? null : isThere;
@@ -99,12 +99,12 @@ const runAgain = async (
 };
 
 const failureLine = (saved: FailureClass, failures: readonly FailureClass[]): string => {
-  const same = failures.find((one) => sameFailure(one, saved));
+  const same = failures.find((failure) => sameFailure(failure, saved));
   const { check, cause } = labelsOf(same ?? saved);
   // The cause is an untranslated English pattern, so show it only in English output.
   const then = isEnglish() ? `${check} (${cause})` : check;
   if (same !== undefined) return translate`reproduces the saved failure: ${then}`;
-  const other = failures.find((one) => one.check === saved.check);
+  const other = failures.find((failure) => failure.check === saved.check);
   const gone = translate`no longer reproduces the saved failure: ${then}`;
   return other === undefined ? gone : translate`${gone}; it now fails ${check} (${labelsOf(other).cause})`;
 };

@@ -127,7 +127,7 @@ export class Destinations {
     // A service may share the network of a server's container.
     const shared = listening.find(({ machine }) => machine === service?.host);
     if (shared !== undefined || (service !== undefined && service.host !== DOCKER_HOST)) return shared;
-    const publisher = published.find((one) => one.port === port)?.process;
+    const publisher = published.find((candidate) => candidate.port === port)?.process;
     if (publisher !== undefined) return processes.find(({ name }) => name === publisher);
     const [only, other] = listening.filter(
       ({ isContainer, machine }) => isContainer !== true || machine === DOCKER_HOST,

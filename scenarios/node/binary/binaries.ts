@@ -67,7 +67,10 @@ const serverFile = (word: string): ServerFile => {
   const directories = given.includes('/')
     ? []
     : (process.env['PATH'] ?? '').split(delimiter).filter((one) => one !== '');
-  return { name, ...fileAt('--binary', given, directories.map((one) => resolve(join(one, given))).find(isExecutable)) };
+  return {
+    name,
+    ...fileAt('--binary', given, directories.map((directory) => resolve(join(directory, given))).find(isExecutable)),
+  };
 };
 
 /**
@@ -76,7 +79,7 @@ const serverFile = (word: string): ServerFile => {
 export const readBinaries = (servers: readonly string[], modules: readonly string[]): Binaries => {
   if (servers.length === 0) throw new ConfigError(said`--binary-module: requires --binary`);
   const files = servers.map(serverFile);
-  const twice = files.find(({ name }, index) => files.findIndex((one) => one.name === name) !== index);
+  const twice = files.find(({ name }, index) => files.findIndex((file) => file.name === name) !== index);
   if (twice !== undefined)
     throw new ConfigError(
       twice.name === ''

@@ -93,7 +93,7 @@ class RealServers implements BinaryRun {
     const output: Output = { last: [], hasCrashReport: false };
     const { last } = output;
     const valueOf = (name: string): string | undefined =>
-      start.directives.findLast((one) => one.name === name)?.values[0];
+      start.directives.findLast((directive) => directive.name === name)?.values[0];
     const guest = new Guest(host, {
       channel,
       // Use PID 1 in every container, as in production. This matters because old servers seed randomness with the PID.

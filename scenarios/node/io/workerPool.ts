@@ -122,7 +122,7 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
   private giveUp(busy: ReadonlyMap<Worker, () => void>): void {
     for (const [worker, leave] of busy) {
       leave();
-      this.workers = this.workers.filter((one) => one !== worker);
+      this.workers = this.workers.filter((candidate) => candidate !== worker);
       void worker.terminate();
     }
   }

@@ -144,7 +144,7 @@ export class ControlServer {
 
   private async dispatch(request: IncomingMessage, path: string, query: string): Promise<unknown> {
     if (path === '/openapi.json' && request.method === 'GET') return openApi();
-    const route = ROUTES.find((one) => one.path === (path.replace(/\/$/, '') || '/state'));
+    const route = ROUTES.find((candidate) => candidate.path === (path.replace(/\/$/, '') || '/state'));
     if (route === undefined)
       throw new HttpError(404, said`unknown path; the paths are ${ROUTES.map((one) => one.path).join(', ')}`);
     if (route.method !== request.method) throw new HttpError(405, said`${route.path} requires ${route.method}`);

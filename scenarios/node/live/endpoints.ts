@@ -66,9 +66,9 @@ export const endpointAt = (
   const isOwn = host === '' || host === '?' || isLoopback(host);
   const addresses = addressesOf(isOwn && announcer !== null ? simulatedAddressOf(world, announcer).host : host);
   const servers = endpoints.filter(({ kind }) => kind === 'server');
-  const publisher = world.scenario.topology.published?.find((one) => one.port === port)?.process;
+  const publisher = world.scenario.topology.published?.find((candidate) => candidate.port === port)?.process;
   return (
-    servers.find((one) => one.port === port && addresses.includes(simulatedAddressOf(world, one).host)) ??
+    servers.find((server) => server.port === port && addresses.includes(simulatedAddressOf(world, server).host)) ??
     servers.find(({ name }) => name === publisher && (isOwn || host === 'host.docker.internal')) ??
     NOWHERE
   );

@@ -29,7 +29,7 @@ export class Judgements {
    * gone.
    */
   judge(require: string, number: number): Judgement {
-    const evidence = this.kept.find((one) => one.number === number);
+    const evidence = this.kept.find((candidate) => candidate.number === number);
     if (evidence === undefined) throw new LiveError(said`report ${number} is not among the latest ${KEPT_MAX}`);
     return judgeRuns(parseRunRequirements(require), [evidence], this.accepted);
   }

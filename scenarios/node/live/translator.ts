@@ -103,7 +103,10 @@ export class Translator {
     else queued?.push(translation);
     if (this.replies !== 'on' || (replies === 'skip' && mode !== 'on')) return;
     if (queued === null) this.expected.push(SUBSCRIPTION.test(name) ? name : translation);
-    else this.expected.push(name === 'exec' && queued.some((one) => one !== null) ? execTranslation(queued) : null);
+    else
+      this.expected.push(
+        name === 'exec' && queued.some((candidate) => candidate !== null) ? execTranslation(queued) : null,
+      );
   }
 
   private get next(): Expected {

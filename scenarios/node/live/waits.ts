@@ -66,7 +66,9 @@ export class Waits {
     const found = (): LiveEvent | null | undefined => {
       if (event === 'healthy')
         return run.nowMicros - this.since.atMicros >= SETTLED_MICROS && isHealthy(run.world) ? null : undefined;
-      return run.events.all.find((one) => one.id > from && one.type === event && (node ?? one.node) === one.node);
+      return run.events.all.find(
+        (candidate) => candidate.id > from && candidate.type === event && (node ?? candidate.node) === candidate.node,
+      );
     };
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => waiter.fail(this.timeout(event, timeoutMs)), timeoutMs);

@@ -229,7 +229,7 @@ export const judgeReal = (end: EndOfRun, expected: Expectations['verdicts']): re
   for (const check of consistencyChecks(end.history, names))
     judged.push({ name: check.name, isSafety: check.isSafety, ...check.finish() });
   const unseen = names
-    .filter((name) => judged.every((one) => one.name !== name))
+    .filter((name) => judged.every((check) => check.name !== name))
     .map((name): JudgedCheck => ({
       name,
       isSafety: true,

@@ -96,7 +96,9 @@ export const shrinkRunAgainstBase = (
   let runs = 0;
   return async (scenario, seed) => {
     const report = await runner.run(scenario, seed);
-    const failures = failureClasses(report).filter((one) => one.check !== PLAN_CHECK || isTarget(one));
+    const failures = failureClasses(report).filter(
+      (candidate) => candidate.check !== PLAN_CHECK || isTarget(candidate),
+    );
     // The search has already compared the first run with the base.
     if (runs++ === 0 || !failures.some(isTarget)) return report;
     const left = await compareWithBase(report, failures, (other) =>

@@ -20,7 +20,7 @@ export const describeDifference = (
     return said`not deterministic: event ${event} at ${seconds(atMs)} differs: first ${first}, then ${second}`;
   const { app, made } = appDifference;
   const sources = new SourceMaps(modulesOf(apps));
-  const place = userFrames(made, (one) => sources.original(one))
+  const place = userFrames(made, (position) => sources.original(position))
     .map((frame) => `\n    at ${frame}`)
     .join('');
   const calls = said`not deterministic: ${app} behaved differently in two runs. At ${seconds(appDifference.atMs)}: first ${callText(appDifference.first)}, then ${callText(appDifference.second)}`;

@@ -53,7 +53,7 @@ const readResults = (value: unknown, path: string): readonly WorkResult[] => {
   let lastAt = 0;
   return readAs<unknown[]>(listOf(ANYTHING, ARRIVALS_MAX), value, path).map((item, index) => {
     const [at, work, word]: readonly unknown[] = Array.isArray(item) ? item : [];
-    const result = WORK_RESULTS.find((one) => one === word);
+    const result = WORK_RESULTS.find((candidate) => candidate === word);
     if (!isCount(at) || at < lastAt || result === undefined)
       throw new ScenarioError(said`${path}[${index}]: is not a valid result`);
     lastAt = at;

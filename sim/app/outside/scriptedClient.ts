@@ -20,8 +20,8 @@ export const scriptedClient = (
 ): OutsideSpec => {
   const used = [...new Set(commands.map(([, server]) => server))];
   const connect = (server: string, connection: number): Arrival => {
-    const process = processes.find((one) => one.name === server);
-    const machine = machines.find((one) => one.name === process?.machine);
+    const process = processes.find((candidate) => candidate.name === server);
+    const machine = machines.find((candidate) => candidate.name === process?.machine);
     const firstMs = commands.find(([, to]) => to === server)?.[0] ?? 0;
     return [
       Math.max(1, firstMs - leadMs) * MICROS_PER_MS,

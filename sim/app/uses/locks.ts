@@ -176,7 +176,8 @@ export class Locks implements UsageTracker {
     );
     // A release that waited for a connection does not apply to a lock granted in the meantime.
     const earlier = own.filter(({ grantedAt }) => grantedAt <= askedAt);
-    const hold = own.findLast((one) => one.command.connection === connection) ?? earlier.at(-1) ?? own.at(-1);
+    const hold =
+      own.findLast((candidate) => candidate.command.connection === connection) ?? earlier.at(-1) ?? own.at(-1);
     if (hold === undefined) return;
     hold.releasedAt = Math.max(hold.grantedAt, askedAt);
     const { lostAt } = hold.command.connection;

@@ -77,7 +77,11 @@ export class Messages implements UsageTracker {
    */
   subscribed(by: string, kind: ChannelKind, channel: Bytes, now: number): Subscription {
     const known = this.subscriptions.find(
-      (one) => one.by === by && one.kind === kind && one.channel === channel && !one.isConnected,
+      (subscription) =>
+        subscription.by === by &&
+        subscription.kind === kind &&
+        subscription.channel === channel &&
+        !subscription.isConnected,
     );
     if (known !== undefined) return Object.assign(known, { isConnected: true, untilAt: null, confirmedAt: now });
     const fresh = {
@@ -96,8 +100,10 @@ export class Messages implements UsageTracker {
 
   /** Ends a subscription that has lost its connection, and returns it. */
   left(by: string, channel: Bytes, now: number): Subscription | undefined {
-    const isLost = (one: Subscription): boolean => !one.isConnected && one.untilAt === null;
-    const found = this.subscriptions.findLast((one) => one.by === by && one.channel === channel && isLost(one));
+    const isLost = (subscription: Subscription): boolean => !subscription.isConnected && subscription.untilAt === null;
+    const found = this.subscriptions.findLast(
+      (subscription) => subscription.by === by && subscription.channel === channel && isLost(subscription),
+    );
     return found && Object.assign(found, { untilAt: now });
   }
 
@@ -115,7 +121,7 @@ export class Messages implements UsageTracker {
     isBroken: (subscription: Subscription) => boolean,
   ): AppMessagesReport | null {
     const all = [...this.published.values()];
-    const own = this.subscriptions.filter((one) => one.by === by);
+    const own = this.subscriptions.filter((subscription) => subscription.by === by);
     const published = all.filter((one) => one.by === by).length;
     if (published + own.length === 0 && !this.scriptUsers.has(by)) return null;
     // Messages that a server or a script publishes are seen only if they arrive.
@@ -126,9 +132,11 @@ export class Messages implements UsageTracker {
     return {
       published,
       received: own.flatMap(({ received }) => [...received.values()]).reduce((sum, count) => sum + count, 0),
-      missed: own.reduce((sum, one) => sum + missedBy(one, all, endAt), 0),
+      missed: own.reduce((sum, subscription) => sum + missedBy(subscription, all, endAt), 0),
       ...((this.scriptUsers.has(by) || own.some(isUnseen)) && { isMissedUnmeasured: true }),
-      disconnected: own.filter((one) => (one.untilAt === null && !one.isConnected) || isBroken(one)).length,
+      disconnected: own.filter(
+        (subscription) => (subscription.untilAt === null && !subscription.isConnected) || isBroken(subscription),
+      ).length,
     };
   }
 }

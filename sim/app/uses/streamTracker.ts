@@ -114,7 +114,8 @@ export class StreamTracker implements UsageTracker {
   /** Returns the application's streams whose entries cannot be tracked. */
   unmeasured(by: string): readonly string[] {
     return [...this.doubtful].filter(
-      (key) => this.readers.get(by)?.has(key) === true || this.entries.some((one) => one.by === by && one.key === key),
+      (key) =>
+        this.readers.get(by)?.has(key) === true || this.entries.some((entry) => entry.by === by && entry.key === key),
     );
   }
 
@@ -124,7 +125,9 @@ export class StreamTracker implements UsageTracker {
       (entry) =>
         entry.by === by && entry.intent.isAcknowledged && this.groups.has(entry.key) && !this.doubtful.has(entry.key),
     );
-    const readers = [...(this.readers.get(by) ?? [])].flatMap(([key, one]) => (this.doubtful.has(key) ? [] : [one]));
+    const readers = [...(this.readers.get(by) ?? [])].flatMap(([key, reader]) =>
+      this.doubtful.has(key) ? [] : [reader],
+    );
     if (own.length === 0 && readers.length === 0) return null;
     const pending = new Map<string, string>();
     for (const [mapKey, { claims, acks }] of this.claimed) {
@@ -161,7 +164,7 @@ export class StreamTracker implements UsageTracker {
     for (const { key, group, id } of taken) {
       this.readerOf(by, key, group);
       if (id === null) {
-        if (!taken.some((one) => one.key === key && one.id !== null)) this.doubtful.add(key);
+        if (!taken.some((candidate) => candidate.key === key && candidate.id !== null)) this.doubtful.add(key);
         continue;
       }
       const entry = this.byId.get(`${key}\0${id}`);

@@ -74,8 +74,8 @@ class OpenSlot {
     return this.keys.get(member) ?? 0;
   }
 
-  without(members: readonly ClusterNodeInfo[], one: ClusterNodeInfo): readonly ClusterNodeInfo[] {
-    return members.filter((member) => member !== one);
+  without(members: readonly ClusterNodeInfo[], info: ClusterNodeInfo): readonly ClusterNodeInfo[] {
+    return members.filter((member) => member !== info);
   }
 }
 

@@ -99,7 +99,9 @@ export class SlotMap {
   }
 
   private numberOf(server: ServerName): number {
-    const known = this.servers.findIndex((one) => one !== null && one.host === server.host && one.port === server.port);
+    const known = this.servers.findIndex(
+      (name) => name !== null && name.host === server.host && name.port === server.port,
+    );
     return known >= 0 ? known : this.servers.push(server) - 1;
   }
 

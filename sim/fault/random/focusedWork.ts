@@ -45,10 +45,10 @@ const PREPARATIONS: Readonly<Record<string, string>> = {
 
 /** Picks a key type and commands from those the server describes. Each type is weighted by its number of commands. */
 const pickDerivedCommands = (random: RandomStream, commands: readonly ServerCommand[]): Focus => {
-  const typed = commands.filter((one) => one.keyType !== ANY_TYPE);
+  const typed = commands.filter((command) => command.keyType !== ANY_TYPE);
   const preferred = typed.filter(({ isPreferred }) => isPreferred === true);
   const { keyType } = random.pick(preferred.length > 0 && oneIn(random, 2) ? preferred : typed);
-  const ofType = (type: string): readonly ServerCommand[] => commands.filter((one) => one.keyType === type);
+  const ofType = (type: string): readonly ServerCommand[] => commands.filter((command) => command.keyType === type);
   const chosen = [...someOf(random, ofType(keyType), [3, 5, 8]), ...someOf(random, ofType(ANY_TYPE), [0, 0, 1, 2])];
   const adding = someOf(
     random,

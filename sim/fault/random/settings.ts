@@ -141,8 +141,10 @@ export const withFurtherSettings = (
   const own = (): Directives => (isRanked ? [[rank.name, random.pick(rank.values)]] : []);
   return {
     ...topology,
-    processes: processes.map((one) =>
-      one.kind === 'redis' ? { ...one, directives: [...one.directives.filter(isKept), ...common, ...own()] } : one,
+    processes: processes.map((process) =>
+      process.kind === 'redis'
+        ? { ...process, directives: [...process.directives.filter(isKept), ...common, ...own()] }
+        : process,
     ),
   };
 };

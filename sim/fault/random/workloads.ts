@@ -51,7 +51,7 @@ const commandWork = (
   needs: WorkloadNeeds,
 ): readonly GeneratedClientWork[] => {
   const commandsOf = (families: readonly CommandFamily[]): readonly string[] =>
-    families.flatMap((one) => (isAvailable(one, needs.versions) ? one.commands : []));
+    families.flatMap((family) => (isAvailable(family, needs.versions) ? family.commands : []));
   const blocking = BLOCKING.filter(() => oneIn(random, 4));
   const families = [
     ...subsetOf(random, isCluster ? FAMILIES : [...FAMILIES, STANDALONE]),

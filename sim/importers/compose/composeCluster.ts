@@ -61,8 +61,8 @@ export const clusterOf = (
     // A script that was not understood may list more nodes.
     throw reader.unknown.has(named.key) ? asPlainImportError(error) : error;
   }
-  const [one = first] = members;
-  for (const member of members) checkReachable(reader, member, one, said`a node in its cluster`);
+  const [node = first] = members;
+  for (const member of members) checkReachable(reader, member, node, said`a node in its cluster`);
   return { create, replicas };
 };
 
@@ -119,7 +119,7 @@ const containersListedBy = (
   for (const word of nodes.text.split(/[ ,;]+/).filter((text) => text !== '')) {
     const [host = '', port = String(standard)] = word.split(':');
     const member = members.find(
-      (one) => containersAt(one, host).length > 0 || isAtHost(service, one, host, Number(port)),
+      (node) => containersAt(node, host).length > 0 || isAtHost(service, node, host, Number(port)),
     );
     const named = member === undefined ? [] : containersAt(member, host);
     const containers = named.length > 0 || member === undefined ? named : containerNames(member.service);

@@ -66,7 +66,9 @@ const resolveHostZones = (
   for (const draft of drafts) {
     const { host } = draft;
     const zones = new Set(
-      drafts.filter((one) => host !== null && one.host === host && one.zone !== null).map(({ zone }) => zone),
+      drafts
+        .filter((candidate) => host !== null && candidate.host === host && candidate.zone !== null)
+        .map(({ zone }) => zone),
     );
     const node = nodes.find(({ service }) => service.place.machine === host);
     const [zone, other] = zones;

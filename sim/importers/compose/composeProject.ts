@@ -44,10 +44,10 @@ export const readProject = (project: ComposeProject, read: ReadText): ReadProjec
     variables,
     projects.flatMap((own) => own.map(() => own[0]?.file ?? '')),
   );
-  const treeOf = (one: DeploymentFile): YamlMap => {
-    const tree = withLineOffset(readStrictYaml(one.text, one.file), all.indexOf(one) * FILE_LINES);
+  const treeOf = (file: DeploymentFile): YamlMap => {
+    const tree = withLineOffset(readStrictYaml(file.text, file.file), all.indexOf(file) * FILE_LINES);
     if (tree.kind !== 'map') throw reader.error(tree.line, 'file', said`must be a map that contains services`);
-    return withIncluded(reader, tree, one.file, read);
+    return withIncluded(reader, tree, file.file, read);
   };
   const merged = (own: readonly DeploymentFile[]): YamlMap =>
     own.map(treeOf).reduce((before, tree) => ({ ...mergeMaps(before, tree), line: before.line }));

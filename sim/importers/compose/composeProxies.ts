@@ -53,7 +53,7 @@ export interface ProxyServices {
 /** Reads the configuration of a container or pod. Throws `ScenarioError` if it is not in the files. */
 export const configOf = (reader: ComposeReader, service: ComposeService, read: ReadText): Configured => {
   const at = { file: reader.file, ...reader.locate({ line: service.line, key: service.path, text: '' }) };
-  const command = [service.entrypoint, service.command].flatMap((one) => one?.words ?? []).join(' ');
+  const command = [service.entrypoint, service.command].flatMap((argv) => argv?.words ?? []).join(' ');
   const given = [...command.matchAll(/(?:^|\s)-f\s+["']?(\/[^\s"';&|]+)/g)].map(([, path = '']) => path);
   const mounted = (path: string): ReturnType<typeof findMounted> =>
     findMounted(reader, service.mounts, path, read, at, true);
@@ -181,7 +181,7 @@ export const withComposeProxies = (
     // The proxy may reach a server through a port of the Docker host.
     locate: ({ host, port }, known) => {
       const isHost = host === 'host.docker.internal' || (isLoopback(host) ? service.place.isOnHost : isAddress(host));
-      const { process } = servers.published.find((one) => one.port === port) ?? {};
+      const { process } = servers.published.find((candidate) => candidate.port === port) ?? {};
       const server = servers.processes.find(({ name }) => name === process);
       return isHost && known.length === 0 ? locatedAt(servers, server) : null;
     },
@@ -215,8 +215,10 @@ const PORT_MAX = 65_535;
 const instanceOf = (reader: ComposeReader, servers: Deployed, service: ComposeService, name: string): ProxyInstance => {
   const { place, restart, restartsMax, replicas, addresses } = service;
   const { memoryBytesMax: _memory, ...care } = service.care;
-  const beside = servers.processes.find((one) => [one.name, ...one.aliases].includes(place.beside?.text ?? ''));
-  const neighbour = servers.machines.find((one) => (one.host ?? one.name) === place.machine);
+  const beside = servers.processes.find((process) =>
+    [process.name, ...process.aliases].includes(place.beside?.text ?? ''),
+  );
+  const neighbour = servers.machines.find((machine) => (machine.host ?? machine.name) === place.machine);
   const address = replicas === 1 ? addresses[0]?.text : undefined;
   return {
     name,

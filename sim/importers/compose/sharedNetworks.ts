@@ -42,7 +42,7 @@ const keysOf = ({ tree }: ProjectTree): readonly string[] => [
 
 /** Docker's names of a project's networks, by key. */
 const networksOf = (own: ReadTree, all: readonly ReadTree[]): ReadonlyMap<string, string> => {
-  const stated = all.filter((one) => one !== own).flatMap((one) => keysOf(one).map((key) => statedName(one, key)));
+  const stated = all.filter((tree) => tree !== own).flatMap((tree) => keysOf(tree).map((key) => statedName(tree, key)));
   const directory = own.file.split('/').at(-2)?.replace(/^\.+$/, '') ?? '';
   const project = (textAt(own.tree, 'name') || directory).toLowerCase().replace(/[^\w-]/g, '');
   // A file in the current directory does not show the name of its project, so any prefix matches.

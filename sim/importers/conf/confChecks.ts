@@ -171,8 +171,8 @@ export const checkSentinels = (servers: readonly ConfServer[], warn: (warning: S
     }),
   );
   for (const { server, name, quorum, at } of watching) {
-    const all = watching.filter((one) => one.name === name);
-    const other = all.find((one) => one.quorum !== quorum);
+    const all = watching.filter((candidate) => candidate.name === name);
+    const other = all.find((candidate) => candidate.quorum !== quorum);
     if (other !== undefined && all[0]?.server !== server) {
       warn(
         said`${formatLocation(at, server.file)}: the quorum is ${quorum}, but ${other.server.file} sets ${other.quorum}`,

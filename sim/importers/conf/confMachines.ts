@@ -106,10 +106,10 @@ const joinByLoopback = (servers: readonly ConfServer[], groups: Group[]): void =
       if (own.servers.some((other) => other !== server && other.port === port)) continue;
       // Exclude servers that are known to be at a different address.
       const [other, second] = servers.filter(
-        (one) =>
-          one !== server &&
-          one.port === port &&
-          (own.addresses.size === 0 || groupOf(groups, one).addresses.size === 0),
+        (candidate) =>
+          candidate !== server &&
+          candidate.port === port &&
+          (own.addresses.size === 0 || groupOf(groups, candidate).addresses.size === 0),
       );
       if (other === undefined || second !== undefined) continue;
       join(groups, own, groupOf(groups, other));
@@ -152,7 +152,7 @@ const resolveReference = (
       (groupOf(groups, other).addresses.size === 0 || !isAddress(host)) &&
       ![...inferred.values()].includes(other),
   );
-  const primaries = open.filter(({ references }) => !references.some((one) => one.kind === 'follows'));
+  const primaries = open.filter(({ references }) => !references.some((candidate) => candidate.kind === 'follows'));
   const candidates = kind === 'peer' || open.length === 1 ? open : primaries;
   const [target, second] = candidates;
   if (target === undefined) return null;

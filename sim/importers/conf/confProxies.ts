@@ -34,7 +34,7 @@ export const withConfProxies = (
     const isLocal = second === undefined && serversIn(given).some(({ host }) => isLoopback(host));
     const addressOf = (host: string): string | undefined => {
       const node = [...hosts].find(([place, { kind }]) => kind === 'redis' && place.startsWith(`${host}:`))?.[1];
-      return topology.machines.find((one) => one.name === node?.machine)?.address;
+      return topology.machines.find((machine) => machine.name === node?.machine)?.address;
     };
     return {
       at: { file, line: 1, key: 'file' },
@@ -70,7 +70,7 @@ const inferredHosts = (
     const at = lines[line];
     if (at === undefined || hosts.has(`${host}:${port}`) || isLoopback(host) || serversAt(topology, server).length > 0)
       continue;
-    const meant = topology.processes.find((one) => one.port === port && !listed.has(one));
+    const meant = topology.processes.find((process) => process.port === port && !listed.has(process));
     if (meant === undefined) continue;
     listed.add(meant);
     hosts.set(`${host}:${port}`, meant);

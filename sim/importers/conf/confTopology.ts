@@ -67,7 +67,7 @@ export const joinServers = (servers: readonly ConfServer[], warnings: Warnings, 
     name: servers[0]?.file ?? '',
     machines: placed.machines,
     processes,
-    ...(placed.machines.length === 1 && servers.every((one) => one.kind !== 'redis' || isLocal(one))
+    ...(placed.machines.length === 1 && servers.every((server) => server.kind !== 'redis' || isLocal(server))
       ? { isLocal: true }
       : {}),
     ...(cluster === null ? {} : { cluster: withClusterRoles(cluster, processes) }),

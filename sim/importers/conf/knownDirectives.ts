@@ -70,10 +70,10 @@ export const withKnownDirectives = (topology: Topology, as?: VersionName): Topol
     }
     if (UNCHECKED.includes(name)) return [words];
     const spellings = [words, [configOf(version).writtenName(name) ?? name, ...values]];
-    const accepted = spellings.find((one) => isAccepted(version, one));
+    const accepted = spellings.find((spelling) => isAccepted(version, spelling));
     if (accepted !== undefined) kept.add(name);
     // Keep a directive that no version accepts, so that it causes an error when the process starts.
-    else if (!VERSION_NAMES.some((one) => isAccepted(one, words))) return [words];
+    else if (!VERSION_NAMES.some((candidate) => isAccepted(candidate, words))) return [words];
     else removed.add(name);
     return accepted === undefined ? [] : [accepted];
   };

@@ -117,7 +117,10 @@ const processOf = (
   const isShared = servers.length === 1;
   const server = isShared
     ? servers[0]
-    : servers.find((one) => one.port === port && (one.addresses.length === 0 || one.addresses.includes(host)));
+    : servers.find(
+        (candidate) =>
+          candidate.port === port && (candidate.addresses.length === 0 || candidate.addresses.includes(host)),
+      );
   if (servers.length > 1 && server === undefined) {
     throw locatedError(node.at, file, said`none of the given redis.conf files matches ${host}:${port}`);
   }

@@ -39,7 +39,7 @@ const applicationIn = (
   read: ReadText,
   choice: DeploymentChoice,
 ): DeployedApplication => {
-  const documents = files.filter((one) => deploymentKind(one) === 'yaml');
+  const documents = files.filter((file) => deploymentKind(file) === 'yaml');
   if (documents.length === 0) {
     throw new ScenarioError(
       said`no service '${service}' in ${files.map(({ file }) => file).join(', ')}: this kind of file has no services; specify only the application, and it runs alongside the deployment`,

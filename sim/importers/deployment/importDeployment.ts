@@ -49,7 +49,7 @@ export const importDeployment = (
   choice: DeploymentChoice = {},
 ): Topology => {
   // Reject oversized files first, because scanning a large file takes many seconds.
-  for (const one of files) refuseLarge(one);
+  for (const file of files) refuseLarge(file);
   const texts = new SourceTexts(files, read, choice.variables);
   const versions = new ImageVersions(choice.as ?? null, choice.newest, choice.without);
   const topology = texts.guarded(() =>
@@ -83,14 +83,14 @@ const withSettings = (topology: Topology, { without }: DeploymentChoice): Topolo
 const importOrExplain: typeof importFiles = (files, read, applications, choice, versions) => {
   try {
     return importFiles(
-      files.map((one) => ({ ...one, text: withoutPrompts(one.text) })),
+      files.map((file) => ({ ...file, text: withoutPrompts(file.text) })),
       read,
       applications,
       choice,
       versions,
     );
   } catch (error) {
-    if (!(error instanceof ScenarioError) || files.some((one) => isTerraform(one) || isAnsible(one))) throw error;
+    if (!(error instanceof ScenarioError) || files.some((file) => isTerraform(file) || isAnsible(file))) throw error;
     throw (
       files
         .slice(0, FILES_MAX)

@@ -75,8 +75,10 @@ const secondsOf = (info: Info): number | null => {
 /** Returns a counter's growth per second between consecutive INFO outputs of each server. */
 const growthOf = (infos: readonly Info[], counter: string): readonly number[] =>
   groupBy(infos, ({ fields }) => fields.get('run_id')).flatMap((same) => {
-    const samples = same.map((one) => [secondsOf(one), numberIn(one, counter)]);
-    const sorted = samples.filter((one): one is [number, number] => !one.includes(null)).sort(([a], [b]) => a - b);
+    const samples = same.map((info) => [secondsOf(info), numberIn(info, counter)]);
+    const sorted = samples
+      .filter((sample): sample is [number, number] => !sample.includes(null))
+      .sort(([a], [b]) => a - b);
     return sorted.slice(1).flatMap(([seconds, offset], index) => {
       const [earlier = 0, before = 0] = sorted[index] ?? [];
       return seconds > earlier && offset > before ? [(offset - before) / (seconds - earlier)] : [];
@@ -89,7 +91,7 @@ const growthOf = (infos: readonly Info[], counter: string): readonly number[] =>
  */
 const rateOf = (info: Info, others: readonly Info[]): readonly [number, Said] | null => {
   // Without a backlog, `master_repl_offset` either does not advance or counts the commands in the AOF.
-  const streaming = others.filter((one) => numberIn(one, 'repl_backlog_active') !== 0);
+  const streaming = others.filter((candidate) => numberIn(candidate, 'repl_backlog_active') !== 0);
   const between = growthOf(streaming, 'master_repl_offset');
   if (between.length > 0)
     return [between.reduce((a, b) => Math.max(a, b)), said`the fastest growth of master_repl_offset between outputs`];

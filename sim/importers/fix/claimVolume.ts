@@ -33,11 +33,11 @@ export const claimVolume = (
   all: readonly ManifestEdit[],
 ): boolean => {
   const volumes = pod.items(['volumes']);
-  const templates = own.edit.items(['spec', 'volumeClaimTemplates']).map((one) => nameOf(one.at('metadata')));
+  const templates = own.edit.items(['spec', 'volumeClaimTemplates']).map((edit) => nameOf(edit.at('metadata')));
   const fresh = unusedName('data', [...volumes.map(nameOf), ...templates]);
   const [mount] = container
     .items(['volumeMounts'])
-    .filter((one) => isWithin(path, targetOf(one)))
+    .filter((edit) => isWithin(path, targetOf(edit)))
     .toSorted((one, other) => targetOf(other).length - targetOf(one).length);
   if (mount === undefined)
     return (
@@ -45,16 +45,16 @@ export const claimVolume = (
       addClaim(own, pod, { name: fresh, storage: SIZE_DEFAULT }, all)
     );
   const name = nameOf(mount);
-  const volume = volumes.find((one) => nameOf(one) === name);
+  const volume = volumes.find((edit) => nameOf(edit) === name);
   if (volume === undefined || templates.includes(name) || !volume.keys().some((key) => POD_VOLUMES.includes(key)))
     return true;
   const storage = volume.scalar(['emptyDir', 'sizeLimit']) ?? SIZE_DEFAULT;
   const users = [...pod.items(['initContainers']), ...pod.items(['containers'])]
-    .flatMap((one) => one.items(['volumeMounts']))
-    .filter((one) => nameOf(one) === name);
-  const alike = users.filter((one) => one.scalar(['subPath']) === mount.scalar(['subPath']));
-  if (alike.length < users.length && users.every((one) => one.has(['subPath'])))
-    return alike.every((one) => one.set(['name'], fresh)) && addClaim(own, pod, { name: fresh, storage }, all);
+    .flatMap((edit) => edit.items(['volumeMounts']))
+    .filter((edit) => nameOf(edit) === name);
+  const alike = users.filter((user) => user.scalar(['subPath']) === mount.scalar(['subPath']));
+  if (alike.length < users.length && users.every((user) => user.has(['subPath'])))
+    return alike.every((edit) => edit.set(['name'], fresh)) && addClaim(own, pod, { name: fresh, storage }, all);
   return (
     addClaim(own, pod, { name, storage }, all) &&
     (pod.items(['volumes']).length === 1 ? pod.remove(['volumes']) : volume.remove([]))

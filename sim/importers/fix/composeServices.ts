@@ -26,7 +26,7 @@ export class EditableService implements EditableContainer {
     this.name = name;
     this.document = document;
     this.documents = documents;
-    this.layers = documents.flatMap((one) => layersOf(one, name, EXTENDS_MAX));
+    this.layers = documents.flatMap((edit) => layersOf(edit, name, EXTENDS_MAX));
     this.image = this.at('build').has() ? null : imageNamed(this.at('image').scalar() ?? '');
   }
 
@@ -55,7 +55,9 @@ export class EditableService implements EditableContainer {
     return this.layers
       .flatMap((layer) => layer.items(['configs']))
       .flatMap((item) =>
-        this.documents.map((one) => one.at('configs', item.scalar() ?? item.scalar(['source']) ?? '', 'content')),
+        this.documents.map((document) =>
+          document.at('configs', item.scalar() ?? item.scalar(['source']) ?? '', 'content'),
+        ),
       )
       .filter((content) => content.has());
   }

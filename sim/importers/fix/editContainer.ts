@@ -86,7 +86,7 @@ export const rolesOf = (container: EditableContainer): readonly Role[] => {
   const { name, image } = container;
   const words = commandOf(container);
   if (startsDirectly(container)) return [roleOf(words)];
-  const started = scriptsOf(container).flatMap(({ commands }) => commands.map((one) => roleOf(textsOf(one))));
+  const started = scriptsOf(container).flatMap(({ commands }) => commands.map((command) => roleOf(textsOf(command))));
   if (started.length > 0 || image === null) return started;
   if (image.kind === 'bitnamiSentinel') return ['sentinel'];
   if (/\b(?:redis|valkey)-cli\b/.test(words.join(' ')) && !words.join(' ').includes('run.sh')) return [];

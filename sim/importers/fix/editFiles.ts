@@ -56,14 +56,14 @@ export const editFiles = (
         .join('\n'),
     ),
   );
-  const plain = files.map((one, index) => ({ ...one, text: parts[index]?.output ?? '' }));
+  const plain = files.map((file, index) => ({ ...file, text: parts[index]?.output ?? '' }));
   const texts = plain.every((one) => deploymentKind(one) === 'yaml')
     ? editYaml(plain, fix, chart, imported)
     : plain.map((one) => editConf(one, fix));
   if (texts === null || texts.every((text, index) => text === plain[index]?.text)) return null;
-  return files.map((one, index) => ({
-    ...one,
-    text: restoreLineEndings(one.text, `${parts[index]?.head}${texts[index]}${parts[index]?.tail}`),
+  return files.map((file, index) => ({
+    ...file,
+    text: restoreLineEndings(file.text, `${parts[index]?.head}${texts[index]}${parts[index]?.tail}`),
   }));
 };
 
@@ -109,15 +109,15 @@ const editYaml = (
     if (found !== null) return editRelease(found, fix, all, (file) => edits.get(file) ?? null);
     const operated = all.filter(isOperatorResource);
     return operated.length > 0
-      ? operated.map((one) => editOperatorResource(one, fix, all)).includes(true)
+      ? operated.map((edit) => editOperatorResource(edit, fix, all)).includes(true)
       : all
           .filter(({ manifest }) => WORKLOAD_KINDS.includes(manifest.kind))
-          .every((one) => editPods(one, fix, all, primaries));
+          .every((edit) => editPods(edit, fix, all, primaries));
   };
   const inValuesOrCompose = (): boolean => {
     const chart = findChart(readValues(files), wanted);
     if (chart === null) return editCompose(servicesOf(projectsOf(files, {}), editOf), fix, topology);
-    const sources = files.map((one) => ({ edit: editOf(one.file), tree: readValues([one]).tree }));
+    const sources = files.map((file) => ({ edit: editOf(file.file), tree: readValues([file]).tree }));
     const target = sources.findLast(({ tree }) => entryAt(tree, chart.place.rootPath) !== null) ?? sources.at(-1);
     const located = sources.map(({ edit, tree }) => ({ tree, at: (path: readonly string[]) => edit.at(...path) }));
     return target !== undefined && editHelm(new ValuesEdit(chart, located, target.edit), fix);

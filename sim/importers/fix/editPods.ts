@@ -52,25 +52,30 @@ export const editPods = (
   const template = manifest.kind === 'Pod' ? edit : edit.at('spec', 'template');
   const pod = template.at('spec');
   const servers = pod.items(['containers']).flatMap((container) => serverIn(container, pod, all));
-  const withRole = (role: Role): readonly PodContainer[] => servers.filter((one) => rolesOf(one).includes(role));
+  const withRole = (role: Role): readonly PodContainer[] => servers.filter((server) => rolesOf(server).includes(role));
   const [data, sentinels] = [withRole('data'), withRole('sentinel')];
   const labels = labelsIn(template.value(['metadata', 'labels']));
   const inData = (key: string, path: readonly string[], value: unknown): boolean =>
-    data.filter((one) => one.edit.has([key])).every((one) => one.edit.set([key, ...path], value));
+    data
+      .filter((container) => container.edit.has([key]))
+      .every((container) => container.edit.set([key, ...path], value));
   const inConfs = ({ confs }: PodContainer): boolean =>
     confs.every((conf) => conf.rewrite([], editRedisConf(conf.scalar() ?? '', fix) ?? conf.scalar()));
   const words = directiveOfFix(fix);
   if (words !== null)
-    return data.every((one) => inConfs(one) && setServerOption(one, 'data', words, one.confs.length === 0));
+    return data.every(
+      (container) => inConfs(container) && setServerOption(container, 'data', words, container.confs.length === 0),
+    );
   switch (fix.kind) {
     case 'quorum':
     case 'downAfter':
     case 'failoverTimeout':
-      return sentinels.every((one) => editSentinel(one, fix, primaries));
+      return sentinels.every((sentinel) => editSentinel(sentinel, fix, primaries));
     case 'password':
       return (
-        data.every((one) => (one.confs.length > 0 ? inConfs(one) : setPasswordOptions(one, fix.password))) &&
-        sentinels.every((one) => editSentinel(one, fix, primaries))
+        data.every((container) =>
+          container.confs.length > 0 ? inConfs(container) : setPasswordOptions(container, fix.password),
+        ) && sentinels.every((sentinel) => editSentinel(sentinel, fix, primaries))
       );
     case 'exec':
       return data.every(setExec);

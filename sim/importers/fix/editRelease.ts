@@ -20,7 +20,7 @@ export const editRelease = (
   givenEdit: (file: string) => YamlEdit | null,
 ): boolean => {
   const editAt = ({ manifest, path, form }: ValuesLocation): YamlEdit | null => {
-    const edit = manifests.find((one) => one.manifest === manifest)?.edit.at(...path) ?? null;
+    const edit = manifests.find((candidate) => candidate.manifest === manifest)?.edit.at(...path) ?? null;
     return form === 'text' ? (edit?.embedded() ?? null) : edit;
   };
   const editOf = ({ file, place }: ReleasePart): YamlEdit | null =>

@@ -139,7 +139,7 @@ export class YamlEdit {
     return this.set(
       path,
       this.items(path)
-        .map((one) => plainOf(one.value()))
+        .map((edit) => plainOf(edit.value()))
         .toSpliced(index, 1, item),
     );
   }

@@ -159,7 +159,7 @@ const refusal = (values: Values, map: YamlMap, path: string, key: string, messag
 /** Throws `ScenarioError` if the map at `path` has a key of a chart that is known and not supported. */
 export const refuseOtherChart = (values: Values, map: YamlMap, path: string): void => {
   for (const [chart, marks] of UNSUPPORTED_CHARTS) {
-    const key = marks.find((one) => map.entries.has(one));
+    const key = marks.find((mark) => map.entries.has(mark));
     if (key !== undefined)
       throw refusal(
         values,

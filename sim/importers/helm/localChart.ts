@@ -37,7 +37,7 @@ export const findLocalChart = (manifestFile: string, path: string, beside: Nearb
 };
 
 const chartDescribedBy = (tree: YamlValue, path: string): ReleasedChart | null => {
-  const [dependency, second] = itemsAt(tree, 'dependencies').filter((one) => CHART_NAME.test(textAt(one, 'name')));
+  const [dependency, second] = itemsAt(tree, 'dependencies').filter((value) => CHART_NAME.test(textAt(value, 'name')));
   // With several Redis dependencies, the values determine which is installed.
   if (second !== undefined) return { name: `./${path}`, repository: '', version: '' };
   const name = textAt(dependency ?? tree, 'name');
@@ -47,7 +47,7 @@ const chartDescribedBy = (tree: YamlValue, path: string): ReleasedChart | null =
   const repository = [
     textAt(tree, 'home'),
     ...itemsAt(tree, 'sources').map((source) => (source.kind === 'scalar' ? String(source.value) : '')),
-    ...itemsAt(tree, 'maintainers').map((one) => `${textAt(one, 'name')} ${textAt(one, 'url')}`),
+    ...itemsAt(tree, 'maintainers').map((value) => `${textAt(value, 'name')} ${textAt(value, 'url')}`),
   ].join(' ');
   // Many other publishers also have a chart called redis, so require a known publisher.
   const isKnown = name === 'redis-ha' || (CHART_NAME.test(name) && publisherOf(repository) !== undefined);

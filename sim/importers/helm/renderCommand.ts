@@ -44,7 +44,7 @@ export const renderRelease = (
 };
 
 const has = (value: SaidValue, part: Said): boolean =>
-  value === part || (value instanceof Said && Object.values(value.values).some((one) => has(one, part)));
+  value === part || (value instanceof Said && Object.values(value.values).some((candidate) => has(candidate, part)));
 
 const replaced = (whole: Said, part: Said, by: Said): Said => {
   const inside = ([key, value]: [string, SaidValue]): [string, SaidValue] => [

@@ -188,7 +188,7 @@ export class Installation {
         if (isAbsent && !all.some(({ machine }) => machine.name === name)) return [];
         hosts.push({ name, address: provisional(19, hosts.length + 1), kind: isAbsent ? 'absent' : 'outside' });
       }
-      const host = hosts.find((one) => one.name === name);
+      const host = hosts.find((candidate) => candidate.name === name);
       if (host !== undefined && host.kind !== 'fixed' && !names.has(host.address)) names.set(host.address, name);
       if (host !== undefined) return host.kind === 'absent' ? [] : [host.address];
       const isOnly = new Set(found.map(({ machine }) => machine.name)).size === 1;
@@ -206,12 +206,12 @@ export class Installation {
       ];
     };
     const serverAt = (at: string, port: number, isInit: boolean): NewServer | string | null => {
-      const host = hosts.find((one) => one.address === at && one.kind !== 'fixed');
+      const host = hosts.find((candidate) => candidate.address === at && candidate.kind !== 'fixed');
       if (host?.kind === 'outside') return host.name;
       const there = host === undefined ? all.filter(({ machine }) => this.addressOf(machine) === at) : named(host.name);
       if (there.length === 0 && at !== address) hosts.push({ name: at, address: at, kind: 'outside' });
       if (there.length === 0) return at === address ? null : at;
-      const wanted = host?.ports?.find((one) => one.port === port)?.target ?? port;
+      const wanted = host?.ports?.find((candidate) => candidate.port === port)?.target ?? port;
       const up = there.filter(
         (one) => !(isInit && one.machine.name === own?.name) && this.isUp(one.member, member, round),
       );
@@ -222,8 +222,8 @@ export class Installation {
 
   /** Whether `other` is running when `asking` starts. Sentinels on their own machines start last. */
   private isUp(other: InstallationMember, asking: InstallationMember, round: Round): boolean {
-    const isBeside = (one: InstallationMember): boolean =>
-      one.machines[0]?.name === other.machines[0]?.name && this.results.get(one)?.kind === 'redis';
+    const isBeside = (member: InstallationMember): boolean =>
+      member.machines[0]?.name === other.machines[0]?.name && this.results.get(member)?.kind === 'redis';
     return (
       round !== 'first' ||
       this.results.get(other)?.kind !== 'sentinel' ||

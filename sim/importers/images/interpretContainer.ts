@@ -107,7 +107,7 @@ export const interpretContainer = (
     unlisted: mounts.filter(isUnlisted).map(({ target }) => target),
     hasDirectory: (path) =>
       hasDirectory(path) ||
-      mounts.some((one) => (one.target === path ? !isFile(one) : one.target.startsWith(`${path}/`))),
+      mounts.some((mount) => (mount.target === path ? !isFile(mount) : mount.target.startsWith(`${path}/`))),
   };
   if (firstStart === undefined) return { ...interpretStart(words, container), again: () => container };
   return firstStart.interpret(words, container, {

@@ -27,7 +27,7 @@ export const serviceHosts = (objects: KubernetesObjects, workloads: readonly Wor
     const ports = itemsAt(tree, 'spec', 'ports')
       .map((item) => {
         const target = textAt(item, 'targetPort');
-        const named = declared.find((one) => target !== '' && textAt(one, 'name') === target);
+        const named = declared.find((value) => target !== '' && textAt(value, 'name') === target);
         return {
           port: Number(textAt(item, 'port')),
           target: Number(named === undefined ? target : textAt(named, 'containerPort')),

@@ -161,7 +161,7 @@ const readPods = (objects: KubernetesObjects, workloads: readonly Workload[], re
   let pods = 0;
   const isLate = (workload: Workload): boolean =>
     serversIn(workload.pod).every(isSentinel) || workload.manifest.kind === 'Job';
-  for (const workload of [...workloads.filter((one) => !isLate(one)), ...workloads.filter(isLate)]) {
+  for (const workload of [...workloads.filter((candidate) => !isLate(candidate)), ...workloads.filter(isLate)]) {
     const zoneOf = zonesOf(objects.reader, workload);
     warnOfSharing(objects.reader, workload);
     for (const [ordinal, pod] of podsOf(objects, workload, pods).entries()) {

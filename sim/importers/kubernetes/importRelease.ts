@@ -57,7 +57,7 @@ export const importRelease = (
   wanted?: string,
 ): Topology => {
   const found = withRedis(releases, wanted);
-  const others = releases.filter((release) => !found.some((one) => one.release === release));
+  const others = releases.filter((release) => !found.some((candidate) => candidate.release === release));
   const [first, second] = found;
   if (first === undefined) {
     const [other] = others as [Release];

@@ -51,7 +51,7 @@ export class KubernetesObjects {
 
   /** Returns all values of a ConfigMap or Secret by key, or null if the object is not in the files. */
   textsOf(kind: ConfigObjectKind, name: string): ReadonlyMap<string, ConfigObjectValue> | null {
-    const holders = this.manifests.filter((one) => one.kind === kind && one.name === name);
+    const holders = this.manifests.filter((manifest) => manifest.kind === kind && manifest.name === name);
     if (holders.length === 0) return null;
     const sections: readonly (readonly [string, boolean])[] = [
       ['data', kind === 'Secret'],
@@ -131,9 +131,9 @@ export const objectsOf = (
   read: ReadText,
   manifests: readonly Manifest[] = readManifests(files),
 ): KubernetesObjects => {
-  const placed = manifests.map((one) => ({
-    ...one,
-    tree: withLineOffset(one.tree, files.findIndex(({ file }) => file === one.file) * FILE_LINES),
+  const placed = manifests.map((manifest) => ({
+    ...manifest,
+    tree: withLineOffset(manifest.tree, files.findIndex(({ file }) => file === manifest.file) * FILE_LINES),
   }));
   return new KubernetesObjects(
     new ComposeReader(

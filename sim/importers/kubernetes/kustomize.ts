@@ -35,7 +35,7 @@ export const kustomized = (
   read: ReadText,
   warn: (warning: Sentence) => void,
 ): Kustomized => {
-  const files = new Map(given.map((one) => [one.file, one]));
+  const files = new Map(given.map((file) => [file.file, file]));
   const built = new Set<string>();
   const checks: ((all: readonly Manifest[]) => void)[] = [];
   /** Builds the manifests of one file. For a Kustomize component, `inherited` holds the manifests that it modifies. */
@@ -83,7 +83,7 @@ export const kustomized = (
     });
   let reads = 0;
   // A resource that is also passed directly is read through its kustomization.
-  const manifests = [...given.filter(isKustomization), ...given].flatMap((one) => build(one));
+  const manifests = [...given.filter(isKustomization), ...given].flatMap((file) => build(file));
   for (const check of checks) check(manifests);
   return { files: [...files.values()], manifests };
 };
@@ -114,7 +114,7 @@ interface Generated {
 
 const generated = (file: string, item: YamlValue, read: ReadText): readonly Generated[] => {
   const words = (name: string): readonly (readonly [string, number])[] =>
-    itemsAt(item, name).map((one) => [one.kind === 'scalar' ? String(one.value) : '', one.line]);
+    itemsAt(item, name).map((value) => [value.kind === 'scalar' ? String(value.value) : '', value.line]);
   return [
     ...words('files').map(([word, line]) => {
       const [key, path = key] = word.includes('=')

@@ -42,7 +42,8 @@ export const environmentOf = (
         const passwords = passwordVariables(objects, container).filter((one) =>
           one.startsWith(textAt(source, 'prefix')),
         );
-        for (const one of passwords) put(one, source.line, objects.assumedPassword(new MissingSecret(name), at));
+        for (const password of passwords)
+          put(password, source.line, objects.assumedPassword(new MissingSecret(name), at));
         if (passwords.length === 0)
           objects.reader.warnAt(at, said`Secret ${name} is not in these files, so its variables are not set`);
       }

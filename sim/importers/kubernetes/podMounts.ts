@@ -51,7 +51,7 @@ export const mountsOf = (
     if (target === '') throw objects.reader.errorAt(at, said`volume has no target`);
     const volume = volumeOf(workload, name);
     const sources = volume?.kind === 'map' ? [...volume.entries.values()].map(({ value }) => value) : [];
-    const isReadOnly = [item, ...sources].map((one) => textAt(one, 'readOnly')).includes('true');
+    const isReadOnly = [item, ...sources].map((value) => textAt(value, 'readOnly')).includes('true');
     if (volume === undefined && !workload.claims.includes(name))
       throw objects.reader.errorAt(at, said`the pod has no volume named '${name}'`);
     const held = volume === undefined ? null : projectedFiles(objects, volume, at, pod);
@@ -106,7 +106,7 @@ export const mountsOf = (
 
 /** Returns the pod's volume called `name`, or undefined if a claim template of that name overrides it. */
 const volumeOf = ({ claims, pod }: Workload, name: string): YamlValue | undefined =>
-  claims.includes(name) ? undefined : itemsAt(pod, 'volumes').find((one) => textAt(one, 'name') === name);
+  claims.includes(name) ? undefined : itemsAt(pod, 'volumes').find((value) => textAt(value, 'name') === name);
 
 /** The kinds of volumes that exist outside a pod, each with the fields that identify a volume. */
 const SHARED_VOLUMES: Readonly<Record<string, readonly string[]>> = {
@@ -132,7 +132,7 @@ export const sharedSourceOf = (workload: Workload, mount: YamlValue): string | n
 const missingSecretOf = (objects: KubernetesObjects, volume: YamlValue): string | undefined =>
   [
     textAt(volume, 'secret', 'secretName'),
-    ...itemsAt(volume, 'projected', 'sources').map((one) => textAt(one, 'secret', 'name')),
+    ...itemsAt(volume, 'projected', 'sources').map((value) => textAt(value, 'secret', 'name')),
   ].find((name) => name !== '' && objects.textsOf('Secret', name) === null);
 
 /** The kinds of volumes that are deleted with their pod. */

@@ -139,7 +139,7 @@ const httpProbes = ({ reader }: KubernetesObjects, container: YamlMap) =>
   (['startup', 'liveness', 'readiness'] as const).flatMap((kind) => {
     const entry = entryAt(container, `${kind}Probe`);
     const given = textAt(entry?.value, 'httpGet', 'port');
-    const named = itemsAt(container, 'ports').find((one) => textAt(one, 'name') === given);
+    const named = itemsAt(container, 'ports').find((value) => textAt(value, 'name') === given);
     const port = Number(textAt(named, 'containerPort') || given);
     if (entry === null || given === '' || !Number.isInteger(port)) return [];
     const timing = probeTiming(reader, entry, `${pathOf(container)}.${kind}Probe`);

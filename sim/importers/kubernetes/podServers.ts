@@ -7,7 +7,7 @@ export const serversIn = (pod: YamlValue | undefined): readonly YamlMap[] => {
   const servers = itemsAt(pod, 'containers')
     .filter((container) => container.kind === 'map')
     .filter(runsRedis);
-  return [...servers.filter((one) => !isSentinel(one)), ...servers.filter(isSentinel)];
+  return [...servers.filter((server) => !isSentinel(server)), ...servers.filter(isSentinel)];
 };
 
 /** Returns a container's `command` and `args` joined into one string. */

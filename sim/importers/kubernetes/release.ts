@@ -68,7 +68,10 @@ const chartNamed = (name: string, repository: string, version: string): Released
 const readFluxRelease = (manifest: Manifest, all: readonly Manifest[], beside: NearbyFiles, warn: Warn): Release => {
   const { tree, name, file } = manifest;
   const referred = (...path: readonly string[]): Manifest | undefined =>
-    all.find((one) => one.kind === textAt(tree, ...path, 'kind') && one.name === textAt(tree, ...path, 'name'));
+    all.find(
+      (candidate) =>
+        candidate.kind === textAt(tree, ...path, 'kind') && candidate.name === textAt(tree, ...path, 'name'),
+    );
   const isOlder = entryAt(tree, 'spec', 'chart', 'spec') === null;
   const path =
     entryAt(tree, 'spec', 'chartRef') !== null
@@ -129,10 +132,10 @@ const referredValues = (
   ];
   const at = { ...locationIn(manifest, 'spec', 'valuesFrom'), line: reference.line };
   const owner = all.findLast(
-    (one) =>
-      one.kind === kind &&
-      one.name === name &&
-      ['data', 'stringData'].some((part) => entryAt(one.tree, part, key) !== null),
+    (candidate) =>
+      candidate.kind === kind &&
+      candidate.name === name &&
+      ['data', 'stringData'].some((part) => entryAt(candidate.tree, part, key) !== null),
   );
   const entry = entryAt(owner?.tree, 'data', key) ?? entryAt(owner?.tree, 'stringData', key);
   if (owner === undefined || entry === null || (kind === 'Secret' && entryAt(owner.tree, 'stringData', key) === null)) {
@@ -168,9 +171,9 @@ const readArgoRelease = (manifest: Manifest, beside: NearbyFiles, warn: Warn): R
     source,
     path: sourcePath = [],
     local = null,
-  } = sources.find((one) => textAt(one.source, 'chart') !== '') ??
-  sources.find((one) => one.local !== null) ??
-  sources.find((one) => entryAt(one.source, 'helm') !== null) ??
+  } = sources.find((candidate) => textAt(candidate.source, 'chart') !== '') ??
+  sources.find((candidate) => candidate.local !== null) ??
+  sources.find((candidate) => entryAt(candidate.source, 'helm') !== null) ??
   {};
   if (source === undefined) return null;
   const helm = entryAt(source, 'helm')?.value;
@@ -195,7 +198,7 @@ const readArgoRelease = (manifest: Manifest, beside: NearbyFiles, warn: Warn): R
       ),
     );
   }
-  for (const { file } of valueFiles.filter((one) => !beside.given.includes(one)))
+  for (const { file } of valueFiles.filter((candidate) => !beside.given.includes(candidate)))
     warn(said`${manifest.file}:${files?.line ?? 1}: valueFiles: read from ${file}`);
   const place = {
     file: manifest.file,

@@ -30,22 +30,22 @@ export const warnOfUnreadObjects = (
 ): void => {
   const labels = own.map(({ tree }) => labelsIn(entryAt(templateOf(tree), 'metadata', 'labels')?.value));
   const selects = ({ tree }: Manifest, key: string): boolean =>
-    labels.some((one) => isSelected(entryAt(tree, 'spec', key)?.value, one));
+    labels.some((label) => isSelected(entryAt(tree, 'spec', key)?.value, label));
   for (const { tree } of own) skipOthers(entryAt(templateOf(tree), 'spec')?.value);
   const warn = (at: SourceLocation, message: Said): void => reader.warnAt({ ...at, key: inPod(at.key) }, message);
-  for (const one of own) {
-    warnOfProbePorts(one.tree, serversOf(one), warn);
+  for (const manifest of own) {
+    warnOfProbePorts(manifest.tree, serversOf(manifest), warn);
     // A pod's own label overrides that of its namespace.
     const namespaceObject = manifests.find(({ kind, name }) => kind === 'Namespace' && name === namespace);
-    if (!warnOfMesh(templateOf(one.tree), warn) && namespaceObject !== undefined)
+    if (!warnOfMesh(templateOf(manifest.tree), warn) && namespaceObject !== undefined)
       warnOfMesh(namespaceObject.tree, warn);
   }
   const used = manifests.filter(
-    (one) => /^(?:Service|PodDisruptionBudget)$/.test(one.kind) && selects(one, 'selector'),
+    (manifest) => /^(?:Service|PodDisruptionBudget)$/.test(manifest.kind) && selects(manifest, 'selector'),
   );
   for (const { tree } of [...own, ...(format === 'rendered' ? [] : used)])
     warnOfUnread(
-      unreadIn(tree, format).map((one) => ({ ...one, key: inPod(one.key) })),
+      unreadIn(tree, format).map((key) => ({ ...key, key: inPod(key.key) })),
       hasPeers,
       warn,
     );

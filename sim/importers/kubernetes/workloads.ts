@@ -129,7 +129,7 @@ export const podsOf = (
   const governing = kind === 'StatefulSet' ? textAt(tree, 'spec', 'serviceName') : '';
   const start = Number(textAt(tree, 'spec', 'ordinals', 'start') || 0);
   const services = manifests.filter(
-    (one) => one.kind === 'Service' && isSelected(entryAt(one.tree, 'spec', 'selector')?.value, labels),
+    (manifest) => manifest.kind === 'Service' && isSelected(entryAt(manifest.tree, 'spec', 'selector')?.value, labels),
   );
   const selective = services.filter((service) => textAt(service.tree, 'spec', 'publishNotReadyAddresses') !== 'true');
   return Array.from({ length: replicas }, (_, index): WorkloadPod => {

@@ -149,8 +149,8 @@ const readGroup = (
 
 const conflictOf = (proxy: ProcessSpec, others: readonly ProcessSpec[]): Sentence | null => {
   if (others.some(({ name }) => name === proxy.name)) return said`'${proxy.name}' is specified twice`;
-  const taken = others.flatMap((one) =>
-    one.machine !== proxy.machine ? [] : one.kind === 'proxy' ? portsOf(one) : [one.port],
+  const taken = others.flatMap((process) =>
+    process.machine !== proxy.machine ? [] : process.kind === 'proxy' ? portsOf(process) : [process.port],
   );
   const port = portsOf(proxy).find((own) => taken.includes(own));
   return port === undefined

@@ -79,8 +79,10 @@ export const readProxy = (
   const behind = (servers: readonly ServerConfig[]): readonly ProcessSpec[] =>
     servers.flatMap(({ line }) => located.get(line)?.servers ?? []);
   const frontends = config.frontends.filter(
-    (one) =>
-      !one.isHttp && one.ports.length > 0 && backendsOf(config, one).some(({ servers }) => behind(servers).length > 0),
+    (frontend) =>
+      !frontend.isHttp &&
+      frontend.ports.length > 0 &&
+      backendsOf(config, frontend).some(({ servers }) => behind(servers).length > 0),
   );
   const writing = writeFrontend(config, frontends, behind);
   if (writing === undefined) return null;

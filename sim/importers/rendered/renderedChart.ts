@@ -55,13 +55,13 @@ export const importRenderedChart = (
 ): Topology => {
   const topology = importChart(chart, objects.reader.warnings, versions);
   const sets = objects.manifests.filter(
-    (one) =>
-      WORKLOAD_KINDS.includes(one.kind) &&
-      chartNamedBy(one)?.name === chartNamedBy(set)?.name &&
-      serversIn(entryAt(one.tree, 'spec', 'template', 'spec')?.value).length > 0,
+    (manifest) =>
+      WORKLOAD_KINDS.includes(manifest.kind) &&
+      chartNamedBy(manifest)?.name === chartNamedBy(set)?.name &&
+      serversIn(entryAt(manifest.tree, 'spec', 'template', 'spec')?.value).length > 0,
   );
   warnOfUnreadObjects(objects, sets, 'rendered', topology.machines.length > 1, () => topology.processes);
-  const workloads = sets.flatMap((one) => workloadOf(objects, one) ?? []);
+  const workloads = sets.flatMap((manifest) => workloadOf(objects, manifest) ?? []);
   warnOfSharedClaims(objects, workloads);
   const isOrdered = workloads.some(
     ({ manifest, replicas }) => readOrder(fieldsOf(objects.reader, manifest), manifest.kind, replicas).isOrdered,
@@ -75,7 +75,7 @@ const warnOfSharedClaims = ({ reader }: KubernetesObjects, workloads: readonly W
   const claims = workloads.flatMap((workload) => {
     const mount = serversIn(workload.pod)
       .flatMap((server) => itemsAt(server, 'volumeMounts'))
-      .find((one) => textAt(one, 'mountPath').endsWith('/data'));
+      .find((value) => textAt(value, 'mountPath').endsWith('/data'));
     const source = mount === undefined ? null : sharedSourceOf(workload, mount);
     return mount === undefined || source === null ? [] : [{ source, line: mount.line, pods: workload.replicas }];
   });
@@ -150,7 +150,8 @@ export const putBudget = (
 ): void => {
   const labels = labelsIn(entryAt(tree, 'spec', 'template', 'metadata', 'labels')?.value);
   const budget = manifests.find(
-    (one) => one.kind === 'PodDisruptionBudget' && isSelected(entryAt(one.tree, 'spec', 'selector')?.value, labels),
+    (manifest) =>
+      manifest.kind === 'PodDisruptionBudget' && isSelected(entryAt(manifest.tree, 'spec', 'selector')?.value, labels),
   );
   if (budget === undefined) values.put(`${path}.create`, false);
   for (const key of ['maxUnavailable', 'minAvailable'])
@@ -243,7 +244,9 @@ const putLines = (values: RenderedValues, path: string, held: ConfigObjectValue 
 const readBitnamiValues: Reader = (objects, set, values) => {
   const [, name = set.name, role] = /^(.*)-(node|master|primary|replicas)$/.exec(set.name) ?? [];
   const beside = (ends: readonly string[]): Manifest | undefined =>
-    objects.manifests.find((one) => ends.some((end) => one.name === `${name}-${end}`) && containersOf(one).length > 0);
+    objects.manifests.find(
+      (manifest) => ends.some((end) => manifest.name === `${name}-${end}`) && containersOf(manifest).length > 0,
+    );
   const files = objects.textsOf('ConfigMap', `${name}-configuration`);
   const [server, sentinel] = containersOf(set);
   const hasSentinels = role === 'node';

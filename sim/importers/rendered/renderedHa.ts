@@ -35,7 +35,7 @@ export const putHaProxy = (
   config: ConfigObjectValue | undefined,
 ): void => {
   const named = (kind: string, ending: string): YamlValue | undefined =>
-    manifests.find((one) => one.kind === kind && one.name === `${name}-${ending}`)?.tree;
+    manifests.find((manifest) => manifest.kind === kind && manifest.name === `${name}-${ending}`)?.tree;
   const deployment = named('Deployment', 'haproxy');
   if (deployment === undefined) return;
   const pod = entryAt(deployment, 'spec', 'template', 'spec')?.value;

@@ -215,7 +215,7 @@ const readCloudPiratesValues = (rendered: Rendered): void => {
 
 /** The text of the ConfigMap in the volume `config`. */
 const configurationOf = ({ objects, set }: Rendered): ConfigObjectValue => {
-  const volume = itemsAt(podOf(set), 'volumes').find((one) => textAt(one, 'name') === 'config');
+  const volume = itemsAt(podOf(set), 'volumes').find((value) => textAt(value, 'name') === 'config');
   if (volume === undefined) return { text: '', line: set.tree.line };
   const name = textAt(volume, 'configMap', 'name');
   const texts = objects.textsOf('ConfigMap', name);
@@ -232,7 +232,7 @@ const putValkeyLines = (values: RenderedValues, { text, line }: ConfigObjectValu
     .split('\n')
     .map((one) => one.trim())
     .filter((one) => one !== '' && !one.startsWith('#'));
-  const save = lines.findIndex((one) => one.startsWith('save '));
+  const save = lines.findIndex((candidate) => candidate.startsWith('save '));
   values.put('config.save', lines[save]?.slice('save '.length) ?? SAVE_POINTS, line);
   values.putTexts(
     'config.extraConfig',
@@ -279,7 +279,7 @@ const readValkeyValues = (rendered: Rendered): void => {
   putOwnBudget(rendered, set, 'podDisruptionBudget');
   putUsers(rendered, script);
   const named = (end: string): Manifest | undefined =>
-    objects.manifests.find((one) => one.name === `${set.name}-${end}` && containersOf(one).length > 0);
+    objects.manifests.find((manifest) => manifest.name === `${set.name}-${end}` && containersOf(manifest).length > 0);
   if (named('haproxy') !== undefined) values.put('haproxy.enabled', true);
   const sentinels = named('sentinel');
   if (sentinels === undefined) return;

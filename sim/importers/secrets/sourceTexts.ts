@@ -49,7 +49,7 @@ export class SourceTexts {
       if (!(error instanceof ScenarioError)) throw error;
       // A script may have computed the password that the message quotes.
       const redactor = this.redactor(null, quotationsIn(error.said).flatMap(passwordsInText));
-      if (error instanceof ImportError) throw error.reworded((one) => redactor.sentence(one), error.warnings);
+      if (error instanceof ImportError) throw error.reworded((sentence) => redactor.sentence(sentence), error.warnings);
       const redacted = redactor.sentence(error.said);
       throw String(redacted) === error.message ? error : new ScenarioError(redacted);
     }

@@ -53,7 +53,7 @@ export const scriptExit = ({ order, failures, skipped, scripts, status, line }: 
     return isConfirmed && order.filter((word) => /:\d+$/.test(word)).length >= 3 ? null : (split ?? null);
   }
   if (queriedBy(scripts) !== null || !skipped.every(({ construct }) => PLAIN.test(construct))) return null;
-  const output = failures.findLast((one) => one.line === line)?.output;
+  const output = failures.findLast((failure) => failure.line === line)?.output;
   if (scripts.some((text) => JOINED.test(text.replace(/^\s*#.*\n(?=\s*\S)/gm, '').replace(/"[^"\n]*"/g, '""'))))
     return { why: atLine(line, said`ends without starting its server`), output, fix: KEEP_LINES };
   if (status === 0) return null;

@@ -120,7 +120,7 @@ export class FirstStart {
     const { at, isInit } = recorded.source;
     const platformVariables = recorded.source.platformVariables();
     const container = inRehearsal(recorded.container, recorded.source, neighbours);
-    const rehearsal = container.surroundings;
+    const rehearsal = container.environment;
     const followed = runSync(new ShellRun(container).interpret(words));
     if (asked === 'network' && rehearsal.hasAskedOutside && !rehearsal.hasAskedInside) return null;
     if (isInit ? followed.status !== 0 : followed.server === null) throw new Stalled();
@@ -209,7 +209,7 @@ const inRehearsal = (
     ...container,
     variables: new Map([...source.platformVariables(), ...container.variables]),
     changed: (path, text) => written.set(path, text),
-    surroundings: rehearsalOf(neighbours, source.isInit, textAt),
+    environment: rehearsalOf(neighbours, source.isInit, textAt),
   };
 };
 

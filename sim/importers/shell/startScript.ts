@@ -44,7 +44,10 @@ export const interpretStart = (
     );
   return {
     ...first,
-    skipped: [...first.skipped, ...later.skipped.filter(({ line }) => !first.skipped.some((one) => one.line === line))],
+    skipped: [
+      ...first.skipped,
+      ...later.skipped.filter(({ line }) => !first.skipped.some((construct) => construct.line === line)),
+    ],
     files: new Map(
       [...first.files].map(([path, file]) => [
         path,

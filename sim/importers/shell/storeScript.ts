@@ -53,7 +53,7 @@ const NO_DATA = { list: () => [], read: () => null, write: () => {}, remove: () 
  */
 export const storeScript = (original: Original): StartScript | null => {
   const { init, main, lines } = original;
-  const containers = [...init, main].map((one) => one.stored());
+  const containers = [...init, main].map((container) => container.stored());
   const texts = containers.flatMap(({ command, files }) => [command.join(' '), ...files.map(({ text = '' }) => text)]);
   const variables = containers.flatMap(({ environment }) =>
     environment.map((pair) => pair.split(/=(.*)/s) as [string, string]),
@@ -92,7 +92,8 @@ export const storeScript = (original: Original): StartScript | null => {
   for (const hidesValues of [false, true]) {
     if (tried(certain, hidesValues) === null || all.length > GUESSES_MAX) continue;
     const kept = all.reduce<readonly Secret[]>(
-      (known, one) => (known.includes(one) || tried([...known, one], hidesValues) === null ? known : [...known, one]),
+      (known, secret) =>
+        known.includes(secret) || tried([...known, secret], hidesValues) === null ? known : [...known, secret],
       certain,
     );
     return tried(kept, hidesValues);

@@ -56,7 +56,7 @@ export const warnOfProbePorts = (tree: YamlValue, servers: readonly ProcessSpec[
       if (port?.value.kind !== 'scalar' || !isUnread(port.value)) continue;
       const given = String(peek(port.value));
       if (!/^\d+$/.test(given) && !key.endsWith('containers')) continue;
-      const named = itemsAt(owner, 'ports').find((one) => textAt(one, 'name') === given);
+      const named = itemsAt(owner, 'ports').find((value) => textAt(value, 'name') === given);
       const number = named === undefined ? given : textAt(named, 'containerPort');
       if (!listening.includes(Number(number)))
         warn(

@@ -34,10 +34,10 @@ export const unreadIn = (tree: YamlValue, format: KeyFormat): readonly UnreadKey
     const keys = parts.flatMap((part) => part.keys);
     const isWhole = parts.every((part) => part.isWhole);
     if (!isWhole || keys.length < 2 || key === '') return { keys, isWhole };
-    const effect = EFFECTS.findLast((one) => keys.some((other) => other.effect === one)) ?? 'unknown';
+    const effect = EFFECTS.findLast((candidate) => keys.some((other) => other.effect === candidate)) ?? 'unknown';
     return { keys: [{ line, key, effect }], isWhole };
   };
-  return [...new Map(visit(tree, '', tree.line).keys.map((one) => [one.key, one])).values()];
+  return [...new Map(visit(tree, '', tree.line).keys.map((key) => [key.key, key])).values()];
 };
 
 /** Whether a section of a chart's values has `enabled: false` or `create: false`. */
@@ -61,9 +61,9 @@ export const warnOfUnread = (
 ): void => {
   const isDecisive = ({ effect }: UnreadKey): boolean =>
     effect === 'decisive' || (effect === 'decisiveWithPeers' && hasPeers);
-  for (const one of keys.filter(isDecisive))
-    warn(one, omitted('setting', said`is not modelled, and may change the results`));
-  const others = keys.filter((one) => !isDecisive(one));
+  for (const key of keys.filter(isDecisive))
+    warn(key, omitted('setting', said`is not modelled, and may change the results`));
+  const others = keys.filter((key) => !isDecisive(key));
   for (const [index, first] of others.entries()) {
     if (index % NAMED_MAX !== 0) continue;
     const more = others.slice(index + 1, index + NAMED_MAX).map(({ key }) => key);

@@ -165,7 +165,7 @@ const SNAPSHOTS_MAX = 100;
 const hasSnapshotAt = (starts: readonly NodeLogEntry[], atMs: number): boolean =>
   starts
     .slice(0, SNAPSHOTS_MAX)
-    .some((one) => Math.abs(one.atMs - atMs - nearestMultiple(one.atMs - atMs, ZONE_STEP_MS)) <= EXCHANGE_MS);
+    .some((start) => Math.abs(start.atMs - atMs - nearestMultiple(start.atMs - atMs, ZONE_STEP_MS)) <= EXCHANGE_MS);
 
 /**
  * Assigns addresses by replication ID. A replica that receives an ID has connected to the primary that created it, or
@@ -175,10 +175,10 @@ const claimByHistory = (aliases: Aliases, all: readonly NodeLogEntry[]): void =>
   const starts = all.filter(({ entry }) => entry.name === 'snapshotStarted' || entry.name === 'replicaAsks');
   const snapshots = new Map(groupBy(starts, ({ node }) => node).map((same) => [same[0].node, same]));
   const makers = new Map<string | undefined, NodeLogEntry>();
-  for (const one of all) {
-    const { name, groups, role } = one.entry;
-    if (name === 'branched') makers.set(groups[2], one);
-    if (name === 'backlogCreated' && role !== 'S') makers.set(groups[0], one);
+  for (const entry of all) {
+    const { name, groups, role } = entry.entry;
+    if (name === 'branched') makers.set(groups[2], entry);
+    if (name === 'backlogCreated' && role !== 'S') makers.set(groups[0], entry);
   }
   // Track the replicas that were repointed. A sub-replica also learns a promoted node's ID, but without being
   // repointed.
@@ -256,7 +256,7 @@ const equateInCluster = (aliases: Aliases, { name: node, entries }: LoggedNode):
 
 /** Finds a line of the same server within `spanMs` after the given line, or before it if `spanMs` is negative. */
 const near = ({ node, atMs }: NodeLogEntry, lines: readonly NodeLogEntry[], spanMs: number): NodeLogEntry | undefined =>
-  within(lines, atMs + Math.min(spanMs, 0), atMs + Math.max(spanMs, 0)).find((one) => one.node === node);
+  within(lines, atMs + Math.min(spanMs, 0), atMs + Math.max(spanMs, 0)).find((entry) => entry.node === node);
 
 /** Adds the aliases that follow from two logs recording one exchange. The clocks must be aligned. */
 export const claimByTime = (aliases: Aliases, all: readonly NodeLogEntry[]): void => {
@@ -269,14 +269,14 @@ export const claimByTime = (aliases: Aliases, all: readonly NodeLogEntry[]): voi
   const match = (
     told: readonly NodeLogEntry[],
     acted: readonly NodeLogEntry[],
-    isFor: (one: NodeLogEntry, mention: NodeLogEntry) => boolean = () => true,
+    isFor: (entry: NodeLogEntry, mention: NodeLogEntry) => boolean = () => true,
     spanMs: number = EXCHANGE_MS,
   ): void => {
     for (const mention of told) {
       const { address, atMs } = mention;
-      const fitting = within(acted, atMs - spanMs, atMs + EXCHANGE_MS).filter((one) => isFor(one, mention));
+      const fitting = within(acted, atMs - spanMs, atMs + EXCHANGE_MS).filter((entry) => isFor(entry, mention));
       const [only, other] = new Set(fitting.map(({ node }) => node));
-      const isAlone = within(told, atMs - 2 * spanMs, atMs + 2 * spanMs).every((one) => one.address === address);
+      const isAlone = within(told, atMs - 2 * spanMs, atMs + 2 * spanMs).every((entry) => entry.address === address);
       if (only === undefined || other !== undefined || !isAlone) continue;
       if (aliases.owner(address) === only.name) aliases.likely.delete(address);
       if (aliases.owner(address) !== null) continue;
@@ -290,8 +290,8 @@ export const claimByTime = (aliases: Aliases, all: readonly NodeLogEntry[]): voi
   // logs could pair them wrongly.
   const replicas = new Set(all.filter(({ entry }) => entry.role === 'S').map(({ node }) => node));
   const restarts = named('ready').filter(({ node, atMs }) => atMs > (node.entries[0]?.ms ?? 0) + RETRY_MS);
-  const requests = named('resumeAsked', 'syncAsked').map((one) => ({ ...one, address: one.primary }));
-  const single = requests.filter((one) => replicas.size === 1 || near(one, restarts, -RETRY_MS));
+  const requests = named('resumeAsked', 'syncAsked').map((entry) => ({ ...entry, address: entry.primary }));
+  const single = requests.filter((request) => replicas.size === 1 || near(request, restarts, -RETRY_MS));
   const namesWriter = ({ address }: NodeLogEntry, { node }: NodeLogEntry): boolean =>
     aliases.owner(address) === node.name;
   match(asks, single, namesWriter);
@@ -309,7 +309,7 @@ export const claimByTime = (aliases: Aliases, all: readonly NodeLogEntry[]): voi
   const isOfSame = (one: NodeLogEntry, { entry }: NodeLogEntry): boolean => one.address === entry.groups[1];
   // Cluster nodes log the ID of the candidate that they vote for, which identifies the epoch's winner.
   const wins = named('electionWon');
-  const won = named('electionStarted').filter((one) => near(one, wins, ANNOUNCED_MS));
+  const won = named('electionStarted').filter((entry) => near(entry, wins, ANNOUNCED_MS));
   match(named('voteGranted'), won, isOfSame);
   // A node of a cluster logs a failover when it sees that a former primary has become a replica of the successor.
   const demotions = named('reconfigured').filter(({ entry }) => entry.role === 'M');

@@ -48,7 +48,7 @@ const exchangeSidesOf = (
     ...names: readonly (string | null)[]
   ): readonly ExchangeSide[] => (names.includes(null) ? [] : [{ key: [what, ...names].join(' '), side, fit: 'exact' }]);
   const likely = (...parts: Parameters<typeof mark>): readonly ExchangeSide[] =>
-    mark(...parts).map((one) => ({ ...one, fit: 'likely' }));
+    mark(...parts).map((side) => ({ ...side, fit: 'likely' }));
   const vague = (side: ExchangeSide['side'], key: string): ExchangeSide => ({ key, side, fit: 'vague' });
   const owner = (alias: string): string | null => aliases.owner(alias);
   switch (kind) {
@@ -119,7 +119,7 @@ const samplesOf = (marks: readonly (ExchangeSide & NodeLogEntry)[]): readonly Sa
   ];
   if (sent.length * received.length > PAIRS_MAX) return [];
   const isSingle = ({ node, side, entry }: ExchangeSide & NodeLogEntry): boolean =>
-    entry.count === 1 && marks.filter((one) => one.node === node && one.side === side).length === 1;
+    entry.count === 1 && marks.filter((mark) => mark.node === node && mark.side === side).length === 1;
   return sent.flatMap((one) =>
     received.flatMap((other): readonly Sample[] => {
       const [left, right] = one.node.name < other.node.name ? [one, other] : [other, one];
@@ -162,12 +162,12 @@ const bestOf = (all: readonly Sample[]): Sample | null => {
   // difference.
   const isSound = ({ aheadMs, errorMs, weight }: Sample): boolean =>
     weight > WEIGHT.vague || Math.abs(aheadMs - nearestMultiple(aheadMs, ZONE_STEP_MS)) <= errorMs;
-  const scored = samples.filter(isSound).map((one): Sample => {
-    const zoneMs = nearestMultiple(one.aheadMs, ZONE_STEP_MS);
-    const aheadMs = Math.abs(one.aheadMs - zoneMs) <= one.errorMs ? zoneMs : one.aheadMs;
-    const near = samples.filter((other) => Math.abs(other.aheadMs - one.aheadMs) <= one.errorMs);
+  const scored = samples.filter(isSound).map((sample): Sample => {
+    const zoneMs = nearestMultiple(sample.aheadMs, ZONE_STEP_MS);
+    const aheadMs = Math.abs(sample.aheadMs - zoneMs) <= sample.errorMs ? zoneMs : sample.aheadMs;
+    const near = samples.filter((other) => Math.abs(other.aheadMs - sample.aheadMs) <= sample.errorMs);
     const weight = near.reduce<number>((sum, other) => sum + other.weight, aheadMs === 0 ? WEIGHT.agreeing : 0);
-    return { ...one, aheadMs, weight, isCovered: one.isCovered || aheadMs === zoneMs };
+    return { ...sample, aheadMs, weight, isCovered: sample.isCovered || aheadMs === zoneMs };
   });
   const [best, ...others] = scored.sort((left, right) => right.weight - left.weight);
   if (best === undefined || best.weight < (best.isCovered ? WEIGHT.needed : WEIGHT.certain)) return null;
@@ -178,8 +178,8 @@ const bestOf = (all: readonly Sample[]): Sample | null => {
 };
 
 export const clocksOf = (nodes: readonly LoggedNode[], aliases: Aliases): ReadonlyMap<LoggedNode, Clock> => {
-  const marks = nodeLogEntries(nodes).flatMap((one) =>
-    exchangeSidesOf(one, aliases).map((mark) => ({ ...one, ...mark })),
+  const marks = nodeLogEntries(nodes).flatMap((entry) =>
+    exchangeSidesOf(entry, aliases).map((mark) => ({ ...entry, ...mark })),
   );
   const samples = groupBy(marks, ({ key }) => key).flatMap(samplesOf);
   const links = groupBy(samples, ({ left, right }) => `${left.name}\n${right.name}`).flatMap(

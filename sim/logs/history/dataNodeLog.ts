@@ -91,7 +91,7 @@ export class DataNodeLog {
     // While a replica is being repointed, it briefly has no primary and logs with the role letter M.
     const isBetween = this.node.entries
       .slice(Math.max(0, index - 1), index + 1)
-      .some((one) => one.name === 'linkLost' && ms - one.ms < CHANGE_MS);
+      .some((entry) => entry.name === 'linkLost' && ms - entry.ms < CHANGE_MS);
     // A promotion is still logged with the role letter S, so trust an S before it even if the log lacks the earlier
     // demotion.
     const changes = role === 'S' ? DEMOTION_MESSAGES : ROLE_CHANGE_MESSAGES;
@@ -124,7 +124,9 @@ export class DataNodeLog {
   private findAhead(index: number, names: readonly string[], spanMs: number = CHANGE_MS): Entry | undefined {
     const { entries } = this.node;
     const ms = entries[index]?.ms ?? 0;
-    return entries.slice(index, index + LOOKAHEAD).find((one) => one.ms - ms <= spanMs && names.includes(one.name));
+    return entries
+      .slice(index, index + LOOKAHEAD)
+      .find((entry) => entry.ms - ms <= spanMs && names.includes(entry.name));
   }
 
   private decodeProcess(
@@ -279,7 +281,7 @@ export class DataNodeLog {
     const history = { replicationId: first, offset: Number(second) };
     const last = this.node.entries
       .slice(Math.max(0, index - LOOKAHEAD), index)
-      .findLast((one) => one.name !== 'routine');
+      .findLast((entry) => entry.name !== 'routine');
     const refusal = this.isResuming ? [{ kind: 'resumeRefused' } as const] : [];
     if (SYNC_MESSAGES.includes(name)) this.isResuming = name === 'resumeAsked';
     if (name === 'resumed' || name === 'fullSync') this.movedFrom = '';

@@ -99,8 +99,8 @@ export class LogHistory {
     this.byNode = indexed(this.events, ({ node }) => node);
     this.byKind = indexed(this.events, ({ kind }) => kind);
     this.byNodeAndKind = indexed(this.events, ({ node, kind }) => `${kind} ${node}`);
-    const signs = this.events.filter((one) => isRefusal(one) || isMarkedDown(one) || one.kind === 'cleared');
-    this.signsOfFailure = indexed(signs, (one) => (isRefusal(one) ? one.subject : affectedServer(one)));
+    const signs = this.events.filter((event) => isRefusal(event) || isMarkedDown(event) || event.kind === 'cleared');
+    this.signsOfFailure = indexed(signs, (event) => (isRefusal(event) ? event.subject : affectedServer(event)));
     this.isCluster = all.some(({ entry }) => CLUSTER_MESSAGES.includes(entry.name) || entry.groups[0] === 'cluster');
     this.hasWatchers = this.isCluster || this.nodes.some(({ isSentinel }) => isSentinel);
     this.endMs = this.events.reduce((latest, { untilMs }) => Math.max(latest, untilMs), 0);
@@ -236,7 +236,7 @@ const withPredecessors = (events: readonly LogEvent[]): readonly LogEvent[] => {
     if (!isRoleChange('promoted')(event)) return event;
     const { node, atMs } = event;
     const witness = within(witnesses, atMs - 5000, atMs + ANNOUNCED_MS_MAX).find(
-      (one) => 'other' in one && one.other === node,
+      (candidate) => 'other' in candidate && candidate.other === node,
     );
     const [failed, ...others] = new Set(within(verdicts, atMs - ANNOUNCED_MS_MAX, atMs).map(({ subject }) => subject));
     const demotion = within(demotions, atMs - 5000, atMs + 10 * ANNOUNCED_MS_MAX).find(

@@ -151,7 +151,9 @@ const segmentsOf = (ofSource: readonly Entry[]): readonly LogSegment[] => {
         });
     }
     return stretches.filter(({ entries }) =>
-      entries.some((one) => (one.role === 'C' ? isFailedStart(one) : one.role !== '' || one.name !== 'routine')),
+      entries.some((entry) =>
+        entry.role === 'C' ? isFailedStart(entry) : entry.role !== '' || entry.name !== 'routine',
+      ),
     );
   });
 };
@@ -216,8 +218,8 @@ const NO_NAME = /^(?:<.*|\.*|pasted?|clipboard|logs?|out(?:put)?|std(?:in|out|er
 
 /** Gives each server the first of its candidate names that is unique. */
 const namesOf = (stretches: readonly LogSegment[]): readonly string[] => {
-  const choices = stretches.map((one): readonly string[] => {
-    const { stem, label, isSentinel } = one;
+  const choices = stretches.map((stretch): readonly string[] => {
+    const { stem, label, isSentinel } = stretch;
     const parts = stem.split('/').filter((part) => !NO_NAME.test(part));
     const paths = parts.map((_, index) => parts.slice(-1 - index).join('/'));
     // For a generic file name, use its folder or number only if that is needed to distinguish it.
@@ -225,7 +227,7 @@ const namesOf = (stretches: readonly LogSegment[]): readonly string[] => {
       paths.unshift(isSentinel ? 'sentinel' : 'server');
     const own = label === '' ? paths : [label, ...paths.map((path) => `${path}/${label}`)];
     const [short = ''] = own;
-    const more = [isSentinel ? '/sentinel' : '', `:${portOf(one) ?? ''}`, `[${firstOf(one).pid}]`];
+    const more = [isSentinel ? '/sentinel' : '', `:${portOf(stretch) ?? ''}`, `[${firstOf(stretch).pid}]`];
     return [...own, ...more.filter((end) => end !== ':').map((end) => `${short}${end}`)];
   });
   const takers = new Map<string, number>();

@@ -31,7 +31,7 @@ export const sentinelEventOf = ({ name, groups: [event = '', detail = ''] }: Ent
     return at(3) === ''
       ? null
       : { event, words, instance: 'primary', address: at(3), monitored: words[0] ?? '', primary: at(1) };
-  const instance = INSTANCES.find((one) => INSTANCE_WORD[one] === words[0]) ?? null;
+  const instance = INSTANCES.find((candidate) => INSTANCE_WORD[candidate] === words[0]) ?? null;
   // A pasted line may be cut short.
   if (instance !== null && at(2) === '') return null;
   return instance === null

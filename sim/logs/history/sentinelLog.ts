@@ -182,7 +182,7 @@ export class SentinelLog {
     const next = this.node.entries
       .slice(index, index + SWITCH_DISTANCE_MAX)
       .map(sentinelEventOf)
-      .find((one) => one?.event === SENTINEL_EVENT.switchPrimary && one.monitored === monitored);
+      .find((candidate) => candidate?.event === SENTINEL_EVENT.switchPrimary && candidate.monitored === monitored);
     return next?.primary === primary
       ? { kind: 'promotionSeen', other: this.aliases.name(next.address), address: next.address }
       : null;

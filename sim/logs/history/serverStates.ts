@@ -120,7 +120,7 @@ export class ServerStates {
     const losses = history.between('replicaLost', -Infinity, atMs, primary).filter(isOfReplica);
     const hasNoOther =
       history.between('starting', -Infinity, joinedMs, primary).length > 0 && losses.length >= joins.length;
-    const dropped = losses.find((one) => one.atMs > sinceMs && (hasNoOther || one.atMs > sinceMs + STALE_MS));
+    const dropped = losses.find((loss) => loss.atMs > sinceMs && (hasNoOther || loss.atMs > sinceMs + STALE_MS));
     return (dropped?.atMs ?? Infinity) < (own?.atMs ?? Infinity) ? dropped : own;
   }
 }

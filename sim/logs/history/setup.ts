@@ -34,7 +34,7 @@ export const setupIn = (events: readonly LogEvent[]): readonly LogEvent[] => {
   // Any earlier line, even a routine one, shows that this start is a restart.
   if (first === undefined || first.atMs - (events[0]?.atMs ?? 0) > MS_PER_SECOND) return [];
   if (!isKind('starting', 'sentinelUp')(first) && !isRoleChange('started')(first)) return [];
-  const next = events.findIndex((one, index) => index > from && isKind('starting', 'stopping', 'crashed')(one));
+  const next = events.findIndex((event, index) => index > from && isKind('starting', 'stopping', 'crashed')(event));
   const life = events.slice(from, next < 0 ? undefined : next);
   if (life.some(showsOldFiles)) return [];
   const [start, synced] = [life.find(isRoleChange('started')), life.find(isKind('synced'))];
@@ -44,7 +44,8 @@ export const setupIn = (events: readonly LogEvent[]): readonly LogEvent[] => {
   // history.
   const isNewMember = life.some(({ entry }) => entry.message.startsWith('No cluster configuration'));
   const joining = early.find(
-    (one) => isNewMember && (one.kind === 'roleDiffers' || isRoleChange('demoted')(one)) && one.by !== 'cluster',
+    (event) =>
+      isNewMember && (event.kind === 'roleDiffers' || isRoleChange('demoted')(event)) && event.by !== 'cluster',
   );
   // Require that the cluster came up. A primary that lost its files also looks new, but never sees it up, and empties
   // its old replicas.
@@ -55,11 +56,11 @@ export const setupIn = (events: readonly LogEvent[]): readonly LogEvent[] => {
     ...[first, start ?? [], joining ?? [], up ?? []].flat(),
     ...groupBy(joined, ({ address }) => address).map(([request]) => request),
     ...(isNewReplica ? early : []).filter(
-      (one) =>
-        !isNotable(one) ||
-        one.kind === 'discarded' ||
-        (one.kind === 'resumeRefused' && isNewMember) ||
-        (isPrompt && isTransientLinkError(one)),
+      (event) =>
+        !isNotable(event) ||
+        event.kind === 'discarded' ||
+        (event.kind === 'resumeRefused' && isNewMember) ||
+        (isPrompt && isTransientLinkError(event)),
     ),
     ...life.filter(({ kind, atMs }) => kind === 'clusterDown' && up !== undefined && atMs < up.atMs),
   ];

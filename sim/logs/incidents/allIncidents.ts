@@ -93,7 +93,7 @@ const ownersIn = (
     if (joined.has(event)) return joined.get(event);
     if (isVote(event) && event.monitored === undefined)
       return [claimOn(event.candidate, atMs), ...lastBefore(claims, atMs, CONCURRENT_MAX).toReversed()].find(
-        (one) => one !== undefined && atMs <= one.servedMs + ELECTION_MS,
+        (window) => window !== undefined && atMs <= window.servedMs + ELECTION_MS,
       )?.episode;
     if (kind === 'clusterDown')
       return during(atMs, firstFrom(history.all('clusterUp', node), atMs)?.atMs ?? history.endMs);

@@ -248,7 +248,9 @@ class Shards {
     const isUnknown = !this.history.isCluster && this.history.of(subject).length === 0;
     const [only, other] = isUnknown ? [...new Set(this.shards.values())].filter(({ last }) => isOpen(last)) : [];
     const shard =
-      known.find((one) => isOpen(one?.last)) ?? (other === undefined ? only : undefined) ?? this.of(subject);
+      known.find((candidate) => isOpen(candidate?.last)) ??
+      (other === undefined ? only : undefined) ??
+      this.of(subject);
     if (shard.primary === node && !isOpen(shard.last) && shard.last?.successor === node)
       return void shard.last.events.push(event);
     this.join(shard, event, this.continuesLastEpisode(shard, event));

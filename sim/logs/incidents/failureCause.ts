@@ -80,7 +80,7 @@ const endedCause = (
   );
   // A later refused connection counts too, if the primary has logged nothing since the failure began.
   const refusal = [sign, ...(next === undefined ? episode.events : [])].find(
-    (one) => isRefusal(one) && one.subject === primary && one.atMs <= endOfTenure(episode),
+    (event) => isRefusal(event) && event.subject === primary && event.atMs <= endOfTenure(episode),
   );
   if (refusal !== undefined && wasRunning(history, primary, refusal.atMs) !== true)
     return cause(
@@ -147,15 +147,17 @@ const silentCause = (
   }
   const [line] = stretches
     .slice(0, 10)
-    .flatMap((one) => (one.sign.subject === primary ? (lineWhileUnreachable(history, episode, one) ?? []) : []));
+    .flatMap((stretch) =>
+      stretch.sign.subject === primary ? (lineWhileUnreachable(history, episode, stretch) ?? []) : [],
+    );
   if (line !== undefined) {
     const sentence = said`${name} kept running while others could not reach it: likely the network or DNS failed, or else CLIENT PAUSE or a wrong password kept them out.`;
     return cause('network', inferred('network', sentence, ['complete'], line, sign));
   }
-  const [one, other] = mutualSuspicions(history, sign);
-  if (one !== undefined && other !== undefined) {
-    const sentence = said`The network failed: ${one.node} and ${other.node} were both running, and lost each other at the same time.`;
-    return cause('network', inferred('network', sentence, ['onlyFault'], one, other));
+  const [event, other] = mutualSuspicions(history, sign);
+  if (event !== undefined && other !== undefined) {
+    const sentence = said`The network failed: ${event.node} and ${other.node} were both running, and lost each other at the same time.`;
+    return cause('network', inferred('network', sentence, ['onlyFault'], event, other));
   }
   const same = history.absent(['starting'], primary, atMs, Math.max(sign.atMs, endOfTenure(episode) - NOTICED_MS));
   if (same !== null && same.around[1].kind !== 'starting' && wasRunning(history, primary, sign.atMs) === true) {
@@ -211,7 +213,7 @@ export const causeOf = (
   // earlier.
   const sign =
     (signs[0] && isMarkedDown(signs[0])
-      ? signs.find((one) => isRefusal(one) && one.atMs < (signs[0]?.atMs ?? 0))
+      ? signs.find((event) => isRefusal(event) && event.atMs < (signs[0]?.atMs ?? 0))
       : undefined) ??
     signs[0] ??
     first;
@@ -221,7 +223,12 @@ export const causeOf = (
       ? cause(fault)
       : signs.length === 0 && sign.kind !== 'rebooted'
         ? cause('unreachable')
-        : (endedCause(history, episode, sign, stretches.find((one) => one.sign === sign)?.fromMs ?? sign.atMs, name) ??
-          silentCause(history, episode, stretches, sign, name));
+        : (endedCause(
+            history,
+            episode,
+            sign,
+            stretches.find((stretch) => stretch.sign === sign)?.fromMs ?? sign.atMs,
+            name,
+          ) ?? silentCause(history, episode, stretches, sign, name));
   return { ...found, statements: [...found.statements, ...wrongRole(history, stretches, name)] };
 };

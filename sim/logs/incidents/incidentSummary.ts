@@ -80,7 +80,7 @@ const describeIncident = (
     return [sentence, changes[0] ?? events[0]];
   }
   const [lead] = [
-    ...LEADING.flatMap((kind) => statements.filter((one) => one.kind === kind)),
+    ...LEADING.flatMap((kind) => statements.filter((candidate) => candidate.kind === kind)),
     ...events,
     ...statements,
   ];
@@ -94,7 +94,7 @@ const withDowntime = (
 ): Phrase => {
   if (outage === undefined) return said`${what} ${phrase}`;
   const { began, ended } = outage;
-  const isDoubtful = assumes.some((one) => DOUBTFUL.includes(one));
+  const isDoubtful = assumes.some((assumption) => DOUBTFUL.includes(assumption));
   const length = lengthPhrase(durationRange(began, ended), true);
   if (ended === null)
     return isDoubtful

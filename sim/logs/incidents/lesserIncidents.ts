@@ -112,19 +112,19 @@ const loopsOf = (history: LogHistory, replica: string, fromMs: number, toMs: num
 };
 
 const kindOf = (history: LogHistory, node: string, events: Series): IncidentFindings['kind'] => {
-  const isSentinel = history.nodes.some((one) => one.name === node && one.isSentinel);
+  const isSentinel = history.nodes.some((candidate) => candidate.name === node && candidate.isSentinel);
   if (isSentinel || events.some(({ instance }) => instance === 'sentinel')) return 'sentinel';
   if (
     events.some(
-      (one) =>
-        isLinkFailure(one) ||
-        one.instance === 'replica' ||
-        (one.node === node && one.asPrimary === false && one.kind === 'starting'),
+      (event) =>
+        isLinkFailure(event) ||
+        event.instance === 'replica' ||
+        (event.node === node && event.asPrimary === false && event.kind === 'starting'),
     )
   )
     return 'replication';
   if (events.every(isKind('slowDisk', 'MISCONF', 'writable'))) return 'disk';
-  return events.some((one) => one.node !== node && history.isCluster) ? 'cluster' : 'server';
+  return events.some((event) => event.node !== node && history.isCluster) ? 'cluster' : 'server';
 };
 
 const brokenTransfer = (events: readonly LogEvent[]): readonly LogStatement[] => {
@@ -148,22 +148,22 @@ const serverIncident = (
   series: Series,
   syncs: readonly LogEvent[],
 ): readonly IncidentFindings[] => {
-  const notable = series.filter((one) => isNotable(one) && !history.isSetup(one));
+  const notable = series.filter((episode) => isNotable(episode) && !history.isSetup(episode));
   const [first, last] = [
     notable[0],
-    notable.findLast((one) => isLinkFailure(one) || (one.node === node && one.kind !== 'role')),
+    notable.findLast((event) => isLinkFailure(event) || (event.node === node && event.kind !== 'role')),
   ];
   if (first === undefined) return [];
   const later = within(syncs, last?.untilMs ?? Infinity, Infinity).filter(
-    (one) => one.node !== last?.node || one.atMs > last.untilMs || one.entry.line > last.entry.line,
+    (event) => event.node !== last?.node || event.atMs > last.untilMs || event.entry.line > last.entry.line,
   );
   const loops = loopsOf(history, node, first.atMs, last?.untilMs ?? 0);
   const done = loops.some(({ kind }) => kind === 'resumeLoop')
     ? undefined
-    : (later.slice(0, 2).find((one) => one.node === node) ?? later[0]);
+    : (later.slice(0, 2).find((event) => event.node === node) ?? later[0]);
   const events = [
     first,
-    ...series.slice(series.indexOf(first) + 1).filter((one) => !isSync(one)),
+    ...series.slice(series.indexOf(first) + 1).filter((episode) => !isSync(episode)),
     ...(done === undefined ? [] : [done]),
   ] as const;
   const [kind, told] = [kindOf(history, node, events), eventStatements(history, events)];
@@ -185,15 +185,18 @@ const serverIncident = (
 /** Builds the incident for a cluster that was down. The outage is measured on the primary that recovered last. */
 const clusterIncident = (history: LogHistory, downs: Series): IncidentFindings => {
   const upOf = ({ node, atMs }: LogEvent): LogEvent | undefined => firstFrom(history.all('clusterUp', node), atMs);
-  const events = [...new Set([...downs, ...downs.flatMap((one) => upOf(one) ?? [])])].sort((a, b) => a.atMs - b.atMs);
+  const events = [...new Set([...downs, ...downs.flatMap((event) => upOf(event) ?? [])])].sort(
+    (a, b) => a.atMs - b.atMs,
+  );
   // Ignore a node that was just reset: it is alone in a cluster without slots.
   const members = downs.filter(
     ({ node, atMs }) => history.between('roleDiffers', atMs - MS_PER_SECOND, atMs, node).length === 0,
   );
   const [down] = members
     .filter(
-      (one) =>
-        one.asPrimary === true && history.between('role', one.atMs, upOf(one)?.atMs ?? Infinity, one.node).length === 0,
+      (member) =>
+        member.asPrimary === true &&
+        history.between('role', member.atMs, upOf(member)?.atMs ?? Infinity, member.node).length === 0,
     )
     .sort((left, right) => (upOf(right)?.atMs ?? history.endMs) - (upOf(left)?.atMs ?? history.endMs));
   const statements = [...eventStatements(history, events), ...minority(history, down ?? members[0], 'minority')];
@@ -213,11 +216,11 @@ const clusterIncident = (history: LogHistory, downs: Series): IncidentFindings =
 
 /** Groups `events`, which belong to no primary's failure or failover, into incidents. */
 export const lesserIncidents = (history: LogHistory, events: readonly LogEvent[]): readonly IncidentFindings[] => {
-  const downs = events.filter((one) => one.kind === 'clusterDown' && !history.isSetup(one));
+  const downs = events.filter((event) => event.kind === 'clusterDown' && !history.isSetup(event));
   const syncs = new Map(
     groupBy(history.events.filter(isSync), affectedServer).map((same) => [affectedServer(same[0]), same]),
   );
-  const others = events.filter((one) => !isKind('clusterDown', 'clusterUp')(one));
+  const others = events.filter((event) => !isKind('clusterDown', 'clusterUp')(event));
   return [
     ...seriesOf(downs, TOGETHER_MS).map((series) => clusterIncident(history, series)),
     ...groupBy(others, affectedServer).flatMap((same) =>

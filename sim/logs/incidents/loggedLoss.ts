@@ -139,12 +139,12 @@ const unreplicated = ({ history, episode, events, own, name, failedMs }: LossCon
   const isKept =
     last &&
     (lost?.atMs ?? 0) >= last.atMs &&
-    !own.some((one) => one.kind === 'replicaLost' && one.other === successor && one.atMs <= last.atMs);
+    !own.some((event) => event.kind === 'replicaLost' && event.other === successor && event.atMs <= last.atMs);
   const noStart =
     isKept &&
     lost !== undefined &&
     history.absent(['starting', 'discarded', 'ended'], successor, lost.atMs, promotion.atMs);
-  const isFirstEnd = last !== undefined && !own.some((one) => one.atMs < last.atMs && one.kind === 'starting');
+  const isFirstEnd = last !== undefined && !own.some((event) => event.atMs < last.atMs && event.kind === 'starting');
   if (!noStart || !isFirstEnd) {
     const sentence = said`If ${name} had writes that it had not yet sent to ${successor}, they are lost.`;
     return account('unknown', unknown('unreplicated', sentence, promotion));
@@ -166,7 +166,7 @@ const secondPrimary = ({
   own,
   name,
 }: LossContext): readonly LogStatement[] => {
-  const demotion = own.find((one) => isRoleChange('demoted')(one) && one.atMs > (replaced?.atMs ?? Infinity));
+  const demotion = own.find((event) => isRoleChange('demoted')(event) && event.atMs > (replaced?.atMs ?? Infinity));
   const flush = demotion && own.find(({ kind, atMs }) => kind === 'discarded' && atMs >= demotion.atMs);
   if (replaced === null || demotion === undefined || flush === undefined || history.isCluster) return [];
   const start = lastUpTo(startsIn(own), demotion.atMs);
@@ -203,7 +203,7 @@ const afterEmptyStart = (
 /** Determines the loss after a primary's restart. A clean shutdown logs which data files it brought up to date. */
 const afterRestart = ({ history, own, name }: LossContext, start: Logged<'role'>): LoggedLossAnalysis => {
   const { loaded, node, atMs } = start;
-  const stop = own.findLast((one) => one.kind === 'stopping' && one.atMs <= atMs);
+  const stop = own.findLast((event) => event.kind === 'stopping' && event.atMs <= atMs);
   const last = within(history.of(node), stop?.atMs ?? Infinity, atMs);
   const [exit, fsync, save] = (['ended', 'syncedAtExit', 'savedAtExit'] as const).map((kind) =>
     last.find(isKind(kind)),

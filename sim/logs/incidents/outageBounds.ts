@@ -96,14 +96,18 @@ const byHindrance = (history: LogHistory, { reason, first, last, end }: WriteBlo
 const missedUntil = (history: LogHistory, { node, subject, atMs, kind }: LogEvent): number => {
   const events = within(history.of(node), atMs, Infinity).slice(1, SIGNS_MAX);
   const isOfLink = kind === 'connectFailed' || kind === 'linkLost';
-  const index = events.findIndex((one) =>
+  const index = events.findIndex((event) =>
     isOfLink
-      ? isKind('resumeAsked', 'syncBegan', 'syncFailed', 'starting', 'role')(one)
-      : isKind('sentinelUp', 'starting', 'reset', 'tilt')(one) || (one.kind === 'cleared' && one.other === subject),
+      ? isKind('resumeAsked', 'syncBegan', 'syncFailed', 'starting', 'role')(event)
+      : isKind('sentinelUp', 'starting', 'reset', 'tilt')(event) ||
+        (event.kind === 'cleared' && event.other === subject),
   );
   const [before, end] = [index < 0 ? events : events.slice(0, index), events[index]];
   if (end?.kind === 'role' || (end?.kind === 'cleared' && !history.isCluster)) return end.atMs - PING_MS;
-  return before.reduce((latest, one) => (isOfLink && one.kind !== kind ? latest : Math.max(latest, one.untilMs)), atMs);
+  return before.reduce(
+    (latest, event) => (isOfLink && event.kind !== kind ? latest : Math.max(latest, event.untilMs)),
+    atMs,
+  );
 };
 
 const bySuspicion = (history: LogHistory, sign: LogEvent): OutagePeriod => {
@@ -146,8 +150,8 @@ const byFailure = (history: LogHistory, sign: LogEvent, endMs: number): OutagePe
   const isDelayed =
     history.states.writeBlockers(node, earliestMs, atMs - PING_MS).some(({ reason }) => reason !== 'role') ||
     within(history.events, earliestMs - (timeout?.ms ?? 0), atMs - PING_MS).some(
-      (one) =>
-        isKind('clusterDown', 'clusterUp', 'starting')(one) && one.node !== sign.subject && !history.isSetup(one),
+      (event) =>
+        isKind('clusterDown', 'clusterUp', 'starting')(event) && event.node !== sign.subject && !history.isSetup(event),
     );
   return {
     sign,
@@ -207,14 +211,14 @@ const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs:
       history.absent(['cleared', 'synced', 'starting'], node, atMs, endMs) !== null;
     if (
       (isCandidate || (kind === 'agreed' && sign.agreeing > 1)) &&
-      !signs.some((one) => isMarkedDown(one) && one.node === node)
+      !signs.some((event) => isMarkedDown(event) && event.node === node)
     )
       return [{ ...since, ...(isCandidate && { toMs: endMs }), assumes: ['unreachable'] }];
     if (isMarkedDown(sign)) return [byFailure(history, sign, endMs)];
     return sign.kind === 'connectFailed' || sign.kind === 'linkLost' ? [byReplica(history, sign)] : [];
   });
-  return all.flatMap((one): readonly OutagePeriod[] => {
-    const { sign, fromMs, toMs } = one;
+  return all.flatMap((period): readonly OutagePeriod[] => {
+    const { sign, fromMs, toMs } = period;
     const isRunning = wasRunning(history, primary, sign.atMs);
     const next = firstFrom(history.of(primary), sign.atMs);
     const readyMs = history
@@ -224,7 +228,7 @@ const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs:
     if (sign.kind === 'connectFailed' && sign.text !== 'timeout' && isRunning === true) return [];
     if (isRefusal(sign)) {
       const downMs = isRunning === null && history.of(primary).length > 0 ? (next?.atMs ?? Infinity) : toMs;
-      return [{ ...one, toMs: Math.min(downMs, readyMs ?? Infinity) }];
+      return [{ ...period, toMs: Math.min(downMs, readyMs ?? Infinity) }];
     }
     const isShared =
       next?.kind === 'starting' ||
@@ -236,7 +240,7 @@ const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs:
       all.some(
         (other) => other.sign.node !== sign.node && other.fromMs <= toMs + LATE_MS && fromMs <= other.toMs + LATE_MS,
       );
-    return isShared ? [{ ...one, toMs: Math.min(toMs, readyMs ?? Infinity) }] : [];
+    return isShared ? [{ ...period, toMs: Math.min(toMs, readyMs ?? Infinity) }] : [];
   });
 };
 
@@ -264,15 +268,15 @@ const allOutagePeriods = (history: LogHistory, episode: Episode): readonly Outag
         : endMs;
       const startMs = index === 0 ? (episode.previous?.served?.atMs ?? -Infinity) : since.atMs;
       return [
-        ...own.map((one) => byHindrance(history, one)),
+        ...own.map((blocker) => byHindrance(history, blocker)),
         ...(index === 0 ? scripts : []),
         ...byOthers(history, episode, node, endMs),
       ]
-        .map((one) => ({
-          ...one,
-          earliestMs: index === 0 ? one.earliestMs : null,
-          fromMs: Math.max(one.fromMs, startMs),
-          toMs: Math.min(one.toMs, Math.max(lastMs, Math.min(one.fromMs, endMs))),
+        .map((period) => ({
+          ...period,
+          earliestMs: index === 0 ? period.earliestMs : null,
+          fromMs: Math.max(period.fromMs, startMs),
+          toMs: Math.min(period.toMs, Math.max(lastMs, Math.min(period.fromMs, endMs))),
         }))
         .filter(({ fromMs, toMs }) => fromMs <= toMs);
     })
@@ -293,14 +297,16 @@ const beginOf = (episode: Episode, stretches: readonly OutagePeriod[]): OutagePe
   const { sign } = first;
   const best = stretches
     .filter(
-      (one) =>
-        (one.sign.node !== episode.primary || isRefusal(sign)) &&
-        one.sign.atMs <= first.toMs + PING_MS * Number(isRefusal(sign)) &&
-        (one.earliestMs ?? Infinity) <= first.fromMs,
+      (stretch) =>
+        (stretch.sign.node !== episode.primary || isRefusal(sign)) &&
+        stretch.sign.atMs <= first.toMs + PING_MS * Number(isRefusal(sign)) &&
+        (stretch.earliestMs ?? Infinity) <= first.fromMs,
     )
     .reduce((one, other) => ((other.earliestMs ?? 0) > (one.earliestMs ?? 0) ? other : one), first);
   // A single observer's earlier complaint may have been right. A closed link then shows only that a machine rebooted.
-  const silences = stretches.flatMap((one) => (one.sign.kind === 'suspected' ? (one.earliestMs ?? []) : []));
+  const silences = stretches.flatMap((stretch) =>
+    stretch.sign.kind === 'suspected' ? (stretch.earliestMs ?? []) : [],
+  );
   const isDoubted =
     sign.node !== episode.primary && Math.min(episode.events[0].atMs, ...silences) < (best.earliestMs ?? 0) - LATE_MS;
   const limits = [isDoubted ? null : best.earliestMs, episode.previous?.served?.atMs].flatMap((ms) => ms ?? []);
@@ -326,7 +332,7 @@ const latestEnd = (
     proof.by !== 'client'
   ) {
     const switches = history.between('switched', atMs, atMs + ELECTION_MS).filter(({ other }) => other === primary);
-    const last = switches.findLast((one) => one.atMs <= (switches[0]?.atMs ?? 0) + SPREAD_MS);
+    const last = switches.findLast((candidate) => candidate.atMs <= (switches[0]?.atMs ?? 0) + SPREAD_MS);
     return last === undefined ? [atMs + ANNOUNCED_MS] : [last.atMs, last];
   }
   // A log that ends at a promotion may have begun while the cluster was down. A demotion may rest on stale gossip.
@@ -457,13 +463,13 @@ export const outageOf = (
   const begin = beginOf(episode, stretches);
   const chain = [begin];
   let knownMs = begin.toMs;
-  for (const one of stretches) {
+  for (const stretch of stretches) {
     const isBack = episode.tenures.some(({ node }) =>
-      within(history.of(node), knownMs, one.fromMs - 1).some(isKind('role', 'clusterUp', 'writable')),
+      within(history.of(node), knownMs, stretch.fromMs - 1).some(isKind('role', 'clusterUp', 'writable')),
     );
-    if (one.toMs <= knownMs || one.fromMs > knownMs + (isBack ? 0 : PING_MS)) continue;
-    knownMs = one.toMs;
-    chain.push(one);
+    if (stretch.toMs <= knownMs || stretch.fromMs > knownMs + (isBack ? 0 : PING_MS)) continue;
+    knownMs = stretch.toMs;
+    chain.push(stretch);
   }
   const { served, tenures, events } = episode;
   // The new primary's log may end before it reports that the cluster is up.
@@ -489,7 +495,7 @@ export const outageOf = (
   const joins = within(history.of(last), since.atMs, (latestMs ?? Infinity) + LATE_MS).filter(isSync);
   const isAlone = isRoleChange('promoted')(since) && latestMs !== null && joins.length === 0;
   const assumes: readonly Assumption[] = [
-    ...chain.flatMap((one) => one.assumes),
+    ...chain.flatMap((period) => period.assumes),
     ...(began.earliestMs === null || isMarkedDown(begin.sign) ? [] : (['served'] as const)),
     ...(history.isCluster && !ownsSlots ? (['slots'] as const) : []),
     ...(settings.length === 0 ? [] : (['configured'] as const)),

@@ -100,7 +100,7 @@ export const primaryIncident = (
   const span = {
     node: episode.primary || UNNAMED,
     fromMs: events[0]?.atMs ?? 0,
-    toMs: events.reduce((latest, one) => Math.max(latest, one.untilMs), 0),
+    toMs: events.reduce((latest, event) => Math.max(latest, event.untilMs), 0),
   };
   if (!isPrimaryIn(history, episode)) {
     const doubt = unknown(
@@ -124,7 +124,7 @@ export const primaryIncident = (
   const isUnjudged =
     account !== null &&
     down !== undefined &&
-    !events.some((one) => isMarkedDown(one) && one.atMs < down.atMs + MS_PER_SECOND);
+    !events.some((event) => isMarkedDown(event) && event.atMs < down.atMs + MS_PER_SECOND);
   const incident: IncidentFindings = {
     kind: 'primary',
     ...span,

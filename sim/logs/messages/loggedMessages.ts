@@ -43,10 +43,10 @@ export const explanationFor = (event: LogEvent): MessageExplanation | undefined 
 
 const isOngoing = (history: LogHistory, { node, untilMs }: LogEvent): boolean =>
   within(history.of(node), untilMs, Infinity).every(
-    (one) =>
-      one.untilMs - untilMs < REPEAT_GAP_MS_MAX &&
-      !isSync(one) &&
-      !isKind('role', 'writable', 'cleared', 'switched', 'clusterUp', 'tiltEnded')(one),
+    (event) =>
+      event.untilMs - untilMs < REPEAT_GAP_MS_MAX &&
+      !isSync(event) &&
+      !isKind('role', 'writable', 'cleared', 'switched', 'clusterUp', 'tiltEnded')(event),
   );
 
 const toLoggedMessage = (

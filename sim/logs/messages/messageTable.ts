@@ -45,5 +45,5 @@ export const rowOf = (message: string, state: WriterState | null): MessageRow | 
 export const explanationOf = ({ words, explain }: MessageRow, message: string, primary: string): MessageExplanation => {
   const groups: readonly (string | undefined)[] = words?.exec(message)?.slice(1) ?? [];
   const itsPrimary = primary === '' ? said`its primary` : said`its primary ${primary}`;
-  return explain({ itsPrimary }, ...groups.map((one) => one ?? ''));
+  return explain({ itsPrimary }, ...groups.map((group) => group ?? ''));
 };

@@ -13,7 +13,7 @@ const RANKS = { notice: 0, step: 4, problem: 5 };
 
 const isAmong = (
   statements: readonly { readonly lines: readonly LogLocation[] }[],
-): ((one: LogLocation) => boolean) => {
+): ((location: LogLocation) => boolean) => {
   const keys = new Set(statements.flatMap(({ lines }) => lines.map(({ file, line }) => `${line} ${file}`)));
   return ({ file, line }) => keys.has(`${line} ${file}`);
 };
@@ -32,16 +32,18 @@ export const opensWithMessages = (report: LogReport): boolean =>
  */
 export const shownMessages = (report: LogReport, isVerbose: boolean): readonly LoggedMessage[] => {
   const { incidents, unexplained, messages = [] } = report;
-  const statements = incidents.flatMap((one) => one.statements);
+  const statements = incidents.flatMap((incident) => incident.statements);
   const isUntold = isAmong([{ lines: unexplained }]);
-  const isOfPrimary = isAmong(incidents.flatMap((one) => (one.kind === 'primary' ? one.statements : [])));
+  const isOfPrimary = isAmong(
+    incidents.flatMap((incident) => (incident.kind === 'primary' ? incident.statements : [])),
+  );
   const isReason = isAmong(statements.filter(({ event, topic }) => event !== undefined && topic !== 'what'));
   const isAdvised = isAmong(statements.filter(({ basis }) => basis === 'advice'));
-  const isOpen = (one: LoggedMessage): boolean =>
-    isUntold(one) || (one.weight === 'problem' && one.isOngoing && !isOfPrimary(one));
-  const rankOf = (one: LoggedMessage): number =>
-    RANKS[one.weight] + (isReason(one) || isUntold(one) ? 2 : 0) + Number(isAdvised(one));
-  const wanted = messages.filter((one) => isVerbose || isExcerpt(report) || isOpen(one));
+  const isOpen = (message: LoggedMessage): boolean =>
+    isUntold(message) || (message.weight === 'problem' && message.isOngoing && !isOfPrimary(message));
+  const rankOf = (message: LoggedMessage): number =>
+    RANKS[message.weight] + (isReason(message) || isUntold(message) ? 2 : 0) + Number(isAdvised(message));
+  const wanted = messages.filter((message) => isVerbose || isExcerpt(report) || isOpen(message));
   return groupBy(
     wanted.sort((a, b) => rankOf(b) - rankOf(a)),
     ({ id }) => id,

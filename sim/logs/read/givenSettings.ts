@@ -78,12 +78,14 @@ export class GivenSettings {
 
   /** Returns every occurrence of the named setting in the input. */
   all(name: string, monitored: string = ''): readonly GivenSetting[] {
-    return this.settings.filter((one) => one.name === name && (monitored === '' || one.monitored === monitored));
+    return this.settings.filter(
+      (setting) => setting.name === name && (monitored === '' || setting.monitored === monitored),
+    );
   }
 
   /** Returns the named setting if all files that set it agree on its value, and null otherwise. */
   only(name: string, monitored: string = ''): GivenSetting | null {
-    const last = [...new Map(this.all(name, monitored).map((one) => [one.file, one])).values()];
+    const last = [...new Map(this.all(name, monitored).map((setting) => [setting.file, setting])).values()];
     return last.every(({ value }) => value === last[0]?.value) ? (last[0] ?? null) : null;
   }
 }

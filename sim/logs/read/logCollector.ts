@@ -186,7 +186,7 @@ export class LogCollector {
   private addStray(stray: Omit<UnorderedLine, 'count' | 'file'>, text: string = ''): void {
     const [message, row] = [keptPart(text), rowOf(text, null)];
     const same = this.strays.find(
-      (one) => one.kind === stray.kind && one.row === row && (row !== undefined || one.file === this.file),
+      (line) => line.kind === stray.kind && line.row === row && (row !== undefined || line.file === this.file),
     );
     if (same !== undefined) same.count++;
     else if (this.strays.length < STRAYS_MAX)
@@ -388,13 +388,13 @@ const withoutDuplicates = (entries: readonly Entry[]): Entry[] => {
     const { file, label, pid, role, ms, message, groups } = entry;
     const same = byTime.get(ms);
     const isCopy = same?.some(
-      (one) =>
-        one.message === message &&
-        one.groups[0] === groups[0] &&
-        one.label === label &&
-        one.pid === pid &&
-        one.role === role &&
-        (one.file === file || stemOf(one.file) === stemOf(file)),
+      (candidate) =>
+        candidate.message === message &&
+        candidate.groups[0] === groups[0] &&
+        candidate.label === label &&
+        candidate.pid === pid &&
+        candidate.role === role &&
+        (candidate.file === file || stemOf(candidate.file) === stemOf(file)),
     );
     if (same === undefined) byTime.set(ms, [entry]);
     else if (isCopy === false && same.length < SAME_TIME_MAX) same.push(entry);

@@ -109,7 +109,9 @@ class JsonDocument {
     const text = this.buffered + piece;
     for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text))
       this.step(mark[0], mark.index, text, sink);
-    const items = this.opened.filter((one): one is OpenObject => one !== null && one.isItem && one.from >= 0);
+    const items = this.opened.filter(
+      (object): object is OpenObject => object !== null && object.isItem && object.from >= 0,
+    );
     const kept = items.find(({ from }) => text.length - from <= RECORD_LENGTH_MAX)?.from ?? text.length;
     for (const item of items) item.from -= kept;
     this.escaped -= kept;

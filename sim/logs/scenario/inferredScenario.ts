@@ -163,7 +163,7 @@ const settingsOf = ({ history, found }: ScenarioDraft, server: string): readonly
     const shared = history.given.only(setting);
     const isRuledOut = setting === 'replica-priority' && shared?.value === '0' && server === found.episode.successor;
     const line =
-      lines.findLast((one) => ownerOf(one) === server) ??
+      lines.findLast((candidate) => ownerOf(candidate) === server) ??
       (isRuledOut || (!history.isCluster && lines.every((one) => ownerOf(one) !== undefined)) ? null : shared);
     return line === null ? [] : [[line.name, line.value]];
   });
@@ -486,7 +486,7 @@ export const failureScenario = (
           version,
           directives: [...directives, ...settingsOf(draft, node.name)],
         })),
-        ...processes.map((one) => ({ ...one, version })),
+        ...processes.map((process) => ({ ...process, version })),
       ],
       ...(history.isCluster ? { cluster: { replicas: perShard } } : watch === undefined ? {} : { watch }),
     },

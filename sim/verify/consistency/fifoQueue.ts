@@ -127,8 +127,8 @@ const callsOf = (...elements: readonly Element[]): readonly Call[] => {
 const visitInOrder = (
   elements: readonly Element[],
   put: readonly Element[],
-  earlier: (one: Element) => void,
-  visit: (one: Element) => void,
+  earlier: (element: Element) => void,
+  visit: (element: Element) => void,
 ): void => {
   const over = [...put].sort((left, right) => endOf(left.push) - endOf(right.push));
   const begun = [...elements].sort((left, right) => left.push.invokedAt - right.push.invokedAt);
@@ -147,11 +147,11 @@ const findReordering = (taken: readonly Element[]): readonly Call[] | null => {
   visitInOrder(
     taken,
     taken,
-    (one) => {
-      if (latest === null || one.takenFrom > latest.takenFrom) latest = one;
+    (element) => {
+      if (latest === null || element.takenFrom > latest.takenFrom) latest = element;
     },
-    (one) => {
-      if (found === null && latest !== null && one.takenTo < latest.takenFrom) found = callsOf(latest, one);
+    (element) => {
+      if (found === null && latest !== null && element.takenTo < latest.takenFrom) found = callsOf(latest, element);
     },
   );
   return found;
@@ -171,7 +171,11 @@ const assign = (
     if (pop === undefined || pop.invokedAt > before) {
       const tight = deadlines.slice(0, index + 1);
       const read = last !== undefined && tight.some(({ by }) => by === null) ? [last] : [];
-      const those = [...new Set(tight.flatMap((one) => (one.by === null ? [one.element] : [one.element, one.by])))];
+      const those = [
+        ...new Set(
+          tight.flatMap((deadline) => (deadline.by === null ? [deadline.element] : [deadline.element, deadline.by])),
+        ),
+      ];
       return {
         refutation: [
           ...callsOf(...those).filter((call) => read.length === 0 || call.what !== 'read'),
@@ -181,7 +185,7 @@ const assign = (
               those.map(({ push }) => push.argument),
             ),
           ),
-          ...open.filter((one) => one.invokedAt <= before),
+          ...open.filter((call) => call.invokedAt <= before),
         ],
       };
     }

@@ -120,8 +120,8 @@ export const judgeReads = (history: History, evicted: EvictedKeys = new Set()): 
 
 export const staleness = (judged: readonly JudgedRead[]): StalenessReport => {
   const stale = judged
-    .filter((one) => one.staleMicros > 0)
-    .map((one) => one.staleMicros)
+    .filter((read) => read.staleMicros > 0)
+    .map((read) => read.staleMicros)
     .sort((left, right) => left - right);
   const middle = stale[Math.floor((stale.length - 1) / 2)] ?? 0;
   return {

@@ -84,7 +84,7 @@ const uncovered = (world: StalledWorld, { clusterNodes }: FinalState): Wording |
         tooOld(world, node) ??
         missedEpoch(world, node),
     );
-    const proven = gone.filter((one) => one !== null);
+    const proven = gone.filter((wording) => wording !== null);
     return proven.length < gone.length
       ? null
       : joinMessages([phrase('stall.slotsOf', { node: owner.name, why: dead }), ...proven], 'list');
@@ -196,7 +196,7 @@ const rejoinsLate = (world: StalledWorld, { clusterNodes }: FinalState): Wording
   const waiting = ownersOf(clusterNodes)
     .filter(({ isAlive, isOk }) => isAlive && !isOk)
     .map(({ node }) => clockWentBack(world, node));
-  const proven = waiting.filter((one) => one !== null);
+  const proven = waiting.filter((candidate) => candidate !== null);
   return proven.length === 0 ? null : joinMessages(proven);
 };
 

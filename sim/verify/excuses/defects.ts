@@ -44,7 +44,7 @@ const urlOf = (issue: string): string =>
 /** Whether this release has the defect. */
 export const hasDefect = (name: DefectName, { product, number }: Software): boolean => {
   const fixes = DEFECTS[name].fixedIn[product];
-  const fix = fixes.find((one) => compareReleases(number, one, 2) <= 0) ?? fixes.at(-1);
+  const fix = fixes.find((candidate) => compareReleases(number, candidate, 2) <= 0) ?? fixes.at(-1);
   return fix === undefined || compareReleases(number, fix, 3) < 0;
 };
 

@@ -123,7 +123,8 @@ export const withExcuses = (
 const withKnownDefect = ({ known, ...result }: NamedResult, { defects }: StalledWorld): NamedResult => {
   if (known === undefined) return result;
   const { defect, servers, unexcused } = known;
-  const isExcused = servers.every((one) => defects.wouldExcuse(defect, one)) && defects.excuses(defect, ...servers);
+  const isExcused =
+    servers.every((server) => defects.wouldExcuse(defect, server)) && defects.excuses(defect, ...servers);
   return isExcused ? result : { ...result, ...unexcused };
 };
 
@@ -251,7 +252,9 @@ const manualExcuse = (check: string, world: StalledWorld, state: FinalState): Wo
 
 /** Explains repeated syncs by a replication cycle. Its replicas get no pings, so their links keep timing out. */
 const inCycle = (world: StalledWorld, { views }: FinalState): Phrase | null => {
-  const view = views.find((one) => one.primary !== null && lineage(world, one).every(({ role }) => role === 'replica'));
+  const view = views.find(
+    (candidate) => candidate.primary !== null && lineage(world, candidate).every(({ role }) => role === 'replica'),
+  );
   return view === undefined ? null : manualRoleReason(world, view);
 };
 

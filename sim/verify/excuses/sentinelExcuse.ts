@@ -190,7 +190,7 @@ const tilted = (world: StalledWorld, { sentinels }: FinalState): Phrase | null =
     : tooFewLeft(
         sentinels,
         able.length,
-        why.filter((one) => one !== null),
+        why.filter((candidate) => candidate !== null),
         world,
       );
 };
@@ -208,7 +208,7 @@ const noEligibleReplica = (
     ? phrase('stall.noReplica')
     : phrase('stall.noneEligible', {
         why: joinMessages(
-          why.filter((one) => one !== null),
+          why.filter((candidate) => candidate !== null),
           'list',
         ),
       });

@@ -78,7 +78,7 @@ export const compareAof = (
     return { keys: 0, findings: [{ detail, rank: -1, defect: null }] };
   }
   const findings = differencesOf(data, restarted, [view], ignored)
-    .filter((one) => one.aspect === 'libraries' || keyOf(one)?.type !== undefined)
+    .filter((difference) => difference.aspect === 'libraries' || keyOf(difference)?.type !== undefined)
     .map((one) =>
       findingOf(one, defectOf(view, one), (difference) => phrase('dataset.ofRestart', { node, difference })),
     );

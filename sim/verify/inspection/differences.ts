@@ -70,7 +70,9 @@ const aspectOf = (own: StoredKey | undefined, copy: StoredKey | undefined, toler
   if (differs(own.type, copy.type)) return 'type';
   if (Math.abs((own.expiresMs ?? NaN) - (copy.expiresMs ?? NaN)) > tolerance.expiryMs) return 'expiry';
   return (
-    ofFields ?? CONTENT_ASPECTS.find((one) => !tolerance.ignored.includes(one) && differs(own[one], copy[one])) ?? null
+    ofFields ??
+    CONTENT_ASPECTS.find((aspect) => !tolerance.ignored.includes(aspect) && differs(own[aspect], copy[aspect])) ??
+    null
   );
 };
 

@@ -96,7 +96,7 @@ export function* readDataset(node: Bytes): AdminScript<Dataset | null> {
     if (selected instanceof ErrorReply || !Array.isArray(names)) return null;
     const stored = yield* readKeys(node, Number(database), (names as readonly Bytes[]).toSorted());
     if (stored === null) return null;
-    for (const one of stored) keys.set(`${database} ${one.key}`, one);
+    for (const key of stored) keys.set(`${database} ${key.key}`, key);
   }
   const [listed, time] = (yield* askAll(node, [['FUNCTION', 'LIST', 'WITHCODE'], ['TIME']])) ?? [];
   const codes = listOf(listed).map((library) => textOf(fieldsOf(library).get('library_code') ?? null));

@@ -48,10 +48,10 @@ export function* compareReplica(
   if (first === null || first.differences.length === 0) return first;
   yield* sleepFor(SECOND_READ_MS);
   const second = yield* read();
-  const found = new Set(first.differences.map((one) => keyOf(one)?.key));
+  const found = new Set(first.differences.map((difference) => keyOf(difference)?.key));
   return second === null
     ? null
-    : { ...second, differences: second.differences.filter((one) => found.has(keyOf(one)?.key)) };
+    : { ...second, differences: second.differences.filter((difference) => found.has(keyOf(difference)?.key)) };
 }
 
 /** The known defect that has this symptom; null if there is none. */

@@ -67,7 +67,7 @@ function* blockedOn(
   const [list = null] = (yield* askAll(endpoint, [['CLIENT', 'LIST']])) ?? [];
   const lines = textOf(list).split('\n');
   return connections.flatMap(({ client, field }) => {
-    const line = lines.find((one) => one.includes(field)) ?? '';
+    const line = lines.find((candidate) => candidate.includes(field)) ?? '';
     const [, database, name] = / flags=\S*b.* db=(\d+) .* cmd=([^ |]+)/.exec(line) ?? [];
     // Replies may be in flight, so use CLIENT LIST to determine which unanswered command is blocked.
     const [argv, other] = client.open.unanswered.filter(([command]) => command?.toLowerCase() === name?.toLowerCase());
@@ -127,7 +127,7 @@ function* replicaReason(world: WaitingWorld, { view }: Blocked, wait: ReplicaWai
   const links = [...info.values()].filter((value) => /^ip=.*,state=/.test(value));
   const areHeard = links.length >= wait.replicas && links.every((link) => /,state=online,.*,lag=[01]\b/.test(link));
   let count = 0;
-  for (const replica of areHeard ? world.nodes.filter((one) => world.primaryOf(one) === view) : []) {
+  for (const replica of areHeard ? world.nodes.filter((node) => world.primaryOf(node) === view) : []) {
     const own = yield* readInfo(world.endpointOf(replica));
     const hasAll =
       Number(own.get(INFO_REPLICATION.replicationOffset)) >= Number(info.get(INFO_REPLICATION.replicationOffset));

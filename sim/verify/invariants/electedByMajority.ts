@@ -91,7 +91,7 @@ export class ElectedByMajority implements Check {
       ...(this.granted.get(`${epoch} ${leader}`)?.values() ?? []),
       ...counted.flatMap((vote) => [this.granted.get(`${vote.epoch} ${leader}`)?.get(vote.voter), vote.arrival]),
     ]);
-    return [...all].filter((one) => one !== undefined);
+    return [...all].filter((observation) => observation !== undefined);
   }
 
   finish(): CheckResult {

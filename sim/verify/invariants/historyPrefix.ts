@@ -128,7 +128,7 @@ export class HistoryPrefix implements Check {
         }),
         cause,
         [this.origins.get(note.id), observe(view, phrase('seen.continues', values), cause)].filter(
-          (one) => one !== undefined,
+          (observation) => observation !== undefined,
         ),
       );
     }

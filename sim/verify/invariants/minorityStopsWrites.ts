@@ -66,7 +66,7 @@ export class MinorityStopsWrites implements Check {
     const since = this.cutOffSince.get(view);
     if (!this.deps.isJudged(view)) return;
     // Recheck the majority: another node may have restarted, or this node may have started in a minority.
-    const own = this.deps.views.find((one) => one.node === view);
+    const own = this.deps.views.find((candidate) => candidate.node === view);
     if (own === undefined || this.hasMajority(own)) {
       this.cutOffSince.delete(view);
       this.stillReceiving.delete(view);

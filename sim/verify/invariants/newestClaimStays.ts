@@ -42,7 +42,7 @@ export class NewestClaimStays implements Check {
 
   note(node: NodeView, note: Note, cause: CauseId): void {
     if (note.kind !== 'slots' || note.owner === null) return;
-    const view = this.views.find((one) => one.node === node);
+    const view = this.views.find((candidate) => candidate.node === node);
     if (view === undefined) return;
     if (view.id !== note.owner) {
       if (note.byCommand)
@@ -72,7 +72,7 @@ export class NewestClaimStays implements Check {
   finish(): CheckResult {
     const violations = new Violations();
     let compared = 0;
-    for (const view of this.views.filter((one) => one.isAlive && !one.isOutside)) {
+    for (const view of this.views.filter((candidate) => candidate.isAlive && !candidate.isOutside)) {
       compared++;
       const { importing } = view;
       // Adjacent slots usually have the same owner, so cache the last lookup.

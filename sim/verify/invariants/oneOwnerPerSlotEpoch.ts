@@ -56,7 +56,7 @@ export class OneOwnerPerSlotEpoch implements Check {
   }
 
   note(node: NodeView, note: Note, cause: CauseId): void {
-    const view = this.views.find((one) => one.node === node);
+    const view = this.views.find((candidate) => candidate.node === node);
     if (view === undefined || view.id === null) return;
     const { settled } = this;
     if (note.kind === 'leader' && !note.isForced) this.elected.add(`${view.id} ${note.epoch}`);

@@ -64,7 +64,7 @@ export const unlessDisproved = (
   doubts: readonly DisprovedAssumption[],
 ): LossExplanation => {
   if (!explanation.permitted) return explanation;
-  const doubt = doubts.find((one) => restsOn(one, explanation, write));
+  const doubt = doubts.find((assumption) => restsOn(assumption, explanation, write));
   return doubt === undefined
     ? explanation
     : { ...explanation, permitted: false, cause: phrase(`doubt.${doubt.about}`, { check: doubt.check }) };

@@ -99,13 +99,13 @@ export class Expiries {
     now: number,
   ): KeyLifetime {
     const lives = this.keys.get(key) ?? [];
-    const last = lives.findLast((one) => this.tree.contains(id, offset, one.id, one.offset));
+    const last = lives.findLast((candidate) => this.tree.contains(id, offset, candidate.id, candidate.offset));
     const replaces = REPLACING.test(name) && !options.includes('keepttl');
     const removes = REMOVING.test(name);
     // A replaced value keeps its own expiry time. If it had none, it takes that of its replacement.
     const continues = last !== undefined && (replaces ? last.expiresAt === Infinity : removes || now < last.expiresAt);
     const life = continues ? last : { expiresAt: Infinity, id, offset, mayBeGone: false };
-    if (!continues) this.keys.set(key, [...lives.filter((one) => one !== last), life]);
+    if (!continues) this.keys.set(key, [...lives.filter((candidate) => candidate !== last), life]);
     if (TIMING.test(name)) {
       if (isAllowed(options, life.expiresAt, expiresAt)) life.expiresAt = expiresAt;
     } else {

@@ -217,7 +217,7 @@ export class KeyMoves {
    */
   private dropsFirst(edge: KeyEdge, write: KeyedPosition): boolean {
     const first = this.edgesOf(write.operation.key).find(
-      (one) => this.follows(edge.id, edge.offset, one) && this.isAfter(one, write),
+      (candidate) => this.follows(edge.id, edge.offset, candidate) && this.isAfter(candidate, write),
     );
     return edge.kind === 'dropped' && first === edge;
   }

@@ -124,7 +124,9 @@ export class Loss {
       if (fork !== undefined) return step(view, fork);
     }
     const own = promotionsOf(serving);
-    const change = own.find((one) => isLater(one) && isWithout(one)) ?? own.findLast((one) => !isLater(one));
+    const change =
+      own.find((candidate) => isLater(candidate) && isWithout(candidate)) ??
+      own.findLast((candidate) => !isLater(candidate));
     return change === undefined ? null : step(serving, change);
   }
 
@@ -154,7 +156,7 @@ export class Loss {
   /** Returns the Kubernetes operator's command that caused this promotion or full sync, or null if there was none. */
   operatorOrder({ node, event, at }: LossStep): Phrase | null {
     const view = this.state.views.find(({ name }) => name === node);
-    const order = view?.process.orders.findLast((one) => one.at <= at);
+    const order = view?.process.orders.findLast((candidate) => candidate.at <= at);
     if (view === undefined || order === undefined) return null;
     const next = this.changesOf(view).find((change) => change.at >= order.at);
     return next?.event === event && next.what.kind === 'history' ? order.what : null;

@@ -22,7 +22,7 @@ export const causeOf = (
   const own = ownCopy(loss, copies);
   const steps = [...copies, ...(laterDiscard === null ? [] : [laterDiscard])];
   for (const [cause, explains] of BY_ONE_STEP) {
-    const step = steps.find((one) => explains(one, one === own));
+    const step = steps.find((candidate) => explains(candidate, candidate === own));
     if (step !== undefined) return { cause: phrase(cause), decidedAt: step.at };
   }
   return {

@@ -37,7 +37,7 @@ export class FailoverLog {
         switchedMs: null,
         outcome: UNFINISHED,
       });
-    const attempt = this.attempts.findLast((one) => isOpen(one) && one.name === name);
+    const attempt = this.attempts.findLast((candidate) => isOpen(candidate) && candidate.name === name);
     if (attempt === undefined) return;
     if (happened.kind === 'elected') attempt.epoch = happened.epoch;
     else if (happened.kind === 'selected') attempt.chosen = happened.address;

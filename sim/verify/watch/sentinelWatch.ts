@@ -68,7 +68,7 @@ export class SentinelWatch {
   primary(name: string | undefined): Bytes | null {
     const { sentinels } = this.world;
     const names = watchedNames(sentinels.filter((view) => view.isAlive));
-    const wanted = name === undefined ? names[0] : names.find((one) => one === name);
+    const wanted = name === undefined ? names[0] : names.find((candidate) => candidate === name);
     return wanted === undefined ? null : primaryReportedBy(sentinels, wanted);
   }
 }

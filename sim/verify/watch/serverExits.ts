@@ -88,7 +88,7 @@ export class ServerExits {
     if (!DOCUMENTED.test(life.last)) life.last = message;
     if (message.includes('BUG REPORT START')) life.crash = null;
     const [, ...reasons] = CRASH.exec(message) ?? [];
-    const reason = reasons.find((one) => one !== undefined);
+    const reason = reasons.find((candidate) => candidate !== undefined);
     if (reason !== undefined && life.crash === null) {
       life.crash = exitOf(process, reason);
       this.crashes.push(life.crash);
@@ -125,7 +125,7 @@ export class ServerExits {
         ({ targets = [], atMs: stepMs }) =>
           (stepMs ?? Infinity) <= atMs && (targets.includes(process.name) || targets.includes(process.machine.name)),
       );
-    for (const exit of this.crashes.filter((one) => !isExplained(one, before(one), hasApps))) {
+    for (const exit of this.crashes.filter((crash) => !isExplained(crash, before(crash), hasApps))) {
       crashed.add(crashPhrase(exit), exit.event, [observeExit(exit)]);
       const isRepeated = this.crashes.some(
         ({ process, start }) => process === exit.process && start === exit.start - 1,

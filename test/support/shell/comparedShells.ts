@@ -83,7 +83,7 @@ const interpreted = (shell: ShellName, script: string, mode: Mode): Result | str
     key: '',
     find: () => null,
     hasDirectory: (path) => ['/', '/data'].includes(path),
-    ...(mode === 'importer' ? {} : { surroundings: rehearsal }),
+    ...(mode === 'importer' ? {} : { environment: rehearsal }),
   });
   try {
     const words = ['sh', '-c', '"$@" > /out', 'sh', shell, '-c', script];

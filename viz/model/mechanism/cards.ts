@@ -87,7 +87,7 @@ export class Cards {
     const { tree, node, followed } = source;
     this.source = source;
     this.filledFrom = source.changes.find(({ count }) => count > 0)?.at ?? Infinity;
-    this.tracks = tree.nodes.find((one) => one.node === node);
+    this.tracks = tree.nodes.find((tracks) => tracks.node === node);
     const { at = [], branch = [], count = [] } = followed === null ? {} : (this.tracks?.memory ?? {});
     this.hadFrom =
       at.find((_, index) => this.hasFollowed({ branch: branch[index] as number, count: count[index] as number })) ??
@@ -107,11 +107,11 @@ export class Cards {
       return { data: [...locks.map((what) => held(what, false)), ...followed], keys: null, ...fill };
     }
     const stored = this.keysIn('disk', time);
-    const isStored = (key: KeyPreview): boolean => stored.some((one) => isSameValue(one, key));
+    const isStored = (key: KeyPreview): boolean => stored.some((preview) => isSameValue(preview, key));
     if (isDead) {
       // Data written to the AOF may survive without an fsync.
       const written = [...stored, ...this.keysIn('aof', time)];
-      const erased = content.keys.filter((key) => !written.some((one) => isSameValue(one, key)));
+      const erased = content.keys.filter((key) => !written.some((preview) => isSameValue(preview, key)));
       const data = [...erased.map((what) => gone(what, true)), ...stored.map((what) => held(what, true))];
       return { data, keys: null, ...fill };
     }
@@ -174,7 +174,7 @@ export class Cards {
   private changedAt(key: KeyPreview, index: number): number {
     const { changes } = this.source;
     let first = index;
-    while (changes[first - 1]?.keys.some((one) => isSameValue(one, key)) === true) first--;
+    while (changes[first - 1]?.keys.some((preview) => isSameValue(preview, key)) === true) first--;
     return changes[first]?.at ?? 0;
   }
 
@@ -204,8 +204,8 @@ export class Cards {
         isReplaced && back < index && changes[back + 1]?.isReplaced === true ? (changes[back + 1]?.keys ?? []) : [];
       for (const key of changes[back - 1]?.keys ?? []) {
         const isKept = isReplaced ? hasAllOf : isSameKey;
-        if ([...now.keys, ...loaded, ...(changes[back]?.keys ?? [])].some((one) => isKept(one, key))) continue;
-        if (seen.some((one) => isSameKey(one, key))) continue;
+        if ([...now.keys, ...loaded, ...(changes[back]?.keys ?? [])].some((preview) => isKept(preview, key))) continue;
+        if (seen.some((preview) => isSameKey(preview, key))) continue;
         seen.push(key);
         found.push({ datum: gone(key, isReplaced), at: now.at + 1 });
       }
@@ -217,13 +217,13 @@ export class Cards {
 /**
  * Returns whether a key still has all of its former content: it is unchanged, or is a collection that has only grown.
  */
-const hasAllOf = (one: KeyPreview, former: KeyPreview): boolean =>
-  isSameValue(one, former) ||
-  (isSameKey(one, former) &&
-    one.type !== 'string' &&
-    (one.items.length > 0
-      ? former.size <= one.size && former.items.every((item) => one.items.includes(item))
-      : one.size >= former.size));
+const hasAllOf = (preview: KeyPreview, former: KeyPreview): boolean =>
+  isSameValue(preview, former) ||
+  (isSameKey(preview, former) &&
+    preview.type !== 'string' &&
+    (preview.items.length > 0
+      ? former.size <= preview.size && former.items.every((item) => preview.items.includes(item))
+      : preview.size >= former.size));
 
 const held = (what: CardItem['what'], isOnDisk: boolean): CardItem => ({ what, state: 'held', isOnDisk });
 

@@ -34,7 +34,7 @@ export const buildClusterElections = (
         voters: votes.slice(0, count).map(({ from }) => from),
       });
       const wonAt = slots
-        .find((one) => one.node === node)
+        .find((slot) => slot.node === node)
         ?.changes.find(
           (change) => change.at >= at && change.at < at + SHOWN_MICROS && change.value.ranges.length > 0,
         )?.at;

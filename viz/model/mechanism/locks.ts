@@ -15,7 +15,9 @@ export interface LockHold {
 }
 
 export const buildLocks = (recording: Recording, { workload }: ExpandedScenario): readonly LockHold[] => {
-  const lockers = new Map(workload.clients.filter(({ kind }) => kind === 'lock').map((one) => [one.name, one]));
+  const lockers = new Map(
+    workload.clients.filter(({ kind }) => kind === 'lock').map((client) => [client.name, client]),
+  );
   const holds = new Map<string, LockHold>();
   for (const [row, { operation, invokedAt, result }] of lockers.size === 0 ? [] : recording.detailed()) {
     const client = lockers.get(recording.nodeName(row));

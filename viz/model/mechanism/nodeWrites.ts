@@ -59,7 +59,7 @@ export const nodeWritesAt = (
   const { branches, nodes } = tree;
   const countOf = (position: Position): number => acknowledgedIn(tree, position);
   const longest = positionAt(tree.longest, time);
-  const tracks = new Map(nodes.map((one) => [one.node, one]));
+  const tracks = new Map(nodes.map((node) => [node.node, node]));
   const terms = [...new Set([...owners, ...branches.map(({ author }) => author)])].filter((author) => author !== '');
   const all = holders.map((holder) => {
     const own = tracks.get(holder.name);
@@ -75,7 +75,8 @@ export const nodeWritesAt = (
       // A replica that was moved to another shard may be promoted with the history of its old one.
       const slots = all.find((one) => one.name === holds)?.slots;
       const newest = primaries.find(
-        (one) => one.name === holds || (root !== undefined && one.path[0]?.branch === root && one.slots === slots),
+        (primary) =>
+          primary.name === holds || (root !== undefined && primary.path[0]?.branch === root && primary.slots === slots),
       );
       const count = countOf(memory);
       const shared = countOf(sharedPosition(branches, memory, newest?.memory ?? memory));

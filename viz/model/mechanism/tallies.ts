@@ -24,10 +24,10 @@ export const tallyOf = (servers: readonly BoardServer[]): Tally | null => {
   const sentinels = servers.flatMap(({ name, state, suspicion }) =>
     suspicion === undefined || state === 'paused' ? [] : [{ name, ...suspicion }],
   );
-  const epoch = Math.max(...sentinels.map((one) => one.epoch));
+  const epoch = Math.max(...sentinels.map((sentinel) => sentinel.epoch));
   for (const stage of ELECTIONS) {
     const [first] = sentinels
-      .filter((one) => one.election === stage && one.epoch === epoch)
+      .filter((sentinel) => sentinel.election === stage && sentinel.epoch === epoch)
       .sort((one, other) => other.voters.length - one.voters.length);
     if (first === undefined) continue;
     const { name, voters, needed } = first;

@@ -27,7 +27,9 @@ export const operationsOf = ({ history }: World, exchanges: readonly Exchange[])
   return new Map(
     history.operations.flatMap((operation) => {
       const { client, invokedAt } = operation;
-      const exchange = sent.findLast((one) => one.client === client && (one.sentAt ?? Infinity) <= invokedAt);
+      const exchange = sent.findLast(
+        (candidate) => candidate.client === client && (candidate.sentAt ?? Infinity) <= invokedAt,
+      );
       return exchange === undefined ? [] : [[exchange, operation] as const];
     }),
   );

@@ -90,9 +90,9 @@ const failover = (script: Script): readonly Condition[] => {
   const isKept = since.length > 0 && since.every(({ keys }) => keys.some(({ key }) => key === written[0]?.argv[1]));
   const { ledger } = sandbox.run.finish();
   return [
-    { name: 'wroteFirst', isMet: written.some((one) => one.at < at) },
+    { name: 'wroteFirst', isMet: written.some((view) => view.at < at) },
     { name: 'elected', isMet: promoted !== undefined && events.some(({ type }) => type === 'elected') },
-    { name: 'wroteAfter', isMet: written.some((one) => one.at >= at && one.node === promoted?.node) },
+    { name: 'wroteAfter', isMet: written.some((view) => view.at >= at && view.node === promoted?.node) },
     { name: 'noneLost', isMet: ledger.lost + ledger.unknown === 0 },
     { name: 'readBack', isMet: isKept },
   ];
@@ -124,7 +124,8 @@ const wipe = (script: Script): readonly Condition[] => {
     },
     {
       name: 'everywhereLost',
-      isMet: lostWrites.some((one) => everywhere.includes(`${one.client} ${one.operation}`)) && hasKeys(),
+      isMet:
+        lostWrites.some((candidate) => everywhere.includes(`${candidate.client} ${candidate.operation}`)) && hasKeys(),
     },
   ];
 };

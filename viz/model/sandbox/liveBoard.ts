@@ -92,7 +92,8 @@ export const liveBoard = (
   const faults = buildFaults(recording, { strikes }, lanes);
   const names = namesOf(played);
   const clients = lanes.filter(({ kind }) => kind === 'client').map(({ name }) => name);
-  const own = (client: string): readonly Exchange[] => exchanges?.filter((one) => one.client === client) ?? [];
+  const own = (client: string): readonly Exchange[] =>
+    exchanges?.filter((exchange) => exchange.client === client) ?? [];
   const flights = buildFlights(recording, lanes, { pending: travelling(world) });
   const slots = slotsOf(recording, names);
   return {

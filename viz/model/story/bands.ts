@@ -109,7 +109,9 @@ const serviceSpans = ({ board, endAt, report }: BandsSource, group: ClientGroup)
 
 /** Returns the long periods in which none of these clients sent a request, so that their service is unknown. */
 const idleSpans = (told: readonly ClientOutcomes[], endAt: number): readonly BandSpan[] => {
-  const strip = new Uint8Array(OUTCOME_COLUMNS).map((_, column) => Number(told.some((one) => one.strip[column] !== 0)));
+  const strip = new Uint8Array(OUTCOME_COLUMNS).map((_, column) =>
+    Number(told.some((outcomes) => outcomes.strip[column] !== 0)),
+  );
   return (told.length === 0 ? [] : outcomeSpans({ client: '', strip }, endAt, 'silent')).filter(
     ({ what, from, to }) => what === 'silent' && to - from > RECENT_REPLY_MICROS,
   );

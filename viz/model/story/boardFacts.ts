@@ -75,7 +75,7 @@ export const buildBoard = (
   const losses = source.operations.losses
     .filter(({ write }) => write.position !== null)
     .sort(
-      ({ write: one }, { write: other }) => isTyped(other) - isTyped(one) || one.acknowledgedMs - other.acknowledgedMs,
+      ({ write }, { write: other }) => isTyped(other) - isTyped(write) || write.acknowledgedMs - other.acknowledgedMs,
     );
   const writes = buildWriteTree(
     recording,

@@ -158,7 +158,7 @@ export class Board {
     );
     const slots = ownersAt(claims, time);
     const isSilent = (name: string | null): boolean =>
-      servers.some((one) => one.name === name && (one.state === 'dead' || one.state === 'paused'));
+      servers.some((server) => server.name === name && (server.state === 'dead' || server.state === 'paused'));
     return {
       servers: servers.map((server) => {
         const { name, kind, state, holds, timeLeft } = server;
@@ -190,12 +190,12 @@ export class Board {
     const state = at(spans, time)?.state ?? 'dead';
     const card = this.cards.get(name)?.cardAt(time, state === 'dead', isCovered) ?? null;
     const timer = this.source.timers.find(
-      (one) =>
-        one.node === name &&
-        one.kind !== 'failover-timeout' &&
-        one.isMinor !== true &&
-        this.beginOf(one) <= time &&
-        time < one.to,
+      (span) =>
+        span.node === name &&
+        span.kind !== 'failover-timeout' &&
+        span.isMinor !== true &&
+        this.beginOf(span) <= time &&
+        time < span.to,
     );
     const holds = state === 'dead' ? null : this.primaryOf(name, time);
     const changes = this.source.board.slots.find(({ node }) => node === name)?.changes ?? [];
@@ -275,7 +275,7 @@ export class Board {
     const told = this.source.board.told.find(({ client }) => client === name);
     const { fate, error } = clientOutcomeAt(told, this.exchanges.get(name) ?? [], this.source, time);
     const holds = this.source.board.locks.filter(({ client }) => client === name);
-    const app = this.source.board.apps.find((one) => one.name === name);
+    const app = this.source.board.apps.find((candidate) => candidate.name === name);
     return {
       name,
       server: this.beliefs.has(name) ? this.primaryOf(name, time) : (this.onlyServerOf.get(name) ?? null),

@@ -40,14 +40,14 @@ const stepOfLoss = (source: StorySource, write: LostWrite): number | null => {
 
 /** The step that explains a record, or null if it is an ordinary event. */
 export const stepOfRecord = (source: StorySource, row: number): number | null => {
-  const loss = source.operations.losses.find((one) => one.row === row);
+  const loss = source.operations.losses.find((candidate) => candidate.row === row);
   if (loss !== undefined) return stepOfLoss(source, loss.write);
   const { ordinal = -1 } = source.faults.find((fault) => fault.row === row) ?? {};
   const own = stepsOf(source).findLastIndex(
     ({ event, planIndexes }) => event === row + 1 || planIndexes.includes(ordinal),
   );
   if (own >= 0) return own;
-  const moment = source.moments.find((one) => one.row === row);
+  const moment = source.moments.find((candidate) => candidate.row === row);
   const related = moment === undefined ? undefined : RELATED[moment.kind];
   const atMs = (moment?.at ?? 0) / 1000;
   return related === undefined

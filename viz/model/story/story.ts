@@ -45,7 +45,9 @@ export const momentOf = (source: StorySource, index: number): StoryMoment => {
   const row = event > 0 ? event - 1 : rowOf(source, step);
   // A custom invariant may report the event of a violation without its time.
   const violation =
-    code === 'violated' ? source.moments.find((one) => one.kind === 'violation' && one.row === row) : undefined;
+    code === 'violated'
+      ? source.moments.find((moment) => moment.kind === 'violation' && moment.row === row)
+      : undefined;
   const at = Math.min(violation?.at ?? Infinity, Math.round(atMs * MICROS_PER_MS));
   const hasWhy = causes.length > 0 || code.startsWith('doomed');
   const { steps = [], account } = source.report.explanation ?? {};

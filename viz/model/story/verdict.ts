@@ -53,7 +53,7 @@ const failureOf = (report: VerdictSource): Pill => {
   const violated = failedVerdicts(report)[0];
   if (violated !== undefined)
     return { ...pill('loss', 'verdict.anomaly', { check: violated.name }), detail: violated.phrase ?? violated.detail };
-  const assertion = failurePhrases.find((one) => typeof one !== 'string' && one.code === 'failure.property');
+  const assertion = failurePhrases.find((phrase) => typeof phrase !== 'string' && phrase.code === 'failure.property');
   return {
     ...pill('loss', assertion === undefined ? 'verdict.broken' : 'verdict.testFailed'),
     detail: assertion ?? failurePhrases[0] ?? '',

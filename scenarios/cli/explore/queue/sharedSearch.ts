@@ -131,7 +131,7 @@ export const fetchSetup = async (client: Redis, name: string, own: CustomModules
   if (text === null) throw new ScenarioError(said`the search has expired after a day of inactivity`);
   const app = generated('', (item, path): AppSpec => {
     const { code, settings } = readAs<{ readonly code: string; readonly settings: AppSettings }>(APP, item, path);
-    const ours = (own.apps ?? []).find((one) => appCodeHash(one).hash === code);
+    const ours = (own.apps ?? []).find((candidate) => appCodeHash(candidate).hash === code);
     if (ours === undefined) throw new ScenarioError(said`${path}: this application was not passed to this worker`);
     return { ...ours, ...settings };
   });

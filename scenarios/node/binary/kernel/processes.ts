@@ -56,7 +56,9 @@ const waitForChild = ({ tasks }: System, call: Syscall, { task: parent }: Thread
 const futex = ({ host, threads }: System, call: Syscall, thread: Thread): SyscallResult | Wait => {
   const operation = call.int(1) & FUTEX.operation;
   if (operation === FUTEX.wake || operation === FUTEX.wakeSome) {
-    const woken = threads.filter((one) => one.task === thread.task && one.futex === call.long(0)).slice(0, call.int(2));
+    const woken = threads
+      .filter((candidate) => candidate.task === thread.task && candidate.futex === call.long(0))
+      .slice(0, call.int(2));
     for (const one of woken) one.futex = null;
     // Return 0 instead of the number woken, to match the shim's local result. C libraries ignore the number.
     return 0;
@@ -74,7 +76,7 @@ export const processCalls = (system: System, observer: KernelObserver): Handlers
   const sleep = (micros: number): Wait => new Wait(never, host.monotonicMicros() + Math.max(1, micros));
   // Queues a signal, with SIGKILL at the front. The shim terminates a process that has no handler for the signal.
   const signal = (pid: number, number: number): number => {
-    const task = tasks.find((one) => one.pid === pid);
+    const task = tasks.find((candidate) => candidate.pid === pid);
     if (task === undefined) return ERROR.noProcess;
     if (number > 0 && number <= 64) task.signals[number === SIGKILL ? 'unshift' : 'push'](number);
     return 0;

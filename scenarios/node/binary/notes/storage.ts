@@ -97,8 +97,8 @@ export class Storage {
     const sizes = this.contents.get(inode) ?? [];
     while ((sizes.at(-1)?.size ?? 0) >= inode.size && sizes.length > 0) sizes.pop();
     const streamed = isLog ? this.positionsWithin(chunk, sizes.at(-1)?.place ?? null) : [];
-    for (const one of isLog && streamed.length === 0 ? requests() : streamed)
-      sizes.push({ place: one.place, size: inode.size - chunk.length + one.size });
+    for (const extent of isLog && streamed.length === 0 ? requests() : streamed)
+      sizes.push({ place: extent.place, size: inode.size - chunk.length + extent.size });
     // Record size 0 for a received snapshot, which later shrinks when the replica truncates its EOF marker.
     sizes.push({ size: RECEIVED_SNAPSHOT.test(path) ? 0 : inode.size, place });
     this.contents.set(inode, sizes);

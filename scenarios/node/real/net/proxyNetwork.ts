@@ -172,7 +172,8 @@ export class ProxyNetwork implements WorldNetwork {
     else this.servers.set(spec.name, { pid, machine });
     const ports = isClusterNode(spec) ? [spec.port, spec.port + BUS_PORT_OFFSET] : [spec.port];
     for (const port of ports) {
-      const proxyPort = this.portsOf(machine).find((one) => one.port === port) ?? this.addPort(machine, port);
+      const proxyPort =
+        this.portsOf(machine).find((candidate) => candidate.port === port) ?? this.addPort(machine, port);
       if (pid !== null) this.openWhenListening(proxyPort, () => this.servers.get(spec.name)?.pid !== pid);
       else if (!this.rules.isSilent(machine.name)) this.closePort(proxyPort);
     }
@@ -284,10 +285,10 @@ export class ProxyNetwork implements WorldNetwork {
         ? ownerOfSocket(
             { address: remoteAddress, port: remotePort },
             { address: localAddress, port: localPort },
-            servers.map((one) => one.pid),
+            servers.map((server) => server.pid),
           )
         : null;
-    const machine = known ?? servers.find((one) => one.pid === pid)?.machine;
+    const machine = known ?? servers.find((server) => server.pid === pid)?.machine;
     return machine === undefined
       ? null
       : { from: { machine: machine.name, isObserver: false }, localAddress: machine.address };

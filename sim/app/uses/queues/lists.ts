@@ -257,7 +257,8 @@ export class ListQueues implements UsageTracker {
         const all = this.copies.get(key) as Copy[];
         const left = waiting.get(key) ?? [...all];
         const index = left.findIndex(
-          (one) => precedes(one.operation, operation) && !taken.get(one)?.some((pop) => precedes(pop, operation)),
+          (candidate) =>
+            precedes(candidate.operation, operation) && !taken.get(candidate)?.some((pop) => precedes(pop, operation)),
         );
         const copy = left[index] ?? last.get(key) ?? (all[0] as Copy);
         if (index >= 0 && survives(operation)) left.splice(index, 1);

@@ -108,7 +108,8 @@ export class EsModule implements Importable {
     if (seen.has(this)) return false;
     seen.add(this);
     return (
-      this.text.isAsync || [...this.dependencies.values()].some((one) => one instanceof EsModule && one.isAsync(seen))
+      this.text.isAsync ||
+      [...this.dependencies.values()].some((importable) => importable instanceof EsModule && importable.isAsync(seen))
     );
   }
 
@@ -117,7 +118,7 @@ export class EsModule implements Importable {
     if (this.hasStarted) return this.pending;
     this.hasStarted = true;
     try {
-      const waits = [...this.dependencies.values()].flatMap((one) => one.evaluate() ?? []);
+      const waits = [...this.dependencies.values()].flatMap((importable) => importable.evaluate() ?? []);
       const Own = this.deps.realm.global['Promise'] as PromiseConstructor;
       this.pending = waits.length === 0 ? this.run() : Own.all(waits).then(() => this.run());
       return this.pending;
@@ -132,14 +133,14 @@ export class EsModule implements Importable {
     const own = reexport === undefined ? this.locals.get(name) : this.imported(reexport);
     if (own !== undefined || name === 'default' || seen.has(this)) return own ?? null;
     seen.add(this);
-    const star = this.stars().find((one) => one.names().includes(name) && !seen.has(one));
+    const star = this.stars().find((importable) => importable.names().includes(name) && !seen.has(importable));
     return star?.binding(name, seen) ?? null;
   }
 
   names(seen: Set<Importable> = new Set()): readonly string[] {
     if (seen.has(this)) return [];
     seen.add(this);
-    const starred = this.stars().flatMap((one) => one.names(seen).filter((name) => name !== 'default'));
+    const starred = this.stars().flatMap((importable) => importable.names(seen).filter((name) => name !== 'default'));
     return [...new Set([...this.locals.keys(), ...this.text.reexports.keys(), ...starred])];
   }
 

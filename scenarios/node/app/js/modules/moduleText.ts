@@ -109,11 +109,11 @@ class Links {
     switch (node.type) {
       case 'ImportDeclaration': {
         const request = this.request(node.source);
-        for (const one of node.specifiers) {
-          const whole = one.type === 'ImportDefaultSpecifier' ? 'default' : null;
-          this.imports.set(one.local.name, {
+        for (const specifier of node.specifiers) {
+          const whole = specifier.type === 'ImportDefaultSpecifier' ? 'default' : null;
+          this.imports.set(specifier.local.name, {
             ...request,
-            name: one.type === 'ImportSpecifier' ? nameOf(one.imported) : whole,
+            name: specifier.type === 'ImportSpecifier' ? nameOf(specifier.imported) : whole,
           });
         }
         return this.replace(node.start, node.end, ';');
@@ -176,7 +176,9 @@ const namesIn = (pattern: Pattern | null): readonly string[] => {
     case 'Identifier':
       return [pattern.name];
     case 'ObjectPattern':
-      return pattern.properties.flatMap((one) => namesIn(one.type === 'Property' ? one.value : one));
+      return pattern.properties.flatMap((property) =>
+        namesIn(property.type === 'Property' ? property.value : property),
+      );
     case 'ArrayPattern':
       return pattern.elements.flatMap(namesIn);
     case 'RestElement':
