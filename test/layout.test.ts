@@ -7,7 +7,7 @@ import { ROOT, filesIn, needsNode, sources } from './support/sources.ts';
 const FOLDER_FILES_MAX = 30;
 
 /**
- * The source layers, lowest first. At run time a file imports only from its own layer and earlier ones. A file belongs
+ * The source layers, lowest first. A file imports values and types only from its own layer and earlier ones. It belongs
  * to the longest path that contains it. Layers in the same inner list must not import each other.
  */
 const LAYERS: readonly (string | readonly string[])[] = [
@@ -105,7 +105,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'viz/bundling',
 ];
 
-/** Layers whose subfolders have no fixed order, but must not form an import cycle. */
+/** Layers whose subfolders have no fixed order, but must not form an import cycle at run time. */
 const ACYCLIC: readonly string[] = ['engine/server', 'engine/commands', 'sim/verify', 'sim/importers'];
 
 /** The packages that the files below a folder may use. */
@@ -233,4 +233,17 @@ describe('the source layout', () => {
     const files = ['engine', 'sim', 'scenarios', 'viz', 'test'].flatMap(filesIn);
     expect(paths.filter((path) => !files.some((file) => isIn(file, path)))).toEqual([]);
   });
+});
+
+test('no two exported types of one top-level folder have the same name', () => {
+  // An entry point may export a class as a type only, under the same name.
+  const names = sources
+    .filter(({ path }) => !/^\w+\/index\.ts$/.test(path))
+    .flatMap(({ path, code }) =>
+      [...code.matchAll(/^export (?:abstract )?(?:interface|type|class) (\w+)/gm)].map(
+        ([, name]) => `${name} in ${path.split('/')[0]}`,
+      ),
+    );
+  expect(names.length).toBeGreaterThan(1000);
+  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
 });

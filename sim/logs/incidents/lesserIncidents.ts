@@ -148,7 +148,7 @@ const serverIncident = (
   series: Series,
   syncs: readonly LogEvent[],
 ): readonly IncidentFindings[] => {
-  const notable = series.filter((episode) => isNotable(episode) && !history.isSetup(episode));
+  const notable = series.filter((candidate) => isNotable(candidate) && !history.isSetup(candidate));
   const [first, last] = [
     notable[0],
     notable.findLast((event) => isLinkFailure(event) || (event.node === node && event.kind !== 'role')),
@@ -163,7 +163,7 @@ const serverIncident = (
     : (later.slice(0, 2).find((event) => event.node === node) ?? later[0]);
   const events = [
     first,
-    ...series.slice(series.indexOf(first) + 1).filter((episode) => !isSync(episode)),
+    ...series.slice(series.indexOf(first) + 1).filter((candidate) => !isSync(candidate)),
     ...(done === undefined ? [] : [done]),
   ] as const;
   const [kind, told] = [kindOf(history, node, events), eventStatements(history, events)];
