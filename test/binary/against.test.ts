@@ -198,9 +198,13 @@ const results = (): void => {
 
   const client = { name: 'C2', kind: 'commands', server: 'n1:6379', commands: ['EXPIRETIME <string>'] };
   test.each([
-    ['a setting', () => sending(['BUG.OLD'], [['shutdown-timeout', '5']]), /shutdown-timeout/],
-    ['the setting of a step', () => sending(['CONFIG SET shutdown-timeout 5', 'BUG.OLD']), /shutdown-timeout/],
-    ['the command of a client', () => sending(['BUG.OLD'], [], [client]), /EXPIRETIME/],
+    ['a configured setting', () => sending(['BUG.OLD'], [['shutdown-timeout', '5']]), /shutdown-timeout/],
+    [
+      'a setting that a plan step changes',
+      () => sending(['CONFIG SET shutdown-timeout 5', 'BUG.OLD']),
+      /shutdown-timeout/,
+    ],
+    ['a command that a client sends', () => sending(['BUG.OLD'], [], [client]), /EXPIRETIME/],
   ])('a run is not compared if the base lacks %s', async (_, target, reason) => {
     const base = ['--against', serverOf('redis-6.2'), '--against-module', BASE_MODULE];
     expect((await search(target(), ...ONE, ...BUILD, ...base)).failed).toMatchObject(failing('not compared', reason));

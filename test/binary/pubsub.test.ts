@@ -248,7 +248,7 @@ describe('CLIENT KILL compared with redis-server 7.0', () =>
 
     test.each<[string, readonly Step[]]>([
       [
-        'by address, the old way',
+        'the legacy form with only an address',
         [
           ['a', 'PING'],
           ['b', 'CLIENT', 'KILL', '@a'],
@@ -276,7 +276,7 @@ describe('CLIENT KILL compared with redis-server 7.0', () =>
         ],
       ],
       [
-        'TYPE pubsub takes subscribers only',
+        'TYPE pubsub kills only subscribers',
         [
           ['a', 'SUBSCRIBE', 'x'],
           ['c', 'PSUBSCRIBE', 'x'],
@@ -300,7 +300,7 @@ describe('CLIENT KILL compared with redis-server 7.0', () =>
         ],
       ],
       [
-        'ID: the last one counts',
+        'a repeated filter uses its last value',
         [
           ['a', 'PING'],
           ['b', 'CLIENT', 'KILL', 'ID', '1', 'ID', '99999999'],
@@ -308,7 +308,7 @@ describe('CLIENT KILL compared with redis-server 7.0', () =>
         ],
       ],
       [
-        'a client that waits',
+        'killing a blocked client',
         [
           ['a', 'BLPOP', 'nothing', '0'],
           ['b', 'CLIENT', 'KILL', 'ADDR', '@a'],
@@ -317,7 +317,7 @@ describe('CLIENT KILL compared with redis-server 7.0', () =>
         ],
       ],
       [
-        'itself in MULTI: no answer follows',
+        'a client that kills itself in MULTI gets no reply',
         [
           ['a', 'MULTI'],
           ['a', 'SET', 'k', '1'],
@@ -329,7 +329,7 @@ describe('CLIENT KILL compared with redis-server 7.0', () =>
         ],
       ],
       [
-        'others in MULTI, as Sentinel does',
+        'killing other clients in MULTI, as Sentinel does',
         [
           ['c', 'PING'],
           ['d', 'SUBSCRIBE', 'x'],
@@ -343,7 +343,7 @@ describe('CLIENT KILL compared with redis-server 7.0', () =>
         ],
       ],
       [
-        'errors',
+        'invalid arguments',
         [
           ['a', 'CLIENT', 'KILL'],
           ['a', 'CLIENT', 'KILL', 'ID', '0'],

@@ -201,7 +201,7 @@ describe('sentinels with passwords, hostnames and renamed commands, compared wit
     );
 
     simulatedTest.each([
-      ['a requirepass that all share', ['requirepass secret'], true],
+      ['a shared requirepass', ['requirepass secret'], true],
       ['a sentinel-pass', ['requirepass secret', 'sentinel sentinel-pass secret'], true],
       [
         'a sentinel-user and its password',

@@ -41,7 +41,7 @@ test('explain prints the timeline of each server only with --verbose', async () 
 test.each([
   ['text', Buffer.from(composed)],
   ['gzip', gzipSync(composed)],
-  ['after copytruncate', Buffer.concat([Buffer.alloc(200_000), Buffer.from(composed)])],
+  ['a log with leading NUL bytes from copytruncate', Buffer.concat([Buffer.alloc(200_000), Buffer.from(composed)])],
   ['UTF-16', Buffer.from(`\uFEFF${composed.replaceAll('\n', '\r\n')}`, 'utf16le')],
 ])('explain gives the same result for standard input as for files: %s', (_, input) => {
   const { stdout, status } = spawnSync(process.execPath, [COMMAND, 'explain', '-'], { input, encoding: 'buffer' });

@@ -54,7 +54,7 @@ describe('the table of fault cases', () => {
 
   test.each([
     ['before version 14', 'cluster: { slaveCount: 1 }\nmaster: { readinessProbe: { initialDelaySeconds: 20 } }\n'],
-    ['of today', 'architecture: replication\nreplica: { replicaCount: 1 }\n'],
+    ['in its current version', 'architecture: replication\nreplica: { replicaCount: 1 }\n'],
   ])('the reported downtime of the Bitnami chart %s includes the wait for the readiness probe', async (_, text) => {
     const { said } = await check({ file: 'v.yaml', text }, { only: 'master-0/restart', findings: false, seeds: 1 });
     expect(said('downtime')).toMatch(/^Worst downtime: 2\d\.\d s.* [12]\d\.\d s of waiting for the readiness probe/);

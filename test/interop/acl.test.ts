@@ -445,12 +445,15 @@ describe('ACL compared with redis-server 7.0', () =>
     };
 
     test.each<[string, readonly string[]]>([
-      ['a user that is gone takes its clients along', ['ACL', 'DELUSER', 'u']],
-      ['channels that are taken away end those who listen', ['ACL', 'SETUSER', 'u', 'resetchannels', '&a']],
-      ['patterns must be left as they were', ['ACL', 'SETUSER', 'u', 'resetchannels', '&a', '&bc']],
-      ['more channels end nobody', ['ACL', 'SETUSER', 'u', '&c']],
-      ['all channels end nobody', ['ACL', 'SETUSER', 'u', 'allchannels']],
-      ['rights that shrink end nobody', ['ACL', 'SETUSER', 'u', '-@all', 'off']],
+      ['deleting a user disconnects its clients', ['ACL', 'DELUSER', 'u']],
+      ['revoking channels disconnects their subscribers', ['ACL', 'SETUSER', 'u', 'resetchannels', '&a']],
+      [
+        'a pattern subscriber needs its exact pattern to stay allowed',
+        ['ACL', 'SETUSER', 'u', 'resetchannels', '&a', '&bc'],
+      ],
+      ['allowing another channel disconnects no client', ['ACL', 'SETUSER', 'u', '&c']],
+      ['allowing all channels disconnects no client', ['ACL', 'SETUSER', 'u', 'allchannels']],
+      ['revoking commands and disabling the user disconnects no client', ['ACL', 'SETUSER', 'u', '-@all', 'off']],
       ['CLIENT KILL USER', ['CLIENT', 'KILL', 'USER', 'u']],
     ])('the same clients are disconnected as in Redis: %s', async (_name, deed) => {
       const [theirs, ours] = await Promise.all(KINDS.map((kind) => fates(kind, deed)));
@@ -499,14 +502,14 @@ describe('ACL files compared with redis-server 7.0', () =>
       ['blank lines and spaces', 'user a on\n\n  user b   on   +get  \n'],
       ['a comment', '# hello\nuser a on\n'],
       ['many mistakes', 'nouser a\nuser\nuser x on +nosuch blah +alsono\nuser y on blah foo\n'],
-      ['a name twice', 'user x on\nuser x off\n'],
+      ['a duplicate user', 'user x on\nuser x off\n'],
       ['quotes in a name', 'user "x" on\n'],
       ['selectors', 'user x on (+get ~x) ( +set )\n'],
-      ['no line feed', 'user x on'],
+      ['no final newline', 'user x on'],
       ['a tab in a line', 'user a +get\tfoo\n'],
-      ['nothing at all', ''],
-      ['a pattern behind all', 'user a ~* ~x +nosuch\n'],
-      ['no default user, whom requirepass had closed', 'user z on nopass +@all\n'],
+      ['no content', ''],
+      ['a key pattern after ~*', 'user a ~* ~x +nosuch\n'],
+      ['no default user, after requirepass was set', 'user z on nopass +@all\n'],
       ['the default user', 'user default on nopass +@all ~x\n'],
     ])('ACL LOAD behaves as in Redis for a file with %s', async (_name, text) => {
       for (const kind of KINDS) writeFileSync(files[kind], text);

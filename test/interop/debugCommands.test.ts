@@ -73,7 +73,7 @@ describe('DEBUG compared with redis-server 7.0', () =>
 
     test.each<[string, string]>([
       [
-        'errors',
+        'invalid arguments',
         `DEBUG
 DEBUG nothing
 DEBUG SLEEP
@@ -96,7 +96,7 @@ DEBUG ERROR
 DEBUG toString`,
       ],
       [
-        'small ones',
+        'simple subcommands such as SLEEP and LOG',
         `DEBUG SLEEP 0
 DEBUG SLEEP x
 DEBUG SLEEP -1
@@ -110,7 +110,7 @@ DEBUG PAUSE-CRON 0
 DEBUG DIGEST-VALUE`,
       ],
       [
-        'hash tables',
+        'hash table statistics',
         `FLUSHALL
 DEBUG HTSTATS 0
 SET a 1
@@ -131,7 +131,7 @@ DEBUG HTSTATS-KEY two
 DEBUG HTSTATS-KEY`,
       ],
       [
-        'settings of what only C has',
+        'settings for internals of the C implementation',
         `DEBUG QUICKLIST-PACKED-THRESHOLD 100b
 DEBUG QUICKLIST-PACKED-THRESHOLD 0
 DEBUG QUICKLIST-PACKED-THRESHOLD x

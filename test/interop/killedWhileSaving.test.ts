@@ -96,9 +96,14 @@ const virtual = ({ keys, keyDelay }: Save): Left => {
 describe('a server that is killed while a child saves', () =>
   requireRedis(() => {
     it.each([
-      ['has the snapshot that the child finished without it', { keys: 100, keyDelay: 10_000 }, ['dump.rdb'], 400],
       [
-        'has half a file, where the child would have reported to it',
+        'leaves a complete snapshot if its child process finishes alone',
+        { keys: 100, keyDelay: 10_000 },
+        ['dump.rdb'],
+        400,
+      ],
+      [
+        'leaves a partial file if its child process has to report to the dead parent',
         { keys: 100_000, keyDelay: 100 },
         ['temp-PID.rdb'],
         500,

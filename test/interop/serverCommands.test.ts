@@ -263,7 +263,7 @@ describe('server commands compared with redis-server 7.0', () =>
 
       test.each<[string, Conversation]>([
         [
-          'patterns',
+          'GET by name or alias',
           [
             ['CONFIG', 'GET', 'maxclients'],
             ['CONFIG', 'GET', 'MAXCLIENTS'],
@@ -273,7 +273,7 @@ describe('server commands compared with redis-server 7.0', () =>
           ],
         ],
         [
-          'SET, and what it did',
+          'SET followed by GET',
           [
             ['CONFIG', 'SET', 'hz', '20', 'maxclients', '500'],
             ['CONFIG', 'GET', 'hz'],
@@ -291,7 +291,7 @@ describe('server commands compared with redis-server 7.0', () =>
           ],
         ],
         [
-          'SET: errors',
+          'SET with invalid arguments',
           [
             ['CONFIG', 'SET', 'nothing', '1'],
             ['CONFIG', 'SET', 'hz', '20', 'nothing', '1'],
@@ -317,7 +317,7 @@ describe('server commands compared with redis-server 7.0', () =>
     describe('CLIENT', () => {
       test.each<[string, Conversation]>([
         [
-          'names',
+          'SETNAME and GETNAME',
           [
             ['CLIENT', 'GETNAME'],
             ['CLIENT', 'SETNAME', 'me'],
@@ -328,7 +328,7 @@ describe('server commands compared with redis-server 7.0', () =>
           ],
         ],
         [
-          'errors',
+          'invalid arguments',
           [
             ['CLIENT', 'KILL', 'x'],
             ['CLIENT', 'KILL', 'ID', 'x'],
@@ -560,18 +560,18 @@ describe('server commands compared with redis-server 7.0', () =>
     describe('protocol edge cases', () => {
       test.each<[string, string, string]>([
         ['a negative bulk length', '*1\r\n$-5\r\nPING\r\n', ''],
-        ['a bulk length that is no number', '*1\r\n$x\r\n', ''],
+        ['a non-numeric bulk length', '*1\r\n$x\r\n', ''],
         ['a huge bulk length', '*1\r\n$999999999999\r\n', ''],
         ['a huge multibulk length', '*2147483648\r\n', ''],
-        ['a multibulk length that is no number', '*x\r\n', ''],
-        ['no dollar', '*1\r\nPING\r\n', ''],
-        ['another type', '*1\r\n:5\r\n', ''],
+        ['a non-numeric multibulk length', '*x\r\n', ''],
+        ['an argument without a bulk header', '*1\r\nPING\r\n', ''],
+        ['an integer in place of a bulk string', '*1\r\n:5\r\n', ''],
         ['unbalanced quotes', 'SET a "b\r\n', ''],
-        ['too long a line', 'x'.repeat(70_000), ''],
-        ['too long a count', `*${'1'.repeat(70_000)}`, ''],
-        ['what stood in front of an error is answered', 'PING\r\n*1\r\n$-1\r\n', ''],
+        ['an overlong inline command', 'x'.repeat(70_000), ''],
+        ['an overlong multibulk header', `*${'1'.repeat(70_000)}`, ''],
+        ['a valid command before a protocol error', 'PING\r\n*1\r\n$-1\r\n', ''],
         ['empty requests', '\r\n*0\r\n*-1\r\nECHO end\r\n', '$3\r\nend\r\n'],
-        ['inline with quotes', 'ECHO "a\\x41\\n"\r\nECHO \'b c\'\r\nECHO end\r\n', '$3\r\nend\r\n'],
+        ['inline commands with quotes', 'ECHO "a\\x41\\n"\r\nECHO \'b c\'\r\nECHO end\r\n', '$3\r\nend\r\n'],
         ['a bare line feed', 'PING\nECHO end\n', '$3\r\nend\r\n'],
         ['QUIT', 'PING\r\nQUIT\r\nPING\r\n', ''],
       ])('raw input gets the same response as from Redis: %s', async (_name, input, until) => {

@@ -155,12 +155,12 @@ describe('an invalid nodes.conf', () => {
   it.each(
     fewerInCi(
       [
-        ['a slot that there is not', GOOD.replace('100-16383', '100-16384'), 2, 'there is no slot 16384'],
-        ['a name that is none', GOOD.replace(B, 'B'.repeat(40)), 2, 'is no node name'],
+        ['an out-of-range slot', GOOD.replace('100-16383', '100-16384'), 2, 'there is no slot 16384'],
+        ['an invalid node ID', GOOD.replace(B, 'B'.repeat(40)), 2, 'is no node name'],
         ['an unknown flag', GOOD.replace('myself,master', 'myself,lord'), 1, "unknown flag 'lord'"],
-        ['too few words', GOOD.replace(/ 1 connected 0-99/, ''), 1, 'too few words'],
-        ['an epoch that is no number', GOOD.replace('currentEpoch 2', 'currentEpoch two'), 3, "'two' is no number"],
-        ['nobody that it is about', GOOD.replace('myself,', ''), null, 'nobody is called myself'],
+        ['too few fields', GOOD.replace(/ 1 connected 0-99/, ''), 1, 'too few words'],
+        ['a non-numeric epoch', GOOD.replace('currentEpoch 2', 'currentEpoch two'), 3, "'two' is no number"],
+        ['no node with the myself flag', GOOD.replace('myself,', ''), null, 'nobody is called myself'],
       ],
       2,
     ),

@@ -49,9 +49,13 @@ test.each<[string, RegExp, Body]>([
   ['a rejection with undefined', /^undefined/, () => Promise.reject(undefined)],
   ['a rejection with an object', /code: 7/, () => Promise.reject({ code: 7 })],
   ['a frozen error', /^cold.*seed 1/s, () => Promise.reject(Object.freeze(new Error('cold')))],
-  ['a caught error of a task', /^task/, (sim) => sim.spawn('a', () => Promise.reject(new Error('task'))).catch(ignore)],
   [
-    'a caught always',
+    "a task's error, even if caught,",
+    /^task/,
+    (sim) => sim.spawn('a', () => Promise.reject(new Error('task'))).catch(ignore),
+  ],
+  [
+    'a violated sim.always assertion, even if caught,',
     /'sum' is violated: 3/,
     (sim) =>
       sim
@@ -60,9 +64,9 @@ test.each<[string, RegExp, Body]>([
         .catch(ignore),
   ],
   ['a promise as a condition', /is an await missing/, (sim) => sim.always('x', Promise.resolve(false) as never)],
-  ['a sometimes that is never true', /never true in any seed: 'x'/, (sim) => sim.sometimes('x', false)],
-  ['chaos without await', /ended before the first fault/, (sim) => void sim.chaos(3)],
-  ['a kill of the body', /body was killed/, (sim) => sim.kill('test')],
+  ['a sim.sometimes assertion that is never true', /never true in any seed: 'x'/, (sim) => sim.sometimes('x', false)],
+  ['calling sim.chaos without await', /ended before the first fault/, (sim) => void sim.chaos(3)],
+  ['killing the process of the test body', /body was killed/, (sim) => sim.kill('test')],
   ['process.exit', /^process.exit/, () => process.exit(0)],
   [
     'a condition that is false for a moment',
@@ -74,7 +78,7 @@ test.each<[string, RegExp, Body]>([
     },
   ],
   [
-    'a loop that waits for the clock',
+    'a busy loop that waits for the clock',
     /never lets simulated time pass/,
     () => {
       for (const start = Date.now(); Date.now() === start;);

@@ -70,7 +70,7 @@ describe.each(SEEDS)('atomic slot migration with seed %i', (seed) => {
   });
 
   test.each<readonly [string, PlanEntry, RegExp]>([
-    ['a cancel', command(at(6000), 'n1', 'CLUSTER', 'CANCELSLOTMIGRATIONS'), /is cancelled/],
+    ['CLUSTER CANCELSLOTMIGRATIONS', command(at(6000), 'n1', 'CLUSTER', 'CANCELSLOTMIGRATIONS'), /is cancelled/],
     ['a failover of the source', command(at(6000), 'n5', 'CLUSTER', 'FAILOVER'), /no longer owned|Connection lost/],
     ['a failover of the target', command(at(6000), 'n6', 'CLUSTER', 'FAILOVER'), /Connection lost to target/],
   ])('%s aborts an atomic migration without loss, and a retry succeeds', (_name, fault, message) => {

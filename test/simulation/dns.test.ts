@@ -61,11 +61,11 @@ networks:
 
 describe('the finding about slow DNS', () => {
   test.each([
-    ['monitor a name', official({ follows: ADDRESS })],
-    ['monitor an address, while the replicas report a name', official({ monitors: ADDRESS })],
-    ['learn the name of a replica', official({ ...BY_ADDRESS, replica: '--replica-announce-ip one' })],
+    ['monitor a hostname', official({ follows: ADDRESS })],
+    ['monitor an IP address while the replicas report a hostname', official({ monitors: ADDRESS })],
+    ['learn the hostname of a replica', official({ ...BY_ADDRESS, replica: '--replica-announce-ip one' })],
     ['monitor a container that restarts', official({}).replace('  main:\n', '  main:\n    restart: always\n')],
-    ['have ndots, but a search domain', official({ keys: 'dns_opt: [ndots:1]' })],
+    ['set ndots but still have a search domain', official({ keys: 'dns_opt: [ndots:1]' })],
   ])('the slow DNS finding is demonstrated and fixed for sentinels that %s', (_what, text) => {
     const topology = load(text);
     const suspect = must(suspectIn(topology));
@@ -81,7 +81,7 @@ describe('the finding about slow DNS', () => {
   });
 
   test.each([
-    ['addresses', official(BY_ADDRESS)],
+    ['IP addresses only', official(BY_ADDRESS)],
     ['an internal network', official({ network: 'internal: true' })],
     ['pod names', seed('kubernetes.values.yaml')],
     ['no sentinels', seed('replication.compose.yaml')],

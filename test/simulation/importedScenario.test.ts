@@ -33,7 +33,7 @@ const GUARDED = '--requirepass s --masterauth s';
 describe('the default scenario of an imported deployment', () => {
   test.each<[string, string, readonly string[]]>([
     [
-      'replicas that want a password',
+      'replicas that require a password',
       services(
         `main: { image: redis, command: redis-server ${GUARDED} }`,
         `replica: { image: redis, command: redis-server ${GUARDED} --replicaof main 6379, scale: 2 }`,
@@ -42,7 +42,7 @@ describe('the default scenario of an imported deployment', () => {
     ],
     ["the chart's defaults", 'architecture: replication\n', ['power']],
     [
-      'replicas on the computer of their primary',
+      'replicas on the same machine as their primary',
       services(
         'main: { image: redis, network_mode: host, restart: always }',
         'replica: { image: redis, network_mode: host, command: redis-server --port 6380 --replicaof 127.0.0.1 6379, restart: always }',
@@ -58,7 +58,7 @@ describe('the default scenario of an imported deployment', () => {
       ['power'],
     ],
     [
-      'the cluster has no replicas',
+      'a cluster without replicas',
       services(
         ...['a', 'b', 'c'].map((name) => `${name}: { image: redis, command: redis-server --cluster-enabled yes }`),
       ),
@@ -135,11 +135,15 @@ describe('six nodes that never form a cluster', () => {
       ),
     );
   test.each<[string, string, RegExp]>([
-    ['they listen on the loopback alone', six(() => '--bind 127.0.0.1'), /n1 listens only on 127\.0\.0\.1 \(bind\)/],
-    ['their passwords differ', six((node) => `--requirepass ${node} --masterauth ${node}`), /the password was refused/],
-    ['protected mode', six(() => '--protected-mode yes'), /n1 is in protected mode and has no password/],
     [
-      'they announce the loopback',
+      'they listen only on the loopback interface',
+      six(() => '--bind 127.0.0.1'),
+      /n1 listens only on 127\.0\.0\.1 \(bind\)/,
+    ],
+    ['their passwords differ', six((node) => `--requirepass ${node} --masterauth ${node}`), /the password was refused/],
+    ['they are in protected mode', six(() => '--protected-mode yes'), /n1 is in protected mode and has no password/],
+    [
+      'they announce the loopback address',
       six(() => '--cluster-announce-ip 127.0.0.1'),
       /n1 announces 127\.0\.0\.1 \(cluster-announce-ip\)/,
     ],
@@ -163,13 +167,13 @@ test('the default scenario fails if the sentinels never perform a failover', () 
 
 test.each([
   [
-    'two images',
+    'a Compose file with Bitnami and official images',
     services(
       'main: { image: bitnami/redis, environment: [REDIS_REPLICATION_MODE=master, REDIS_PASSWORD=géheim비밀] }',
       'replica: { image: redis, command: --requirepass géheim비밀 --masterauth géheim비밀 --replicaof main 6379 }',
     ),
   ],
-  ['a chart', 'auth: { password: géheim비밀 }\nsentinel: { enabled: true, downAfterMilliseconds: 2000 }\n'],
+  ['Helm values', 'auth: { password: géheim비밀 }\nsentinel: { enabled: true, downAfterMilliseconds: 2000 }\n'],
 ])('a non-ASCII password works in a deployment imported from %s', (_what, text) =>
   expect(problemsOf(mainJob(text))).toEqual([]),
 );

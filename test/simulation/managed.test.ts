@@ -39,11 +39,11 @@ test("the seed varies the time of a managed service's fault, and keeps its steps
 });
 
 test.each<[string, readonly PlanEntry[], readonly string[]]>([
-  ['a paused primary', [pause(at(10_000), 'n1', 20_000)], ['n2']],
-  ['a pause shorter than the delay', [pause(at(10_000), 'n1', 2000)], ['n1']],
-  ['a partitioned primary', [partition(at(10_000), [['n1', 'C1'], ['the others']], 20_000)], ['n2']],
-  ['partitioned clients', [partition(at(10_000), [['the clients'], ['the others']], 20_000)], []],
-  ['a killed replica', [kill(at(10_000), 'n2')], []],
+  ['a long pause of the primary', [pause(at(10_000), 'n1', 20_000)], ['n2']],
+  ['a pause shorter than the failover delay', [pause(at(10_000), 'n1', 2000)], ['n1']],
+  ['the primary is partitioned', [partition(at(10_000), [['n1', 'C1'], ['the others']], 20_000)], ['n2']],
+  ['the clients are partitioned', [partition(at(10_000), [['the clients'], ['the others']], 20_000)], []],
+  ['a replica is killed', [kill(at(10_000), 'n2')], []],
   ['two failovers', [kill(at(10_000), 'n1'), power(at(30_000), 'n2', 10_000)], ['n2', 'n1']],
 ])('a managed service ends with exactly one primary after %s', (_, plan, primaries) => {
   const scenario = withPlan(plan);

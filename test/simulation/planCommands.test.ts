@@ -57,17 +57,17 @@ describe('a plan command that removes data', () => {
   });
 
   test.each([
-    ['another key', [['DEL', 'other']]],
-    ['a member more', [['SADD', SET, 'extra']]],
-    ['a copy', [['COPY', SET, 'backup']]],
-    ['a long time to live', [['EXPIRE', SET, '1000']]],
-    ['other databases', [['SWAPDB', '1', '2']]],
+    ['deleting another key', [['DEL', 'other']]],
+    ['adding a member to the set', [['SADD', SET, 'extra']]],
+    ['copying the key', [['COPY', SET, 'backup']]],
+    ['setting a long TTL', [['EXPIRE', SET, '1000']]],
+    ['swapping two other databases', [['SWAPDB', '1', '2']]],
     [
-      'another database in a script',
+      'flushing another database in a script',
       [['EVAL', 'redis.call("SELECT", 1) redis.call("SET", "a", "b") redis.call("FLUSHDB")', '0']],
     ],
     [
-      'a key that is renamed back',
+      'renaming the key and renaming it back',
       [['EVAL', 'redis.call("RENAME", KEYS[1], "a") redis.call("RENAME", "a", KEYS[1])', '1', SET]],
     ],
   ])("a plan command that leaves the client's data intact loses no write: %s", (_, commands) => {
@@ -253,7 +253,7 @@ describe('a plan command that gets no reply', () => {
   const paused = { when: { atMs: 1000 }, do: 'pause', target: 'n1' };
 
   test.each([
-    ['nothing is to be aborted', [command(2000, 'n1', 'SHUTDOWN', 'ABORT')], /No shutdown in progress/],
+    ['ABORT finds no shutdown in progress', [command(2000, 'n1', 'SHUTDOWN', 'ABORT')], /No shutdown in progress/],
     ['an option is wrong', [command(2000, 'n1', 'SHUTDOWN', 'SOON')], /syntax error/],
     [
       'the snapshot cannot be saved',

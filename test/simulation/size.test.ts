@@ -91,10 +91,14 @@ describe('the duration of a full sync', () => {
     ['limited by the disk', { speeds: { disk: 50 } }, 40 + 2 + 40],
     ['through a file on the primary', { directives: ['repl-diskless-sync no'] }, 20 + 2 + 2 + 10],
     ['with a lazy flush', { directives: ['replica-lazy-flush yes'] }, 20 + 10],
-    ['from the socket', { directives: ['repl-diskless-load swapdb'] }, 20],
-    ['as Redis 6.2', { version: 'redis-6.2' }, 20 + 2 + 2 + 10],
-    ['as Redis 8.8', { version: 'redis-8.8' }, 20 + 2 + 10],
-    ['over two channels', { version: 'valkey-9', directives: ['dual-channel-replication-enabled yes'] }, 20 + 10],
+    ['loaded directly from the socket', { directives: ['repl-diskless-load swapdb'] }, 20],
+    ['on Redis 6.2', { version: 'redis-6.2' }, 20 + 2 + 2 + 10],
+    ['on Redis 8.8', { version: 'redis-8.8' }, 20 + 2 + 10],
+    [
+      'with dual-channel replication',
+      { version: 'valkey-9', directives: ['dual-channel-replication-enabled yes'] },
+      20 + 10,
+    ],
   ])('a full sync takes the sum of the times of its stages: %s', (_, setup, seconds) => {
     const size = resynced(deployment({ ...setup, directives: [NO_LIMIT, ...(setup.directives ?? [])] }));
     expect(size).toMatchObject({ fullSyncs: 1, loops: [], unfinished: [], longestSyncMs: near(seconds) });

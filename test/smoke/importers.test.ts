@@ -9,8 +9,8 @@ test.each([
   ['Compose', 'scenarios/seeds/replication.compose.yaml'],
   ['Helm values', 'scenarios/seeds/kubernetes.values.yaml'],
   ['Kubernetes manifests', 'test/gate/cases/asks-sentinel.yaml'],
-  ['an operator', 'test/gate/cases/operator.yaml'],
-  ['HAProxy', 'test/gate/cases/proxy/compose.yaml'],
+  ["a Kubernetes operator's resource", 'test/gate/cases/operator.yaml'],
+  ['Compose with HAProxy', 'test/gate/cases/proxy/compose.yaml'],
   ['redis.conf', 'test/gate/cases/loopback/main.conf'],
   ['nodes.conf', 'test/compat/v1/data/nodes.conf'],
 ])('a deployment imported from %s starts and has a primary', (_format, path) => {

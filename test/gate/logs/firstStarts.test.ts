@@ -26,9 +26,9 @@ requireVersions(() =>
     test.each([
       ['arguments only', null],
       ['an empty file', ''],
-      ['a file for an AOF and a password', 'appendonly yes\nrequirepass example\nmaxmemory 100mb'],
+      ['a configuration file that sets AOF and a password', 'appendonly yes\nrequirepass example\nmaxmemory 100mb'],
       [
-        'the file of a sentinel',
+        'a Sentinel configuration file',
         'sentinel monitor orders 127.0.0.1 PORT 2\nsentinel down-after-milliseconds orders 999999',
       ],
     ])('no incident is reported for a server started with %s', async (_, file) => {

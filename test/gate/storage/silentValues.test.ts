@@ -60,20 +60,25 @@ const bound = (path: string): string => `services: { a: { image: 'redis:7.4', vo
 const custom = (port: string): string => chart(`master: { customLivenessProbe: { tcpSocket: { port: ${port} } } }`);
 
 test.each([
-  ['one claim for a set', 'storage', data(claim('one'), CLUSTER), data(claim('one'))],
-  ["one claim for a chart's replicas", 'storage', chart(claimed('replica', 'x')), chart(claimed('master', 'x'))],
+  ['a volume claim shared by all pods of a cluster', 'storage', data(claim('one'), CLUSTER), data(claim('one'))],
   [
-    "one claim for a chart's two sets",
+    "a volume claim shared by a chart's replicas",
+    'storage',
+    chart(claimed('replica', 'x')),
+    chart(claimed('master', 'x')),
+  ],
+  [
+    "a volume claim shared by a chart's primary and replica",
     'storage',
     ...['x', 'y'].map((name) => chart(claimed('master', 'x') + claimed('replica', name, 'replicaCount: 1'))),
   ],
   [
-    'one claim for pods with sentinels',
+    'a volume claim shared by pods with sentinels',
     'storage',
     ...['replica', 'master'].map((section) => chart(`${claimed(section, 'x')}sentinel: { enabled: true }`)),
   ],
   [
-    'a read-only claim',
+    'a read-only volume claim',
     'setting',
     ...[true, false].map((readOnly) => data({ persistentVolumeClaim: { claimName: 'x', readOnly } })),
   ],
@@ -83,25 +88,30 @@ test.each([
     data({ csi: { driver: 'x' } }),
     manifestsOf({ places: { '/keys': { csi: { driver: 'x' } } } }),
   ],
-  ['a probe of another port', 'setting', probed(6380), probed(6379)],
-  ['a probe of another named port', 'setting', probed('redis', 6380), probed('redis')],
+  ['a liveness probe on a non-Redis port', 'setting', probed(6380), probed(6379)],
+  ['a liveness probe on a named non-Redis port', 'setting', probed('redis', 6380), probed('redis')],
   [
-    'a probe of an unknown port',
+    'a readiness probe on an undefined port name',
     'setting',
     probed('other', 6379, 'readinessProbe'),
     probed('redis', 6379, 'readinessProbe'),
   ],
-  ["a chart's probe of another port", 'setting', custom('6380'), custom('redis')],
-  ["Istio's annotation", 'proxy', marked('annotations', ISTIO, 'true'), marked('annotations', ISTIO, 'false')],
-  ["Istio's label", 'proxy', marked('labels', ISTIO, 'true'), marked('labels', 'inject', 'true')],
-  ["Istio's namespace", 'proxy', manifestsOf({}) + MESHED, marked('labels', ISTIO, 'false') + MESHED],
+  ["a chart's probe on a non-Redis port", 'setting', custom('6380'), custom('redis')],
+  [
+    'Istio injection by pod annotation',
+    'proxy',
+    marked('annotations', ISTIO, 'true'),
+    marked('annotations', ISTIO, 'false'),
+  ],
+  ['Istio injection by pod label', 'proxy', marked('labels', ISTIO, 'true'), marked('labels', 'inject', 'true')],
+  ['Istio injection by namespace label', 'proxy', manifestsOf({}) + MESHED, marked('labels', ISTIO, 'false') + MESHED],
   [
     'Linkerd in a chart',
     'proxy',
     ...['enabled', 'disabled'].map((value) => chart(`master: { podAnnotations: { linkerd.io/inject: ${value} } }`)),
   ],
-  ["the host's memory", 'storage', bound('/dev/shm/redis'), bound('/srv/dev/shm')],
-  ["the host's runtime directory", 'storage', bound('/var/run/redis'), bound('/run/media/disk')],
+  ["a mount from the host's /dev/shm", 'storage', bound('/dev/shm/redis'), bound('/srv/dev/shm')],
+  ["a mount from the host's /var/run", 'storage', bound('/var/run/redis'), bound('/run/media/disk')],
 ])('%s is reported as not modelled (%s), unlike its harmless variant', (_, name, harmful = '', harmless = '') => {
   expect(omissionsOf(harmful)).toEqual([name]);
   expect(omissionsOf(harmless)).toEqual([]);

@@ -47,16 +47,16 @@ const thrice = (one: CaseOutcome): readonly CaseOutcome[] => [one, one, one];
 
 describe('the number of seeds for a fault case', () => {
   test.each([
-    ['nothing was disturbed', [run(0)], null, 1],
-    ['something was', [run(6000)], null, 3],
+    ['the first run has no downtime', [run(0)], null, 1],
+    ['the first run has downtime', [run(6000)], null, 3],
     ['three runs agree', [run(6000), run(6400), run(5900)], null, 3],
     ['the downtime varies', [run(6000), run(9000), run(6000)], null, 12],
     ['the downtime varies, but the verdict cannot get worse', [run(6000, 5), run(9000, 5), run(6000, 5)], null, 6],
     ['only some runs lose data', [run(6000), run(6000, 1), run(6000)], null, 12],
     ['the downtime is nearly long enough to count', thrice(run(900)), null, 12],
     ['the downtime is near its limit', thrice(run(6000)), 'rto<=7s', 12],
-    ['it is far below its limit', thrice(run(6000)), 'rto<=60s', 3],
-    ['it exceeds its limit already', thrice(run(6000)), 'rto<=5s', 3],
+    ['the downtime is far below its limit', thrice(run(6000)), 'rto<=60s', 3],
+    ['the downtime already exceeds its limit', thrice(run(6000)), 'rto<=5s', 3],
     ['the loss is near its limit', thrice(run(6000, 9)), 'rpo<=1s', 12],
     ['no loss is allowed', thrice(run(6000)), 'lost<=0%', 12],
   ])('seedsNeeded returns the expected number of seeds when %s', (_what, outcomes, require, seeds) => {
@@ -65,10 +65,10 @@ describe('the number of seeds for a fault case', () => {
   });
 
   test.each([
-    ['explains the differences', [19_000, 24_000, 20_000], null, 3],
-    ['does not explain them', [16_000, 24_000, 20_000], null, 12],
+    ['explains the differences in downtime', [19_000, 24_000, 20_000], null, 3],
+    ['does not explain the differences in downtime', [16_000, 24_000, 20_000], null, 12],
     ['could make the outage a long one', [24_000, 28_000, 25_000], null, 12],
-    ['would have to certify a requirement', [19_000, 24_000, 20_000], 'rto<=60s', 12],
+    ['affects a downtime requirement', [19_000, 24_000, 20_000], 'rto<=60s', 12],
   ])('seedsNeeded allows for ping timing when that timing %s', (_what, times, require, seeds) => {
     const requirements = require === null ? null : parseRequirements(require);
     expect(

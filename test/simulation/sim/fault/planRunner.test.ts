@@ -140,14 +140,14 @@ describe('the end of faults', () => {
 
 describe('plan steps that are not exercised', () => {
   test.each<[string, PlanEntry]>([
-    ['a role without anybody', { when: { atMs: 2000 }, do: 'kill', target: 'replica 3' }],
+    ['its target matches no node', { when: { atMs: 2000 }, do: 'kill', target: 'replica 3' }],
     [
-      'a pattern that never came',
+      'its trigger event never occurs',
       { when: { after: { kind: 'note.mark', fields: { name: 'never' } } }, do: 'kill', target: 'redis-main' },
     ],
-    ['a time behind the end of settling', { when: { atMs: 100_000 }, do: 'kill', target: 'redis-main' }],
+    ['it is scheduled after the recovery phase ends', { when: { atMs: 100_000 }, do: 'kill', target: 'redis-main' }],
     [
-      'a partition with an empty side',
+      'one side of its partition is empty',
       { when: { atMs: 2000 }, do: 'partition', with: { groups: [['replica 3'], ['redis-main']] } },
     ],
   ])('a run fails if a plan step is not exercised: %s', (_name, entry) => {

@@ -55,7 +55,7 @@ describe('links', () => {
   test.each([
     ['a named run', NAMED],
     ['forks and a view', FORKED],
-    ['a run of its own', { ...FORKED, source: { run: '{"faultline":1,"ü":"𝄞"}' } }],
+    ['an embedded run', { ...FORKED, source: { run: '{"faultline":1,"ü":"𝄞"}' } }],
   ])('a link with %s survives a round trip through its URL', async (_name, link) => {
     const address = await addressOf(link, BASE);
     expect(await parseLink(address)).toEqual(link);
@@ -111,28 +111,28 @@ describe('links', () => {
     `http://page/?scenario=a/b&seed=1#forks=${await pack(JSON.stringify(forks))}`;
 
   test.each([
-    ['a seed that is none', () => 'http://page/?scenario=a/b&seed=1e9', 'seed must be an integer'],
-    ['a name that is none', () => 'http://page/?scenario=<b>', 'has an invalid scenario name'],
+    ['an invalid seed', () => 'http://page/?scenario=a/b&seed=1e9', 'seed must be an integer'],
+    ['an invalid scenario name', () => 'http://page/?scenario=<b>', 'has an invalid scenario name'],
     ['an invalid hash', () => 'http://page/?scenario=a/b&hash=xyz', 'an invalid hash'],
     [
-      'a filter without end',
+      'a filter with too many names',
       () => `http://page/?scenario=a/b&from=0&to=9${'&hideWord=a'.repeat(FILTER_NAMES_MAX + 1)}`,
       'hideWord must be at most',
     ],
     [
-      'a filter of a long name',
+      'a filter with an overlong name',
       () => `http://page/?scenario=a/b&from=0&to=9&hideNode=${'a'.repeat(200)}`,
       'hideNode must be at most',
     ],
     [
-      'a slot that is none',
+      'an out-of-range slot',
       () => 'http://page/?scenario=a/b&from=0&to=9&slot=16384',
       'slot must be an integer from 0 to 16383',
     ],
-    ['a view upside down', () => 'http://page/?scenario=a/b&from=5&to=5', "'to' must be after 'from'"],
-    ['a run that is not shown', () => 'http://page/?scenario=a/b&shown=1', 'the link is truncated'],
-    ['damage', () => 'http://page/#run=AAAA', 'the link is corrupt'],
-    ['letters of no link', () => 'http://page/#run=%3Cscript%3E', 'the link is corrupt'],
+    ['an empty time range', () => 'http://page/?scenario=a/b&from=5&to=5', "'to' must be after 'from'"],
+    ['a selected run that is not in the link', () => 'http://page/?scenario=a/b&shown=1', 'the link is truncated'],
+    ['corrupt run data', () => 'http://page/#run=AAAA', 'the link is corrupt'],
+    ['invalid characters in the run data', () => 'http://page/#run=%3Cscript%3E', 'the link is corrupt'],
     [
       'too many forks',
       () => forked(Array.from({ length: LINK_FORKS_MAX + 1 }, () => FORKED.forks[0])),
@@ -143,9 +143,13 @@ describe('links', () => {
       () => forked([{ parent: 1, change: FORKED.forks[0]?.change }]),
       'fork 1 must come after its parent',
     ],
-    ['a fork of another kind', () => forked([{ parent: 0, change: { kind: 'eval' } }]), 'must be a plan or a setting'],
-    ['forks that are no list', () => forked({ length: 1 }), 'at most'],
-    ['a fork that is nothing', () => forked([null]), 'fork 1 must come after its parent'],
+    [
+      'a fork of an unknown kind',
+      () => forked([{ parent: 0, change: { kind: 'eval' } }]),
+      'must be a plan or a setting',
+    ],
+    ['forks that are not a list', () => forked({ length: 1 }), 'at most'],
+    ['a null fork', () => forked([null]), 'fork 1 must come after its parent'],
   ])('an invalid link is rejected with a clear message: %s', async (_name, address, message) => {
     await expect(parseLink(await address())).rejects.toThrow(message);
   });

@@ -40,9 +40,9 @@ const slicesOf = (line: string): number => {
 };
 
 test.each([
-  ['commands alone', SET],
-  ['an annotation before each', `#TS:1700000000\r\n${SET}`],
-  ['one behind each', `${SET}#TS:1700000000\r\n`],
+  ['without annotations', SET],
+  ['with an annotation before each command', `#TS:1700000000\r\n${SET}`],
+  ['with an annotation after each command', `${SET}#TS:1700000000\r\n`],
 ])('AOF loading yields to the event loop every 1024 commands: %s', (_what, line) => {
   // The count excludes the event loop turn in which loading begins.
   expect(slicesOf(line)).toBeGreaterThanOrEqual(Math.floor(COMMANDS / 1024));

@@ -60,15 +60,19 @@ test('explore treats an option set to undefined as absent', async () => {
 
 describe('a property callback', () => {
   test.each<readonly [string, () => unknown, string | null]>([
-    ['async', async () => null, null],
-    ['true', () => true, null],
-    ['an assertion that holds', () => expect(1).toBe(1), null],
-    ['false', () => false, 'returned false'],
-    ['async false', async () => false, 'returned false'],
-    ['async text', async () => 'wrong', 'wrong'],
-    ['a failed assertion', () => expect(1).toBe(2), 'expected 1 to be 2 // Object.is equality'],
-    ['an async one', async () => assert.fail('two\n\x1b[31mlines\x1b[0m'), 'two lines'],
-    ['a mistake', () => Promise.reject(new TypeError('no such field')), 'TypeError: no such field'],
+    ['resolving to null passes', async () => null, null],
+    ['returning true passes', () => true, null],
+    ['a successful assertion passes', () => expect(1).toBe(1), null],
+    ['returning false fails', () => false, 'returned false'],
+    ['resolving to false fails', async () => false, 'returned false'],
+    ['resolving to a string fails', async () => 'wrong', 'wrong'],
+    ['an assertion error fails', () => expect(1).toBe(2), 'expected 1 to be 2 // Object.is equality'],
+    ['an asynchronous assertion error fails', async () => assert.fail('two\n\x1b[31mlines\x1b[0m'), 'two lines'],
+    [
+      'rejecting with a TypeError fails',
+      () => Promise.reject(new TypeError('no such field')),
+      'TypeError: no such field',
+    ],
   ])('explore passes or fails a run by the result of its property: %s', async (_, property, failure) => {
     const { failed } = await run({ property });
     expect(failed.flatMap(({ failures }) => failures)).toEqual(failure === null ? [] : [`property: ${failure}`]);

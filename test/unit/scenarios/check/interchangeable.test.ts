@@ -32,7 +32,7 @@ describe('interchangeable faults', () => {
     ['the restart policy', `${SAME}, restart: always`, null],
     ['the grace period', `${SAME}, stop_grace_period: 1s`, null],
     ['the node that they replicate from', 'command: redis-server --replicaof a 6379', null],
-    ['a shared machine', SAME, 'machines: {m1: [main, a], m2: [b]}'],
+    ["whether they share the primary's machine", SAME, 'machines: {m1: [main, a], m2: [b]}'],
     ['the zone', SAME, 'zones: {east: [main, a], west: [b]}'],
   ])('replicas that differ in %s are not interchangeable', (_what, second, place) => {
     expect(twinsIn(replicas(second), place).has('b/kill')).toBe(false);

@@ -102,7 +102,7 @@ describe('validation of rate changes', () => {
       'rates[1].atMs: must be 5001',
     ],
     [
-      'a change while another one goes on',
+      'overlapping rate changes',
       {
         name: 'C1',
         rates: [
@@ -118,18 +118,18 @@ describe('validation of rate changes', () => {
       'rates[0].atMs: must be before the end',
     ],
     [
-      'a change when the client is gone',
+      'a change when the client has stopped',
       { name: 'C1', untilMs: 5000, rates: [{ atMs: 5000, operationsPerSecond: 5 }] },
       'rates[0].atMs: must be before untilMs',
     ],
     [
-      'a pause that says the same',
+      'rates combined with thinkMs',
       { name: 'C1', loop: 'closed', thinkMs: 10, rates: [{ atMs: 5000, operationsPerSecond: 5 }] },
       'rates: conflicts with thinkMs',
     ],
-    ['no change', { name: 'C1', rates: [] }, 'rates: must not be empty'],
+    ['an empty list', { name: 'C1', rates: [] }, 'rates: must not be empty'],
     [
-      'no rate',
+      'a rate of zero',
       { name: 'C1', rates: [{ atMs: 5000, operationsPerSecond: 0 }] },
       'rates[0].operationsPerSecond: must be an integer from 1 to 1000 (operations per second), not 0',
     ],

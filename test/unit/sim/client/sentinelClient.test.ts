@@ -211,7 +211,7 @@ describe('a sentinel client that subscribes to +switch-master', () => {
   test.each([
     ['is killed', (sentinel: FakeSentinel) => sentinel.process.kill(), SENTINEL_RETRY_MS],
     [
-      'falls silent',
+      'stops responding',
       (sentinel: FakeSentinel) => sentinel.process.pause(),
       2 * LISTENER_PING_PERIOD_MS + SENTINEL_RETRY_MS,
     ],

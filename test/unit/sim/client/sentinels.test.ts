@@ -97,7 +97,7 @@ describe('Sentinels', () => {
 
   test.each([
     ['an address without a port', [bytes('10.0.0.1')]],
-    ['no list', bytes('10.0.0.1:6379')],
+    ['a string instead of an array', bytes('10.0.0.1:6379')],
     ['port 0', [bytes('10.0.0.1'), bytes('0')]],
   ] as const)('askPrimary rejects a malformed sentinel reply: %s', (_what, reply) => {
     const world = makeWorld(1);

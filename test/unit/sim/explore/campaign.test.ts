@@ -177,12 +177,12 @@ describe('a campaign state file', () => {
   });
 
   test.each<[string, unknown]>([
-    ['no object', 7],
-    ['another version', { ...file, explore: 99 }],
+    ['a number instead of an object', 7],
+    ['an unknown version', { ...file, explore: 99 }],
     ['a current version without its scenario', { ...file, explore: CAMPAIGN_VERSION }],
-    ['no list', { ...file, campaigns: {} }],
+    ['campaigns that are not a list', { ...file, campaigns: {} }],
     [
-      'a state without rounds',
+      'a non-numeric round count',
       { ...file, campaigns: [{ scenario: 's', digest: 'd', state: { ...NEW_CAMPAIGN, rounds: 'x' } }] },
     ],
     [

@@ -46,19 +46,23 @@ describe('parameters of cluster plan steps', () => {
     ],
     ['a range that goes backwards', moveSlots(at(1), 'n1', 'n2', '9-3'), /with.slots must be a count/],
     ['a slot that does not exist', moveSlots(at(1), 'n1', 'n2', '16384'), /with.slots must be a count/],
-    ['no slots at all', moveSlots(at(1), 'n1', 'n2', 0), /with.slots must be an integer from 1/],
+    ['a slot count of zero', moveSlots(at(1), 'n1', 'n2', 0), /with.slots must be an integer from 1/],
     ['a pause of a day', moveSlots(at(1), 'n1', 'n2', 1, { pauseMs: 86_400_000 }), /with.pauseMs must be an integer/],
     [
-      'half a key',
+      'a fractional number of keys per MIGRATE',
       moveSlots(at(1), 'n1', 'n2', 1, { perMigrate: 0.5 }),
       /with.perMigrate: must be a number from 1 to 10000/,
     ],
     [
-      'a word for a flag',
+      'a string instead of a boolean',
       { when: at(1), do: 'fixSlots', target: 'n1', with: { withUnreachable: 'yes' } },
       /true or false/,
     ],
-    ['whom to meet is missing', { when: at(1), do: 'addNode', target: 'n1' }, /with.member: is required/],
+    [
+      'addNode without a cluster member to meet',
+      { when: at(1), do: 'addNode', target: 'n1' },
+      /with.member: is required/,
+    ],
   ])('an invalid cluster plan step is rejected before the run: %s', (_, entry, message) =>
     expect(refused(entry)).toMatch(message),
   );

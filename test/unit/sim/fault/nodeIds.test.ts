@@ -56,14 +56,14 @@ describe('validation of idOf', () => {
   test.each<readonly [string, ScenarioFile['topology'], unknown, RegExp]>([
     ['a process that does not exist', cluster, { idOf: 'n9' }, /plan\[0\]\.with\.argv\[2\]\.idOf: .*'n9'.*n1/],
     [
-      'a server without a cluster',
+      'a server that is not a cluster node',
       sentinels,
       { idOf: 'n1' },
       /plan\[0\]\.with\.argv\[2\]\.idOf: 'n1' is not a cluster node/,
     ],
-    ['no name', cluster, { idOf: 7 }, /plan\[0\]\.with\.argv\[2\]\.idOf: must be text/],
-    ['a further field', cluster, { idOf: 'n1', of: 'n2' }, /plan\[0\]\.with\.argv\[2\].*of/],
-    ['a number', cluster, 7, /plan\[0\]\.with\.argv\[2\]: must be text/],
+    ['a number as the process name', cluster, { idOf: 7 }, /plan\[0\]\.with\.argv\[2\]\.idOf: must be text/],
+    ['an unknown field', cluster, { idOf: 'n1', of: 'n2' }, /plan\[0\]\.with\.argv\[2\].*of/],
+    ['a number as the whole argument', cluster, 7, /plan\[0\]\.with\.argv\[2\]: must be text/],
   ])('an invalid idOf argument is rejected with its path in the plan: %s', (_, topology, word, message) =>
     expect(refusal(topology, word)).toMatch(message),
   );

@@ -110,9 +110,9 @@ test('a graceful restart is reported as losing no writes, unless a log line is u
 
 test.each([
   ['a warning', [UNKNOWN, UNKNOWN.replace(':00.5', ':09.5')], 2],
-  ['a failure at any level', ['7:M 14 Mar 2026 13:00:00.500 * Unable to mount volume 3'], 1],
+  ['a failure at any log level', ['7:M 14 Mar 2026 13:00:00.500 * Unable to mount volume 3'], 1],
   [
-    "a child's warning",
+    'a warning from a child process',
     ['7:M 14 Mar 2026 13:00:00.100 * Background saving started by pid 9', UNKNOWN.replace('205:M', '9:C')],
     1,
   ],
@@ -173,7 +173,7 @@ test("a replica's lost link gives the time of a kill, even if the primary is bac
 test.each([
   ['at the end of a log', ['7:M 01.000 * DB saved on disk', ...restartAt('21.000').slice(0, 1)]],
   [
-    'after a gap that hides another',
+    'after a log gap that hides an earlier restart',
     ['7:M 01.000 * DB saved on disk', '8:M 11.000 * DB saved on disk', ...restartAt('21.000')],
   ],
 ])('a restart is reported %s', (_, lines) =>

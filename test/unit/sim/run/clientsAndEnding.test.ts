@@ -56,7 +56,7 @@ describe('clients', () => {
   });
 
   test.each([
-    ['a pair', topology],
+    ['a primary-replica pair', topology],
     ['a cluster', { processes: ['a', 'b', 'c'].map((name) => ({ name })), cluster: {} }],
   ] as const)('expired keys do not count as lost writes in %s', (_name, deployed) => {
     const { failures, ledger } = run(

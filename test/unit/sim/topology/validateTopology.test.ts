@@ -64,17 +64,17 @@ describe('validateTopology', () => {
 
   test.each<[string, unknown, RegExp]>([
     [
-      'another kind',
+      'an unknown kind',
       { ...redis, kind: 'cluster' },
       /^t\.processes\[0\]\.kind: must be one of redis, sentinel, not "cluster"$/,
     ],
     [
-      'another way with the file',
+      'an unknown configFile mode',
       { ...redis, configFile: 'anew' },
       /configFile: must be one of none, rewritten, set, kept, ofPod, not "anew"$/,
     ],
     [
-      'a sentinel without a file',
+      'a sentinel without a configuration file',
       { ...sentinel, configFile: 'none' },
       /configFile: must not be none: a sentinel does not start/,
     ],
@@ -83,35 +83,43 @@ describe('validateTopology', () => {
       { ...sentinel, kind: 'redis' },
       /directives: has 'sentinel' lines, but kind is redis$/,
     ],
-    ['an empty line', { ...redis, directives: [[]] }, /directives\[0\]: must be a list of strings, not an empty list$/],
     [
-      'characters of more than a byte',
+      'an empty directive',
+      { ...redis, directives: [[]] },
+      /directives\[0\]: must be a list of strings, not an empty list$/,
+    ],
+    [
+      'multi-byte characters in a directive',
       { ...redis, directives: [['requirepass', '€']] },
       /directives\[0\]: must be a list of strings of single-byte characters, not a list$/,
     ],
     [
-      'too many lines',
+      'too many directives',
       { ...redis, directives: Array.from({ length: 513 }, () => ['a']) },
       /directives: must have at most 512 items$/,
     ],
-    ['an entrypoint that is text', { ...redis, entrypoint: 'run.sh' }, /entrypoint: must be an object, not "run\.sh"$/],
     [
-      'an unknown field of it',
+      'an entrypoint that is a string',
+      { ...redis, entrypoint: 'run.sh' },
+      /entrypoint: must be an object, not "run\.sh"$/,
+    ],
+    [
+      'an unknown entrypoint field',
       { ...redis, entrypoint: { ask: null, waitForPrimaryMs: 0, x: 1 } },
       /entrypoint\.x: no field named 'x'/,
     ],
     [
-      'no word about asking',
+      'a missing entrypoint.ask',
       { ...redis, entrypoint: { waitForPrimaryMs: 0 } },
       /entrypoint\.ask: is required and must be an object or null$/,
     ],
     [
-      'an endless wait',
+      'a waitForPrimaryMs above the limit',
       { ...redis, entrypoint: { ask: null, waitForPrimaryMs: 3_600_001 } },
       /waitForPrimaryMs: must be an integer/,
     ],
     [
-      'nobody to ask',
+      'an empty list of sentinels to query',
       { ...redis, entrypoint: { ask: { ...ask, sentinels: [] }, waitForPrimaryMs: 0 } },
       /ask\.sentinels: must not be empty$/,
     ],
@@ -121,7 +129,7 @@ describe('validateTopology', () => {
       /ask\.sentinels\[0\]: must be host:port, not "s1"$/,
     ],
     [
-      'a sentinel at no port',
+      'a sentinel with an out-of-range port',
       { ...redis, entrypoint: { ask: { ...ask, sentinels: ['s1:65536'] }, waitForPrimaryMs: 0 } },
       /ask\.sentinels\[0\]: must be host:port, not "s1:65536"/,
     ],
@@ -131,12 +139,12 @@ describe('validateTopology', () => {
       /ask\.password: must be text or null, not 1$/,
     ],
     [
-      'endless asking',
+      'ask.tries set to zero',
       { ...redis, entrypoint: { ask: { ...ask, tries: 0 }, waitForPrimaryMs: 0 } },
       /ask\.tries: must be an integer/,
     ],
     [
-      'another way out',
+      'an unknown value of ask.otherwise',
       { ...redis, entrypoint: { ask: { ...ask, otherwise: 'wait' }, waitForPrimaryMs: 0 } },
       /ask\.otherwise: must be one of exit, primary, directives, not "wait"$/,
     ],

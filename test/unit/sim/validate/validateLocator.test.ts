@@ -23,12 +23,12 @@ const reads: Json = { ...work, name: 'R1', kind: 'reader' };
 
 describe('server locators of clients and probes', () => {
   test.each<[string, Json]>([
-    ['server', { server: 'redis:6379' }],
-    ['server and password', { server: 'redis:6379', password: 'pass wörd' }],
+    ['server address', { server: 'redis:6379' }],
+    ['server address and password', { server: 'redis:6379', password: 'pass wörd' }],
     ['sentinel', { sentinel: followed }],
     ['sentinel with passwords', { sentinel: { ...followed, password: 'for sentinels' }, password: 'for nodes' }],
     ['sentinelOnce', { sentinelOnce: service }],
-    ['cluster', { cluster: { nodes: ['n1:6379', 'n2:6379'] } }],
+    ['cluster node addresses', { cluster: { nodes: ['n1:6379', 'n2:6379'] } }],
   ])('clients and probes that connect by %s pass validation unchanged', (_what, locator) => {
     const workload = { clients: [{ ...work, ...locator }], probes: [{ name: 'P1', zone: 'a', ...locator }] };
     expect(validate(workload)).toEqual(workload);
@@ -45,30 +45,34 @@ describe('server locators of clients and probes', () => {
   });
 
   test.each<[string, Json, string]>([
-    ['none', {}, 'server'],
-    ['two ways', { server: 'a:1', sentinel: followed }, 'sentinel'],
-    ['two other ways', { sentinel: followed, sentinelOnce: service }, 'sentinelOnce'],
-    ['no place', { server: 'nowhere' }, 'server'],
-    ['no list', { sentinel: { ...followed, sentinels: 's1:1' } }, 'sentinel.sentinels'],
-    ['nobody to ask', { sentinel: { ...followed, sentinels: [] } }, 'sentinel.sentinels'],
-    ['a sentinel that is no place', { sentinel: { ...followed, sentinels: ['s1:1', 's2'] } }, 'sentinel.sentinels[1]'],
+    ['no connection setting', {}, 'server'],
+    ['both server and sentinel', { server: 'a:1', sentinel: followed }, 'sentinel'],
+    ['both sentinel and sentinelOnce', { sentinel: followed, sentinelOnce: service }, 'sentinelOnce'],
+    ['a server address without a port', { server: 'nowhere' }, 'server'],
+    ['sentinels that are not a list', { sentinel: { ...followed, sentinels: 's1:1' } }, 'sentinel.sentinels'],
+    ['an empty list of sentinels', { sentinel: { ...followed, sentinels: [] } }, 'sentinel.sentinels'],
+    [
+      'a sentinel address without a port',
+      { sentinel: { ...followed, sentinels: ['s1:1', 's2'] } },
+      'sentinel.sentinels[1]',
+    ],
     [
       'a sentinel given twice',
       { sentinelOnce: { ...service, sentinels: ['s1:1', 's2:1', 's1:1'] } },
       'sentinelOnce.sentinels[2]',
     ],
     [
-      'too many',
+      'too many sentinels',
       { sentinelOnce: { ...service, sentinels: Array.from({ length: 17 }, (_, index) => `s${index}:1`) } },
       'sentinelOnce.sentinels',
     ],
-    ['no name', { sentinel: { sentinels: ['s1:1'], listens: true } }, 'sentinel.name'],
-    ['a name with spaces', { sentinel: { ...followed, name: 'my main' } }, 'sentinel.name'],
-    ['who asks once does not listen', { sentinelOnce: followed }, 'sentinelOnce.listens'],
+    ['no primary name', { sentinel: { sentinels: ['s1:1'], listens: true } }, 'sentinel.name'],
+    ['a primary name with spaces', { sentinel: { ...followed, name: 'my main' } }, 'sentinel.name'],
+    ['the listens option on sentinelOnce', { sentinelOnce: followed }, 'sentinelOnce.listens'],
     ['a mistyped field', { sentinel: { ...followed, listen: true } }, 'sentinel.listen'],
     ['an empty password', { server: 'a:1', password: '' }, 'password'],
-    ['a password that is no text', { sentinel: { ...followed, password: 7 } }, 'sentinel.password'],
-    ['a writer that reads', { sentinel: followed, readsFrom: 'replicas' }, 'readsFrom'],
+    ['a password that is not a string', { sentinel: { ...followed, password: 7 } }, 'sentinel.password'],
+    ['readsFrom on a writing client', { sentinel: followed, readsFrom: 'replicas' }, 'readsFrom'],
   ])("invalid connection settings of a client are rejected with the field's path: %s", (_what, locator, named) => {
     expect(() => validate({ clients: [{ ...work, ...locator }], probes: [] })).toThrow(ScenarioError);
     expect(() => validate({ clients: [{ ...work, ...locator }], probes: [] })).toThrow(
@@ -77,10 +81,10 @@ describe('server locators of clients and probes', () => {
   });
 
   test.each<[string, Json, string]>([
-    ['replicas that nobody lists', { server: 'a:1', readsFrom: 'replicas' }, 'readsFrom'],
-    ['replicas listed once', { sentinelOnce: service, readsFrom: 'replicas' }, 'readsFrom'],
-    ['neither', { sentinel: followed, readsFrom: 'both' }, 'readsFrom'],
-    ['servers beside sentinels', { sentinel: followed, servers: ['a:1'] }, 'servers'],
+    ['reading from replicas with a fixed server address', { server: 'a:1', readsFrom: 'replicas' }, 'readsFrom'],
+    ['reading from replicas with sentinelOnce', { sentinelOnce: service, readsFrom: 'replicas' }, 'readsFrom'],
+    ['an unknown value of readsFrom', { sentinel: followed, readsFrom: 'both' }, 'readsFrom'],
+    ['both servers and sentinel', { sentinel: followed, servers: ['a:1'] }, 'servers'],
   ])("invalid connection settings of a reader are rejected with the field's path: %s", (_what, fields, named) => {
     expect(() =>
       validate({

@@ -128,17 +128,17 @@ test('a custom workload can make always assertions', () => {
 
 test.each<readonly [string, Parameters<typeof stating>[0], string]>([
   [
-    'both kinds under one name',
+    'one name for both an always and a sometimes assertion',
     ({ always, sometimes }) => [always, sometimes].forEach((say) => say('a', true)),
     "'a' is asserted with both 'always' and 'sometimes'",
   ],
   [
-    'the name of a check',
+    'the name of an invariant',
     ({ always }) => always('convergence', true),
     "an assertion and an invariant are both named 'convergence'",
   ],
   [
-    'a name for each thing that happens',
+    'more than 1000 distinct names',
     ({ always }) => Array.from({ length: 1001 }, (_, index) => always(`write ${index}`, true)),
     'more than 1000 distinct assertions',
   ],

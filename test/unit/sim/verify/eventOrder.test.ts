@@ -57,13 +57,17 @@ test('each event matches one position in the expected order, and an early event 
 
 test.each<readonly [string, unknown, string]>([
   ['an event that does not exist', [ODOWN, { kind: 'note.odwn' }], "expects.order[1].kind: no event named 'note.odwn'"],
-  ['a field that it does not tell', [{ kind: 'note.odown', fields: { role: 'primary' } }], 'expects.order[0].fields: '],
+  [
+    'a field that the event does not have',
+    [{ kind: 'note.odown', fields: { role: 'primary' } }],
+    'expects.order[0].fields: ',
+  ],
   [
     'a process that does not exist',
     [{ kind: 'note.odown', node: 's9' }],
     "expects.order[0].node: no process named 's9'",
   ],
-  ['none', [], 'expects.order: must not be empty'],
+  ['an empty list', [], 'expects.order: must not be empty'],
 ])('an invalid expects.order is rejected: %s', (_, order, message) =>
   expect(() => failures(order as Order)).toThrow(message),
 );

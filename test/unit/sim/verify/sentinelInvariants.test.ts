@@ -253,7 +253,7 @@ describe('failover-needs-quorum-and-majority', () => {
       's1 led a failover of mymain in epoch 1 with only 1 of the 2 required votes',
     ],
     [
-      'a majority, and not the quorum',
+      'votes that reach the majority but not the quorum',
       [
         ['s1', say.odown(3, 3)],
         ['s1', say.event(SENTINEL_EVENT.tryFailover)],
@@ -264,17 +264,17 @@ describe('failover-needs-quorum-and-majority', () => {
       's1 led a failover of mymain in epoch 1 with only 2 of the 3 required votes',
     ],
     [
-      'votes that nobody gave',
+      'counted votes that the leader never received',
       [...begun, ['s2', say.vote(1, B)], ['s1', say.leader(1, A, 2)]],
       's1 led a failover of mymain in epoch 1, but received votes from 1 sentinel and needed 2',
     ],
     [
-      'a primary that nobody held to be down',
+      'a primary that was never ODOWN',
       [...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
       's1 led a failover of mymain in epoch 1, but the primary was not ODOWN',
     ],
     [
-      'a primary that was back before the start',
+      'a primary that left ODOWN before the failover started',
       [
         begun[0],
         ['s1', say.event(SENTINEL_EVENT.noOdown)],
@@ -285,7 +285,7 @@ describe('failover-needs-quorum-and-majority', () => {
       's1 led a failover of mymain in epoch 1, but the primary was not ODOWN',
     ],
     [
-      'fewer than the quorum agreed',
+      'fewer sentinels than the quorum saw the primary as down',
       [['s1', say.odown(1, 2)], ...begun.slice(1), ['s2', say.vote(1, A)], ['s1', say.leader(1, A, 2)]],
       's1 led a failover of mymain in epoch 1, but only 1 agreed that the primary was down and the quorum is 2',
     ],

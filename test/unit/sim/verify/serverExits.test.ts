@@ -51,15 +51,30 @@ const signal = (frame: string): string[] => [
 
 test.each([
   ['one assertion in two builds', assertion('db.c:10', 'a == 0'), assertion('db.c:12', 'a == 0'), 1],
-  ['two expressions', assertion('db.c:10', 'a == 0'), assertion('db.c:10', 'a == 1'), 2],
-  ['one expression in two files', assertion('db.c:10', 'ln'), assertion('aof.c:10', 'ln'), 2],
+  ['assertions with different expressions', assertion('db.c:10', 'a == 0'), assertion('db.c:10', 'a == 1'), 2],
+  ['the same assertion in two files', assertion('db.c:10', 'ln'), assertion('aof.c:10', 'ln'), 2],
   ['signals in one function', signal('call+0xdb'), signal('call+0x1f'), 1],
   ['signals in two functions', signal('call+0xdb'), signal('dictFind+0xdb'), 2],
-  ['one panic with other data', ["Guru Meditation: bad key 'a' of 3"], ["Guru Meditation: bad key 'b' of 40"], 1],
-  ['other lines of nodes.conf', [`${CORRUPT}.`], [`${CORRUPT} "ab myself,master`], 1],
-  ['one directive with other values', [">>> 'user a'", 'Duplicate user'], [">>> 'user b'", 'Duplicate user'], 1],
-  ['two directives', [">>> 'save x'", 'Bad directive'], [">>> 'bind x'", 'Bad directive'], 2],
-  ['two reasons', [">>> 'user a'", 'Duplicate user'], [">>> 'user a'", 'Syntax error'], 2],
+  [
+    'the same panic with different data',
+    ["Guru Meditation: bad key 'a' of 3"],
+    ["Guru Meditation: bad key 'b' of 40"],
+    1,
+  ],
+  ['different corrupt lines in nodes.conf', [`${CORRUPT}.`], [`${CORRUPT} "ab myself,master`], 1],
+  [
+    'the same rejected directive with different values',
+    [">>> 'user a'", 'Duplicate user'],
+    [">>> 'user b'", 'Duplicate user'],
+    1,
+  ],
+  ['two different rejected directives', [">>> 'save x'", 'Bad directive'], [">>> 'bind x'", 'Bad directive'], 2],
+  [
+    'one directive rejected for two different reasons',
+    [">>> 'user a'", 'Duplicate user'],
+    [">>> 'user a'", 'Syntax error'],
+    2,
+  ],
 ])('server exits get one failure class and one description per distinct bug: %s', (_, first, second, count) => {
   const { start, results } = server();
   for (const lines of [[READY], first, second, first]) start(lines);

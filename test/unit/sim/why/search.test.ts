@@ -105,7 +105,7 @@ test.each<[string, Partial<RunObservation> | null]>([
   ['serves no client', { wasServed: false }],
   ['never recovers', { isEndless: true }],
   ['leaves writes unverified', { unverified: 300 }],
-  ['lets the fault miss', { misses: 1 }],
+  ['makes the fault miss its target', { misses: 1 }],
   ['rejects writes for longer than the loss lasted', { downtimeMs: 30_000 }],
   ['violates an invariant', { violated: ['linearizable'] }],
   ['cannot be run', null],

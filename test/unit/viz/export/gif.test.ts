@@ -47,8 +47,8 @@ test.each([
   ['one pixel', Uint8Array.of(7)],
   ['one colour', new Uint8Array(50_000).fill(3)],
   ['few colours', noise(30_000, 4)],
-  ['all colours, which fill the table again and again', noise(60_000, 255)],
-  ['a length at which codes grow', noise(256, 255)],
+  ['all colours, which fill the code table repeatedly', noise(60_000, 255)],
+  ['an input length at which the code width grows', noise(256, 255)],
 ])('pixels survive an LZW round trip: %s', (_name, pixels) => {
   expect(expanded(compressed(pixels))).toEqual([...pixels]);
 });

@@ -45,11 +45,11 @@ const scenarioOf = (topology: Topology): ResolvedScenario => {
 describe('a deployment with sentinels', () => {
   test.each<[string, () => Topology]>([
     [
-      'of Docker Compose',
+      'from Docker Compose',
       () => importSeed('sentinel.compose.yaml', "image: 'bitnami", "restart: always\n    image: 'bitnami"),
     ],
     [
-      'of the Helm chart, with a password',
+      'from the Helm chart with a password',
       () =>
         importSeed(
           'kubernetes.values.yaml',

@@ -131,7 +131,7 @@ test.each<[string, SampleDeployment, Fix, string]>([
     '+master:\n+  configuration: |\n+    maxmemory 1gb\n',
   ],
   [
-    'the same default, if it has the directive',
+    'the default of commonConfiguration when that already sets the directive',
     values('sentinel:\n  enabled: true\n', 'bitnami/redis'),
     directive('save 60 1'),
     '+replica:\n+  extraFlags:\n+    - --save\n+    - "60"\n+    - "1"\n',
@@ -143,7 +143,7 @@ test.each<[string, SampleDeployment, Fix, string]>([
     '+  resources:\n+    requests:\n+      cpu: 500m\n+      memory: 512Mi\n+      ephemeral-storage: 50Mi\n+    limits:\n+      cpu: 750m\n+      memory: 2Gi\n+      ephemeral-storage: 2Gi\n',
   ],
   [
-    'the output limits of other clients',
+    'the output buffer limits of other client classes',
     values('redis:\n  config:\n    client-output-buffer-limit:\n    - pubsub 1mb 0 0\n', 'dandydev/redis-ha'),
     directive('client-output-buffer-limit replica 1gb 0 0'),
     '+    - replica 1gb 0 0\n',
@@ -182,7 +182,12 @@ test.each<[string, SampleDeployment, Fix, string]>([
     { kind: 'appendOnly' },
     '-  redis-server: { image: "redis:${TAG:-7.4}" }\n+  redis-server: { image: "redis:${TAG:-7.4}", command: [redis-server, --appendonly, "yes"] }\n',
   ],
-  ['files whose chart has the value already', values('{}\n', 'bitnami/redis'), { kind: 'appendOnly' }, ''],
+  [
+    'a values file whose chart already has the value by default',
+    values('{}\n', 'bitnami/redis'),
+    { kind: 'appendOnly' },
+    '',
+  ],
   [
     'the ending of each line',
     { files: { 'c.yaml': 'services:\r\n  a:\n    image: redis\r\n' } },

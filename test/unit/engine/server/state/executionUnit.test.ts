@@ -52,12 +52,12 @@ describe('a propagated request', () => {
   });
 
   test.each([
-    ['an inline one as long as its array', 'set k   v                  \r\n'],
-    ['an inline one', 'set k v\r\n'],
-    ['other bytes for the line end behind a bulk', '*3\r\n$3\r\nsetXX$1\r\nk\r\n$1\r\nv\r\n'],
-    ['another byte for the LF behind a length', '*3\r\n$3\rXset\r\n$1\r\nk\r\n$1\r\nv\r\n'],
-    ['another byte for the LF behind the count', '*3\rX$3\r\nset\r\n$1\r\nk\r\n$1\r\nv\r\n'],
-    ['other bytes at its end', '*3\r\n$3\r\nset\r\n$1\r\nk\r\n$1\r\nv\n\r'],
+    ['an inline command of the same length as its RESP array', 'set k   v                  \r\n'],
+    ['an inline command', 'set k v\r\n'],
+    ['wrong bytes in place of the CRLF after a bulk string', '*3\r\n$3\r\nsetXX$1\r\nk\r\n$1\r\nv\r\n'],
+    ['a wrong byte in place of the LF after a bulk length', '*3\r\n$3\rXset\r\n$1\r\nk\r\n$1\r\nv\r\n'],
+    ['a wrong byte in place of the LF after the argument count', '*3\rX$3\r\nset\r\n$1\r\nk\r\n$1\r\nv\r\n'],
+    ['wrong bytes in place of the final CRLF', '*3\r\n$3\r\nset\r\n$1\r\nk\r\n$1\r\nv\n\r'],
   ])('a non-canonical request is re-encoded for propagation: %s', (_, wire) => {
     const { unit, argv } = unitOf(wire);
     expect(argv).toEqual(['set', 'k', 'v']);

@@ -64,13 +64,13 @@ describe("a claim's verdict", () => {
   });
 
   test.each<[string, readonly CaseResult[], string]>([
-    ['all cases speak for it', [seen(true), seen(true)], 'holds'],
-    ['one speaks against it', [seen(true), seen(false)], 'refuted'],
-    ['met it holds, not met it does not', [seen(true, 'met'), seen(false, 'not met')], 'holds if'],
-    ['it holds in either case', [seen(true, 'met'), seen(true, 'not met')], 'holds'],
-    ['even met it does not', [seen(false, 'met'), seen(false, 'not met')], 'refuted'],
+    ['all cases support the claim', [seen(true), seen(true)], 'holds'],
+    ['one case contradicts the claim', [seen(true), seen(false)], 'refuted'],
+    ['the claim holds only when its condition is met', [seen(true, 'met'), seen(false, 'not met')], 'holds if'],
+    ['the claim holds with or without its condition', [seen(true, 'met'), seen(true, 'not met')], 'holds'],
+    ['the claim fails even when its condition is met', [seen(false, 'met'), seen(false, 'not met')], 'refuted'],
     [
-      'of several not met one is enough',
+      'the claim fails in one of several cases that do not meet its condition',
       [seen(true, 'met'), seen(true, 'not met'), seen(false, 'not met')],
       'holds if',
     ],

@@ -166,12 +166,12 @@ describe('reshard', () => {
 
   test.each([
     [
-      'a replica is no target',
+      'the destination is a replica',
       { ...three(), b: { slots: '', follows: 'c' }, c: { slots: '100-16383' } },
       'failed: the destination is not a reachable primary',
     ],
     [
-      'a dead node is no target',
+      'the destination is down',
       { ...three(), b: { slots: '', isDead: true }, c: { slots: '100-16383' } },
       'failed: the destination is not a reachable primary',
     ],

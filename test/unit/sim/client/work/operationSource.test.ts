@@ -87,16 +87,20 @@ describe('a compare-and-set', () => {
   });
 
   test.each<[string, (word: string) => Reply | undefined | 'as usual', string]>([
-    ['somebody else wrote', (word) => (word === 'EXEC' ? null : 'as usual'), 'failed'],
+    ['another client changed the key', (word) => (word === 'EXEC' ? null : 'as usual'), 'failed'],
     ['the transaction was refused', (word) => (word === 'EXEC' ? error('EXECABORT no') : 'as usual'), 'failed'],
-    ['no answer to EXEC', (word) => (word === 'EXEC' ? undefined : 'as usual'), 'unknown'],
-    ['an error that says nothing', (word) => (word === 'EXEC' ? error('STRANGE thing') : 'as usual'), 'unknown'],
+    ['EXEC gets no reply', (word) => (word === 'EXEC' ? undefined : 'as usual'), 'unknown'],
     [
-      'no answer to WATCH: nothing was asked for yet',
+      'EXEC returns an unrecognised error',
+      (word) => (word === 'EXEC' ? error('STRANGE thing') : 'as usual'),
+      'unknown',
+    ],
+    [
+      'WATCH gets no reply, so no write was sent',
       (word) => (word === 'WATCH' || word === 'GET' ? undefined : 'as usual'),
       'failed',
     ],
-    ['it cannot even be watched', (word) => (word === 'WATCH' ? error('LOADING data') : 'as usual'), 'failed'],
+    ['WATCH returns an error', (word) => (word === 'WATCH' ? error('LOADING data') : 'as usual'), 'failed'],
   ])('an unsuccessful compare-and-set is correctly recorded as failed or unknown: %s', (_name, other, outcome) => {
     // Calls made while the client is reconnecting fail without being sent.
     const outcomes = outcomesOf(run({}, server(other)).calls, 'cas');

@@ -183,23 +183,23 @@ services:
   });
 
   test.each<[string, string, RegExp]>([
-    ['nothing', '', /^a\.yaml:1: file: is empty$/],
+    ['an empty file', '', /^a\.yaml:1: file: is empty$/],
     ['no services', 'version: "3"', /^a\.yaml:1: services: is missing$/],
     ['broken YAML', 'services: [', /^a\.yaml:1: YAML: /],
     ['a duplicate key', `${compose(MAIN)}services: {}`, /services: is specified twice$/],
     [
-      'another server of that kind',
+      'a KeyDB image',
       'services:\n  db:\n    image: eqalpha/keydb\n',
       /^a\.yaml:3: services\.db\.image: unknown image 'eqalpha\/keydb'/,
     ],
     ['no image', 'services:\n  db: {}\n', /^a\.yaml:1: services: no Redis or Valkey container found/],
     [
-      'a build',
+      'a service built from source',
       compose(redis('a', ['build: .'])),
       /^a\.yaml:4: services\.a\.build: is built from source, so this file does not show what it runs$/,
     ],
     [
-      'a password in a file',
+      'a password file that is not mounted',
       compose(redis('a', [], ['REDIS_PASSWORD_FILE=/run/secret'])),
       /REDIS_PASSWORD_FILE: '\/run\/secret' is not provided by any mount in this file$/,
     ],
@@ -231,11 +231,11 @@ services:
       ),
       /is set, but redis-main has no password$/,
     ],
-    ['a save point that is none', compose(redis('a', [], ['REDIS_RDB_POLICY=900'])), /'900' is not a valid save point/],
-    ['no password and none allowed', 'services:\n  a: { image: bitnami/redis }\n', /refuses to start/],
-    ['a mode that is none', compose(redis('a', [], ['REDIS_REPLICATION_MODE=boss'])), /'boss' is neither/],
+    ['an invalid save point', compose(redis('a', [], ['REDIS_RDB_POLICY=900'])), /'900' is not a valid save point/],
+    ['no password and no ALLOW_EMPTY_PASSWORD', 'services:\n  a: { image: bitnami/redis }\n', /refuses to start/],
+    ['an invalid replication mode', compose(redis('a', [], ['REDIS_REPLICATION_MODE=boss'])), /'boss' is neither/],
     [
-      'a host without a mode',
+      'a primary host without a replication mode',
       compose(MAIN, redis('b', [], ['REDIS_MASTER_HOST=redis-main'])),
       /REPLICATION_MODE is not$/,
     ],
@@ -275,22 +275,26 @@ services:
       ),
       /is 7000, but redis-main listens on 6379$/,
     ],
-    ['a port that is none', compose(redis('a', [], ['REDIS_PORT_NUMBER=99999'])), /integer from 1 to 65535/],
+    ['an out-of-range port', compose(redis('a', [], ['REDIS_PORT_NUMBER=99999'])), /integer from 1 to 65535/],
     [
       'a named container with replicas',
       compose(redis('a', ['container_name: x', 'deploy: { replicas: 2 }'])),
       /cannot be shared by 2 replicas$/,
     ],
     [
-      'one host port twice',
+      'a host port published twice',
       compose(redis('a', ['ports: ["1:6379"]']), redis('b', ['ports: ["1:6379"]'])),
       /already published by a$/,
     ],
-    ['replicas and scale', compose(redis('a', ['scale: 2', 'deploy: { replicas: 3 }'])), /deploy\.replicas is 3$/],
-    ['a name twice', compose(redis('a', ['hostname: b']), redis('b', [])), /uses the name 'b'/],
+    [
+      'conflicting deploy.replicas and scale',
+      compose(redis('a', ['scale: 2', 'deploy: { replicas: 3 }'])),
+      /deploy\.replicas is 3$/,
+    ],
+    ['a hostname used by two services', compose(redis('a', ['hostname: b']), redis('b', [])), /uses the name 'b'/],
     ['an unknown dependency', compose(redis('a', ['depends_on: [z]'])), /'z' is not a service/],
     [
-      'dependencies in a circle',
+      'circular dependencies',
       compose(redis('a', ['depends_on: [b]']), redis('b', ['depends_on: [a]'])),
       /circular dependency between services$/,
     ],
@@ -306,8 +310,8 @@ services:
     ['a variable without a value', compose(redis('a', [], ['REDIS_PORT_NUMBER=${PORT}'])), /variable PORT is not set/],
     ['a circular alias', 'x: &a [*a]', /alias contains itself$/],
     ['a missing anchor', 'x: *a', /^a\.yaml:1: /],
-    ['deep brackets', '['.repeat(100_000), /brackets are nested more than 128 deep$/],
-    ['deep indicators', '- '.repeat(100_000), /is indented beyond column/],
+    ['deeply nested brackets', '['.repeat(100_000), /brackets are nested more than 128 deep$/],
+    ['deeply nested block sequences', '- '.repeat(100_000), /is indented beyond column/],
     ['a huge file', 'a'.repeat(1_048_577), /larger than/],
   ])('invalid Compose input gives a one-line error with file, line and key: %s', (_name, text, message) => {
     const said = messageOf(text);

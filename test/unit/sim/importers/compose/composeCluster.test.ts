@@ -157,25 +157,33 @@ describe('a cluster in a Compose file', () => {
 
   test.each<[string, string, RegExp]>([
     [
-      'nobody creates it',
+      'no service creates the cluster',
       three([NODES]),
       /^c\.yaml:2: services\.a\.environment\.REDIS_CLUSTER_CREATOR: is not set by any service/,
     ],
-    ['two create it', three([NODES, ...CREATOR], [NODES, ...CREATOR]), /is also set by a$/],
-    ['a node without names', three([NODES, ...CREATOR], ['REDIS_PORT_NUMBER=6379']), /REDIS_NODES: is missing/],
-    ['an unknown name', three(['REDIS_NODES=a b nobody', ...CREATOR]), /'nobody' is not a cluster node in this file/],
-    ['a name twice', three(['REDIS_NODES=a b b', ...CREATOR]), /'b' is listed twice/],
+    ['two services create the cluster', three([NODES, ...CREATOR], [NODES, ...CREATOR]), /is also set by a$/],
+    ['a node without REDIS_NODES', three([NODES, ...CREATOR], ['REDIS_PORT_NUMBER=6379']), /REDIS_NODES: is missing/],
+    [
+      'an unknown node name',
+      three(['REDIS_NODES=a b nobody', ...CREATOR]),
+      /'nobody' is not a cluster node in this file/,
+    ],
+    ['a node listed twice', three(['REDIS_NODES=a b b', ...CREATOR]), /'b' is listed twice/],
     [
       'a wrong port',
       three(['REDIS_NODES=a b:7000 c', ...CREATOR]),
       /connects to b on port 7000, but it listens on 6379/,
     ],
     [
-      'too few',
+      'too few nodes',
       three(['REDIS_NODES=a b', ...CREATOR]),
       /a cluster needs 3 primaries, but 2 nodes with 0 replicas per primary give only 2/,
     ],
-    ['other passwords', three([NODES, 'REDIS_PASSWORD=pw', ...CREATOR]), /a has a different password from c/],
+    [
+      'nodes with different passwords',
+      three([NODES, 'REDIS_PASSWORD=pw', ...CREATOR]),
+      /a has a different password from c/,
+    ],
     [
       'no address to announce',
       three([NODES, 'REDIS_CLUSTER_DYNAMIC_IPS=no', ...CREATOR]),

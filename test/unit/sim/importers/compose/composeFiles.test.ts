@@ -257,19 +257,19 @@ services:
 
   test.each<[string, string, Files, RegExp]>([
     [
-      'extends in a circle',
+      'circular extends',
       'services:\n  a: { extends: b }\n  b: { extends: a }\n',
       {},
       /^c\.yaml:\d: services\.\w\.extends: circular extends between services$/,
     ],
     [
-      'extends of nobody',
+      'extending an unknown service',
       'services:\n  a: { extends: b }\n',
       {},
       /^c\.yaml:2: services\.a\.extends: 'b' is not a service in this file$/,
     ],
     [
-      'a missing file of extends',
+      'extending a service from a missing file',
       'services:\n  a: { extends: { file: x.yaml, service: b } }\n',
       {},
       /^c\.yaml:2: services\.a\.extends: refers to a file that cannot be read: x\.yaml: file not found/,
@@ -281,13 +281,13 @@ services:
       /services\.a\.secrets: 's' is not declared in the file's top-level secrets$/,
     ],
     [
-      'include of itself',
+      'a circular include',
       'include: [x.yaml]\nservices: {}\n',
       { 'x.yaml': 'include: [./c.yaml]' },
       /^c\.yaml:1: include: circular include between files$/,
     ],
     [
-      'include of nothing',
+      'including a missing file',
       'include:\n  - x.yaml\nservices: {}\n',
       {},
       /^c\.yaml:2: include: refers to a file that cannot be read: x\.yaml: file not found/,
@@ -299,7 +299,7 @@ services:
       /^c\.yaml:1: include: services\.a is declared twice; remove one of them$/,
     ],
     [
-      "a server of its own after Bitnami's setup",
+      "a command that starts redis-server directly after Bitnami's setup",
       'services:\n  a: { image: bitnami/redis, command: sh -c "/opt/bitnami/scripts/redis/setup.sh && redis-server", environment: [ALLOW_EMPTY_PASSWORD=yes] }\n',
       {},
       /services\.a\.command: starts its own server after the image's setup/,
@@ -347,29 +347,29 @@ services:
   });
 
   test.each<[string, string, Files, string | null]>([
-    ['by its name', 'sentinel: { build: . }', {}, 'sentinel'],
-    ['by its directory', 'watch: { build: ./redis-sentinel }', {}, 'sentinel'],
-    ['by its command', 'watch: { build: ., command: [redis-sentinel, /s.conf] }', {}, 'sentinel'],
+    ['a sentinel recognised by its name', 'sentinel: { build: . }', {}, 'sentinel'],
+    ['a sentinel recognised by its build directory', 'watch: { build: ./redis-sentinel }', {}, 'sentinel'],
+    ['a sentinel recognised by its command', 'watch: { build: ., command: [redis-sentinel, /s.conf] }', {}, 'sentinel'],
     [
-      'by its Dockerfile',
+      'a sentinel recognised by its Dockerfile',
       'watch: { build: { context: w, dockerfile: D } }',
       { 'w/D': 'FROM redis:7.0\nCMD ["redis-server", "/s.conf", "--sentinel"]\n' },
       'sentinel',
     ],
     [
-      'a server',
+      'a server recognised by its Dockerfile',
       'copy: { build: . }',
       { Dockerfile: 'FROM alpine\nRUN apk add redis\nENTRYPOINT redis-server\n' },
       'redis',
     ],
     [
-      'not by its name alone',
+      'an application with redis in its name',
       'redis-worker: { build: . }',
       { Dockerfile: 'FROM redis:7 AS tools\nFROM node:20\nCMD node .\n' },
       null,
     ],
-    ['none of ours', 'app: { build: . }', {}, null],
-    ['a dashboard', 'sentinel-dashboard: { build: . }', {}, null],
+    ['an unrelated application', 'app: { build: . }', {}, null],
+    ['a dashboard with sentinel in its name', 'sentinel-dashboard: { build: . }', {}, null],
   ])(
     'an ignored built service is flagged only if it may be a Redis server or sentinel: %s',
     (_what, service, files, kind) => {
@@ -496,25 +496,25 @@ describe('announced addresses', () => {
 
   test.each<[string, string, Files, RegExp]>([
     [
-      "an address that is nobody's",
+      'an address that belongs to no service',
       announcing('--replicaof 192.168.1.5 6379'),
       {},
       /'192\.168\.1\.5' is not a service in this file, and no service announces it \(available: a\); use its name/,
     ],
     [
-      'another port',
+      'an announced port that is not published',
       announcing('--replica-announce-ip 192.168.1.5 --replica-announce-port 7001'),
       {},
       /^c\.yaml:2: services\.a: announces 192\.168\.1\.5:7001 but listens on 6379 and does not publish that port on its host, so it would be unreachable$/,
     ],
     [
-      'several containers',
+      'an address announced by several containers',
       announcing('--replica-announce-ip 192.168.1.5', ', scale: 2'),
       {},
       /192\.168\.1\.5 is announced by 2 containers$/,
     ],
     [
-      'an ID of several sentinels',
+      'an ID shared by several sentinels',
       'services:\n  a: { image: redis }\n  s: { image: redis, command: redis-sentinel /s.conf, volumes: [./s.conf:/s.conf], scale: 3 }\n',
       { 's.conf': `sentinel resolve-hostnames yes\nsentinel myid ${'a'.repeat(40)}\nsentinel monitor m a 6379 2\n` },
       /^s\.conf:2: sentinel: 'sentinel myid a+' would be shared by 3 sentinels/,
@@ -565,7 +565,7 @@ services:
   test.each<[string, string, string]>([
     ['labels', 'labels: { faultline.machine: m1, faultline.zone: z1 }', 'labels: [faultline.machine=m1]'],
     [
-      "a swarm's constraints",
+      'Swarm placement constraints',
       'deploy: { placement: { constraints: ["node.hostname == m1", "node.labels.zone==z1"] } }',
       'deploy: { placement: { constraints: ["node.hostname==m1"] } }',
     ],
@@ -596,19 +596,19 @@ services:
 
   test.each<[string, string, string, RegExp]>([
     [
-      'one port twice',
+      'two containers on the same address and port',
       'command: redis-server --port 26379',
       'network_mode: "service:main"',
       /sentinel and main are both on main and listen on port 26379/,
     ],
     [
-      'two zones',
+      'one machine in two zones',
       'labels: { faultline.machine: m1, faultline.zone: a }',
       'labels: { faultline.machine: m1, faultline.zone: b }',
       /is on m1, which would then be in both a and b$/,
     ],
     [
-      'the network of nobody',
+      'a network_mode that refers to an unknown service',
       'labels: {}',
       'network_mode: "service:nobody"',
       /'nobody' is not a deployed service in this file$/,

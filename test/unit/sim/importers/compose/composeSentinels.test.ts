@@ -215,7 +215,7 @@ describe('sentinels in a Compose file', () => {
       /^a\.yaml:11: services\.redis-sentinel\.environment\.REDIS_MASTER_HOST: 'redis-mian' is not a service .*redis-main, redis-sentinel\)$/,
     ],
     [
-      'itself as the primary',
+      'a sentinel that monitors itself',
       compose(MAIN, sentinel(['REDIS_MASTER_HOST=redis-sentinel'])),
       /refers to the service itself$/,
     ],
@@ -236,12 +236,12 @@ describe('sentinels in a Compose file', () => {
       /REDIS_MASTER_PORT_NUMBER: is 7000, but redis-main listens on 6379$/,
     ],
     [
-      'names that are not looked up',
+      'a hostname while hostname resolution is off',
       compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_RESOLVE_HOSTNAMES=no'])),
       /RESOLVE_HOSTNAMES: the primary is specified by hostname \(redis-main\).*: Can't resolve instance hostname\. \(fix: set REDIS_SENTINEL_RESOLVE_HOSTNAMES=yes\)$/,
     ],
     [
-      'a password that is not told',
+      'a missing password for the primary',
       compose(service('redis-main', 'redis', ['REDIS_PASSWORD=a']), sentinel([HOST])),
       /^a\.yaml:6: services\.redis-sentinel\.environment\.REDIS_MASTER_PASSWORD: sentinel auth-pass is missing, but redis-main requires a password$/,
     ],
@@ -251,28 +251,32 @@ describe('sentinels in a Compose file', () => {
       /does not match the password of redis-main$/,
     ],
     [
-      'another user',
+      'a non-default user',
       compose(MAIN, sentinel([HOST, 'REDIS_MASTER_USER=watcher'])),
       /users other than 'default' are not supported yet$/,
     ],
     [
-      'a quorum of none',
+      'a quorum of zero',
       compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_QUORUM=0'])),
       /QUORUM: must be an integer from 1 to /,
     ],
-    ['a time that is none', compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=3s'])), /not '3s'$/],
+    [
+      'an invalid down-after time',
+      compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=3s'])),
+      /not '3s'$/,
+    ],
     [
       'a name that Sentinel refuses',
       compose(MAIN, sentinel([HOST, 'REDIS_MASTER_SET=my main'])),
       /'my main' is not a valid primary name/,
     ],
     [
-      'one address for several',
+      'one announced address for several sentinels',
       compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_ANNOUNCE_IP=x'])),
       /cannot be shared by 3 sentinels/,
     ],
     [
-      'a secret in a file',
+      'a password file that is not mounted',
       compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_PASSWORD_FILE=/x'])),
       /'\/x' is not provided by any mount in this file$/,
     ],
@@ -303,7 +307,7 @@ describe('sentinels in a Compose file', () => {
       /'redis-main' is not a sentinel$/,
     ],
     [
-      'a replica that asks for nobody',
+      'a replica that queries a sentinel without a primary name',
       compose(
         MAIN,
         service('b', 'redis', [...REPLICA_VARIABLES, 'REDIS_SENTINEL_HOST=redis-sentinel']),
@@ -312,7 +316,7 @@ describe('sentinels in a Compose file', () => {
       /REDIS_SENTINEL_MASTER_NAME: is missing, so no sentinel would know the primary$/,
     ],
     [
-      'a replica that asks for another',
+      'a replica that queries a sentinel for an unmonitored primary',
       compose(
         MAIN,
         service('b', 'redis', [
@@ -325,7 +329,7 @@ describe('sentinels in a Compose file', () => {
       /REDIS_SENTINEL_MASTER_NAME: is x, but redis-sentinel monitors mymaster$/,
     ],
     [
-      'a replica that asks at another port',
+      'a replica that queries a sentinel on the wrong port',
       compose(
         MAIN,
         service('b', 'redis', [
@@ -339,7 +343,7 @@ describe('sentinels in a Compose file', () => {
       /is queried on port 1, but redis-sentinel listens on 26379$/,
     ],
     [
-      'a replica whose question is refused',
+      'a replica that queries a sentinel without the required password',
       compose(
         MAIN,
         service('b', 'redis', [

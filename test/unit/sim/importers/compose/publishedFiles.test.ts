@@ -94,7 +94,7 @@ describe('minor problems that do not prevent an import', () => {
       'c.yaml:2: services.redis.command: locale-collate is ignored: the version being simulated lacks this setting or this value',
     ],
     [
-      "Valkey's new names",
+      "Valkey's new directive names",
       `${REDIS}\nr: { image: "valkey/valkey:8", volumes: [/data], command: valkey-server --replicaof redis 6379 --primaryuser default }`,
       {},
       ['redis', 'r | masteruser default | replicaof redis 6379'],
@@ -108,7 +108,7 @@ describe('minor problems that do not prevent an import', () => {
       'c.yaml:2: services.redis.ports: host port 0.0.0.0:6379/tcp cannot be shared by 2 replicas, unless they run in a swarm that load-balances connections; assuming that they do',
     ],
     [
-      'users on a volume',
+      'an ACL file on a volume',
       'redis: { image: "redis:7.0", command: redis-server --aclfile /data/u.acl, volumes: ["/data"] }',
       {},
       ['redis'],

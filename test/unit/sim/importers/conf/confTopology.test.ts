@@ -150,27 +150,27 @@ describe('configuration files that belong together', () => {
       /^a\.conf:1: file: the server rejects 'requirepass \[redacted\]': Unbalanced quotes in configuration line \(fix: /,
     ],
     [
-      "a sentinel's line in a server",
+      'an unknown sentinel directive',
       { 'a.conf': 'sentinel monitor m 10.0.0.1 6379 2\nappendonly yes\nsentinel frob m 1\n' },
       /^a\.conf:3: sentinel: the server rejects 'sentinel frob m 1': Unrecognized sentinel configuration statement\. \(fix: /,
     ],
     [
-      'a primary that is nobody',
+      'a primary address that matches no file',
       { 'a.conf': 'replicaof 10.0.0.9 7000\n' },
       /^a\.conf:1: replicaof: 10\.0\.0\.9:7000 matches none of the given files \(a on port 6379\)$/,
     ],
     [
-      'a primary that is itself',
+      'a server that replicates from itself',
       { 'a.conf': 'bind 10.0.0.9\nreplicaof 10.0.0.9 6379\n' },
       /^a\.conf:2: replicaof: 10\.0\.0\.9:6379 is the server itself$/,
     ],
     [
-      'several that may be meant',
+      'an ambiguous primary address',
       { 'a.conf': '', 'b.conf': '', 'c.conf': 'port 7000\nreplicaof 10.0.0.9 6379\n' },
       /^c\.conf:2: replicaof: 10\.0\.0\.9:6379 is ambiguous and could be a or b: set bind or replica-announce-ip in their files$/,
     ],
     [
-      'a circle',
+      'a replication loop',
       {
         'a.conf': 'bind 10.0.0.1\nprotected-mode no\nreplicaof 10.0.0.2 6379\n',
         'b.conf': 'bind 10.0.0.2\nprotected-mode no\nreplicaof 10.0.0.1 6379\n',
@@ -178,7 +178,7 @@ describe('configuration files that belong together', () => {
       /^a\.conf:3: replicaof: forms a replication loop with no primary$/,
     ],
     [
-      'no password',
+      'a replica without the required masterauth',
       { 'a.conf': 'requirepass x\n', 'b.conf': 'port 7000\nreplicaof 127.0.0.1 6379\n' },
       /^b\.conf:2: replicaof: a\.conf requires a password, but masterauth is not set$/,
     ],
@@ -188,17 +188,17 @@ describe('configuration files that belong together', () => {
       /^s\.conf:2: sentinel: does not match the password of a\.conf$/,
     ],
     [
-      'protected mode',
+      'a primary whose protected mode blocks its replica',
       { 'a.conf': 'bind 10.0.0.1\n', 'b.conf': 'bind 10.0.0.2\nreplicaof 10.0.0.1 6379\n' },
       /^a\.conf:1: protected-mode: is on by default and there is no password, so all non-loopback connections are rejected, including those from b\.conf$/,
     ],
     [
-      'the loopback interface',
+      'a loopback-only primary with a remote replica',
       { 'a.conf': 'bind 127.0.0.1\nprotected-mode no\n', 'b.conf': 'bind 10.0.0.2\nreplicaof 10.0.0.1 6379\n' },
       /^a\.conf:1: bind: listens only on the loopback interface, but b\.conf is on another machine$/,
     ],
     [
-      'one port twice',
+      'two servers on the same address and port',
       { 'a.conf': 'bind 10.0.0.1\nport 7000\n', 'b.conf': 'port 7000\nbind 10.0.0.1\n' },
       /^b\.conf:1: port: port 7000 is also used by a\.conf on the same machine$/,
     ],
@@ -212,7 +212,7 @@ describe('configuration files that belong together', () => {
       /^t\.conf:1: sentinel: 10\.0\.0\.9:26379 is s\.conf, which is a sentinel, not a data node$/,
     ],
     [
-      'sentinels of one ID',
+      'sentinels with the same ID',
       {
         'a.conf': '',
         's.conf': `sentinel myid ${'b'.repeat(40)}\nsentinel monitor m 127.0.0.1 6379 1\n`,
@@ -221,7 +221,7 @@ describe('configuration files that belong together', () => {
       /^t\.conf:2: sentinel: is also the ID of s\.conf: the two would be treated as one sentinel$/,
     ],
     [
-      'a sentinel that knows no names',
+      'a monitored hostname without resolve-hostnames',
       { 's.conf': 'sentinel monitor m cache 6379 1\n', 'cache.conf': '' },
       /^s\.conf:1: sentinel: the server rejects 'sentinel monitor m cache 6379 1': Can't resolve instance hostname\. \(fix: add this line to use a hostname: sentinel resolve-hostnames yes\)$/,
     ],

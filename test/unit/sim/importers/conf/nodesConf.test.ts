@@ -85,12 +85,12 @@ describe('a nodes.conf', () => {
 
   test.each<[string, (readonly [string, string])[], RegExp]>([
     [
-      "a slot that is nobody's",
+      'an unassigned slot',
       [['n', NODES.replace(' 10000-10001', '')]],
       /^n:1: slots: slot 10000 is not assigned to any node/,
     ],
     [
-      'a slot of two',
+      'a slot assigned to two nodes',
       [['n', NODES.replace('5461-9999', '5460-9999')]],
       /^n:2: bbbbbbbbbbbb: slot 5460 is also assigned to aaaaaaaaaaaa$/,
     ],
@@ -99,7 +99,7 @@ describe('a nodes.conf', () => {
       [['n', NODES.replace(`slave,fail? ${id('b')}`, `slave ${id('d')}`)]],
       /^n:5: eeeeeeeeeeee: replicates from dddddddddddd, which is not a primary in this file$/,
     ],
-    ['a line that is none', [['n', `${NODES}\nwhat is this\n`]], /^n:8: what: is not a valid nodes\.conf line$/],
+    ['a malformed line', [['n', `${NODES}\nwhat is this\n`]], /^n:8: what: is not a valid nodes\.conf line$/],
     [
       'a port that is too long',
       [['n', NODES.replace(':7002@', ':999999999997002@')]],
@@ -111,12 +111,12 @@ describe('a nodes.conf', () => {
       /^n:2: bbbbbbbbbbbb: is not a valid nodes\.conf line$/,
     ],
     [
-      'another bus port',
+      'a non-default bus port',
       [['n', NODES.replace('@17002', '@7102')]],
       /bus port 7102 is not 7002 \+ 10000, which is not supported yet$/,
     ],
     [
-      'two clusters',
+      'files from two different clusters',
       [
         ['n', NODES],
         ['m', NODES.replaceAll(id('d'), id('9'))],
@@ -124,14 +124,14 @@ describe('a nodes.conf', () => {
       /^m:4: 999999999999: is not in n: the two files are not from the same cluster$/,
     ],
     [
-      'a redis.conf without a cluster',
+      'a redis.conf without cluster-enabled',
       [
         ['n', NODES],
         ['redis.conf', 'port 7001\n'],
       ],
       /^redis\.conf:1: cluster-enabled: is not yes, but n lists/,
     ],
-    ['a node twice', [['n', `${NODES}\n${NODES.split('\n')[0]}`]], /^n:8: aaaaaaaaaaaa: is listed twice$/],
+    ['a node listed twice', [['n', `${NODES}\n${NODES.split('\n')[0]}`]], /^n:8: aaaaaaaaaaaa: is listed twice$/],
   ])('the nodes.conf importer rejects %s', (_what, files, message) => {
     let said: unknown;
     try {

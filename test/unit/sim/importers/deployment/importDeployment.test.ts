@@ -71,7 +71,7 @@ describe('importDeployment', () => {
       /^redis\.conf:1: file: cannot be combined with a\.yaml/,
     ],
     [
-      'a manifest',
+      'a manifest without Redis',
       [['a.yaml', '# rendered\napiVersion: apps/v1\nkind: StatefulSet\n']],
       /^a\.yaml:3: kind: no pod in these files runs Redis or Valkey: nothing to run$/,
     ],
@@ -85,7 +85,7 @@ describe('importDeployment', () => {
     ],
     ['broken YAML', [['a.yaml', 'services:\n  a: [\n']], /^a\.yaml:\d+: YAML: /],
     [
-      'a bomb',
+      'a YAML alias bomb',
       [
         [
           'a.yaml',

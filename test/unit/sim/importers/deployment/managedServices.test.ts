@@ -11,27 +11,27 @@ const HOW = "write it as a scenario's topology";
 
 test.each<[string, string, string]>([
   [
-    'replicas',
+    'an ElastiCache replication group',
     'provider "aws" {}\n\nresource "aws_elasticache_replication_group" "cache" {\n  num_cache_clusters = 3\n  automatic_failover_enabled = true\n}\n',
     `main.tf:3: aws_elasticache_replication_group.cache: is a managed service from AWS, whose failover logic is not public; to test how your application recovers when its endpoint moves, use 'npx --no -- faultline up managed' (docs/guides/managed.md)`,
   ],
   [
-    'a service that loses no writes',
+    'a MemoryDB cluster',
     'resource "aws_memorydb_cluster" "jobs" {\n  num_shards = 4\n}\n',
     `main.tf:1: aws_memorydb_cluster.jobs: is a managed service from AWS, and no simulated deployment behaves like it: it acknowledges a write only after storing it in several zones, so a failover loses none`,
   ],
   [
-    'one node',
+    'a single-node Google instance',
     'resource "google_redis_instance" "a" {\n  tier = "BASIC"\n}\nresource "x" "y" {\n  replica_count = 5\n}\n',
     `main.tf:1: google_redis_instance.a: is a managed service from Google, ${WHY} a standalone Redis server instead: ${HOW}`,
   ],
   [
-    'a chart',
+    'a Helm release',
     'resource "helm_release" "redis" {\n  chart = "redis"\n}\n',
     'main.tf:1: helm_release.redis: installs a chart: pass its values in a separate file',
   ],
   [
-    'neither',
+    'no Redis resource',
     'resource "aws_elasticache_cluster" "m" {\n  engine = "memcached"\n}\n',
     'main.tf:1: file: is a Terraform file with no recognised Redis resource',
   ],

@@ -38,7 +38,7 @@ describe('a Bitnami image', () => {
 
   test.each([
     [
-      'its own entrypoint, spelled out',
+      'its default entrypoint set explicitly',
       `entrypoint: ${SCRIPTS}/entrypoint.sh, command: ${SCRIPTS}/run.sh --maxmemory 1gb`,
     ],
     ['a shell around run.sh', `command: [sh, -c, "sleep 5 && exec ${SCRIPTS}/run.sh --maxmemory 1gb"]`],
@@ -113,9 +113,9 @@ describe('Compose projects', () => {
     `${compose('copy: { image: redis:7.0, command: "--replicaof main 6379 --maxmemory ${SIZE:-1mb}", networks: [net] }')}networks: { net: ${network} }\n`;
 
   test.each([
-    ['its name', '{ name: shop }', '{ external: true, name: shop }'],
-    ['the prefix of its project', '{}', '{ external: { name: a_shop } }'],
-    ['neither project, as both use it', '{ external: true }', '{ external: true, name: shop }'],
+    ['an explicit name', '{ name: shop }', '{ external: true, name: shop }'],
+    ['its project prefix', '{}', '{ external: { name: a_shop } }'],
+    ['an external reference in both projects', '{ external: true }', '{ external: true, name: shop }'],
   ])('Compose projects that share a network run on one host (network named by %s)', (_what, own, other) => {
     const topology = loadTexts(
       { 'a/compose.yaml': `${MAIN}networks: { shop: ${own} }\n`, 'b/compose.yaml': copy(other) },
@@ -287,7 +287,7 @@ describe('a chart stored in the Git repository of a release', () => {
 
   test.each<[string, Texts, Texts]>([
     [
-      'a copy',
+      'a copy of the Bitnami chart',
       { 'a.yaml': argo(', helm: { valueFiles: [live.yaml] }') },
       { 'charts/cache/Chart.yaml': COPY, 'charts/cache/live.yaml': ALONE },
     ],
@@ -297,12 +297,12 @@ describe('a chart stored in the Git repository of a release', () => {
       { 'charts/cache/Chart.yaml': COPY, 'charts/cache/values.yaml': ALONE },
     ],
     [
-      'a copy whose files are passed',
+      'a copy whose files are passed as input',
       { 'a.yaml': argo(''), 'x/charts/cache/Chart.yaml': COPY, 'x/charts/cache/values.yaml': ALONE },
       {},
     ],
     [
-      'a dependency',
+      'a wrapper that depends on the Bitnami chart',
       { 'a.yaml': FLUX },
       { 'charts/cache/Chart.yaml': WRAPPER, 'charts/cache/values.yaml': `store:\n  ${ALONE}` },
     ],
@@ -312,8 +312,11 @@ describe('a chart stored in the Git repository of a release', () => {
   });
 
   test.each([
-    ['of another maker', { 'charts/cache/Chart.yaml': 'name: redis\nversion: 0.1.0\n' }],
-    ['switched off', { 'charts/cache/Chart.yaml': WRAPPER, 'charts/cache/values.yaml': 'store: { enabled: false }\n' }],
+    ['from an unknown publisher', { 'charts/cache/Chart.yaml': 'name: redis\nversion: 0.1.0\n' }],
+    [
+      'a disabled dependency',
+      { 'charts/cache/Chart.yaml': WRAPPER, 'charts/cache/values.yaml': 'store: { enabled: false }\n' },
+    ],
   ])("a chart in the release's repository is rejected if it is %s", (_what, others) => {
     expect(refusalOf(() => loadTexts({ 'a.yaml': FLUX }, others))).toContain('no supported Redis chart');
   });

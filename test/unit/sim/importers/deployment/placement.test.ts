@@ -48,13 +48,13 @@ describe('a placement file', () => {
     ],
     ['an unknown machine', 'zones: { z: [m9] }', /^p\.yaml:1: zones\.z: 'm9' is not a machine in this deployment/],
     [
-      'a process twice',
+      'a process on two machines',
       'machines: { m1: [n1], m2: [n1] }',
       /^p\.yaml:1: machines\.m2: 'n1' is already in machines\.m1$/,
     ],
-    ['another word', 'racks: {}', /^p\.yaml:1: racks: unknown key; a placement file has machines and zones$/],
-    ['a list', '- a', /^p\.yaml:1: file: must be a map/],
-    ['a name that is none', 'machines: { "a b": [n1] }', /^p\.yaml:1: machines\.a b: 'a b' is not a valid name$/],
+    ['an unknown key', 'racks: {}', /^p\.yaml:1: racks: unknown key; a placement file has machines and zones$/],
+    ['a list instead of a map', '- a', /^p\.yaml:1: file: must be a map/],
+    ['an invalid machine name', 'machines: { "a b": [n1] }', /^p\.yaml:1: machines\.a b: 'a b' is not a valid name$/],
   ])('an invalid placement file is rejected with its line and key: %s', (_what, text, message) => {
     expect(() => applyPlacement(topology, text, 'p.yaml')).toThrow(ScenarioError);
     expect(() => applyPlacement(topology, text, 'p.yaml')).toThrow(message);

@@ -183,7 +183,12 @@ describe('fixes in the values of other charts', () => {
       { kind: 'directive', words: ['min-replicas-to-write', '2'] },
       'min-replicas-to-write: "2"',
     ],
-    ["Valkey's own", 'valkeyConfig: |\n  save 60 1\n', { kind: 'appendOnly' }, 'save 60 1\n  appendonly yes\n'],
+    [
+      'the official Valkey chart',
+      'valkeyConfig: |\n  save 60 1\n',
+      { kind: 'appendOnly' },
+      'save 60 1\n  appendonly yes\n',
+    ],
     [
       'redis-cluster',
       'cluster:\n  nodes: 6\n',

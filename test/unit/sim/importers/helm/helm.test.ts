@@ -238,10 +238,10 @@ metrics: { enabled: true }
   });
 
   test.each<[string, string, RegExp]>([
-    ['nothing', '', /^v\.yaml:1: file: is empty$/],
-    ['a list', '- a', /^v\.yaml:1: file: must be a map of values$/],
+    ['an empty file', '', /^v\.yaml:1: file: is empty$/],
+    ['a list instead of a map', '- a', /^v\.yaml:1: file: must be a map of values$/],
     [
-      'another chart',
+      'the values of an unrelated subchart',
       'postgresql: { auth: { database: x } }',
       /^v\.yaml:1: file: contains no values for a supported chart; name the chart with --chart, or /,
     ],
@@ -256,7 +256,7 @@ metrics: { enabled: true }
       /^v\.yaml:5: redis: is one of several deployments in this file \(cache is another\); pass one at a time: an extra file with 'redis: \{enabled: false\}' excludes this one$/,
     ],
     [
-      'an architecture that is none',
+      'an unknown architecture',
       'architecture: ring',
       /^v\.yaml:1: architecture: 'ring' is neither standalone nor replication$/,
     ],
@@ -266,27 +266,27 @@ metrics: { enabled: true }
       /^v\.yaml:1: master\.count: values other than 1 are not supported yet$/,
     ],
     [
-      'a lone node with sentinels',
+      'a standalone node with sentinels',
       'architecture: standalone\nsentinel: { enabled: true }',
       /^v\.yaml:1: architecture: 'standalone' has no sentinels, but sentinel\.enabled is true$/,
     ],
     [
-      'a truth that is none',
+      'an invalid boolean',
       'sentinel: { enabled: perhaps }',
       /sentinel\.enabled: must be true or false, not 'perhaps'$/,
     ],
     [
-      'a map of configuration',
+      'a reference to an existing ConfigMap',
       `${MINIMAL}existingConfigmap: mine`,
       /^v\.yaml:4: existingConfigmap: refers to a ConfigMap/,
     ],
     [
-      'a primary elsewhere',
+      'an external primary',
       'sentinel: { enabled: true, externalMaster: { enabled: true } }',
       /externalMaster\.enabled: is not supported yet$/,
     ],
     [
-      'a command',
+      'a custom command',
       `${MINIMAL}replica:\n  command: [sleep]`,
       /^v\.yaml:5: replica\.command: changes what is started, which is not supported yet$/,
     ],
@@ -295,9 +295,13 @@ metrics: { enabled: true }
       `${MINIMAL}replica: { replicaCount: 101 }`,
       /replica\.replicaCount: must be an integer from 1 to 100, not '101'$/,
     ],
-    ['a quorum of none', 'sentinel: { enabled: true, quorum: 0 }', /sentinel\.quorum: must be an integer from 1 to /],
-    ['a list for a number', 'sentinel: { enabled: true, quorum: [2] }', /sentinel\.quorum: must be a single value$/],
-    ['text for a map', `${MINIMAL}replica: three`, /^v\.yaml:4: replica: must be a map$/],
+    ['a quorum of zero', 'sentinel: { enabled: true, quorum: 0 }', /sentinel\.quorum: must be an integer from 1 to /],
+    [
+      'a list instead of a number',
+      'sentinel: { enabled: true, quorum: [2] }',
+      /sentinel\.quorum: must be a single value$/,
+    ],
+    ['a string instead of a map', `${MINIMAL}replica: three`, /^v\.yaml:4: replica: must be a map$/],
     [
       'a name that Sentinel refuses',
       'sentinel: { enabled: true, masterSet: "a b" }',
@@ -308,24 +312,36 @@ metrics: { enabled: true }
       `${MINIMAL}fullnameOverride: Redis_`,
       /^v\.yaml:4: fullnameOverride: 'Redis_' is not a valid Kubernetes name/,
     ],
-    ['a template', `${MINIMAL}commonConfiguration: "save {{ .x }}"`, /commonConfiguration: contains a template/],
+    [
+      'a template in commonConfiguration',
+      `${MINIMAL}commonConfiguration: "save {{ .x }}"`,
+      /commonConfiguration: contains a template/,
+    ],
     [
       'a broken configuration',
       `${MINIMAL}commonConfiguration: 'save "'`,
       /^v\.yaml:4: commonConfiguration: the server rejects 'save "': Unbalanced quotes in configuration line \(fix: /,
     ],
     [
-      'an unknown directive of a block',
+      'an unknown directive in a multi-line string',
       `${MINIMAL}commonConfiguration: |\n  appendonly yes\n  appendonlyy no\n`,
       /^v\.yaml:6: commonConfiguration: the server rejects 'appendonlyy no': Bad directive or wrong number of arguments \(fix: /,
     ],
     [
-      "a line of a sentinel's that it does not take",
+      'a sentinel directive for an unknown primary',
       `${MINIMAL.replace('true }', 'true, configuration: "sentinel down-after-milliseconds other 5" }')}`,
       /^v\.yaml:3: sentinel\.configuration: the server rejects 'sentinel down-after-milliseconds other 5': No such master with specified name\. \(fix: /,
     ],
-    ['a flag without a name', `${MINIMAL}replica: { extraFlags: [yes, --a] }`, /'yes' is not preceded by an --option$/],
-    ['flags that are no list', `${MINIMAL}replica: { extraFlags: --a }`, /replica\.extraFlags: must be a list$/],
+    [
+      'an extraFlags value without an option name',
+      `${MINIMAL}replica: { extraFlags: [yes, --a] }`,
+      /'yes' is not preceded by an --option$/,
+    ],
+    [
+      'extraFlags that are not a list',
+      `${MINIMAL}replica: { extraFlags: --a }`,
+      /replica\.extraFlags: must be a list$/,
+    ],
     [
       'a password with a space',
       'auth: { password: ge heim }\nsentinel: { enabled: true }',

@@ -8,22 +8,27 @@ const load = (text: string): Topology => importDeployment([{ file: 'v.yaml', tex
 
 describe('minimal Helm values', () => {
   test.each<[string, string, string, number]>([
-    ['nothing', '{}\n', 'redis-master-0', 4],
-    ['a subchart that is wanted', 'redis: { enabled: true }\n', 'redis-master-0', 4],
+    ['an empty map', '{}\n', 'redis-master-0', 4],
+    ['an enabled subchart', 'redis: { enabled: true }\n', 'redis-master-0', 4],
     [
-      'a subchart beside an application',
+      "a subchart alongside an application's values",
       'replicaCount: 2\nimage: { repository: shop/web }\nredis: { enabled: true }\n',
       'redis-master-0',
       4,
     ],
     ['a cluster with all its defaults', 'redis-cluster: {}\n', 'redis-cluster-0', 6],
     ['a key without a value', 'redis-cluster:\n', 'redis-cluster-0', 6],
-    ['the size of a disk, as only the cluster has it', 'persistence: { size: 8Gi }\n', 'redis-cluster-0', 6],
-    ['the size of a disk below the name', 'redis: { persistence: { size: 8Gi } }\n', 'redis-master-0', 4],
+    [
+      'a top-level persistence.size, which only redis-cluster has',
+      'persistence: { size: 8Gi }\n',
+      'redis-cluster-0',
+      6,
+    ],
+    ['persistence.size under the redis key', 'redis: { persistence: { size: 8Gi } }\n', 'redis-master-0', 4],
     ['only comments', '# replicas: 3\n', 'redis-master-0', 4],
-    ['HAProxy, as redis-ha has it', 'haproxy: { enabled: true }\n', 'redis-ha-server-0', 6],
-    ['a password, as Bitnami had it before version 14', 'redis: { password: x }\n', 'redis-master-0', 3],
-    ['a name alone', 'valkey: { enabled: true }\n', 'valkey-primary-0', 4],
+    ['the haproxy key of redis-ha', 'haproxy: { enabled: true }\n', 'redis-ha-server-0', 6],
+    ['the password key of Bitnami before version 14', 'redis: { password: x }\n', 'redis-master-0', 3],
+    ['only the subchart name valkey', 'valkey: { enabled: true }\n', 'valkey-primary-0', 4],
   ])('the chart is inferred from minimal values: %s', (_what, text, first, count) => {
     const { processes } = load(text);
     expect([processes[0]?.name, processes.length]).toEqual([first, count]);
@@ -62,28 +67,32 @@ describe('minimal Helm values', () => {
 describe('values that no supported chart accepts', () => {
   test.each<[string, string, RegExp]>([
     [
-      'where an application finds its Redis',
+      "an application's Redis connection settings",
       'redis: { host: cache, port: 6379 }\n',
       /^v\.yaml:1: file: is not in a supported format/,
     ],
     [
-      'one that is switched off',
+      'a disabled subchart',
       'redis:\n  enabled: false\n',
       /^v\.yaml:2: redis: is disabled: this release does not install Redis/,
     ],
     [
-      "groundhog2k's",
+      "groundhog2k's chart",
       'haMode: { enabled: true }\n',
       /^v\.yaml:1: haMode: belongs to groundhog2k's redis or valkey chart, whose values are not supported; /,
     ],
-    ['KeyDB', 'nodes: 3\nactiveReplicas: "yes"\n', /^v\.yaml:2: activeReplicas: belongs to Enapter's keydb chart/],
     [
-      'an operator',
+      'a KeyDB chart',
+      'nodes: 3\nactiveReplicas: "yes"\n',
+      /^v\.yaml:2: activeReplicas: belongs to Enapter's keydb chart/,
+    ],
+    [
+      "an operator's chart",
       'redisReplication: { clusterSize: 3 }\n',
       /^v\.yaml:1: redisReplication: belongs to an OT-CONTAINER-KIT redis-operator chart/,
     ],
     [
-      'two that would both be installed',
+      'two enabled subcharts',
       'redis: { enabled: true }\nredis-cluster:\n  enabled: true\n',
       /^v\.yaml:3: redis-cluster: is one of several deployments in this file \(redis is another\); /,
     ],

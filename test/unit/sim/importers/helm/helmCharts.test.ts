@@ -125,12 +125,12 @@ redis-shards:
       /^v\.yaml:1: cluster\.nodes: a cluster needs 3 primaries, but 4 nodes with 1 replica per primary give only 2$/,
     ],
     [
-      'nobody who creates it',
+      'cluster.init set to false',
       'cluster: { init: false }',
       /^v\.yaml:1: cluster\.init: is false, so the cluster is never created$/,
     ],
     [
-      'a wrong line',
+      'an invalid directive',
       'cluster: { nodes: 6 }\nredis:\n  configmap: |\n    appendfsync always\n    appendfsync sometimes\n',
       /^v\.yaml:5: redis\.configmap: the server rejects 'appendfsync sometimes': argument\(s\) must be one of the following: /,
     ],
@@ -188,7 +188,7 @@ describe('placement of pods', () => {
     );
 
   test.each<[string, string, string[]]>([
-    ['nothing said', '  replicaCount: 3\n', ['zone-a', 'zone-a', 'zone-a']],
+    ['no constraints', '  replicaCount: 3\n', ['zone-a', 'zone-a', 'zone-a']],
     [
       'spread over zones',
       '  topologySpreadConstraints:\n    - topologyKey: topology.kubernetes.io/zone\n      maxSkew: 1\n',
@@ -200,11 +200,15 @@ describe('placement of pods', () => {
       ['zone-a', 'zone-a', 'zone-a'],
     ],
     [
-      'kept apart by zone',
+      'anti-affinity by zone',
       '  affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: topology.kubernetes.io/zone }] } }\n',
       ['zone-a', 'zone-b', 'zone-c'],
     ],
-    ['a zone for all', '  nodeSelector: { topology.kubernetes.io/zone: eu-1 }\n', ['eu-1', 'eu-1', 'eu-1']],
+    [
+      'a nodeSelector for one zone',
+      '  nodeSelector: { topology.kubernetes.io/zone: eu-1 }\n',
+      ['eu-1', 'eu-1', 'eu-1'],
+    ],
   ])('the zones of pods follow their scheduling constraints: %s', (_what, replica, zones) =>
     expect(zonesOf(replica)).toEqual(zones),
   );

@@ -60,7 +60,7 @@ describe('the official image', () => {
 
   test.each<[string, string, (readonly string[])[]]>([
     [
-      'text',
+      'a string',
       'command: redis-server --appendonly yes --save "" --requirepass "a b"',
       [
         ['appendonly', 'yes'],
@@ -85,22 +85,26 @@ describe('the official image', () => {
       ],
     ],
     [
-      'a line folded',
+      'a folded YAML string',
       'command: >\n  redis-server\n  --appendonly yes\n  --repl-diskless-sync no',
       [
         ['appendonly', 'yes'],
         ['repl-diskless-sync', 'no'],
       ],
     ],
-    ['a shell', 'command: sh -c "sleep 2 && exec redis-server --appendonly yes"', [['appendonly', 'yes']]],
+    ['a shell command', 'command: sh -c "sleep 2 && exec redis-server --appendonly yes"', [['appendonly', 'yes']]],
     [
-      'a shell with a variable',
+      'a shell command with a variable',
       "environment: { PASS: geheim }\ncommand: [sh, -c, 'redis-server --requirepass $$PASS']",
       [['requirepass', 'geheim']],
     ],
-    ['an entrypoint of its own', 'entrypoint: [redis-server]\ncommand: [--appendonly, yes]', [['appendonly', 'yes']]],
     [
-      'arguments of several words',
+      'arguments to a custom entrypoint',
+      'entrypoint: [redis-server]\ncommand: [--appendonly, yes]',
+      [['appendonly', 'yes']],
+    ],
+    [
+      'arguments that contain spaces',
       'command: [redis-server, --appendonly no, --save, --requirepass "a b"]',
       [
         ['appendonly', 'no'],
@@ -108,7 +112,7 @@ describe('the official image', () => {
         ['requirepass', 'a b'],
       ],
     ],
-    ['the old spellings', 'command: redis-server --slave-priority 10', [['replica-priority', '10']]],
+    ['options with legacy names', 'command: redis-server --slave-priority 10', [['replica-priority', '10']]],
   ])("the official image's command is converted to directives when given as %s", (_what, lines, directives) => {
     expect(load(service(lines)).processes[0]?.directives).toEqual([OPEN, ...directives]);
   });
@@ -276,7 +280,7 @@ services:
       /^r\.conf:2: port: the server rejects 'port 70000': argument must be between 0 and 65535 inclusive \(fix: /,
     ],
     [
-      'a file that is nowhere',
+      'a configuration file that is not mounted',
       'command: redis-server /r.conf',
       {},
       /^c\.yaml:4: services\.a\.command: '\/r\.conf' is not in the image/,
@@ -288,18 +292,18 @@ services:
       /^c\.yaml:5: services\.a\.volumes: refers to a file that cannot be read: r\.conf: file not found or directory$/,
     ],
     [
-      'an include in a circle',
+      'a circular include',
       'command: redis-server /r.conf\nvolumes: ["./r.conf:/r.conf"]',
       { 'r.conf': 'include /r.conf\n' },
       /^r\.conf:1: include: '\/r\.conf' includes itself$/,
     ],
     [
-      'a shell that only a shell could follow',
+      "arguments that depend on a command's runtime output",
       'command: sh -c "redis-server $$(cat /flags)"',
       {},
       /: what is started depends on the runtime output of 'cat \/flags', /,
     ],
-    ['a script', 'command: ["sh", "/start.sh"]', {}, /runs a script that is not in this file$/],
+    ['a script that is not mounted', 'command: ["sh", "/start.sh"]', {}, /runs a script that is not in this file$/],
     ['no server at all', 'command: sleep infinity', {}, /: waits forever, and starts no server$/],
     [
       'a server in the background',
@@ -308,20 +312,25 @@ services:
       /is yes: the container exits as soon as/,
     ],
     [
-      'a sentinel without a file',
+      'a sentinel without a configuration file',
       'command: redis-server --sentinel',
       {},
       /a sentinel does not start without a configuration file: Sentinel needs config file/,
     ],
     [
-      'a primary that is nobody',
+      'an unknown primary host',
       'command: redis-server --replicaof nobody 6379',
       {},
       /'nobody' is not a service in this file/,
     ],
-    ['a primary that is itself', 'command: redis-server --replicaof a 6379', {}, /refers to the service itself$/],
     [
-      'a primary at the loopback',
+      'a server that replicates from itself',
+      'command: redis-server --replicaof a 6379',
+      {},
+      /refers to the service itself$/,
+    ],
+    [
+      'localhost as the primary',
       'command: redis-server --replicaof localhost 6379',
       {},
       /'localhost' is the container itself$/,
@@ -332,12 +341,12 @@ services:
 
   test.each<[string, string, RegExp]>([
     [
-      'a wrong password',
+      'a missing password',
       '--requirepass x',
       /^c\.yaml:7: services\.b\.command: masterauth is missing, but a requires a password$/,
     ],
     [
-      'the loopback interface',
+      'binding to the loopback interface',
       '--bind 127.0.0.1',
       /^c\.yaml:4: services\.a\.command: a listens only on 127\.0\.0\.1, so b could not connect to it$/,
     ],
@@ -346,7 +355,7 @@ services:
       '--protected-mode yes',
       /^c\.yaml:4: services\.a\.command: a is in protected mode without a password, so b could not connect to it$/,
     ],
-    ['another port', '--port 7000', /^c\.yaml:7: services\.b\.command: is 6379, but a listens on 7000$/],
+    ['a wrong port', '--port 7000', /^c\.yaml:7: services\.b\.command: is 6379, but a listens on 7000$/],
   ])('a deployment is rejected if %s prevents the replica from connecting to its primary', (_what, flags, message) => {
     expect(
       messageOf(

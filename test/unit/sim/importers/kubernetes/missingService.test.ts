@@ -25,7 +25,7 @@ const setOf = (more: object) => ({
 test.each([
   ['a readiness probe without a Service', [setOf(PROBED)], true],
   ['a readiness probe with its Service', [setOf(PROBED), SERVICE], false],
-  ['neither', [setOf({})], false],
+  ['no readiness probe and no Service', [setOf({})], false],
 ])('a missing Service is reported only if the pods have a readiness probe: %s', (_, manifests, isMissing) => {
   const text = manifests.map((one) => JSON.stringify(one)).join('\n---\n');
   const { omissions = [] } = importDeployment([{ file: 'store.yaml', text }], noOtherFiles);

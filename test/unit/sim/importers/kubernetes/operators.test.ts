@@ -159,17 +159,17 @@ describe('invalid custom resources', () => {
   const password = 'kubernetesConfig: { redisSecret: { name: word, key: word } }\n';
   test.each<[string, string, string]>([
     [
-      'a node to begin with',
+      'a bootstrapNode',
       failover('bootstrapNode: { host: x }\n'),
       'a.yaml:5: spec.bootstrapNode: changes what is started, which is not supported yet',
     ],
     [
-      'a number that is none',
+      'a non-numeric replica count',
       failover('redis:\n  replicas: two\n'),
       "a.yaml:6: spec.redis.replicas: must be an integer from 0 to 100, not 'two'",
     ],
     [
-      'sentinels alone',
+      'sentinels without their RedisReplication',
       opstree('RedisSentinel', 'watch', 'redisSentinelConfig: { redisReplicationName: jobs }\n'),
       'a.yaml:5: spec.redisSentinelConfig.redisReplicationName: RedisReplication jobs is not in these files; pass its file too',
     ],
@@ -184,7 +184,7 @@ describe('invalid custom resources', () => {
       'a.yaml:5: spec.clusterSize: a cluster needs 3 primaries, but this one has 2',
     ],
     [
-      'another operator',
+      'an unsupported operator',
       resource('kubedb.com/v1', 'Redis', 'jobs', 'replicas: 3\n'),
       'a.yaml:2: kind: Redis from kubedb.com is not supported yet; the resources of the spotahome and OT-CONTAINER-KIT redis-operators are supported',
     ],

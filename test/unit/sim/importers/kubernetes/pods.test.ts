@@ -207,14 +207,18 @@ lifecycle: { preStop: { exec: { command: [sh, -c, "sleep 15"] } } }
   const cluster = 'args: [--cluster-enabled, "yes"]\n';
 
   test.each<[string, string, RegExp | null]>([
-    ['nothing', '', /^a\.yaml:10: affinity: nothing keeps the pods of cache apart; assuming one node per pod/],
+    ['no anti-affinity', '', /^a\.yaml:10: affinity: nothing keeps the pods of cache apart; assuming one node per pod/],
     [
-      'a wish',
+      'preferred anti-affinity',
       `affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: { ${term('kubernetes.io/hostname')} } }] } }\n`,
       /^a\.yaml:10: affinity\.podAntiAffinity: only prefers/,
     ],
-    ['a rule', required('kubernetes.io/hostname'), null],
-    ['a rule for others', required('kubernetes.io/hostname').replace('[cache]', '[web]'), /nothing keeps/],
+    ['required anti-affinity', required('kubernetes.io/hostname'), null],
+    [
+      'required anti-affinity that selects other pods',
+      required('kubernetes.io/hostname').replace('[cache]', '[web]'),
+      /nothing keeps/,
+    ],
   ])('the importer warns that pods may share a node unless anti-affinity forbids it: %s', (_what, pod, warning) => {
     const warnings = load(set('cache', 6, cluster, pod)).warnings.filter((one) => one.includes('share'));
     expect(warnings).toEqual(warning === null ? [] : [expect.stringMatching(warning)]);
@@ -270,12 +274,12 @@ describe('invalid manifests', () => {
     `command: [sh, -c, "[ $HOSTNAME = cache-0 ] && exec redis-server; exec redis-server --replicaof ${host} 6379"]\n`;
   test.each<[string, readonly string[], string]>([
     [
-      'a pod by its bare name',
+      'a primary addressed by its unqualified pod name',
       [together(set('cache', 2, follows('cache-0')), service('cache'))],
       "a.yaml:13: containers.redis.command: 'cache-0' is a pod, which other pods can only resolve as cache-0.cache",
     ],
     [
-      'a service with several pods',
+      'a primary addressed by a Service with several pods',
       [together(set('cache', 2, follows('cache')), service('cache'))],
       "a.yaml:13: containers.redis.command: 'cache' resolves to any of 2 pods: specify one, such as cache-0.cache",
     ],
@@ -291,17 +295,17 @@ describe('invalid manifests', () => {
       'a.yaml:11: containers.redis: queries cache-0.cache, which is not in these files; pass its file too',
     ],
     [
-      'a ConfigMap that is not there',
+      'a missing ConfigMap',
       [set('cache', 1, 'envFrom: [{ configMapRef: { name: more } }]\n')],
       'a.yaml:13: containers.redis.envFrom: ConfigMap more is not in these files; pass its file too',
     ],
     [
-      'a volume that is not there',
+      'a missing volume',
       [set('cache', 1, 'volumeMounts: [{ name: x, mountPath: /x }]\n')],
       "a.yaml:13: containers.redis.volumeMounts: the pod has no volume named 'x'",
     ],
     [
-      'a number that is none',
+      'a non-numeric replica count',
       [set('cache', 1, '').replace('replicas: 1', 'replicas: many')],
       "a.yaml:6: spec.replicas: must be an integer from 0 to 100, not 'many'",
     ],
@@ -311,12 +315,12 @@ describe('invalid manifests', () => {
       'a.yaml:2: kind: no pod in these files runs Redis or Valkey: nothing to run',
     ],
     [
-      'another server',
+      'a non-Redis image',
       [set('cache', 1, '').replace('redis:7.0-alpine', 'shop/web')],
       'a.yaml:2: kind: no pod in these files starts a recognised Redis or Valkey server; they run shop/web',
     ],
     [
-      'a broken secret',
+      'a Secret with invalid Base64',
       [
         set('cache', 1, 'env: [{ name: A, valueFrom: { secretKeyRef: { name: s, key: k } } }]\n'),
         'apiVersion: v1\nkind: Secret\nmetadata: { name: s }\ndata: { k: "%" }\n',

@@ -167,41 +167,41 @@ describe('invalid releases', () => {
       "a.yaml:9: replica.replicaCount: must be an integer from 0 to 100, not 'many'",
     ],
     [
-      'a wrong value in a text',
+      'an invalid value in an embedded YAML string',
       [argo('chart: redis', 'values: |\n  # ours\n  architecture: other\n')],
       "a.yaml:12: architecture: 'other' is neither standalone nor replication",
     ],
     [
-      'two of them',
+      'two supported releases',
       [flux('redis', ''), flux('valkey', '')],
       'b.yaml:6: spec.chart.spec.chart: is one of several deployments (shop is another); pass one at a time',
     ],
     [
-      'none of them',
+      'no Redis release',
       [flux('podinfo', 'replicaCount: 2\n')],
       'a.yaml:6: spec.chart.spec.chart: installs podinfo, but no supported Redis chart; save its values as release-values.yaml, and check its manifests instead: helm template shop CHART -f release-values.yaml | npx --no -- faultline check -',
     ],
     [
-      'the chart of somebody else',
+      'a chart from an unsupported publisher',
       [flux('redis', ''), REPOSITORY.replace('registry-1.docker.io/bitnamicharts', 'ghcr.io/groundhog2k/charts')],
       "a.yaml:6: spec.chart.spec.chart: is the redis chart from groundhog2k, whose values are not supported; check its manifests instead: helm template shop oci://ghcr.io/groundhog2k/charts/redis --version '*' | npx --no -- faultline check -",
     ],
     [
-      'another server',
+      'a KeyDB chart',
       [flux('keydb', '')],
       'a.yaml:6: spec.chart.spec.chart: keydb is not Redis and would behave differently',
     ],
     [
-      'values elsewhere',
+      'a missing values file',
       [argo('chart: redis', 'valueFiles: [$values/prod.yaml]\n')],
       'a.yaml:10: valueFiles: the values are in $values/prod.yaml, which was not found; pass that file too',
     ],
     [
-      'a template',
+      'an unrendered chart template',
       ['apiVersion: v1\nkind: Service\nmetadata:\n  {{- include "labels" . | nindent 2 }}\n'],
       "a.yaml:4: file: is a chart template; pass the chart's values, or check its manifests instead: helm template RELEASE CHART -f VALUES | npx --no -- faultline check -",
     ],
-    ['values that are none', [flux('redis', '- 1\n')], 'a.yaml:7: values: must be a map of values'],
+    ['values that are not a map', [flux('redis', '- 1\n')], 'a.yaml:7: values: must be a map of values'],
   ])('an invalid Helm release is rejected with its line and key: %s', (_what, texts, message) =>
     expect(refusalOf(() => load(...texts))).toBe(message),
   );

@@ -25,7 +25,7 @@ describe('HAProxy in a Compose file', () => {
     ['mounted', MOUNTED, {}],
     ['in a mounted folder', 'image: haproxy, volumes: [".:/usr/local/etc/haproxy"]', {}],
     ['named by -f', 'image: haproxytech/haproxy-alpine, command: -f /c.cfg, volumes: ["./haproxy.cfg:/c.cfg"]', {}],
-    ['built in', 'build: .', { Dockerfile: 'FROM haproxy:2.8\nCOPY haproxy.cfg /usr/local/etc/haproxy/' }],
+    ['built into the image', 'build: .', { Dockerfile: 'FROM haproxy:2.8\nCOPY haproxy.cfg /usr/local/etc/haproxy/' }],
   ])('HAProxy is imported when its configuration is %s', (_, lb, more) => {
     const topology = compose(CONFIG, lb, more);
     expect([routes(topology), topology.warnings]).toEqual([['lb:6379 main,copy'], []]);

@@ -73,7 +73,7 @@ test.each<[string, Files]>([
       ),
     },
   ],
-  ['the shell', { 'c.yaml': official('redis-server --requirepass ${FROM_SHELL}') }],
+  ['a shell variable', { 'c.yaml': official('redis-server --requirepass ${FROM_SHELL}') }],
   ['.env', { 'c.yaml': official('redis-server --requirepass ${WORD}'), '.env': `WORD=${MARKER}` }],
   [
     'an ACL file',
@@ -95,8 +95,8 @@ test.each<[string, Files]>([
     { 'values.yaml': `architecture: replication\nauth: {password: ${MARKER}}\nsentinel: {enabled: true}\n` },
   ],
   ['a Secret of an operator', { 'm.yaml': operated(MARKER) }],
-  ['a Secret of an operator that ends with a newline', { 'm.yaml': operated(`${MARKER}\n`) }],
-  ['a Secret of a pod that ends with a newline', { 'm.yaml': pod(`${MARKER}\n`) }],
+  ["an operator's Secret with a trailing newline", { 'm.yaml': operated(`${MARKER}\n`) }],
+  ["a pod's Secret with a trailing newline", { 'm.yaml': pod(`${MARKER}\n`) }],
 ])('a password from %s is in no report, trace or saved run, and the saved run still replays', (_, files) => {
   const plain = short(scenarioFor(load(files)));
   expect(leakIn(JSON.stringify(plain))).not.toBeNull();
@@ -121,20 +121,26 @@ test("a trailing newline in a Secret's password gives a warning, and an inner ne
 
 test.each<[string, Files]>([
   ['a misspelt directive', { 'r.conf': `requirepas ${MARKER}\n` }],
-  ['too many words', { 'r.conf': `requirepass my long ${MARKER}\n` }],
+  ['too many arguments', { 'r.conf': `requirepass my long ${MARKER}\n` }],
   ['unbalanced quotes', { 'r.conf': `masterauth "${MARKER}\n` }],
   ['a wrong ACL rule', { 'r.conf': `user app on >${MARKER} nonsense\n` }],
   ['an unknown primary', { 's.conf': `sentinel monitor a 10.0.0.1 6379 1\nsentinel auth-pass b ${MARKER}\n` }],
-  ['a missing name', { 's.conf': `sentinel monitor a 10.0.0.1 6379 1\nsentinel auth-pass ${MARKER}\n` }],
+  ['a missing primary name', { 's.conf': `sentinel monitor a 10.0.0.1 6379 1\nsentinel auth-pass ${MARKER}\n` }],
   ['an unknown program', { 'c.yaml': official('[mystery, --requirepass, "a b ${FROM_SHELL}"]') }],
-  ['a default value', { 'c.yaml': official(`mystery \${REDIS_PASSWORD:-${MARKER}}`) }],
-  ['a URL', { 'c.yaml': official(`mystery redis://:${MARKER}@redis`) }],
-  ['a variable', { 'c.yaml': official('mystery ${REDIS_PASSWORD}'), '.env': `REDIS_PASSWORD=${MARKER}` }],
+  ["a command with a variable's default value", { 'c.yaml': official(`mystery \${REDIS_PASSWORD:-${MARKER}}`) }],
+  ['a command with a URL', { 'c.yaml': official(`mystery redis://:${MARKER}@redis`) }],
+  [
+    'a command with a variable',
+    { 'c.yaml': official('mystery ${REDIS_PASSWORD}'), '.env': `REDIS_PASSWORD=${MARKER}` },
+  ],
   ['a control character', { 'm.yaml': pod(`${MARKER}\n${MARKER}`) }],
   ['a long password', { 'r.conf': `requirepass ${MARKER.repeat(40)}\n` }],
-  ['a quotation that is cut', { 'c.yaml': official(`mystery ${'x'.repeat(290)} --requirepass ${MARKER.repeat(10)}`) }],
   [
-    'two values',
+    'a command too long to show in full',
+    { 'c.yaml': official(`mystery ${'x'.repeat(290)} --requirepass ${MARKER.repeat(10)}`) },
+  ],
+  [
+    'two conflicting password variables',
     {
       'c.yaml': `services:\n  redis:\n    image: bitnami/redis:7.0\n    environment: [REDIS_PASSWORD=${MARKER}, VALKEY_PASSWORD=${MARKER}2]\n`,
     },

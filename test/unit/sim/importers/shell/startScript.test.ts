@@ -108,12 +108,12 @@ describe('files that a start script writes', () => {
       'monitor redis-main\nquorum 2\n',
     ],
     [
-      'with variables of its own',
+      'with variables that it defines',
       'PASS=$(cat /run/secrets/password)\nexport WHO="$HOST:1"\nprintf "a\\nb" > /e/s.conf\necho $PASS $WHO >> /e/s.conf',
       'a\nbgeheim redis-main:1\n',
     ],
     [
-      'from texts in the script',
+      'from here-documents',
       "cat > /e/s.conf <<EOF\nhost $HOST \\$HOST\nEOF\ncat >> /e/s.conf <<-'END'\n\t$HOST\n\tEND",
       'host redis-main $HOST\n$HOST\n',
     ],
@@ -122,7 +122,7 @@ describe('files that a start script writes', () => {
       'printf "%s 1\\n" a b | grep -v a | tee /e/s.conf; envsubst < /etc/s.conf >> /e/s.conf',
       'b 1\nport {PORT}\nsentinel monitor m redis-main 6379 2\n',
     ],
-    ['in braces', '{ echo a; echo b; } > /e/s.conf', 'a\nb\n'],
+    ['from a command group in braces', '{ echo a; echo b; } > /e/s.conf', 'a\nb\n'],
   ])('a start script can write a configuration file %s', (_what, script, text) =>
     expect(textAt(script, '/e/s.conf')).toBe(text),
   );
@@ -177,19 +177,27 @@ describe('resource limits of the script interpreter', () => {
     '1: runs scripts that call each other',
   ];
   test.each<[string, string, string]>([
-    ['a text in each place of another', `${long} b=\${a//x/$a}`, tooLong],
-    ['a text in a calculation', `${long} for i in 1 2 3 4 5 6 7 8; do b=$((a)); done`, tooLong],
-    ['a file that grows by itself', `${long} echo $a > /e; while true; do cp /e /f; cat /f >> /e; done`, tooLong],
-    ['lines between lines', `echo x${' | sed "a x"'.repeat(40)}`, tooLong],
-    ['a beginning that is looked for', `${long} b=\${a#*y}`, endless],
-    ['many ways to fit', 'a=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa; echo $a$a$a | sed "s/a*a*a*a*a*a*a*b/c/"', endless],
-    ['many choices', `echo a | grep -E "${'(|)'.repeat(40)}b"`, endless],
-    ['a long text read again and again', `${long} echo $a > /e; while true; do i=$((i+1)); wc /e; done`, endless],
-    ['a text that runs itself', 'a=\'eval "$a"\'; eval "$a"', nested],
-    ['exec exec', `${'exec '.repeat(1000)}a`, nested],
+    ['replacing each character of a long string with the whole string', `${long} b=\${a//x/$a}`, tooLong],
+    ['a long string in an arithmetic expression', `${long} for i in 1 2 3 4 5 6 7 8; do b=$((a)); done`, tooLong],
+    [
+      'a file repeatedly appended to itself',
+      `${long} echo $a > /e; while true; do cp /e /f; cat /f >> /e; done`,
+      tooLong,
+    ],
+    ['a sed pipeline that keeps doubling the lines', `echo x${' | sed "a x"'.repeat(40)}`, tooLong],
+    ['prefix removal on a long string', `${long} b=\${a#*y}`, endless],
+    [
+      'a regular expression that backtracks over many repetitions',
+      'a=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa; echo $a$a$a | sed "s/a*a*a*a*a*a*a*b/c/"',
+      endless,
+    ],
+    ['a regular expression that backtracks over many alternatives', `echo a | grep -E "${'(|)'.repeat(40)}b"`, endless],
+    ['a large file read in an endless loop', `${long} echo $a > /e; while true; do i=$((i+1)); wc /e; done`, endless],
+    ['a recursive eval', 'a=\'eval "$a"\'; eval "$a"', nested],
+    ['a long chain of exec commands', `${'exec '.repeat(1000)}a`, nested],
     ['a long condition', `[ ${'a -a '.repeat(9000)} a ] && redis-server`, '1: what is started depends on'],
-    ['f()f()', 'f()'.repeat(9000), '1: constructs are nested more than 40 deep'],
-    ['a value in a value', '${a:-'.repeat(9000), '1: constructs are nested more than 40 deep'],
+    ['deeply nested function definitions', 'f()'.repeat(9000), '1: constructs are nested more than 40 deep'],
+    ['deeply nested variable defaults', '${a:-'.repeat(9000), '1: constructs are nested more than 40 deep'],
   ])('a runaway start script is stopped with an error: %s', (_what, script, message) =>
     expect(problemOf(script).slice(0, message.length)).toBe(message),
   );

@@ -23,14 +23,18 @@ const silenced = (reach: FaultScope, since: number, isLasting = false, endedBy?:
 
 describe('the reach of a fault', () => {
   test.each([
-    ['the one that is not heard', { processes: [there] }, true],
-    ['its machine', { machines: [there.machine] }, true],
-    ['the listener', { processes: [here] }, true],
-    ['somebody else', { processes: [aside], machines: [aside.machine] }, false],
-    ['the way there', { paths: [{ from: [stack(here)], to: [stack(aside), stack(there)] }] }, true],
-    ['the way back', { paths: [{ from: [stack(there)], to: [stack(here)] }] }, true],
+    ['a fault on the silent peer', { processes: [there] }, true],
+    ["a fault on the silent peer's machine", { machines: [there.machine] }, true],
+    ['a fault on the observer', { processes: [here] }, true],
+    ['a fault on an unrelated process', { processes: [aside], machines: [aside.machine] }, false],
     [
-      'another way',
+      'a fault on the path to the silent peer',
+      { paths: [{ from: [stack(here)], to: [stack(aside), stack(there)] }] },
+      true,
+    ],
+    ['a fault on the path from the silent peer', { paths: [{ from: [stack(there)], to: [stack(here)] }] }, true],
+    [
+      'a fault on unrelated paths',
       {
         paths: [
           { from: [stack(here)], to: [stack(aside)] },
@@ -39,7 +43,7 @@ describe('the reach of a fault', () => {
       },
       false,
     ],
-    ['nobody', {}, false],
+    ['a fault that affects nothing', {}, false],
   ] as readonly (readonly [string, FaultScope, boolean])[])(
     'whySilent blames a fault only if it affects either peer or their link: %s',
     (_, reach, expected) => expect(silenced(reach, 5)).toBe(expected),

@@ -129,10 +129,10 @@ describe('modelAgrees', () => {
 
   test.each([
     ['a member is missing', ['a'], 'w'],
-    ['a member too many', ['a', 'b', 'c'], 'w'],
+    ['the set has an extra member', ['a', 'b', 'c'], 'w'],
     ['the set is empty', [], 'w'],
-    ['an older value', ['a', 'b'], 'v'],
-    ['no value', ['a', 'b'], null],
+    ['the register has an older value', ['a', 'b'], 'v'],
+    ['the register has no value', ['a', 'b'], null],
   ])('modelAgrees is violated if the final read differs from the ledger: %s', (_name, set, register) =>
     expect(verdict(writes, read(set, register))).toBe('violated'),
   );
