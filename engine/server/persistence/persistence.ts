@@ -57,6 +57,8 @@ export class Persistence {
   private restartTries = 0;
   /** The path of the primary's snapshot immediately after it has been loaded, or null at other times. */
   private received: Bytes | null = null;
+  /** Whether loading has begun. Before that, a save at exit would replace the snapshot with an empty one. */
+  private hasStarted = false;
 
   constructor(deps: PersistenceDependencies) {
     const { host, config, keyspace, state } = deps;
@@ -89,6 +91,7 @@ export class Persistence {
    */
   start(ready: (continues: boolean, database: number) => void): void {
     const { config } = this.deps;
+    this.hasStarted = true;
     if (!this.readManifest()) return;
     if (config.flag('appendonly')) this.startFromAof(() => ready(false, 0));
     else {
@@ -357,7 +360,7 @@ export class Persistence {
   }
 
   private savesAtExit(save: boolean | null): boolean {
-    return !this.deps.state.loading && (save ?? this.savePoints.length > 0);
+    return this.hasStarted && !this.deps.state.loading && (save ?? this.savePoints.length > 0);
   }
 
   /** Saves before exit, and returns whether the process may exit. A null `save` saves only if there are save points. */
