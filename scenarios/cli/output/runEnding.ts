@@ -1,4 +1,6 @@
-/** The end of a run's report: its verdict, what it assumes, and the next commands. */
+/**
+ * Formats the end of a run's report: whether the run passed, the simulation's assumptions, and commands to try next.
+ */
 import stringWidth from 'string-width';
 import { plainFailures } from '../../../sim/run/failures.ts';
 import { LATE_MS, covers } from '../../../sim/outcome/spans.ts';
@@ -17,7 +19,10 @@ import { escapeControls, localize, localizeLine, translate } from '../../node/io
 import { type Style, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import type { RunReportOptions } from './runReport.ts';
 
-/** The maximum number of importer warnings in the short report. Unmodelled parts are always named. */
+/**
+ * The maximum number of warnings about the deployment file in a non-verbose report. The list of unmodelled parts has no
+ * such limit.
+ */
 const WARNINGS_MAX = 3;
 
 /** Lists the bad outcomes that even a passing run can have: lost writes, unrecovered clients and unmeasured results. */
@@ -38,14 +43,17 @@ export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly
   ];
 };
 
-/** Whether the scenario has real expectations, rather than the always-met ones of experiments and imported files. */
+/**
+ * Whether the scenario has an expectation that a run can fail: a verdict other than `any`, or a bound other than `{
+ * min: 0 }`.
+ */
 const isExpecting = ({ verdicts, ...bounds }: ResolvedScenario['expects']): boolean =>
   Object.values(verdicts).some((verdict) => verdict !== 'any') ||
   Object.values(bounds).some((bound) => JSON.stringify(bound) !== '{"min":0}');
 
 /**
- * Returns a note if a built-in scenario runs with other versions than it was written for. Scenarios with a random
- * deployment suit all versions.
+ * Returns a notice if a built-in scenario runs on other server versions than it was written for. Scenarios named
+ * `…/random` suit all versions, and get no notice.
  */
 const otherVersionNote = ({ name, topology }: ResolvedScenario): readonly string[] => {
   const own = findScenario(name)?.topology;
@@ -101,8 +109,8 @@ const unservedNotes = ({ outcome, strikes }: RunReport): readonly string[] => {
 };
 
 /**
- * Returns the summary lines that the run's narrative omits. Built-in scenarios get no advice, as users do not edit
- * them.
+ * Returns extra summary lines for the end of the report, such as those on applications and dataset size. Advice on
+ * redundancy is omitted for built-in scenarios, which users do not edit.
  */
 const summaryNotes = (style: Style, { outcome }: RunReport, isBuiltIn: boolean): readonly string[] =>
   (outcome?.summary ?? [])

@@ -2,7 +2,8 @@
  * Formats a run report: the account of what happened, the experiments of `--why`, the limitations and the next
  * commands. `verbose` adds the summary and the tables of `runTables.ts`.
  *
- * Invariant: only events and the chart are cut to fit the line limit, never failures, unmodelled parts or assumptions.
+ * Invariant: to keep the report within `LINES_MAX`, only the event list and the timeline chart are shortened. Failures,
+ * unmodelled parts and the simulation's assumptions are always printed.
  */
 import { untestedPhrases } from '../../../sim/run/judge.ts';
 import type { RunTopic } from '../../../sim/results/outcome.ts';
@@ -69,7 +70,7 @@ export const openingText = (
   if (account === undefined) return [...lead, titleText(style, report)].join('\n');
   const { causes: _causes, ...own } = report;
   const rest = verbose ? '' : closingText(style, scenario, own, { changes }, 0);
-  // The evidence of a failure does not count towards the line limit.
+  // The lines that show the evidence of a failure do not count towards the report's maximum length.
   const restLines = lineCount(rest) - lineCount(evidenceText(style, own, false));
   const layout = {
     ...(verbose

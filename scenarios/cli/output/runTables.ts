@@ -40,7 +40,9 @@ export const runTables = (style: Style, scenario: ResolvedScenario, report: RunR
 
 const title = (style: Style, text: string): string => style.colours.bold(text);
 
-/** Returns a caveat for runs with real binaries, to which the importer's notes on versions do not apply. */
+/**
+ * Returns a line for runs with real server binaries: the notes about Redis versions apply only to simulated servers.
+ */
 export const binaryNote = (style: Style): string =>
   indent(style.colours.dim(`- ${translate`Notes on versions apply only to the servers that the engine runs.`}`));
 

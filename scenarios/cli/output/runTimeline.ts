@@ -28,7 +28,10 @@ const GLYPHS: Readonly<Record<LaneState, string>> = {
   served: '·',
   discarded: '!',
 };
-/** The priority of states that share a column. The first is drawn, so that a short failure stays visible. */
+/**
+ * Node states by priority. If a node has several states within one timeline column, the first in this list is drawn, so
+ * that a short failure stays visible.
+ */
 const STATE_PRIORITY: readonly NodeState[] = ['down', 'paused', 'stale', 'primary', 'replica'];
 
 const paintOf = (colours: Colours, sign: LaneState): ((text: string) => string) =>
@@ -86,7 +89,7 @@ export const timelineText = (
     ...nodes.map(({ states }) => states.at(-1)?.fromMs ?? 0),
     ...groups.map(({ outages }) => outages.at(-1)).map((span) => (span === undefined ? 0 : endOf(span))),
   );
-  // States are not recorded while servers are started for the final read.
+  // If servers were restarted to read the data back, end the chart before that: node states are not recorded then.
   const endMs = outcome !== undefined && outcome.restarted.length > 0 ? outcome.availability.endMs : virtualMs;
   const columnMs =
     (stepTimes.length === 0 ? endMs : Math.min(endMs, Math.max(MS_PER_SECOND, lastMs * MARGIN))) / columns;

@@ -8,7 +8,10 @@ export interface CampaignRuns {
   readonly runs: readonly CampaignRun[];
 }
 
-/** The original metric columns. Newer columns such as `downtimeMs` come last, so that existing ones do not move. */
+/**
+ * The metric columns that come first in the CSV. `downtimeMs` is added near the end, so that older columns keep their
+ * position.
+ */
 const FIRST = METRICS.map(({ name }) => name).filter((name) => name !== 'downtimeMs');
 const HEAD: readonly string[] = [
   'scenario',

@@ -22,8 +22,8 @@ import type { CampaignMetric, CampaignReport, SometimesRow, ViolatedCheck } from
 const FAILED_SHOWN_MAX = 10;
 
 /**
- * Builds the report of a campaign. `isWhole` is false for a shard, which must not fail on a `sometimes` assertion that
- * may be true in another shard.
+ * Builds the report of a campaign. `isWhole` is false if `runs` are only one `--shard` of the seeds. A `sometimes`
+ * assertion that was never true is then no failure, since it may be true in another shard.
  */
 export const campaignReport = (
   scenario: string,

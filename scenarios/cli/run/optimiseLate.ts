@@ -27,7 +27,7 @@ export const optimiseLate = (): void => {
   if (process.version.startsWith('v20.') && isShort()) setLate(true);
 };
 
-/** Ends `optimiseLate` once the run has turned out to be long. */
+/** Restores V8's normal optimisation, which `optimiseLate` delayed, once the process has used 3 s of CPU time. */
 export const optimiseIfLong = (): void => {
   if (isLate && !isShort()) setLate(false);
 };

@@ -1,6 +1,6 @@
 /**
- * `faultline replay`: reruns a saved run, evaluates it like any other, and reports whether its saved failure still
- * occurs. A trace that differs because of another build is reported, but is not a failure.
+ * `faultline replay`: reruns a saved run, and reports whether its saved failure still occurs. If another Faultline
+ * build saved the run, its events may differ now. That is reported, but is not a failure.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { RunReport } from '../../../sim/report.ts';

@@ -200,7 +200,7 @@ export const runOnce = async (
   if (html !== null && page !== null) {
     outputs.write(html, () => {
       const saved = savedOf(input, report, dirname(html), tapes);
-      // Embed a trace only if needed. A browser can replay and fork a run itself if its custom invariants all passed.
+      // Embed the event trace only if the browser cannot reproduce the result by rerunning the scenario itself.
       if (trace !== null && (needsTrace || (!report.ok && trace.isComplete)))
         return withTrace(page, trace.text(html, saved, report));
       if (report.events > SHOWN_EVENTS_MAX) throw tooManyEvents(html, SHOWN_EVENTS_MAX, report.events);
@@ -238,7 +238,7 @@ const requirementArguments = ({ gate }: RunOptions): readonly string[] =>
 const changeArguments = ({ changes }: RunOptions): readonly string[] =>
   changes.length === 0 ? [] : ['--change', quoteArgument(changes.join(','))];
 
-/** The input with the changes of `--change`, and their labels. */
+/** Applies `--change` to the input's scenario. Returns the changed input and a description of each change. */
 const changedInput = async (
   input: Input,
   seed: number,

@@ -102,8 +102,8 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
 };
 
 /**
- * Runs with the real passwords if there are applications, since nothing substitutes placeholders between real
- * processes. The passwords are then redacted from the report.
+ * Calls `run`, first replacing the scenario's password placeholders with the real passwords if there are applications,
+ * which send the real ones. The passwords are then redacted from the report.
  */
 const withRealPasswords = async (
   scenario: Input['scenario'],

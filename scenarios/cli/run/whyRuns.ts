@@ -1,4 +1,4 @@
-/** `--why`: runs the experiments and shows their progress. */
+/** `--why`: reruns a scenario with changes to find out what caused its outcome, and shows the progress. */
 import type { RunReport } from '../../../sim/report.ts';
 import { searchCauses } from '../../../sim/why/causes.ts';
 import type { Causes } from '../../../sim/results/experiments.ts';
