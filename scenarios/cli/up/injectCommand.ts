@@ -26,7 +26,7 @@ export interface InjectFlags {
 const CONTROL_URL = /^http:\/\/(?:127\.0\.0\.1|localhost):\d{1,5}\/\w+\/?$/;
 const CONFLICT = 409;
 
-/** A request that was valid and could not be fulfilled. */
+/** The error for a valid request that the running `faultline up` could not fulfil (HTTP 409). */
 class UnfulfilledRequestError extends ConfigError {}
 
 const durationOf = (flag: string, text: string): number => {
@@ -100,7 +100,10 @@ const post = async <Reply>(url: string, path: string, body: object): Promise<Rep
   throw status === CONFLICT ? new UnfulfilledRequestError(message) : new ConfigError(message);
 };
 
-/** Returns 1 if the target matched nothing, the step was refused, or the wait timed out. */
+/**
+ * Runs `faultline inject`. Returns exit status 1 if the target matched nothing, the fault or action was refused, or
+ * `--wait` timed out.
+ */
 export const injectCommand = async (kind: string, args: readonly string[], flags: InjectFlags): Promise<number> => {
   const { wait, timeout, json = false } = flags;
   const step = stepOf(kind, args, flags.for === undefined ? undefined : durationOf('--for', flags.for));

@@ -5,7 +5,10 @@ import { join } from 'node:path';
 
 const OTHERS_PERMISSIONS = 0o077;
 
-/** Returns the registry directory, or null unless only this user can access it, because it holds control tokens. */
+/**
+ * Returns the directory in which each `faultline up` records its control URL. Returns null if the directory is unusable
+ * or open to other users, because the URLs contain secret tokens.
+ */
 const directory = (): string | null => {
   const user = process.getuid?.();
   const path = join(tmpdir(), `faultline-up-${user ?? 'user'}`);
@@ -35,7 +38,9 @@ export const register = (url: string): (() => void) => {
   return () => rmSync(file, { force: true });
 };
 
-/** The control addresses of the running deployments. Entries of processes that were killed are removed. */
+/**
+ * Returns the control URL of each running `faultline up`, and deletes the records of processes that no longer exist.
+ */
 export const registered = (): readonly string[] => {
   const folder = directory();
   if (folder === null) return [];

@@ -19,8 +19,8 @@ const CONNECTION_VARIABLES = /^REDIS_(?:URL|HOST|PORT|NODES|SENTINELS|SENTINEL_N
  * Runs the command, forwards `signals` to it and returns its exit status. Rejects with `ConfigError` if it cannot
  * start.
  *
- * The command gets its own process group, so that leftover child processes can be killed. This is skipped in a
- * terminal, which the command could then not read, and which sends Ctrl-C to all its processes anyway.
+ * The command gets its own process group, so that its leftover children can be killed. This is skipped if stdin is a
+ * terminal: the command could then not read it, and Ctrl-C reaches the children anyway.
  */
 export const runChild = async (
   live: LiveDeployment,

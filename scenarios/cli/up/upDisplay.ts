@@ -83,7 +83,7 @@ const warningsOf = (live: LiveDeployment): readonly string[] => {
   ];
 };
 
-/** Returns a redis-cli command line that connects to the deployment through the first outside client's ports. */
+/** Returns a redis-cli command line with which the user can connect to the deployment that `up` serves. */
 const cliLine = (live: LiveDeployment, { tlsCert = '', tlsKey = '', tlsCa }: UpFlags): string => {
   const { servers, clients } = live.state();
   const { env = {}, addresses = {} } = clients[0] ?? {};

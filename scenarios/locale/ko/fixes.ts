@@ -1,4 +1,6 @@
-/** Fixes, their costs and their rollouts, in Korean. */
+/**
+ * Korean translations of the configuration fixes that `check` suggests, their drawbacks, and the steps to deploy them.
+ */
 export const fixesKorean: Readonly<Record<string, string>> = {
   'run the servers under a supervisor, such as systemd with Restart=always':
     'systemd의 Restart=always처럼 서버를 다시 시작해 주는 관리자 아래에서 실행하세요',

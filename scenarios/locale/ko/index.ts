@@ -38,7 +38,9 @@ import { sentinelMessagesKorean } from './logs/sentinelMessages.ts';
 import { logsKorean } from './logs/reports.ts';
 import { sizesKorean } from './sizes.ts';
 
-/** The translation tables of inline messages, which are keyed by their English text. */
+/**
+ * The Korean tables for messages whose English is written directly in the source. Each is keyed by that English text.
+ */
 export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
   wordsKorean,
   binariesKorean,

@@ -443,8 +443,8 @@ export const plainKorean: Readonly<Record<keyof typeof PLAIN, string>> = {
 };
 
 /**
- * Korean for the Kubernetes operator actions that appear in explanations. The web UI needs them before it loads the
- * other inline messages.
+ * Korean for the Kubernetes operator actions in a run's explanation. They have a table of their own, because the web UI
+ * needs them before it loads the other tables keyed by English text.
  */
 export const operatedKorean: Readonly<Record<string, string>> = {
   'promoted {0}, {1}': '{0:을} 승격했습니다. {1}',

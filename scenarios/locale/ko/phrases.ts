@@ -15,7 +15,10 @@ import {
 } from './outcome.ts';
 import { stallsKorean, stepsKorean } from './steps.ts';
 
-/** Korean for all messages with named codes, except those of `check`, which the web UI loads only for a check. */
+/**
+ * Korean for the messages that are keyed by a code, such as `cause.died`. The messages of `faultline check` are
+ * separate, so that the web UI loads them only when needed.
+ */
 export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GATE>, string>> = {
   ...evidenceKorean,
   ...inspectionKorean,
