@@ -85,7 +85,8 @@ export class Cluster {
     this.followPrimary();
     this.backlog.open();
     const { host, random } = this.services;
-    // In versions that start elections without a random delay, timers in phase would split most votes.
+    // Some versions start elections without a random delay. Offset their first tick, or replicas would request votes
+    // simultaneously and split them.
     const delayMs = firstTickMs ?? (this.state.behaviour.electsBestAtOnce ? 1 + random.below(TICK_MS) : TICK_MS);
     host.setTimer(ms(delayMs), this.tickAndSchedule);
   }
@@ -131,7 +132,7 @@ export class Cluster {
     const problem = this.write(isDurable);
     if (problem === null) return;
     host.log('warning', `Fatal: can't update cluster config file: ${problem}`);
-    // The messages queued in this turn depend on the unsaved state, so they must not be sent.
+    // Drop the queued bus messages, because they may depend on state that could not be saved to nodes.conf.
     for (const { link, inboundLink } of this.state.nodes.values()) {
       link?.abandon();
       inboundLink?.abandon();
@@ -225,7 +226,7 @@ export class Cluster {
     services.follow(primary.ip, primary.port);
   }
 
-  /** Makes every node due for a check in this tick. */
+  /** Makes this timer tick check the link and ping timeout of every node, by clearing their next check times. */
   private checkAll(): void {
     const { state } = this;
     this.checkedTimeoutMs = state.nodeTimeoutMs;
@@ -266,7 +267,8 @@ export class Cluster {
         return;
       }
       host.log('verbose', `Connection with Node ${node.name} at ${node.ip}:${node.busPort} failed: ${result}`);
-      // A local connection is refused before a ping can be queued, but failure detection needs a pending ping.
+      // Failure detection times an unanswered ping. A node on this machine refuses the connection before a ping is
+      // queued, so record a ping as sent now.
       if (result === 'refused' && node.ip === state.myself.ip && node.pingSentMs === 0) node.pingSentMs = state.nowMs;
       link.fail(result);
     });

@@ -28,7 +28,7 @@ export class ClusterNode {
   isPfail = false;
   isFail = false;
   hasNoAddress = false;
-  /** Whether replicas may migrate to this primary: it has replicas, or replaced a primary that had. */
+  /** Whether replicas may migrate to this primary. True if it has replicas, or was promoted from a replica. */
   mayGetReplicas = false;
   /** Whether the node has `cluster-replica-no-failover` enabled. */
   neverFailsOver = false;
@@ -61,10 +61,13 @@ export class ClusterNode {
   lastMessageCause: CauseId = NO_CAUSE;
   suspectCause: CauseId = NO_CAUSE;
   failCause: CauseId = NO_CAUSE;
-  /** The table that holds the node's timestamps. It is private to the node until `moveTimes` is called. */
+  /**
+   * The table with this node's last ping, pong and data times and its next check time. `moveTimes` replaces it with a
+   * table shared by all nodes.
+   */
   private times: Float64Array = createTimesTable(1);
   private timesAt = 0;
-  /** The cached gossip entry, followed by the values from which it was encoded. */
+  /** This node's encoded gossip entry. The other `cached…` fields hold its inputs, to detect when it is stale. */
   private cachedGossip = '';
   private cachedPingSeconds = 0;
   private cachedPongSeconds = 0;
@@ -127,7 +130,7 @@ export class ClusterNode {
     return this.cachedGossip;
   }
 
-  /** Moves the node's timestamps into a table shared with other nodes, at index `at`. */
+  /** Moves this node's ping, pong, data and next check times into a table shared by all nodes, at index `at`. */
   moveTimes(table: Float64Array, at: number): void {
     for (let index = 0; index < NODE_TIMES; index++) table[at + index] = this.times[this.timesAt + index] as number;
     this.times = table;
@@ -149,7 +152,7 @@ export class ClusterNode {
   }
 
   set pongReceivedMs(at: number) {
-    // A later pong only postpones the next check, so only an earlier time must reset the check time.
+    // The node's next health check is scheduled from its pong time, so reschedule it if that time moves backwards.
     if (at < this.pongReceivedMs) this.times[this.timesAt + CHECK_AT] = 0;
     this.times[this.timesAt + PONG_RECEIVED] = at;
   }

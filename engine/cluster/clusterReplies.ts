@@ -109,7 +109,7 @@ export const clusterShards = (state: ClusterState): Reply =>
     );
 
 const linkReply = (direction: 'to' | 'from', node: ClusterNode, link: BusLink): Reply => {
-  // Bytes already passed to the Host are not counted. A link that is still connecting waits to be writable.
+  // `queuedBytes` excludes data already written to the socket. A link that is still connecting reports `w`.
   const events = link.isOpen ? (link.queuedBytes > 0 ? 'rw' : 'r') : 'w';
   return new MapReply([
     [bytes('direction'), bytes(direction)],

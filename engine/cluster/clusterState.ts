@@ -116,7 +116,7 @@ export class ClusterState {
   readonly nodes: Map<Bytes, ClusterNode> = new Map();
   /** The values of `nodes`, cached because ticks and gossip iterate over them. Null after a change. */
   private nodeList: readonly ClusterNode[] | null = null;
-  /** The timestamps of all nodes, in the order of `nodeList`. */
+  /** The last ping, pong and data times and the next check time of every node, in the order of `nodeList`. */
   private times: Float64Array = createTimesTable(0);
   /** The nodes, keyed by a hash of the start of their ID. On a collision, the node added last wins. */
   private readonly byPrefixHash: Map<number, ClusterNode> = new Map();
@@ -133,7 +133,7 @@ export class ClusterState {
   /** The cache of `ownedRanges`. When a primary fails, all clients request the slot map at the same time. */
   private ranges: readonly OwnedRange[] | null = null;
   private readonly isMoved: Uint8Array = new Uint8Array(SLOTS);
-  /** The slots in `movedSlots` that were moved by a command. */
+  /** The slots whose recent change of owner came from a command such as CLUSTER SETSLOT. A subset of `movedSlots`. */
   readonly commandedSlots: SlotSet = new SlotSet();
   readonly migratingTo: Map<number, ClusterNode> = new Map();
   readonly importingFrom: Map<number, ClusterNode> = new Map();
@@ -208,7 +208,7 @@ export class ClusterState {
     return this.nodeList ?? this.listNodes();
   }
 
-  /** The timestamp table of `allNodes`, in the same order. */
+  /** The last ping, pong and data times and the next check time of every node, in the order of `allNodes`. */
   get nodeTimes(): Float64Array {
     if (this.nodeList === null) this.listNodes();
     return this.times;

@@ -54,7 +54,7 @@ export const handleReplicaFailover = (state: ClusterState): void => {
   if (ageMs > windowMs * RETRY_WINDOWS) {
     if (election.wasSent && election.votes < state.neededQuorum) mark(host, 'clusterElectionLost');
     scheduleElection(state);
-    // Valkey requests votes in the same turn. Otherwise the request would wait for the next event.
+    // If the election has no delay, Valkey requests votes immediately instead of on the next call of this function.
     if (state.behaviour.restartsManualElection && election.timeMs === now) requestVotes(state, primary);
     return;
   }
@@ -147,7 +147,10 @@ export const replacePrimary = (state: ClusterState): void => {
   if (state.behaviour.restartsManualElection) state.election.timeMs = 0;
 };
 
-/** Resets the current election if a primary has announced a config epoch at least as high, since it cannot be won. */
+/**
+ * Resets this replica's election if another node's `configEpoch` has reached the election's epoch, because the election
+ * can then no longer be won.
+ */
 export const abandonLostElection = (state: ClusterState, configEpoch: number): void => {
   const { election } = state;
   if (!state.behaviour.retriesLostElection || election.timeMs === 0 || !election.wasSent) return;

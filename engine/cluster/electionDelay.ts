@@ -12,7 +12,7 @@ const STEPS_PER_NODE_TIMEOUT = 30;
 const STEPS_PER_RANK = 2;
 const EMPTY_REPLICA_MS = 500;
 
-/** The unit of all delays: the time for a FAIL message to reach every node. */
+/** Returns the base unit of election delays: the time allowed for a FAIL message to reach every node. */
 const stepMs = ({ behaviour, nodeTimeoutMs }: ClusterState): number =>
   behaviour.scalesElectionDelay
     ? Math.min(STEP_MS_MAX, Math.floor(nodeTimeoutMs / STEPS_PER_NODE_TIMEOUT))
@@ -49,7 +49,7 @@ export const scheduleElection = (state: ClusterState): void => {
     `Start of election delayed for ${election.timeMs - nowMs} milliseconds ` +
       `(rank #${election.rank}${shardRank}, offset ${offset}).`,
   );
-  // The siblings learn our offset, and may delay their own elections.
+  // Send our replication offset to the shard's other replicas, so that those with less data delay their elections.
   broadcastPong(state, 'siblings');
 };
 
@@ -80,7 +80,10 @@ export const rescheduleElection = (state: ClusterState): void => {
   }
 };
 
-/** Whether this replica is certain to rank first: every sibling must have sent its offset after the failure. */
+/**
+ * Whether this replica may skip the election delay because it is certain to rank first. The rank is certain once every
+ * other replica of the shard has reported the primary as failed, and so has sent its final offset.
+ */
 export const isBestReplica = ({ behaviour, election, myself, services }: ClusterState): boolean =>
   behaviour.electsBestAtOnce &&
   election.rank === 0 &&

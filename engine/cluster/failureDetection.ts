@@ -57,7 +57,7 @@ export const countOwnReport = (state: ClusterState, node: ClusterNode): void => 
     markFailing(state, node);
 };
 
-/** Marks `node` FAIL, in versions that do so when a node with another ID replies at its address. */
+/** Called when a node with another ID replies at the address of `node`. Marks `node` FAIL, in versions that do so. */
 export const failReplaced = (state: ClusterState, node: ClusterNode): void => {
   if (!state.behaviour.failsReplacedNode || node.isFail) return;
   setFail(state, node);
